@@ -1,6 +1,7 @@
 /** Takes one snapshot and prints its duration and peak memory. */
+
+import { createSnapshotStore } from "../src/adapters/snapshots/snapshot-store.ts";
 import { connectTalos } from "../src/adapters/talos/connect-talos.ts";
-import { createSnapshotStore } from "../src/adapters/workspace/snapshot-store.ts";
 
 const [talosconfig, context, directory, recipient] = process.argv.slice(2);
 if (talosconfig === undefined || directory === undefined) throw new Error("started by the bench");

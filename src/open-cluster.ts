@@ -21,6 +21,8 @@ export interface ClusterOptions extends SecretStoresOptions {
   readonly talosconfig: TalosOptions["talosconfig"];
   /** Used for etcd snapshots if the settings name no directory. */
   readonly temporaryFolder: string;
+  /** Only in the CLI, where a snapshot can be a local path. */
+  readonly currentFolder?: string;
   /** Receives each secret from a store or a kubeconfig before any other code sees it. */
   readonly onSecret?: (value: string) => void;
   readonly signal: AbortSignal;
@@ -49,13 +51,25 @@ export async function openCluster(
   // The plan reports nodes without a role or an address.
   const nodes = identified.flatMap((node) => ("error" in node ? [] : [node]));
   const { talos, kubernetes, close } = await connect(cluster, nodes, options);
-  const { createSnapshotStore } = await import("./adapters/workspace/snapshot-store.ts");
+  const { createSnapshotStore } = await import("./adapters/snapshots/snapshot-store.ts");
   const { directory = options.temporaryFolder, recipients } = cluster.snapshots;
   const snapshots = createSnapshotStore({ directory: resolve(options.root, directory), recipients });
+  const { createSnapshotSource } = await import("./adapters/snapshots/snapshot-source.ts");
+  const { openFolder } = await import("./adapters/snapshots/folder.ts");
+  const destination = openFolder(resolve(options.root, directory));
+  const storedSnapshots = createSnapshotSource({ ...options, cluster: cluster.name, destination });
   const registry = toRegistry(factory);
   return {
     factory,
-    read: { liveNodes: talos.liveNodes, stores, nodes: talos.nodes, kubernetes: kubernetes.probe, registry, close },
+    read: {
+      liveNodes: talos.liveNodes,
+      stores,
+      nodes: talos.nodes,
+      kubernetes: kubernetes.probe,
+      registry,
+      storedSnapshots,
+      close,
+    },
     write: { nodes: talos.control, kubernetes: kubernetes.control, lock: kubernetes.lock, snapshots },
     close,
   };

@@ -1,8 +1,8 @@
-/** The port that stores etcd snapshots, encrypted if the settings say so. */
+/** The ports that store etcd snapshots and read them back. */
 import type { Waiting } from "../health/probes.ts";
 
 export interface SnapshotRequest {
-  /** `main-talos-m01-20261123T084026Z`, without extension. */
+  /** `main-20261123T084026Z`, without extension. */
   readonly name: string;
   readonly chunks: AsyncIterable<Uint8Array>;
 }
@@ -19,4 +19,31 @@ export interface KeptSnapshot {
 export interface SnapshotStore {
   /** Stores nothing if the snapshot is truncated or damaged. @throws UserError `snapshot_invalid` */
   keep(request: SnapshotRequest, waiting: Waiting): Promise<KeptSnapshot>;
+}
+
+export interface StoredSnapshot {
+  readonly name: string;
+  /** A path or a URL. */
+  readonly location: string;
+  /** ISO 8601. */
+  readonly takenAt: string;
+  /** Size of the stored file. */
+  readonly bytes: number;
+  readonly encrypted: boolean;
+}
+
+export interface VerifiedSnapshot extends StoredSnapshot {
+  readonly sha256: string;
+  /** Reads the plaintext again. Throws instead of ending if it is no longer the verified one. */
+  chunks(waiting: Waiting): AsyncIterable<Uint8Array>;
+}
+
+/** `name` is from the list, or `latest`. In the CLI, it can also be a path. */
+export interface SnapshotSource {
+  /** This cluster's snapshots, newest first. */
+  list(waiting: Waiting): Promise<readonly StoredSnapshot[]>;
+  /** Needs no private key. @throws UserError `snapshot_unknown` */
+  find(name: string, waiting: Waiting): Promise<StoredSnapshot>;
+  /** Decrypts the snapshot and verifies its hash. @throws UserError `snapshot_unknown`, `snapshot_key_invalid`, `snapshot_invalid` */
+  fetch(name: string, waiting: Waiting): Promise<VerifiedSnapshot>;
 }

@@ -27,7 +27,7 @@ async function saveFromFirst(nodes: readonly Node[], { cluster, ports, pace, sig
     hint: "Run `etcd status`.",
   });
   for (const node of nodes) {
-    const name = `${cluster.name}-${node.name}-${compactTime(pace.now())}`;
+    const name = `${cluster.name}-${compactTime(pace.now())}`;
     detail(`from ${node.name}`);
     try {
       const chunks = ports.nodeControl.snapshot(node, { signal });

@@ -14,7 +14,7 @@ import type { KubernetesControl } from "../lifecycle/kubernetes-control.ts";
 import type { NodeControl } from "../lifecycle/node-control.ts";
 import type { OperationProgress, SuggestedChange } from "../lifecycle/operation.ts";
 import type { Pace } from "../lifecycle/pace.ts";
-import type { KeptSnapshot, SnapshotStore } from "../lifecycle/snapshot-store.ts";
+import type { KeptSnapshot, SnapshotSource, SnapshotStore } from "../lifecycle/snapshot-store.ts";
 import type { PlanProgress } from "../plan.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
 import type { Safe } from "../redaction/redact-data.ts";
@@ -41,6 +41,7 @@ export interface ReadAccess {
   readonly nodes: NodeProbe & ComponentProbe;
   readonly kubernetes: KubernetesProbe;
   readonly registry: ImageRegistry;
+  readonly storedSnapshots: SnapshotSource;
   close(): void;
 }
 

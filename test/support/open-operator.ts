@@ -3,8 +3,10 @@ import { randomBytes } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
 import { connectKubernetes } from "../../src/adapters/kubernetes/connect-kubernetes.ts";
 import type { Timers } from "../../src/adapters/kubernetes/lock/lease-clock.ts";
+import { openFolder } from "../../src/adapters/snapshots/folder.ts";
+import { createSnapshotSource } from "../../src/adapters/snapshots/snapshot-source.ts";
+import { createSnapshotStore } from "../../src/adapters/snapshots/snapshot-store.ts";
 import { connectTalos, type TalosConnection } from "../../src/adapters/talos/connect-talos.ts";
-import { createSnapshotStore } from "../../src/adapters/workspace/snapshot-store.ts";
 import { formatCommand } from "../../src/chatops/format-command.ts";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
 import type { Cluster, Node } from "../../src/cluster/cluster.ts";
@@ -62,6 +64,7 @@ export async function openOperator(
       kubernetes: kubernetes.probe,
       stores: [],
       registry: { hasImage: async () => true },
+      storedSnapshots: createSnapshotSource({ cluster: "main", destination: openFolder(snapshots), environment: {} }),
       close,
     },
     write: {

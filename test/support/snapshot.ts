@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { createSnapshotSource } from "../../src/adapters/snapshots/snapshot-source.ts";
 
 /** A fake etcd snapshot: pages, followed by their hash. */
 export function makeSnapshot(pages: number, fill = 7): Buffer {
@@ -9,4 +10,17 @@ export function makeSnapshot(pages: number, fill = 7): Buffer {
 /** Streams bytes in chunks of equal size. */
 export async function* inChunks(bytes: Uint8Array, size: number): AsyncGenerator<Uint8Array> {
   for (let start = 0; start < bytes.length; start += size) yield bytes.subarray(start, start + size);
+}
+
+/** @param files by name, such as `main-20261123T084026Z.db` */
+export function snapshotsInMemory(files: Map<string, Uint8Array>) {
+  const list = async () =>
+    [...files].map(([name, content]) => ({
+      name,
+      location: `/snapshots/${name}`,
+      bytes: content.length,
+      read: () => inChunks(content, 1024),
+      remove: async () => void files.delete(name),
+    }));
+  return createSnapshotSource({ cluster: "main", destination: { location: "/snapshots", list }, environment: {} });
 }

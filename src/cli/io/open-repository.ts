@@ -57,8 +57,18 @@ export async function openContext({ signal }: CommandCall, cluster: Cluster, { f
   return openRenderContext(files, { signal, factory: await openFactory(cluster) });
 }
 
-export function clusterOptions({ options, environment, signal }: CommandCall, { root }: Repository): ClusterOptions {
+export function clusterOptions(
+  { options, environment, directory, signal }: CommandCall,
+  { root }: Repository,
+): ClusterOptions {
   const { TALOSCONFIG, TALOS_HOME, HOME } = environment;
   const talosconfig = { path: options.text("talosconfig"), TALOSCONFIG, TALOS_HOME, home: HOME };
-  return { talosconfig, environment, root, temporaryFolder: join(tmpdir(), "talos-chatops"), signal };
+  return {
+    talosconfig,
+    environment,
+    root,
+    currentFolder: directory,
+    temporaryFolder: join(tmpdir(), "talos-chatops"),
+    signal,
+  };
 }

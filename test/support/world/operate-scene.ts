@@ -21,6 +21,7 @@ import {
 // Loaded ahead: the virtual clock would jump while the operation waits for this import.
 import "../../../src/operate/prepare-kubernetes.ts";
 import { memoryFiles } from "../memory-files.ts";
+import { snapshotsInMemory } from "../snapshot.ts";
 import { openPorts } from "./open-ports.ts";
 import { type Process, World, type WorldOptions, type WorldRule } from "./world.ts";
 
@@ -119,6 +120,7 @@ function portsOf(world: World, process: Process, options: RunOptions): OperatePo
       kubernetes,
       stores: [],
       registry: { hasImage: async () => true },
+      storedSnapshots: snapshotsInMemory(world.snapshotFiles),
       close: () => undefined,
     },
     write: { nodes: control, kubernetes: kubernetesControl, lock, snapshots },

@@ -108,6 +108,7 @@ export class World {
   lease: { process: Process; lost: AbortController; abort: AbortController } | undefined;
   record: OperationRecord | undefined;
   snapshots = 0;
+  readonly snapshotFiles = new Map<string, Uint8Array>();
   /** APIs that run but can't be reached: `kubernetes`, or names of nodes. */
   readonly unreachable = new Set<string>();
   /** The mode of each reboot and upgrade call. */

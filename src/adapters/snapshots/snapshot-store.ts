@@ -3,6 +3,7 @@ import { type FileHandle, mkdir, open, rename, unlink } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { systemErrorCode, UserError } from "../../errors.ts";
 import type { SnapshotRequest, SnapshotStore } from "../../lifecycle/snapshot-store.ts";
+import { diskError } from "./folder.ts";
 import { type AgeSeal, sealAge } from "./seal-age.ts";
 import { type CheckedSnapshot, createBufferedWriter, createSnapshotCheck, inPieces } from "./snapshot-stream.ts";
 
@@ -55,7 +56,7 @@ async function writeAtomically<Value>(
       throw error;
     }
   } catch (error) {
-    throw isDiskError(error) ? cannotWrite(directory, error) : error;
+    throw diskError(`save snapshots in ${directory}`, error);
   }
 }
 
@@ -101,25 +102,6 @@ async function syncFolder(directory: string): Promise<void> {
 function invalid({ name }: SnapshotRequest, reason: string): UserError {
   const hint = "Take another snapshot. If this happens again, check the node's disk and memory.";
   return new UserError(`Cannot save the snapshot ${name}: ${reason}`, { code: "snapshot_invalid", hint });
-}
-
-const diskProblems: Readonly<Record<string, string>> = {
-  EACCES: "permission denied",
-  EDQUOT: "the quota is used up",
-  ENOSPC: "no space is left",
-  ENOTDIR: "it isn't a folder",
-  EEXIST: "it isn't a folder",
-  EROFS: "the file system is read-only",
-};
-
-const isDiskError = (error: unknown): boolean => systemErrorCode(error) in diskProblems;
-
-function cannotWrite(directory: string, cause: unknown): UserError {
-  return new UserError(`Cannot save snapshots in ${directory}: ${diskProblems[systemErrorCode(cause)]}`, {
-    code: "input_invalid",
-    hint: "Change snapshots.directory in the settings.",
-    cause,
-  });
 }
 
 function ignoreMissing(error: unknown): void {

@@ -3,7 +3,7 @@ import { mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Decrypter, generateHybridIdentity, generateX25519Identity, identityToRecipient } from "age-encryption";
 import { describe, expect, test } from "vitest";
-import { createSnapshotStore } from "../../../src/adapters/workspace/snapshot-store.ts";
+import { createSnapshotStore } from "../../../src/adapters/snapshots/snapshot-store.ts";
 import { inChunks, makeSnapshot } from "../../support/snapshot.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
@@ -160,7 +160,7 @@ describe("nothing is kept", () => {
     for (const directory of [join(folder, "file"), join(folder, "file", "deeper")]) {
       const store = createSnapshotStore({ directory, recipients: [] });
       await expect(store.keep({ name, chunks: inChunks(whole, 1024) }, { signal })).rejects.toMatchObject({
-        code: "input_invalid",
+        code: "snapshot_store_failed",
       });
     }
   });

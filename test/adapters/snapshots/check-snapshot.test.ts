@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { createSnapshotCheck } from "../../../src/adapters/workspace/snapshot-stream.ts";
+import { createSnapshotCheck } from "../../../src/adapters/snapshots/snapshot-stream.ts";
 import { makeSnapshot } from "../../support/snapshot.ts";
 
 function check(bytes: Uint8Array, cuts: readonly number[] = []) {

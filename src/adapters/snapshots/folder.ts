@@ -1,0 +1,62 @@
+import { createReadStream } from "node:fs";
+import { readdir, rm, stat } from "node:fs/promises";
+import { basename, join } from "node:path";
+import { systemErrorCode, UserError } from "../../errors.ts";
+import type { Destination, StoredFile } from "./destination.ts";
+
+export function openFolder(directory: string): Destination {
+  return {
+    location: directory,
+    async list() {
+      const names = (await readdir(directory).catch(unlessMissing(directory))) ?? [];
+      const files = await Promise.all(names.map((name) => findFile(join(directory, name))));
+      return files.filter((file) => file !== undefined);
+    },
+  };
+}
+
+export async function findFile(path: string): Promise<(StoredFile & { readonly modified: Date }) | undefined> {
+  const status = await stat(path).catch(unlessMissing(path));
+  if (!status?.isFile()) return undefined;
+  return {
+    name: basename(path),
+    location: path,
+    bytes: status.size,
+    modified: status.mtime,
+    async *read({ signal }) {
+      try {
+        yield* createReadStream(path, { signal });
+      } catch (error) {
+        signal.throwIfAborted();
+        throw diskError(`read ${path}`, error);
+      }
+    },
+    remove: () => rm(path, { force: true }).catch((error) => Promise.reject(diskError(`delete ${path}`, error))),
+  };
+}
+
+const unlessMissing =
+  (path: string) =>
+  (error: unknown): undefined => {
+    if (systemErrorCode(error) !== "ENOENT") throw diskError(`read ${path}`, error);
+  };
+
+const diskProblems: Readonly<Record<string, string>> = {
+  EACCES: "permission denied",
+  EDQUOT: "the quota is used up",
+  EEXIST: "it isn't a folder",
+  EIO: "the disk reports an error",
+  ENOENT: "it doesn't exist",
+  ENOSPC: "no space is left",
+  ENOTDIR: "it isn't a folder",
+  EPERM: "permission denied",
+  EROFS: "the file system is read-only",
+};
+
+/** Returns other errors unchanged. */
+export function diskError(action: string, cause: unknown): unknown {
+  const problem = diskProblems[systemErrorCode(cause)];
+  if (problem === undefined) return cause;
+  const hint = "Check the path, and snapshots.directory in the settings.";
+  return new UserError(`Cannot ${action}: ${problem}`, { code: "snapshot_store_failed", hint, cause });
+}
