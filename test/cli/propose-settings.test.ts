@@ -1,11 +1,11 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the recipes are shell scripts
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { proposeSettings, readProposed } from "../../src/cli/init/propose-settings.ts";
 import { desireNodes } from "../../src/config/desire-nodes.ts";
 import { identifyNodes } from "../../src/config/identify-nodes.ts";
 import { openRenderContext } from "../../src/config/open-render-context.ts";
 import { encodeMachineConfig } from "../../src/config/tree/machine-config.ts";
+import { proposeSettings, readProposed } from "../../src/init/propose-settings.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 
 type Files = Record<string, string>;

@@ -1,5 +1,5 @@
 import { Document, isPair, visit } from "yaml";
-import type { Role } from "../../cluster/cluster.ts";
+import type { Role } from "../cluster/cluster.ts";
 
 /** The settings that `init` proposes for one cluster. Undefined and empty entries aren't written. */
 export interface Proposal {

@@ -1,13 +1,13 @@
 /** A repository in, the text of its settings file out. */
 
 import pMap from "p-map";
-import { discoverNodes } from "../../cluster/discover-nodes.ts";
-import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.ts";
-import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { isIpAddress } from "../../config/fields/parse-scalar.ts";
-import { identifyNodes } from "../../config/identify-nodes.ts";
-import type { RenderContext } from "../../config/open-render-context.ts";
-import { UserError } from "../../errors.ts";
+import { discoverNodes } from "../cluster/discover-nodes.ts";
+import { defaultSettingsPath, readSettings } from "../cluster/read-settings.ts";
+import type { RepositoryFiles } from "../cluster/repository-files.ts";
+import { isIpAddress } from "../config/fields/parse-scalar.ts";
+import { identifyNodes } from "../config/identify-nodes.ts";
+import type { RenderContext } from "../config/open-render-context.ts";
+import { UserError } from "../errors.ts";
 import { findLayouts, folderOf } from "./find-layouts.ts";
 import { formatSettings, type Proposal, usableName } from "./proposal.ts";
 import { proposeCluster } from "./propose-cluster.ts";

@@ -1,6 +1,6 @@
 import { posix } from "node:path";
-import { isMap } from "../../../config/parse-data-file.ts";
-import type { InlineValue } from "../../../jinja/index.ts";
+import { isMap } from "../../config/parse-data-file.ts";
+import type { InlineValue } from "../../jinja/index.ts";
 import { loadDotenv } from "./follow-program.ts";
 import { exportVariable, followShell, type Shell, subshell, success } from "./follow-shell.ts";
 import { entriesAt, listAt, readData, textAt, valueAt } from "./read-data.ts";

@@ -1,7 +1,7 @@
 /** Each node's layers in, settings that give the same layers out. What doesn't fit becomes a question. */
 import { posix } from "node:path";
-import { layerPath } from "../../cluster/discover-nodes.ts";
-import { findInputs, type TemplateSettings } from "../../jinja/index.ts";
+import { layerPath } from "../cluster/discover-nodes.ts";
+import { findInputs, type TemplateSettings } from "../jinja/index.ts";
 import {
   filesOf,
   folderOf,

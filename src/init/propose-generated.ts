@@ -1,6 +1,6 @@
 /** talos-chatops can't render talhelper's or topf's input, but it can use the configs that they generate. */
 import { posix } from "node:path";
-import type { InlineValue } from "../../jinja/index.ts";
+import type { InlineValue } from "../jinja/index.ts";
 import type { Proposal, ProposedNode } from "./proposal.ts";
 import { listAt, readData, textAt } from "./recipes/read-data.ts";
 import { clusterFolder } from "./recipes/recipe.ts";

@@ -1,6 +1,6 @@
-import { isMap, parseDataFile } from "../../../config/parse-data-file.ts";
-import { UserError } from "../../../errors.ts";
-import type { InlineValue } from "../../../jinja/index.ts";
+import { isMap, parseDataFile } from "../../config/parse-data-file.ts";
+import { UserError } from "../../errors.ts";
+import type { InlineValue } from "../../jinja/index.ts";
 import type { Texts } from "./trace.ts";
 
 /** A data file's content with scalars as text. Undefined if it is missing or can't be parsed. */
