@@ -1,6 +1,7 @@
 /** The setup's pages and the App manifest. The pages have no scripts and load nothing. */
 
 import { eventNeeds, permissionNeeds } from "../../app-needs.ts";
+import { publisher } from "../../publisher.ts";
 
 export function startPage(form: {
   readonly action: string;
@@ -66,7 +67,7 @@ export interface ManifestOptions {
 }
 
 const description = "Manages Talos Linux clusters from pull request comments and labels.";
-const homepage = "https://github.com/OWNER/talos-chatops";
+const homepage = `https://github.com/${publisher}`;
 
 /** https://docs.github.com/en/apps/sharing-github-apps/registering-a-github-app-from-a-manifest */
 export function appManifest({ name, webhookUrl, redirectUrl }: ManifestOptions) {
