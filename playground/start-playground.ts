@@ -83,7 +83,7 @@ async function startIn(folder: string, options: PlaygroundOptions): Promise<Play
     ...{ world, server, repository },
     secrets: { TALOSCONFIG: talosconfig(cluster.talosconfig), ...playgroundStore },
     ...(await readShipped(bundles)),
-    labels: ["talos-plan", "talos-operate"],
+    labels: ["talos"],
     atOnce: options.atOnce ?? 2,
     ...(environments.runner && { environment: environments.runner }),
     ...(options.cancelTimes && { cancelTimes: options.cancelTimes }),

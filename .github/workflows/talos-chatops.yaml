@@ -8,14 +8,14 @@ name: Talos ChatOps
 on:
   workflow_call:
     inputs:
-      plan-runner:
-        description: The runner that reads the cluster. One label, or the name of a scale set.
+      runner:
+        description: The runner that can reach the nodes. One label, or the name of a scale set.
         type: string
-        default: talos-plan
+        default: talos
       operate-runner:
-        description: The runner that changes the cluster. One label, or the name of a scale set.
+        description: "Another runner for the jobs that change the cluster (default: the same runner)."
         type: string
-        default: talos-operate
+        default: ""
       cluster:
         description: The cluster to use if a command names none.
         type: string
@@ -51,7 +51,7 @@ jobs:
     if: >-
       github.event_name == 'workflow_dispatch' ||
       (github.event.issue.pull_request && contains(github.event.comment.body, '/talos'))
-    runs-on: ${{ inputs.plan-runner }}
+    runs-on: ${{ inputs.runner }}
     timeout-minutes: 30
     permissions:
       contents: read
@@ -102,7 +102,7 @@ jobs:
     # Its reviewers approve the operation. Empty if no review is needed.
     environment: ${{ matrix.operation.environment }}
     # Don't add `concurrency`: a job holds its group while it waits for a reviewer. Operations queue for the cluster lock.
-    runs-on: ${{ inputs.operate-runner }}
+    runs-on: ${{ inputs.operate-runner || inputs.runner }}
     timeout-minutes: 360
     permissions:
       contents: read

@@ -39,11 +39,9 @@ jobs:
       deployments: write
       actions: write
       id-token: write
-    uses: OWNER/talos-chatops/.github/workflows/talos-chatops.yaml@0000000000000000000000000000000000000000 # replace with the commit of a release
+    uses: OWNER/talos-chatops/.github/workflows/talos-chatops.yaml@0000000000000000000000000000000000000000 # talos-chatops setup fills this in
     with:
-      # One runner label each, or the name of a scale set.
-      plan-runner: talos-plan
-      operate-runner: talos-operate
+      runner: talos # a runner label, or the name of a scale set
     # Only the names listed here arrive, also for environment secrets. You don't need to set those that you don't use.
     secrets:
       TALOSCONFIG: ${{ secrets.TALOSCONFIG }}

@@ -12,7 +12,7 @@ jobs:
   answer:
     # Unrelated comments don't start a runner. The action parses the comment itself.
     if: github.event.issue.pull_request && contains(github.event.comment.body, '/talos ')
-    runs-on: talos-plan # a runner label, or the name of a scale set
+    runs-on: talos # a runner label, or the name of a scale set
     timeout-minutes: 15
     permissions:
       contents: read
@@ -21,7 +21,7 @@ jobs:
       # To log in to a secret store with `accessType: github`.
       id-token: write
     steps:
-      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # replace with the commit of a release
+      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # talos-chatops setup fills this in
         with:
           talosconfig: ${{ secrets.TALOSCONFIG }}
           team-token: ${{ secrets.TEAM_TOKEN }}

@@ -21,7 +21,7 @@ jobs:
   # so make the talosconfig available only to this job.
   live:
     if: github.event_name == 'push' || github.event.pull_request.head.repo.id == github.event.pull_request.base.repo.id
-    runs-on: talos-plan # a runner label, or the name of a scale set
+    runs-on: talos # a runner label, or the name of a scale set
     timeout-minutes: 15
     permissions:
       contents: read
@@ -30,7 +30,7 @@ jobs:
       # To log in to a secret store with `accessType: github`.
       id-token: write
     steps:
-      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # replace with the commit of a release
+      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # talos-chatops setup fills this in
         with:
           talosconfig: ${{ secrets.TALOSCONFIG }}
         env:
@@ -50,7 +50,7 @@ jobs:
       contents: read
       pull-requests: read
     steps:
-      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # replace with the commit of a release
+      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # talos-chatops setup fills this in
         with:
           comment: "false"
           check: "false"

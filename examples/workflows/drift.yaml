@@ -15,7 +15,7 @@ concurrency:
 
 jobs:
   drift:
-    runs-on: talos-plan # a runner label, or the name of a scale set
+    runs-on: talos # a runner label, or the name of a scale set
     timeout-minutes: 15
     permissions:
       contents: read
@@ -23,7 +23,7 @@ jobs:
       # To log in to a secret store with `accessType: github`.
       id-token: write
     steps:
-      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # replace with the commit of a release
+      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # talos-chatops setup fills this in
         with:
           mode: drift
           check: "false"

@@ -97,7 +97,7 @@ export async function startFleet(options: FleetOptions = {}): Promise<Fleet> {
   const reusable = await readFile(workflowPath, "utf8");
   const action = join(import.meta.dirname, "stand-in-action.ts");
   const runner = startRunner({
-    ...{ world, server, repository, atOnce: 2, labels: ["talos-plan", "talos-operate"] },
+    ...{ world, server, repository, atOnce: 2, labels: ["talos"] },
     workflowText: () => reusable,
     action: { main: action, defaults: {} },
     environment: { CLOCK_SPEED: String(speed), APPROVAL: approvals },

@@ -64,14 +64,14 @@ function findMissingPermissions(granted: unknown): readonly string[] {
     .map(([name, access]) => `${name}: ${access}`);
 }
 
-const defaultLabels = { "plan-runner": "talos-plan", "operate-runner": "talos-operate" };
+export const defaultRunner = "talos";
 
 function labelsOf(job: Fields): readonly (readonly string[])[] {
   if (!usesOf(job).some(isOurs)) return [];
   if (!isOurs(textOf(job["uses"]))) return [labelList(job["runs-on"])].filter(({ length }) => length > 0);
   const inputs = toMap(job["with"]);
-  return Object.entries(defaultLabels)
-    .map(([input, label]) => labelList(inputs[input] ?? label))
+  return [inputs["runner"] ?? defaultRunner, inputs["operate-runner"] || []]
+    .map(labelList)
     .filter(({ length }) => length > 0);
 }
 

@@ -29,7 +29,7 @@ export function nameAll(names: readonly string[], write: (name: string) => strin
   return all.length > 1 ? `${all.slice(0, -1).join(", ")} or ${last}` : last;
 }
 
-/** `a runner with label talos-plan`. `write` escapes each label. */
+/** `a runner with label talos`. `write` escapes each label. */
 export function runnerOf(
   { run }: RequestSnapshot,
   phase: "plan" | "operate",

@@ -80,9 +80,9 @@ describe("checkWorkflows()", () => {
 describe("readWorkflow()", () => {
   test("finds the labels that runners need", () => {
     const call = (inputs: string) => workflow(`${good}    with: ${inputs}\n`).labels;
-    expect(workflow(good).labels).toEqual([["talos-plan"], ["talos-operate"]]);
-    expect(call("{ plan-runner: a, operate-runner: c }")).toEqual([["a"], ["c"]]);
-    expect(call(`{ plan-runner: "\${{ vars.RUNNER }}" }`)).toEqual([["talos-operate"]]);
+    expect(workflow(good).labels).toEqual([["talos"]]);
+    expect(call("{ runner: a, operate-runner: c }")).toEqual([["a"], ["c"]]);
+    expect(call(`{ runner: "\${{ vars.RUNNER }}" }`)).toEqual([]);
     const job = (runsOn: string) =>
       workflow(`on: push\njobs: { a: { runs-on: ${runsOn}, steps: [{ uses: acme/talos-chatops@${pin} }] } }\n`).labels;
     expect(job("[self-hosted, x]")).toEqual([["self-hosted", "x"]]);
