@@ -60,6 +60,7 @@ export type ErrorCode =
   | "snapshot_refused"
   | "snapshot_store_failed"
   | "snapshot_unknown"
+  | "stage_timeout"
   | "talosconfig_invalid"
   | "template_invalid"
   | "template_limit"

@@ -52,3 +52,8 @@ export function selectorsOf(command: Command): readonly string[] {
   if ("nodes" in command) return command.nodes;
   return "node" in command ? [command.node] : [];
 }
+
+/** What a person types to confirm a destructive command: its node's name, or else the cluster's. */
+export function nameToConfirm(command: Command, cluster: string): string {
+  return "node" in command ? command.node.slice(command.node.indexOf("/") + 1) : cluster;
+}

@@ -7,6 +7,20 @@ export type Risk = "none" | "approval" | "read" | "change" | "destroy";
 export const rebootModes = ["default", "powercycle"] as const;
 export type RebootMode = (typeof rebootModes)[number];
 
+/** The stages of `bootstrap`, in execution order. */
+export const stageNames = [
+  "talos",
+  "kubernetes",
+  "kubeconfig",
+  "wait",
+  "namespaces",
+  "resources",
+  "crds",
+  "apps",
+  "flux",
+] as const;
+export type StageName = (typeof stageNames)[number];
+
 export interface WriteFlags {
   readonly dryRun: boolean;
   readonly acceptDowntime: boolean;
@@ -49,6 +63,8 @@ export type OperationCommand = WriteFlags &
     | { readonly name: "upgrade-k8s"; readonly version: string }
     | { readonly name: "rollback"; readonly node: string }
     | { readonly name: "etcd snapshot" }
+    /** An empty list means all stages. `confirm` is the cluster's name. */
+    | { readonly name: "bootstrap"; readonly stages: readonly StageName[]; readonly confirm?: string }
     | {
         readonly name: "reset";
         readonly node: string;

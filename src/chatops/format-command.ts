@@ -49,7 +49,7 @@ export function usageOf({ name, args, flags }: CommandSpec): string {
 
 /** `<node>`, `[nodes…]` */
 export function argumentForm({ field, kind, required }: ArgumentSpec): string {
-  const what = kind === "nodes" ? `${field}…` : kind === "line" ? "command…" : field;
+  const what = kind === "nodes" || kind === "stages" ? `${field}…` : kind === "line" ? "command…" : field;
   return required ? `<${what}>` : `[${what}]`;
 }
 

@@ -1,5 +1,5 @@
 /** Commands that change nodes: one at a time, under the cluster's lock. */
-import { type OperationCommand, rebootModes } from "./command.ts";
+import { type OperationCommand, rebootModes, stageNames } from "./command.ts";
 import type { ArgumentSpec, CommandSource, CommandTable, FlagSpec } from "./command-spec.ts";
 
 const nodes = {
@@ -56,6 +56,12 @@ const confirm = {
   field: "confirm",
   value: { kind: "node" },
   description: "repeat the node's name to confirm",
+} as const satisfies FlagSpec;
+
+const confirmCluster = {
+  ...confirm,
+  value: { kind: "cluster" },
+  description: "type the cluster's name to confirm",
 } as const satisfies FlagSpec;
 
 const everywhere: readonly CommandSource[] = ["comment", "label", "cli", "dispatch"];
@@ -192,6 +198,25 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     summary: "take a snapshot of etcd",
     description: "Verifies the snapshot's length and hash, and encrypts it to the recipients in the settings.",
     examples: [{ line: "etcd snapshot", does: "one snapshot, from a healthy member" }],
+  },
+  bootstrap: {
+    name: "bootstrap",
+    aliases: [],
+    risk: "destroy",
+    usesCommit: true,
+    sources: typed,
+    args: [
+      { field: "stages", kind: "stages", required: false, description: `${stageNames.join(", ")} (default: all)` },
+    ],
+    flags: [confirmCluster, dryRun],
+    summary: "build the cluster from machines in maintenance mode",
+    description:
+      "Installs Talos, starts etcd and installs the core apps. Skips stages that are done. If it is interrupted, run it again.",
+    examples: [
+      { line: "bootstrap --dry-run", does: "show the stages and the disks" },
+      { line: "bootstrap --confirm main", does: "all stages" },
+      { line: "bootstrap crds apps --confirm main", does: "two stages" },
+    ],
   },
   reset: {
     name: "reset",

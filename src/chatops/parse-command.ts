@@ -1,6 +1,6 @@
 /** Parses one line from a comment, a label or a terminal into a command, or says which word is wrong. */
 import { nearestName } from "../nearest-name.ts";
-import type { Command, CommandName, DestroyCommand } from "./command.ts";
+import { type Command, type CommandName, type DestroyCommand, type StageName, stageNames } from "./command.ts";
 import type { ArgumentSpec, CommandSpec } from "./command-spec.ts";
 import { commandNames, commandTable, findCommand, namesOf } from "./command-table.ts";
 import { formatCommand } from "./format-command.ts";
@@ -13,7 +13,7 @@ import {
   spanOf,
 } from "./parsed-command.ts";
 import { type CommandFields, readFlags, requireCompatibleFlags, sortWords } from "./read-flags.ts";
-import { valueReaders } from "./read-value.ts";
+import { readFlagValue, valueReaders } from "./read-value.ts";
 import { splitWords, type Word } from "./split-words.ts";
 
 const maxLineLength = 4_000;
@@ -80,7 +80,7 @@ function readFields(spec: CommandSpec, words: readonly Word[], nameSpan: Span): 
   requireOneCluster(spec, command, selectors);
   if (spec.risk !== "destroy") return { kind: "command", command, selectors };
   const span = flags.find((flag) => flag.spec.field === "confirm")?.value ?? selectors[0] ?? nameSpan;
-  // Every destructive command has `node` and `confirm`.
+  // Every destructive command has `confirm`.
   return checkConfirmation(command as DestroyCommand, selectors, span);
 }
 
@@ -103,6 +103,7 @@ function requireOneCluster({ risk }: CommandSpec, { cluster }: Command, selector
 }
 
 function checkConfirmation(command: DestroyCommand, selectors: readonly PlacedSelector[], span: Span): ValidCommand {
+  if (!("node" in command)) return checkClusterConfirmation(command, span);
   const { name, node, confirm, dryRun } = command;
   const bare = node.slice(node.indexOf("/") + 1);
   const isConfirmed = confirm === node || confirm === bare;
@@ -116,6 +117,15 @@ function checkConfirmation(command: DestroyCommand, selectors: readonly PlacedSe
   return { kind: "unconfirmed", command, selectors, problem };
 }
 
+/** Only the settings know the cluster's name, so the plan compares it. */
+function checkClusterConfirmation(command: DestroyCommand, span: Span): ValidCommand {
+  if (command.confirm !== undefined || command.dryRun) return { kind: "command", command, selectors: [] };
+  const message = `${command.name} must be confirmed with the cluster's name`;
+  const hint = `Type: /talos ${formatCommand({ ...command, confirm: command.cluster ?? "<cluster>" })}`;
+  const problem = { code: "confirmation_missing", message, ...spanOf(span), hint } as const;
+  return { kind: "unconfirmed", command, selectors: [], problem };
+}
+
 interface Arguments {
   readonly fields: CommandFields;
   readonly selectors: readonly PlacedSelector[];
@@ -127,6 +137,7 @@ function readArguments({ args: [spec], name }: CommandSpec, all: readonly Word[]
   const [first, second] = words;
   if (first === undefined && spec?.required) throw missing(name, spec, nameSpan);
   if (spec?.kind === "nodes") return readSelectors(spec, words);
+  if (spec?.kind === "stages") return { fields: { [spec.field]: readStages(words) }, selectors: [] };
   if (first === undefined) return { fields: {}, selectors: [] };
   if (spec === undefined) throw surplus(`${name} takes no arguments`, first);
   if (spec.kind === "command" || spec.kind === "line") {
@@ -147,6 +158,14 @@ function splitAtCommas(word: Word): readonly Word[] {
 function readSelectors({ field }: ArgumentSpec, words: readonly Word[]): Arguments {
   const unique = new Map(words.map((word) => [word.text, { selector: valueReaders.nodes(word), ...spanOf(word) }]));
   return { fields: { [field]: [...unique.keys()] }, selectors: [...unique.values()] };
+}
+
+/** Stages always run in their own order. */
+function readStages(words: readonly Word[]): readonly StageName[] {
+  const named = words
+    .flatMap(splitAtCommas)
+    .map((word) => readFlagValue(word, { kind: "choice", choices: stageNames }));
+  return stageNames.filter((stage) => named.includes(stage));
 }
 
 function readTopic(words: readonly Word[], span: Span): CommandName {

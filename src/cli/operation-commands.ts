@@ -1,8 +1,8 @@
 /** Derives the CLI's cluster-changing commands from the shared command table. */
-import type { LockCommand, OperationCommand } from "../chatops/command.ts";
+import { type LockCommand, type OperationCommand, stageNames } from "../chatops/command.ts";
 import type { ArgumentSpec, CommandSpec as ChatCommandSpec, FlagSpec } from "../chatops/command-spec.ts";
 import { commandTable } from "../chatops/command-table.ts";
-import { fallbackOf, flagForm } from "../chatops/format-command.ts";
+import { argumentForm, fallbackOf, flagForm } from "../chatops/format-command.ts";
 import type { CommandModule, CommandSpec, OptionSpec } from "./io/command.ts";
 
 const yes: OptionSpec = { flags: "-y, --yes", description: "skip the confirmation prompt" };
@@ -27,6 +27,7 @@ const modules: { readonly [Name in WritingName]: () => Promise<CommandModule> } 
   "upgrade-k8s": operation("upgrade-k8s"),
   rollback: operation("rollback"),
   "etcd snapshot": operation("etcd snapshot"),
+  bootstrap: operation("bootstrap"),
   reset: operation("reset"),
   shutdown: operation("shutdown"),
   lock: async () => ({ run: (await lockModule()).runLock }),
@@ -49,7 +50,11 @@ function toSpec(entry: ChatCommandSpec): Omit<CommandSpec, "load"> {
     name,
     summary,
     description: `${description}${flags.some(({ field }) => field === "dryRun") ? `\n${exitCodes}` : ""}`,
-    args: args.map((arg) => ({ name: argumentName(arg), description: arg.description })),
+    args: args.map((arg) => ({
+      name: argumentName(arg),
+      description: arg.description,
+      ...(arg.kind === "stages" && { choices: stageNames }),
+    })),
     options: [
       ...flags.map(toOption),
       ...(prompts ? [risk === "destroy" ? yesToDestroy : yes] : []),
@@ -59,8 +64,8 @@ function toSpec(entry: ChatCommandSpec): Omit<CommandSpec, "load"> {
   };
 }
 
-function argumentName({ field, kind }: ArgumentSpec): string {
-  return kind === "nodes" ? `<${field}...>` : `<${field}>`;
+function argumentName(spec: ArgumentSpec): string {
+  return argumentForm(spec).replace("…", "...");
 }
 
 /** Options with a value are repeatable here, so that the shared parser can reject a duplicate. */

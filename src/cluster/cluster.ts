@@ -1,11 +1,11 @@
 /** The settings with defaults applied. settings-schema.ts describes each field. */
 
-import type { RebootMode } from "../chatops/command.ts";
+import type { RebootMode, StageName } from "../chatops/command.ts";
 import type { NodeRole, PermissionRule } from "../chatops/permission.ts";
 
 export type { PermissionRule, RepositoryRole } from "../chatops/permission.ts";
 
-export type { RebootMode };
+export type { RebootMode, StageName };
 
 export type Role = NodeRole;
 

@@ -5,7 +5,16 @@ import { readInstallImage } from "../config/images/image-reference.ts";
 import { UserError } from "../errors.ts";
 
 export interface OperationIntent {
-  readonly kind: "apply" | "etcd-snapshot" | "reboot" | "reset" | "rollback" | "shutdown" | "upgrade" | "upgrade-k8s";
+  readonly kind:
+    | "apply"
+    | "bootstrap"
+    | "etcd-snapshot"
+    | "reboot"
+    | "reset"
+    | "rollback"
+    | "shutdown"
+    | "upgrade"
+    | "upgrade-k8s";
   /** In execution order. */
   readonly nodes: readonly NodeIntent[];
   readonly consents: Consents;

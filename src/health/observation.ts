@@ -128,6 +128,8 @@ export interface KubernetesNode {
   readonly internalAddress?: string;
   readonly controlPlane: boolean;
   readonly ready: boolean;
+  /** The kubelet runs, and reports that the pod network is missing. */
+  readonly awaitsCni?: true;
   readonly unschedulable: boolean;
   readonly cordon?: CordonMark;
   readonly kubeletVersion: string;

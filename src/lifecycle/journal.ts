@@ -5,11 +5,15 @@ import type { Waiting } from "../health/probes.ts";
 import type { ClusterLock, HeldLock, LockHolder } from "./cluster-lock.ts";
 import type { NodeRecord, OperationRecord } from "./operation-record.ts";
 import type { Pace } from "./pace.ts";
-import { retryKubernetes } from "./poll.ts";
+import { retry, retryKubernetes } from "./poll.ts";
 
 export interface Journal {
   /** Stores the initial record. */
   open(waiting: Waiting): Promise<void>;
+  /** For an operation that started without a Kubernetes API. Does nothing if it has the lock. @throws UserError */
+  acquire(waiting: Waiting): Promise<void>;
+  /** Releases the lock before the operation takes the Kubernetes API away. Nothing is stored afterwards. */
+  release(): Promise<void>;
   /** The node's entry as the interrupted operation left it. */
   previous(node: string): NodeRecord | undefined;
   nodes(): readonly NodeRecord[];
@@ -35,6 +39,9 @@ export interface JournalOptions {
   /** Set when an operation is resumed. */
   readonly previous?: OperationRecord | undefined;
 }
+
+/** A new API server has no namespaces at first, and a restored etcd can contain a Lease that has yet to expire. */
+const lateLockSeconds = 120;
 
 export function openJournal(
   initial: OperationRecord,
@@ -81,6 +88,15 @@ export function openJournal(
     previous: (name) => previous?.nodes.find((node) => node.name === name),
     nodes: () => record.nodes,
     open: save,
+    acquire: async (waiting) => {
+      if (held !== undefined) return;
+      held = await retry(() => lock.acquire(holder, waiting), { pace, ...waiting }, lateLockSeconds);
+      await save(waiting);
+    },
+    release: async () => {
+      await held?.release({});
+      held = undefined;
+    },
     note,
     hold,
     write: async (node, change, waiting) => {

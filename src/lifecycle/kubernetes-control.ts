@@ -17,6 +17,14 @@ export interface ObjectName {
   readonly name: string;
 }
 
+export interface AdminKubeconfig {
+  /** Contains a private key. */
+  readonly text: string;
+  readonly server: string;
+  /** The cluster's endpoint, usually a virtual IP. */
+  readonly endpoint: string;
+}
+
 /** Changes the objects of the bootstrap manifests. It throws the same errors as `KubernetesControl`. */
 export interface ManifestControl {
   /** @returns undefined when there is no such object, or no such kind */
@@ -31,6 +39,8 @@ export interface ManifestControl {
 
 /** All methods throw a UserError `kubernetes_failed` or `kubernetes_unreachable`. */
 export interface KubernetesControl extends ManifestControl {
+  /** An admin's kubeconfig. Its server is the cluster's endpoint if that answers, and else a control plane node. */
+  kubeconfig(waiting: Waiting): Promise<AdminKubeconfig>;
   /** Cordons the node and adds our mark. An existing cordon without our mark isn't changed. */
   cordon(nodeName: string, mark: CordonMark, waiting: Waiting): Promise<"cordoned" | "cordoned-by-other">;
   /** Does nothing without our mark. */

@@ -1,8 +1,9 @@
 /** The progress of an operation. Step names and states are part of the result JSON, so don't rename them. */
-import type { Role } from "../cluster/cluster.ts";
+import type { Role, StageName } from "../cluster/cluster.ts";
 import type { GateFinding } from "../health/gate.ts";
 
 export type StepName =
+  | StageName
   | "apply"
   | "check"
   | "confirm"
@@ -68,6 +69,8 @@ export interface OperationProgress {
   /** Unix milliseconds. */
   readonly startedAt: number;
   readonly endedAt?: number;
+  /** For `bootstrap`: all selected stages. Each becomes one of `steps` when its turn comes. */
+  readonly stages?: readonly StageName[];
   /** Steps that belong to no single node. */
   readonly steps: readonly StepProgress[];
   /** In execution order. */

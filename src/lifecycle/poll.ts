@@ -42,18 +42,28 @@ export async function waitWhile(
 export const apiSeconds = 60;
 
 /** Retries an idempotent call while the Kubernetes API doesn't answer. */
-export async function retryKubernetes<T>(call: () => Promise<T>, timing: Timing): Promise<T> {
+export function retryKubernetes<T>(call: () => Promise<T>, timing: Timing): Promise<T> {
+  return retry(call, timing, apiSeconds, ({ code }) => code === "kubernetes_unreachable");
+}
+
+/** Retries an idempotent call while it throws a UserError. After the timeout, it throws the last one. */
+export async function retry<T>(
+  call: () => Promise<T>,
+  timing: Timing,
+  seconds: number,
+  isTemporary: (error: UserError) => boolean = () => true,
+): Promise<T> {
   let last: unknown;
   const attempt = async () => {
     try {
       return { value: await call() };
     } catch (error) {
-      if (!(error instanceof UserError) || error.code !== "kubernetes_unreachable") throw error;
+      if (!(error instanceof UserError) || !isTemporary(error)) throw error;
       last = error;
       return undefined;
     }
   };
-  const answer = await poll(attempt, timing, apiSeconds);
+  const answer = await poll(attempt, timing, seconds);
   if (answer === undefined) throw last;
   return answer.value;
 }

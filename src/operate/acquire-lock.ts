@@ -5,12 +5,15 @@ import type { OperateOptions, OperatePorts, OperationSpec } from "./operation-sp
 
 export type LockResult =
   | { readonly kind: "held"; readonly held: HeldLock }
-  /** The command needs no lock, or has `--without-lock` while the Kubernetes API is down. */
+  /** The command needs no lock, or may start without it while the Kubernetes API is down. */
   | { readonly kind: "without" }
   | { readonly kind: "refused"; readonly error: UserError };
 
 /** Half of the reusable workflow's job timeout. The other half is left for the operation. */
 const maxQueueSeconds = 3 * 3600;
+
+/** These commands are for a cluster without a Kubernetes API. They acquire the lock as soon as it has one. */
+const worksWithoutApi: ReadonlySet<OperationSpec["command"]["name"]> = new Set(["bootstrap"]);
 
 /** Queues behind other operations, but not behind a person's lock. @throws UserError `cancelled`, or as `onDequeued` */
 export async function acquireLock(
@@ -25,7 +28,7 @@ export async function acquireLock(
   const { error } = lock;
   if (error.code === "lock_held") return (await queueForLock(request, ports, options)) ?? lock;
   if (error.code !== "kubernetes_unreachable") return lock;
-  if (request.command.withoutLock) return { kind: "without" };
+  if (request.command.withoutLock || worksWithoutApi.has(request.command.name)) return { kind: "without" };
   const hint = "The lock needs the Kubernetes API. Add --without-lock if no one else is changing the cluster.";
   return { kind: "refused", error: new UserError(error.message, { code: error.code, hint, cause: error }) };
 }

@@ -33,7 +33,7 @@ export function chooseWorks(
   { diffs, evidence }: BoundPlan,
   observation: ClusterObservation,
 ): readonly ChosenWork[] {
-  if (command.name === "etcd snapshot" || command.name === "upgrade-k8s") return [];
+  if (!("nodes" in command || "node" in command)) return [];
   return chosen.map((node) => {
     const { name } = node;
     const known = { facts: factsIn(observation, name), diff: diffs.get(name), evidence: evidence.get(name) };
@@ -52,7 +52,7 @@ interface NodeInputs {
   readonly evidence: NodeEvidence | undefined;
 }
 
-type NodeCommand = Exclude<OperationCommand, { readonly name: "etcd snapshot" | "upgrade-k8s" }>;
+type NodeCommand = Extract<OperationCommand, { readonly nodes: unknown } | { readonly node: unknown }>;
 
 function chooseWork(command: NodeCommand, node: Node, cluster: Cluster, known: NodeInputs): NodeWork {
   const { facts, diff, evidence } = known;

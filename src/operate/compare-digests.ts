@@ -29,6 +29,7 @@ export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanD
   return differing(digestParts, now.parts).filter((part) => {
     const slash = part.indexOf("/");
     const [kind, node] = [part.slice(0, slash), part.slice(slash + 1)];
+    if (kind === "pending") return part in now.parts;
     return slash === -1 || kind === "desired" || kind === "place" || kind === "reboot" || !started.has(node);
   });
 }
@@ -54,6 +55,8 @@ const partTitles = new Map([
   ["secrets", "the secrets"],
   ["image", "the image"],
   ["kubernetes", "the Kubernetes components"],
+  ["stage", "the content"],
+  ["pending", "the state"],
   ["place", "the role or the address"],
   ["reboot", "the reboot mode"],
 ]);

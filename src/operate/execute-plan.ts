@@ -26,10 +26,11 @@ export interface OperationContext {
 
 export function openOperation(context: Omit<OperationContext, "progress">): OperationContext {
   const { plan, ports } = context;
-  const { redactor, findings, nodes } = plan.prepared;
+  const { redactor, findings, nodes, stages } = plan.prepared;
   const initial: OperationProgress = {
     ...headerOf(context),
     state: "running",
+    ...(stages && { stages: stages.map(({ name }) => name) }),
     steps: [],
     nodes: nodes.map(({ node: { name, role } }) => ({ name, role, state: "waiting", steps: [] })),
     findings,

@@ -13,10 +13,10 @@ interface Leftover {
   readonly needsOwner: boolean;
 }
 
-/** Adds a finding about the journal that came with the lock. An etcd snapshot has no nodes, and needs none. */
+/** Adds a finding about the journal that came with the lock. */
 export function gateUnfinished(plan: ExecutablePlan, found: OperationRecord | undefined): ExecutablePlan {
   const { prepared, intent } = plan;
-  if (found === undefined || found.nodes.length === 0 || intent.nodes.length === 0) return plan;
+  if (found === undefined || found.nodes.length === 0) return plan;
   const findings = [gateLeftovers(found, prepared.observation, intent), ...prepared.findings];
   return { ...plan, prepared: { ...prepared, findings } };
 }

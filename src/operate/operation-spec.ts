@@ -1,4 +1,5 @@
 /** The input, ports and result of an operation. */
+
 import type { OperationCommand } from "../chatops/command.ts";
 import type { Cluster, Node } from "../cluster/cluster.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
@@ -9,6 +10,8 @@ import type { PlanDigest } from "../diff/plan.ts";
 import type { GateFinding } from "../health/gate.ts";
 import type { ClusterObservation } from "../health/observation.ts";
 import type { ComponentProbe, ImageRegistry, KubernetesProbe, NodeProbe } from "../health/probes.ts";
+import type { KubeconfigFile } from "../lifecycle/bootstrap/plan-kubeconfig.ts";
+import type { PlannedStage } from "../lifecycle/bootstrap/stage.ts";
 import type { ClusterLock, LockHolder } from "../lifecycle/cluster-lock.ts";
 import type { KubernetesControl } from "../lifecycle/kubernetes-control.ts";
 import type { NodeControl } from "../lifecycle/node-control.ts";
@@ -55,6 +58,8 @@ export interface WriteAccess {
 export interface PreparePorts {
   readonly access: ReadAccess;
   readonly runner?: RunnerPlace;
+  /** Where `bootstrap` saves the kubeconfig. A workflow run saves none. */
+  readonly kubeconfigFile?: KubeconfigFile;
   readonly factory?: ImageFactory;
   /** As `PlanPorts.redactionKey`. */
   readonly redactionKey: Uint8Array;
@@ -71,6 +76,8 @@ export interface OperationPlan {
   readonly observation: ClusterObservation;
   /** In execution order, including nodes with nothing to do. */
   readonly nodes: readonly PreparedNode[];
+  /** `bootstrap` has these instead of nodes. */
+  readonly stages?: readonly PlannedStage[];
   /** Any error blocks the operation. */
   readonly findings: readonly GateFinding[];
   readonly redactor: Redactor;

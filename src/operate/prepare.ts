@@ -1,6 +1,8 @@
 /** Plans an operation and runs its gates. Read-only. */
+
 import type { OperationCommand } from "../chatops/command.ts";
 import { selectNodes } from "../chatops/select-nodes.ts";
+import { UserError } from "../errors.ts";
 import { unlessEtcdIsDown } from "../health/etcd-outage.ts";
 import { gateImages } from "../health/gates/gate-images.ts";
 import { gateKubernetesChange } from "../health/gates/gate-kubernetes.ts";
@@ -26,10 +28,15 @@ export async function prepare(
 ): Promise<ExecutablePlan> {
   const { command, cluster } = request;
   const { access, runner: _, ...planPorts } = ports;
+  requireClusterName(request);
   const revision = await openRevision(cluster, request.files, planPorts, signal);
   if (command.name === "upgrade-k8s") {
     const { prepareKubernetes } = await import("./prepare-kubernetes.ts");
     return prepareKubernetes({ ...request, command }, revision, ports, { signal });
+  }
+  if (command.name === "bootstrap") {
+    const { prepareBootstrap } = await import("./prepare-bootstrap.ts");
+    return prepareBootstrap({ ...request, command }, revision, ports, { signal });
   }
   const identified = revision.nodes;
   const nodes = identified.filter(isNode);
@@ -75,6 +82,14 @@ export async function prepare(
       return { state: "succeeded" };
     },
   };
+}
+
+function requireClusterName({ command, cluster }: OperationSpec): void {
+  if ("node" in command || !("confirm" in command) || command.confirm === cluster.name) return;
+  throw new UserError(`Nothing was changed: --confirm doesn't match the cluster's name, ${cluster.name}`, {
+    code: "confirmation_missing",
+    hint: "Check that this is the cluster you mean.",
+  });
 }
 
 function selectorsOf(command: OperationCommand): readonly string[] {

@@ -98,7 +98,7 @@ describe("parseCommand()", () => {
     { line: "/talos upgrde all", code: "command_unknown", at: "upgrde", nearest: "upgrade" },
     { line: "/talos DIFF", code: "command_unknown", at: "DIFF", nearest: "diff" },
     { line: "/talos kubernetes", code: "command_unknown", at: "kubernetes" },
-    { line: "/talos bootstrap", code: "command_unknown", at: "bootstrap" },
+    { line: "/talos provision", code: "command_unknown", at: "provision" },
     { line: "/talos etcd", code: "command_unknown", at: "etcd", nearest: "etcd status" },
     { line: "/talos etcd snapsot", code: "command_unknown", at: "etcd snapsot", nearest: "etcd snapshot" },
     { line: "/talos help aply", code: "command_unknown", at: "aply", nearest: "apply" },

@@ -1,6 +1,6 @@
 /** Generates valid commands for property tests. */
 import fc from "fast-check";
-import type { Command } from "../../src/chatops/command.ts";
+import { type Command, stageNames } from "../../src/chatops/command.ts";
 import { commandNames, commandTable } from "../../src/chatops/command-table.ts";
 import { formatCommand } from "../../src/chatops/format-command.ts";
 
@@ -82,6 +82,13 @@ const arbitraryPlain: fc.Arbitrary<Command> = fc.oneof(
   ),
   command("upgrade-k8s", { ...flags, ...noConsent, version }),
   command("etcd snapshot", { ...flags, ...noConsent, withoutLock: fc.constant(false) }),
+  command("bootstrap", {
+    ...flags,
+    ...noConsent,
+    withoutLock: fc.constant(false),
+    stages: fc.subarray([...stageNames]),
+    confirm: name,
+  }),
   command("rollback", { ...downtime, node: name }),
   confirmed("reset", {
     partitions: fc.uniqueArray(fc.constantFrom("STATE", "EPHEMERAL", "META", "u-local"), { minLength: 1 }),

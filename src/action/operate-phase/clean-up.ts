@@ -74,6 +74,9 @@ function markInterrupted(progress: SafeProgress, redactor: Redactor): SafeProgre
   const states: Partial<Record<NodeState, NodeState>> = { running: "failed", waiting: "not-started" };
   const current = progress.nodes.filter(({ state }) => state === "running").map(({ name }) => name);
   const when = current.length === 0 ? "" : ` while changing ${current.join(", ")}`;
+  const resumer = progress.stages ? "the command again" : "`continue`";
+  const failRunning = (steps: SafeProgress["steps"]): SafeProgress["steps"] =>
+    steps.map((step) => (step.state === "running" ? { ...step, state: "failed", endedAt } : step));
   return {
     ...progress,
     state: "cancelled",
@@ -81,12 +84,13 @@ function markInterrupted(progress: SafeProgress, redactor: Redactor): SafeProgre
     reason: {
       code: redactor.text("interrupted"),
       message: redactor.text(`The run was interrupted${when}`),
-      hint: redactor.text("Run `continue` to resume from the cluster's current state."),
+      hint: redactor.text(`Run ${resumer} to resume from the cluster's current state.`),
     },
+    steps: failRunning(progress.steps),
     nodes: progress.nodes.map((node) => ({
       ...node,
       state: states[node.state] ?? node.state,
-      steps: node.steps.map((step) => (step.state === "running" ? { ...step, state: "failed", endedAt } : step)),
+      steps: failRunning(node.steps),
     })),
   };
 }

@@ -6,7 +6,7 @@ import { shortDigest } from "../../chatops/format-command.ts";
 import type { OperationPlan } from "../../operate/operation-spec.ts";
 import { prepareOperation } from "../../operate.ts";
 import type { NextStep } from "../../report/operation/operation-plan.ts";
-import { describePreparation } from "../../report/operation/operation-plan.ts";
+import { describePreparation, hasWork } from "../../report/operation/operation-plan.ts";
 import type { ApprovalPolicy } from "../command/approval-policy.ts";
 import { choosePolicy, requireOwnReview, requireReviewers } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
@@ -69,10 +69,10 @@ async function admit(command: OperationCommand, number: number, context: Command
 }
 
 async function chooseNextStep(plan: OperationPlan, policy: ApprovalPolicy, repository: Repository): Promise<NextStep> {
-  const { command, digest, findings, nodes, redactor } = plan;
+  const { command, digest, findings, redactor } = plan;
   if (command.dryRun) return { kind: "dry-run" };
   if (findings.some(({ severity }) => severity === "error")) return { kind: "refused" };
-  if (nodes.length > 0 && nodes.every(({ unchanged }) => unchanged)) return { kind: "nothing-to-do" };
+  if (!hasWork(plan)) return { kind: "nothing-to-do" };
   redactor.allow(shortDigest(digest.value));
   if (policy.kind === "comment") return { kind: "comment-approval", plan: redactor.text(shortDigest(digest.value)) };
   if (policy.kind === "none") return { kind: "starts" };

@@ -7,6 +7,7 @@ import { createCallApi } from "./connection/call-api.ts";
 import { createCredentials } from "./connection/credentials.ts";
 import { type CallLimits, defaultLimits } from "./connection/send-request.ts";
 import { createControl } from "./control/create-control.ts";
+import { workingKubeconfig } from "./control/working-kubeconfig.ts";
 import { createClusterLock } from "./lock/create-cluster-lock.ts";
 import { createTimers, type Timers } from "./lock/lease-clock.ts";
 import { createProbe } from "./reading/create-probe.ts";
@@ -33,10 +34,11 @@ export interface KubernetesConnection {
 export function connectKubernetes(options: KubernetesOptions): KubernetesConnection {
   const { lockNamespace, now, timers = createTimers() } = options;
   const credentials = createCredentials(options.kubeconfig, options.servers);
-  const call = createCallApi(credentials, { ...defaultLimits, ...options.limits });
+  const limits = { ...defaultLimits, ...options.limits };
+  const call = createCallApi(credentials, limits);
   return {
     probe: createProbe(call),
-    control: createControl(call),
+    control: { ...createControl(call), kubeconfig: (waiting) => workingKubeconfig(credentials, limits, waiting) },
     lock: createClusterLock(call, { namespace: lockNamespace, now, timers }),
     close: credentials.close,
   };

@@ -1,6 +1,6 @@
 /** `continue`: shows the interrupted operation, asks for confirmation and resumes it. */
 import { openRevision } from "../../adapters/workspace/git.ts";
-import { riskOf } from "../../chatops/command-table.ts";
+import { nameToConfirm, riskOf } from "../../chatops/command-table.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { UserError } from "../../errors.ts";
 import type { OperationRecord } from "../../lifecycle/operation-record.ts";
@@ -9,7 +9,7 @@ import { watchLock } from "../../operate/watch-lock.ts";
 import { continueOperation } from "../../operate.ts";
 import { logText } from "../../report/text/plain-text.ts";
 import type { CommandCall, ExitCode } from "../io/command.ts";
-import { bareName, confirm } from "../io/confirm.ts";
+import { confirm } from "../io/confirm.ts";
 import type { Repository } from "../io/open-repository.ts";
 import { readCommand } from "../io/read-command.ts";
 import { executeWithProgress } from "../io/show-operation.ts";
@@ -29,15 +29,15 @@ export async function runContinue(call: CommandCall): Promise<ExitCode> {
   });
 }
 
-/** A destructive operation is always confirmed with the node's name. */
+/** A destructive operation is always confirmed with a name. */
 async function confirmRecord(call: CommandCall, record: OperationRecord): Promise<void> {
   const command = recordedCommand(record);
-  const question = riskOf(command) === "destroy" && "node" in command ? { name: bareName(command.node) } : {};
+  const question = riskOf(command) === "destroy" ? { name: nameToConfirm(command, record.cluster) } : {};
   if (!call.options.flag("yes")) return confirm(call, question);
   if (question.name === undefined) return;
   throw new UserError(`Nothing was changed: ${record.command} is destructive, so --yes is not enough to resume it`, {
     code: "confirmation_missing",
-    hint: "Run continue in a terminal and type the node's name, or run the original command again.",
+    hint: `Run continue in a terminal and type ${question.name}, or run the original command again.`,
   });
 }
 

@@ -1,6 +1,6 @@
 /** Runs a command that changes the cluster: plan, confirmation, progress, outcome. */
 import type { OperationCommand } from "../../chatops/command.ts";
-import { riskOf } from "../../chatops/command-table.ts";
+import { nameToConfirm } from "../../chatops/command-table.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
 import { UserError } from "../../errors.ts";
 import { operate, prepareOperation } from "../../operate.ts";
@@ -8,22 +8,22 @@ import { plannedJson } from "../../report/operation/operation-json.ts";
 import { hasWork } from "../../report/operation/operation-plan.ts";
 import { renderTerminalOperation } from "../../report/operation/render-terminal.ts";
 import type { CommandCall, ExitCode } from "../io/command.ts";
-import { bareName, confirm } from "../io/confirm.ts";
+import { confirm } from "../io/confirm.ts";
 import { type GivenCommand, readCommand } from "../io/read-command.ts";
 import { describeOperation, executeWithProgress } from "../io/show-operation.ts";
 import { type ClusterSession, requesterOf, withCluster } from "../io/with-cluster.ts";
 
 export async function runOperation(call: CommandCall, name: OperationCommand["name"]): Promise<ExitCode> {
   const given = readCommand(call, name);
-  requireNodeName(call, given);
+  requireName(call, given);
   return withCluster(call, given, (session) => planAndExecute(call, given, session));
 }
 
-function requireNodeName({ options }: CommandCall, given: GivenCommand): void {
+function requireName({ options }: CommandCall, given: GivenCommand): void {
   if (given.kind !== "unconfirmed" || !options.flag("yes")) return;
   throw new UserError(`Nothing was changed: ${given.problem.message}`, {
     code: "confirmation_missing",
-    hint: `Add --confirm ${bareName(given.command.node)}. --yes is not enough for a destructive command.`,
+    hint: `Add --confirm ${nameToConfirm(given.command, given.command.cluster ?? "<cluster>")}. --yes is not enough for a destructive command.`,
   });
 }
 
@@ -44,15 +44,14 @@ async function planAndExecute(call: CommandCall, given: GivenCommand, session: C
     if (plan.next.kind === "refused") return 1;
     return hasWork(plan) ? 2 : 0;
   }
-  await confirmCommand(call, given);
+  await confirmCommand(call, given, cluster.name);
   const approval = { digest: prepared.digest.value, parts: prepared.digest.parts };
   return executeWithProgress(call, (onOperation, signals) =>
     operate(spec, { ...ports, onOperation }, approval, signals),
   );
 }
 
-async function confirmCommand(call: CommandCall, given: GivenCommand): Promise<void> {
+async function confirmCommand(call: CommandCall, given: GivenCommand, cluster: string): Promise<void> {
   if (call.options.flag("yes")) return;
-  const isNamed = given.kind === "unconfirmed" && riskOf(given.command) === "destroy";
-  await confirm(call, isNamed ? { name: bareName(given.command.node) } : {});
+  await confirm(call, given.kind === "unconfirmed" ? { name: nameToConfirm(given.command, cluster) } : {});
 }

@@ -4,13 +4,8 @@ import { UserError } from "../../errors.ts";
 import type { CommandCall } from "./command.ts";
 
 export interface Question {
-  /** The node name to type. Default: "yes" or "y". */
+  /** The name to type. Default: "yes" or "y". */
   readonly name?: string;
-}
-
-/** Removes the `<cluster>/` prefix. */
-export function bareName(node: string): string {
-  return node.slice(node.indexOf("/") + 1);
 }
 
 /** @throws UserError `confirmation_missing` for any other answer, or without a terminal */

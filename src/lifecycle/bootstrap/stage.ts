@@ -1,5 +1,5 @@
 /** One stage of `bootstrap`. It is planned from the repository, and the cluster shows whether it is done. */
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster, StageName } from "../../cluster/cluster.ts";
 import type { RenderContext } from "../../config/open-render-context.ts";
 import type { SecretStore } from "../../config/secrets/secret-store.ts";
 import type { GateFinding } from "../../health/gate.ts";
@@ -16,6 +16,10 @@ export interface Stage {
   readonly graph?: readonly GraphEntry[];
   /** What the approval covers. Its hash is public, so it has no secret values. Running a stage must not change it. */
   readonly digestText: string;
+  /** The work that the live state calls for, by name. An approval covers it, but resuming accepts that it is gone. */
+  readonly pending?: Readonly<Record<string, string>>;
+  /** What the stage destroys. */
+  readonly consequences?: readonly string[];
   /** An error blocks the whole command, unless this stage is done. */
   readonly findings?: readonly GateFinding[];
   readonly timeoutSeconds: number;
@@ -26,6 +30,16 @@ export interface Stage {
   whyDone(view: StageView): Promise<string | undefined>;
   /** Must be safe to repeat after a kill. @returns the result: `12 namespaces applied` @throws UserError */
   run(turn: StageTurn): Promise<string>;
+}
+
+/** A stage as the approver sees it. */
+export interface PlannedStage {
+  readonly name: StageName;
+  /** What it does, or why it is skipped. */
+  readonly summary: string;
+  readonly unchanged: boolean;
+  readonly graph: readonly GraphEntry[];
+  readonly consequences: readonly string[];
 }
 
 export interface GraphEntry {

@@ -1,5 +1,5 @@
 /** Tells the approver what a destructive operation deletes or takes down. */
-import type { OperationCommand } from "../../chatops/command.ts";
+import type { DestroyCommand, OperationCommand } from "../../chatops/command.ts";
 import type { ClusterObservation, KubernetesPod, NodeFacts, ObservedNode } from "../../health/observation.ts";
 import { plural, shortList } from "../text/plain-text.ts";
 
@@ -19,9 +19,8 @@ export function describeConsequences(command: OperationCommand, observation: Clu
 }
 
 /** The consequences that follow from the command alone. */
-export function describeDestruction(
-  command: Extract<OperationCommand, { name: "reset" | "shutdown" }>,
-): readonly string[] {
+export function describeDestruction(command: DestroyCommand): readonly string[] {
+  if (command.name === "bootstrap") return ["Installing Talos overwrites a disk of each machine in maintenance mode."];
   const name = command.node.slice(command.node.indexOf("/") + 1);
   return command.name === "reset" ? wiped(command, name) : [`${name} stays off until you power it on again.`];
 }

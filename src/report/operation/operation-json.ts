@@ -1,5 +1,6 @@
 import type { Risk } from "../../chatops/command.ts";
 import type { GateFinding } from "../../health/gate.ts";
+import type { PlannedStage } from "../../lifecycle/bootstrap/stage.ts";
 import type { OperationProgress, OperationState, Reason, StepProgress } from "../../lifecycle/operation.ts";
 import type { KeptSnapshot } from "../../lifecycle/snapshot-store.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
@@ -30,6 +31,8 @@ export interface OperationResultJson extends OperationExtras {
   readonly reason?: Safe<Reason>;
   /** In execution order. */
   readonly nodes: readonly OperationNodeJson[];
+  /** The plan of `bootstrap`. `steps` has the outcome of each stage. */
+  readonly stages?: readonly Safe<PlannedStage>[];
   /** Steps that run once for the whole cluster. */
   readonly steps: readonly StepJson[];
   readonly findings: readonly Safe<GateFinding>[];
@@ -116,9 +119,9 @@ export function operationJson(
   };
 }
 
-function baseOf({ command, requester, risk, plan }: OperationPlanView) {
+function baseOf({ command, requester, risk, plan, stages }: OperationPlanView) {
   const { cluster, revision, digest } = plan;
-  const facts = { cluster, revision, command, risk, requester, digest };
+  const facts = { cluster, revision, command, risk, requester, digest, ...(stages && { stages }) };
   return { version: 1, kind: "operation", ...facts, plan: resultJson(plan) } as const;
 }
 

@@ -2,9 +2,11 @@ import type { OperationCommand, Risk } from "../../chatops/command.ts";
 import type { Node, Role } from "../../cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
+import type { PlannedStage } from "../../lifecycle/bootstrap/stage.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import type { SafePlan, SafeText } from "../../redaction/redacted.ts";
+import { plural } from "../text/plain-text.ts";
 import { describeConsequences } from "./describe-consequences.ts";
 
 /** The redacted plan that the approver sees. */
@@ -15,6 +17,7 @@ export interface OperationPlanView {
   readonly risk: Risk;
   /** In execution order. */
   readonly nodes: readonly Safe<PlannedNode>[];
+  readonly stages?: readonly Safe<PlannedStage>[];
   readonly findings: readonly Safe<GateFinding>[];
   /** What a destructive operation deletes or takes down. */
   readonly consequences: readonly SafeText[];
@@ -55,6 +58,7 @@ interface UnredactedPlan {
   readonly safe: SafePlan;
   readonly observation: ClusterObservation;
   readonly nodes: readonly (Omit<PlannedNode, "name" | "role"> & { readonly node: Node })[];
+  readonly stages?: readonly PlannedStage[];
   readonly findings: readonly GateFinding[];
   readonly redactor: Redactor;
 }
@@ -68,7 +72,7 @@ export interface CommandDetails {
 }
 
 export function describePreparation(
-  { redactor, safe, nodes, findings, command, observation }: UnredactedPlan,
+  { redactor, safe, nodes, stages, findings, command, observation }: UnredactedPlan,
   { commandText, requester, risk, next }: CommandDetails,
 ): OperationPlanView {
   const planned = nodes.map(({ node: { name, role }, summary, disruptive, unchanged }) => {
@@ -79,15 +83,21 @@ export function describePreparation(
     requester: redactor.text(requester),
     risk,
     nodes: redactor.data(planned),
+    ...(stages && { stages: redactor.data(stages) }),
     findings: redactor.data(findings),
-    consequences: describeConsequences(command, observation).map((line) => redactor.text(line)),
+    consequences: (stages?.flatMap((stage) => stage.consequences) ?? describeConsequences(command, observation)).map(
+      (line) => redactor.text(line),
+    ),
     plan: safe,
     next,
   };
 }
 
 /** `3 nodes, one at a time; 2 go down`. Undefined if no node changes. */
-export function describeScope({ nodes }: OperationPlanView): string | undefined {
+export function describeScope({ nodes, stages }: OperationPlanView): string | undefined {
+  if (stages && hasWork({ nodes, stages })) {
+    return `the whole cluster, in ${plural(stages.filter((stage) => !stage.unchanged).length, "stage")}`;
+  }
   const changing = nodes.filter((node) => !node.unchanged);
   if (changing.length === 0) return undefined;
   const down = changing.filter((node) => node.disruptive).length;
@@ -99,7 +109,10 @@ export function consequencesTitle({ risk }: OperationPlanView): string {
   return risk === "destroy" ? "This cannot be undone:" : "Consequences:";
 }
 
-/** An operation without nodes, such as a snapshot, always has work. */
-export function hasWork({ nodes }: { readonly nodes: readonly Pick<PlannedNode, "unchanged">[] }): boolean {
-  return nodes.length === 0 || nodes.some((node) => !node.unchanged);
+type Works = readonly { readonly unchanged: boolean }[];
+
+/** An operation without nodes or stages, such as a snapshot, always has work. */
+export function hasWork({ nodes, stages }: { readonly nodes: Works; readonly stages?: Works }): boolean {
+  const works = stages ?? nodes;
+  return works.length === 0 || works.some((work) => !work.unchanged);
 }

@@ -9,11 +9,21 @@ type Step = Safe<StepProgress>;
 
 /** @param before undefined for the first update */
 export function progressEvents(before: Progress | undefined, after: Progress): readonly string[] {
+  if (after.stages) return after.steps.flatMap((step, index) => stageEvents(before?.steps[index], step));
   const known = new Map((before?.nodes ?? []).map((node) => [node.name, node]));
   return [
     ...stepEvents("cluster", before?.steps ?? [], after.steps),
     ...after.nodes.flatMap((node) => nodeEvents(known.get(node.name), node)),
   ];
+}
+
+/** A stage can take minutes, so each new detail is an event. */
+function stageEvents(before: Step | undefined, step: Step): readonly string[] {
+  const { name, state, detail = "started" } = step;
+  if (before?.state === state && before.detail === step.detail) return [];
+  if (state === "running") return [`${name}: ${logLine(detail)}`];
+  if (state === "skipped") return [`${name}: nothing to do: ${logLine(detail)}`];
+  return [`${name}: ${state} after ${durationText(totalMs([step]))}`];
 }
 
 function nodeEvents(before: Safe<NodeProgress> | undefined, after: Safe<NodeProgress>): readonly string[] {

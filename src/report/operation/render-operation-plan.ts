@@ -1,4 +1,5 @@
 /** The comment that asks for approval of an operation. */
+
 import { composeDiffs } from "../plan/compose-diffs.ts";
 import { composeRemarks } from "../plan/compose-plan.ts";
 import { composeFindings } from "../render-findings.ts";
@@ -17,6 +18,7 @@ import {
 import { commentLimits, type PackLimits, type Piece, paginate, summaryLimits } from "../text/pack-pieces.ts";
 import { roleText } from "../text/plain-text.ts";
 import { consequencesTitle, describeScope, type OperationPlanView } from "./operation-plan.ts";
+import { composeStagePlan } from "./render-stages.ts";
 
 /** A long plan is split into several comments. */
 export function renderOperationPlan(operation: OperationPlanView, context: ReportContext): readonly string[] {
@@ -36,6 +38,7 @@ function render(operation: OperationPlanView, context: ReportContext, limits: Pa
     paragraph(introduction.join("\n\n"), "the introduction"),
     ...composeFindings(operation.findings),
     ...composeOrder(operation),
+    ...composeStagePlan(operation.stages ?? []),
     ...composeChanges(operation, context),
   ];
   return paginate(pieces, {

@@ -1,4 +1,5 @@
 /** The comment that shows an operation's progress. It is updated until the operation ends. */
+
 import type {
   NodeState,
   OperationProgress,
@@ -26,6 +27,7 @@ import { commentLimits, type Piece, paginate } from "../text/pack-pieces.ts";
 import { durationText, plural, visibleText } from "../text/plain-text.ts";
 import { composeTimeline } from "./compose-timeline.ts";
 import { totalMs } from "./progress-events.ts";
+import { composeStageProgress } from "./render-stages.ts";
 
 export interface ProgressContext extends ReportContext {
   /** Unix milliseconds. */
@@ -44,8 +46,9 @@ export function renderProgress(progress: Progress, context: ProgressContext): st
   const pieces = [
     paragraph(leadText(progress, context), "the introduction"),
     ...composeReason(progress),
-    ...composeClusterSteps(progress, context),
-    ...composeNow(progress, context),
+    ...(progress.stages
+      ? composeStageProgress(progress, context.now)
+      : [...composeClusterSteps(progress, context), ...composeNow(progress, context)]),
     ...composeTable(progress, context),
     ...composeReasons(progress),
     ...composeFindings(progress.findings),
@@ -170,11 +173,13 @@ function composeReasons({ nodes }: Progress): readonly Piece[] {
   });
 }
 
-const nextCommands: Partial<Record<OperationState, readonly string[]>> = {
-  failed: ["/talos status", "/talos continue"],
-  cancelled: ["/talos status", "/talos continue"],
-  succeeded: ["/talos status"],
-};
+function nextCommands({ state, reason, stages, command }: Progress): readonly string[] {
+  if (state === "succeeded" || reason?.code === "config_rejected") return ["/talos status"];
+  // `continue` needs the Kubernetes API, which the first stages don't have.
+  return state === "failed" || state === "cancelled"
+    ? ["/talos status", `/talos ${stages ? command : "continue"}`]
+    : [];
+}
 
 /** Shown once the operation has ended. */
 function composeEnd(progress: Progress, context: ProgressContext): readonly Piece[] {
@@ -186,9 +191,7 @@ function composeEnd(progress: Progress, context: ProgressContext): readonly Piec
     ...(timeline === ""
       ? []
       : [paragraph(`<details><summary>Timeline</summary>\n\n${timeline}\n</details>`, "the timeline")]),
-    ...suggestCommands(
-      progress.reason?.code === "config_rejected" ? ["/talos status"] : (nextCommands[progress.state] ?? []),
-    ),
+    ...suggestCommands(nextCommands(progress)),
   ];
 }
 

@@ -1,4 +1,5 @@
 /** An operation's plan and outcome for a terminal. */
+
 import type { NodeProgress, NodeState, OperationProgress, OperationState, Reason } from "../../lifecycle/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { footerText, terminalChanges } from "../plan/render-terminal.ts";
@@ -15,14 +16,15 @@ import {
 } from "../text/terminal.ts";
 import { consequencesTitle, describeScope, type OperationPlanView } from "./operation-plan.ts";
 import { totalMs } from "./progress-events.ts";
+import { stageCells, terminalStagePlan } from "./render-stages.ts";
 import { nodeStates } from "./terminal-progress.ts";
 
 export function renderTerminalOperation(operation: OperationPlanView, options: TerminalOptions): string {
-  const { command, plan, nodes, findings } = operation;
-  const scope = nodes.length === 0 ? "" : `: ${describeScope(operation) ?? "nothing to do"}`;
+  const { command, plan, nodes, stages, findings } = operation;
+  const scope = (stages ?? nodes).length === 0 ? "" : `: ${describeScope(operation) ?? "nothing to do"}`;
   return joinSections([
     paint(`${logText(command)} on ${logText(plan.cluster)}${scope}`, "bold", options),
-    orderTable(operation, options),
+    stages ? terminalStagePlan(stages, options) : orderTable(operation, options),
     ...terminalChanges(plan, options),
     ...terminalFindings(findings, options),
     consequenceText(operation, options),
@@ -63,7 +65,7 @@ export function renderTerminalResult(
   );
   return joinSections([
     titleText(progress, options),
-    alignColumns(nodes.map(nodeCells), options),
+    alignColumns(progress.stages ? stageCells(progress) : nodes.map(nodeCells), options),
     reason === undefined ? "" : reasonText(reason, options),
     ...terminalFindings(shown, options),
     ...nodes.map((node) => (node.reason?.hint === reason?.hint ? "" : nodeHint(node, options))),

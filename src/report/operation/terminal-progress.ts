@@ -1,9 +1,11 @@
 /** The live view of an operation. It is redrawn in place, so no line may be wider than the terminal. */
+
 import type { NodeProgress, NodeState, OperationProgress, StepProgress } from "../../lifecycle/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { durationText, logText } from "../text/plain-text.ts";
-import { type Cell, logLine, paint, type TerminalOptions } from "../text/terminal.ts";
+import { alignColumns, type Cell, logLine, paint, type TerminalOptions } from "../text/terminal.ts";
 import { totalMs } from "./progress-events.ts";
+import { stageCells } from "./render-stages.ts";
 
 export interface LiveViewOptions extends TerminalOptions {
   readonly height: number;
@@ -18,6 +20,7 @@ type Step = Safe<StepProgress>;
 export function terminalProgress(progress: Safe<OperationProgress>, options: LiveViewOptions): readonly string[] {
   const { command, cluster, startedAt, nodes, steps } = progress;
   const title = `${logText(command)} on ${logText(cluster)} · ${durationText(options.now - startedAt)}`;
+  if (progress.stages) return [paint(cut(title, options.width), "bold", options), ...stageLines(progress, options)];
   const width = Math.max(0, ...nodes.map(({ name }) => logText(name).length));
   const clusterLine = steps.length === 0 ? [] : [stepLine("cluster".padEnd(width), steps, options)];
   const room = Math.max(3, options.height - 2 - clusterLine.length);
@@ -28,6 +31,17 @@ export function terminalProgress(progress: Safe<OperationProgress>, options: Liv
       typeof line === "string" ? cut(line, options.width) : nodeLine(line, width, options),
     ),
   ];
+}
+
+/** If the terminal is too low, the current stage is the last line. */
+function stageLines(progress: Safe<OperationProgress>, options: LiveViewOptions): readonly string[] {
+  const rows = stageCells(progress, options.now);
+  const room = Math.max(1, options.height - 1);
+  return alignColumns(rows, { color: false })
+    .split("\n")
+    .map((line, index) => paint(cut(line, options.width), rows[index]?.[1]?.color, options))
+    .slice(0, Math.max(room, progress.steps.length))
+    .slice(-room);
 }
 
 /** Prefers failed and running nodes, then the next ones, then the most recently finished. */

@@ -363,6 +363,7 @@ function kubernetesControl(world: World, write: Write, read: Read): KubernetesCo
           if (one.cordon !== "other") one.cordon = undefined;
         }),
       ),
+    kubeconfig: () => read(() => ask(() => ({ text: "", server: "https://vip", endpoint: "https://vip" }))),
     podsOn: (name) =>
       read(() => ask(() => [...world.at(name).pods, ...componentPods(world.at(name), world.proxyImage)])),
     readObject: (name) => read(() => ask(() => world.objects.get(`${name.kind} ${name.name}`))),

@@ -14,6 +14,7 @@ export interface Server {
 }
 
 export interface Access {
+  readonly kubeconfig: string;
   /** The kubeconfig's own server comes first. */
   readonly servers: readonly Server[];
 }
@@ -32,7 +33,7 @@ export function createCredentials(kubeconfig: () => Promise<string>, servers: re
   let current: Promise<Access> | undefined;
   let latest: Access | undefined;
   const load = async () => {
-    latest = accessOf(parseKubeconfig(await kubeconfig()), servers);
+    latest = accessOf(await kubeconfig(), servers);
     return latest;
   };
   const access = () => {
@@ -55,9 +56,10 @@ export function createCredentials(kubeconfig: () => Promise<string>, servers: re
   };
 }
 
-function accessOf(kubeconfig: Kubeconfig, servers: readonly string[]): Access {
+function accessOf(text: string, servers: readonly string[]): Access {
+  const kubeconfig = parseKubeconfig(text);
   const urls = new Set([new URL(kubeconfig.server).href, ...servers.map(serverUrl)]);
-  return { servers: [...urls].map((url) => openServer(new URL(url), kubeconfig)) };
+  return { kubeconfig: text, servers: [...urls].map((url) => openServer(new URL(url), kubeconfig)) };
 }
 
 function openServer(url: URL, { authorities, certificate, key, serverName, token }: Kubeconfig): Server {

@@ -1,5 +1,5 @@
 /** Reads the current context of a kubeconfig. */
-import { parse } from "yaml";
+import { parse, stringify } from "yaml";
 import * as z from "zod/mini";
 import { UserError } from "../../../errors.ts";
 import { fixKeyLabel } from "../../../network.ts";
@@ -57,6 +57,13 @@ export function parseKubeconfig(source: string): Kubeconfig {
     token: user.token || undefined,
     serverName: cluster["tls-server-name"] || undefined,
   };
+}
+
+/** Keeps only the fields that we know, so a node can't make kubectl or helm run a program. */
+export function withServer(source: string, server: string): string {
+  const file = parseFile(source);
+  const clusters = file.clusters.map(({ name, cluster }) => ({ name, cluster: { ...cluster, server } }));
+  return stringify({ apiVersion: "v1", kind: "Config", ...file, clusters }, { lineWidth: 0, compat: "yaml-1.1" });
 }
 
 function parseFile(source: string): z.infer<typeof kubeconfigSchema> {

@@ -10,7 +10,7 @@ import { cordonAnnotation, readPod } from "../reading/create-probe.ts";
 import { evict } from "./evict.ts";
 import { createManifestControl } from "./manifests.ts";
 
-export function createControl(call: CallApi): KubernetesControl {
+export function createControl(call: CallApi): Omit<KubernetesControl, "kubeconfig"> {
   return {
     cordon: (node, mark, waiting) => attempt(`cordon ${node}`, () => cordon(call, node, mark, waiting)),
     uncordon: (node, waiting) => attempt(`uncordon ${node}`, () => uncordon(call, node, waiting)),

@@ -64,12 +64,15 @@ const controlPlaneLabel = "node-role.kubernetes.io/control-plane";
 /** Reduces Nodes, Pods and PodDisruptionBudgets to what gates and drains need. */
 function readNode({ metadata = {}, spec, status }: V1Node): KubernetesNode {
   const internalAddress = status?.addresses?.find(({ type }) => type === "InternalIP")?.address;
+  const ready = status?.conditions?.find(({ type }) => type === "Ready");
   const cordon = readCordonMark(metadata.annotations?.[cordonAnnotation]);
   return {
     name: expectPresent(metadata.name),
     ...(internalAddress === undefined ? {} : { internalAddress }),
     controlPlane: metadata.labels?.[controlPlaneLabel] !== undefined,
-    ready: status?.conditions?.some(({ type, status: is }) => type === "Ready" && is === "True") ?? false,
+    ready: ready?.status === "True",
+    // The condition's reason is always KubeletNotReady. The container runtime's reason is part of the message.
+    ...(ready?.status === "False" && ready.message?.includes("NetworkPluginNotReady") && { awaitsCni: true }),
     unschedulable: spec?.unschedulable ?? false,
     ...(cordon === undefined ? {} : { cordon }),
     kubeletVersion: status?.nodeInfo?.kubeletVersion ?? "",

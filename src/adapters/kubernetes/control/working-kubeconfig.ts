@@ -1,0 +1,36 @@
+import type { Waiting } from "../../../health/probes.ts";
+import type { AdminKubeconfig } from "../../../lifecycle/kubernetes-control.ts";
+import { attempt, Refusal } from "../connection/api-failure.ts";
+import { classifyAttempts, classifyCredentialFailure, type FailedAttempt } from "../connection/classify-failure.ts";
+import type { Credentials } from "../connection/credentials.ts";
+import { parseKubeconfig, withServer } from "../connection/parse-kubeconfig.ts";
+import { type CallLimits, sendRequest } from "../connection/send-request.ts";
+
+/** Returns a kubeconfig for the first server that accepts it. A virtual IP may exist only after the CNI is installed. */
+export function workingKubeconfig(
+  credentials: Credentials,
+  limits: CallLimits,
+  { signal }: Waiting,
+): Promise<AdminKubeconfig> {
+  return attempt("get a working kubeconfig", async () => {
+    const { kubeconfig, servers } = await credentials.access().catch((error: unknown) => {
+      throw classifyCredentialFailure(error);
+    });
+    const parsed = parseKubeconfig(kubeconfig);
+    const tries: FailedAttempt[] = [];
+    let refusal: Refusal | undefined;
+    for (const server of servers) {
+      const response = await sendRequest(server, probe, { limits, signal }).catch((error: unknown) => {
+        signal.throwIfAborted();
+        tries.push({ server, error });
+      });
+      const url = server === servers[0] ? parsed.server : server.url.origin;
+      if (response?.status === 200) return { text: withServer(kubeconfig, url), server: url, endpoint: parsed.server };
+      if (response) refusal = new Refusal(response);
+    }
+    throw refusal ?? classifyAttempts(tries, limits);
+  });
+}
+
+/** Unlike `/version`, this needs a valid certificate. */
+const probe = { path: "/api/v1/nodes", query: { limit: "1" } };

@@ -1,0 +1,23 @@
+import type { ClusterObservation } from "../../health/observation.ts";
+import { observeCluster } from "../../health/observe-cluster.ts";
+import { poll } from "../poll.ts";
+import type { StageTurn } from "./stage.ts";
+
+export interface Condition {
+  readonly isMet: boolean;
+  /** What was observed. */
+  readonly text: string;
+}
+
+/** Observes the cluster until the condition is met or the stage's deadline has passed. @returns the last text */
+export async function awaitCluster(
+  check: (observation: ClusterObservation) => Condition,
+  turn: StageTurn,
+): Promise<string> {
+  const attempt = async () => {
+    const { isMet, text } = check(await observeCluster(turn.nodes, turn.ports.probes, turn));
+    turn.detail(text);
+    return isMet ? text : undefined;
+  };
+  return (await poll(attempt, turn, Infinity)) ?? "";
+}

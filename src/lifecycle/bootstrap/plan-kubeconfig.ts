@@ -1,0 +1,37 @@
+/** The stage `kubeconfig` waits until the Kubernetes API accepts a kubeconfig, and saves it. */
+import type { UserError } from "../../errors.ts";
+import type { Waiting } from "../../health/probes.ts";
+import type { AdminKubeconfig } from "../kubernetes-control.ts";
+import { retry } from "../poll.ts";
+import type { Stage, StageSource } from "./stage.ts";
+
+/** The user's own kubeconfig. Both methods throw a UserError if the file is invalid. */
+export interface KubeconfigFile {
+  readonly path: string;
+  /** Whether it has a valid certificate for this cluster, and the best server that answers now. */
+  isCurrent(waiting: Waiting): Promise<boolean>;
+  /** @returns what was saved where */
+  save(kubeconfig: AdminKubeconfig): Promise<string>;
+}
+
+export function planKubeconfig({ cluster }: StageSource, file: KubeconfigFile | undefined): Stage {
+  const unsaved = "the Kubernetes API answers; a workflow run saves no kubeconfig";
+  return {
+    summary: file ? `save an admin's kubeconfig in ${file.path}` : "wait for the Kubernetes API",
+    digestText: file?.path ?? "",
+    timeoutSeconds: cluster.operations.rebootSeconds,
+    async whyDone({ observation, signal }) {
+      if (observation.kubernetes.kind !== "read") return undefined;
+      if (file === undefined) return unsaved;
+      return (await file.isCurrent({ signal })) ? `${file.path} is up to date` : undefined;
+    },
+    async run(turn) {
+      const show = ({ message }: UserError) => {
+        turn.detail(message);
+        return true;
+      };
+      const kubeconfig = await retry(() => turn.ports.kubernetesControl.kubeconfig(turn), turn, Infinity, show);
+      return file ? file.save(kubeconfig) : unsaved;
+    },
+  };
+}

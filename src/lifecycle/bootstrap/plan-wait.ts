@@ -1,0 +1,33 @@
+/** The stage `wait` ends when all nodes are registered. They can't be Ready before a later stage installs the CNI. */
+import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { awaitCluster, type Condition } from "./await-cluster.ts";
+import type { Stage, StageSource } from "./stage.ts";
+
+export function planWait({ cluster }: StageSource): Stage {
+  return {
+    summary: "wait until all nodes are registered in Kubernetes",
+    digestText: "",
+    timeoutSeconds: cluster.operations.rebootSeconds,
+    whyDone: async ({ observation }) => {
+      const { isMet, text } = areRegistered(observation);
+      return isMet ? text : undefined;
+    },
+    run: (turn) => awaitCluster(areRegistered, turn),
+  };
+}
+
+function areRegistered({ nodes, kubernetes }: ClusterObservation): Condition {
+  if (kubernetes.kind === "problem") return { isMet: false, text: kubernetes.problem.message };
+  const byState = Map.groupBy(nodes, (observed) => {
+    const found = findKubernetesNode(observed, kubernetes);
+    // The Node object of a wiped machine can still exist.
+    if (found === undefined || observed.reading.kind === "maintenance") return "not registered";
+    if (found.ready) return "Ready";
+    return found.awaitsCni ? "registered, no CNI yet" : "registered, but not Ready";
+  });
+  return {
+    isMet: !byState.has("not registered") && !byState.has("registered, but not Ready"),
+    text: [...byState].map(([state, group]) => `${group.map(({ node }) => node.name).join(", ")}: ${state}`).join("; "),
+  };
+}

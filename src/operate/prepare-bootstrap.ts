@@ -1,0 +1,97 @@
+/** Plans the selected stages of `bootstrap`. All files and secrets are read before the first machine changes. */
+import { type StageName, stageNames } from "../chatops/command.ts";
+import type { SecretStore } from "../config/secrets/secret-store.ts";
+import { UserError } from "../errors.ts";
+import type { GateFinding } from "../health/gate.ts";
+import { gateRole } from "../health/gates/gate-access.ts";
+import type { ClusterObservation } from "../health/observation.ts";
+import { observeCluster, publicTokens } from "../health/observe-cluster.ts";
+import type { Waiting } from "../health/probes.ts";
+import { planKubeconfig } from "../lifecycle/bootstrap/plan-kubeconfig.ts";
+import { planWait } from "../lifecycle/bootstrap/plan-wait.ts";
+import { needsApi, runStages, type SelectedStage } from "../lifecycle/bootstrap/run-stages.ts";
+import type { PlannedStage, Stage, StageSource } from "../lifecycle/bootstrap/stage.ts";
+import type { Revision } from "../plan/open-revision.ts";
+import type { Redactor } from "../redaction/create-redactor.ts";
+import { bind, bindParts } from "./bind-plan.ts";
+import { type ExecutablePlan, intentOf, isNode, toPrepared } from "./executable-plan.ts";
+import { gateUnidentified } from "./gate-plan.ts";
+import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
+
+type BootstrapSpec = OperationSpec & { readonly command: { readonly name: "bootstrap" } };
+
+export async function prepareBootstrap(
+  spec: BootstrapSpec,
+  revision: Revision,
+  ports: PreparePorts,
+  { signal }: Waiting,
+): Promise<ExecutablePlan> {
+  const { command, cluster } = spec;
+  const { access } = ports;
+  const nodes = revision.nodes.filter(isNode);
+  const bound = bind(spec, nodes, ports);
+  const observation = await observeCluster(nodes, access, { signal, concurrency: ports.concurrency });
+  const stores = access.stores.map((store) => withRedaction(store, bound.redactor));
+  const source: StageSource = { cluster, context: revision.context, stores };
+  const planners: Partial<Record<StageName, () => Stage | Promise<Stage>>> = {
+    kubeconfig: () => planKubeconfig(source, ports.kubeconfigFile),
+    wait: () => planWait(source),
+  };
+  const stages: SelectedStage[] = [];
+  for (const name of command.stages.length === 0 ? stageNames : command.stages) {
+    const stage = await planners[name]?.();
+    if (stage === undefined) continue;
+    const done = await stage.whyDone({ observation, probes: access, signal }).catch(ignoreKubernetesError);
+    stages.push({ name, stage, done });
+  }
+  const pending = stages.filter(({ done }) => done === undefined);
+  const findings = [
+    ...gateUnidentified(revision.nodes),
+    ...gateRole(observation.access, "bootstrap"),
+    ...gateFirstStage(pending[0]?.name, observation),
+    ...pending.flatMap(({ stage }) => stage.findings ?? []),
+  ];
+  for (const token of publicTokens(observation)) bound.redactor.allow(token);
+  const prepared = toPrepared(command, bindParts(bound, stages.flatMap(partsOf)), { observation, works: [], findings });
+  return {
+    prepared: { ...prepared, stages: stages.map(describeStage) },
+    intent: intentOf(command, []),
+    nodes,
+    own: undefined,
+    changeNodes: (execution) => runStages(stages, execution),
+  };
+}
+
+function withRedaction(store: SecretStore, redactor: Redactor): SecretStore {
+  return {
+    ...store,
+    async read(references, waiting) {
+      const lookups = await store.read(references, waiting);
+      for (const lookup of lookups) if (lookup.kind === "found") redactor.learnValue(lookup.value);
+      return lookups;
+    },
+  };
+}
+
+/** There may be no Kubernetes API yet. The stage is asked again before it runs. */
+function ignoreKubernetesError(error: unknown): undefined {
+  if (error instanceof UserError && error.code.startsWith("kubernetes_")) return undefined;
+  throw error;
+}
+
+function gateFirstStage(name: StageName | undefined, { kubernetes }: ClusterObservation): readonly GateFinding[] {
+  if (name === undefined || !needsApi(name) || kubernetes.kind === "read") return [];
+  const message = `The stage ${name} needs the Kubernetes API`;
+  const hint = "Run the earlier stages too.";
+  return [{ code: "kubernetes_unreadable", severity: "error", message, evidence: [kubernetes.problem.message], hint }];
+}
+
+function partsOf({ name, stage }: SelectedStage): readonly (readonly [string, string])[] {
+  const pending = Object.entries(stage.pending ?? {}).map(([key, text]) => [`pending/${key}`, text] as const);
+  return [[`stage/${name}`, stage.digestText], ...pending];
+}
+
+function describeStage({ name, stage: { summary, graph = [], consequences = [] }, done }: SelectedStage): PlannedStage {
+  if (done === undefined) return { name, summary, unchanged: false, graph, consequences };
+  return { name, summary: done, unchanged: true, graph: [], consequences: [] };
+}

@@ -1,0 +1,105 @@
+/** The plan and the progress of `bootstrap`, with one line per stage. */
+import type { GraphEntry, PlannedStage } from "../../lifecycle/bootstrap/stage.ts";
+import type { OperationProgress } from "../../lifecycle/operation.ts";
+import type { Safe } from "../../redaction/redact-data.ts";
+import { codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
+import { codeBlock, paragraph, tablePieces } from "../text/markdown.ts";
+import type { Piece } from "../text/pack-pieces.ts";
+import { durationText } from "../text/plain-text.ts";
+import { alignColumns, type Cell, logLine, type TerminalOptions } from "../text/terminal.ts";
+import { totalMs } from "./progress-events.ts";
+
+type Stages = readonly Safe<PlannedStage>[];
+type Graph = readonly Safe<GraphEntry>[];
+
+export function composeStagePlan(stages: Stages): readonly Piece[] {
+  const rows = stages.map((stage) => [
+    numberOf(stage, stages),
+    codeSpan(stage.name),
+    `${stage.unchanged ? "🟢" : "🟡"} ${escapeMarkdown(stage.summary)}`,
+  ]);
+  const graphs = withGraph(stages).map(({ name, graph }) =>
+    paragraph(`Order of ${codeSpan(name)}:\n\n${codeBlock(flowchart(graph), "mermaid")}`, `the order of ${name}`),
+  );
+  return [...tablePieces(["", "Stage", "Action"], rows), ...graphs];
+}
+
+export function terminalStagePlan(stages: Stages, options: TerminalOptions): string {
+  const rows = stages.map((stage): readonly Cell[] => [
+    { text: numberOf(stage, stages) },
+    { text: stage.name },
+    { text: logLine(stage.summary), color: stage.unchanged ? "dim" : undefined },
+  ]);
+  const trees = withGraph(stages).map(({ name, graph }) => [`Order of ${name}:`, ...treeLines(graph)].join("\n  "));
+  return [alignColumns(rows, options), ...trees].join("\n\n");
+}
+
+function numberOf(stage: Stages[number], stages: Stages): string {
+  return stage.unchanged ? "–" : String(stages.filter(({ unchanged }) => !unchanged).indexOf(stage) + 1);
+}
+
+const withGraph = (stages: Stages) => stages.filter(({ graph }) => graph.length > 0);
+
+/** Names come from the pull request, so they appear only in labels, without Mermaid's syntax. */
+function flowchart(graph: Graph): string {
+  const idOf = (name: string) => `n${graph.findIndex((entry) => entry.name === name)}`;
+  const labels = graph.map(({ name }) => `${idOf(name)}["${name.replace(/[^\w./-]/g, "_")}"]`);
+  const arrows = graph.flatMap(({ name, needs }) => needs.map((need) => `${idOf(need)} --> ${idOf(name)}`));
+  return ["flowchart TD", ...labels, ...arrows].join("\n  ");
+}
+
+/** Each entry appears once, below the last entry that it waits for. */
+function treeLines(graph: Graph, parent?: Graph[number]): readonly string[] {
+  const children = graph.filter(
+    ({ needs }, index) => graph.slice(0, index).findLast(({ name }) => needs.includes(name)) === parent,
+  );
+  return children.flatMap((entry) => {
+    const [branch, indent] =
+      parent === undefined ? ["", ""] : entry === children.at(-1) ? ["└─ ", "   "] : ["├─ ", "│  "];
+    const others = entry.needs.filter((need) => need !== parent?.name).join(", ");
+    const text = logLine(others === "" ? entry.name : `${entry.name} (also needs ${others})`);
+    return [`${branch}${text}`, ...treeLines(graph, entry).map((line) => `${indent}${line}`)];
+  });
+}
+
+export function composeStageProgress(progress: Safe<OperationProgress>, now: number): readonly Piece[] {
+  const rows = describeStages(progress, now).map(({ name, state, time, detail }) => [
+    codeSpan(name),
+    `${state.icon} ${state.text}`,
+    time,
+    escapeMarkdown(detail),
+  ]);
+  return tablePieces(["Stage", "State", "Time", "Detail"], rows);
+}
+
+export function stageCells(progress: Safe<OperationProgress>, now?: number): readonly (readonly Cell[])[] {
+  return describeStages(progress, now).map(({ name, state, time, detail }) => [
+    { text: name },
+    state,
+    { text: time },
+    { text: logLine(detail) },
+  ]);
+}
+
+const states = {
+  waiting: { icon: "⏳", text: "waiting", color: "dim" },
+  running: { icon: "🔄", text: "running", color: "cyan" },
+  done: { icon: "✅", text: "done", color: "green" },
+  skipped: { icon: "🟢", text: "nothing to do", color: "green" },
+  failed: { icon: "❌", text: "failed", color: "red" },
+  "not-started": { icon: "⬜", text: "not started", color: "yellow" },
+} as const;
+
+/** A stage that ran twice has one line. */
+function describeStages({ stages = [], steps, state }: Safe<OperationProgress>, now: number | undefined) {
+  return stages.map((name) => {
+    const own = steps.filter((step) => step.name === name);
+    const last = own.at(-1);
+    return {
+      name,
+      state: states[last?.state ?? (state === "running" ? "waiting" : "not-started")],
+      time: last === undefined || last.state === "skipped" ? "" : durationText(totalMs(own, now)),
+      detail: last?.detail ?? "",
+    };
+  });
+}
