@@ -66,7 +66,7 @@ export function presentIssue(place: RepositoryContext, issue: Issue): ApiIssue {
         html_url: webAddress,
         diff_url: `${webAddress}.diff`,
         patch_url: `${webAddress}.patch`,
-        merged_at: null,
+        merged_at: issue.pull.merge ? issue.closedAt : null,
       },
     }),
   };

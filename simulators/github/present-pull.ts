@@ -5,9 +5,25 @@ import { presentRepository } from "./present-repository.ts";
 import type { Issue, Pull, Repository } from "./state.ts";
 
 export function presentPull(place: RepositoryContext, issue: Issue, pull: Pull) {
+  return {
+    ...presentListedPull(place, issue, pull),
+    merged: pull.merge !== undefined,
+    merged_by: pull.merge ? presentUser(pull.merge.by, place.apiUrl) : null,
+    // GitHub computes these later.
+    mergeable: null,
+    rebaseable: null,
+    mergeable_state: "unknown",
+    maintainer_can_modify: false,
+    comments: issue.comments.length,
+    review_comments: 0,
+    ...countChanges(place.repository, pull),
+  };
+}
+
+/** A list doesn't say who merged. */
+export function presentListedPull(place: RepositoryContext, issue: Issue, pull: Pull) {
   const { title, body, number, state, user, createdAt, updatedAt, closedAt, locked } = issue;
   const { repository, apiUrl } = place;
-  const closed = pull.merged ? closedAt : null;
   const head = pull.headRepository;
   return {
     id: pull.id,
@@ -32,18 +48,8 @@ export function presentPull(place: RepositoryContext, issue: Issue, pull: Pull) 
     closed_at: closedAt,
     author_association: associationOf(repository, user),
     auto_merge: null,
-    merged: pull.merged,
-    merged_at: closed,
-    merged_by: null,
-    merge_commit_sha: null,
-    // GitHub computes these later.
-    mergeable: null,
-    rebaseable: null,
-    mergeable_state: "unknown",
-    maintainer_can_modify: false,
-    comments: issue.comments.length,
-    review_comments: 0,
-    ...countChanges(repository, pull),
+    merged_at: pull.merge ? closedAt : null,
+    merge_commit_sha: pull.merge?.sha ?? null,
     head: {
       label: `${pull.headOwner.login}:${pull.headRef}`,
       ref: pull.headRef,

@@ -5,7 +5,7 @@ import type { FileTree } from "./git-objects.ts";
 import { movePulls } from "./issues.ts";
 import { repositoryUrl } from "./present.ts";
 import { presentCheckSuite } from "./present-check-run.ts";
-import type { App, Repository, State, User } from "./state.ts";
+import type { Activity, App, Repository, State, User } from "./state.ts";
 
 export interface Push {
   readonly branch: string;
@@ -23,6 +23,17 @@ export function pushCommit(state: State, repository: Repository, { branch, files
   const kept = Object.entries(merged).flatMap(([path, file]) => (file === null ? [] : [[path, file] as const]));
   const commit = { parents: [parent], message, time: Math.floor(state.now().getTime() / 1000) };
   const sha = repository.objects.commit(Object.fromEntries(kept), commit);
+  moveBranch(state, repository, { branch, sha, sender, type: known === undefined ? "branch_creation" : "push" });
+  return sha;
+}
+
+export function moveBranch(
+  state: State,
+  repository: Repository,
+  move: Pick<Push, "branch" | "sender"> & Pick<Activity, "type"> & { readonly sha: string },
+): void {
+  const { branch, sha, sender, type } = move;
+  const known = repository.branches.get(branch);
   repository.branches.set(branch, sha);
   repository.activity.unshift({
     id: state.nextId(),
@@ -30,7 +41,7 @@ export function pushCommit(state: State, repository: Repository, { branch, files
     after: sha,
     ref: `refs/heads/${branch}`,
     timestamp: state.now().toISOString(),
-    type: known === undefined ? "branch_creation" : "push",
+    type,
     actor: sender,
   });
   const before = known ?? "";
@@ -42,7 +53,6 @@ export function pushCommit(state: State, repository: Repository, { branch, files
   });
   for (const app of state.apps.values()) requestSuite(state, { repository, app, sha, sender });
   movePulls(state, repository, { branch, before, after: sha, sender });
-  return sha;
 }
 
 /** Every App that can write checks gets this event, even without a subscription. */

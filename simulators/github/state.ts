@@ -69,7 +69,7 @@ export interface Activity {
   /** `refs/heads/main` */
   readonly ref: string;
   readonly timestamp: string;
-  readonly type: "push" | "branch_creation";
+  readonly type: "push" | "branch_creation" | "pr_merge";
   readonly actor: User;
 }
 
@@ -118,7 +118,8 @@ export interface Pull {
   headSha: string;
   readonly baseRef: string;
   draft: boolean;
-  merged: boolean;
+  /** `commits` are those that the merge added to the base branch. */
+  merge?: { readonly by: User; readonly sha: string; readonly commits: readonly string[] };
 }
 
 export interface Comment {

@@ -12,6 +12,7 @@ export const gitRoutes: readonly Route[] = [
   { method: "GET", path: "/repos/:owner/:repo/git/trees/:sha", needs, handle: readTree },
   { method: "GET", path: "/repos/:owner/:repo/git/blobs/:sha", needs, handle: readBlob },
   { method: "GET", path: "/repos/:owner/:repo/compare/*basehead", needs, handle: compare },
+  { method: "GET", path: "/repos/:owner/:repo/commits", needs, handle: listCommits },
 ];
 
 function readRef(call: Call): Answer {
@@ -93,6 +94,23 @@ function compare(call: Call): Answer {
       files: presentChanges(place, mergeBase, after[0] ?? ""),
     },
   };
+}
+
+/** Like `git log -- path`: a merge that took the path from one parent is skipped, and so is its other parent. */
+function listCommits(call: Call): Answer {
+  const repository = repositoryOf(call);
+  const { objects } = repository;
+  const path = call.query.get("path");
+  const contentAt = (sha: string) =>
+    path ? objects.walk(objects.commits.get(sha)?.tree ?? "").find((item) => item.path === path)?.sha : sha;
+  const reached = new Set([resolve(repository, call.query.get("sha") ?? repository.defaultBranch)]);
+  const listed = [...objects.commits.values()].toReversed().filter(({ sha, parents }) => {
+    if (!reached.has(sha)) return false;
+    const same = parents.find((parent) => contentAt(parent) === contentAt(sha));
+    for (const parent of same ? [same] : parents) reached.add(parent);
+    return same === undefined && (parents.length > 0 || contentAt(sha) !== undefined);
+  });
+  return { list: listed.map(({ sha }) => presentCommit({ apiUrl: call.apiUrl, repository }, sha)) };
 }
 
 function resolve(repository: Repository, name: string): string {

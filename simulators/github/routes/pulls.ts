@@ -1,5 +1,5 @@
 import { presentChanges } from "../present-commit.ts";
-import { presentPull } from "../present-pull.ts";
+import { presentListedPull, presentPull } from "../present-pull.ts";
 import { type Answer, type Call, issueOf, Refusal, type Route, repositoryOf } from "../route.ts";
 import type { Issue, Pull } from "../state.ts";
 
@@ -8,6 +8,7 @@ const needs = ["pull_requests=read"];
 export const pullRoutes: readonly Route[] = [
   { method: "GET", path: "/repos/:owner/:repo/pulls/:number", needs, handle: readPull },
   { method: "GET", path: "/repos/:owner/:repo/pulls/:number/files", needs, handle: listFiles },
+  { method: "GET", path: "/repos/:owner/:repo/commits/:sha/pulls", needs, handle: listMergedPulls },
 ];
 
 function pullOf(call: Call): Issue & { readonly pull: Pull } {
@@ -29,4 +30,14 @@ function listFiles(call: Call): Answer {
   const base = objects.history(branches.get(pull.baseRef) ?? "");
   const parted = objects.history(pull.headSha).find((sha) => base.includes(sha)) ?? "";
   return { list: presentChanges({ apiUrl: call.apiUrl, repository }, parted, pull.headSha) };
+}
+
+/** Only for commits on the default branch. For others, GitHub also lists open pull requests. */
+function listMergedPulls(call: Call): Answer {
+  const place = { apiUrl: call.apiUrl, repository: repositoryOf(call) };
+  const sha = call.parameters["sha"] ?? "";
+  const list = [...place.repository.issues.values()].flatMap((issue) =>
+    issue.pull?.merge?.commits.includes(sha) ? [presentListedPull(place, issue, issue.pull)] : [],
+  );
+  return { list };
 }

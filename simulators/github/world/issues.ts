@@ -1,7 +1,8 @@
-/** User actions: open, comment on, label and close issues and pull requests. */
+/** User actions: open, comment on, label, merge and close issues and pull requests. */
 import { findOrAddUser } from "../accounts.ts";
 import { addComment, deleteComment, editComment, threadOf } from "../comments.ts";
 import { addLabel, openIssue, removeLabel, setIssueState, threadOfIssue } from "../issues.ts";
+import { type MergeMethod, mergePull } from "../merges.ts";
 import type { App, Comment, Issue, Repository, State } from "../state.ts";
 
 export interface IssueActions {
@@ -17,6 +18,8 @@ export interface IssueActions {
     repository: Repository,
     issue: { readonly author: string; readonly title: string; readonly body?: string },
   ): Issue;
+  /** @returns the new head of the base branch. @throws Error if both branches changed the same file */
+  mergePullRequest(issue: Issue, person: string, method?: MergeMethod): string;
   closePullRequest(issue: Issue, person: string): void;
   reopenPullRequest(issue: Issue, person: string): void;
   comment(issue: Issue, comment: { readonly author: string; readonly body: string; readonly app?: App }): Comment;
@@ -40,11 +43,13 @@ export function issueActions(state: State): IssueActions {
         user: user(author),
         title,
         body,
-        pull: { ...pull, draft: false, merged: false },
+        pull: { ...pull, draft: false },
       });
     },
     openIssue: (repository, { author, title, body = "" }) =>
       openIssue(state, repository, { user: user(author), title, body }),
+    mergePullRequest: (issue, person, method = "merge") =>
+      mergePull(state, threadOfIssue(state, issue), method, user(person)),
     closePullRequest: (issue, person) =>
       setIssueState(state, threadOfIssue(state, issue), { to: "closed", sender: user(person) }),
     reopenPullRequest: (issue, person) =>
