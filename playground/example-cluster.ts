@@ -35,6 +35,8 @@ export interface ExampleOptions {
   /** Scheme of the secret references. Default: `ak`. */
   readonly scheme?: string;
   readonly drift?: Readonly<Record<string, Drift>>;
+  /** Starts all nodes as empty machines in maintenance mode. */
+  readonly empty?: boolean;
   /** Speed of the simulated clock. Default: 1. */
   readonly speed?: number;
   /** Default: the system clock. */
@@ -56,13 +58,12 @@ export async function startExampleCluster(options: ExampleOptions): Promise<Exam
   const cluster = chooseCluster(await readSettings(files, { signal }), {});
   const stores = [createFileStore({ directory: secrets, scheme })];
   const desired = await desireAll(cluster, files, stores, signal);
-  const nodes = desired.map((node) => simulate(node, drift[node.node.name] ?? {}));
-  return {
-    cluster,
-    files,
-    stores,
-    simulated: await startSimulatedCluster({ name: cluster.name, nodes, speed, clock }),
-  };
+  const nodes = desired.map((node) => ({
+    ...simulate(node, drift[node.node.name] ?? {}),
+    maintenance: options.empty ?? false,
+  }));
+  const simulated = await startSimulatedCluster({ name: cluster.name, nodes, speed, clock });
+  return { cluster: { ...cluster, maintenanceAddresses: simulated.maintenanceAddresses }, files, stores, simulated };
 }
 
 async function desireAll(

@@ -65,6 +65,7 @@ export async function openCluster(
       liveNodes: talos.liveNodes,
       stores,
       nodes: talos.nodes,
+      machines: talos.machines,
       kubernetes: kubernetes.probe,
       registry,
       storedSnapshots,
@@ -106,9 +107,12 @@ export async function openStores(cluster: Cluster, options: ClusterOptions): Pro
   }));
 }
 
-export async function openTalos({ context }: Cluster, { talosconfig }: ClusterOptions): Promise<TalosConnection> {
+export async function openTalos(
+  { context, maintenanceAddresses }: Cluster,
+  { talosconfig }: ClusterOptions,
+): Promise<TalosConnection> {
   const { connectTalos } = await import("./adapters/talos/connect-talos.ts");
-  return connectTalos({ talosconfig, context, now: () => new Date() });
+  return connectTalos({ talosconfig, context, maintenanceAddresses, now: () => new Date() });
 }
 
 async function connect(cluster: Cluster, nodes: readonly Node[], options: ClusterOptions) {

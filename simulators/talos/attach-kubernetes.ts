@@ -1,6 +1,8 @@
 /** Connects the simulated Talos machines to a simulated Kubernetes. */
+
 import type { Clock } from "../clock.ts";
 import { drainSelf } from "../kubernetes/controllers/drain-self.ts";
+import { seedCluster } from "../kubernetes/seed-cluster.ts";
 import type { SimulatedKubernetes } from "../kubernetes/simulated-kubernetes.ts";
 import { type KubernetesOptions, startSimulatedKubernetes } from "../kubernetes/start-simulated-kubernetes.ts";
 import { followKubeletImage } from "./lifecycle/kubelet-service.ts";
@@ -38,7 +40,14 @@ export async function attachKubernetes(
   });
   for (const machine of view.machines) followKubeletImage(machine);
   if (kubernetes.endpoint !== undefined) view.kubernetesEndpoint = kubernetes.endpoint;
-  view.hasKubernetes = view.machines.some((machine) => machine.role === "controlplane" && !machine.inMaintenance);
+  view.hasKubernetes = view.machines.some((machine) => machine.role === "controlplane");
+  view.objects = {
+    save: () => kubernetes.api.store.save(),
+    load: (saved) => {
+      kubernetes.api.store.load(saved ?? "[]");
+      if (saved === undefined) seedCluster(kubernetes.api, view.machines);
+    },
+  };
   view.drain = (machine, done) => drainSelf(kubernetes.api, machine, { canWrite: () => kubernetes.canWrite, done });
   return kubernetes;
 }

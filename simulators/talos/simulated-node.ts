@@ -11,7 +11,7 @@ import { type IncomingCall, NodeServer, type TlsMaterial } from "./server/node-s
 import { type RoutingNode, routeCall } from "./server/route-call.ts";
 import { createNodeServices, type NodeServices } from "./services/node-services.ts";
 import type { Machine } from "./state/machine.ts";
-import type { MachineRole } from "./state/machine-description.ts";
+import type { BlockDevice, MachineRole } from "./state/machine-description.ts";
 import { isMachineFault, type MachineFault, type MachineFaultKind } from "./state/machine-faults.ts";
 
 export type NodeFault = Fault | MachineFault;
@@ -59,6 +59,8 @@ export class SimulatedNode {
   #transition: Promise<void> = Promise.resolve();
   #wasMaintenance: boolean;
   #wasUp = true;
+  /** The key of maintenance mode lasts for one boot. */
+  #maintenance: { readonly bootId: string; readonly tls: TlsMaterial } | undefined;
   readonly #stopFollowing: () => void;
 
   constructor(options: SimulatedNodeOptions) {
@@ -154,6 +156,16 @@ export class SimulatedNode {
     powerOn(this.machine);
   }
 
+  /** Swaps the hardware for a new machine, which boots from an ISO into maintenance mode. */
+  swapMachine(disk: Partial<BlockDevice> = {}): void {
+    const { machine } = this;
+    machine.goDown("off");
+    machine.medium = machine.booted;
+    machine.disk.wipe();
+    machine.disks = machine.disks.map((old, index) => (index === 0 ? { ...old, ...disk } : old));
+    powerOn(machine);
+  }
+
   /** Resolves as soon as the machine meets the condition. */
   until(isReached: (machine: Machine) => boolean): Promise<void> {
     return new Promise((resolve) => {
@@ -247,7 +259,11 @@ export class SimulatedNode {
   #tls(): TlsMaterial {
     const names = [this.host, this.address, this.name, "127.0.0.1", "localhost"];
     const alternativeNames = [...new Set(names)].filter((name) => name !== "");
-    if (this.machine.inMaintenance) return maintenanceTls(alternativeNames);
+    const { inMaintenance, bootId } = this.machine;
+    if (inMaintenance) {
+      if (this.#maintenance?.bootId !== bootId) this.#maintenance = { bootId, tls: maintenanceTls(alternativeNames) };
+      return this.#maintenance.tls;
+    }
     const fault = this.#server?.fault;
     const problem = fault?.kind === "certificate" ? fault.problem : undefined;
     return serverTls(this.#options.authority, { commonName: this.name, alternativeNames }, problem);

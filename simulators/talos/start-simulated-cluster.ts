@@ -14,7 +14,7 @@ import { describeMachine } from "./resources/describe-machine.ts";
 import { bindListeners, type Listener } from "./server/bind-listeners.ts";
 import { createConnections } from "./server/node-connections.ts";
 import { SimulatedNode } from "./simulated-node.ts";
-import { kubernetesAuthority } from "./state/cluster-config.ts";
+import { kubernetesAuthority, readDiskSelector } from "./state/cluster-config.ts";
 import { createEtcd, type Etcd, type EtcdOptions } from "./state/etcd.ts";
 import { ImageSource, type ImageSourceOptions } from "./state/image-source.ts";
 import { type ClusterView, Machine } from "./state/machine.ts";
@@ -37,7 +37,7 @@ export interface NodeOptions {
   readonly version?: string;
   /** Stored byte for byte. Default: a minimal config for the role. */
   readonly config?: string | Uint8Array;
-  /** Starts in maintenance mode, without a config or client authentication. */
+  /** Starts empty, in maintenance mode. `config` then only describes its disk and the cluster's CA. */
   readonly maintenance?: boolean;
   /** The address that the settings and other nodes use. Default: its loopback address. */
   readonly address?: string;
@@ -46,6 +46,8 @@ export interface NodeOptions {
   readonly schematic?: MachineSchematic;
   readonly extensions?: readonly MachineExtension[];
   readonly secureBoot?: boolean;
+  /** The system disk. Default: an empty one that the config selects. */
+  readonly disk?: Partial<Omit<BlockDevice, "device">>;
   /** Disks in addition to the system disk, `/dev/nvme0n1`. */
   readonly userDisks?: readonly BlockDevice[];
   /** Set to false on Talos 1.11 to give every valid certificate admin access. */
@@ -97,6 +99,8 @@ export interface SimulatedCluster {
   readonly kubernetesAuthority: Authority;
   /** An admin talosconfig with the control plane nodes as endpoints. */
   readonly talosconfig: string;
+  /** The value for the setting of that name. Without it, clients would dial the addresses in the configs. */
+  readonly maintenanceAddresses: Readonly<Record<string, string>>;
   readonly nodes: readonly SimulatedNode[];
   readonly etcd: Etcd;
   readonly kubernetes: SimulatedKubernetes;
@@ -153,6 +157,7 @@ export async function startSimulatedCluster(options: ClusterOptions): Promise<Si
     writes: () => writes.all,
     invariants,
     talosconfig: createTalosconfig({}),
+    maintenanceAddresses: Object.fromEntries(nodes.map((node) => [node.name, node.endpoint])),
     createTalosconfig,
     node: (wanted) => findNode(nodes, wanted),
     stop: async () => {
@@ -235,6 +240,7 @@ function describe(node: PlacedNode, { factory }: ClusterOptions): MachineDescrip
     schematic: node.schematic,
     extensions: node.extensions ?? [],
     secureBoot: node.secureBoot ?? false,
+    disk: { ...readDiskSelector(toBytes(config)), ...node.disk },
     userDisks: node.userDisks ?? [],
     factory: factory ?? "https://factory.talos.dev",
   };

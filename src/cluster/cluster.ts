@@ -80,6 +80,8 @@ export interface Cluster {
   readonly defaultBranchNodes: readonly NodeEntry[];
   /** The nodes come from file names, because the settings don't list them. */
   readonly findsNodes: boolean;
+  /** Where machines listen until they have a config, by node name. Default: the node's address. */
+  readonly maintenanceAddresses?: Readonly<Record<string, string>>;
   readonly factory: string;
   readonly secrets: SecretSettings;
   readonly checks: readonly HealthCheck[];

@@ -127,6 +127,7 @@ async function completeCluster(
     defaultBranchNodes:
       raw.nodes !== undefined || nodesFrom === files ? nodes : (await discoverNodes(config, files, options)).nodes,
     findsNodes: raw.nodes === undefined,
+    ...(raw.maintenanceAddresses && { maintenanceAddresses: raw.maintenanceAddresses }),
     factory: (raw.factory ?? "https://factory.talos.dev").replace(/\/+$/, ""),
     secrets: toSecrets(raw.secrets ?? {}),
     checks: await toChecks(source, name, raw.checks),

@@ -190,6 +190,10 @@ const cluster = z.strictObject({
     z.record(nodeName, z.nullable(node)),
     "All nodes of the cluster (default: one for each file that matches a patch path with {node}).",
   ),
+  maintenanceAddresses: optional(
+    z.record(nodeName, matching(/^[A-Za-z0-9.:[\]-]+$/, "must be a host name or an IP address, with an optional port")),
+    "Where each machine listens until it has a config, such as its DHCP address (default: the node's address).",
+  ),
   factory: optional(url, "Image factory (default: https://factory.talos.dev)."),
   secrets: optional(secrets, "How secret references are looked up."),
   checks: optional(z.array(check), "Additional health checks."),

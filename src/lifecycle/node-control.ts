@@ -17,6 +17,12 @@ export interface ApplyAnswer {
   readonly warnings: readonly string[];
 }
 
+export interface FirstConfig {
+  readonly config: Uint8Array;
+  /** From the approved plan. The config has the CA keys, so no other machine may get it. */
+  readonly fingerprint: string;
+}
+
 export interface ResetRequest {
   readonly partitions: readonly string[];
   readonly graceful: boolean;
@@ -36,6 +42,15 @@ export interface PullOptions extends Waiting {
 export interface NodeControl {
   /** A dry run cancels the revert of a running try. */
   apply(node: Node, request: ApplyRequest, waiting: Waiting): Promise<ApplyAnswer>;
+  /** For a machine in maintenance mode, which then installs Talos. @throws UserError `plan_changed` for another key */
+  applyFirstConfig(node: Node, request: FirstConfig, waiting: Waiting): Promise<void>;
+  /**
+   * Starts a new etcd cluster, even if another one runs. Repeat it only after `node_busy`.
+   * After `unreachable` or `timeout`, the node may have received it.
+   */
+  bootstrap(node: Node, options: { readonly recover: boolean }, waiting: Waiting): Promise<void>;
+  /** Stores the snapshot for a bootstrap with `recover`. Verify it first, because Talos accepts a broken one. */
+  uploadSnapshot(node: Node, read: () => AsyncIterable<Uint8Array>, waiting: Waiting): Promise<void>;
   /** Resolves when an event or a closed connection shows that the sequence has started. */
   reboot(node: Node, mode: RebootMode, waiting: Waiting): Promise<void>;
   shutdown(node: Node, options: { readonly force: boolean }, waiting: Waiting): Promise<void>;

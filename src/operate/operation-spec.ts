@@ -7,6 +7,7 @@ import type { ImageFactory } from "../config/schematic/image-factory.ts";
 import type { SecretStore } from "../config/secrets/secret-store.ts";
 import type { LiveNodes } from "../diff/live-nodes.ts";
 import type { PlanDigest } from "../diff/plan.ts";
+import type { MachineProbe } from "../health/bare-machine.ts";
 import type { GateFinding } from "../health/gate.ts";
 import type { ClusterObservation } from "../health/observation.ts";
 import type { ComponentProbe, ImageRegistry, KubernetesProbe, NodeProbe } from "../health/probes.ts";
@@ -42,6 +43,7 @@ export interface ReadAccess {
   readonly liveNodes: LiveNodes;
   readonly stores: readonly SecretStore[];
   readonly nodes: NodeProbe & ComponentProbe;
+  readonly machines: MachineProbe;
   readonly kubernetes: KubernetesProbe;
   readonly registry: ImageRegistry;
   readonly storedSnapshots: SnapshotSource;

@@ -61,6 +61,7 @@ export async function openOperator(
     access: {
       liveNodes: talos.liveNodes,
       nodes: talos.nodes,
+      machines: talos.machines,
       kubernetes: kubernetes.probe,
       stores: [],
       registry: { hasImage: async () => true },

@@ -26,6 +26,8 @@ export interface StoreChange {
   readonly object: KubeObject;
 }
 
+type Entry = readonly [StoredKind, KubeObject];
+
 type Listener = (change: StoreChange) => void;
 
 /** How many changes are kept for watches that start in the past. */
@@ -96,6 +98,28 @@ export class ObjectStore {
   compact(): void {
     this.#history = [];
     this.#compacted = this.#revision;
+  }
+
+  /** All objects, for an etcd snapshot. */
+  save(): string {
+    return JSON.stringify(this.#entries());
+  }
+
+  /** Replaces all objects with those from `save`. */
+  load(saved: string): void {
+    const entries: readonly Entry[] = JSON.parse(saved);
+    const kept = new Set(entries.map(([, { metadata }]) => metadata.uid));
+    for (const [kind, object] of this.#entries())
+      if (!kept.has(object.metadata.uid)) this.remove(kind, placeOf(object));
+    for (const [kind, object] of entries) this.put(kind, object);
+    this.compact();
+  }
+
+  #entries(): readonly Entry[] {
+    return [...this.#objects].flatMap(([key, objects]) => {
+      const [plural = "", ...group] = key.split(".");
+      return Array.from(objects.values(), (object): Entry => [{ plural, group: group.join(".") }, object]);
+    });
   }
 
   #sortedList(key: string): readonly KubeObject[] {

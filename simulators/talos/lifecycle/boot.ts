@@ -104,6 +104,14 @@ function startApi(machine: Machine): void {
   machine.setService("apid", "Running", true);
 }
 
+/** After the first config, the port refuses connections for a moment. Then it serves the secured API. */
+function restartApi(machine: Machine): void {
+  machine.later(500, () => {
+    startApi(machine);
+    machine.changed();
+  });
+}
+
 /** Loads the config from disk, or waits for one. */
 function configPhase(machine: Machine, ms: number): Phase {
   const hasOldServer = () => !isAtLeast(machine.profile, "1.13");
@@ -118,8 +126,10 @@ function configPhase(machine: Machine, ms: number): Phase {
     // Try mode activates a config without storing it.
     until: () => machine.disk.config !== undefined || !machine.inMaintenance,
     end: () => {
-      if (machine.stage === "maintenance" && hasOldServer()) machine.apiUp = false;
-      if (!machine.apiUp && !hasOldServer()) startApi(machine);
+      const isFirstConfig = machine.stage === "maintenance";
+      if (isFirstConfig) machine.apiUp = false;
+      if (isFirstConfig && !hasOldServer()) restartApi(machine);
+      else if (!hasOldServer()) startApi(machine);
       machine.stage = "booting";
       machine.activate(machine.activeConfig ?? machine.disk.config);
       return undefined;
@@ -163,7 +173,7 @@ function startPhase(machine: Machine): Phase {
     name: "startAllServices",
     ms: machine.timing.startMs,
     begin: () => {
-      if (!machine.apiUp) startApi(machine);
+      if (!isAtLeast(machine.profile, "1.13")) startApi(machine);
       for (const id of checked()) machine.setService(id, "Starting");
       if (needsEtcd) machine.setService("etcd", "Preparing");
       // The image is pulled before the process starts.

@@ -1,10 +1,19 @@
 /** The etcd service of one control plane node: how it bootstraps, joins, leaves and reports its health. */
+
 import { removalRefusal } from "../state/etcd-membership.ts";
+import { readContent } from "../state/etcd-snapshot.ts";
 import type { Machine } from "../state/machine.ts";
 import type { ServicePhase } from "../state/services.ts";
 
 /** Measured on Talos 1.13.9 with etcd 3.6. */
-const delaysMs = { start: 300, firstCheck: 5000, nextCheck: 20_000, noticeLostQuorum: 30_000, restart: 5000 };
+const delaysMs = {
+  firstWrite: 200,
+  start: 300,
+  firstCheck: 5000,
+  nextCheck: 20_000,
+  noticeLostQuorum: 30_000,
+  restart: 5000,
+};
 
 export const learnerRefusal = "etcdserver: rpc not supported for learner";
 
@@ -18,17 +27,40 @@ export function syncEtcd(machine: Machine): void {
   else join(machine);
 }
 
+interface Recovery {
+  readonly snapshot?: Buffer | undefined;
+  /** Why etcd can't restore it. */
+  readonly failure?: string | undefined;
+}
+
 /** Starts a new cluster, even if another one runs. Talos accepts a second bootstrap until etcd has written its first files. */
-export function bootstrapEtcd(machine: Machine, failure?: string): void {
+export function bootstrapEtcd(machine: Machine, { failure, snapshot }: Recovery = {}): void {
+  machine.etcdProcess.bootstrappedAt = machine.clock.now().getTime();
   machine.etcdProcess.failed = false;
   startSoon(machine, () => {
     if (failure !== undefined) return fail(machine, failure);
     machine.disk.etcdData = true;
     machine.etcd = machine.etcd.createAnother([machine]);
-    if (!machine.cluster.etcd.hasQuorum) machine.cluster.etcd = machine.etcd;
+    if (!machine.cluster.etcd.hasQuorum) {
+      machine.cluster.etcd = machine.etcd;
+      machine.cluster.objects?.load(snapshot && readContent(snapshot));
+    }
     machine.etcdProcess.healthyAfterMs = delaysMs.firstCheck;
     startMember(machine);
   });
+}
+
+/** A bootstrap that arrives while etcd writes its first files stops etcd, and leaves it stopped. */
+export function interruptFirstWrite(machine: Machine): boolean {
+  const { bootstrappedAt, cancelStart } = machine.etcdProcess;
+  if (bootstrappedAt === undefined || cancelStart === undefined) return false;
+  if (machine.clock.now().getTime() - bootstrappedAt < delaysMs.firstWrite) return false;
+  cancelStart();
+  machine.etcdProcess = { failed: true };
+  machine.etcd = machine.etcd.createAnother([]);
+  machine.disk.etcdData = true;
+  report(machine, "Finished");
+  return true;
 }
 
 /** Removes the member and its data. Returns etcd's reason if it refuses. */

@@ -1,5 +1,5 @@
 /** Installs early in a boot: on an empty disk, or for a staged upgrade. */
-import { readText } from "../state/cluster-config.ts";
+import { readDiskSelector, readText } from "../state/cluster-config.ts";
 import { metaTags } from "../state/disk.ts";
 import { emptySchematic } from "../state/image-source.ts";
 import type { Machine } from "../state/machine.ts";
@@ -28,8 +28,19 @@ function install(machine: Machine): string | undefined {
   disk.setMeta(metaTags.stagedOptions, undefined);
   const image = machine.cluster.images.find(reference);
   if (image?.kind !== "installer") return `failed to pull ${JSON.stringify(reference)}: not found`;
+  if (staged === undefined && !overwriteDisk(machine)) return "no disks matched the expression";
   const { exitCode } = runInstaller(machine, image.contents, { upgrade: staged !== undefined });
   return exitCode === 0 ? undefined : `task "installer" failed: exit code ${exitCode}`;
+}
+
+function overwriteDisk(machine: Machine): boolean {
+  const { model, serial } = readDiskSelector(machine.disk.config);
+  const target = machine.disks.find(
+    (disk) => disk.model === (model ?? disk.model) && disk.serial === (serial ?? disk.serial),
+  );
+  if (target?.partitions?.length) machine.wipedDisks = [...machine.wipedDisks, target.device];
+  machine.disks = machine.disks.map((disk) => (disk === target ? { ...disk, partitions: [] } : disk));
+  return target !== undefined;
 }
 
 /** By default, Talos installs its own version without extensions. */

@@ -1,6 +1,8 @@
 /** Builds a machine's resources of one type, in the format of its Talos version. */
+
 import type { Machine } from "../state/machine.ts";
 import { clusterDescribers } from "./describe-cluster.ts";
+import { diskDescribers } from "./describe-disks.ts";
 import { kubernetesDescribers } from "./describe-kubernetes.ts";
 import { describeResourceTypes } from "./describe-resource-types.ts";
 import { systemDescribers } from "./describe-system.ts";
@@ -17,6 +19,7 @@ export function describeMachine(machine: Machine, type: string): readonly Resour
 
 const describers: ReadonlyMap<string, Describer> = new Map([
   ...Object.entries(systemDescribers),
+  ...Object.entries(diskDescribers),
   ...Object.entries(clusterDescribers),
   ...Object.entries(kubernetesDescribers),
 ]);

@@ -265,6 +265,33 @@ export const filledTypes = {
     owner: "k8s.ControlPlaneStaticPodController",
     shape: { pod: [1, "struct"] },
   },
+  "Disks.block.talos.dev": {
+    namespace: "runtime",
+    owner: "block.DisksController",
+    shape: {
+      dev_path: [14, "string"],
+      size: [1, "int"],
+      readonly: [4, "bool"],
+      cdrom: [13, "bool"],
+      model: [5, "string"],
+      serial: [6, "string"],
+      transport: [11, "string"],
+    },
+    columns: { Model: "{.model}", Serial: "{.serial}" },
+  },
+  "DiscoveredVolumes.block.talos.dev": {
+    namespace: "runtime",
+    owner: "block.DiscoveryController",
+    shape: {
+      dev_path: [17, "string"],
+      type: [14, "string"],
+      parent_dev_path: [18, "string"],
+      size: [1, "int"],
+      name: [4, "string"],
+      partition_label: [12, "string"],
+    },
+    columns: { Type: "{.type}", Discovered: "{.name}", PartitionLabel: "{.partition_label}" },
+  },
   "SystemDisks.block.talos.dev": {
     namespace: "runtime",
     owner: "block.SystemDiskController",

@@ -1,22 +1,29 @@
 /** The MachineService methods that bootstrap etcd or restore it from a snapshot. */
 import { Code, ConnectError, type ServiceImpl } from "@connectrpc/connect";
 import type { MachineService } from "../../../src/adapters/talos/proto/machine/machine_pb.ts";
-import { bootstrapEtcd } from "../lifecycle/etcd-member.ts";
+import { bootstrapEtcd, interruptFirstWrite } from "../lifecycle/etcd-member.ts";
 import { hashProblem } from "../state/etcd-snapshot.ts";
 import type { Machine } from "../state/machine.ts";
 import { isAtLeast } from "../version-profile.ts";
 import { recordWrite } from "./record-write.ts";
 import { requireControlPlane } from "./require-control-plane.ts";
 
-type BootstrapMethods = Pick<ServiceImpl<typeof MachineService>, "bootstrap" | "etcdRecover">;
+type BootstrapMethods = Pick<ServiceImpl<typeof MachineService>, "bootstrap" | "etcdRecover" | "list">;
 
 export function createBootstrapMethods(machine: Machine): BootstrapMethods {
   return {
     bootstrap: ({ recoverEtcd, recoverSkipHashCheck }) => {
       recordWrite(machine, "Bootstrap", { recoverEtcd });
       refuseBootstrap(machine);
-      bootstrapEtcd(machine, recoverEtcd ? restoreFailure(machine, recoverSkipHashCheck) : undefined);
+      const failure = recoverEtcd ? restoreFailure(machine, recoverSkipHashCheck) : undefined;
+      bootstrapEtcd(machine, { failure, snapshot: recoverEtcd ? machine.disk.etcdUpload : undefined });
       return { messages: [{}] };
+    },
+    list: async function* ({ root }) {
+      if (root !== "/var/lib/etcd" || !machine.services.some(({ id }) => id === "etcd"))
+        throw new ConnectError(`lstat ${root}: no such file or directory`, Code.Unknown);
+      yield { name: root, relativeName: "." };
+      if (machine.disk.etcdData) yield { name: `${root}/member`, relativeName: "member" };
     },
     etcdRecover: async (pieces) => {
       recordWrite(machine, "EtcdRecover");
@@ -45,5 +52,7 @@ function refuseBootstrap(machine: Machine): void {
     throw refused(Code.FailedPrecondition, "bootstrap can only be performed on a control plane node");
   }
   requireControlPlane(machine, "bootstrap");
+  if (machine.faults.has("time-not-synced")) throw refused(Code.FailedPrecondition, "time is not in sync yet");
   if (machine.disk.etcdData) throw refused(Code.AlreadyExists, "etcd data directory is not empty");
+  if (interruptFirstWrite(machine)) throw refused(Code.Unknown, "etcd data directory is not empty");
 }

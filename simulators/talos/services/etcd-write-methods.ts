@@ -6,7 +6,7 @@ import { leaveEtcd } from "../lifecycle/etcd-member.ts";
 import { pause } from "../lifecycle/pause.ts";
 import type { Etcd } from "../state/etcd.ts";
 import { removalRefusal } from "../state/etcd-membership.ts";
-import { createDatabase, createSnapshot } from "../state/etcd-snapshot.ts";
+import { createDatabase, createSnapshot, type SnapshotOptions } from "../state/etcd-snapshot.ts";
 import type { Machine } from "../state/machine.ts";
 import { anyEtcd, localEtcd, quorateEtcd, requireLeader, unknown } from "./etcd-client.ts";
 import { describeAlarm } from "./etcd-methods.ts";
@@ -29,8 +29,7 @@ export function createEtcdWriteMethods(machine: Machine): EtcdWriteMethods {
     copy: async function* ({ rootPath }) {
       if (rootPath !== "/var/lib/etcd/member/snap/db" || !machine.disk.etcdData)
         throw unknown(`stat ${rootPath}: no such file or directory`);
-      const { dbSize, index: revision, snapshotChunkBytes: chunkBytes } = machine.etcd;
-      const database = Buffer.concat([...createDatabase({ bytes: Number(dbSize), chunkBytes, revision })]);
+      const database = Buffer.concat([...createDatabase(describeDatabase(machine))]);
       yield { bytes: gzipSync(tar("db", database, machine.clock.now())) };
     },
     etcdAlarmDisarm: async (_, call) => {
@@ -68,19 +67,20 @@ export function createEtcdWriteMethods(machine: Machine): EtcdWriteMethods {
     },
     etcdSnapshot: async function* (_, call) {
       recordWrite(machine, "EtcdSnapshot");
-      const {
-        dbSize,
-        index: revision,
-        snapshotChunkBytes: chunkBytes,
-      } = await localEtcd(machine, "etcd snapshot", call);
+      await localEtcd(machine, "etcd snapshot", call);
       let left = machine.faults.get("snapshot-cut")?.bytes ?? Number.POSITIVE_INFINITY;
-      for (const chunk of createSnapshot({ bytes: Number(dbSize), chunkBytes, revision })) {
+      for (const chunk of createSnapshot(describeDatabase(machine))) {
         if (left <= 0) return;
         yield { bytes: chunk.subarray(0, left) };
         left -= chunk.length;
       }
     },
   };
+}
+
+function describeDatabase({ etcd, cluster }: Machine): SnapshotOptions {
+  const { dbSize, index: revision, snapshotChunkBytes: chunkBytes } = etcd;
+  return { bytes: Number(dbSize), chunkBytes, revision, content: cluster.objects?.save() };
 }
 
 /**

@@ -8,6 +8,14 @@ export function readText(config: Uint8Array | undefined, path: readonly string[]
   return typeof value === "string" && value !== "" ? value : undefined;
 }
 
+/** The simulator selects install disks only by their exact model and serial number. */
+export function readDiskSelector(config: Uint8Array | undefined): { model?: string; serial?: string } {
+  const [model, serial] = ["model", "serial"].map((key) =>
+    readText(config, ["machine", "install", "diskSelector", key]),
+  );
+  return { ...(model && { model }), ...(serial && { serial }) };
+}
+
 /** The Kubernetes CA from the first control plane node's config, or a new one if that is a placeholder. */
 export function kubernetesAuthority(configs: readonly (Uint8Array | undefined)[]): Authority {
   for (const config of configs) {

@@ -1,5 +1,7 @@
 /** Streams an etcd snapshot of any size, with its hash at the end. */
+
 import { createHash } from "node:crypto";
+import { deflateSync, inflateSync } from "node:zlib";
 import { createBoltPages, pageBytes } from "./bolt-pages.ts";
 
 export interface SnapshotOptions {
@@ -7,6 +9,8 @@ export interface SnapshotOptions {
   readonly bytes: number;
   readonly chunkBytes: number;
   readonly revision: bigint;
+  /** The Kubernetes objects, which a restore brings back. */
+  readonly content?: string | undefined;
 }
 
 /** Limits memory use, regardless of the database size. */
@@ -30,8 +34,13 @@ export function hashProblem(file: Buffer): string | undefined {
 }
 
 /** A few valid pages, followed by filler. */
-export function* createDatabase({ bytes, chunkBytes, revision }: SnapshotOptions): Generator<Uint8Array, undefined> {
-  const head = createBoltPages(revision);
+export function* createDatabase({
+  bytes,
+  chunkBytes,
+  revision,
+  content,
+}: SnapshotOptions): Generator<Uint8Array, undefined> {
+  const head = Buffer.concat([createBoltPages(revision), ...(content === undefined ? [] : [contentPages(content)])]);
   const total = Math.max(head.length, Math.ceil(bytes / pageBytes) * pageBytes);
   yield head;
   const pattern = createPattern();
@@ -41,6 +50,18 @@ export function* createDatabase({ bytes, chunkBytes, revision }: SnapshotOptions
     yield pattern.subarray(from, from + length);
     at += length;
   }
+}
+
+const contentMark = "simulated-objects";
+
+function contentPages(content: string): Buffer {
+  const bytes = Buffer.concat([Buffer.from(contentMark), deflateSync(content)]);
+  return Buffer.concat([bytes], Math.ceil(bytes.length / pageBytes) * pageBytes);
+}
+
+export function readContent(file: Buffer): string | undefined {
+  const at = file.indexOf(contentMark);
+  return at === -1 ? undefined : inflateSync(file.subarray(at + contentMark.length)).toString();
 }
 
 /** Compresses no better than real data does. */

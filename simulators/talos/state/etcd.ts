@@ -28,6 +28,8 @@ export interface EtcdOptions {
 export interface EtcdProcess {
   /** Set while the process is about to start. */
   cancelStart?: (() => void) | undefined;
+  /** Unix milliseconds. */
+  bootstrappedAt?: number;
   failed?: boolean;
   /** How long the health check takes to notice that the member works. */
   healthyAfterMs?: number;

@@ -25,6 +25,8 @@ export interface BlockDevice {
   readonly serial: string;
   readonly bytes: bigint;
   readonly readOnly?: boolean;
+  /** Labels of the partitions that another system left on it. */
+  readonly partitions?: readonly string[];
 }
 
 export interface MachineDescription {
@@ -42,6 +44,7 @@ export interface MachineDescription {
   readonly extensions: readonly MachineExtension[];
   readonly secureBoot: boolean;
   readonly factory: string;
+  readonly disk?: Partial<BlockDevice>;
   /** Disks in addition to the system disk. */
   readonly userDisks?: readonly BlockDevice[];
 }
@@ -50,12 +53,13 @@ export interface MachineDescription {
 export const systemDisk = "/dev/nvme0n1";
 
 /** The system disk, then the user disks. */
-export function blockDevices({ name, userDisks = [] }: MachineDescription): readonly BlockDevice[] {
+export function blockDevices({ name, disk, userDisks = [] }: MachineDescription): readonly BlockDevice[] {
   const system = {
     device: systemDisk,
     model: "Simulated NVMe",
     serial: uuidOf(name).slice(0, 8),
     bytes: 512_110_190_592n,
+    ...disk,
   };
   return [system, ...userDisks];
 }

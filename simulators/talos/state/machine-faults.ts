@@ -11,6 +11,8 @@ export type MachineFault =
   /** An install or upgrade stream is interrupted after this many messages, which kills the installer. */
   | { readonly kind: "installer-interrupted"; readonly messages: number }
   | { readonly kind: "pull-fails" }
+  /** No time server answers, so Bootstrap is refused. */
+  | { readonly kind: "time-not-synced" }
   /** The member runs but is not healthy. */
   | { readonly kind: "member-unhealthy" }
   /** A condition of the machine's status stays unmet: `{ condition: "nodeReady", reason: "node \"m01\" is not ready" }`. */
@@ -33,6 +35,7 @@ const kinds: Readonly<Record<MachineFaultKind, true>> = {
   "slow-boot": true,
   "snapshot-cut": true,
   stuck: true,
+  "time-not-synced": true,
 };
 
 export function isMachineFault(fault: { readonly kind: string }): fault is MachineFault {

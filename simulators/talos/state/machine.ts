@@ -43,6 +43,8 @@ export interface ClusterView {
   kubernetesEndpoint?: string;
   /** If true, the Kubernetes simulator reports the readiness of Nodes and static pods. */
   hasKubernetes?: boolean;
+  /** The Kubernetes objects in etcd. Loading nothing gives those of a new cluster. */
+  objects?: { save(): string; load(saved: string | undefined): void };
   /** Refreshes every machine, because each lists the others as members. */
   refresh(): void;
   /** Set by the Kubernetes simulator. Calls back when the node's own drain is done, with a reason if it failed. */
@@ -74,8 +76,8 @@ export class Machine {
   readonly clock: Clock;
   readonly timing: Timing;
   readonly disk = new Disk();
-  readonly disks: readonly BlockDevice[];
-  /** The user disks that a reset has wiped. */
+  disks: readonly BlockDevice[];
+  /** The disks whose data a reset or an install has destroyed, other than that of Talos. */
   wipedDisks: readonly string[] = [];
   readonly imageStore: ImageStore;
   readonly events: EventLog;
@@ -115,7 +117,7 @@ export class Machine {
   /** Version of the active MachineConfig. It counts changes that nobody has read, too. */
   configVersion = 1;
   /** The boot medium, used while nothing is installed. */
-  readonly medium: BootEntry | undefined;
+  medium: BootEntry | undefined;
   #active: Uint8Array | undefined;
   #cancelRevert: (() => void) | undefined;
   #toldStatus = "";

@@ -1,7 +1,9 @@
 /** Turns a talosconfig into the interfaces that read and change the nodes of a cluster. */
+
 import { setImmediate } from "node:timers/promises";
-import type { Node } from "../../cluster/cluster.ts";
+import type { Cluster, Node } from "../../cluster/cluster.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
+import type { MachineProbe } from "../../health/bare-machine.ts";
 import type { ComponentProbe, NodeProbe, Waiting } from "../../health/probes.ts";
 import type { NodeControl } from "../../lifecycle/node-control.ts";
 import { type CallLimits, defaultLimits } from "./connection/call-limits.ts";
@@ -15,6 +17,7 @@ export interface TalosOptions {
   readonly talosconfig: TalosconfigSearch | { readonly text: string };
   /** Default: the file's current context. */
   readonly context?: string | undefined;
+  readonly maintenanceAddresses?: Cluster["maintenanceAddresses"];
   readonly now: () => Date;
   readonly limits?: Partial<CallLimits>;
 }
@@ -27,6 +30,7 @@ export interface TalosConnection {
   readonly certificate: ClientCertificate;
   readonly liveNodes: LiveNodes;
   readonly nodes: NodeProbe & ComponentProbe;
+  readonly machines: MachineProbe;
   readonly control: NodeControl;
   /** Fetches the admin kubeconfig from a control plane node. */
   kubeconfig(node: Node, waiting: Waiting): Promise<string>;
@@ -37,7 +41,8 @@ export interface TalosConnection {
  * Reads the talosconfig now and for each new connection, because a mounted one is renewed every few hours.
  * @throws UserError `talosconfig_invalid` or `credential_invalid`
  */
-export async function connectTalos({ talosconfig, context, now, limits }: TalosOptions): Promise<TalosConnection> {
+export async function connectTalos(options: TalosOptions): Promise<TalosConnection> {
+  const { talosconfig, context, now, limits, maintenanceAddresses = {} } = options;
   const load = () => readContext(talosconfig, context);
   const found = await load();
   let credential: Credential = readCredential(found, { now: now() });
@@ -69,6 +74,12 @@ export async function connectTalos({ talosconfig, context, now, limits }: TalosO
     return opened;
   };
   const control = async () => (await nodes()).control();
+  const maintenance = () => import("./maintenance.ts");
+  const direct = ({ name, address }: Node, { signal }: Waiting) => {
+    const given = Object.hasOwn(maintenanceAddresses, name) ? maintenanceAddresses[name] : undefined;
+    const endpoint = parseEndpoint(given ?? endpoints.find(({ host }) => host === address)?.label ?? address);
+    return { endpoint, limits: { ...defaultLimits, ...limits }, signal };
+  };
   const labels = endpoints.map(({ label }) => label);
   return {
     context: found.name,
@@ -84,7 +95,15 @@ export async function connectTalos({ talosconfig, context, now, limits }: TalosO
       components: async (node, waiting) => (await nodes()).components(node, waiting),
       manifests: async (node, waiting) => (await nodes()).manifests(node, waiting),
     },
+    machines: {
+      hasEtcdData: async (...args) => (await control()).hasEtcdData(...args),
+      inspect: async (node, waiting) => (await maintenance()).inspectMachine(node, direct(node, waiting)),
+    },
     control: {
+      applyFirstConfig: async (node, request, waiting) =>
+        (await maintenance()).applyFirstConfig(node, request, direct(node, waiting)),
+      bootstrap: async (...args) => (await control()).bootstrap(...args),
+      uploadSnapshot: async (...args) => (await control()).uploadSnapshot(...args),
       apply: async (...args) => (await control()).apply(...args),
       reboot: async (...args) => (await control()).reboot(...args),
       shutdown: async (...args) => (await control()).shutdown(...args),

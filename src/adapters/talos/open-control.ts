@@ -5,13 +5,14 @@ import type { NodeControl } from "../../lifecycle/node-control.ts";
 import type { CallLimits } from "./connection/call-limits.ts";
 import type { CallNode } from "./connection/call-node.ts";
 import { apply } from "./writing/apply.ts";
-import { createEtcd, streamSnapshot } from "./writing/etcd.ts";
+import { createEtcd, etcdDataCall, streamSnapshot } from "./writing/etcd.ts";
 import { createExecute } from "./writing/execute.ts";
 import { createImages } from "./writing/images.ts";
 import { fetchKubeconfig } from "./writing/kubeconfig.ts";
 import { createSequences } from "./writing/sequences.ts";
 
-export interface OpenControl extends NodeControl {
+export interface OpenControl extends Omit<NodeControl, "applyFirstConfig"> {
+  hasEtcdData(node: Node, waiting: Waiting): Promise<boolean>;
   kubeconfig(node: Node, waiting: Waiting): Promise<string>;
 }
 
@@ -21,9 +22,10 @@ export function openControl(call: CallNode, roles: () => readonly string[], limi
   return {
     ...createSequences({ execute, readyMs, startMs, workMs }),
     ...createImages({ execute, workMs }),
-    ...createEtcd(execute),
+    ...createEtcd(execute, workMs),
     apply: (node, request, { signal }) => apply(node, request, { execute, signal }),
     snapshot: (node, { signal }) => streamSnapshot(node, { execute, limitMs: workMs, signal }),
+    hasEtcdData: (node, waiting) => execute(node, etcdDataCall, waiting),
     kubeconfig: (node, { signal }) => fetchKubeconfig(node, { execute, signal }),
   };
 }

@@ -1,10 +1,12 @@
 /** The ports to a world. Every write is checked against the safety rules. */
+
 import { createHash } from "node:crypto";
 import type { ChangeKind } from "../../../simulators/invariants/gate-watch.ts";
 import type { Node } from "../../../src/cluster/cluster.ts";
 import { parseImageReference } from "../../../src/config/images/image-reference.ts";
 import type { LiveNodes } from "../../../src/diff/live-nodes.ts";
 import { UserError } from "../../../src/errors.ts";
+import type { MachineProbe } from "../../../src/health/bare-machine.ts";
 import type { KubernetesPod, KubernetesReading, NodeFacts, NodeReading } from "../../../src/health/observation.ts";
 import type { ComponentProbe, KubernetesProbe, NodeProbe } from "../../../src/health/probes.ts";
 import type { ClusterLock, HeldLock } from "../../../src/lifecycle/cluster-lock.ts";
@@ -12,6 +14,7 @@ import type { KubernetesControl } from "../../../src/lifecycle/kubernetes-contro
 import type { NodeControl } from "../../../src/lifecycle/node-control.ts";
 import type { Pace } from "../../../src/lifecycle/pace.ts";
 import type { SnapshotStore } from "../../../src/lifecycle/snapshot-store.ts";
+import { configured, inspectMachine, machineControl } from "./machine-ports.ts";
 import {
   imagesIn,
   type Process,
@@ -25,6 +28,7 @@ import {
 
 export interface WorldPorts {
   readonly nodes: NodeProbe & ComponentProbe;
+  readonly machines: MachineProbe;
   readonly kubernetes: KubernetesProbe;
   readonly liveNodes: LiveNodes;
   readonly control: NodeControl;
@@ -73,6 +77,10 @@ export function openPorts(world: World, process: Process): WorldPorts {
         }),
       components: (node) => read(() => ({ images: configuredImages(world.at(node.name)), commands: world.commands })),
       manifests: (node) => read(() => world.manifestsOf(world.at(node.name))),
+    },
+    machines: {
+      inspect: (node) => read(() => inspectMachine(world, node)),
+      hasEtcdData: (node) => read(() => configured(world, node).etcdData !== undefined),
     },
     kubernetes: {
       observe: () =>
@@ -136,7 +144,10 @@ function factsOf(world: World, one: WorldNode): NodeFacts {
     ready: isRunning,
     unmetConditions: [],
     bootTime: one.bootTime,
-    services: [{ id: "kubelet", state: "Running", healthy: true }],
+    services: [
+      { id: "kubelet", state: "Running", healthy: true },
+      ...(one.memberId ? [{ id: "etcd", state: one.etcdData ? "Running" : "Preparing", healthy: isMember }] : []),
+    ],
     fallbackPending: one.isPending,
     stagedConfig: one.staged !== undefined,
     virtualAddresses: [],
@@ -244,6 +255,7 @@ function nodeControl(world: World, process: Process, { changing, underLock }: Wr
       return change(one);
     });
   return {
+    ...machineControl(world, changing),
     apply: (node, { config, mode, dryRun = false, revertAfterSeconds = 60 }) =>
       act(node, dryRun ? "dry-run" : `apply-${mode}`, (one) => {
         if (takeFault(one, "config-rejected")) throw failure("config_rejected", "the config is invalid");
@@ -271,6 +283,7 @@ function nodeControl(world: World, process: Process, { changing, underLock }: Wr
     reset: (node, { partitions, graceful, reboot }) =>
       actBehindGate(node, "reset", (one) => {
         if (graceful && one.memberId !== undefined) removeMember(world, one.memberId);
+        if (partitions.includes("EPHEMERAL")) one.etcdData = undefined;
         if (!reboot) return world.takeDown(one, "off");
         if (partitions.includes("STATE")) return world.takeDown(one, "maintenance");
         return world.reboot(one);

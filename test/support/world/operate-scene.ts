@@ -112,11 +112,15 @@ function signalsOf({ signal, stop }: RunOptions) {
 }
 
 function portsOf(world: World, process: Process, options: RunOptions): OperatePorts {
-  const { nodes, kubernetes, liveNodes, control, kubernetesControl, lock, snapshots, pace } = openPorts(world, process);
+  const { nodes, machines, kubernetes, liveNodes, control, kubernetesControl, lock, snapshots, pace } = openPorts(
+    world,
+    process,
+  );
   return {
     access: {
       liveNodes,
       nodes,
+      machines,
       kubernetes,
       stores: [],
       registry: { hasImage: async () => true },

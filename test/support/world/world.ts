@@ -45,6 +45,11 @@ export interface WorldNode {
   staged: Uint8Array | undefined;
   endTry: (() => void) | undefined;
   memberId: string | undefined;
+  /** The number of the etcd cluster whose data is on its disk. */
+  etcdData: number | undefined;
+  uploadedSnapshot: boolean;
+  /** Labels of the partitions that another system left on its disk. */
+  partitions: readonly string[];
   kubeletReady: boolean;
   cordon: CordonMark | "other" | undefined;
   pods: readonly KubernetesPod[];
@@ -107,6 +112,8 @@ export class World {
   members: ReadonlyMap<string, string>;
   lease: { process: Process; lost: AbortController; abort: AbortController } | undefined;
   record: OperationRecord | undefined;
+  /** Each bootstrap starts a cluster with the next number. */
+  etcdCluster = 1;
   snapshots = 0;
   readonly snapshotFiles = new Map<string, Uint8Array>();
   /** APIs that run but can't be reached: `kubernetes`, or names of nodes. */
@@ -135,6 +142,9 @@ export class World {
       staged: undefined,
       endTry: undefined,
       memberId: role === "controlplane" ? `000000000000000${index + 1}` : undefined,
+      etcdData: role === "controlplane" ? 1 : undefined,
+      uploadedSnapshot: false,
+      partitions: [],
       kubeletReady: true,
       cordon: undefined,
       pods: [pod(name, "app"), pod(name, "agent", "DaemonSet")],
@@ -233,8 +243,12 @@ export class World {
 
   /** Reboots a node, unless a fault prevents it from returning. */
   reboot(one: WorldNode, boots: System = one.isPending && one.other ? one.other : one.runs): void {
-    const fault = takeFault(one, "never-returns", "rolls-back", "comes-back-late", "kubelet-down");
     this.takeDown(one, "down");
+    this.boot(one, boots);
+  }
+
+  boot(one: WorldNode, boots: System = one.runs): void {
+    const fault = takeFault(one, "never-returns", "rolls-back", "comes-back-late", "kubelet-down");
     if (fault === "never-returns") return;
     this.time.after(fault === "comes-back-late" ? lateMs : bootMs, () => {
       one.phase = "booting";
@@ -243,6 +257,24 @@ export class World {
         this.#comeUp(one, fault === "rolls-back" ? one.runs : boots, fault !== "kubelet-down"),
       );
     });
+  }
+
+  /** Swaps the hardware for a new machine in maintenance mode. */
+  swapMachine(one: WorldNode, partitions: readonly string[] = []): void {
+    Object.assign(one, { partitions, etcdData: undefined, pods: [], bootTime: one.bootTime + 1 });
+    this.goDown(one, "maintenance");
+  }
+
+  /** Starts a new etcd cluster, which has no lock and no journal. */
+  bootstrap(one: WorldNode): void {
+    const withOldData = this.nodes.filter(({ etcdData }) => etcdData === this.etcdCluster);
+    if (withOldData.length > this.members.size / 2) this.violate("etcd-split", `${one.node.name} was bootstrapped`);
+    one.etcdData = ++this.etcdCluster;
+    this.members = new Map([[one.memberId ?? "", one.node.name]]);
+    this.lease?.lost.abort();
+    this.lease = undefined;
+    this.record = undefined;
+    this.time.after(6_000, () => one.phase === "booting" && this.#comeUp(one, one.runs, true));
   }
 
   /** Caused by an operation, so the safety rules apply. */
@@ -298,7 +330,9 @@ export class World {
     one.isPending = false;
     if (one.staged !== undefined) one.config = one.staged;
     one.staged = undefined;
-    // A control plane node without etcd data joins again.
+    // A control plane node without etcd data joins as soon as there is a quorum. One with old data never does.
+    if (one.memberId !== undefined && this.hasQuorum) one.etcdData ??= this.etcdCluster;
+    if (one.memberId !== undefined && one.etcdData !== this.etcdCluster) return;
     if (one.memberId !== undefined) this.members = new Map([...this.members, [one.memberId, one.node.name]]);
     one.phase = "running";
     one.kubeletReady = false;
@@ -309,6 +343,9 @@ export class World {
       });
     }
     this.#elect();
+    const isWaiting = ({ phase, memberId, etcdData }: WorldNode) => phase === "booting" && memberId && !etcdData;
+    const next = this.nodes.find(isWaiting);
+    if (next) this.time.after(16_000, () => isWaiting(next) && this.#comeUp(next, next.runs, true));
   }
 
   #elect(): void {

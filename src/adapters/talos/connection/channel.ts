@@ -1,6 +1,5 @@
 /** One endpoint and the one connection that all calls through it share. */
-import type { Socket } from "node:net";
-import type { SecureContext } from "node:tls";
+import type { SecureContext, TLSSocket } from "node:tls";
 import { connect } from "node:tls";
 import type { Transport } from "@connectrpc/connect";
 import { createGrpcTransport } from "@connectrpc/connect-node";
@@ -9,7 +8,7 @@ import type { Endpoint } from "../talosconfig/parse-talosconfig.ts";
 import { errorCodes } from "./call-failure.ts";
 import type { CallLimits } from "./call-limits.ts";
 import type { AheadConnection } from "./dial-ahead.ts";
-import { SessionManager } from "./session-manager.ts";
+import { SessionManager, type SessionOptions, tlsConnector } from "./session-manager.ts";
 
 export interface Channel {
   readonly endpoint: Endpoint;
@@ -52,7 +51,8 @@ export function createChannel(endpoint: Endpoint, { limits, secureContext, ahead
 
   async function dial(): Promise<Connection> {
     if (performance.now() < silentUntil) throw new DialError("silent", endpoint);
-    const dialled = createConnection(endpoint, { limits, secureContext: await secureContext(), socket: ahead?.take() });
+    const connector = tlsConnector(endpoint, { secureContext: await secureContext(), socket: ahead?.take() });
+    const dialled = createConnection(endpoint, { limits, createConnection: connector });
     current = dialled;
     const state = await settledWithin(dialled.sessions.connect(), limits.dialMs);
     if (state === "error") throw await dialErrorOf(endpoint, dialled.sessions.error(), limits);
@@ -78,12 +78,9 @@ export function createChannel(endpoint: Endpoint, { limits, secureContext, ahead
   };
 }
 
-function createConnection(
-  endpoint: Endpoint,
-  options: { readonly limits: CallLimits; readonly secureContext: SecureContext; readonly socket: Socket | undefined },
-): Connection {
+export function createConnection(endpoint: Endpoint, options: SessionOptions): Connection {
   const baseUrl = `https://${endpoint.label}`;
-  const sessions = new SessionManager(baseUrl, { ...options, endpoint });
+  const sessions = new SessionManager(baseUrl, options);
   const transport = createGrpcTransport({
     baseUrl,
     sessionManager: sessions,
@@ -116,16 +113,21 @@ async function settledWithin<Value>(promise: Promise<Value>, limitMs: number): P
 const maintenanceName = "maintenance-service.talos.dev";
 
 /** Only reads the certificate, so it is safe to skip verification. */
-export function isInMaintenance({ host, port }: Endpoint, { limitMs }: { readonly limitMs: number }): Promise<boolean> {
-  const { promise, resolve } = Promise.withResolvers<boolean>();
-  const socket = connect({ host, port, ALPNProtocols: ["h2"], rejectUnauthorized: false });
-  const answer = (isMaintenance: boolean) => {
-    socket.destroy();
-    resolve(isMaintenance);
-  };
-  socket.once("secureConnect", () => answer(socket.getPeerCertificate().subject?.CN === maintenanceName));
-  socket.once("error", () => answer(false));
-  socket.once("close", () => answer(false));
-  socket.setTimeout(limitMs, () => answer(false));
-  return promise;
+export async function isInMaintenance(endpoint: Endpoint, { limitMs }: { readonly limitMs: number }): Promise<boolean> {
+  const socket = await dialUnverified(endpoint, limitMs);
+  const isMaintenance = socket !== undefined && hasMaintenanceName(socket);
+  socket?.destroy();
+  return isMaintenance;
+}
+
+export const hasMaintenanceName = (socket: TLSSocket) => socket.getPeerCertificate().subject?.CN === maintenanceName;
+
+/** Undefined if the handshake fails. */
+export async function dialUnverified({ host, port }: Endpoint, limitMs: number): Promise<TLSSocket | undefined> {
+  const { promise, resolve } = Promise.withResolvers<TLSSocket | undefined>();
+  const socket = connect({ host, port, ALPNProtocols: ["h2"], rejectUnauthorized: false }, () => resolve(socket));
+  socket.on("error", () => resolve(undefined)).once("close", () => resolve(undefined));
+  const connected = await settledWithin(promise, limitMs);
+  if (connected === undefined) socket.destroy();
+  return connected;
 }

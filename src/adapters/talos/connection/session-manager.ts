@@ -27,10 +27,7 @@ class SilentPeerError extends Error {
 
 export interface SessionOptions {
   readonly limits: CallLimits;
-  readonly secureContext: SecureContext;
-  readonly endpoint: Endpoint;
-  /** An open socket for the first session. */
-  readonly socket: Socket | undefined;
+  readonly createConnection: () => TLSSocket;
 }
 
 export class SessionManager extends Http2SessionManager {
@@ -44,15 +41,14 @@ export class SessionManager extends Http2SessionManager {
   readonly #pings = new WeakMap<Http2Session, number>();
   readonly #timers = new WeakMap<ClientHttp2Stream, NodeJS.Timeout>();
 
-  constructor(url: string, { limits, secureContext, endpoint, socket }: SessionOptions) {
+  constructor(url: string, { limits, createConnection }: SessionOptions) {
     super(
       url,
       {},
       {
-        secureContext,
         maxSessionMemory: memoryMegabytes,
         settings: { initialWindowSize: windowBytes, enablePush: false },
-        createConnection: tlsConnector(endpoint, { secureContext, socket }),
+        createConnection,
       },
     );
     this.#limits = limits;
@@ -130,7 +126,7 @@ export class SessionManager extends Http2SessionManager {
 }
 
 /** The first connection uses `socket`, if there is one. */
-function tlsConnector(
+export function tlsConnector(
   { host, port }: Endpoint,
   { secureContext, socket }: { readonly secureContext: SecureContext; readonly socket: Socket | undefined },
 ): () => TLSSocket {

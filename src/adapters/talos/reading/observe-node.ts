@@ -118,7 +118,7 @@ const statusSchema = z.object({
   }),
 });
 
-const statusCall: ApiCall<Status> = {
+export const statusCall: ApiCall<Status> = {
   action: "read the machine status",
   run: async (transport, options) => {
     const kind = { namespace: "runtime", type: "MachineStatuses.runtime.talos.dev", id: "machine" };

@@ -1,4 +1,4 @@
-/** Changes etcd's leader and members, and takes snapshots. */
+/** Bootstraps etcd, changes its leader and members, and transfers snapshots. */
 import { Code, ConnectError, createClient } from "@connectrpc/connect";
 import type { Node } from "../../../cluster/cluster.ts";
 import { UserError } from "../../../errors.ts";
@@ -8,16 +8,66 @@ import { streamData } from "../connection/stream-data.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import type { ControlCall, Execute } from "./execute.ts";
 
-type Etcd = Pick<NodeControl, "forfeitLeadership" | "removeMember">;
+type Etcd = Pick<NodeControl, "forfeitLeadership" | "removeMember" | "bootstrap" | "uploadSnapshot">;
 
-/** Both calls are idempotent, so they are safe to retry. */
-export function createEtcd(execute: Execute): Etcd {
+/** All calls but `bootstrap` are idempotent, so they are safe to retry. */
+export function createEtcd(execute: Execute, workMs: number): Etcd {
   return {
     forfeitLeadership: async (node, waiting) => {
       if (node.role === "controlplane") await execute(node, forfeit, waiting);
     },
     removeMember: (via, memberId, waiting) => execute(via, remove(via, memberId), waiting),
+    bootstrap: (node, { recover }, waiting) => execute(node, bootstrap(recover), waiting),
+    uploadSnapshot: (node, read, waiting) => execute(node, { ...upload(read), limitMs: workMs }, waiting),
   };
+}
+
+const bootstrap = (recoverEtcd: boolean): ControlCall<void> => ({
+  action: "bootstrap etcd",
+  roles: ["os:admin"],
+  once: true,
+  refusals: [
+    {
+      ...{ code: Code.FailedPrecondition, text: /time is not in sync/, as: "node_busy" },
+      message: "hasn't synchronized its clock yet",
+      hint: "Check that it can reach its time servers.",
+    },
+    { code: Code.FailedPrecondition, text: /not available yet/, as: "node_busy", message: "is still booting" },
+    { code: Code.AlreadyExists, as: "operation_refused", message: "already has etcd data" },
+  ],
+  run: async (transport, options) => {
+    await createClient(MachineService, transport).bootstrap({ recoverEtcd }, options);
+  },
+});
+
+export const etcdDataCall: ControlCall<boolean> = {
+  action: "check for etcd data",
+  roles: ["os:reader", "os:operator"],
+  run: async (transport, options) => {
+    const client = createClient(MachineService, transport);
+    const files = [];
+    for await (const file of client.list({ root: "/var/lib/etcd" }, options)) files.push(file);
+    if (files.length === 0 || files.some(({ error }) => error !== "")) throw new TypeError("an incomplete list");
+    return files.some(({ relativeName }) => relativeName !== ".");
+  },
+};
+
+const upload = (read: () => AsyncIterable<Uint8Array>): ControlCall<void> => ({
+  action: "upload the etcd snapshot",
+  roles: ["os:admin"],
+  refusals: [{ code: Code.FailedPrecondition, as: "node_busy", message: "is still booting" }],
+  run: async (transport, options) => {
+    await createClient(MachineService, transport).etcdRecover(toMessages(read()), options);
+  },
+});
+
+const uploadMessageBytes = 1024 * 1024;
+
+async function* toMessages(chunks: AsyncIterable<Uint8Array>) {
+  for await (const chunk of chunks) {
+    for (let at = 0; at < chunk.length; at += uploadMessageBytes)
+      yield { bytes: chunk.subarray(at, at + uploadMessageBytes) };
+  }
 }
 
 const forfeit: ControlCall<void> = {

@@ -73,6 +73,15 @@ describe("Bootstrap", () => {
     expect(service("m1")?.healthy).toBe(true);
   });
 
+  test("stops etcd for good if it is repeated while etcd writes its first files", async () => {
+    const { on, clock, service } = await startEmpty();
+    await on("m1").bootstrap({});
+    clock.advance(250);
+    await expect(on("m1").bootstrap({})).rejects.toMatchObject({ code: Code.Unknown });
+    clock.advance(60_000);
+    expect(service("m1")?.state).toBe("Finished");
+  });
+
   test("on two nodes makes two healthy clusters", async () => {
     const { on, clock, service, members } = await startEmpty([...outage, "etcd-split"]);
     await on("m1").bootstrap({});

@@ -1,0 +1,88 @@
+/** Calls a machine in maintenance mode. No CA vouches for it, so its key's fingerprint is its only identity. */
+import { createHash, X509Certificate } from "node:crypto";
+import type { TLSSocket } from "node:tls";
+import type { Node } from "../../cluster/cluster.ts";
+import { UserError } from "../../errors.ts";
+import type { MachineReading } from "../../health/bare-machine.ts";
+import type { Waiting } from "../../health/probes.ts";
+import type { FirstConfig } from "../../lifecycle/node-control.ts";
+import type { CallLimits } from "./connection/call-limits.ts";
+import { type CallNode, createCallNode } from "./connection/call-node.ts";
+import { createConnection, DialError, dialUnverified, hasMaintenanceName } from "./connection/channel.ts";
+import { queryNode } from "./reading/query-node.ts";
+import { readMachine } from "./reading/read-machine.ts";
+import type { Endpoint } from "./talosconfig/parse-talosconfig.ts";
+import { apply } from "./writing/apply.ts";
+import { createExecute } from "./writing/execute.ts";
+
+interface MachineOptions extends Waiting {
+  readonly endpoint: Endpoint;
+  readonly limits: CallLimits;
+}
+
+export async function inspectMachine(node: Node, options: MachineOptions): Promise<MachineReading> {
+  const { endpoint, limits, signal } = options;
+  const socket = await dialUnverified(endpoint, limits.dialMs);
+  if (socket === undefined) return { kind: "unreachable", message: `${endpoint.label} doesn't respond` };
+  try {
+    if (!hasMaintenanceName(socket)) return { kind: "configured" };
+    const identity = { endpoint: endpoint.label, fingerprint: fingerprintOf(socket) };
+    const result = await callOver(socket, options, (call) =>
+      queryNode(node, readMachine, { call, neededRole: "os:reader", nodeMs: limits.nodeMs, signal }),
+    );
+    if (result.kind === "problem") return { kind: "unreachable", message: result.problem.message };
+    if (result.value === undefined) return { kind: "unreachable", message: `${endpoint.label} is booting` };
+    return { kind: "maintenance", machine: { ...identity, ...result.value } };
+  } finally {
+    socket.destroy();
+  }
+}
+
+export async function applyFirstConfig(node: Node, { config, fingerprint }: FirstConfig, options: MachineOptions) {
+  const { endpoint, limits, signal } = options;
+  const cannot = `Cannot send the config of ${node.name}: ${endpoint.label}`;
+  const socket = await dialUnverified(endpoint, limits.dialMs);
+  if (socket === undefined) throw new UserError(`${cannot} doesn't respond`, { code: "unreachable" });
+  try {
+    if (fingerprintOf(socket) !== fingerprint) {
+      throw new UserError(`${cannot} has rebooted, or is another machine than in the plan`, {
+        code: "plan_changed",
+        hint: "Run the command again, and compare the new fingerprint with the machine's console.",
+      });
+    }
+    // Maintenance mode lets anyone apply a config.
+    await callOver(socket, options, (call) =>
+      apply(node, { config, mode: "auto" }, { execute: createExecute(call, () => ["os:admin"]), signal }),
+    );
+  } finally {
+    socket.destroy();
+  }
+}
+
+function fingerprintOf(socket: TLSSocket): string {
+  const { publicKey } = new X509Certificate(socket.getPeerCertificate().raw);
+  return createHash("sha256")
+    .update(publicKey.export({ type: "spki", format: "der" }))
+    .digest("base64");
+}
+
+/** Never reconnects, because another machine could answer then. */
+async function callOver<Value>(
+  socket: TLSSocket,
+  { endpoint, limits }: MachineOptions,
+  use: (call: CallNode) => Promise<Value>,
+) {
+  const unused = [socket];
+  const connection = createConnection(endpoint, {
+    limits,
+    createConnection: () => {
+      const next = unused.pop();
+      if (next === undefined) throw new DialError("silent", endpoint);
+      return next;
+    },
+  });
+  const channel = { endpoint, open: async () => connection, close: () => connection.sessions.abort() };
+  const call = createCallNode({ channels: [channel], limits, roles: () => [], headers: {} });
+  // With another address, the call would ask the machine to forward it.
+  return use((node, ...rest) => call({ ...node, address: endpoint.host }, ...rest)).finally(channel.close);
+}

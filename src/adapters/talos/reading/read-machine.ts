@@ -1,0 +1,79 @@
+/** Reads the disks of a machine in maintenance mode. */
+import * as z from "zod/mini";
+import type { DiskVolume } from "../../../health/bare-machine.ts";
+import { versionCall } from "./node-calls.ts";
+import { statusCall } from "./observe-node.ts";
+import { type ApiCall, type CallApi, ifPresent, listResources, parseSpec } from "./query-node.ts";
+
+/** Undefined if the machine doesn't wait for a config. */
+export async function readMachine(callApi: CallApi) {
+  if ((await callApi(statusCall)).stage !== "maintenance") return undefined;
+  const [version, disks, volumes, [system]] = await Promise.all([
+    // Before Talos 1.13, maintenance mode doesn't answer this call.
+    ifPresent(callApi(versionCall)),
+    callApi(listCall("Disks", diskSchema)),
+    callApi(listCall("DiscoveredVolumes", volumeSchema)),
+    callApi(listCall("SystemDisks", z.object({ devPath: z.string() }))),
+  ]);
+  return {
+    isContainer: version?.platform === "container",
+    disks: disks.map((spec) => ({ spec, volumes: volumesOn(spec.dev_path, volumes) })),
+    systemDisk: system?.devPath,
+  };
+}
+
+const text = z._default(z.string(), "");
+const flag = z._default(z.boolean(), false);
+
+const diskSchema = z.object({
+  dev_path: z.string(),
+  size: z.number(),
+  model: text,
+  serial: text,
+  modalias: text,
+  wwid: text,
+  uuid: text,
+  bus_path: text,
+  transport: text,
+  rotational: flag,
+  readonly: flag,
+  cdrom: flag,
+  symlinks: z._default(z.array(z.string()), []),
+});
+
+const volumeSchema = z.object({
+  dev_path: z.string(),
+  parent_dev_path: text,
+  size: z.number(),
+  name: text,
+  label: text,
+  uuid: text,
+  partition_label: text,
+  partition_uuid: text,
+});
+
+const listCall = <Value>(type: string, schema: z.ZodMiniType<Value>): ApiCall<readonly Value[]> => ({
+  action: "read the disks",
+  run: async (transport, options) => {
+    const resources = await listResources(
+      transport,
+      { namespace: "runtime", type: `${type}.block.talos.dev` },
+      options,
+    );
+    return resources.map((resource) => parseSpec(resource, schema));
+  },
+});
+
+function volumesOn(device: string, all: readonly z.infer<typeof volumeSchema>[]): readonly DiskVolume[] | undefined {
+  const whole = all.find(({ dev_path }) => dev_path === device);
+  if (whole === undefined) return undefined;
+  // Ceph, LVM and ZFS can use a disk without a partition table.
+  const unpartitioned = whole.name === "" || whole.name === "gpt" ? [] : [whole];
+  return [...unpartitioned, ...all.filter(({ parent_dev_path }) => parent_dev_path === device)].map((volume) => ({
+    device: volume.dev_path,
+    label: volume.partition_label || volume.label,
+    format: volume.name,
+    uuid: volume.uuid || volume.partition_uuid,
+    bytes: volume.size,
+  }));
+}
