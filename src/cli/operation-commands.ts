@@ -12,6 +12,11 @@ const output: OptionSpec = {
   description: "where to save the snapshot (default: from the settings, else a temporary folder)",
 };
 
+const kubeconfig: OptionSpec = {
+  flags: "--kubeconfig <file>",
+  description: "where to save the kubeconfig (default: $KUBECONFIG or ~/.kube/config)",
+};
+
 type WritingName = (OperationCommand | LockCommand)["name"];
 
 const lockModule = () => import("./commands/lock.ts");
@@ -58,6 +63,7 @@ function toSpec(entry: ChatCommandSpec): Omit<CommandSpec, "load"> {
     options: [
       ...flags.map(toOption),
       ...(prompts ? [risk === "destroy" ? yesToDestroy : yes] : []),
+      ...(name === "bootstrap" ? [kubeconfig] : []),
       ...(name === "etcd snapshot" ? [output] : []),
     ],
     examples,

@@ -5,7 +5,7 @@ import type { Waiting } from "./probes.ts";
 export interface MachineProbe {
   /** Connects directly and without credentials, because no endpoint forwards to a machine in maintenance mode. */
   inspect(node: Node, waiting: Waiting): Promise<MachineReading>;
-  /** For a configured node. @throws UserError if it can't tell, as early in a boot */
+  /** Also true once it has accepted a bootstrap. @throws UserError if it can't tell, as early in a boot */
   hasEtcdData(node: Node, waiting: Waiting): Promise<boolean>;
 }
 

@@ -1,7 +1,9 @@
 /** What an operation does to one node, and what that work can use during the node's turn. */
+
 import type { Node, OperationSettings } from "../cluster/cluster.ts";
 import type { LiveNodes } from "../diff/live-nodes.ts";
 import { UserError } from "../errors.ts";
+import type { MachineProbe } from "../health/bare-machine.ts";
 import type { NodeIntent } from "../health/intent.ts";
 import { hasRebooted } from "../health/node-state.ts";
 import type { ClusterObservation, NodeFacts, NodeReading } from "../health/observation.ts";
@@ -19,6 +21,7 @@ import type { SnapshotStore } from "./snapshot-store.ts";
 export interface ExecutionPorts {
   readonly probes: ClusterProbes;
   readonly components: ComponentProbe;
+  readonly machines: MachineProbe;
   readonly liveNodes: LiveNodes;
   readonly nodeControl: NodeControl;
   readonly kubernetesControl: KubernetesControl;

@@ -74,6 +74,7 @@ export async function executePlan(
     ports: {
       probes: access,
       components: access.nodes,
+      machines: access.machines,
       liveNodes: access.liveNodes,
       nodeControl: write.nodes,
       kubernetesControl: write.kubernetes,

@@ -1,4 +1,5 @@
 /** Plans the selected stages of `bootstrap`. All files and secrets are read before the first machine changes. */
+
 import { type StageName, stageNames } from "../chatops/command.ts";
 import type { SecretStore } from "../config/secrets/secret-store.ts";
 import { UserError } from "../errors.ts";
@@ -7,6 +8,8 @@ import { gateRole } from "../health/gates/gate-access.ts";
 import type { ClusterObservation } from "../health/observation.ts";
 import { observeCluster, publicTokens } from "../health/observe-cluster.ts";
 import type { Waiting } from "../health/probes.ts";
+import { findEtcdStart } from "../lifecycle/bootstrap/bootstrap-etcd.ts";
+import { planEtcd } from "../lifecycle/bootstrap/plan-etcd.ts";
 import { planKubeconfig } from "../lifecycle/bootstrap/plan-kubeconfig.ts";
 import { planWait } from "../lifecycle/bootstrap/plan-wait.ts";
 import { needsApi, runStages, type SelectedStage } from "../lifecycle/bootstrap/run-stages.ts";
@@ -34,6 +37,8 @@ export async function prepareBootstrap(
   const stores = access.stores.map((store) => withRedaction(store, bound.redactor));
   const source: StageSource = { cluster, context: revision.context, stores };
   const planners: Partial<Record<StageName, () => Stage | Promise<Stage>>> = {
+    kubernetes: async () =>
+      planEtcd(source, observation, await findEtcdStart(observation.nodes, access.machines, { signal })),
     kubeconfig: () => planKubeconfig(source, ports.kubeconfigFile),
     wait: () => planWait(source),
   };

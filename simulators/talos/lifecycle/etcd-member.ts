@@ -37,7 +37,11 @@ interface Recovery {
 export function bootstrapEtcd(machine: Machine, { failure, snapshot }: Recovery = {}): void {
   machine.etcdProcess.bootstrappedAt = machine.clock.now().getTime();
   machine.etcdProcess.failed = false;
-  startSoon(machine, () => {
+  machine.setService("etcd", "Finished", undefined, "Bootstrap requested");
+  machine.setService("etcd", "Preparing");
+  startSoon(machine, function start() {
+    // Talos keeps trying to pull etcd's image.
+    if (machine.faults.has("pull-fails")) return startSoon(machine, start);
     if (failure !== undefined) return fail(machine, failure);
     machine.disk.etcdData = true;
     machine.etcd = machine.etcd.createAnother([machine]);

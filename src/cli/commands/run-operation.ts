@@ -29,11 +29,12 @@ function requireName({ options }: CommandCall, given: GivenCommand): void {
 
 async function planAndExecute(call: CommandCall, given: GivenCommand, session: ClusterSession): Promise<ExitCode> {
   const { output, signal } = call;
-  const { cluster, repository, isChanged, ports } = session;
+  const { cluster, repository, isChanged } = session;
   const command = given.command as OperationCommand; // runOperation() only accepts operation names
+  const ports = { ...session.ports, ...(await kubeconfigPort(call, command, session)) };
   const requester = requesterOf(call);
   const spec = { cluster, files: repository.files, command, commandText: formatCommand(command), requester };
-  if (isChanged && (command.name === "apply" || command.name === "upgrade")) {
+  if (isChanged && (command.name === "apply" || command.name === "upgrade" || command.name === "bootstrap")) {
     output.say("note: the plan includes changes that are not committed");
   }
   const prepared = await prepareOperation(spec, ports, { signal });
@@ -49,6 +50,12 @@ async function planAndExecute(call: CommandCall, given: GivenCommand, session: C
   return executeWithProgress(call, (onOperation, signals) =>
     operate(spec, { ...ports, onOperation }, approval, signals),
   );
+}
+
+async function kubeconfigPort(call: CommandCall, command: OperationCommand, session: ClusterSession) {
+  if (command.name !== "bootstrap" || (command.stages.length > 0 && !command.stages.includes("kubeconfig"))) return {};
+  const { openKubeconfigFile } = await import("./kubeconfig.ts");
+  return { kubeconfigFile: await openKubeconfigFile(call, call.options.text("kubeconfig"), session) };
 }
 
 async function confirmCommand(call: CommandCall, given: GivenCommand, cluster: string): Promise<void> {

@@ -1,7 +1,7 @@
 import type { ClusterObservation } from "../../health/observation.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import { poll } from "../poll.ts";
-import type { StageTurn } from "./stage.ts";
+import type { Stage, StageTurn } from "./stage.ts";
 
 export interface Condition {
   readonly isMet: boolean;
@@ -9,11 +9,17 @@ export interface Condition {
   readonly text: string;
 }
 
+type Check = (observation: ClusterObservation) => Condition;
+
+export function whyMet(check: Check): Stage["whyDone"] {
+  return async ({ observation }) => {
+    const { isMet, text } = check(observation);
+    return isMet ? text : undefined;
+  };
+}
+
 /** Observes the cluster until the condition is met or the stage's deadline has passed. @returns the last text */
-export async function awaitCluster(
-  check: (observation: ClusterObservation) => Condition,
-  turn: StageTurn,
-): Promise<string> {
+export async function awaitCluster(check: Check, turn: StageTurn): Promise<string> {
   const attempt = async () => {
     const { isMet, text } = check(await observeCluster(turn.nodes, turn.ports.probes, turn));
     turn.detail(text);

@@ -5,7 +5,7 @@ import type { AdminKubeconfig } from "../kubernetes-control.ts";
 import { retry } from "../poll.ts";
 import type { Stage, StageSource } from "./stage.ts";
 
-/** The user's own kubeconfig. Both methods throw a UserError if the file is invalid. */
+/** The user's own kubeconfig. Both methods can throw a UserError. */
 export interface KubeconfigFile {
   readonly path: string;
   /** Whether it has a valid certificate for this cluster, and the best server that answers now. */
@@ -15,10 +15,10 @@ export interface KubeconfigFile {
 }
 
 export function planKubeconfig({ cluster }: StageSource, file: KubeconfigFile | undefined): Stage {
-  const unsaved = "the Kubernetes API answers; a workflow run saves no kubeconfig";
+  const unsaved = "the Kubernetes API answers; to get a kubeconfig, run talos-chatops kubeconfig";
   return {
     summary: file ? `save an admin's kubeconfig in ${file.path}` : "wait for the Kubernetes API",
-    digestText: file?.path ?? "",
+    digestText: "",
     timeoutSeconds: cluster.operations.rebootSeconds,
     async whyDone({ observation, signal }) {
       if (observation.kubernetes.kind !== "read") return undefined;

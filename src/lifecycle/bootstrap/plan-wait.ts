@@ -1,7 +1,7 @@
 /** The stage `wait` ends when all nodes are registered. They can't be Ready before a later stage installs the CNI. */
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { awaitCluster, type Condition } from "./await-cluster.ts";
+import { awaitCluster, type Condition, whyMet } from "./await-cluster.ts";
 import type { Stage, StageSource } from "./stage.ts";
 
 export function planWait({ cluster }: StageSource): Stage {
@@ -9,10 +9,7 @@ export function planWait({ cluster }: StageSource): Stage {
     summary: "wait until all nodes are registered in Kubernetes",
     digestText: "",
     timeoutSeconds: cluster.operations.rebootSeconds,
-    whyDone: async ({ observation }) => {
-      const { isMet, text } = areRegistered(observation);
-      return isMet ? text : undefined;
-    },
+    whyDone: whyMet(areRegistered),
     run: (turn) => awaitCluster(areRegistered, turn),
   };
 }

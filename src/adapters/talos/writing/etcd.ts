@@ -1,4 +1,5 @@
 /** Bootstraps etcd, changes its leader and members, and transfers snapshots. */
+
 import { Code, ConnectError, createClient } from "@connectrpc/connect";
 import type { Node } from "../../../cluster/cluster.ts";
 import { UserError } from "../../../errors.ts";
@@ -6,6 +7,7 @@ import type { Waiting } from "../../../health/probes.ts";
 import type { NodeControl } from "../../../lifecycle/node-control.ts";
 import { streamData } from "../connection/stream-data.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
+import { readBootstrap } from "../reading/read-bootstrap.ts";
 import type { ControlCall, Execute } from "./execute.ts";
 
 type Etcd = Pick<NodeControl, "forfeitLeadership" | "removeMember" | "bootstrap" | "uploadSnapshot">;
@@ -48,7 +50,7 @@ export const etcdDataCall: ControlCall<boolean> = {
     const files = [];
     for await (const file of client.list({ root: "/var/lib/etcd" }, options)) files.push(file);
     if (files.length === 0 || files.some(({ error }) => error !== "")) throw new TypeError("an incomplete list");
-    return files.some(({ relativeName }) => relativeName !== ".");
+    return files.some(({ relativeName }) => relativeName !== ".") || readBootstrap(transport, options);
   },
 };
 

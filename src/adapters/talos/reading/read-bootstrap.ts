@@ -1,0 +1,40 @@
+import { fromBinary } from "@bufbuild/protobuf";
+import { type CallOptions, createClient, type Transport } from "@connectrpc/connect";
+import { type Event, ServiceStateEventSchema } from "../proto/machine/events_pb.ts";
+import { MachineService } from "../proto/machine/machine_pb.ts";
+
+/** Until etcd has started, only the events of this boot show that the node has accepted a bootstrap. */
+export async function readBootstrap(transport: Transport, options: CallOptions): Promise<boolean> {
+  // The stream never ends, so find out first which event is the last one.
+  const last = await findEvent(transport, options, 1, ({ data }) => data !== undefined);
+  return isBootstrap(await findEvent(transport, options, -1, (event) => event.id === last.id || isBootstrap(event)));
+}
+
+async function findEvent(
+  transport: Transport,
+  options: CallOptions,
+  tailEvents: number,
+  matches: (event: Event) => boolean,
+): Promise<Event> {
+  const stop = new AbortController();
+  const signal = AbortSignal.any([stop.signal, options.signal ?? stop.signal]);
+  let found: Event | undefined;
+  try {
+    // Leaving the loop early would keep the stream and its deadline timer alive.
+    for await (const event of createClient(MachineService, transport).events({ tailEvents }, { ...options, signal })) {
+      if (found !== undefined || !matches(event)) continue;
+      found = event;
+      stop.abort();
+    }
+  } catch (error) {
+    if (found === undefined) throw error;
+  }
+  if (found === undefined) throw new TypeError("an incomplete list of events");
+  return found;
+}
+
+function isBootstrap({ data }: Event): boolean {
+  if (!data?.typeUrl.endsWith(`/${ServiceStateEventSchema.typeName}`)) return false;
+  const { service, message } = fromBinary(ServiceStateEventSchema, data.value);
+  return service === "etcd" && message === "Bootstrap requested";
+}
