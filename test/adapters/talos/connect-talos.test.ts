@@ -5,12 +5,12 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import { afterEach, describe, expect, test } from "vitest";
 import { createAuthority, createSelfSigned } from "../../../simulators/certificates/authority.ts";
 import { connectTalos, type TalosConnection, type TalosOptions } from "../../../src/adapters/talos/connect-talos.ts";
+import type { CallLimits } from "../../../src/adapters/talos/connection/call-limits.ts";
 import { config, deadEndpoint, startProxy, startTalosServer, startTcpServer, talosconfigFor } from "./talos-server.ts";
 
 const node = { name: "talos-m01", role: "controlplane", address: "192.168.5.201" } as const;
 const signal = new AbortController().signal;
 const authority = createAuthority();
-const shortLimits = { dialMs: 500, silenceMs: 100, pingMs: 200, callMs: 1_000, nodeMs: 5_000 };
 
 const open: TalosConnection[] = [];
 afterEach(() => {
@@ -19,7 +19,7 @@ afterEach(() => {
 
 async function connect(
   talosconfig: string | TalosOptions["talosconfig"],
-  limits: NonNullable<TalosOptions["limits"]> = shortLimits,
+  limits: Partial<CallLimits> = {},
 ): Promise<TalosConnection> {
   const source = typeof talosconfig === "string" ? { text: talosconfig } : talosconfig;
   const talos = await connectTalos({ talosconfig: source, now: () => new Date(), limits });
@@ -29,6 +29,12 @@ async function connect(
 
 async function readThrough(endpoints: readonly string[], credential: Parameters<typeof talosconfigFor>[1] = {}) {
   const talos = await connect(talosconfigFor(endpoints, { authority, ...credential }));
+  return talos.liveNodes.read(node, { signal });
+}
+
+/** Shorten only the limit that should expire. On a busy machine, the others would expire too. */
+async function readWithin(limits: Partial<CallLimits>, endpoint: string) {
+  const talos = await connect(talosconfigFor([endpoint], { authority }), limits);
   return talos.liveNodes.read(node, { signal });
 }
 
@@ -111,7 +117,7 @@ describe("reading a node", () => {
     const large = Buffer.alloc(6 * 1024 * 1024, "# comment\n");
     const resources = { "config/MachineConfigs.config.talos.dev/v1alpha1": large };
     await using server = await startTalosServer({ authority, resources });
-    const talos = await connect(talosconfigFor([server.endpoint], { authority }), {});
+    const talos = await connect(talosconfigFor([server.endpoint], { authority }));
     const reading = await talos.liveNodes.read(node, { signal });
     expect(reading.kind === "read" && large.equals(reading.live.config)).toBe(true);
   });
@@ -188,7 +194,7 @@ describe("connections that fail", () => {
     },
   ])("read() through a port that $name returns unreachable", async ({ onSocket }) => {
     await using server = await startTcpServer(onSocket);
-    expect(await readThrough([server.endpoint])).toMatchObject({ problem: { kind: "unreachable" } });
+    expect(await readWithin({ dialMs: 500 }, server.endpoint)).toMatchObject({ problem: { kind: "unreachable" } });
   });
 
   test("read() ends when the endpoint freezes in the middle of a call", async () => {
@@ -201,18 +207,20 @@ describe("connections that fail", () => {
       },
     });
     await using proxy = await startProxy(server.endpoint);
-    expect(await readThrough([proxy.endpoint])).toMatchObject({ problem: { kind: "unreachable" } });
+    expect(await readWithin({ silenceMs: 100, pingMs: 1_000 }, proxy.endpoint)).toMatchObject({
+      problem: { kind: "unreachable" },
+    });
     await frozen.promise;
   });
 
   test("read() waits for an endpoint that is slow but answers pings", async () => {
     await using server = await startTalosServer({ authority, before: () => server.pinged });
-    expect(await readThrough([server.endpoint])).toMatchObject({ kind: "read" });
+    expect(await readWithin({ silenceMs: 100 }, server.endpoint)).toMatchObject({ kind: "read" });
   });
 
   test("read() returns timeout when a node never answers", async () => {
     await using server = await startTalosServer({ authority, before: () => new Promise(() => {}) });
-    expect(await readThrough([server.endpoint])).toMatchObject({ problem: { kind: "timeout" } });
+    expect(await readWithin({ callMs: 1_000 }, server.endpoint)).toMatchObject({ problem: { kind: "timeout" } });
   });
 
   test("read() returns rebooting when the connection breaks in the middle of a call", async () => {

@@ -58,12 +58,13 @@ export async function startTalosServer(options: ServerOptions): Promise<TalosSer
   const sessions = new Set<ServerHttp2Session>();
   const pinged = Promise.withResolvers<void>();
   server.on("session", (session) => sessions.add(session.on("ping", () => pinged.resolve())));
+  const closer = closing(server);
   const port = await listen(server, host);
   const cut = () => {
     for (const session of sessions) session.destroy();
   };
   const endpoint = host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
-  return { endpoint, calls, cut, pinged: pinged.promise, ...closing(server, cut) };
+  return { endpoint, calls, cut, pinged: pinged.promise, ...closer };
 }
 
 function serve(router: ConnectRouter, resources: Resources, before: (context: HandlerContext) => Promise<void>): void {
@@ -109,16 +110,9 @@ export async function startTcpServer(
   onSocket: (socket: Socket) => void,
   server: Server = createServer(),
 ): Promise<AsyncDisposable & { readonly endpoint: string }> {
-  const sockets = new Set<Socket>();
-  server.on("connection", (socket: Socket) => {
-    sockets.add(socket.on("error", () => {}));
-    onSocket(socket);
-  });
-  const port = await listen(server, "127.0.0.1");
-  const cut = () => {
-    for (const socket of sockets) socket.destroy();
-  };
-  return { endpoint: `127.0.0.1:${port}`, ...closing(server, cut) };
+  const closer = closing(server);
+  const port = await listen(server.on("connection", onSocket), "127.0.0.1");
+  return { endpoint: `127.0.0.1:${port}`, ...closer };
 }
 
 async function listen(server: Server, host: string): Promise<number> {
@@ -129,12 +123,14 @@ async function listen(server: Server, host: string): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-function closing(server: Server, cut: () => void): AsyncDisposable {
+function closing(server: Server): AsyncDisposable {
+  const sockets = new Set<Socket>();
+  server.on("connection", (socket) => sockets.add(socket.on("error", () => {})));
   return {
     async [Symbol.asyncDispose]() {
       const { promise, resolve } = Promise.withResolvers<void>();
       server.close(() => resolve());
-      cut();
+      for (const socket of sockets) socket.destroy();
       await promise;
     },
   };
