@@ -25,6 +25,7 @@ export interface DecidingRule {
 
 export type NeededApproval =
   | { readonly kind: "none" }
+  | { readonly kind: "cli" }
   /** `byAnother`: the requester can't approve. */
   | { readonly kind: "environment"; readonly environment?: string; readonly byAnother: boolean }
   | { readonly kind: "comment"; readonly byAnother: true }
@@ -35,7 +36,7 @@ export interface ClusterRules {
   readonly rules: readonly ResolvedRule[];
   readonly approvals: {
     readonly change: "environment" | "comment" | "none";
-    readonly destroy: "environment" | "comment";
+    readonly destroy: "environment" | "comment" | "cli";
   };
   readonly environment?: string;
 }
@@ -87,7 +88,7 @@ function approvalOf(command: Command, cluster: ClusterRules): NeededApproval {
 
 function neededApproval(risk: "change" | "destroy", { approvals, environment }: ClusterRules): NeededApproval {
   const kind = approvals[risk];
-  if (kind === "none") return { kind };
+  if (kind === "none" || kind === "cli") return { kind };
   if (kind === "comment") return { kind, byAnother: true };
   return { kind, ...(environment !== undefined && { environment }), byAnother: risk === "destroy" };
 }

@@ -145,5 +145,5 @@ export interface CheckSelector {
 
 export interface Approvals {
   readonly change: "environment" | "comment" | "none";
-  readonly destroy: "environment" | "comment";
+  readonly destroy: "environment" | "comment" | "cli";
 }

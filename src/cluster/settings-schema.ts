@@ -141,7 +141,7 @@ const check = z.strictObject({
 
 const approvals = z.strictObject({
   change: optional(z.enum(["environment", "comment", "none"])),
-  destroy: optional(z.enum(["environment", "comment"])),
+  destroy: optional(z.enum(["environment", "comment", "cli"])),
 });
 
 const permission = z.strictObject({

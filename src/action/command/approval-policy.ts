@@ -19,6 +19,12 @@ export type ApprovalPolicy =
 export function choosePolicy(cluster: Cluster, risk: Risk, event: CommandEvent): ApprovalPolicy {
   const kind = risk === "destroy" ? cluster.approvals.destroy : cluster.approvals.change;
   if (kind === "none") return { kind };
+  if (kind === "cli") {
+    throw new UserError(`Command not run: ${cluster.name} allows destructive commands only from the CLI`, {
+      code: "approval_unavailable",
+      hint: "Run it with talos-chatops in a terminal.",
+    });
+  }
   if (kind === "comment") {
     if (event.request !== undefined) return { kind };
     throw unavailable("approval by comment works only for commands given to the bot", risk);

@@ -26,7 +26,9 @@ function* checkApprovals({ name, approvals, environment }: Cluster, hasBot: bool
     const fix = "Add `bot: { appId: <App ID> }`, or set `approvals` to `environment`.";
     yield error("comment_without_bot", `${name} needs approval by comment, but the settings have no bot`, fix);
   }
-  if (approvals.change === "none") {
+  if (approvals.change === "none" && approvals.destroy === "cli") {
+    yield ok("approval_solo", `Changes to ${name} need no second person. Destructive commands run only from the CLI`);
+  } else if (approvals.change === "none") {
     const fix = "Set `approvals.change` to `environment` or `comment`.";
     yield warning("approval_none", `Changes to ${name} need no approval`, fix);
   }

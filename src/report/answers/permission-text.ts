@@ -84,6 +84,8 @@ function approvalText(approval: Safe<NeededApproval>): string {
   switch (approval.kind) {
     case "none":
       return "not required";
+    case "cli":
+      return "not possible on GitHub; use the CLI";
     case "as-before":
       return "the same as for the interrupted operation";
     case "comment":
