@@ -14,9 +14,12 @@ import { proposeCluster } from "./propose-cluster.ts";
 import { proposeGenerated } from "./propose-generated.ts";
 import type { Texts } from "./recipes/trace.ts";
 
-/** @throws UserError `layout_unknown` */
-export async function proposeSettings(context: RenderContext): Promise<string> {
-  const texts = await readTexts(context);
+/**
+ * @param paths the files to look at (default: all candidates)
+ * @throws UserError `layout_unknown`
+ */
+export async function proposeSettings(context: RenderContext, paths?: readonly string[]): Promise<string> {
+  const texts = await readTexts(context, paths ?? (await context.files.list("", context)).filter(isCandidate));
   const layouts = findLayouts(texts);
   const rendered = await pMap(layouts, (layout) =>
     shortenNodes(proposeCluster(layout, layouts, texts, context.templates), context),
@@ -38,15 +41,23 @@ export async function proposeSettings(context: RenderContext): Promise<string> {
 
 /** Reads settings that aren't written yet. */
 export async function readProposed(text: string, files: RepositoryFiles) {
-  const read: RepositoryFiles["read"] = async (path, options) =>
-    path === defaultSettingsPath ? text : files.read(path, options);
-  return (await readSettings({ ...files, read })).clusters;
+  return (await readSettings(withSettings(text, files))).clusters;
 }
 
-async function readTexts({ files, signal }: RenderContext): Promise<Texts> {
+export function withSettings(text: string, files: RepositoryFiles): RepositoryFiles {
+  const read: RepositoryFiles["read"] = async (path, options) =>
+    path === defaultSettingsPath ? text : files.read(path, options);
+  return { ...files, read };
+}
+
+/** Whether a file may be a config or a recipe. */
+export function isCandidate(path: string): boolean {
   const isText = /\.(ya?ml|j2|jinja2?|json|toml|env|just|justfile|mk|sh|py|go|nu|tf|nix)$|(^|\/)[^./]+$/i;
   const isSetAside = /(^|\/)([._]?archived?|clusterconfig|\.(?!talos|task|mise|just|config|bin|scripts)[^/]*)\//i;
-  const paths = (await files.list("", { signal })).filter((path) => isText.test(path) && !isSetAside.test(path));
+  return isText.test(path) && !isSetAside.test(path);
+}
+
+async function readTexts({ files, signal }: RenderContext, paths: readonly string[]): Promise<Texts> {
   // If a layer is too large or not text, rendering reports it.
   const read = (path: string) =>
     files.read(path, { signal }).catch((error) => (error instanceof UserError ? "" : Promise.reject(error)));

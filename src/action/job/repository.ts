@@ -7,7 +7,7 @@ import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
 import { openWorkspace } from "../../adapters/workspace/open-workspace.ts";
 import { chooseClusters } from "../../cluster/choose-cluster.ts";
 import type { Cluster, Settings } from "../../cluster/cluster.ts";
-import { readSettings } from "../../cluster/read-settings.ts";
+import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import type { Inputs } from "./inputs.ts";
 
@@ -33,7 +33,7 @@ export interface Repository extends RepositoryAccess {
   /** @param nodesAt the commit whose files define the nodes that the settings don't list */
   settingsAt(sha: string, nodesAt?: string): Promise<Settings>;
   /** For read-only work, which may use the input `root`. Operations always use a commit. */
-  select(target: Target, selectors: readonly string[]): Promise<Selection>;
+  select(target: Target, selectors: readonly string[], options?: { readonly mayDetect: boolean }): Promise<Selection>;
 }
 
 /** The commits that a plan reads. They are pinned once. */
@@ -55,6 +55,8 @@ export interface Selection {
   readonly selectors: readonly string[];
   readonly files: RepositoryFiles;
   readonly clusters: readonly Cluster[];
+  /** There is no settings file. Nobody has reviewed the detected settings, so they never reach secrets or nodes. */
+  readonly isDetected?: boolean;
 }
 
 export function openRepository(access: RepositoryAccess, { settingsPath: path, root, cluster }: Inputs): Repository {
@@ -70,13 +72,16 @@ export function openRepository(access: RepositoryAccess, { settingsPath: path, r
     settingsPath: path,
     filesAt,
     settingsAt: (sha, nodesAt = sha) => readSettings(filesAt(sha), { path, nodesFrom: filesAt(nodesAt), signal }),
-    async select(target, selectors) {
+    async select(target, selectors, options) {
       // A fork could have filled the folder.
       const files = root !== undefined && target.trusted ? await openWorkspace(root) : filesAt(target.sha);
       const settingsFiles = target.sha === target.settingsSha ? files : filesAt(target.settingsSha);
-      const settings = await readSettings(settingsFiles, { path, nodesFrom: files, signal });
+      const mayDetect = options?.mayDetect === true && path === defaultSettingsPath;
+      const isDetected = mayDetect && (await settingsFiles.read(path, { signal })) === undefined;
+      const read = isDetected ? (await import("../../init/detect-settings.ts")).detectSettings : readSettings;
+      const settings = await read(settingsFiles, { path, nodesFrom: files, signal });
       const clusters = chooseClusters(settings, { ...(cluster !== undefined && { name: cluster }), selectors });
-      return { target, selectors, files, clusters };
+      return { target, selectors, files, clusters, isDetected };
     },
   };
 }

@@ -19,14 +19,14 @@ interface DiffRequest extends Omit<Selection, "clusters"> {
 
 /** @throws UserError if there is no plan. Problems with single nodes are part of the plan. */
 export async function diffCluster(
-  { cluster, files, selectors, target, mustBeLive, onStarted }: DiffRequest,
+  { cluster, files, selectors, target, isDetected, mustBeLive, onStarted }: DiffRequest,
   { filesAt, signal }: Repository,
   connector: Connector,
   log: RunLog,
 ): Promise<PlanResult> {
   const { sha, settingsSha, trusted } = target;
   log.info(`Planning ${cluster.name} at ${files.revision.slice(0, 12)}, with settings from ${settingsSha.slice(0, 7)}`);
-  const isLive = trusted && connector.hasTalosconfig;
+  const isLive = trusted && !isDetected && connector.hasTalosconfig;
   const onProgress = ({ step, node, total }: PlanProgress) => {
     if (!isLive || step === "read") onStarted();
     log.info(`${step} ${node} (of ${total})`);
@@ -40,6 +40,7 @@ export async function diffCluster(
   }
   const base = mustBeLive ? undefined : await target.readBase();
   if (base === undefined) throw talosconfigMissing(cluster);
-  log.info(`${trusted ? "No talosconfig" : "From a fork"}: comparing with the base commit, without secrets and nodes`);
+  const missing = isDetected ? "No settings" : "No talosconfig";
+  log.info(`${trusted ? missing : "From a fork"}: comparing with the base commit, without secrets and nodes`);
   return planChanges({ ...request, base: filesAt(base) }, ports, { signal });
 }

@@ -36,7 +36,8 @@ export async function diffEvent(task: DiffTask, job: Job): Promise<void> {
   const placesOf = (cluster?: string) => defaultPlaces(target, cluster, { ...inputs, isDrift });
   let diffs: readonly ClusterDiff[];
   try {
-    diffs = await diffClusters(await repository.select(target, inputs.selectors), placesOf, job);
+    const selection = await repository.select(target, inputs.selectors, { mayDetect: task.kind === "pull-request" });
+    diffs = await diffClusters(selection, placesOf, job);
     const oldFailure = placesOf().comment;
     if (oldFailure) await publisher.post((github, waiting) => removeStickyComment(github, oldFailure, waiting));
   } catch (error) {
@@ -88,7 +89,9 @@ function defaultPlaces(
 
 async function diffClusters(selection: Selection, placesOf: (cluster: string) => DiffPlaces, job: Job) {
   const { connector, inputs, publisher, repository } = job;
-  const notes = await noteChangedSettings(selection.target, repository, publisher.log);
+  const notes = selection.isDetected
+    ? noteDetectedSettings(repository, publisher.log)
+    : await noteChangedSettings(selection.target, repository, publisher.log);
   const diffs: ClusterDiff[] = [];
   for (const cluster of selection.clusters) {
     const places = placesOf(cluster.name);
@@ -106,6 +109,11 @@ async function diffClusters(selection: Selection, placesOf: (cluster: string) =>
     diffs.push(await publishDiff(diff, places, repository, publisher));
   }
   return diffs;
+}
+
+function noteDetectedSettings({ settingsPath }: Repository, log: RunLog) {
+  const message = `The default branch has no ${settingsPath}, so this diff uses the detected layout. To review it, run talos-chatops init.`;
+  return [{ code: "settings_detected", severity: "info", message: log.redactor.text(message) } as const];
 }
 
 async function noteChangedSettings({ pullRequest }: Target, { github, settingsPath, signal }: Repository, log: RunLog) {

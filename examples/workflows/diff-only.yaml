@@ -1,0 +1,25 @@
+# Shows how each pull request changes the rendered machine configs. It needs no secret, no self-hosted runner and no settings.
+# For a pull request from a fork, the diff is in the job summary.
+name: Talos config diff
+
+on:
+  pull_request:
+    # Only pull requests that change these files get a diff.
+    paths: ["**"]
+
+permissions: {}
+
+concurrency:
+  group: talos-config-diff-${{ github.event.pull_request.number }}
+  cancel-in-progress: true
+
+jobs:
+  diff:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: read
+      pull-requests: write
+      checks: write
+    steps:
+      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # talos-chatops setup fills this in
