@@ -19,7 +19,7 @@ inputs:
     required: false
     default: auto
   phase:
-    description: "`plan` answers commands and posts plans. `operate` executes one planned operation."
+    description: "`plan` answers commands and posts plans. `operate` executes one planned operation. `watch` reports a job that gets no runner."
     required: false
     default: plan
   operation:

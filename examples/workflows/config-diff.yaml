@@ -54,3 +54,17 @@ jobs:
         with:
           comment: "false"
           check: "false"
+
+  # Tells the pull request if no runner takes the job within two minutes. Remove it if you can't use hosted runners.
+  watch:
+    if: github.event_name == 'pull_request' && github.event.pull_request.head.repo.id == github.event.pull_request.base.repo.id
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    continue-on-error: true
+    permissions:
+      actions: read
+      pull-requests: write
+    steps:
+      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # talos-chatops setup fills this in
+        with:
+          phase: watch

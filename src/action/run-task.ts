@@ -33,8 +33,10 @@ export async function runTask(task: ActiveTask, environment: NodeJS.ProcessEnv):
   const readOnly = task.kind === "pull-request" && (task.fork || environment["GITHUB_ACTOR"] === "dependabot[bot]");
   try {
     const job = openJob(environment, { log, signal: cancel.signal, readOnly });
-    if (task.kind === "command") await runPhase(task.event, job, cancel);
-    else if (task.kind === "request") await runRequest(task, job, cancel);
+    const { phase } = job.inputs;
+    if (phase === "watch") await (await import("./watch-runner.ts")).watchRunner(task, job, realPace);
+    else if (task.kind === "command") await runPhase(task.event, job, cancel);
+    else if (task.kind === "request") await runRequest(task, phase, job, cancel);
     else await (await import("./plan-phase/diff-event.ts")).diffEvent(task, job);
   } catch (error) {
     if (cancel.signal.aborted) setFailed("Cancelled");
@@ -52,8 +54,8 @@ async function runPhase(event: CommandEvent, job: Job, cancel: Cancel): Promise<
     : (await import("./plan-phase/run-plan-phase.ts")).runPlanPhase(event, job);
 }
 
-async function runRequest(task: RequestTask, job: Job, cancel: Cancel): Promise<void> {
-  const subject = { request: task.requestId, phase: job.inputs.phase };
+async function runRequest(task: RequestTask, phase: "plan" | "operate", job: Job, cancel: Cancel): Promise<void> {
+  const subject = { request: task.requestId, phase };
   expectRunNote(subject);
   try {
     const { verifyRequest } = await import("./command/verify-request.ts");

@@ -87,7 +87,8 @@ export async function startChatops(options: ChatopsOptions = {}): Promise<Chatop
     };
     const jobs = await runWorkflow(
       {
-        text: given.workflow ?? caller,
+        // The watch job has its own tests, and would cost a process in every run.
+        text: (given.workflow ?? caller).replace(/^ {2}watch:\n( {4}.*\n)+/m, ""),
         called: reusable,
         path,
         secrets: {

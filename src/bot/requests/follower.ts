@@ -19,6 +19,7 @@ import { createCoalesced } from "./coalesce.ts";
 import type { Dispatcher } from "./dispatcher.ts";
 import { commentOf, eventKey, findRequests, ofEvent } from "./find-requests.ts";
 import { readSnapshot } from "./read-snapshot.ts";
+import { RunnerWatch } from "./runner-watch.ts";
 
 /** Enough for all runs and approvals of a request. The next event does what is left. */
 const maxRounds = 12;
@@ -26,7 +27,7 @@ const maxRounds = 12;
 const maxRewrites = 3;
 /** GitHub can report that a job has ended shortly before it lists the job's notes. */
 const notePausesMs = [1_000, 3_000];
-const pollEveryMs = 5 * 60_000;
+const pollEveryMs = 30_000;
 const quietMs = 15 * 60_000;
 
 interface Rounds {
@@ -41,12 +42,14 @@ export class Follower {
   readonly #settings: SettingsCache;
   readonly #metrics: RequestMetrics;
   readonly #pace: Pace;
+  readonly #runners: RunnerWatch;
 
   constructor(dispatcher: Dispatcher, settings: SettingsCache, metrics: RequestMetrics, pace: Pace) {
     this.#dispatcher = dispatcher;
     this.#settings = settings;
     this.#metrics = metrics;
     this.#pace = pace;
+    this.#runners = new RunnerWatch(pace);
   }
 
   /** Calls for one request take turns. Otherwise each of them would dispatch its next run. */
@@ -59,7 +62,8 @@ export class Follower {
     while (!signal.aborted) {
       await this.#pace.sleep(pollEveryMs, signal).catch(() => undefined);
       for (const { repo, id, seenAt } of this.#dispatcher.listOpen()) {
-        if (signal.aborted || this.#pace.now() - seenAt < quietMs) continue;
+        const isDue = this.#runners.becameOverdue(repo, id) || this.#pace.now() - seenAt >= quietMs;
+        if (signal.aborted || !isDue) continue;
         await this.follow(repo, id).catch((error: unknown) => {
           repo.log.failure("cannot check an open request", error, { request: id });
           this.#dispatcher.markOpen(repo, id);
@@ -84,6 +88,7 @@ export class Follower {
   async #update(repo: Repository, request: BotRequest, rounds: Rounds): Promise<Rounds | "settled"> {
     const { snapshot, run } = await readSnapshot(repo, request, this.#pace.now());
     const progress = requestProgress(request.record, snapshot);
+    await this.#runners.update(repo, request, queuedJob(progress, snapshot));
     const pauseMs = notePausesMs[rounds.pauses];
     if (pauseMs !== undefined && lacksNote(progress, snapshot)) {
       await this.#pace.sleep(pauseMs, repo.signal);
@@ -103,6 +108,7 @@ export class Follower {
   async #settle(repo: Repository, request: BotRequest): Promise<void> {
     if (request.status !== "completed") return this.#dispatcher.markOpen(repo, request.id);
     this.#dispatcher.markClosed(repo, request.id);
+    await this.#runners.update(repo, request, undefined);
     const read = async () => ofEvent(await findRequests(repo, [request.sha]), eventKey(request.record.origin));
     if (request.conclusion !== "success") await reactTo(repo, request, "-1");
     const siblings = await read();
@@ -114,6 +120,10 @@ export class Follower {
     if (bot?.appId !== repo.appId) return;
     await this.#dispatcher.advance(repo, { read, stateOf: () => "existing", workflow: bot.workflow, branch });
   }
+}
+
+function queuedJob(progress: RequestProgress, { run }: RequestSnapshot) {
+  return progress.kind === "queued" && run?.kind === "found" ? run[progress.phase] : undefined;
 }
 
 function lacksNote(progress: RequestProgress, { run }: RequestSnapshot): boolean {

@@ -1,0 +1,40 @@
+/** The watch phase runs on a hosted runner. It tells the pull request if another job of its run gets no runner. */
+import { readRole } from "../adapters/github/people.ts";
+import { removeStickyComment } from "../adapters/github/sticky-comment.ts";
+import { listJobs, type RunJob } from "../adapters/github/workflow-run.ts";
+import type { Pace } from "../lifecycle/pace.ts";
+import { renderRunnerNotice, runnerWaitMs } from "../report/runner-notice.ts";
+import type { Task } from "./choose-task.ts";
+import type { Job } from "./job/open-job.ts";
+import type { Repository } from "./job/repository.ts";
+
+const pollEveryMs = 10_000;
+
+export async function watchRunner(task: Task, { repository, publisher }: Job, pace: Pace): Promise<void> {
+  const number = await findPullRequest(task, repository);
+  if (number === undefined) return;
+  const place = { number, key: "runner" };
+  const stuck = await findStuckJob(repository, pace);
+  if (stuck) await publisher.comment(place, [renderRunnerNotice(stuck.labels, publisher.links.runUrl)]);
+  else await publisher.post((github, waiting) => removeStickyComment(github, place, waiting));
+}
+
+/** People without access get no reply. */
+async function findPullRequest(task: Task, { github, signal }: Repository): Promise<number | undefined> {
+  if (task.kind === "pull-request") return task.number;
+  if (task.kind !== "command") return undefined;
+  const role = await readRole(github, task.event.author, { signal });
+  return role === "none" || role === "read" ? undefined : task.event.pullRequest;
+}
+
+async function findStuckJob({ github, run, signal }: Repository, pace: Pace): Promise<RunJob | undefined> {
+  const deadline = pace.now() + runnerWaitMs;
+  for (;;) {
+    const jobs = await listJobs(github, Number(run.id), { signal });
+    const queued = jobs.find(({ status, hasRunner }) => status === "queued" && !hasRunner);
+    // GitHub may list this job before the others.
+    const isListed = jobs.filter(({ conclusion }) => conclusion !== "skipped").length > 1;
+    if ((isListed && queued === undefined) || pace.now() >= deadline) return queued;
+    await pace.sleep(pollEveryMs, signal);
+  }
+}

@@ -1,0 +1,50 @@
+import { LruMap } from "toad-cache";
+import { publishStickyComment, removeStickyComment } from "../../adapters/github/sticky-comment.ts";
+import type { BotRequest } from "../../chatops/request-record.ts";
+import type { RequestJob } from "../../chatops/request-snapshot.ts";
+import type { Pace } from "../../lifecycle/pace.ts";
+import { renderRunnerNotice, runnerWaitMs } from "../../report/runner-notice.ts";
+import type { Repository } from "../github/repository.ts";
+
+interface Wait {
+  readonly jobUrl: string;
+  readonly since: number;
+  state: "waiting" | "overdue" | "reported";
+}
+
+/** Tells the pull request if a request's job gets no runner. GitHub sends no event for that. */
+export class RunnerWatch {
+  readonly #waits = new LruMap<Wait>(5_000);
+  readonly #pace: Pace;
+
+  constructor(pace: Pace) {
+    this.#pace = pace;
+  }
+
+  /** True once for each wait: follow the request now, to see whether its job is still queued. */
+  becameOverdue(repo: Repository, id: number): boolean {
+    const wait = this.#waits.get(`${repo.url}#${id}`);
+    if (wait?.state !== "waiting" || this.#pace.now() - wait.since < runnerWaitMs) return false;
+    wait.state = "overdue";
+    return true;
+  }
+
+  /** @param queued the request's job, if it waits for a runner */
+  async update(repo: Repository, { id, record }: BotRequest, queued: RequestJob | undefined): Promise<void> {
+    const key = `${repo.url}#${id}`;
+    const place = { number: record.pullRequest, key: `runner check-${id}` };
+    const wait = this.#waits.get(key);
+    if (wait?.jobUrl !== queued?.url) {
+      if (queued) this.#waits.set(key, { jobUrl: queued.url, since: this.#pace.now(), state: "waiting" });
+      else this.#waits.delete(key);
+      if (wait?.state === "reported") await removeStickyComment(repo.github, place, repo);
+    } else if (queued && wait?.state === "overdue") {
+      wait.state = "reported";
+      await publishStickyComment(
+        repo.github,
+        { ...place, parts: [renderRunnerNotice(queued.labels, queued.url)] },
+        repo,
+      );
+    }
+  }
+}

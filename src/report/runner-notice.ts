@@ -1,0 +1,19 @@
+import { codeSpan } from "./text/escape-markdown.ts";
+import { safeLink } from "./text/markdown.ts";
+
+/** GitHub keeps a job without a runner queued for a day, and tells nobody. */
+export const runnerWaitMs = 120_000;
+
+export function renderRunnerNotice(labels: readonly string[], runUrl: string | undefined): string {
+  const named = `${labels.length === 1 ? "label" : "labels"} ${labels.map(codeSpan).join(", ")}`;
+  return [
+    "> [!WARNING]",
+    `> No runner with the ${named} took ${safeLink("this job", runUrl)} within two minutes. It starts when one is free.`,
+    "",
+    "Open *Settings → Actions → Runners*:",
+    "",
+    `- **Missing or offline:** start a runner with the ${named}. For a scale set, the label is its name.`,
+    "- **Active:** wait for its job. To stop an operation on your only runner, cancel that workflow run.",
+    "",
+  ].join("\n");
+}
