@@ -83,7 +83,7 @@ outputs:
   operations:
     description: "Plan phase: the operations to execute, as escaped JSON for a matrix. Empty if there are none."
   outcome:
-    description: "Operate phase: `succeeded`, `failed`, `refused`, `cancelled` or `handed-over`."
+    description: "Operate phase: `succeeded`, `failed`, `refused`, `cancelled`, `paused` or `handed-over`."
 
 runs:
   using: node24

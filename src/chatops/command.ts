@@ -60,7 +60,15 @@ export type OperationCommand = WriteFlags &
         readonly stage: boolean;
         readonly mode?: RebootMode;
       }
-    | { readonly name: "upgrade-k8s"; readonly version: string }
+    | { readonly name: "upgrade-k8s"; readonly version?: string }
+    | {
+        readonly name: "sync";
+        /** Empty for all nodes. */
+        readonly nodes: readonly string[];
+        readonly canary?: string;
+        readonly now: boolean;
+        readonly mode?: RebootMode;
+      }
     | { readonly name: "rollback"; readonly node: string }
     | { readonly name: "etcd snapshot" }
     /** An empty list means all stages. `confirm` is the cluster's name. */

@@ -68,6 +68,39 @@ const everywhere: readonly CommandSource[] = ["comment", "label", "cli", "dispat
 const typed: readonly CommandSource[] = ["comment", "cli", "dispatch"];
 
 export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> = {
+  sync: {
+    name: "sync",
+    aliases: [],
+    risk: "change",
+    usesCommit: true,
+    sources: everywhere,
+    args: [{ ...nodes, required: false, description: `${nodes.description} (default: all)` }],
+    flags: [
+      {
+        name: "canary",
+        field: "canary",
+        value: { kind: "node" },
+        description: "change this node first, and undo that if a health check fails",
+      },
+      {
+        name: "now",
+        field: "now",
+        value: { kind: "switch", sets: true },
+        description: "ignore the maintenance windows",
+      },
+      rebootMode,
+      dryRun,
+      acceptDowntime,
+      allowExtensionChange,
+    ],
+    summary: "make nodes match the repository: Talos, config, Kubernetes",
+    description:
+      "Gives each node what it lacks, with one drain and one reboot where possible. Takes minor versions one at a time.",
+    examples: [
+      { line: "sync", does: "the whole cluster" },
+      { line: "sync --canary talos-w01", does: "one node first, then the others if it stays healthy" },
+    ],
+  },
   apply: {
     name: "apply",
     aliases: [],
@@ -168,12 +201,22 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     risk: "change",
     usesCommit: true,
     sources: typed,
-    args: [{ field: "version", kind: "version", required: true, description: "Kubernetes version" }],
-    flags: [dryRun, withoutLock],
+    args: [
+      {
+        field: "version",
+        kind: "version",
+        required: false,
+        description: "Kubernetes version (default: the version in the repository)",
+      },
+    ],
+    flags: [dryRun, acceptDowntime, withoutLock],
     summary: "upgrade Kubernetes",
     description:
       "Upgrades the control plane components, then the kubelets, one node at a time. If it is interrupted, run it again.",
-    examples: [{ line: "upgrade-k8s v1.34.1 --dry-run", does: "show only the plan" }],
+    examples: [
+      { line: "upgrade-k8s", does: "to the version in the repository" },
+      { line: "upgrade-k8s v1.34.1 --dry-run", does: "show only the plan" },
+    ],
   },
   rollback: {
     name: "rollback",

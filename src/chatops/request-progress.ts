@@ -33,6 +33,7 @@ export interface RequestEnd {
     | "refused"
     | "failed"
     | "cancelled"
+    | "paused"
     | "timed-out"
     | "rejected"
     | "expired";

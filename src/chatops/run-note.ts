@@ -6,7 +6,7 @@ const schema = z.object({
   /** Id of the request's check run. */
   request: z.int().check(z.positive()),
   phase: z.enum(["plan", "operate"]),
-  /** The first three are for the plan phase, the last three for the operate phase. */
+  /** The first three are for the plan phase, the last four for the operate phase. */
   outcome: z.enum([
     "answered",
     "planned",
@@ -15,6 +15,7 @@ const schema = z.object({
     "failed",
     "succeeded",
     "cancelled",
+    "paused",
     "handed-over",
   ]),
   /** The error code of a refusal or failure. */

@@ -26,6 +26,7 @@ const operation = (name: OperationCommand["name"]) => async (): Promise<CommandM
 };
 
 const modules: { readonly [Name in WritingName]: () => Promise<CommandModule> } = {
+  sync: operation("sync"),
   apply: operation("apply"),
   reboot: operation("reboot"),
   upgrade: operation("upgrade"),

@@ -2,6 +2,7 @@
 
 import type { RebootMode, StageName } from "../chatops/command.ts";
 import type { NodeRole, PermissionRule } from "../chatops/permission.ts";
+import type { MaintenanceWindow } from "./windows.ts";
 
 export type { PermissionRule, RepositoryRole } from "../chatops/permission.ts";
 
@@ -90,6 +91,8 @@ export interface Cluster {
   readonly permissions: readonly PermissionRule[];
   readonly snapshots: SnapshotSettings;
   readonly operations: OperationSettings;
+  /** Without any, `sync` may disrupt nodes at any time. */
+  readonly windows: readonly MaintenanceWindow[];
 }
 
 export interface SnapshotSettings {

@@ -135,6 +135,7 @@ async function completeCluster(
     permissions: toPermissions(raw.permissions),
     snapshots: { recipients: [], beforeControlPlanes: true, ...raw.snapshots },
     operations: toOperations(raw.operations),
+    windows: raw.windows ?? [],
   };
 }
 

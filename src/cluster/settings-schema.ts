@@ -3,6 +3,7 @@
 import * as z from "zod/mini";
 import { rebootModes } from "../chatops/command.ts";
 import { permissionNames } from "../chatops/permission.ts";
+import { isTimezone, weekdays } from "./windows.ts";
 
 const described = z.describe;
 
@@ -178,6 +179,20 @@ const operations = z.strictObject({
   installTimeout: optional(duration, "Time limit for pulling an image, and for installing it (default: 15m)."),
 });
 
+const time = matching(/^([01]\d|2[0-3]):[0-5]\d$/, 'must be a time such as "02:00"');
+
+const window = z.strictObject({
+  days: optional(
+    z.array(z.enum(weekdays)).check(z.minLength(1, "must name a day")),
+    "Days on which the window opens (default: every day).",
+  ),
+  from: time.check(described("When the window opens.")),
+  to: time.check(described("When it closes. If this isn't after from, it closes on the next day.")),
+  timezone: z
+    .string()
+    .check(z.refine(isTimezone, "must be a time zone such as Europe/Berlin"), described("IANA time zone.")),
+});
+
 const cluster = z.strictObject({
   context: optional(z.string(), "Context of the talosconfig (default: the active context)."),
   environment: optional(z.string(), "GitHub environment that guards writes."),
@@ -204,6 +219,7 @@ const cluster = z.strictObject({
   ),
   snapshots: optional(snapshots, "Where etcd snapshots go."),
   operations: optional(operations, "Limits of operations."),
+  windows: optional(z.array(window), "When sync may reboot nodes and upgrade Kubernetes (default: at any time)."),
 });
 
 const bot = z.strictObject({

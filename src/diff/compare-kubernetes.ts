@@ -25,10 +25,8 @@ export function compareKubernetes(
   { node, config }: DesiredNode,
   liveConfig: MachineConfig,
 ): readonly KubernetesChange[] {
-  const hasProxy = !isProxyDisabled(config) && !isProxyDisabled(liveConfig);
-  return components
-    .filter((component) => component === "kubelet" || node.role === "controlplane")
-    .filter((component) => component !== "kube-proxy" || hasProxy)
+  return componentsOf({ node, config })
+    .filter((component) => component !== "kube-proxy" || !isProxyDisabled(liveConfig))
     .map((component) => {
       const image = imagePlace(config, component).node;
       const live = readVersion(imagePlace(liveConfig, component).node);
@@ -37,8 +35,14 @@ export function compareKubernetes(
     .filter(({ live, desired }) => live !== desired);
 }
 
+/** The components whose version the node's config decides. */
+export function componentsOf({ node, config }: Pick<DesiredNode, "node" | "config">): readonly Component[] {
+  if (node.role === "worker") return ["kubelet"];
+  return components.filter((component) => component !== "kube-proxy" || !isProxyDisabled(config));
+}
+
 /** The image may hold a secret, such as a private registry. Only a version number leaves this function. */
-function readVersion(image: ScalarNode | undefined): string | undefined {
+export function readVersion(image: ScalarNode | undefined): string | undefined {
   if (image === undefined) return undefined;
   const tag = versionOf(image.value instanceof Secret ? image.value.reveal() : image.text) ?? "";
   return /^v?\d+\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?/.exec(tag)?.[0] ?? "unknown";

@@ -68,6 +68,6 @@ function secretValues(node: ConfigNode): readonly string[] {
   return typeof node.value === "object" && node.value !== null ? [node.value.reveal()] : [];
 }
 
-function sha256(data: string | Uint8Array): string {
+export function sha256(data: string | Uint8Array): string {
   return createHash("sha256").update(data).digest("hex");
 }

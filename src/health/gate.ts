@@ -8,6 +8,7 @@
 /** Part of the result JSON. Don't rename a code. */
 export type GateCode =
   | "budget_blocks_drain"
+  | "canary_unusable"
   | "check_error"
   | "check_false"
   | "check_matches_nothing"
@@ -43,6 +44,7 @@ export type GateCode =
   | "node_not_ready"
   | "node_unreachable"
   | "operation_unfinished"
+  | "outside_window"
   | "platform_unsupported"
   | "powercycle_unsupported"
   | "reboot_needed"

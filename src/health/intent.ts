@@ -13,6 +13,7 @@ export interface OperationIntent {
     | "reset"
     | "rollback"
     | "shutdown"
+    | "sync"
     | "upgrade"
     | "upgrade-k8s";
   /** In execution order. */

@@ -56,7 +56,7 @@ function summarize(
   return reboot.kind === "manual" ? `${what}, partly active only after a reboot` : `${what}, without a reboot`;
 }
 
-async function checkLive(
+export async function checkLive(
   node: Node,
   { live }: ConfigChange,
   ports: ExecutionPorts,
@@ -94,7 +94,7 @@ async function dryRun(turn: NodeTurn, { config }: ConfigChange) {
   });
 }
 
-async function applyWith(turn: NodeTurn, change: ConfigChange, mode: "no-reboot" | "staged"): Promise<void> {
+export async function applyWith(turn: NodeTurn, change: ConfigChange, mode: "no-reboot" | "staged"): Promise<void> {
   const { ports, signal, node } = turn;
   await checkLive(node, change, ports, { signal });
   await turn.write("apply", async (detail) => {

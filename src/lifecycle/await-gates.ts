@@ -70,7 +70,7 @@ async function awaitChecks(execution: Execution, node: Node, { waitSeconds }: Ga
   return waitSeconds > 0;
 }
 
-function refuse(errors: readonly GateFinding[]): void {
+export function refuse(errors: readonly GateFinding[]): void {
   if (errors.length === 0) return;
   const message = errors.map((error) => error.message).join("; and ");
   throw new UserError(message, { code: "gate_refused", hint: errors[0]?.hint });

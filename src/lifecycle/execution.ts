@@ -16,7 +16,8 @@ export interface Execution extends Timing {
   readonly cluster: Cluster;
   /** All nodes of the cluster, because the gates for one node depend on the others. */
   readonly nodes: readonly Node[];
-  readonly intent: OperationIntent;
+  /** Each round of a sync has its own. */
+  intent: OperationIntent;
   readonly ports: ExecutionPorts;
   readonly progress: ProgressRecorder;
   readonly journal: Journal;
@@ -25,6 +26,8 @@ export interface Execution extends Timing {
   readonly ownPod: PodName | undefined;
   /** Stops after the current node. `signal` stops immediately. */
   readonly stop: AbortSignal;
+  /** Asked before each node that changes. */
+  readonly reasonToPause?: ((next: { readonly disrupts: boolean }) => Promise<Reason | undefined>) | undefined;
   /** An operation takes at most one. */
   snapshot?: KeptSnapshot;
   /** After the first disruption, the gates wait for transient errors to clear. */

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import { UserError } from "../errors.ts";
 import type { Waiting } from "../health/probes.ts";
 import type { ClusterLock, HeldLock, LockHolder } from "./cluster-lock.ts";
-import type { NodeRecord, OperationRecord } from "./operation-record.ts";
+import type { NodeRecord, OperationRecord, Round } from "./operation-record.ts";
 import type { Pace } from "./pace.ts";
 import { retry, retryKubernetes } from "./poll.ts";
 
@@ -17,6 +17,9 @@ export interface Journal {
   /** The node's entry as the interrupted operation left it. */
   previous(node: string): NodeRecord | undefined;
   nodes(): readonly NodeRecord[];
+  current(): OperationRecord;
+  /** Forgets the steps of the round that has ended. The next `write` or `close` stores that. */
+  startRound(remaining: readonly Round[]): void;
   /** Updates a node's entry and waits until it is stored. Start the step only after that. */
   write(node: string, change: Omit<NodeRecord, "name">, waiting: Waiting): Promise<void>;
   /** Updates a node's entry in memory. The next `write` or `close` stores it. */
@@ -49,6 +52,7 @@ export function openJournal(
 ): Journal {
   let record = initial;
   let held = first;
+  let interrupted = previous;
   /** The stored record. After a lost answer, it can be either of two. */
   let written: readonly unknown[] = [];
   let abortedBy: string | undefined;
@@ -85,8 +89,13 @@ export function openJournal(
     written = [stored];
   };
   return {
-    previous: (name) => previous?.nodes.find((node) => node.name === name),
+    previous: (name) => interrupted?.nodes.find((node) => node.name === name),
     nodes: () => record.nodes,
+    current: () => record,
+    startRound: (rounds) => {
+      record = { ...record, rounds, nodes: record.nodes.map(forNextRound) };
+      interrupted = undefined;
+    },
     open: save,
     acquire: async (waiting) => {
       if (held !== undefined) return;
@@ -126,6 +135,17 @@ function updated(node: NodeRecord, change: Omit<NodeRecord, "name">): NodeRecord
     ...change,
     ...(keepsState && { state: node.state }),
     ...(change.step && { steps: [...new Set([...(change.steps ?? node.steps ?? []), change.step])] }),
+  };
+}
+
+/** A canary that has failed may still be cordoned. */
+function forNextRound({ name, state, steps, sent, changedEarlier }: NodeRecord): NodeRecord {
+  return {
+    name,
+    state: "waiting",
+    ...(sent && { sent }),
+    ...((changedEarlier || steps) && { changedEarlier: true }),
+    ...(state === "failed" && steps?.includes("cordon") && { steps: ["cordon"] }),
   };
 }
 

@@ -17,7 +17,17 @@ export interface OperationRecord {
   readonly digestParts: Readonly<Record<string, string>>;
   /** In execution order. */
   readonly nodes: readonly NodeRecord[];
+  /** What is left of a sync. The steps in `nodes` belong to the first round. */
+  readonly rounds?: readonly Round[];
 }
+
+/** One pass of a sync over some nodes. */
+export type Round = { readonly nodes: readonly string[] } & (
+  | { readonly kind: "config" | "nodes" | "try" } // `nodes` installs the desired image too; `try` is for a canary
+  | { readonly kind: "kubernetes" | "talos"; readonly version: string } // `talos` is a version on the way
+  | { readonly kind: "watch"; readonly ran: string } // waits for the checks after a canary; `ran` as in NodeRecord
+  | { readonly kind: "revert"; readonly ran: string; readonly cause: string }
+);
 
 export interface NodeRecord {
   readonly name: string;
@@ -34,6 +44,10 @@ export interface NodeRecord {
   readonly ran?: string;
   /** The target image. */
   readonly image?: string;
+  /** An earlier round of a sync has changed the node. */
+  readonly changedEarlier?: boolean;
+  /** SHA-256 of each config that a sync has sent. */
+  readonly sent?: readonly string[];
 }
 
 /** Whether any of these steps was started. It may not have reached the node. */

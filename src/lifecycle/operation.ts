@@ -5,6 +5,7 @@ import type { GateFinding } from "../health/gate.ts";
 export type StepName =
   | StageName
   | "apply"
+  | "canary"
   | "check"
   | "confirm"
   | "cordon"
@@ -37,7 +38,15 @@ export interface StepProgress {
   readonly detail?: string;
 }
 
-export type NodeState = "waiting" | "running" | "done" | "unchanged" | "failed" | "not-started" | "handed-over";
+export type NodeState =
+  | "waiting"
+  | "running"
+  | "partly-done"
+  | "done"
+  | "unchanged"
+  | "failed"
+  | "not-started"
+  | "handed-over";
 
 export interface NodeProgress {
   readonly name: string;
@@ -54,8 +63,16 @@ export interface Reason {
   readonly hint?: string;
 }
 
-/** `handed-over`: another run resumes the operation, because the runner's own node is next. */
-export type OperationState = "running" | "succeeded" | "failed" | "refused" | "cancelled" | "handed-over";
+/** Resuming would only repeat the failure. The repository has to change first. */
+export function isFinal(reason: Pick<Reason, "code"> | undefined): boolean {
+  return reason?.code === "config_rejected" || reason?.code === "canary_failed";
+}
+
+/**
+ * `handed-over`: another run resumes the operation, because the runner's own node is next.
+ * `paused`: it stopped between two nodes, such as at the end of a maintenance window, and can be resumed.
+ */
+export type OperationState = "running" | "succeeded" | "failed" | "refused" | "cancelled" | "paused" | "handed-over";
 
 export interface OperationProgress {
   /** Stays the same when the operation is resumed: `20261123-084026-upgrade-1f3c`. */

@@ -5,6 +5,7 @@ import { checkStop, type Execution, type ExecutionResult, fail, setState } from 
 import type { NodeWork } from "./node-work.ts";
 import { observeSettled } from "./observe-settled.ts";
 import type { NodeState } from "./operation.ts";
+import { hasStarted } from "./operation-record.ts";
 import { takeTurn } from "./take-turn.ts";
 
 /** Never rejects. A failure is part of the result. */
@@ -31,6 +32,8 @@ async function rollOn(works: readonly NodeWork[], execution: Execution): Promise
     const stopped = checkStop(execution);
     if (stopped !== undefined) return leave(index, "not-started", stopped);
     try {
+      const reason = mayPauseBefore(work, execution) ? await execution.reasonToPause?.(work.intent) : undefined;
+      if (reason !== undefined) return leave(index, "not-started", { state: "paused", reason });
       if (takesRunnerDown(work, execution)) {
         await prepareHandover(work, execution);
         return leave(index, "handed-over", { state: "handed-over" });
@@ -41,6 +44,12 @@ async function rollOn(works: readonly NodeWork[], execution: Execution): Promise
     }
   }
   return { state: "succeeded" };
+}
+
+/** A node that was interrupted while it was cordoned is finished first. */
+function mayPauseBefore({ intent, unchanged }: NodeWork, { journal }: Execution): boolean {
+  const left = journal.previous(intent.node.name);
+  return !unchanged && (left?.state === "failed" || !hasStarted(left, "cordon"));
 }
 
 function takesRunnerDown({ intent, unchanged }: NodeWork, { own }: Execution): boolean {

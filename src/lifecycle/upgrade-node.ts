@@ -22,9 +22,12 @@ export interface UpgradeOptions {
   readonly mode: RebootMode;
   /** Undefined if the node couldn't be read for the plan. */
   readonly facts: NodeFacts | undefined;
+  /** Runs on the drained node. */
+  readonly beforeReboot?: (turn: NodeTurn) => Promise<void>;
 }
 
-export function upgradeNode(node: Node, target: UpgradeTarget, { stage, mode, facts }: UpgradeOptions): NodeWork {
+export function upgradeNode(node: Node, target: UpgradeTarget, options: UpgradeOptions): NodeWork {
+  const { stage, mode, facts } = options;
   // Before Talos 1.13, even a staged upgrade reboots.
   const staysUp = stage && facts !== undefined && hasInstallApi(facts);
   const unchanged = facts !== undefined && runsTarget(facts, target);
@@ -43,8 +46,8 @@ export function upgradeNode(node: Node, target: UpgradeTarget, { stage, mode, fa
     run: async (turn) => {
       const running = factsOf(node, turn.reading);
       if (wasRolledBack(running, turn.started, target)) return reportRollback(turn, target);
-      if (!hasInstallApi(running)) return upgradeAtOnce(turn, running, target, { stage, mode });
-      return stage ? installOnly(turn, target) : installAndReboot(turn, running, target, mode);
+      if (!hasInstallApi(running)) return upgradeAtOnce(turn, running, target, options);
+      return stage ? installOnly(turn, target) : installAndReboot(turn, running, target, options);
     },
   };
 }
@@ -84,13 +87,21 @@ async function reportRollback(turn: NodeTurn, target: UpgradeTarget): Promise<vo
   }
 }
 
-async function installAndReboot(turn: NodeTurn, running: NodeFacts, target: UpgradeTarget, mode: RebootMode) {
+async function installAndReboot(
+  turn: NodeTurn,
+  running: NodeFacts,
+  target: UpgradeTarget,
+  { mode, beforeReboot }: UpgradeOptions,
+) {
   const { node, ports, signal } = turn;
   const isReady = isInstalled(running, turn.started, target);
   if (isReady) turn.skip("install", `${target.version} is installed already`);
   const pinned = isReady ? undefined : await pull(turn, target.image);
   await disruptNode(turn, {
-    ...(pinned !== undefined && { prepare: () => install(turn, pinned) }),
+    prepare: async () => {
+      if (pinned !== undefined) await install(turn, pinned);
+      await beforeReboot?.(turn);
+    },
     act: () => turn.write("reboot", () => ports.nodeControl.reboot(node, mode, { signal })),
     wait: () => wait(turn, running, target),
   });
@@ -124,11 +135,13 @@ async function upgradeAtOnce(
   turn: NodeTurn,
   running: NodeFacts,
   target: UpgradeTarget,
-  options: Pick<UpgradeOptions, "stage" | "mode">,
+  { stage, mode, beforeReboot }: UpgradeOptions,
 ): Promise<void> {
   const { node, ports, limits, signal } = turn;
   await disruptNode(turn, {
-    act: () => turn.write("upgrade", () => ports.nodeControl.upgradeAtOnce(node, target.image, { ...options, signal })),
+    prepare: async () => beforeReboot?.(turn),
+    act: () =>
+      turn.write("upgrade", () => ports.nodeControl.upgradeAtOnce(node, target.image, { stage, mode, signal })),
     wait: () => wait(turn, running, target, limits.installSeconds + limits.rebootSeconds),
   });
 }

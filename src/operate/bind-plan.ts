@@ -19,7 +19,7 @@ export interface BoundPlan {
 }
 
 export function usesDesiredConfig(command: OperationCommand): boolean {
-  if (command.name === "apply") return true;
+  if (command.name === "apply" || command.name === "sync") return true;
   return command.name === "upgrade" && command.version === undefined && command.image === undefined;
 }
 

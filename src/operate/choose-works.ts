@@ -1,6 +1,7 @@
 /** Turns a command into the work for each node. */
 import type { OperationCommand } from "../chatops/command.ts";
 import type { Cluster, Node, RebootMode } from "../cluster/cluster.ts";
+import type { DesiredNode } from "../config/desired-node.ts";
 import { installerImage, isSchematicId, parseImageReference } from "../config/images/image-reference.ts";
 import { formatTalosVersion, parseTalosVersion } from "../config/images/talos-version.ts";
 import { schematicId } from "../config/schematic/schematic-id.ts";
@@ -8,6 +9,7 @@ import { encodeMachineConfig } from "../config/tree/machine-config.ts";
 import type { NodeEvidence } from "../diff/digest-plan.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
 import { UserError } from "../errors.ts";
+import type { OperationIntent } from "../health/intent.ts";
 import type { ClusterObservation, NodeFacts } from "../health/observation.ts";
 import { factsIn } from "../health/observe-cluster.ts";
 import { applyConfig } from "../lifecycle/apply-config.ts";
@@ -33,7 +35,7 @@ export function chooseWorks(
   { diffs, evidence }: BoundPlan,
   observation: ClusterObservation,
 ): readonly ChosenWork[] {
-  if (!("nodes" in command || "node" in command)) return [];
+  if (command.name === "sync" || !("nodes" in command || "node" in command)) return [];
   return chosen.map((node) => {
     const { name } = node;
     const known = { facts: factsIn(observation, name), diff: diffs.get(name), evidence: evidence.get(name) };
@@ -52,7 +54,10 @@ interface NodeInputs {
   readonly evidence: NodeEvidence | undefined;
 }
 
-type NodeCommand = Extract<OperationCommand, { readonly nodes: unknown } | { readonly node: unknown }>;
+type NodeCommand = Extract<
+  Exclude<OperationCommand, { readonly name: "sync" }>,
+  { readonly nodes: unknown } | { readonly node: unknown }
+>;
 
 function chooseWork(command: NodeCommand, node: Node, cluster: Cluster, known: NodeInputs): NodeWork {
   const { facts, diff, evidence } = known;
@@ -95,7 +100,7 @@ function configChange(node: Node, known: NodeInputs): ConfigChange {
   };
 }
 
-function unread({ name }: Node): UserError {
+export function unread({ name }: Node): UserError {
   return new UserError(`Cannot plan for ${name}: the node cannot be read`, { code: "unreachable" });
 }
 
@@ -106,7 +111,7 @@ export function chooseRebootMode(command: OperationCommand, node: Node, { nodes,
 }
 
 /** Stands in for a node that can't be planned. Its finding refuses the operation. */
-function blockedNode(node: Node, error: UserError): ChosenWork {
+export function blockedNode(node: Node, error: UserError): ChosenWork {
   const fail = async () => {
     throw new UserError(error.message, { code: "gate_refused" });
   };
@@ -124,14 +129,20 @@ function upgradeTarget(
 ): UpgradeTarget {
   const given = image ?? (version === undefined ? undefined : ownImage(version, cluster.factory, facts));
   if (given !== undefined) return targetOf(given, `The image for ${name}`, facts.schematic, facts.schematicId);
-  const desired = evidence?.desired;
-  if (desired?.image === undefined) {
+  const target = evidence?.desired && desiredUpgrade(evidence.desired);
+  if (target === undefined) {
     throw new UserError(`Cannot upgrade ${name}: its config has no install image`, {
       code: "config_invalid",
       hint: "Set machine.install.image, or add a version: --version v1.13.9.",
     });
   }
-  return targetOf(desired.image, `The install image of ${name}`, desired.schematic?.text, desired.schematic?.id);
+  return target;
+}
+
+/** Undefined if the config has no install image. */
+export function desiredUpgrade({ node, image, schematic }: DesiredNode): UpgradeTarget | undefined {
+  if (image === undefined) return undefined;
+  return targetOf(image, `The install image of ${node.name}`, schematic?.text, schematic?.id);
 }
 
 /** Keeps the node's schematic, and so its extensions. */
@@ -168,4 +179,17 @@ function targetOf(image: string, what: string, text: string | undefined, textId:
     ...(id !== undefined && { schematicId: id }),
     ...(id !== undefined && id === textId && text !== undefined && { schematic: text }),
   };
+}
+
+/** What the approver sees, but neither the command nor the diff contains. Sorted, because the etcd leader can move. */
+export function extraParts(
+  { command, cluster }: OperationSpec,
+  { nodes }: OperationIntent,
+  saving: readonly { readonly node: Node }[],
+) {
+  const cycled = nodes.filter(({ node }) => chooseRebootMode(command, node, cluster) === "powercycle");
+  return [
+    ...cycled.map(({ node }) => [`reboot/${node.name}`, "powercycle"] as const),
+    ...saving.map(({ node }) => [`disk/${node.name}`, "replaced"] as const),
+  ].sort();
 }

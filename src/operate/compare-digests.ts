@@ -24,7 +24,9 @@ const harmless: ReadonlySet<StepName> = new Set([
 /** For `continue`. Ignores the live state of nodes that the operation itself has changed. */
 export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanDigest): readonly string[] {
   const started = new Set(
-    nodes.flatMap(({ name, steps = [] }) => (steps.every((step) => harmless.has(step)) ? [] : [name])),
+    nodes.flatMap(({ name, steps = [], changedEarlier, sent }) =>
+      !changedEarlier && !sent && steps.every((step) => harmless.has(step)) ? [] : [name],
+    ),
   );
   return differing(digestParts, now.parts).filter((part) => {
     const slash = part.indexOf("/");
@@ -57,6 +59,7 @@ const partTitles = new Map([
   ["kubernetes", "the Kubernetes components"],
   ["stage", "the content"],
   ["pending", "the state"],
+  ["version", "the Kubernetes version"],
   ["place", "the role or the address"],
   ["reboot", "the reboot mode"],
 ]);

@@ -7,9 +7,11 @@ import type { OperationIntent } from "../health/intent.ts";
 import type { ClusterObservation } from "../health/observation.ts";
 import type { Execution, ExecutionResult } from "../lifecycle/execution.ts";
 import type { PlannedWork } from "../lifecycle/node-work.ts";
-import type { SuggestedChange } from "../lifecycle/operation.ts";
+import type { Reason, SuggestedChange } from "../lifecycle/operation.ts";
+import type { Round } from "../lifecycle/operation-record.ts";
 import type { BoundPlan } from "./bind-plan.ts";
 import type { OperationPlan } from "./operation-spec.ts";
+import type { RunnerNode } from "./order-nodes.ts";
 
 export interface ExecutablePlan {
   readonly prepared: OperationPlan;
@@ -19,7 +21,24 @@ export interface ExecutablePlan {
   /** The runner's node. */
   readonly own: string | undefined;
   readonly suggestedChange?: SuggestedChange;
+  /** Only for `sync`. */
+  readonly rounds?: readonly Round[];
+  /** Why nothing may be disrupted at this time. */
+  readonly closedWindow?: (now: number) => Reason | undefined;
   changeNodes(execution: Execution): Promise<ExecutionResult>;
+}
+
+/** What was read from the repository and the cluster. */
+export interface PlanInputs {
+  readonly identified: readonly IdentifiedNode[];
+  /** All nodes of the cluster. */
+  readonly nodes: readonly Node[];
+  /** The selected nodes, in execution order. */
+  readonly ordered: readonly Node[];
+  readonly bound: BoundPlan;
+  readonly observation: ClusterObservation;
+  readonly checks: readonly GateFinding[];
+  readonly place: RunnerNode;
 }
 
 export function isNode(node: IdentifiedNode): node is Node {
@@ -32,7 +51,6 @@ export function intentOf(command: OperationCommand, works: readonly PlannedWork[
     kind: command.name === "etcd snapshot" ? "etcd-snapshot" : command.name,
     nodes: works.map(({ intent }) => intent),
     consents: { acceptDowntime, allowExtensionChange, withoutLock },
-    ...(command.name === "upgrade-k8s" && { kubernetesVersion: command.version }),
   };
 }
 

@@ -5,7 +5,7 @@ import { transientCodes } from "../lifecycle/await-gates.ts";
 import type { HeldLock } from "../lifecycle/cluster-lock.ts";
 import { type Execution, type ExecutionResult, fail } from "../lifecycle/execution.ts";
 import { type Journal, openJournal, releaseUnused } from "../lifecycle/journal.ts";
-import type { OperationProgress, Reason } from "../lifecycle/operation.ts";
+import { isFinal, type OperationProgress, type Reason } from "../lifecycle/operation.ts";
 import { hasStarted, type OperationRecord } from "../lifecycle/operation-record.ts";
 import { type ProgressRecorder, recordProgress } from "../lifecycle/record-progress.ts";
 import type { ExecutablePlan } from "./executable-plan.ts";
@@ -87,6 +87,8 @@ export async function executePlan(
     ownPod: runner.pod,
     signal: context.options.signal,
     stop: context.options.stop,
+    reasonToPause: async ({ disrupts }) =>
+      (await ports.reasonToPause?.()) ?? (disrupts ? plan.closedWindow?.(pace.now()) : undefined),
   });
 }
 
@@ -94,8 +96,10 @@ export async function executePlan(
 function refusalOf({ plan, previous }: OperationContext): Reason | undefined {
   // After a reset, etcd lacks a member. If the node wasn't reset after all, its own gates still run.
   if (previous?.nodes.some((node) => hasStarted(node, "leave-etcd", "reset"))) return undefined;
+  // The canary was chosen at the start. If it has broken a check since, it has to go back.
+  const isLeftToRounds = (code: string) => previous?.rounds !== undefined && /^(canary|check)_/.test(code);
   const [first, ...others] = errorsOf(plan.prepared.findings).filter(
-    ({ code }) => previous === undefined || !transientCodes.has(code),
+    ({ code }) => previous === undefined || !(transientCodes.has(code) || isLeftToRounds(code)),
   );
   if (first === undefined) return undefined;
   const more = others.length === 0 ? "" : `, and ${others.length} more`;
@@ -110,6 +114,7 @@ function recordOf(context: OperationContext): OperationRecord {
     version: 1,
     ...headerOf(context),
     state: "running",
+    ...(plan.rounds && { rounds: previous?.rounds ?? plan.rounds }),
     digest: previous?.digest ?? digest.value,
     digestParts: previous?.digestParts ?? digest.parts,
     nodes: plan.intent.nodes.map(({ node: { name } }) => left.get(name) ?? { name, state: "waiting" }),
@@ -172,9 +177,9 @@ async function close(result: ExecutionResult, journal: Journal, context: Operati
   }
 }
 
-/** Resuming would send the rejected config again. Then only a cordon is a reason to keep the journal. */
+/** After a final failure, only a cordon is a reason to keep the journal. */
 async function isUnfinished({ state, reason }: ExecutionResult, { ports, options }: OperationContext) {
-  if (reason?.code !== "config_rejected") return state !== "succeeded";
+  if (!isFinal(reason)) return state !== "succeeded";
   const kubernetes = await ports.access.kubernetes.observe({ signal: options.signal }).catch(() => undefined);
   return kubernetes?.kind !== "read" || kubernetes.facts.nodes.some((node) => node.cordon && node.unschedulable);
 }

@@ -16,7 +16,7 @@ import type { PlannedStage } from "../lifecycle/bootstrap/stage.ts";
 import type { ClusterLock, LockHolder } from "../lifecycle/cluster-lock.ts";
 import type { KubernetesControl } from "../lifecycle/kubernetes-control.ts";
 import type { NodeControl } from "../lifecycle/node-control.ts";
-import type { OperationProgress, SuggestedChange } from "../lifecycle/operation.ts";
+import type { OperationProgress, Reason, SuggestedChange } from "../lifecycle/operation.ts";
 import type { Pace } from "../lifecycle/pace.ts";
 import type { KeptSnapshot, SnapshotSource, SnapshotStore } from "../lifecycle/snapshot-store.ts";
 import type { PlanProgress } from "../plan.ts";
@@ -60,6 +60,8 @@ export interface WriteAccess {
 export interface PreparePorts {
   readonly access: ReadAccess;
   readonly runner?: RunnerPlace;
+  /** With a clock, the plan of a sync names the next maintenance window. */
+  readonly pace?: Pick<Pace, "now">;
   /** Where `bootstrap` saves the kubeconfig. A workflow run saves none. */
   readonly kubeconfigFile?: KubeconfigFile;
   readonly factory?: ImageFactory;
@@ -114,6 +116,8 @@ export interface OperatePorts extends PreparePorts {
   readonly onQueued?: (holder: LockHolder) => void | Promise<void>;
   /** Called after that wait, which can take hours. Throw to stop an operation that is no longer wanted. */
   readonly onDequeued?: () => Promise<void>;
+  /** Asked before each node that changes. With a reason, the operation ends as `paused`. */
+  readonly reasonToPause?: () => Promise<Reason | undefined>;
   /** Starts another run that resumes the operation, if that is possible. */
   readonly handOver?: (operationId: string) => Promise<void>;
 }

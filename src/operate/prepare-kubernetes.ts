@@ -1,20 +1,27 @@
 /** Plans `upgrade-k8s` and runs its gates. */
 import pMap from "p-map";
 import type { Node } from "../cluster/cluster.ts";
-import { desireNodes } from "../config/desire-nodes.ts";
+import { type Desired, desireNodes } from "../config/desire-nodes.ts";
 import { formatTalosVersion, parseTalosVersion } from "../config/images/talos-version.ts";
 import { UserError } from "../errors.ts";
-import type { GateFinding } from "../health/gate.ts";
+import { errorsOf, type GateFinding } from "../health/gate.ts";
 import { gateKubernetesApi } from "../health/gates/gate-kubernetes.ts";
 import { gateOperation } from "../health/gates/gate-operation.ts";
 import { runChecks } from "../health/gates/run-checks.ts";
+import type { Consents } from "../health/intent.ts";
 import { findKubernetesNode } from "../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../health/observation.ts";
 import { observeCluster, publicTokens } from "../health/observe-cluster.ts";
+import { refuse, transientCodes } from "../lifecycle/await-gates.ts";
+import type { Execution } from "../lifecycle/execution.ts";
+import { poll } from "../lifecycle/poll.ts";
+import type { KubernetesRound } from "../lifecycle/sync/run-rounds.ts";
+import { desiredKubernetesVersion } from "../lifecycle/upgrade-kubernetes/desired-version.ts";
 import { checkRemoved, gateUpgrade } from "../lifecycle/upgrade-kubernetes/gate-upgrade.ts";
 import {
   type KubernetesNodePlan,
   type KubernetesPlan,
+  type KubernetesTarget,
   type LiveKubernetesNode,
   lowestVersion,
   planNode,
@@ -25,8 +32,8 @@ import { openRevision, type Revision } from "../plan/open-revision.ts";
 import { bind, bindParts } from "./bind-plan.ts";
 import { type ExecutablePlan, intentOf, isNode, toPrepared } from "./executable-plan.ts";
 import { gateUnidentified, unplannable } from "./gate-plan.ts";
-import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
-import { findRunnerNode, orderNodes } from "./order-nodes.ts";
+import type { OperationSpec, PreparePorts, ReadAccess } from "./operation-spec.ts";
+import { findRunnerNode, orderNodes, type RunnerNode } from "./order-nodes.ts";
 
 type KubernetesRequest = OperationSpec & { readonly command: { readonly name: "upgrade-k8s" } };
 
@@ -47,27 +54,19 @@ export async function prepareKubernetes(
   ]);
   const place = findRunnerNode(ports.runner, observation);
   const ordered = orderNodes(nodes, observation, place);
-  const { plan, failed, known } = await planCluster(command.version, ordered, observation, ports, signal);
-  const { suggestion, notes, repositoryNote } = await compareWithRepository(plan, request, revision, ports, signal);
+  const desired = await desire(revision);
+  const version = command.version ?? desiredKubernetesVersion(desired.map(requireBuilt));
+  const { consents } = intentOf(command, []);
+  const { plan, intent, gates } = await planAndGate({ version }, ordered, observation, { access, consents, signal });
+  const { suggestion, notes, repositoryNote } = await compareWithRepository(plan, request, desired, ports, signal);
   const works = plan.nodes;
-  const intent = intentOf(command, works);
   const hasWork = works.some(({ unchanged }) => !unchanged);
-  const components = known.map(({ node, facts }) => ({ node: node.name, facts }));
-  const findings = [
-    ...gateUnidentified(revision.nodes),
-    ...gateKubernetesApi(observation, "error"),
-    ...failed,
-    ...gateUpgrade(observation, plan),
-    ...gateOperation(observation, intent),
-    ...(hasWork ? checks : []),
-    ...(await checkRemoved(plan.from, plan.to, components, access.kubernetes, { signal })),
-    ...notes,
-  ];
+  const findings = [...gateUnidentified(revision.nodes), ...gates, ...(hasWork ? checks : []), ...notes];
   const images = plan.nodes.map(({ intent: { node }, targets }): [string, string] => [
     `kubernetes/${node.name}`,
     JSON.stringify(targets.map(({ component, current }) => [component, current])),
   ]);
-  const bound = bindParts(bind(request, nodes, ports), images);
+  const bound = bindParts(bind(request, nodes, ports), [...images, ["version", version]]);
   for (const token of publicTokens(observation, [])) bound.redactor.allow(token);
   return {
     prepared: toPrepared(command, bound, { observation, works, findings }),
@@ -79,11 +78,65 @@ export async function prepareKubernetes(
   };
 }
 
+const desire = ({ cluster, nodes, context }: Revision) => desireNodes(cluster, nodes, context, { concurrency: 4 });
+
+function requireBuilt(one: Desired) {
+  if (one.kind === "failed") throw one.error;
+  return one.desired;
+}
+
+/** Plans a round of `sync`. The cluster may still be recovering from the round before. @throws UserError `gate_refused` */
+export async function planKubernetesRound(
+  target: KubernetesTarget,
+  { access, place }: { readonly access: ReadAccess; readonly place: RunnerNode },
+  execution: Execution,
+): Promise<KubernetesRound> {
+  const { nodes, intent, cluster, signal } = execution;
+  const planNow = async () => {
+    const observation = await observeCluster(nodes, access, { signal });
+    const options = { access, consents: intent.consents, signal };
+    return { observation, ...(await planAndGate(target, orderNodes(nodes, observation, place), observation, options)) };
+  };
+  // Talos needs a moment to drop a setting that the round before has removed.
+  const mayClear = ({ code }: GateFinding) => transientCodes.has(code) || code === "kubernetes_removed_feature";
+  const attempt = () => planNow().then((round) => (errorsOf(round.gates).some(mayClear) ? undefined : round));
+  const round = (await poll(attempt, execution, cluster.operations.rebootSeconds)) ?? (await planNow());
+  refuse(errorsOf(round.gates));
+  const skipped = nodes.find(({ name }) => !round.intent.nodes.some(({ node }) => node.name === name));
+  if (skipped === undefined) return round;
+  const hint = "Check the node with `status`, then run `continue`.";
+  throw new UserError(`Cannot plan the Kubernetes upgrade for ${skipped.name}`, { code: "gate_refused", hint });
+}
+
+async function planAndGate(
+  target: KubernetesTarget,
+  ordered: readonly Node[],
+  observation: ClusterObservation,
+  {
+    access,
+    consents,
+    signal,
+  }: { readonly access: ReadAccess; readonly consents: Consents; readonly signal: AbortSignal },
+) {
+  const { plan, failed, known } = await planCluster(target, ordered, observation, access, signal);
+  const nodes = plan.nodes.map((work) => work.intent);
+  const intent = { kind: "upgrade-k8s", nodes, consents, kubernetesVersion: target.version } as const;
+  const components = known.map(({ node, facts }) => ({ node: node.name, facts }));
+  const gates = [
+    ...gateKubernetesApi(observation, "error"),
+    ...failed,
+    ...gateUpgrade(observation, plan),
+    ...gateOperation(observation, intent),
+    ...(await checkRemoved(plan.from, plan.to, components, access.kubernetes, { signal })),
+  ];
+  return { plan, intent, gates };
+}
+
 async function planCluster(
-  version: string,
+  { version, desiredImage }: KubernetesTarget,
   nodes: readonly Node[],
   observation: ClusterObservation,
-  { access }: PreparePorts,
+  access: ReadAccess,
   signal: AbortSignal,
 ) {
   const parsed = parseTalosVersion(version);
@@ -97,7 +150,9 @@ async function planCluster(
   const planOne = async (node: Node): Promise<NodeResult> => {
     try {
       const read = await readNode(node, observation, access, signal);
-      return read.known ? { ...read, plan: planNode(read.known, to, kubernetes.facts.pods) } : read;
+      return read.known
+        ? { ...read, plan: planNode(read.known, { version: to, desiredImage }, kubernetes.facts.pods) }
+        : read;
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
       return { finding: unplannable(node.name, error) };
@@ -155,13 +210,11 @@ function withManifests(plans: readonly KubernetesNodePlan[], from: string, to: s
 async function compareWithRepository(
   plan: KubernetesPlan,
   { files, cluster }: KubernetesRequest,
-  revision: Revision,
+  desired: readonly Desired[],
   { access: _, runner: _runner, ...ports }: PreparePorts,
   signal: AbortSignal,
 ) {
-  const desire = ({ cluster, nodes, context }: Revision) => desireNodes(cluster, nodes, context, { concurrency: 4 });
   const render: Repository["render"] = async (...edited) => desire(await openRevision(...edited, ports, signal));
-  const desired = await desire(revision);
   const suggestion = await suggestChange(plan, { cluster, files, desired, render });
   if (suggestion === undefined) return { suggestion, notes: [], repositoryNote: "the repository is up to date" };
   const places = outdatedImages(plan, desired).map(({ path, before, file, line }) => {

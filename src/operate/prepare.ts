@@ -8,14 +8,13 @@ import { gateImages } from "../health/gates/gate-images.ts";
 import { gateKubernetesChange } from "../health/gates/gate-kubernetes.ts";
 import { gateOperation } from "../health/gates/gate-operation.ts";
 import { runChecks, skippedChecks } from "../health/gates/run-checks.ts";
-import type { NodeIntent, OperationIntent } from "../health/intent.ts";
 import { observeCluster, publicTokens } from "../health/observe-cluster.ts";
 import type { Waiting } from "../health/probes.ts";
 import { rollNodes } from "../lifecycle/roll-nodes.ts";
 import { takeSnapshot } from "../lifecycle/take-snapshot.ts";
 import { openRevision } from "../plan/open-revision.ts";
 import { bind, bindParts, planFromRepository, usesDesiredConfig } from "./bind-plan.ts";
-import { chooseRebootMode, chooseWorks } from "./choose-works.ts";
+import { chooseWorks, extraParts } from "./choose-works.ts";
 import { type ExecutablePlan, intentOf, isNode, toPrepared } from "./executable-plan.ts";
 import { gateApplyMode, gateRunnerNode, gateTalosLimits, gateUnidentified, unplannable } from "./gate-plan.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
@@ -49,7 +48,13 @@ export async function prepare(
     unlessEtcdIsDown(observing, (waiting) => runChecks(cluster.checks, access.kubernetes, waiting), { signal }),
   ]);
   const place = findRunnerNode(ports.runner, observation);
-  const works = chooseWorks(request, orderNodes(chosen.filter(isNode), observation, place), bound, observation);
+  const ordered = orderNodes(chosen.filter(isNode), observation, place);
+  if (command.name === "sync") {
+    const { prepareSync } = await import("./prepare-sync.ts");
+    const inputs = { identified, nodes, ordered, bound, observation, checks, place };
+    return prepareSync({ ...request, command }, inputs, ports, { signal });
+  }
+  const works = chooseWorks(request, ordered, bound, observation);
   const intent = intentOf(command, works);
   const targets = intent.nodes.flatMap(({ target }) => target ?? []);
   for (const token of publicTokens(observation, targets)) bound.redactor.allow(token);
@@ -93,15 +98,6 @@ function requireClusterName({ command, cluster }: OperationSpec): void {
 }
 
 function selectorsOf(command: OperationCommand): readonly string[] {
-  if ("nodes" in command) return command.nodes;
+  if ("nodes" in command) return command.nodes.length === 0 ? ["all"] : command.nodes;
   return "node" in command ? [command.node] : [];
-}
-
-/** What the approver sees, but neither the command nor the diff contains. Sorted, because the etcd leader can move. */
-function extraParts({ command, cluster }: OperationSpec, { nodes }: OperationIntent, saving: readonly NodeIntent[]) {
-  const cycled = nodes.filter(({ node }) => chooseRebootMode(command, node, cluster) === "powercycle");
-  return [
-    ...cycled.map(({ node }) => [`reboot/${node.name}`, "powercycle"] as const),
-    ...saving.map(({ node }) => [`disk/${node.name}`, "replaced"] as const),
-  ].sort();
 }

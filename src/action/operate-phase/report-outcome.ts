@@ -83,7 +83,7 @@ export function writeOperateOutputs(outcome: OperateOutcome, { conclude, redacto
   const { state, error, progress, json } = outcome;
   writeOutputs({ outcome: state, result: json ?? shortJson({ state, error: error && redactor.error(error) }) });
   // A handover has a reason if no run could take over. That is a failure too.
-  const reason = progress?.reason?.message;
+  const reason = state === "paused" ? undefined : progress?.reason?.message;
   conclude(isSuccess(outcome) && reason === undefined ? [] : [reason ?? error?.message ?? state]);
 }
 
@@ -93,7 +93,7 @@ export function outcomeOfOperate({ state, progress, error }: OperateOutcome, dig
 }
 
 export function isSuccess({ state }: OperateOutcome): boolean {
-  return state === "succeeded" || state === "handed-over";
+  return state === "succeeded" || state === "paused" || state === "handed-over";
 }
 
 function shortJson(fields: object): string {

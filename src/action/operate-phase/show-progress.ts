@@ -129,6 +129,7 @@ const deploymentStates = {
   refused: "inactive",
   cancelled: "failure",
   // The next run creates its own deployment.
+  paused: "inactive",
   "handed-over": "inactive",
 } as const satisfies Readonly<Record<OperationState, string>>;
 

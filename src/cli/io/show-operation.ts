@@ -70,6 +70,7 @@ function showResult(output: Output, result: OperationResult): ExitCode {
     const lines = [...(kept ? [snapshotText(kept)] : []), ...(suggestedChange ? suggestionLines(suggestedChange) : [])];
     output.write(renderTerminalResult(progress, { lines }, output.terminal));
   }
+  if (progress.state === "paused") return 2;
   return progress.state === "succeeded" ? 0 : 1;
 }
 

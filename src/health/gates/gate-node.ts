@@ -56,7 +56,7 @@ function gateDisruption(
 
 /** A config can take a node off the network without a reboot. This only warns, because it can also be the repair. */
 function gateLiveApply({ nodes }: ClusterObservation, planned: NodeIntent, intent: OperationIntent) {
-  if (intent.kind !== "apply") return [];
+  if (intent.kind !== "apply" && intent.kind !== "sync") return [];
   const isAboutLoss = ({ code }: GateFinding) =>
     ["etcd_no_leader", "etcd_quorum", "etcd_quorum_lost", "etcd_split", "etcd_two_members"].includes(code);
   return gateEtcdLoss(nodes, planned, intent).filter(isAboutLoss).map(asWarning);
@@ -83,8 +83,8 @@ function gatePlannedNode(
     ...gateNodeHealth([observed], observation).map((finding) =>
       isFatal(finding) ? { ...finding, severity: "error" as const } : asWarning(finding),
     ),
-    ...(kind === "upgrade" ? gateOwnEtcd(observation, observed) : []),
-    ...(planned.disrupts && kind !== "apply" ? gateStaged(observed) : []),
+    ...(kind === "upgrade" || (kind === "sync" && planned.target) ? gateOwnEtcd(observation, observed) : []),
+    ...(planned.disrupts && kind !== "apply" && kind !== "sync" ? gateStaged(observed) : []),
     ...(planned.disrupts && planned.target === undefined ? gateInstalled(observed) : []),
   ];
 }

@@ -14,16 +14,7 @@ export function gateTalosVersion(
 ): readonly GateFinding[] {
   if (version === undefined || version === facts.version) return [];
   const { name } = observed.node;
-  const path = checkVersionPath(facts.version, version).map(
-    ({ severity, message, hint }): GateFinding => ({
-      code: "version_path",
-      severity: severity === "error" ? "error" : "warning",
-      message: `${name}: ${message}`,
-      evidence: [`${name}: ${facts.version} → ${version}`],
-      ...(hint !== undefined && { hint }),
-      node: name,
-    }),
-  );
+  const path = gateTalosPath(name, facts.version, version);
   const nodeName = findKubernetesNode(observed, kubernetes)?.name;
   if (kubernetes.kind === "problem" || nodeName === undefined) return path;
   const unsupported = runningComponents(kubernetes.facts).filter(
@@ -31,6 +22,20 @@ export function gateTalosVersion(
   );
   const [first] = unsupported;
   return first ? [...path, { ...mismatch(name, version, first.version, unsupported), node: name }] : path;
+}
+
+export function gateTalosPath(name: string, running: string, version: string): readonly GateFinding[] {
+  if (running === version) return [];
+  return checkVersionPath(running, version).map(
+    ({ severity, message, hint }): GateFinding => ({
+      code: "version_path",
+      severity: severity === "error" ? "error" : "warning",
+      message: `${name}: ${message}`,
+      evidence: [`${name}: ${running} → ${version}`],
+      ...(hint !== undefined && { hint }),
+      node: name,
+    }),
+  );
 }
 
 /** Kubernetes is upgraded one minor version at a time, and every node's Talos version must support it. */
@@ -91,7 +96,7 @@ function allVersions({ version, nodes }: KubernetesFacts): readonly Component[] 
 }
 
 /** Unknown versions count as supported: custom builds have their own numbers. */
-function supports(talosVersion: string, kubernetesVersion: string): boolean {
+export function supports(talosVersion: string, kubernetesVersion: string): boolean {
   const range = kubernetesRange(talosVersion);
   const version = parseTalosVersion(kubernetesVersion);
   if (range === undefined || version === undefined || version.major !== 1) return true;

@@ -29,9 +29,11 @@ export async function runChecks(
   ).flat();
 }
 
+export const timeoutSeconds = ({ timeout = "" }: HealthCheck): number => durationSeconds(timeout) ?? defaultSeconds;
+
 async function awaitCheck(check: HealthCheck, probe: Resources, { pace, signal }: CheckOptions) {
   if (pace === undefined) return runCheck(check, probe, signal);
-  const deadline = pace.now() + (durationSeconds(check.timeout ?? "") ?? defaultSeconds) * 1000;
+  const deadline = pace.now() + timeoutSeconds(check) * 1000;
   for (;;) {
     const findings = await runCheck(check, probe, signal);
     const leftMs = deadline - pace.now();

@@ -57,6 +57,8 @@ function gateMissing({ nodes, kubernetes }: ClusterObservation): readonly GateFi
 export interface KnownComponents {
   readonly node: string;
   readonly facts: ComponentFacts;
+  /** The config that the node gets before the upgrade. A setting that it lacks is gone by then. */
+  readonly nextConfig?: string;
 }
 
 export async function checkRemoved(
@@ -95,7 +97,11 @@ function describe(evidence: readonly string[], message: string, hint: string): r
   return [{ code: "kubernetes_removed_feature", severity: "error", message, evidence, hint }];
 }
 
-function removedSettings({ node, facts: { commands } }: KnownComponents, removed: RemovedFeatures): readonly string[] {
+function removedSettings(
+  { node, facts: { commands }, nextConfig }: KnownComponents,
+  removed: RemovedFeatures,
+): readonly string[] {
+  const stays = (name: string) => nextConfig?.includes(name) ?? true;
   const names: readonly (StaticPod | "kubelet")[] = [...staticPods, "kubelet"];
   return names.flatMap((component) => {
     const command = commands[component] ?? [];
@@ -106,9 +112,9 @@ function removedSettings({ node, facts: { commands } }: KnownComponents, removed
     const flags = (removed.flags?.[component] ?? []).filter((flag) => hasFlag(command, flag));
     const where = `${node}: ${component}`;
     return [
-      ...gates.map((gate) => `${where}: feature gate ${gate}`),
-      ...plugins.map((plugin) => `${where}: admission plugin ${plugin}`),
-      ...flags.map((flag) => `${where}: flag --${flag}`),
+      ...gates.filter(stays).map((gate) => `${where}: feature gate ${gate}`),
+      ...plugins.filter(stays).map((plugin) => `${where}: admission plugin ${plugin}`),
+      ...flags.filter(stays).map((flag) => `${where}: flag --${flag}`),
     ];
   });
 }

@@ -24,6 +24,14 @@ export interface LiveKubernetesNode {
   readonly config: Uint8Array;
 }
 
+export type DesiredImage = (node: Node, component: Component) => string | undefined;
+
+export interface KubernetesTarget {
+  readonly version: string;
+  /** The repository's image, with its registry and digest. It is used if it has this version. */
+  readonly desiredImage?: DesiredImage | undefined;
+}
+
 export interface ComponentTarget {
   readonly component: Component;
   /** Undefined if the config names no image. */
@@ -57,7 +65,11 @@ export function lowestVersion({ pods }: Pick<KubernetesFacts, "pods">): string |
 }
 
 /** @throws UserError `config_invalid` if the config can't be parsed or patched */
-export function planNode(known: LiveKubernetesNode, to: string, pods: KubernetesFacts["pods"]): KubernetesNodePlan {
+export function planNode(
+  known: LiveKubernetesNode,
+  to: KubernetesTarget,
+  pods: KubernetesFacts["pods"],
+): KubernetesNodePlan {
   const { node, kubernetesNode, config } = known;
   const targets = targetsOf(known, to);
   const changed = targets.filter(({ current, image }) => current !== image);
@@ -69,23 +81,29 @@ export function planNode(known: LiveKubernetesNode, to: string, pods: Kubernetes
   return {
     intent: { node, disrupts: isControlPlane && !unchanged, drains: false, leavesEtcd: false },
     unchanged,
-    summary: summarize(changed, waiting, to),
+    summary: summarize(changed, waiting, to.version),
     kubernetesName: kubernetesNode.name,
     targets,
     config,
   };
 }
 
-function targetsOf({ node, facts, config }: LiveKubernetesNode, to: string): readonly ComponentTarget[] {
+function targetsOf({ node, facts, config }: LiveKubernetesNode, to: KubernetesTarget): readonly ComponentTarget[] {
+  const imageFor = (component: Component, current: string | undefined) => {
+    const desired = to.desiredImage?.(node, component);
+    return desired !== undefined && versionOf(desired) === to.version
+      ? desired
+      : imageOf(component, to.version, current);
+  };
   const parsed = parseMachineConfig(Buffer.from(config).toString(), { file: `the config of ${node.name}` });
   return components.flatMap((component): readonly ComponentTarget[] => {
     if (component === "kube-proxy") {
       if (node.role !== "controlplane" || isProxyDisabled(parsed)) return [];
       const current = imagePlace(parsed, component).node?.text;
-      return [{ component, current, image: imageOf(component, to, current) }];
+      return [{ component, current, image: imageFor(component, current) }];
     }
     const current = facts.images[component];
-    return current === undefined ? [] : [{ component, current, image: imageOf(component, to, current) }];
+    return current === undefined ? [] : [{ component, current, image: imageFor(component, current) }];
   });
 }
 

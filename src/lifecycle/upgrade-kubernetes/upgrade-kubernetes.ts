@@ -29,7 +29,7 @@ export async function upgradeKubernetes(
   plan: KubernetesPlan,
   observation: ClusterObservation,
   execution: Execution,
-  repositoryNote: string,
+  repositoryNote?: string,
 ): Promise<ExecutionResult> {
   const nodes = plan.nodes.map(({ intent }) => intent.node);
   const configs = new Map(plan.nodes.map(({ intent, config }) => [intent.node.name, config]));
@@ -45,18 +45,26 @@ export async function upgradeKubernetes(
   return result;
 }
 
-async function runSteps(upgrade: Upgrade, repositoryNote: string): Promise<ExecutionResult> {
+async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<ExecutionResult> {
   const { plan, execution } = upgrade;
   for (const step of ["pull", ...components] as const) {
     for (const node of plan.nodes) {
       const stopped = checkStop(execution);
       if (stopped !== undefined) return stopped;
       upgrade.current = node.intent.node;
+      const changes = node.targets.some(
+        (one) => one.current !== one.image && (step === "pull" || step === one.component),
+      );
+      const reason = changes ? await execution.reasonToPause?.({ disrupts: true }) : undefined;
+      if (reason !== undefined) return { state: "paused", reason };
       await (step === "pull" ? pullImages(node, upgrade) : updateOn(node, step, upgrade));
     }
   }
   const stopped = checkStop(execution);
   if (stopped !== undefined) return stopped;
+  // The manifests restart kube-proxy and CoreDNS.
+  const reason = await execution.reasonToPause?.({ disrupts: true });
+  if (reason !== undefined) return { state: "paused", reason };
   const [first] = plan.nodes;
   if (first) await applyManifests(first, upgrade);
   await verify(upgrade, repositoryNote);
@@ -101,7 +109,7 @@ async function readManifests({ intent: { node }, targets }: KubernetesNodePlan, 
   });
 }
 
-async function verify({ plan: { to }, execution }: Upgrade, repositoryNote: string): Promise<void> {
+async function verify({ plan: { to }, execution }: Upgrade, repositoryNote?: string): Promise<void> {
   const { progress, ports, signal } = execution;
   const findOtherVersion = async () => {
     const reading = await ports.probes.kubernetes.observe({ signal });
@@ -110,7 +118,7 @@ async function verify({ plan: { to }, execution }: Upgrade, repositoryNote: stri
   };
   await progress.step(undefined, "verify", async (detail) => {
     const other = await waitWhile(findOtherVersion, execution, settleSeconds);
-    if (other === undefined) return detail(`everything runs ${to}; ${repositoryNote}`);
+    if (other === undefined) return detail(`everything runs ${to}${repositoryNote ? `; ${repositoryNote}` : ""}`);
     throw new UserError(`A Kubernetes component still runs ${other}, not ${to}`, {
       code: "node_timeout",
       hint: "Check the pods in kube-system. Run `continue` when they are Ready.",

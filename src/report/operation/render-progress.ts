@@ -8,6 +8,7 @@ import type {
   StepProgress,
   SuggestedChange,
 } from "../../lifecycle/operation.ts";
+import { isFinal } from "../../lifecycle/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import type { SafeText } from "../../redaction/redacted.ts";
 import { composeFindings } from "../render-findings.ts";
@@ -64,6 +65,7 @@ const states: Readonly<Record<OperationState, string>> = {
   succeeded: "✅ done",
   failed: "❌ failed",
   refused: "⛔ refused",
+  paused: "⏸️ paused",
   cancelled: "🛑 stopped",
   "handed-over": "🤝 handed over",
 };
@@ -143,6 +145,7 @@ const nodeStates: Readonly<Record<NodeState, string>> = {
   waiting: "⏳ waiting",
   running: "🔄 running",
   done: "✅ done",
+  "partly-done": "🌓 partly done",
   unchanged: "🟢 nothing to do",
   failed: "❌ failed",
   "not-started": "⬜ not started",
@@ -174,7 +177,7 @@ function composeReasons({ nodes }: Progress): readonly Piece[] {
 }
 
 function nextCommands({ state, reason, stages, command }: Progress): readonly string[] {
-  if (state === "succeeded" || reason?.code === "config_rejected") return ["/talos status"];
+  if (state === "succeeded" || isFinal(reason)) return ["/talos status"];
   // `continue` needs the Kubernetes API, which the first stages don't have.
   return state === "failed" || state === "cancelled"
     ? ["/talos status", `/talos ${stages ? command : "continue"}`]

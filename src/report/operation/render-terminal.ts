@@ -1,6 +1,7 @@
 /** An operation's plan and outcome for a terminal. */
 
 import type { NodeProgress, NodeState, OperationProgress, OperationState, Reason } from "../../lifecycle/operation.ts";
+import { isFinal } from "../../lifecycle/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { footerText, terminalChanges } from "../plan/render-terminal.ts";
 import { isBlocking, terminalFindings } from "../render-findings.ts";
@@ -80,6 +81,7 @@ const states: Readonly<Record<OperationState, Cell>> = {
   failed: { text: "failed", color: "red" },
   refused: { text: "refused, nothing was changed", color: "red" },
   cancelled: { text: "stopped", color: "yellow" },
+  paused: { text: "paused", color: "yellow" },
   "handed-over": { text: "handed over", color: "yellow" },
 };
 
@@ -123,6 +125,6 @@ function nodeHint({ name, reason }: Safe<NodeProgress>, options: TerminalOptions
 
 /** Whether the operation ended with work left. */
 function canContinue({ state, nodes, reason }: Safe<OperationProgress>): boolean {
-  const isLeft = nodes.some((node) => ["failed", "not-started", "running"].includes(node.state));
-  return (state === "failed" || state === "cancelled") && isLeft && reason?.code !== "config_rejected";
+  const isLeft = nodes.some((node) => ["failed", "not-started", "partly-done", "running"].includes(node.state));
+  return (state === "failed" || state === "cancelled") && isLeft && !isFinal(reason);
 }

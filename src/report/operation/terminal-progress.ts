@@ -69,6 +69,7 @@ export const nodeStates: Readonly<Record<NodeState, Cell & { readonly sign: stri
   unchanged: { sign: "✓", text: "nothing to do", color: "green" },
   failed: { sign: "✗", text: "failed", color: "red" },
   "not-started": { sign: "·", text: "not started", color: "yellow" },
+  "partly-done": { sign: "◐", text: "partly done", color: "yellow" },
   "handed-over": { sign: "→", text: "handed over", color: "yellow" },
 };
 

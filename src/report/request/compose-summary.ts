@@ -78,7 +78,7 @@ function lastStep({ begun, outcome }: RequestEnd, { snapshot }: RequestState): S
 function currentMark({ progress }: RequestState): string {
   if (progress.kind !== "ended") return marks.now;
   if (["answered", "nothing-to-do", "succeeded"].includes(progress.outcome)) return marks.done;
-  return ["rejected", "cancelled", "expired"].includes(progress.outcome) ? marks.off : marks.not;
+  return ["rejected", "cancelled", "paused", "expired"].includes(progress.outcome) ? marks.off : marks.not;
 }
 
 const stepTexts: Readonly<Record<Step, (state: RequestState, isCurrent: boolean) => string>> = {
@@ -165,6 +165,7 @@ const ends = {
   "nothing-to-do": "nothing to do",
   succeeded: "done",
   cancelled: "cancelled",
+  paused: "paused",
   "timed-out": "the workflow run timed out",
   rejected: "rejected",
   expired: "expired",

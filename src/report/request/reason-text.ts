@@ -19,7 +19,9 @@ const gate = "Fix the errors in the plan, then comment the command again.";
 const log = "See the workflow run's log for details.";
 const settings = "Fix the settings on the default branch, then comment the command again.";
 
-const reasons: Readonly<Partial<Record<ErrorCode | RunCode, ReasonText>>> = {
+const reasons: Readonly<Partial<Record<ErrorCode | RunCode | "canary_failed" | "canary_not_reverted", ReasonText>>> = {
+  canary_failed: { text: "the canary failed", next: answer },
+  canary_not_reverted: { text: "the canary failed and hasn't gone back", next: answer },
   approval_missing: {
     text: "the required approval is missing",
     next: "Comment the command again, and ask a second person to approve it.",
@@ -87,6 +89,7 @@ const reasons: Readonly<Partial<Record<ErrorCode | RunCode, ReasonText>>> = {
 /** The plan comment has the details. */
 const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   budget_blocks_drain: "a PodDisruptionBudget blocks the drain",
+  canary_unusable: "the node can't be the canary",
   check_error: "a health check can't be evaluated",
   check_false: "a health check failed",
   check_matches_nothing: "a health check matches no objects",
@@ -121,6 +124,7 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   node_not_ready: "a node is not ready",
   node_unreachable: "a node cannot be reached",
   operation_unfinished: "an earlier operation is unfinished",
+  outside_window: "no maintenance window is open",
   platform_unsupported: "Talos can't do this in a container",
   powercycle_unsupported: "Talos has no power cycle option for this command",
   reboot_needed: "the change needs a reboot, but the mode doesn't allow one",

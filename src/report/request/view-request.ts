@@ -48,6 +48,7 @@ function concludeEnd({ outcome, code, begun }: RequestEnd): NonNullable<RequestV
     failed: "failure",
     cancelled: "cancelled",
     "timed-out": "timed_out",
+    paused: "neutral",
     rejected: "neutral",
     expired: begun ? "failure" : "neutral",
   } as const;
@@ -63,6 +64,7 @@ function reactionTo({ progress, snapshot }: RequestState): RequestView["reaction
     case "finishing":
       return isHandover || (snapshot.run?.kind === "found" && snapshot.run.operate?.hasRunner) ? "rocket" : "eyes";
     case "ended":
+      if (progress.outcome === "paused") return "eyes";
       return concludeEnd(progress) === "success" ? "+1" : "-1";
     default:
       return isHandover ? "rocket" : "eyes";
@@ -116,6 +118,7 @@ function endTitle({ outcome, code, by, begun }: RequestEnd, { run }: RequestSnap
     refused: `Refused: ${reasonText(code).text}`,
     failed: `Failed: ${reasonText(code).text}`,
     cancelled: begun ? "Cancelled while running" : "Cancelled; nothing was changed",
+    paused: "Paused before the next node",
     "timed-out": "The workflow run timed out",
     rejected: `Rejected by ${by ?? "a reviewer"}; nothing was changed`,
     expired: begun ? "Expired before another run resumed it" : expired,

@@ -24,6 +24,7 @@ import {
   takeFault,
   type World,
   type WorldNode,
+  whyRejected,
 } from "./world.ts";
 
 export interface WorldPorts {
@@ -89,7 +90,7 @@ export function openPorts(world: World, process: Process): WorldPorts {
           if (reading.kind === "read") world.watch.lookedAt(seenBy(process, "Kubernetes"));
           return reading;
         }),
-      resources: () => read(() => []),
+      resources: () => read(world.resources),
     },
     liveNodes: { read: (node) => read(() => readLive(world, node)) },
     control: nodeControl(world, process, { changing, underLock }),
@@ -177,7 +178,7 @@ function observeKubernetes(world: World): KubernetesReading {
   return {
     kind: "read",
     facts: {
-      version: "v1.34.1",
+      version: runningVersion(world.nodes[0]?.components.get("kube-apiserver")) ?? "v1.34.1",
       nodes: world.nodes.map(({ node, kubeletReady, cordon, components }) => ({
         name: node.name,
         internalAddress: node.address,
@@ -197,7 +198,8 @@ function configuredImages({ config, node }: WorldNode): Readonly<Record<string, 
   return Object.fromEntries(imagesIn(Buffer.from(config).toString(), node.role));
 }
 
-const runningVersion = (component: RunningComponent | undefined): string | undefined => component?.image.split(":")[1];
+const runningVersion = (component: RunningComponent | undefined): string | undefined =>
+  component?.image.split(/[:@]/)[1];
 
 function componentPods({ node, components }: WorldNode, proxyImage: string | undefined): readonly KubernetesPod[] {
   const pods = [...components].filter(([component]) => component !== "kubelet");
@@ -258,7 +260,7 @@ function nodeControl(world: World, process: Process, { changing, underLock }: Wr
     ...machineControl(world, changing),
     apply: (node, { config, mode, dryRun = false, revertAfterSeconds = 60 }) =>
       act(node, dryRun ? "dry-run" : `apply-${mode}`, (one) => {
-        if (takeFault(one, "config-rejected")) throw failure("config_rejected", "the config is invalid");
+        requireValid(config, one);
         const needsReboot = Buffer.from(config).includes("needs-reboot");
         const resolved = mode === "auto" ? (needsReboot ? "reboot" : "no-reboot") : mode;
         if (dryRun) return { resolved, warnings: [] };
@@ -330,6 +332,12 @@ function nodeControl(world: World, process: Process, { changing, underLock }: Wr
       yield new Uint8Array(32);
     },
   };
+}
+
+function requireValid(config: Uint8Array, one: WorldNode): void {
+  if (takeFault(one, "config-rejected")) throw failure("config_rejected", "the config is invalid");
+  const problem = whyRejected(config, one.node.role, one.runs.version);
+  if (problem !== undefined) throw failure("config_rejected", problem);
 }
 
 function tryOut(world: World, one: WorldNode, config: Uint8Array, seconds: number): void {

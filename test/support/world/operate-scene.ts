@@ -18,8 +18,9 @@ import {
   prepareOperation,
   type RunnerPlace,
 } from "../../../src/operate.ts";
-// Loaded ahead: the virtual clock would jump while the operation waits for this import.
-import "../../../src/operate/prepare-kubernetes.ts";
+// Loaded ahead: the virtual clock would jump while the operation waits for these imports.
+import "../../../src/operate/prepare-sync.ts";
+import "../../../src/cluster/check-expression.ts";
 import { memoryFiles } from "../memory-files.ts";
 import { snapshotsInMemory } from "../snapshot.ts";
 import { openPorts } from "./open-ports.ts";
@@ -47,6 +48,7 @@ export interface RunOptions {
   readonly handOver?: (id: string) => Promise<void>;
   readonly onOperation?: (progress: OperationProgress) => void;
   readonly revision?: string;
+  readonly reasonToPause?: OperatePorts["reasonToPause"];
 }
 
 export interface Scene {
@@ -133,6 +135,7 @@ function portsOf(world: World, process: Process, options: RunOptions): OperatePo
     runner: options.runner ?? { inCluster: false },
     pace,
     onOperation: (progress) => options.onOperation?.(progress),
+    ...(options.reasonToPause && { reasonToPause: options.reasonToPause }),
     ...(options.handOver && { handOver: options.handOver }),
   };
 }

@@ -23,7 +23,7 @@ export type Fault =
   | "reboot-refused"
   | "rolls-back";
 
-export type WorldRule = Exclude<InvariantRule, "machine-wiped"> | "went-undrained";
+export type WorldRule = Exclude<InvariantRule, "machine-wiped"> | "booted-invalid-config" | "went-undrained";
 
 export interface System {
   readonly version: string;
@@ -126,6 +126,8 @@ export class World {
   readonly objects = new Map<string, ManifestObject>();
   /** The image of the kube-proxy pods, which follow their DaemonSet. */
   proxyImage: string | undefined;
+  /** The objects that the checks of the settings find. */
+  resources: () => readonly unknown[] = () => [];
   /** Called when a node tries a config. */
   onTry: (one: WorldNode) => void = () => undefined;
 
@@ -330,6 +332,9 @@ export class World {
     one.isPending = false;
     if (one.staged !== undefined) one.config = one.staged;
     one.staged = undefined;
+    const problem = whyRejected(one.config, one.node.role, boots.version);
+    if (problem !== undefined) this.violate("booted-invalid-config", `${one.node.name}: ${problem}`);
+    this.follow(one);
     // A control plane node without etcd data joins as soon as there is a quorum. One with old data never does.
     if (one.memberId !== undefined && this.hasQuorum) one.etcdData ??= this.etcdCluster;
     if (one.memberId !== undefined && one.etcdData !== this.etcdCluster) return;
@@ -389,6 +394,18 @@ export function imagesIn(config: string, role: Role): readonly (readonly [compon
   return named.flatMap(([, image = "", component = ""]) =>
     role === "controlplane" || component === "kubelet" ? [[component, image] as const] : [],
   );
+}
+
+/** Talos 1.13 runs Kubernetes 1.31 to 1.36, and each minor version moves that range by one. */
+export function whyRejected(config: Uint8Array, role: Role, talosVersion: string): string | undefined {
+  const text = Buffer.from(config).toString();
+  const minorOf = (version: string) => Number(/v1\.(\d+)/.exec(version)?.[1]);
+  const talos = minorOf(talosVersion);
+  if (talos < 12 && text.includes("kind: ResolverConfig")) return "ResolverConfig is not registered";
+  const unsupported = imagesIn(text, role).find(
+    ([, image]) => minorOf(image) < talos + 18 || minorOf(image) > talos + 23,
+  );
+  return unsupported && `Talos ${talosVersion} can't run ${unsupported[1]}`;
 }
 
 /** A fault is used up when it happens. */

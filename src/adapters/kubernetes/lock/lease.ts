@@ -44,6 +44,13 @@ const personSchema = z.object({ reason: z.optional(z.string()) });
 const abortSchema = z.object({ by: z.string() });
 /** The largest valid JavaScript date. */
 const latestTime = 8.64e15;
+const nodes = z.array(z.string());
+const roundSchema = z.union([
+  z.object({ kind: z.enum(["config", "nodes", "try"]), nodes }),
+  z.object({ kind: z.enum(["kubernetes", "talos"]), nodes, version: z.string().check(z.regex(/^[\w.-]+$/)) }),
+  z.object({ kind: z.literal("watch"), nodes, ran: z.string() }),
+  z.object({ kind: z.literal("revert"), nodes, ran: z.string(), cause: z.string() }),
+]);
 /** Loose, to keep fields that a newer version added. */
 const recordSchema = z.looseObject({
   version: z.literal(1),
@@ -56,6 +63,7 @@ const recordSchema = z.looseObject({
   state: z.string(),
   digest: z.string(),
   digestParts: z.record(z.string(), z.string()),
+  rounds: z.optional(z.array(roundSchema)),
   nodes: z.array(
     z.looseObject({
       name: z.string(),
@@ -66,6 +74,8 @@ const recordSchema = z.looseObject({
       bootTime: z.optional(z.number()),
       ran: z.optional(z.string()),
       image: z.optional(z.string()),
+      changedEarlier: z.optional(z.boolean()),
+      sent: z.optional(z.array(z.string())),
     }),
   ),
 });

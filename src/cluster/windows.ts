@@ -1,0 +1,93 @@
+/** Maintenance windows follow the wall clock of their time zone, also when daylight saving time starts or ends. */
+
+export const weekdays = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"] as const;
+
+export interface MaintenanceWindow {
+  /** The days on which it opens. Default: every day. */
+  readonly days?: readonly (typeof weekdays)[number][];
+  /** `02:00` */
+  readonly from: string;
+  /** If it isn't after `from`, the window closes on the next day. */
+  readonly to: string;
+  readonly timezone: string;
+}
+
+export interface WindowOpening {
+  /** Unix milliseconds. */
+  readonly opensAt: number;
+  /** `Sat 2026-03-28 02:00 Europe/Berlin` */
+  readonly text: string;
+}
+
+const minuteMs = 60_000;
+const dayMinutes = 24 * 60;
+
+/** Without windows, it is always true. */
+export function isWindowOpen(windows: readonly MaintenanceWindow[], now: number): boolean {
+  return windows.length === 0 || windows.some((window) => contains(window, wallClock(now, window.timezone)));
+}
+
+/** Undefined while a window is open. */
+export function nextWindow(windows: readonly MaintenanceWindow[], now: number): WindowOpening | undefined {
+  if (isWindowOpen(windows, now)) return undefined;
+  return windows.map((window) => nextOpening(window, now)).sort((a, b) => a.opensAt - b.opensAt)[0];
+}
+
+export function isTimezone(name: string): boolean {
+  try {
+    formatFor(name);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** A window opens at its time, or when the clock jumps into it. Clocks jump only on UTC's half hours. */
+function nextOpening(window: MaintenanceWindow, now: number): WindowOpening {
+  for (let minute = Math.floor(now / minuteMs); ; ) {
+    const clock = wallClock(minute * minuteMs, window.timezone);
+    if (contains(window, clock)) return { opensAt: minute * minuteMs, text: clock.text };
+    minute += Math.min(30 - (minute % 30), minutesUntil(clock.time, window.from));
+  }
+}
+
+function contains({ days = weekdays, from, to }: MaintenanceWindow, { day, time }: WallClock): boolean {
+  const openedOn = weekdays.at(time >= from ? day : day - 1);
+  return days.some((one) => one === openedOn) && minutesUntil(from, time) % dayMinutes < minutesUntil(from, to);
+}
+
+/** Between one minute and a whole day. */
+function minutesUntil(from: string, to: string): number {
+  const minutesOf = (time: string) => Number(time.slice(0, 2)) * 60 + Number(time.slice(3));
+  return (minutesOf(to) - minutesOf(from) + dayMinutes) % dayMinutes || dayMinutes;
+}
+
+interface WallClock {
+  /** Position in `weekdays`. */
+  readonly day: number;
+  readonly time: string;
+  readonly text: string;
+}
+
+function wallClock(now: number, timezone: string): WallClock {
+  const parts = formatFor(timezone).formatToParts(now);
+  const { weekday, year, month, day, hour, minute } = Object.fromEntries(parts.map((part) => [part.type, part.value]));
+  const time = `${hour}:${minute}`;
+  return {
+    day: weekdays.findIndex((name) => weekday?.toLowerCase().startsWith(name)),
+    time,
+    text: `${weekday} ${year}-${month}-${day} ${time} ${timezone}`,
+  };
+}
+
+/** Creating a format takes much longer than using it. */
+const formats = new Map<string, Intl.DateTimeFormat>();
+const dateParts = { weekday: "short", year: "numeric", month: "2-digit", day: "2-digit" } as const;
+const timeParts = { hour: "2-digit", minute: "2-digit", hourCycle: "h23" } as const;
+
+function formatFor(timeZone: string): Intl.DateTimeFormat {
+  const key = timeZone.toLowerCase();
+  const format = formats.get(key) ?? new Intl.DateTimeFormat("en-US", { timeZone, ...dateParts, ...timeParts });
+  formats.set(key, format);
+  return format;
+}

@@ -1,0 +1,129 @@
+/** Compares a node with the repository, and decides when its config can be applied. */
+import type { RebootMode } from "../../cluster/cluster.ts";
+import type { DesiredNode } from "../../config/desired-node.ts";
+import { type Component, imageOf, imagePlace } from "../../config/images/kubernetes-images.ts";
+import { formatPath } from "../../config/tree/config-node.ts";
+import { encodeMachineConfig, type MachineConfig, parseMachineConfig } from "../../config/tree/machine-config.ts";
+import { Secret } from "../../config/tree/secret.ts";
+import { validateConfig } from "../../config/validation/validate-config.ts";
+import { compareConfigs, forecastReboot } from "../../diff/compare-configs.ts";
+import { compareKubernetes } from "../../diff/compare-kubernetes.ts";
+import { parseLiveConfig } from "../../diff/compare-node.ts";
+import type { LiveNode } from "../../diff/live-nodes.ts";
+import type { DocumentDiff } from "../../diff/node-diff.ts";
+import { UserError } from "../../errors.ts";
+import { minorsBetween } from "../../health/gates/gate-versions.ts";
+import { findKubernetesNode, runningComponents } from "../../health/kubernetes-objects.ts";
+import { runsTarget } from "../../health/node-state.ts";
+import type { ClusterObservation, NodeFacts } from "../../health/observation.ts";
+import { factsOf, viewOf } from "../node-work.ts";
+import { patchImage } from "../upgrade-kubernetes/patch-image.ts";
+import type { UpgradeTarget } from "../upgrade-node.ts";
+import type { ConfigChange } from "../verify-config.ts";
+
+/** What the repository says about a node. */
+export interface NodeGoal {
+  readonly desired: DesiredNode;
+  /** Undefined if the config has no install image. */
+  readonly target: UpgradeTarget | undefined;
+  readonly rebootMode: RebootMode;
+}
+
+/** What a node lacks, apart from the Kubernetes version. */
+export interface NodeGap extends NodeGoal {
+  readonly facts: NodeFacts;
+  readonly live: LiveNode;
+  /** The desired config with the live Kubernetes versions. Only a Kubernetes upgrade changes those. */
+  readonly config: MachineConfig;
+  readonly documents: readonly DocumentDiff[];
+}
+
+/** @throws UserError `config_invalid`, or as `factsOf` */
+export function findGap(goal: NodeGoal, live: LiveNode, observation: ClusterObservation): NodeGap {
+  const { node } = goal.desired;
+  const facts = factsOf(node, viewOf(node.name, observation, undefined).reading);
+  const liveConfig = parseLiveConfig(node, live).config;
+  const config = keepKubernetes(goal.desired, liveConfig, observation);
+  return { ...goal, facts, live, config, documents: compareConfigs(config, liveConfig) };
+}
+
+function keepKubernetes(desired: DesiredNode, live: MachineConfig, observation: ClusterObservation): MachineConfig {
+  const { name } = desired.node;
+  const changes = compareKubernetes(desired, live);
+  if (changes.length === 0) return desired.config;
+  let text = encodeMachineConfig(desired.config, { secrets: "reveal" });
+  for (const { component, desired: version } of changes) {
+    const image = imageIn(desired.config, component);
+    if (image === undefined) throw unpinned(desired, component);
+    const running = runningVersion(desired, component, observation);
+    const pinned = running === version ? image : running && imageOf(component, running, image);
+    const kept = imageIn(live, component) ?? pinned;
+    if (kept === undefined) throw new UserError(`Cannot read the version of ${component} on ${name}`, unanswered);
+    text = patchImage(text, component, kept, name);
+  }
+  return parseMachineConfig(text, { file: `the config of ${name}` });
+}
+
+const unanswered = { code: "unreachable", hint: "Run `health` to check Kubernetes." } as const;
+
+function runningVersion({ node }: DesiredNode, component: Component, observation: ClusterObservation) {
+  const { kubernetes } = observation;
+  const known = findKubernetesNode({ node, reading: viewOf(node.name, observation, undefined).reading }, kubernetes);
+  const running = kubernetes.kind === "read" ? runningComponents(kubernetes.facts) : [];
+  return running.find((one) => one.node === known?.name && one.name === component)?.version;
+}
+
+function unpinned({ node, config }: DesiredNode, component: Component): UserError {
+  return new UserError(`Cannot sync ${node.name}: ${component} would change to Talos' default version`, {
+    code: "config_invalid",
+    hint: `Set ${imagePlace(config, component).title} in the repository.`,
+  });
+}
+
+export function imageIn(config: MachineConfig, component: Component): string | undefined {
+  const image = imagePlace(config, component).node;
+  return image?.value instanceof Secret ? image.value.reveal() : image?.text;
+}
+
+export function configChangeOf({ config, live, documents, facts }: NodeGap): ConfigChange {
+  return {
+    config: Buffer.from(encodeMachineConfig(config, { secrets: "reveal" })),
+    live: live.config,
+    unchanged: documents.length === 0,
+    unsaved: documents.length === 0 && facts.stagedConfig,
+    reboot: forecastReboot(documents, facts.version),
+    changes: documents.reduce((sum, { changes }) => sum + changes.length, 0),
+  };
+}
+
+/** When the config is applied, relative to the Talos upgrade. */
+export async function timeConfig({ config, documents, facts, target }: NodeGap): Promise<"before" | "with" | "after"> {
+  if (target === undefined || runsTarget(facts, target) || documents.length === 0) return "with";
+  // Talos validates even a staged config by the rules of the version that runs.
+  if (!(await isAlsoValid(config, { on: facts.version, writtenFor: target.version }))) return "after";
+  // The installer gets the active config. An older installer refuses fields that it doesn't know.
+  const isDowngrade = (minorsBetween(facts.version, target.version) ?? 0) < 0;
+  return isDowngrade || documents.some(affectsInstaller) ? "before" : "with";
+}
+
+export async function isAlsoValid(
+  config: MachineConfig,
+  versions: { readonly on: string; readonly writtenFor: string },
+) {
+  if (minorsBetween(versions.on, versions.writtenFor) === 0) return true;
+  const errorsOn = async (talosVersion: string) =>
+    (await validateConfig(config, { talosVersion }))
+      // The rounds of a sync keep Kubernetes within the support matrix.
+      .filter(({ severity, code }) => severity === "error" && code !== "kubernetes_unsupported")
+      .map(({ message }) => message);
+  const known = await errorsOn(versions.writtenFor);
+  return (await errorsOn(versions.on)).every((message) => known.includes(message));
+}
+
+const installerPaths = /^machine\.(registries|install($|\.(extraKernelArgs|grubUseUKICmdline|legacyBIOSSupport)))/;
+
+/** Includes the settings for pulling its image. */
+function affectsInstaller({ id: { kind }, changes }: DocumentDiff): boolean {
+  if (kind !== undefined) return /^(Registry|TrustedRoots|ImageVerification)/.test(kind);
+  return changes.some(({ path }) => installerPaths.test(formatPath(path)));
+}

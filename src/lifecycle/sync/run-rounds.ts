@@ -1,0 +1,110 @@
+/** Executes the rounds of a sync. Each round reads the nodes again and has its own gates. */
+import type { Node } from "../../cluster/cluster.ts";
+import type { LiveNode } from "../../diff/live-nodes.ts";
+import type { OperationIntent } from "../../health/intent.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { type Execution, type ExecutionResult, fail } from "../execution.ts";
+import type { NodeWork } from "../node-work.ts";
+import type { NodeState } from "../operation.ts";
+import type { Round } from "../operation-record.ts";
+import type { ProgressRecorder } from "../record-progress.ts";
+import { rollNodes } from "../roll-nodes.ts";
+import type { KubernetesPlan } from "../upgrade-kubernetes/plan-kubernetes.ts";
+import { upgradeKubernetes } from "../upgrade-kubernetes/upgrade-kubernetes.ts";
+import { afterRevert, canaryFailed, revertCanary, revertRoundAfter, tryOnCanary, watchCanary } from "./canary.ts";
+import { chooseWork } from "./choose-work.ts";
+import type { NodeGap, NodeGoal } from "./node-goal.ts";
+import { readGaps, recordConfigs, requireKnownConfig } from "./read-gaps.ts";
+
+export interface SyncPlan {
+  readonly goals: readonly NodeGoal[];
+  /** The canary as this process first read it. */
+  readonly canary: LiveNode | undefined;
+  order(nodes: readonly Node[], observation: ClusterObservation): readonly Node[];
+  /** @throws UserError `gate_refused` */
+  planKubernetes(version: string, execution: Execution): Promise<KubernetesRound>;
+}
+
+export interface KubernetesRound {
+  readonly plan: KubernetesPlan;
+  readonly intent: OperationIntent;
+  readonly observation: ClusterObservation;
+}
+
+/** Takes the rounds from the journal, so that a resumed sync follows the approved order. Never rejects. */
+export async function runRounds(plan: SyncPlan, operation: Execution): Promise<ExecutionResult> {
+  const { journal } = operation;
+  const ports = { ...operation.ports, nodeControl: recordConfigs(operation) };
+  const execution: Execution = { ...operation, ports, progress: acrossRounds(operation) };
+  for (const { name } of journal.nodes()) execution.progress.node(name, "waiting");
+  const result = await runAll(plan, execution);
+  const waiting = operation.progress.current().nodes.filter(({ state }) => state === "waiting" || state === "running");
+  for (const { name } of waiting) execution.progress.node(name, "not-started");
+  if (execution.snapshot) operation.snapshot = execution.snapshot;
+  return result;
+}
+
+async function runAll(plan: SyncPlan, execution: Execution): Promise<ExecutionResult> {
+  const { journal } = execution;
+  for (;;) {
+    const { rounds = [] } = journal.current();
+    const [round, ...later] = rounds;
+    if (round === undefined) return { state: "succeeded" };
+    const result = await runRound(round, plan, execution).catch((error: unknown) => fail(error, execution));
+    if (round.kind === "revert") return afterRevert(round, result, execution);
+    if (round.kind === "try" && result.reason?.code === "node_failed") return canaryFailed(result.reason.message);
+    const revert = revertRoundAfter(result, rounds, execution);
+    if (revert === undefined && result.state !== "succeeded") return result;
+    journal.startRound(revert ? [revert] : later);
+  }
+}
+
+async function runRound(round: Round, sync: SyncPlan, execution: Execution): Promise<ExecutionResult> {
+  if (round.kind === "kubernetes") {
+    const { plan, intent, observation } = await sync.planKubernetes(round.version, execution);
+    for (const node of plan.nodes) requireKnownConfig(node.intent.node.name, node.config, execution);
+    execution.intent = intent;
+    return upgradeKubernetes(plan, observation, execution);
+  }
+  if (round.kind === "revert") await execution.journal.open(execution);
+  const works = await planWorks(round, sync, execution);
+  execution.intent = { kind: "sync", consents: execution.intent.consents, nodes: works.map(({ intent }) => intent) };
+  if (round.kind !== "revert" && round.kind !== "watch") return rollNodes(works, execution);
+  // The canary is still the current node. Neither a window nor its own failed checks may keep it from going back.
+  const cluster = { ...execution.cluster, checks: [] };
+  const journal = { ...execution.journal, abortedBy: () => undefined };
+  return rollNodes(works, { ...execution, cluster, journal, stop: execution.signal, reasonToPause: undefined });
+}
+
+async function planWorks(round: Round, sync: SyncPlan, execution: Execution): Promise<readonly NodeWork[]> {
+  const goals = sync.goals.filter(({ desired }) => round.nodes.includes(desired.node.name));
+  if (goals.length < round.nodes.length) throw new Error("a node of the round has no desired config");
+  const { observation, gaps } = await readGaps(goals, execution);
+  const workFor = (gap: NodeGap) => {
+    if (round.kind === "try") return tryOnCanary(gap, execution);
+    if (round.kind === "watch") return watchCanary(gap, execution);
+    return round.kind === "revert" ? revertCanary(round, gap, sync.canary, execution) : chooseWork(round, gap);
+  };
+  const works = await Promise.all(gaps.map(workFor));
+  const order = sync.order(
+    works.map(({ intent }) => intent.node),
+    observation,
+  );
+  return works.sort((a, b) => order.indexOf(a.intent.node) - order.indexOf(b.intent.node));
+}
+
+/** A round reports its own part of a node's work. People see the state of all of it. */
+function acrossRounds({ progress, journal }: Execution): ProgressRecorder {
+  const overall = (name: string, state: NodeState): NodeState => {
+    if (state === "running" || state === "failed" || state === "handed-over") return state;
+    const { rounds = [], nodes } = journal.current();
+    const record = nodes.find((node) => node.name === name);
+    const isChanged = state === "done" || record?.changedEarlier || record?.sent !== undefined;
+    const isRoundOver = state === "done" || state === "unchanged";
+    const hasMore = rounds.slice(isRoundOver ? 1 : 0).some((round) => round.nodes.includes(name));
+    if (!hasMore && rounds[0]?.kind !== "revert") return isChanged ? "done" : "unchanged";
+    if (isChanged) return "partly-done";
+    return isRoundOver ? "waiting" : state;
+  };
+  return { ...progress, node: (name, state, reason) => progress.node(name, overall(name, state), reason) };
+}

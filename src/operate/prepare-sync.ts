@@ -1,0 +1,174 @@
+/** Plans `sync`: what each node lacks, in which rounds it gets that, and the gates. */
+import { selectNodes } from "../chatops/select-nodes.ts";
+import type { Node } from "../cluster/cluster.ts";
+import { atLeast } from "../config/images/talos-version.ts";
+import { UserError } from "../errors.ts";
+import type { GateFinding } from "../health/gate.ts";
+import { gateImages } from "../health/gates/gate-images.ts";
+import { gateOperation } from "../health/gates/gate-operation.ts";
+import { runningComponents } from "../health/kubernetes-objects.ts";
+import { publicTokens } from "../health/observe-cluster.ts";
+import type { Waiting } from "../health/probes.ts";
+import type { PlannedWork } from "../lifecycle/node-work.ts";
+import { withCanary } from "../lifecycle/sync/canary.ts";
+import { findGap, imageIn, type NodeGap, type NodeGoal } from "../lifecycle/sync/node-goal.ts";
+import { type Forecast, forecastWorks, planRounds } from "../lifecycle/sync/plan-rounds.ts";
+import { runRounds, type SyncPlan } from "../lifecycle/sync/run-rounds.ts";
+import { desiredKubernetesVersion } from "../lifecycle/upgrade-kubernetes/desired-version.ts";
+import type { DesiredImage } from "../lifecycle/upgrade-kubernetes/plan-kubernetes.ts";
+import { bindParts } from "./bind-plan.ts";
+import { blockedNode, type ChosenWork, chooseRebootMode, desiredUpgrade, extraParts, unread } from "./choose-works.ts";
+import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "./executable-plan.ts";
+import { gateRunnerNode, gateTalosLimits, gateUnidentified, unplannable } from "./gate-plan.ts";
+import { gateCanary, gateKubernetesRounds, gateTalosRounds, gateWindow } from "./gate-sync.ts";
+import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
+import { orderNodes } from "./order-nodes.ts";
+import { planKubernetesRound } from "./prepare-kubernetes.ts";
+
+type SyncRequest = OperationSpec & { readonly command: { readonly name: "sync" } };
+
+export async function prepareSync(
+  request: SyncRequest,
+  inputs: PlanInputs,
+  { access, pace }: PreparePorts,
+  { signal }: Waiting,
+): Promise<ExecutablePlan> {
+  const { command, cluster } = request;
+  const { bound, observation, place, nodes } = inputs;
+  const canary = command.canary && selectNodes(cluster.name, nodes, [command.canary])[0]?.name;
+  const ordered = inputs.ordered.toSorted((a, b) => Number(b.name === canary) - Number(a.name === canary));
+  const { goals, gaps, blocked } = findGaps(request, ordered, inputs);
+  const kubernetes = findKubernetesGap(gaps, inputs);
+  const route = await planRounds(gaps, kubernetes);
+  const forecasts = (await Promise.all(gaps.map((gap) => forecastWorks(route.rounds, gap)))).flat();
+  const forecastsOf = (name: string) => forecasts.filter(({ gap }) => gap.desired.node.name === name);
+  const planned = gaps.map(({ desired: { node } }) =>
+    combine(node, forecastsOf(node.name), kubernetes.running[0], canary),
+  );
+  const works = [...planned, ...blocked];
+  const intent = intentOf(command, works);
+  const steps = forecasts.flatMap(({ work }) => (work?.unchanged === false ? [work.intent] : []));
+  const targets = steps.flatMap(({ target }) => target ?? []);
+  for (const token of publicTokens(observation, targets)) bound.redactor.allow(token);
+  const isDisruptive = kubernetes.target !== undefined || steps.some(({ disrupts }) => disrupts);
+  const closed = isDisruptive && !command.now && pace && gateWindow(cluster, pace.now());
+  const findings: readonly GateFinding[] = [
+    ...gateUnidentified(inputs.identified),
+    ...blocked.flatMap((work) => (work.blocked ? [unplannable(work.intent.node.name, work.blocked)] : [])),
+    ...kubernetes.findings,
+    ...route.findings,
+    ...gateTalosRounds(forecasts),
+    ...gateTalosLimits(request, steps, observation),
+    ...gateOperation(observation, intent),
+    ...(await gateKubernetesRounds(forecasts, observation, { access, consents: intent.consents, signal })),
+    ...(canary ? gateCanary(canary, forecastsOf(canary), place.name) : []),
+    ...gateRunnerNode(intent, place),
+    ...(isDisruptive || canary ? inputs.checks : []),
+    ...(await gateImages({ ...intent, nodes: steps }, access.registry, { signal })),
+    ...(closed ? [{ ...closed, severity: "warning" as const, evidence: [] }] : []),
+  ];
+  const saving = gaps.filter(({ facts, documents }) => facts.stagedConfig && documents.length === 0);
+  const parts = extraParts(
+    request,
+    intent,
+    saving.map(({ desired }) => desired),
+  );
+  const canaryGap = gaps.find(({ desired }) => desired.node.name === canary);
+  const sync: SyncPlan = {
+    goals,
+    canary: canaryGap?.live,
+    order: (some, observed) => orderNodes(some, observed, place),
+    planKubernetes: (version, execution) =>
+      planKubernetesRound({ version, desiredImage: imagesOf(goals) }, { access, place }, execution),
+  };
+  return {
+    prepared: toPrepared(command, bindParts(bound, parts), { observation, works, findings }),
+    intent,
+    nodes,
+    own: place.name,
+    rounds: canaryGap ? withCanary(route.rounds, canaryGap, planned[0]?.intent.disrupts === true) : route.rounds,
+    ...(!command.now && { closedWindow: (now: number) => gateWindow(cluster, now) }),
+    changeNodes: (execution) => runRounds(sync, execution),
+  };
+}
+
+/** A node that doesn't answer still has a goal, because a resumed sync waits for it. */
+function findGaps({ command, cluster }: SyncRequest, nodes: readonly Node[], { bound, observation }: PlanInputs) {
+  const goals: NodeGoal[] = [];
+  const gaps: NodeGap[] = [];
+  const blocked: ChosenWork[] = [];
+  for (const node of nodes) {
+    const diff = bound.diffs.get(node.name);
+    const { desired, live } = bound.evidence.get(node.name) ?? {};
+    try {
+      if (desired === undefined) throw diff?.kind === "invalid" ? diff.error : unread(node);
+      const goal = { desired, target: desiredUpgrade(desired), rebootMode: chooseRebootMode(command, node, cluster) };
+      goals.push(goal);
+      if (live === undefined) throw unread(node);
+      gaps.push(findGap(goal, live, observation));
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+      blocked.push(blockedNode(node, error));
+    }
+  }
+  return { goals, gaps, blocked };
+}
+
+/** Kubernetes is upgraded for the whole cluster or not at all. */
+function findKubernetesGap(
+  gaps: readonly NodeGap[],
+  { bound, observation: { kubernetes }, nodes, ordered }: PlanInputs,
+) {
+  const names = new Set(gaps.map(({ facts, desired }) => facts.kubernetesName ?? desired.node.name));
+  const components = kubernetes.kind === "read" ? runningComponents(kubernetes.facts) : [];
+  const versions = new Set(components.filter(({ node }) => names.has(node)).map(({ version }) => version));
+  const running = [...versions].sort((a, b) => Number(atLeast(a, b)) - Number(atLeast(b, a)));
+  const changes = [...bound.diffs.values()].flatMap((diff) => (diff.kind === "changed" ? (diff.kubernetes ?? []) : []));
+  const differs = changes.some(({ live, desired = "" }) => live !== undefined || !versions.has(desired));
+  const unchanged = (...findings: readonly GateFinding[]) => ({ running, target: undefined, findings });
+  if (ordered.length < nodes.length && differs) return unchanged(kubernetesLeft);
+  if (gaps.length < nodes.length) return unchanged();
+  try {
+    const target = desiredKubernetesVersion(gaps.map(({ desired }) => desired));
+    return differs || running.some((version) => version !== target) ? { running, target, findings: [] } : unchanged();
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    const { message, hint = "" } = error;
+    return differs
+      ? unchanged({ code: "kubernetes_version", severity: "error", message, hint, evidence: [] })
+      : unchanged();
+  }
+}
+
+const kubernetesLeft: GateFinding = {
+  code: "kubernetes_change",
+  severity: "warning",
+  message: "The repository has another Kubernetes version, but these nodes keep theirs",
+  evidence: [],
+  hint: "Run `sync` without nodes to upgrade Kubernetes.",
+};
+
+/** One line and one intent for all rounds of a node. */
+function combine(node: Node, forecasts: readonly Forecast[], kubernetes = "?", canary?: string): PlannedWork {
+  const works = forecasts.flatMap(({ work }) => (work?.unchanged === false ? [work] : []));
+  let from = kubernetes;
+  const lines = forecasts.flatMap(({ round, work }) => {
+    if (round.kind !== "kubernetes") return work?.unchanged === false ? [work.summary] : [];
+    const line = `Kubernetes ${from} → ${round.version}`;
+    from = round.version;
+    return [line];
+  });
+  const disrupts = works.some(({ intent }) => intent.disrupts);
+  // The gates would take the version for a single step.
+  const { version, ...target } = works.findLast(({ intent }) => intent.target)?.intent.target ?? {};
+  return {
+    intent: { node, disrupts, drains: disrupts, leavesEtcd: false, ...(version !== undefined && { target }) },
+    unchanged: lines.length === 0,
+    summary: `${node.name === canary ? "canary: " : ""}${lines.join("; then ") || "matches the repository"}`,
+  };
+}
+
+function imagesOf(goals: readonly NodeGoal[]): DesiredImage {
+  const configs = new Map(goals.map(({ desired }) => [desired.node.name, desired.config]));
+  return ({ name }, component) => imageIn(configs.get(name) ?? { documents: [] }, component);
+}

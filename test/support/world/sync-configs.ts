@@ -1,0 +1,44 @@
+interface ConfigValues {
+  readonly talos?: string;
+  readonly kubernetes?: string;
+  /** Lines below `machine`. */
+  readonly machine?: string;
+  readonly documents?: string;
+}
+
+/** A config that names all versions. The defaults are those of a new world. */
+export function versionedConfig({
+  talos = "v1.13.8",
+  kubernetes = "v1.34.1",
+  machine = "",
+  documents = "",
+}: ConfigValues = {}) {
+  return `machine:
+  kubelet:
+    image: ghcr.io/siderolabs/kubelet:${kubernetes}
+  install:
+    image: factory.talos.dev/metal-installer/${"a".repeat(64)}:${talos}
+${machine}cluster:
+  apiServer:
+    image: registry.k8s.io/kube-apiserver:${kubernetes}
+  controllerManager:
+    image: registry.k8s.io/kube-controller-manager:${kubernetes}
+  scheduler:
+    image: registry.k8s.io/kube-scheduler:${kubernetes}
+  proxy:
+    image: registry.k8s.io/kube-proxy:${kubernetes}
+${documents}`;
+}
+
+/** Scene options for nodes that run `live`, and a repository that differs from it by `desired`. */
+export function syncing(live: ConfigValues, desired: ConfigValues) {
+  return {
+    version: live.talos ?? "v1.13.8",
+    config: versionedConfig(live),
+    desired: versionedConfig({ ...live, ...desired }),
+  };
+}
+
+export const needsReboot = "  env:\n    MARK: needs-reboot\n";
+export const needsNoReboot = '  sysctls:\n    vm.max_map_count: "2"\n';
+export const since112 = "---\napiVersion: v1alpha1\nkind: ResolverConfig\nnameservers:\n  - address: 10.0.0.53\n";
