@@ -28,6 +28,8 @@ export type ErrorCode =
   | "gate_refused"
   | "github_failed"
   | "head_moved"
+  | "helmfile_failed"
+  | "helmfile_invalid"
   | "input_invalid"
   | "kubernetes_failed"
   | "kubernetes_unreachable"

@@ -59,6 +59,8 @@ export async function openCluster(
   const destination = openFolder(resolve(options.root, directory));
   const storedSnapshots = createSnapshotSource({ ...options, cluster: cluster.name, destination });
   const registry = toRegistry(factory);
+  const openHelmfile = async () =>
+    (await import("./adapters/helmfile/create-helmfile.ts")).createHelmfile(options.environment);
   return {
     factory,
     read: {
@@ -68,10 +70,11 @@ export async function openCluster(
       machines: talos.machines,
       kubernetes: kubernetes.probe,
       registry,
+      helmVersions: async (program, waiting) => (await openHelmfile()).version(program, waiting),
       storedSnapshots,
       close,
     },
-    write: { nodes: talos.control, kubernetes: kubernetes.control, lock: kubernetes.lock, snapshots },
+    write: { nodes: talos.control, kubernetes: kubernetes.control, openHelmfile, lock: kubernetes.lock, snapshots },
     close,
   };
 }

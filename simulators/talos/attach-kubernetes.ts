@@ -2,6 +2,7 @@
 
 import type { Clock } from "../clock.ts";
 import { drainSelf } from "../kubernetes/controllers/drain-self.ts";
+import { newClusterMark } from "../kubernetes/controllers/pod-network.ts";
 import { seedCluster } from "../kubernetes/seed-cluster.ts";
 import type { SimulatedKubernetes } from "../kubernetes/simulated-kubernetes.ts";
 import { type KubernetesOptions, startSimulatedKubernetes } from "../kubernetes/start-simulated-kubernetes.ts";
@@ -45,7 +46,9 @@ export async function attachKubernetes(
     save: () => kubernetes.api.store.save(),
     load: (saved) => {
       kubernetes.api.store.load(saved ?? "[]");
-      if (saved === undefined) seedCluster(kubernetes.api, view.machines);
+      if (saved !== undefined) return;
+      seedCluster(kubernetes.api, view.machines);
+      kubernetes.apply(newClusterMark);
     },
   };
   view.drain = (machine, done) => drainSelf(kubernetes.api, machine, { canWrite: () => kubernetes.canWrite, done });

@@ -93,12 +93,25 @@ export interface Cluster {
   readonly operations: OperationSettings;
   /** Without any, `sync` may disrupt nodes at any time. */
   readonly windows: readonly MaintenanceWindow[];
+  readonly bootstrap?: BootstrapSettings;
 }
 
 export interface SnapshotSettings {
   readonly directory?: string;
   readonly recipients: readonly string[];
   readonly beforeControlPlanes: boolean;
+}
+
+/** The defaults depend on the repository's files, so `bootstrap` looks them up. */
+export interface BootstrapSettings {
+  readonly directory?: string;
+  readonly appsDirectory?: string;
+  readonly resources?: readonly string[];
+  readonly crds?: readonly string[];
+  readonly apps?: readonly string[];
+  readonly include?: readonly string[];
+  readonly variables?: Readonly<Record<string, string>>;
+  readonly timeout?: string;
 }
 
 export interface OperationSettings {

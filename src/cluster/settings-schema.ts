@@ -193,6 +193,25 @@ const window = z.strictObject({
     .check(z.refine(isTimezone, "must be a time zone such as Europe/Berlin"), described("IANA time zone.")),
 });
 
+const fixedPath = matching(
+  /^(?!\/)(?!.*(^|\/)\.\.?(\/|$))[^{}?*\\]*[^{}?*\\/]$/,
+  "must be a path below the repository's root, without wildcards or a trailing slash",
+);
+
+const bootstrap = z.strictObject({
+  directory: optional(fixedPath, "Folder with resources and helmfiles (default: the nearest bootstrap folder)."),
+  appsDirectory: optional(fixedPath, "Folder with one folder per namespace (default: kubernetes/apps)."),
+  resources: optional(z.array(fixedPath), "Templates of Kubernetes objects (default: *.yaml.j2 in the directory)."),
+  crds: optional(z.array(fixedPath), "Helmfiles whose CRDs are applied (default: those with crd in their name)."),
+  apps: optional(z.array(fixedPath), "Helmfiles whose releases are installed (default: all others)."),
+  include: optional(z.array(fixedPath), "Additional files and folders that helmfile reads."),
+  variables: optional(
+    z.record(variable, z.string()),
+    "Environment variables for helmfile, and ENV.* in resources. Values can be secret references.",
+  ),
+  timeout: optional(duration, "Time limit for each of the stages crds, apps and flux (default: 10m, 30m and 10m)."),
+});
+
 const cluster = z.strictObject({
   context: optional(z.string(), "Context of the talosconfig (default: the active context)."),
   environment: optional(z.string(), "GitHub environment that guards writes."),
@@ -218,6 +237,7 @@ const cluster = z.strictObject({
     "Who may run each command. The first matching rule decides (default: admin for destroy, otherwise write).",
   ),
   snapshots: optional(snapshots, "Where etcd snapshots go."),
+  bootstrap: optional(bootstrap, "What bootstrap installs in a new cluster."),
   operations: optional(operations, "Limits of operations."),
   windows: optional(z.array(window), "When sync may reboot nodes and upgrade Kubernetes (default: at any time)."),
 });

@@ -30,6 +30,8 @@ export interface KubernetesProbe {
       readonly kind: string;
       readonly name?: string;
       readonly namespace?: string;
+      /** A label selector, such as `owner=helm`. */
+      readonly labels?: string;
     },
     waiting: Waiting,
   ): Promise<readonly unknown[]>;

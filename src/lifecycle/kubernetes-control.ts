@@ -29,8 +29,11 @@ export interface AdminKubeconfig {
 export interface ManifestControl {
   /** @returns undefined when there is no such object, or no such kind */
   readObject(name: ObjectName, waiting: Waiting): Promise<ManifestObject | undefined>;
-  /** Forced server-side apply with the field manager `talos`, as Talos does it. */
-  applyObject(object: ManifestObject, waiting: Waiting): Promise<"changed" | "unchanged" | "unknown-kind">;
+  /** Forced server-side apply. The default field manager is `talos`, the one that Talos uses. */
+  applyObject(
+    object: ManifestObject,
+    options: Waiting & { readonly manager?: string },
+  ): Promise<"changed" | "unchanged" | "unknown-kind">;
   /** Creates or replaces the object. */
   putObject(object: ManifestObject, waiting: Waiting): Promise<"changed" | "unchanged" | "unknown-kind">;
   /** Succeeds if the object is already gone. */

@@ -10,6 +10,7 @@ import type { ClusterObservation, NodeFacts, NodeReading } from "../health/obser
 import type { ClusterProbes } from "../health/observe-cluster.ts";
 import type { ComponentProbe, Waiting } from "../health/probes.ts";
 import type { PodName } from "./drain-pods.ts";
+import type { Helmfile } from "./helmfile.ts";
 import type { KubernetesControl } from "./kubernetes-control.ts";
 import type { NodeControl } from "./node-control.ts";
 import type { StepName } from "./operation.ts";
@@ -25,6 +26,7 @@ export interface ExecutionPorts {
   readonly liveNodes: LiveNodes;
   readonly nodeControl: NodeControl;
   readonly kubernetesControl: KubernetesControl;
+  readonly openHelmfile: () => Promise<Helmfile>;
   readonly snapshots: SnapshotStore;
 }
 

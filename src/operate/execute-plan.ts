@@ -78,6 +78,7 @@ export async function executePlan(
       liveNodes: access.liveNodes,
       nodeControl: write.nodes,
       kubernetesControl: write.kubernetes,
+      openHelmfile: write.openHelmfile,
       snapshots: write.snapshots,
     },
     progress,

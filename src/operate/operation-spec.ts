@@ -14,6 +14,7 @@ import type { ComponentProbe, ImageRegistry, KubernetesProbe, NodeProbe } from "
 import type { KubeconfigFile } from "../lifecycle/bootstrap/plan-kubeconfig.ts";
 import type { PlannedStage } from "../lifecycle/bootstrap/stage.ts";
 import type { ClusterLock, LockHolder } from "../lifecycle/cluster-lock.ts";
+import type { Helmfile, HelmVersions } from "../lifecycle/helmfile.ts";
 import type { KubernetesControl } from "../lifecycle/kubernetes-control.ts";
 import type { NodeControl } from "../lifecycle/node-control.ts";
 import type { OperationProgress, Reason, SuggestedChange } from "../lifecycle/operation.ts";
@@ -30,7 +31,7 @@ export interface OperationSpec {
   readonly cluster: Cluster;
   /** The desired state, at its pinned revision. */
   readonly files: RepositoryFiles;
-  /** As `PlanRequest.earlier`. */
+  /** The default branch, if `files` is another revision. `bootstrap` executes only this one. */
   readonly earlier?: RepositoryFiles;
   readonly command: OperationCommand;
   /** `formatCommand(command)`; part of the digest. */
@@ -46,6 +47,7 @@ export interface ReadAccess {
   readonly machines: MachineProbe;
   readonly kubernetes: KubernetesProbe;
   readonly registry: ImageRegistry;
+  readonly helmVersions: HelmVersions;
   readonly storedSnapshots: SnapshotSource;
   close(): void;
 }
@@ -53,6 +55,7 @@ export interface ReadAccess {
 export interface WriteAccess {
   readonly nodes: NodeControl;
   readonly kubernetes: KubernetesControl;
+  readonly openHelmfile: () => Promise<Helmfile>;
   readonly lock: ClusterLock;
   readonly snapshots: SnapshotStore;
 }

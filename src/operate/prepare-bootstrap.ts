@@ -8,6 +8,7 @@ import { gateRole } from "../health/gates/gate-access.ts";
 import type { ClusterObservation } from "../health/observation.ts";
 import { observeCluster, publicTokens } from "../health/observe-cluster.ts";
 import type { Waiting } from "../health/probes.ts";
+import { appPlanners } from "../lifecycle/bootstrap/apps/app-planners.ts";
 import { findEtcdStart } from "../lifecycle/bootstrap/bootstrap-etcd.ts";
 import { planEtcd } from "../lifecycle/bootstrap/plan-etcd.ts";
 import { planKubeconfig } from "../lifecycle/bootstrap/plan-kubeconfig.ts";
@@ -35,12 +36,13 @@ export async function prepareBootstrap(
   const bound = bind(spec, nodes, ports);
   const observation = await observeCluster(nodes, access, { signal, concurrency: ports.concurrency });
   const stores = access.stores.map((store) => withRedaction(store, bound.redactor));
-  const source: StageSource = { cluster, context: revision.context, stores };
+  const source: StageSource = { cluster, context: revision.context, stores, helmVersions: access.helmVersions };
   const planners: Partial<Record<StageName, () => Stage | Promise<Stage>>> = {
     kubernetes: async () =>
       planEtcd(source, observation, await findEtcdStart(observation.nodes, access.machines, { signal })),
     kubeconfig: () => planKubeconfig(source, ports.kubeconfigFile),
     wait: () => planWait(source),
+    ...appPlanners(source, spec.earlier),
   };
   const stages: SelectedStage[] = [];
   for (const name of command.stages.length === 0 ? stageNames : command.stages) {

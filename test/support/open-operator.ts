@@ -64,11 +64,13 @@ export async function openOperator(
       machines: talos.machines,
       kubernetes: kubernetes.probe,
       stores: [],
+      helmVersions: async () => undefined,
       registry: { hasImage: async () => true },
       storedSnapshots: createSnapshotSource({ cluster: "main", destination: openFolder(snapshots), environment: {} }),
       close,
     },
     write: {
+      openHelmfile: () => Promise.reject(new Error("helmfile isn't installed")),
       nodes: talos.control,
       kubernetes: kubernetes.control,
       lock: kubernetes.lock,

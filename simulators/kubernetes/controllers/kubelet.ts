@@ -11,6 +11,7 @@ import { describeNode, nodeStatus } from "./describe-node.ts";
 import { podStatus } from "./describe-pod.ts";
 import { uncordonSelf } from "./drain-self.ts";
 import { type MachineView, runsPods } from "./machine-view.ts";
+import { installsCni, isNewCluster } from "./pod-network.ts";
 import { readComponents, versionOfImage } from "./read-components.ts";
 import { StaticPods } from "./static-pods.ts";
 import type { KubernetesTiming } from "./timing.ts";
@@ -128,9 +129,17 @@ export class Kubelet {
     const node = this.machine.stage === "running" ? uncordonSelf(api, current) : current;
     const facts = {
       kubeletVersion: versionOfImage(this.#image),
-      ready: this.#nodeReady && !this.neverReady,
+      ready: this.#nodeReady && !this.neverReady && this.#hasNetwork(),
     };
     setStatus(api, nodeKind, node, nodeStatus(api, this.machine, node, facts), "kubelet");
+  }
+
+  #hasNetwork(): boolean {
+    return (
+      !readComponents(this.machine).cniDisabled ||
+      !isNewCluster(this.#options.api) ||
+      this.#assigned().some(installsCni)
+    );
   }
 
   /** A kubelet reports a graceful shutdown, but not a crash. */

@@ -10,6 +10,7 @@ export interface KubernetesComponents {
   readonly images: Readonly<Record<StaticComponent | "kubelet" | "kube-proxy", string>>;
   /** Extra arguments, such as `--feature-gates=…`. */
   readonly arguments: Readonly<Record<StaticComponent | "kubelet", readonly string[]>>;
+  readonly cniDisabled: boolean;
   readonly proxyDisabled: boolean;
   readonly schedulesOnControlPlanes: boolean;
   readonly nodeLabels: Readonly<Record<string, string>>;
@@ -32,6 +33,7 @@ const legacySchema = z.looseObject({
     .nullish(),
   cluster: z
     .looseObject({
+      network: z.looseObject({ cni: z.looseObject({ name: z.string().nullish() }).nullish() }).nullish(),
       apiServer: image,
       controllerManager: image,
       scheduler: image,
@@ -83,6 +85,7 @@ function parseComponents(config: Uint8Array, profile: MachineView["profile"]): K
       "kube-scheduler": argumentsOf(cluster?.scheduler?.extraArgs),
       kubelet: argumentsOf(machine?.kubelet?.extraArgs),
     },
+    cniDisabled: cluster?.network?.cni?.name === "none",
     proxyDisabled: cluster?.proxy?.disabled ?? false,
     schedulesOnControlPlanes: cluster?.allowSchedulingOnControlPlanes ?? false,
     nodeLabels: machine?.nodeLabels ?? {},

@@ -124,6 +124,10 @@ export const definitionKind = describeKind({
   plural: "customresourcedefinitions",
   shortNames: ["crd", "crds"],
   schema: definitionSchema,
+  complete: (object) => ({
+    ...object,
+    status: { conditions: ["NamesAccepted", "Established"].map((type) => ({ type, status: "True" })) },
+  }),
   unconditionalUpdate: false,
 });
 

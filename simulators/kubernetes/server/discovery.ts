@@ -15,6 +15,7 @@ export function discover({ version, kinds, address }: ServerFacts, path: string)
   const trimmed = path.replace(/\/$/, "");
   const [, root, group = "", groupVersion, ...rest] = trimmed.split("/");
   if (trimmed === "/version") return describeVersion(version);
+  if (trimmed.startsWith(openApi)) return describeOpenApi(kinds, trimmed);
   if (trimmed === "/api") return describeCore(address);
   if (trimmed === "/api/v1") return describeResources(kinds, "", "v1");
   if (trimmed === "/apis")
@@ -26,6 +27,23 @@ export function discover({ version, kinds, address }: ServerFacts, path: string)
   if (root !== "apis" || rest.length > 0 || !groupsOf(kinds).includes(group)) return undefined;
   if (groupVersion === undefined) return { kind: "APIGroup", apiVersion: "v1", ...describeGroup(kinds, group) };
   return versionsOf(kinds, group).includes(groupVersion) ? describeResources(kinds, group, groupVersion) : undefined;
+}
+
+const openApi = "/openapi/v3";
+
+/** Has no schemas. Helm and kubectl only look up whether they can leave validation to the server. */
+function describeOpenApi(kinds: readonly ResourceKind[], path: string): JsonObject {
+  const prefixOf = (kind: ResourceKind) => `${kind.group === "" ? "api" : "apis"}/${apiVersionOf(kind)}`;
+  const index = kinds.map(prefixOf).map((prefix) => [prefix, { serverRelativeURL: `${openApi}/${prefix}` }]);
+  if (path === openApi) return { paths: Object.fromEntries(index) };
+  const parameters = [{ name: "fieldValidation", in: "query" }];
+  const paths = kinds
+    .filter((kind) => path === `${openApi}/${prefixOf(kind)}`)
+    .map(({ group, version, kind, plural }) => [
+      `${path.slice(openApi.length)}/${plural}/{name}`,
+      { patch: { "x-kubernetes-group-version-kind": { group, version, kind }, parameters } },
+    ]);
+  return { openapi: "3.0.0", paths: Object.fromEntries(paths) };
 }
 
 function describeVersion(gitVersion: string): JsonObject {

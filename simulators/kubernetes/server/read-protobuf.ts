@@ -15,12 +15,13 @@ export function readProtobuf(bytes: Uint8Array): JsonObject | undefined {
   const unknown = readFields(bytes.subarray(magic.length));
   const type = readFields(first(unknown, 1));
   const [apiVersion, kind] = [textOf(type, 1), textOf(type, 2)];
-  if (apiVersion !== "v1" || kind !== "ConfigMap") return undefined;
+  if (apiVersion !== "v1" || !["ConfigMap", "Secret"].includes(kind)) return undefined;
   const object = readFields(first(unknown, 2));
-  const data = textsOf(object, 2);
+  const data = textsOf(object, 2, kind === "Secret" ? "base64" : "utf8");
   return {
     ...{ apiVersion, kind, metadata: readMetadata(readFields(first(object, 1))) },
     ...(Object.keys(data).length > 0 && { data }),
+    ...(kind === "Secret" && { type: textOf(object, 3) || "Opaque" }),
   };
 }
 
@@ -56,7 +57,9 @@ const first = (fields: Fields, number: number): Uint8Array => fields.get(number)
 const textOf = (fields: Fields, number: number): string => Buffer.from(first(fields, number)).toString();
 
 /** map<string, string> */
-function textsOf(fields: Fields, number: number): Readonly<Record<string, string>> {
+function textsOf(fields: Fields, number: number, encoding?: BufferEncoding): Readonly<Record<string, string>> {
   const entries = (fields.get(number) ?? []).map(readFields);
-  return Object.fromEntries(entries.map((entry) => [textOf(entry, 1), textOf(entry, 2)]));
+  return Object.fromEntries(
+    entries.map((entry) => [textOf(entry, 1), Buffer.from(first(entry, 2)).toString(encoding)]),
+  );
 }

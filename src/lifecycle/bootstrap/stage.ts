@@ -7,6 +7,7 @@ import type { ClusterObservation } from "../../health/observation.ts";
 import type { ClusterProbes } from "../../health/observe-cluster.ts";
 import type { Waiting } from "../../health/probes.ts";
 import type { Execution } from "../execution.ts";
+import type { HelmVersions } from "../helmfile.ts";
 import type { Detail } from "../record-progress.ts";
 
 export interface Stage {
@@ -54,6 +55,7 @@ export interface StageSource {
   readonly context: RenderContext;
   /** Every value that they return is redacted from then on. */
   readonly stores: readonly SecretStore[];
+  readonly helmVersions: HelmVersions;
 }
 
 export interface StageView extends Waiting {

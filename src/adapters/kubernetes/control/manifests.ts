@@ -1,4 +1,4 @@
-/** Reads and writes the objects in Talos' bootstrap manifests. */
+/** Reads and writes objects of any kind. */
 import type { KubernetesObject, V1APIGroupList, V1ObjectMeta } from "@kubernetes/client-node";
 import type { ManifestObject, Waiting } from "../../../health/probes.ts";
 import type { ManifestControl, ObjectName } from "../../../lifecycle/kubernetes-control.ts";
@@ -20,8 +20,9 @@ export function createManifestControl(call: CallApi): ManifestControl {
     });
   return {
     readObject: (name, waiting) => withObject("read", name, readObject, waiting),
-    applyObject: async (object, waiting) =>
-      (await withObject("apply", nameOf(object), (api) => applyObject(api, object), waiting)) ?? "unknown-kind",
+    applyObject: async (object, { manager = talos, signal }) =>
+      (await withObject("apply", nameOf(object), (api) => applyObject(api, object, manager), { signal })) ??
+      "unknown-kind",
     putObject: async (object, waiting) =>
       (await withObject("put", nameOf(object), (api) => putObject(api, object), waiting)) ?? "unknown-kind",
     removeObject: (name, waiting) => withObject("remove", name, removeObject, waiting),
@@ -74,9 +75,9 @@ async function readObject({ apiVersion, kind, send }: ObjectApi): Promise<Manife
 }
 
 /** Server-side apply. It takes the fields over from any other manager. */
-async function applyObject(api: ObjectApi, body: ManifestObject): Promise<Change> {
+async function applyObject(api: ObjectApi, body: ManifestObject, manager: string): Promise<Change> {
   const before = await readObject(api);
-  const query = { fieldManager: talos, force: "true" };
+  const query = { fieldManager: manager, force: "true" };
   const after = await api.send({ method: "PATCH", query, contentType: "application/apply-patch+yaml", body });
   return describeChange(before, after);
 }

@@ -25,10 +25,13 @@ export function createProbe(call: CallApi): KubernetesProbe {
     observe: (waiting) => observe(call, waiting),
     resources: (selection, waiting) =>
       attempt(`list ${selection.kind} (${selection.apiVersion})`, async () => {
-        const { apiVersion, kind, name } = selection;
+        const { apiVersion, kind, name, labels } = selection;
         const path = await findCollection(call, selection, waiting);
         if (path === undefined) return [];
-        const query = name === undefined ? {} : { fieldSelector: `metadata.name=${name}` };
+        const query = {
+          ...(name && { fieldSelector: `metadata.name=${name}` }),
+          ...(labels && { labelSelector: labels }),
+        };
         // List items have no apiVersion or kind.
         return listAll(call, { path, query }, (item: object) => ({ apiVersion, kind, ...item }), waiting);
       }),

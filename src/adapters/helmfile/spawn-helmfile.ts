@@ -1,0 +1,96 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { createInterface } from "node:readline";
+import type { Readable } from "node:stream";
+import { text } from "node:stream/consumers";
+import { stripVTControlCharacters } from "node:util";
+import { systemErrorCode, UserError } from "../../errors.ts";
+
+interface SpawnOptions {
+  /** Completes "Cannot …". */
+  readonly action: string;
+  /** Holds the kubeconfig. It is removed even if this process is killed. */
+  readonly folder: string;
+  readonly cwd: string;
+  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly signal: AbortSignal;
+  readonly onLine: (line: string) => void;
+}
+
+/**
+ * Runs in its own process and waits for its stdin to close, which also happens after `kill -9`.
+ * Without it, helm and hooks would keep changing the cluster after the lock has expired.
+ */
+const watchdogScript = `
+const [, pid, folder] = process.argv;
+process.stdin.resume().on("close", () => {
+  try { process.kill(process.platform === "win32" ? +pid : -pid, "SIGKILL"); } catch {}
+  require("node:fs").rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+});`;
+
+/** Returns stdout. helmfile writes its log, and the output of helm and hooks, to stderr. */
+export async function spawnHelmfile(args: readonly string[], options: SpawnOptions): Promise<string> {
+  const { cwd, env, folder, signal } = options;
+  // In its own process group, the first Ctrl-C doesn't reach helm.
+  const group = { detached: true, windowsHide: true };
+  signal.throwIfAborted();
+  const child = spawn("helmfile", args, { ...group, cwd, env, stdio: ["ignore", "pipe", "pipe"] });
+  await once(child, "spawn").catch((error: unknown) => {
+    throw failure(options, `helmfile doesn't start (${systemErrorCode(error)})`);
+  });
+  const watchdog = spawn(process.execPath, ["-e", watchdogScript, String(child.pid), folder], {
+    ...group,
+    env: {},
+    stdio: ["pipe", "ignore", "ignore"],
+  });
+  const cleanedUp = once(watchdog, "exit");
+  try {
+    const closed = once(child, "close", { signal });
+    const [[code, killedBy], output, cause] = await Promise.all([
+      closed,
+      text(child.stdout),
+      followLog(child.stderr, options),
+    ]);
+    if (code === 0) return output;
+    throw failure(
+      options,
+      killedBy ? `helmfile was killed by ${killedBy}` : cause || `helmfile exited with code ${code}`,
+    );
+  } catch (error) {
+    signal.throwIfAborted();
+    throw error;
+  } finally {
+    watchdog.stdin.destroy();
+    await cleanedUp;
+  }
+}
+
+const maxLineLength = 4000;
+
+/** Passes each line on. Returns the one that best explains a failure. */
+async function followLog(input: Readable, { cwd, onLine }: SpawnOptions): Promise<string> {
+  const causes = { helm: "", helmfile: "", last: "" };
+  let isInKey = false;
+  for await (const raw of createInterface({ input })) {
+    // Redaction recognizes neither a single line of a key nor a secret that is cut in half.
+    isInKey ||= /BEGIN [A-Z0-9 ]*PRIVATE KEY/.test(raw);
+    const shown = isInKey ? "(private key not shown)" : raw.length > maxLineLength ? "(long line not shown)" : raw;
+    isInKey &&= !/END [A-Z0-9 ]*PRIVATE KEY/.test(raw);
+    const line = stripVTControlCharacters(shown).replaceAll(`${cwd}/`, "").trim();
+    if (line === "") continue;
+    onLine(line);
+    if (/^error\b.*: /i.test(line)) causes.helm = line.replace(/^error: /i, "");
+    if (/^in \S+: /.test(line)) causes.helmfile = line;
+    causes.last = line;
+  }
+  return causes.helm || causes.helmfile || causes.last;
+}
+
+function failure({ action }: SpawnOptions, cause: string): UserError {
+  const hint = /no such file|does not exist|path .* not found/.test(cause)
+    ? "If the file is in the repository, add it to bootstrap.include in the settings."
+    : /required env var/.test(cause)
+      ? "Add the variable to bootstrap.variables in the settings."
+      : "Fix the cause, then run `bootstrap` again. The log has helmfile's output.";
+  return new UserError(`Cannot ${action}: ${cause}`, { code: "helmfile_failed", hint });
+}

@@ -1,0 +1,40 @@
+/** The stages that fill a running Kubernetes cluster, from `namespaces` to `flux`. */
+import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
+import { openRenderContext } from "../../../config/open-render-context.ts";
+import type { GateFinding } from "../../../health/gate.ts";
+import type { Stage, StageSource } from "../stage.ts";
+import { planApps } from "./plan-apps.ts";
+import { planCrds } from "./plan-crds.ts";
+import { planFlux } from "./plan-flux.ts";
+import { planNamespaces, planResources } from "./plan-objects.ts";
+
+type Planner = (source: StageSource) => Promise<Stage>;
+
+/** @param defaultBranch set if `source` is another revision, such as a pull request */
+export function appPlanners(source: StageSource, defaultBranch: RepositoryFiles | undefined) {
+  const trusted = (plan: Planner) => () => (defaultBranch ? planAt(defaultBranch, plan, source) : plan(source));
+  return {
+    namespaces: trusted(planNamespaces),
+    resources: trusted(planResources),
+    crds: trusted(planCrds),
+    apps: trusted(planApps),
+    flux: trusted(planFlux),
+  };
+}
+
+/** A hook is code on the runner, and a Pod is code in the cluster. Neither may come from a pull request. */
+async function planAt(defaultBranch: RepositoryFiles, plan: Planner, source: StageSource): Promise<Stage> {
+  const stage = await plan({ ...source, context: await openRenderContext(defaultBranch, source.context) });
+  const warning: GateFinding = {
+    code: "default_branch_used",
+    severity: "warning",
+    message: `Namespaces, resources and helmfiles come from the default branch at ${defaultBranch.revision.slice(0, 7)}`,
+    evidence: [],
+    hint: "If this pull request changes them, merge it first.",
+  };
+  return {
+    ...stage,
+    findings: [warning, ...(stage.findings ?? [])],
+    whyDone: (view) => stage.whyDone(view).then((reason) => reason && `${reason} (default branch)`),
+  };
+}

@@ -1,0 +1,42 @@
+/** Chooses the files that helmfile gets. A whole repository would exceed GitHub's rate limit. */
+import { posix } from "node:path";
+import pMap from "p-map";
+import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
+import { missingPath, resolveFrom } from "./find-layout.ts";
+import type { Release } from "./read-releases.ts";
+
+interface InputOptions {
+  readonly files: RepositoryFiles;
+  readonly appsDirectory: string;
+  readonly include: readonly string[];
+}
+
+/** The helmfiles' folders, the paths that they name, each release's app folder and `include`. Returns text by path. */
+export async function collectInputs(releases: readonly Release[], { files, appsDirectory, include }: InputOptions) {
+  for (const path of include) if ((await readAll([path], files)).size === 0) throw missingPath(path);
+  const folders = releases.map(({ file }) => (file.includes("/") ? posix.dirname(file) : file));
+  const named = [...(await readAll(folders, files))].flatMap(([file, text]) => namedPaths(file, text));
+  const apps = releases.map(({ id }) => `${appsDirectory}/${id}`);
+  return readAll([...folders, ...named, ...apps, ...include], files);
+}
+
+const relativePath = /(?<![\w./}-])\.\.?\/[\w./-]*\w\/?(?=["'\s,\]}]|$)/g;
+const pathFromRoot = /(?<="ROOT_DIR" *\}\}\/)\w[\w./-]*(?=["'\s,\]}]|$)/g;
+
+function namedPaths(file: string, text: string): readonly string[] {
+  if (!/\.(ya?ml|gotmpl)$/.test(file)) return [];
+  const code = text.replace(/^ *#.*|\{\{-? *\/\*[\s\S]*?\*\//gm, "");
+  return [
+    ...(code.match(relativePath) ?? []).flatMap((path) => resolveFrom(file, path) ?? []),
+    ...(code.match(pathFromRoot) ?? []).flatMap((path) => resolveFrom("", path) ?? []),
+  ];
+}
+
+const ignored = /\.(png|jpe?g|gif|webp|ico|pdf|swp|DS_Store)$/;
+
+async function readAll(roots: readonly string[], files: RepositoryFiles): Promise<ReadonlyMap<string, string>> {
+  const below = await Promise.all([...new Set(roots)].map((root) => files.list(root)));
+  const paths = [...new Set([...roots, ...below.flat().filter((path) => !ignored.test(path))])].sort();
+  const texts = await pMap(paths, async (path) => [path, await files.read(path)] as const, { concurrency: 8 });
+  return new Map(texts.flatMap(([path, text]) => (text === undefined ? [] : [[path, text]])));
+}
