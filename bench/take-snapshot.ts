@@ -1,6 +1,6 @@
 /** Takes one snapshot and prints its duration and peak memory. */
 
-import { createSnapshotStore } from "../src/adapters/snapshots/snapshot-store.ts";
+import { createFolderStore } from "../src/adapters/snapshots/folder-store.ts";
 import { connectTalos } from "../src/adapters/talos/connect-talos.ts";
 
 const [talosconfig, context, directory, recipient] = process.argv.slice(2);
@@ -8,7 +8,7 @@ if (talosconfig === undefined || directory === undefined) throw new Error("start
 
 const { signal } = new AbortController();
 const talos = await connectTalos({ talosconfig: { path: talosconfig }, context, now: () => new Date() });
-const store = createSnapshotStore({ directory, recipients: recipient === undefined ? [] : [recipient] });
+const store = createFolderStore({ directory, recipients: recipient === undefined ? [] : [recipient] });
 const node = { name: "talos-m01", role: "controlplane", address: "127.0.0.1" } as const;
 
 const started = performance.now();

@@ -8,6 +8,7 @@ import {
   fallbackOf,
   flagForm,
   labelForm,
+  prefixOf,
   usageOf,
 } from "../src/chatops/format-command.ts";
 
@@ -74,7 +75,7 @@ export function commandsPage(): string {
     "",
     `Commands that use the pull request's commit also take \`${commitForm}\` after their name: ${commitDescription}.`,
     "This protects you from a push that you haven't seen: `/talos upgrade all @3f9a1c2`.",
-    "`help`, `whoami`, `can`, `approve`, `reject` and the lock commands don't accept a commit. Approvals name a plan by its digest.",
+    "`help`, `whoami`, `can`, `approve`, `reject`, `etcd snapshots` and the lock commands don't accept a commit. Approvals name a plan by its digest.",
     "",
     ...commandTable.flatMap(section),
   ].join("\n")}`.trimEnd()}\n`;
@@ -87,7 +88,7 @@ function section(entry: CommandSpec): readonly string[] {
     `## ${name}`,
     "",
     "```text",
-    ...examples.map(({ line }) => `/talos ${line}`),
+    ...examples.map(({ line }) => `${prefixOf(entry)} ${line}`),
     "```",
     "",
     `${description}${also} Risk: ${risk}. Available from ${entry.sources.map((source) => sourceNames[source]).join(", ")}.`,

@@ -50,6 +50,9 @@ export interface RetryOptions {
   readonly delayMs?: number | undefined;
 }
 
+/** For large files. `fetch` itself gives up after five minutes without data. */
+export const transferTimeoutMs = 3_600_000;
+
 const maxDelayMs = 5_000;
 
 /** For idempotent requests. Retries network errors, timeouts, 429 and 5xx, then returns or throws the last result. */

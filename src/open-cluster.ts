@@ -2,9 +2,10 @@
  * Connects a cluster's settings to the adapters, for the action and the CLI. Never use it for content from a fork.
  * Adapters are imported on demand, and they connect on their first call.
  */
-import { resolve } from "node:path";
 import type { SecretStoresOptions } from "./adapters/secret-stores/create-secret-stores.ts";
+import type { SnapshotOptions } from "./adapters/snapshots/open-snapshots.ts";
 import type { TalosConnection, TalosOptions } from "./adapters/talos/connect-talos.ts";
+import type { TalosconfigRequest } from "./adapters/talos/writing/issue-talosconfig.ts";
 import type { Cluster, Node } from "./cluster/cluster.ts";
 import type { RepositoryFiles } from "./cluster/repository-files.ts";
 import { identifyNodes } from "./config/identify-nodes.ts";
@@ -14,15 +15,12 @@ import type { SecretStore } from "./config/secrets/secret-store.ts";
 import { UserError } from "./errors.ts";
 import type { ImageRegistry } from "./health/probes.ts";
 import type { InspectAccess } from "./inspect.ts";
+import type { SnapshotSource, SnapshotStore } from "./lifecycle/snapshot-store.ts";
 import type { ReadAccess, WriteAccess } from "./operate.ts";
 import type { PlanAccess } from "./plan.ts";
 
-export interface ClusterOptions extends SecretStoresOptions {
+export interface ClusterOptions extends SecretStoresOptions, SnapshotOptions {
   readonly talosconfig: TalosOptions["talosconfig"];
-  /** Used for etcd snapshots if the settings name no directory. */
-  readonly temporaryFolder: string;
-  /** Only in the CLI, where a snapshot can be a local path. */
-  readonly currentFolder?: string;
   /** Receives each secret from a store or a kubeconfig before any other code sees it. */
   readonly onSecret?: (value: string) => void;
   readonly signal: AbortSignal;
@@ -51,13 +49,7 @@ export async function openCluster(
   // The plan reports nodes without a role or an address.
   const nodes = identified.flatMap((node) => ("error" in node ? [] : [node]));
   const { talos, kubernetes, close } = await connect(cluster, nodes, options);
-  const { createSnapshotStore } = await import("./adapters/snapshots/snapshot-store.ts");
-  const { directory = options.temporaryFolder, recipients } = cluster.snapshots;
-  const snapshots = createSnapshotStore({ directory: resolve(options.root, directory), recipients });
-  const { createSnapshotSource } = await import("./adapters/snapshots/snapshot-source.ts");
-  const { openFolder } = await import("./adapters/snapshots/folder.ts");
-  const destination = openFolder(resolve(options.root, directory));
-  const storedSnapshots = createSnapshotSource({ ...options, cluster: cluster.name, destination });
+  const snapshots = lazySnapshots(cluster, options);
   const registry = toRegistry(factory);
   const openHelmfile = async () =>
     (await import("./adapters/helmfile/create-helmfile.ts")).createHelmfile(options.environment);
@@ -71,7 +63,7 @@ export async function openCluster(
       kubernetes: kubernetes.probe,
       registry,
       helmVersions: async (program, waiting) => (await openHelmfile()).version(program, waiting),
-      storedSnapshots,
+      storedSnapshots: snapshots,
       close,
     },
     write: { nodes: talos.control, kubernetes: kubernetes.control, openHelmfile, lock: kubernetes.lock, snapshots },
@@ -118,6 +110,17 @@ export async function openTalos(
   return connectTalos({ talosconfig, context, maintenanceAddresses, now: () => new Date() });
 }
 
+export async function issueTalosconfig(
+  cluster: Cluster,
+  nodes: readonly Node[],
+  request: TalosconfigRequest,
+  options: ClusterOptions,
+) {
+  const talos = await openTalos(cluster, options);
+  const issue = (node: Node) => talos.issueTalosconfig(node, request, options);
+  return fromControlPlane("a talosconfig", nodes, issue, options.signal).finally(() => talos.close());
+}
+
 async function connect(cluster: Cluster, nodes: readonly Node[], options: ClusterOptions) {
   const { connectKubernetes } = await import("./adapters/kubernetes/connect-kubernetes.ts");
   const talos = await openTalos(cluster, options);
@@ -135,21 +138,40 @@ async function connect(cluster: Cluster, nodes: readonly Node[], options: Cluste
   return { talos, kubernetes, close };
 }
 
-/** Any control plane node can issue a kubeconfig. */
 async function readKubeconfig(talos: TalosConnection, nodes: readonly Node[], { onSecret, signal }: ClusterOptions) {
+  const text = await fromControlPlane("a kubeconfig", nodes, (node) => talos.kubeconfig(node, { signal }), signal);
+  for (const [, key = ""] of text.matchAll(/(?:client-key-data|token):\s*(\S{20,})/g)) onSecret?.(key);
+  return text;
+}
+
+/** Any control plane node can issue credentials. */
+async function fromControlPlane<T>(
+  what: string,
+  nodes: readonly Node[],
+  issue: (node: Node) => Promise<T>,
+  signal: AbortSignal,
+): Promise<T> {
   let failure: UserError | undefined;
-  for (const node of nodes) {
+  for (const node of nodes.filter(({ role }) => role === "controlplane")) {
     try {
-      const text = await talos.kubeconfig(node, { signal });
-      for (const [, key = ""] of text.matchAll(/(?:client-key-data|token):\s*(\S{20,})/g)) onSecret?.(key);
-      return text;
+      return await issue(node);
     } catch (error) {
       signal.throwIfAborted();
       if (!(error instanceof UserError)) throw error;
       failure ??= error;
     }
   }
-  throw failure ?? new UserError("Cannot get a kubeconfig: no control plane node found", { code: "settings_invalid" });
+  throw failure ?? new UserError(`Cannot get ${what}: no control plane node found`, { code: "settings_invalid" });
+}
+
+function lazySnapshots(cluster: Cluster, options: ClusterOptions): SnapshotStore & SnapshotSource {
+  const open = async () => (await import("./adapters/snapshots/open-snapshots.ts")).openSnapshots(cluster, options);
+  return {
+    keep: async (...args) => (await open()).keep(...args),
+    list: async (...args) => (await open()).list(...args),
+    find: async (...args) => (await open()).find(...args),
+    fetch: async (...args) => (await open()).fetch(...args),
+  };
 }
 
 /** If the registry is unreachable, it stays unknown whether the image exists. */

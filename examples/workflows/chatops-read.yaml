@@ -18,6 +18,8 @@ jobs:
       contents: read
       pull-requests: write
       checks: write
+      # To list snapshots that are artifacts.
+      actions: read
       # To log in to a secret store with `accessType: github`.
       id-token: write
     steps:
@@ -31,6 +33,8 @@ jobs:
           OP_CONNECT_TOKEN: ${{ secrets.OP_CONNECT_TOKEN }}
           OP_SERVICE_ACCOUNT_TOKEN: ${{ secrets.OP_SERVICE_ACCOUNT_TOKEN }}
           SOPS_AGE_KEY: ${{ secrets.SOPS_AGE_KEY }}
+          S3_ACCESS_KEY_ID: ${{ secrets.S3_ACCESS_KEY_ID }}
+          S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
 
   # Tells the pull request if no runner takes the job within two minutes. Remove it if you can't use hosted runners.
   watch:

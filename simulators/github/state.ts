@@ -31,6 +31,7 @@ export interface Repository {
   readonly deployments: Map<number, Deployment>;
   readonly runs: Map<number, WorkflowRun>;
   readonly runners: Runner[];
+  readonly artifacts: Map<number, Artifact>;
   /** Paths of the workflow files. */
   readonly disabledWorkflows: Set<string>;
   /** Pushes, newest first. */
@@ -235,4 +236,15 @@ export interface State {
   readonly listeners: Set<(event: WorldEvent) => void>;
   readonly nextId: () => number;
   readonly now: () => Date;
+}
+
+export interface Artifact {
+  readonly id: number;
+  readonly name: string;
+  readonly bytes: number;
+  readonly contentUrl: string;
+  readonly expired?: boolean;
+  readonly runId: number;
+  readonly branch: string;
+  readonly headRepositoryId: number;
 }

@@ -6,12 +6,13 @@ export interface ServiceRequest {
   readonly query: URLSearchParams;
   readonly headers: IncomingHttpHeaders;
   readonly text: string;
+  readonly bytes: Buffer;
 }
 
 export interface ServiceAnswer {
   readonly status: number;
   readonly headers?: Readonly<Record<string, string>>;
-  /** A string is sent unchanged. Anything else is sent as JSON. */
+  /** A string or a buffer is sent unchanged. Anything else is sent as JSON. */
   readonly body?: unknown;
 }
 
@@ -33,9 +34,9 @@ export async function startHttpService(answer: Answer): Promise<HttpService> {
   const requests: ServiceRequest[] = [];
   const server = createServer(async (incoming, outgoing) => {
     const url = new URL(incoming.url ?? "/", "http://127.0.0.1");
-    const text = (await incoming.setEncoding("utf8").toArray()).join("");
+    const bytes = Buffer.concat(await incoming.toArray());
     const { method = "GET", headers } = incoming;
-    const request = { method, path: url.pathname, query: url.searchParams, headers, text };
+    const request = { method, path: url.pathname, query: url.searchParams, headers, text: bytes.toString(), bytes };
     requests.push(request);
     const given = answer(request);
     if (given === noAnswer) return;
@@ -44,7 +45,9 @@ export async function startHttpService(answer: Answer): Promise<HttpService> {
       "content-type": isText ? "text/plain" : "application/json",
       ...given.headers,
     });
-    outgoing.end(given.body === undefined ? "" : isText ? given.body : JSON.stringify(given.body));
+    outgoing.end(
+      given.body === undefined ? "" : isText || Buffer.isBuffer(given.body) ? given.body : JSON.stringify(given.body),
+    );
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const address = server.address();

@@ -66,7 +66,7 @@ export class SimulatedNode {
   constructor(options: SimulatedNodeOptions) {
     this.#options = options;
     this.machine = options.machine;
-    this.#services = createNodeServices(options.machine, { rbac: () => this.#rbac });
+    this.#services = createNodeServices(options.machine, { rbac: () => this.#rbac, authority: options.authority });
     this.#router = this.#createRouter();
     this.#server = new NodeServer({
       listener: options.listener,

@@ -35,7 +35,10 @@ export async function runTask(task: ActiveTask, environment: NodeJS.ProcessEnv):
     const job = openJob(environment, { log, signal: cancel.signal, readOnly });
     const { phase } = job.inputs;
     if (phase === "watch") await (await import("./watch-runner.ts")).watchRunner(task, job, realPace);
-    else if (task.kind === "command") await runPhase(task.event, job, cancel);
+    else if (job.inputs.mode === "snapshot") {
+      const { takeScheduledSnapshots } = await import("./operate-phase/scheduled-snapshot.ts");
+      await takeScheduledSnapshots(environment["GITHUB_EVENT_NAME"], job);
+    } else if (task.kind === "command") await runPhase(task.event, job, cancel);
     else if (task.kind === "request") await runRequest(task, phase, job, cancel);
     else await (await import("./plan-phase/diff-event.ts")).diffEvent(task, job);
   } catch (error) {

@@ -1,12 +1,19 @@
 /** All commands. The parser, help, permissions, CLI, shell completion and docs/commands.md come from this table. */
 
-import type { Command, CommandName, Risk } from "./command.ts";
+import type { Command, CommandName, CredentialCommand, Risk } from "./command.ts";
 import type { CommandSpec, CommandTable, FlagSpec } from "./command-spec.ts";
 import { approvalCommands, lockCommands } from "./control-commands.ts";
+import { credentialCommands } from "./credential-commands.ts";
 import { maintenanceCommands } from "./maintenance-commands.ts";
 import { readCommands } from "./read-commands.ts";
 
-const entries: CommandTable = { ...readCommands, ...maintenanceCommands, ...lockCommands, ...approvalCommands };
+const entries: CommandTable = {
+  ...readCommands,
+  ...maintenanceCommands,
+  ...credentialCommands,
+  ...lockCommands,
+  ...approvalCommands,
+};
 
 /** In the order of `/talos help`. */
 export const commandTable: readonly CommandSpec[] = Object.values(entries);
@@ -45,6 +52,10 @@ export function riskOf(command: Command | { readonly name: CommandName }): Risk 
 export function isApprovable(command: Command): boolean {
   const risk = riskOf(command);
   return (risk === "change" || risk === "destroy") && command.name !== "lock" && command.name !== "abort";
+}
+
+export function isCredentialCommand(command: Command): command is Command & CredentialCommand {
+  return command.name in credentialCommands;
 }
 
 /** Empty if the command is for the whole cluster. */

@@ -38,7 +38,22 @@ export type ReadCommand =
   | { readonly name: "diff"; readonly nodes: readonly string[] }
   | { readonly name: "render"; readonly node: string }
   | { readonly name: "schematic"; readonly node: string }
-  | { readonly name: "etcd status" };
+  | { readonly name: "etcd status" }
+  | { readonly name: "etcd snapshots" }
+  | DownloadCommand;
+
+export interface DownloadCommand {
+  readonly name: "download-image";
+  readonly node?: string;
+  readonly version?: string;
+  readonly arch?: "amd64" | "arm64";
+}
+
+export type CredentialCommand = {
+  readonly name: "talosconfig";
+  readonly roles?: readonly string[];
+  readonly hours?: number;
+};
 
 /** Executed under the cluster lock, after approval. `nodes` holds at least one selector. */
 export type OperationCommand = WriteFlags &
@@ -102,7 +117,8 @@ export interface CommandScope {
   readonly commit?: string;
 }
 
-export type Command = (ReadCommand | OperationCommand | LockCommand | ApprovalCommand) & CommandScope;
+export type Command = (ReadCommand | OperationCommand | CredentialCommand | LockCommand | ApprovalCommand) &
+  CommandScope;
 
 export type DestroyCommand = Extract<Command, { readonly confirm?: string }>;
 

@@ -42,6 +42,10 @@ function quote(text: string): string {
   return `"${text.replace(/["\\]/g, (character) => `\\${character}`)}"`;
 }
 
+export function prefixOf({ sources }: CommandSpec): string {
+  return sources.includes("comment") ? "/talos" : "talos-chatops";
+}
+
 /** `upgrade <nodes…> [flags]` */
 export function usageOf({ name, args, flags }: CommandSpec): string {
   return [name, ...args.map(argumentForm), ...(flags.length === 0 ? [] : ["[flags]"])].join(" ");

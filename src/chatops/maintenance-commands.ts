@@ -239,7 +239,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     args: [],
     flags: [dryRun],
     summary: "take a snapshot of etcd",
-    description: "Verifies the snapshot's length and hash, and encrypts it to the recipients in the settings.",
+    description: "Verifies the snapshot's length and hash, then encrypts and saves it as set in the settings.",
     examples: [{ line: "etcd snapshot", does: "one snapshot, from a healthy member" }],
   },
   bootstrap: {

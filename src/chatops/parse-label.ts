@@ -39,7 +39,9 @@ function suggestCommand(typed: string, name: Word): ParsedCommand | undefined {
 
 function suggestComment(spec: CommandSpec, parsed: ParsedCommand, name: Word): ParsedCommand {
   const confirmed = parsed.kind === "unconfirmed" ? parsed.problem.hint?.replace(/^Type: /, "") : undefined;
-  const hint = `Comment instead: ${confirmed ?? `/talos ${usageOf(spec)}`}`;
+  const hint = spec.sources.includes("comment")
+    ? `Comment instead: ${confirmed ?? `/talos ${usageOf(spec)}`}`
+    : `Run in a terminal: talos-chatops ${usageOf(spec)}`;
   const message = `${spec.name} isn't available as a label`;
   return { kind: "problem", problem: { code: "label_refused", message, ...spanOf(name), hint } };
 }

@@ -7,11 +7,13 @@ import type { Word } from "./split-words.ts";
 
 export const valueReaders = {
   cluster: readCluster,
+  hours: readHours,
   image: readImage,
   node: readNode,
   nodes: readSelector,
   partitions: readPartitions,
   plan: readPlan,
+  roles: readRoles,
   seconds: readSeconds,
   text: readText,
   version: readVersion,
@@ -92,6 +94,25 @@ function readPartitions(word: Word): readonly string[] {
   if (wrong === undefined) return [...new Set(labels)];
   const message = "Partitions are STATE, EPHEMERAL, META, and volumes such as u-<name>";
   throw new ParseError("value_invalid", message, word, { nearest: nearestName(wrong, systemPartitions) });
+}
+
+/** Ten years, the lifetime of the Talos CA. */
+const maxHours = 87_600;
+
+function readHours(word: Word): number {
+  const isValid = /^[1-9]\d*$/.test(word.text) && Number(word.text) <= maxHours;
+  return isValid ? Number(word.text) : invalid(word, `The hours must be a whole number from 1 to ${maxHours}`);
+}
+
+/** Talos would sign a misspelled role too. */
+const talosRoles = ["os:reader", "os:operator", "os:etcd:backup", "os:admin"];
+
+function readRoles(word: Word): readonly string[] {
+  const roles = [...new Set(word.text.split(","))];
+  const wrong = roles.find((role) => !talosRoles.includes(role));
+  if (wrong === undefined) return roles;
+  const nearest = nearestName(wrong, talosRoles);
+  throw new ParseError("value_invalid", `Roles are ${talosRoles.join(", ")}`, word, { nearest });
 }
 
 const maxTextLength = 200;

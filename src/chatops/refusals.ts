@@ -16,6 +16,13 @@ export function notAllowedAnything(): UserError {
   return new UserError("You may not run any command here", { code: "permission_denied", hint: accessHint });
 }
 
+export function onlyInTerminal(command: string): UserError {
+  return new UserError("Command not run: credentials are never handed out on GitHub", {
+    code: "operation_unsupported",
+    hint: `Run \`talos-chatops ${command}\` in a terminal.`,
+  });
+}
+
 export function fromFork(number: number | undefined): UserError {
   return new UserError(`Cannot change a cluster from #${number ?? ""}: it comes from a fork`, {
     code: "fork_refused",

@@ -1,5 +1,11 @@
-/** Derives the CLI's cluster-changing commands from the shared command table. */
-import { type LockCommand, type OperationCommand, stageNames } from "../chatops/command.ts";
+/** Derives CLI commands from the shared command table. */
+import {
+  type CommandName,
+  type CredentialCommand,
+  type LockCommand,
+  type OperationCommand,
+  stageNames,
+} from "../chatops/command.ts";
 import type { ArgumentSpec, CommandSpec as ChatCommandSpec, FlagSpec } from "../chatops/command-spec.ts";
 import { commandTable } from "../chatops/command-table.ts";
 import { argumentForm, fallbackOf, flagForm } from "../chatops/format-command.ts";
@@ -7,17 +13,34 @@ import type { CommandModule, CommandSpec, OptionSpec } from "./io/command.ts";
 
 const yes: OptionSpec = { flags: "-y, --yes", description: "skip the confirmation prompt" };
 const yesToDestroy: OptionSpec = { ...yes, description: `${yes.description}; also needs --confirm` };
-const output: OptionSpec = {
-  flags: "-o, --output <folder>",
-  description: "where to save the snapshot (default: from the settings, else a temporary folder)",
+
+const fileOptions: { readonly [Name in CommandName]?: readonly OptionSpec[] } = {
+  "etcd snapshot": [
+    {
+      flags: "-o, --output <folder>",
+      description: "where to save the snapshot (default: from the settings, else a temporary folder)",
+    },
+  ],
+  "download-image": [
+    { flags: "-o, --output <folder>", description: "where to save the image (default: the current folder)" },
+    { flags: "--sha256 <checksum>", description: "expected checksum (default: the factory's, if it publishes one)" },
+  ],
+  bootstrap: [
+    {
+      flags: "--kubeconfig <file>",
+      description: "where to save the kubeconfig (default: $KUBECONFIG or ~/.kube/config)",
+    },
+  ],
+  talosconfig: [
+    {
+      flags: "-o, --output <file>",
+      description: "where to save it; - for stdout (default: ~/.talos/<cluster>-<role>)",
+    },
+    { flags: "--force", description: "replace an existing file" },
+  ],
 };
 
-const kubeconfig: OptionSpec = {
-  flags: "--kubeconfig <file>",
-  description: "where to save the kubeconfig (default: $KUBECONFIG or ~/.kube/config)",
-};
-
-type WritingName = (OperationCommand | LockCommand)["name"];
+type SharedName = (OperationCommand | LockCommand | CredentialCommand)["name"] | "etcd snapshots" | "download-image";
 
 const lockModule = () => import("./commands/lock.ts");
 const operation = (name: OperationCommand["name"]) => async (): Promise<CommandModule> => {
@@ -25,7 +48,7 @@ const operation = (name: OperationCommand["name"]) => async (): Promise<CommandM
   return { run: (call) => runOperation(call, name) };
 };
 
-const modules: { readonly [Name in WritingName]: () => Promise<CommandModule> } = {
+const modules: { readonly [Name in SharedName]: () => Promise<CommandModule> } = {
   sync: operation("sync"),
   apply: operation("apply"),
   reboot: operation("reboot"),
@@ -40,6 +63,9 @@ const modules: { readonly [Name in WritingName]: () => Promise<CommandModule> } 
   unlock: async () => ({ run: (await lockModule()).runUnlock }),
   continue: async () => ({ run: (await import("./commands/continue.ts")).runContinue }),
   abort: async () => ({ run: (await lockModule()).runAbort }),
+  "etcd snapshots": () => import("./commands/list-snapshots.ts"),
+  "download-image": () => import("./commands/download-image.ts"),
+  talosconfig: () => import("./commands/talosconfig.ts"),
 };
 
 const exitCodes = "Exit code: 0 on success, 1 if it failed or was refused, 2 if --dry-run finds something to do.";
@@ -51,7 +77,7 @@ export const operationCommands: readonly CommandSpec[] = commandTable.flatMap((e
 
 function toSpec(entry: ChatCommandSpec): Omit<CommandSpec, "load"> {
   const { name, summary, description, args, flags, examples, risk } = entry;
-  const prompts = name !== "lock" && name !== "abort";
+  const prompts = flags.some(({ field }) => field === "dryRun") || name === "unlock" || name === "continue";
   return {
     name,
     summary,
@@ -64,8 +90,7 @@ function toSpec(entry: ChatCommandSpec): Omit<CommandSpec, "load"> {
     options: [
       ...flags.map(toOption),
       ...(prompts ? [risk === "destroy" ? yesToDestroy : yes] : []),
-      ...(name === "bootstrap" ? [kubeconfig] : []),
-      ...(name === "etcd snapshot" ? [output] : []),
+      ...(fileOptions[name] ?? []),
     ],
     examples,
   };

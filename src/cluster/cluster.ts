@@ -96,8 +96,18 @@ export interface Cluster {
   readonly bootstrap?: BootstrapSettings;
 }
 
+export interface BucketSettings {
+  readonly url: string;
+  readonly region?: string;
+  readonly prefix?: string;
+}
+
+/** At most one of `directory`, `s3` and `artifact` is set. */
 export interface SnapshotSettings {
   readonly directory?: string;
+  readonly s3?: BucketSettings;
+  readonly artifact?: boolean;
+  readonly keep?: { readonly last?: number; readonly days?: number };
   readonly recipients: readonly string[];
   readonly beforeControlPlanes: boolean;
 }

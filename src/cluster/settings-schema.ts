@@ -156,17 +156,49 @@ const permission = z.strictObject({
   teams: optional(z.array(matching(/^[^/\s]+\/[^/\s]+$/, "must be organisation/team")), "Teams."),
 });
 
-const snapshots = z.strictObject({
+const bucket = z.strictObject({
+  url: matching(/^https?:\/\/[\w.:[\]-]+(\/[\w.-]+)?\/?$/, "must be a URL such as https://s3.example.com/bucket").check(
+    described("The bucket's URL, with its name in the host or as the path."),
+  ),
+  region: optional(name, "The bucket's region (default: us-east-1)."),
+  prefix: optional(
+    matching(/^\w[\w.-]*(\/\w[\w.-]*)*\/?$/, "must be a folder such as backups/etcd"),
+    "Folder in the bucket.",
+  ),
+});
+
+const retention = z
+  .strictObject({
+    last: optional(z.int().check(z.minimum(1, "must be at least 1")), "Keep this many of the newest snapshots."),
+    days: optional(z.int().check(z.minimum(1, "must be at least 1")), "Keep all snapshots of this many days."),
+  })
+  .check(z.refine(({ last, days }) => (last ?? days) !== undefined, "must have last or days"));
+
+const snapshotFields = z.strictObject({
   directory: optional(nonEmpty, "Folder for snapshots (default: the run's temporary folder)."),
+  s3: optional(bucket, "Upload snapshots to an S3-compatible bucket."),
+  artifact: optional(z.boolean(), "Upload snapshots as workflow artifacts."),
+  keep: optional(retention, "Which snapshots to keep (default: all)."),
   recipients: optional(
     z.array(matching(/^age1[0-9a-z]+$/, "must be an age recipient, age1…")),
-    "age recipients that snapshots are encrypted to. Needed for public repositories.",
+    "age recipients that snapshots are encrypted to. Needed for uploads and public repositories.",
   ),
   beforeControlPlanes: optional(
     z.boolean(),
     "Take a snapshot before the first control plane node changes (default: true).",
   ),
 });
+
+const snapshots = snapshotFields.check(
+  z.refine(
+    ({ directory, s3, artifact }) => [directory, s3, artifact].filter(Boolean).length <= 1,
+    "must have only one of directory, s3 and artifact",
+  ),
+  z.refine(
+    ({ s3, artifact, recipients = [] }) => !(s3 || artifact) || recipients.length > 0,
+    "must have recipients, because uploaded snapshots are always encrypted",
+  ),
+);
 
 const operations = z.strictObject({
   lockNamespace: optional(name, "Namespace of the lock's Lease (default: kube-system)."),

@@ -8,12 +8,20 @@ export interface SnapshotRequest {
 }
 
 export interface KeptSnapshot {
-  readonly path: string;
+  readonly name: string;
+  /** A path or a URL. */
+  readonly location: string;
   /** Size before encryption. */
   readonly bytes: number;
   /** Hexadecimal SHA-256 of the database, as etcd appends it to the snapshot. */
   readonly sha256: string;
   readonly encrypted: boolean;
+  /** The file is in a folder that will be emptied. */
+  readonly temporary?: boolean;
+  /** How many old snapshots were deleted. */
+  readonly deleted?: number;
+  /** Why old snapshots couldn't be deleted. */
+  readonly warning?: string;
 }
 
 export interface SnapshotStore {
@@ -46,4 +54,21 @@ export interface SnapshotSource {
   find(name: string, waiting: Waiting): Promise<StoredSnapshot>;
   /** Decrypts the snapshot and verifies its hash. @throws UserError `snapshot_unknown`, `snapshot_key_invalid`, `snapshot_invalid` */
   fetch(name: string, waiting: Waiting): Promise<VerifiedSnapshot>;
+}
+
+/** A place that holds snapshot files: a folder, a bucket, or a repository's artifacts. */
+export interface Destination {
+  /** For messages. */
+  readonly location: string;
+  list(waiting: Waiting): Promise<readonly StoredFile[]>;
+  /** Stores a local file under its own name, and returns its URL. A folder doesn't need it. */
+  upload?(path: string, waiting: Waiting): Promise<string>;
+}
+
+export interface StoredFile {
+  readonly name: string;
+  readonly location: string;
+  readonly bytes: number;
+  read(waiting: Waiting): AsyncIterable<Uint8Array>;
+  remove(waiting: Waiting): Promise<void>;
 }

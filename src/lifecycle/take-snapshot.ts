@@ -32,10 +32,12 @@ async function saveFromFirst(nodes: readonly Node[], { cluster, ports, pace, sig
     try {
       const chunks = ports.nodeControl.snapshot(node, { signal });
       const kept = await ports.snapshots.keep({ name, chunks }, { signal });
-      detail(`${(kept.bytes / 1e6).toFixed(1)} MB from ${node.name}, written to ${kept.path}`);
+      detail(`${name} from ${node.name}${kept.temporary ? ", temporary" : ""}`);
       return kept;
     } catch (error) {
       if (signal.aborted || !(error instanceof UserError)) throw error;
+      // Another member wouldn't help.
+      if (error.code === "snapshot_store_failed") throw error;
       failure = error;
     }
   }

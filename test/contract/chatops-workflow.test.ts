@@ -44,9 +44,10 @@ describe(".github/workflows/talos-chatops.yaml", () => {
     expect(Object.keys(inputDefaults)).toEqual(expect.arrayContaining(given));
   });
 
-  it.each(jobs)("gives job %s every secret", (_, job) => {
+  it.each(jobs)("gives job %s every secret, but the snapshot key only after the approval", (name, job) => {
     const used = JSON.stringify(job.steps).match(/(?<=secrets\.)\w+/g);
-    expect(used).toEqual(Object.keys(reusable.on.workflow_call?.secrets ?? {}));
+    const secrets = Object.keys(reusable.on.workflow_call?.secrets ?? {});
+    expect(used).toEqual(secrets.filter((secret) => name === "operate" || secret !== "TALOS_SNAPSHOT_KEY"));
   });
 
   it("has no concurrency group that an unapproved job could hold, and no placeholder", () => {

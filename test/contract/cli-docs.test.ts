@@ -23,7 +23,7 @@ describe("docs/cli.md", () => {
   );
 
   test("shows only commands that exist", () => {
-    const shown = [...page.matchAll(/talos-chatops ([a-z]+[a-z0-9-]*(?: (?:snapshot|status)\b)?)/g)].map(
+    const shown = [...page.matchAll(/talos-chatops ([a-z]+[a-z0-9-]*(?: (?:snapshots?|status)\b)?)/g)].map(
       (match) => match[1] ?? "",
     );
     const names = commandTable.map(({ name }) => name);

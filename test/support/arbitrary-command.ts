@@ -60,6 +60,13 @@ const arbitraryPlain: fc.Arbitrary<Command> = fc.oneof(
   ...(["whoami", "health", "etcd status", "unlock", "continue", "abort"] as const).map((one) => command(one, {})),
   ...(["status", "diff"] as const).map((one) => command(one, { nodes: fc.oneof(fc.constant([]), selectors) })),
   ...(["render", "schematic"] as const).map((one) => command(one, { node: name })),
+  command("etcd snapshots", {}),
+  command("download-image", {}, some(name, "node"), some(version, "version")),
+  command(
+    "talosconfig",
+    { roles: fc.subarray(["os:reader", "os:admin"], { minLength: 1 }) },
+    some(fc.integer({ min: 1, max: 87_600 }), "hours"),
+  ),
   command("lock", {}, some(reason, "reason")),
   command("approve", { plan }),
   command("reject", {}, some(plan, "plan"), some(reason, "reason")),

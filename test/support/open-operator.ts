@@ -4,8 +4,8 @@ import { setTimeout } from "node:timers/promises";
 import { connectKubernetes } from "../../src/adapters/kubernetes/connect-kubernetes.ts";
 import type { Timers } from "../../src/adapters/kubernetes/lock/lease-clock.ts";
 import { openFolder } from "../../src/adapters/snapshots/folder.ts";
+import { createFolderStore } from "../../src/adapters/snapshots/folder-store.ts";
 import { createSnapshotSource } from "../../src/adapters/snapshots/snapshot-source.ts";
-import { createSnapshotStore } from "../../src/adapters/snapshots/snapshot-store.ts";
 import { connectTalos, type TalosConnection } from "../../src/adapters/talos/connect-talos.ts";
 import { formatCommand } from "../../src/chatops/format-command.ts";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
@@ -74,7 +74,7 @@ export async function openOperator(
       nodes: talos.control,
       kubernetes: kubernetes.control,
       lock: kubernetes.lock,
-      snapshots: createSnapshotStore({ directory: snapshots, recipients: [] }),
+      snapshots: createFolderStore({ directory: snapshots, recipients: [] }),
     },
     redactionKey: randomBytes(32),
     holder: { name: identity, identity },

@@ -1,6 +1,7 @@
 import type { AppRoute, OpenRoute, Route } from "../route.ts";
 import { appHookRoutes } from "./app-hook.ts";
 import { manifestRoutes, ownAppRoutes, publicAppRoutes } from "./apps.ts";
+import { artifactRoutes } from "./artifacts.ts";
 import { checkRoutes } from "./checks.ts";
 import { deploymentRoutes } from "./deployments.ts";
 import { environmentRoutes } from "./environments.ts";
@@ -28,6 +29,7 @@ export const routes: readonly Route[] = [
   ...reactionRoutes,
   ...pullRoutes,
   ...checkRoutes,
+  ...artifactRoutes,
   ...workflowRoutes,
   ...workflowRunRoutes,
   ...runReviewRoutes,

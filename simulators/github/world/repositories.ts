@@ -79,6 +79,7 @@ function createRepository(
     deployments: new Map(),
     runs: new Map(),
     runners: [],
+    artifacts: new Map(),
     disabledWorkflows: new Set(),
     activity: [],
     ...repository,

@@ -13,6 +13,7 @@ import {
   type MachineService,
   ApplyConfigurationRequest_Mode as Mode,
 } from "../../../src/adapters/talos/proto/machine/machine_pb.ts";
+import type { Authority } from "../../certificates/authority.ts";
 import { reboot } from "../lifecycle/power.ts";
 import { applyConfiguration } from "../state/apply-configuration.ts";
 import type { ApplyMode } from "../state/apply-request.ts";
@@ -32,6 +33,7 @@ import { createUpgradeMethods } from "./upgrade-methods.ts";
 
 export interface NodeControls {
   rbac(): boolean;
+  readonly authority: Authority;
 }
 
 export function createMachineService(
@@ -56,6 +58,17 @@ export function createMachineService(
     kubeconfig: async function* () {
       requireControlPlane(machine, "kubeconfig");
       yield { bytes: createKubeconfigArchive(machine) };
+    },
+    generateClientConfiguration: ({ roles, crtTtl }) => {
+      requireControlPlane(machine, "generate client configuration");
+      const ttlMs = crtTtl === undefined ? 0 : durationMs(crtTtl);
+      if (ttlMs <= 0) throw new ConnectError("crt_ttl should be positive", Code.InvalidArgument);
+      const { authority } = controls;
+      // TLS uses the real clock.
+      const now = Date.now();
+      const client = authority.issueClient({ roles, notBefore: new Date(now), notAfter: new Date(now + ttlMs) });
+      const [crt, key] = [Buffer.from(client.certificate), Buffer.from(client.talosKey)];
+      return { messages: [{ ca: Buffer.from(authority.certificate), crt, key }] };
     },
     dmesg: async function* () {
       yield data(kernelLog(machine));

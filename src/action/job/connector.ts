@@ -26,7 +26,7 @@ export type ClusterPorts = Omit<OperatePorts, "holder" | "onOperation">;
 export function createConnector(
   input: string | undefined,
   environment: NodeJS.ProcessEnv,
-  { log, signal }: { readonly log: RunLog; readonly signal: AbortSignal },
+  { log, signal, openArtifacts }: { readonly log: RunLog } & Required<Pick<ClusterOptions, "signal" | "openArtifacts">>,
 ): Connector {
   const talosconfig = locateTalosconfig(input, environment);
   const optionsFor = (cluster: Cluster): ClusterOptions => {
@@ -36,6 +36,8 @@ export function createConnector(
       environment: withoutRunnerVariables(environment),
       root: environment["GITHUB_WORKSPACE"] ?? process.cwd(),
       temporaryFolder: temporaryFolder(),
+      jobFolders: [environment["RUNNER_TEMP"] ?? ".", environment["GITHUB_WORKSPACE"] ?? "."],
+      openArtifacts,
       getIdToken: getIDToken,
       onSecret: log.addSecret,
       signal,

@@ -30,11 +30,14 @@ export function openJob(environment: NodeJS.ProcessEnv, options: PublisherOption
   const teams = inputs.teamToken === undefined ? undefined : connect(inputs.teamToken);
   const run = readCurrentRun(environment);
   const repositoryUrl = `${environment["GITHUB_SERVER_URL"] ?? "https://github.com"}/${name}`;
+  const links = { repositoryUrl, runUrl: `${repositoryUrl}/actions/runs/${run.id}` };
+  const openArtifacts = async () =>
+    (await import("../../adapters/github/artifacts.ts")).openArtifacts(github, { ...links, environment });
   return {
     inputs,
     repository: openRepository({ github, teams, run, signal }, inputs),
-    publisher: createPublisher(github, { repositoryUrl, runUrl: `${repositoryUrl}/actions/runs/${run.id}` }, options),
-    connector: createConnector(inputs.talosconfig, environment, options),
+    publisher: createPublisher(github, links, options),
+    connector: createConnector(inputs.talosconfig, environment, { ...options, openArtifacts }),
   };
 }
 

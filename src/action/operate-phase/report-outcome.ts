@@ -1,9 +1,8 @@
 /** Reports how the operate phase ended: on the pull request, to the workflow and to the bot. */
-import { resolve, sep } from "node:path";
 import { riskOf } from "../../chatops/command-table.ts";
 import type { UserError } from "../../errors.ts";
-import type { KeptSnapshot } from "../../lifecycle/snapshot-store.ts";
 import type { OperationResult } from "../../operate/operation-spec.ts";
+import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
 import { operationJson } from "../../report/operation/operation-json.ts";
 import { describePreparation } from "../../report/operation/operation-plan.ts";
 import { renderRefusal } from "../../report/render-error.ts";
@@ -33,7 +32,7 @@ export async function reportResult(
 ): Promise<OperateOutcome> {
   const { redactor } = prepared;
   const notes = {
-    ...(snapshot && { snapshot: redactor.text(describeSnapshot(snapshot, process.env)) }),
+    ...(snapshot && { snapshot: redactor.text(describeSnapshot(snapshot)) }),
     ...(suggestedChange && { suggestion: suggestedChange }),
   };
   await writeSummary(await display.finish(progress, notes, redactor));
@@ -56,15 +55,6 @@ export async function reportResult(
   };
   const json = JSON.stringify(operationJson(progress, view, extras));
   return { state, progress, json: publisher.isClean([json], redactor) ? json : shortJson({ state, omitted: true }) };
-}
-
-/** Says whether the snapshot outlives the job. The job's temporary folder and its workspace don't. */
-export function describeSnapshot({ path, bytes, encrypted }: KeptSnapshot, environment: NodeJS.ProcessEnv): string {
-  const snapshot = `The etcd snapshot (${(bytes / 1e6).toFixed(1)} MB, ${encrypted ? "encrypted" : "not encrypted"})`;
-  const jobFolders = [environment["RUNNER_TEMP"], environment["GITHUB_WORKSPACE"]];
-  return jobFolders.some((folder = ".") => path.startsWith(resolve(folder) + sep))
-    ? `${snapshot} is temporary: it is deleted with the job's files. To keep snapshots, set snapshots.directory to a persistent volume.`
-    : `${snapshot} is saved on the runner as ${path}`;
 }
 
 export async function reportRefusal(

@@ -1,7 +1,10 @@
 /** Routes a command line to its handler. Handlers are loaded on demand. */
 
 import type { Command } from "../../chatops/command.ts";
+import { isCredentialCommand } from "../../chatops/command-table.ts";
+import { formatCommand } from "../../chatops/format-command.ts";
 import { parseCommand } from "../../chatops/parse-command.ts";
+import { onlyInTerminal } from "../../chatops/refusals.ts";
 import { UserError } from "../../errors.ts";
 import { explainProblem } from "../../report/answers/render-answers.ts";
 import type { CommandContext } from "../command/command-context.ts";
@@ -37,6 +40,7 @@ async function route(command: Command, number: number, context: CommandContext, 
   const { connector, publisher } = job;
   const { redactor } = publisher;
   const readOnly = () => import("./read-commands.ts");
+  if (isCredentialCommand(command)) throw onlyInTerminal(formatCommand(command));
   switch (command.name) {
     case "help":
       return { answers: [{ kind: "help", ...(command.topic !== undefined && { topic: command.topic }) }] };
@@ -50,6 +54,12 @@ async function route(command: Command, number: number, context: CommandContext, 
     case "health":
     case "etcd status":
       return { answers: [await (await readOnly()).inspect(command, context, connector, redactor)] };
+    case "etcd snapshots": {
+      const { listSnapshots } = await import("./list-snapshots.ts");
+      return { answers: [await listSnapshots(command, context, connector, redactor)] };
+    }
+    case "download-image":
+      return { answers: [await (await import("./link-images.ts")).linkImages(command, context, redactor)] };
     case "diff": {
       const selection = await (await readOnly()).selectAuthorized(command, context);
       return (await import("./diff-event.ts")).diffCommand(selection, job);

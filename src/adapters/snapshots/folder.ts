@@ -2,7 +2,7 @@ import { createReadStream } from "node:fs";
 import { readdir, rm, stat } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { systemErrorCode, UserError } from "../../errors.ts";
-import type { Destination, StoredFile } from "./destination.ts";
+import type { Destination, StoredFile } from "../../lifecycle/snapshot-store.ts";
 
 export function openFolder(directory: string): Destination {
   return {

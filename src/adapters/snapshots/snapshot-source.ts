@@ -2,10 +2,10 @@
 import { resolve } from "node:path";
 import { UserError } from "../../errors.ts";
 import type { Waiting } from "../../health/probes.ts";
-import type { SnapshotSource, VerifiedSnapshot } from "../../lifecycle/snapshot-store.ts";
+import type { Destination, SnapshotSource, VerifiedSnapshot } from "../../lifecycle/snapshot-store.ts";
 import { decryptAge, type Environment, readIdentities } from "./decrypt-age.ts";
-import { type Destination, listSnapshots, type SnapshotFile } from "./destination.ts";
 import { findFile } from "./folder.ts";
+import { listSnapshots, type SnapshotFile } from "./list-snapshots.ts";
 import { createSnapshotCheck } from "./snapshot-stream.ts";
 
 export interface SnapshotSourceOptions {

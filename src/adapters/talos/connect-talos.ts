@@ -12,6 +12,7 @@ import type { OpenNodes } from "./open-nodes.ts";
 import { findTalosconfig, type TalosconfigSearch } from "./talosconfig/find-talosconfig.ts";
 import { parseEndpoint, parseTalosconfig, type TalosContext } from "./talosconfig/parse-talosconfig.ts";
 import { type ClientCertificate, type Credential, readCredential } from "./talosconfig/read-credential.ts";
+import type { IssuedTalosconfig, TalosconfigRequest } from "./writing/issue-talosconfig.ts";
 
 export interface TalosOptions {
   readonly talosconfig: TalosconfigSearch | { readonly text: string };
@@ -34,6 +35,8 @@ export interface TalosConnection {
   readonly control: NodeControl;
   /** Fetches the admin kubeconfig from a control plane node. */
   kubeconfig(node: Node, waiting: Waiting): Promise<string>;
+  /** The new talosconfig has the same context name and endpoints as this one. */
+  issueTalosconfig(node: Node, request: TalosconfigRequest, waiting: Waiting): Promise<IssuedTalosconfig>;
   close(): void;
 }
 
@@ -119,6 +122,12 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
       },
     },
     kubeconfig: async (...args) => (await control()).kubeconfig(...args),
+    issueTalosconfig: async (node, request, waiting) =>
+      (await control()).issueTalosconfig(
+        node,
+        { ...request, context: found.name, endpoints: found.endpoints },
+        waiting,
+      ),
     close: () => {
       opened?.then(({ close }) => close()).catch(() => undefined);
     },

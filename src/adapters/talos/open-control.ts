@@ -8,12 +8,14 @@ import { apply } from "./writing/apply.ts";
 import { createEtcd, etcdDataCall, streamSnapshot } from "./writing/etcd.ts";
 import { createExecute } from "./writing/execute.ts";
 import { createImages } from "./writing/images.ts";
+import type { ContextRequest, IssuedTalosconfig } from "./writing/issue-talosconfig.ts";
 import { fetchKubeconfig } from "./writing/kubeconfig.ts";
 import { createSequences } from "./writing/sequences.ts";
 
 export interface OpenControl extends Omit<NodeControl, "applyFirstConfig"> {
   hasEtcdData(node: Node, waiting: Waiting): Promise<boolean>;
   kubeconfig(node: Node, waiting: Waiting): Promise<string>;
+  issueTalosconfig(node: Node, request: ContextRequest, waiting: Waiting): Promise<IssuedTalosconfig>;
 }
 
 export function openControl(call: CallNode, roles: () => readonly string[], limits: CallLimits): OpenControl {
@@ -26,6 +28,8 @@ export function openControl(call: CallNode, roles: () => readonly string[], limi
     apply: (node, request, { signal }) => apply(node, request, { execute, signal }),
     snapshot: (node, { signal }) => streamSnapshot(node, { execute, limitMs: workMs, signal }),
     hasEtcdData: (node, waiting) => execute(node, etcdDataCall, waiting),
+    issueTalosconfig: async (node, request, { signal }) =>
+      (await import("./writing/issue-talosconfig.ts")).issueTalosconfig(node, request, { execute, signal }),
     kubeconfig: (node, { signal }) => fetchKubeconfig(node, { execute, signal }),
   };
 }

@@ -2,13 +2,13 @@
 
 import { authorizeCommand, type Rights } from "../../chatops/authorize-command.ts";
 import type { ApprovalCommand, Command } from "../../chatops/command.ts";
-import { riskOf, selectorsOf } from "../../chatops/command-table.ts";
+import { isCredentialCommand, riskOf, selectorsOf } from "../../chatops/command-table.ts";
 import { decidePermission } from "../../chatops/decide-permission.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
 import { parseCommand } from "../../chatops/parse-command.ts";
 import type { CommandProblem } from "../../chatops/parsed-command.ts";
 import type { NodeRole } from "../../chatops/permission.ts";
-import { commitDiffers, fromFork, headMoved, notAllowed } from "../../chatops/refusals.ts";
+import { commitDiffers, fromFork, headMoved, notAllowed, onlyInTerminal } from "../../chatops/refusals.ts";
 import type { RequestOrigin, RequestRecord } from "../../chatops/request-record.ts";
 import { checkNodes } from "../../cluster/check-nodes.ts";
 import { chooseCluster, chooseClusters } from "../../cluster/choose-cluster.ts";
@@ -53,6 +53,7 @@ function decide({ line, parsed, origin }: EventLine, input: CommandInput): Comma
   if (parsed.kind === "problem") return explain(parsed.problem);
   const { command } = parsed;
   if (command.name === "help") return reply([{ kind: "help", ...(command.topic && { topic: command.topic }) }]);
+  if (isCredentialCommand(command)) throw onlyInTerminal(formatCommand(command));
   if (settings instanceof UserError) throw settings;
   if (command.name === "whoami") return replyToWhoami(settings, input);
   if (command.name === "can") return replyToCan(command.line, settings, input);

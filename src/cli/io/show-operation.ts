@@ -5,6 +5,7 @@ import type { OperationProgress } from "../../lifecycle/operation.ts";
 import type { KeptSnapshot } from "../../lifecycle/snapshot-store.ts";
 import type { OperationPlan, OperationResult, SuggestedChange } from "../../operate.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
+import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
 import { operationJson } from "../../report/operation/operation-json.ts";
 import {
   describePreparation,
@@ -16,7 +17,6 @@ import { progressEvents } from "../../report/operation/progress-events.ts";
 import { renderTerminalResult } from "../../report/operation/render-terminal.ts";
 import { terminalProgress } from "../../report/operation/terminal-progress.ts";
 import { isBlocking } from "../../report/render-findings.ts";
-import { bytesText } from "../../report/text/plain-text.ts";
 import type { CommandCall, ExitCode } from "./command.ts";
 import type { Output } from "./output.ts";
 
@@ -67,19 +67,18 @@ function showResult(output: Output, result: OperationResult): ExitCode {
     const extras = { ...(kept && { snapshot: kept }), ...(suggestedChange && { suggestedChange }) };
     output.writeJson(operationJson(progress, describeOperation(result.prepared, progress.requester), extras));
   } else {
-    const lines = [...(kept ? [snapshotText(kept)] : []), ...(suggestedChange ? suggestionLines(suggestedChange) : [])];
+    const lines = [
+      ...(kept ? [describeSnapshot(kept)] : []),
+      ...(suggestedChange ? suggestionLines(suggestedChange) : []),
+    ];
     output.write(renderTerminalResult(progress, { lines }, output.terminal));
   }
   if (progress.state === "paused") return 2;
   return progress.state === "succeeded" ? 0 : 1;
 }
 
-function unprotected({ path }: KeptSnapshot): string {
-  return `${path} is not encrypted and contains every Kubernetes Secret. To encrypt snapshots, set snapshots.recipients.`;
-}
-
-function snapshotText({ path, bytes, sha256, encrypted }: KeptSnapshot): string {
-  return `Snapshot: ${path} (${bytesText(bytes)}, ${encrypted ? "encrypted" : "not encrypted"}, SHA-256 ${sha256.slice(0, 16)}…)`;
+function unprotected({ location }: KeptSnapshot): string {
+  return `${location} is not encrypted and contains every Kubernetes Secret. To encrypt snapshots, set snapshots.recipients.`;
 }
 
 function suggestionLines({ changes, unplaced }: SuggestedChange): readonly string[] {

@@ -56,11 +56,12 @@ async function atCommit({ root, files }: Repository) {
   return { repository: { root, files: { ...files, revision } }, isChanged: head?.isChanged ?? false };
 }
 
-/** `--output` overrides the snapshot directory in the settings. */
+/** `--output` replaces the destination in the settings. Nothing is deleted there. */
 function withOutput(cluster: Cluster, { options, directory }: CommandCall): Cluster {
   const output = options.text("output");
   if (output === undefined) return cluster;
-  return { ...cluster, snapshots: { ...cluster.snapshots, directory: resolve(directory, output) } };
+  const { recipients, beforeControlPlanes } = cluster.snapshots;
+  return { ...cluster, snapshots: { recipients, beforeControlPlanes, directory: resolve(directory, output) } };
 }
 
 /** `jane@laptop` */

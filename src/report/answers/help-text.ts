@@ -8,6 +8,7 @@ import {
   fallbackOf,
   flagForm,
   labelForm,
+  prefixOf,
   usageOf,
 } from "../../chatops/format-command.ts";
 import { codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
@@ -51,8 +52,8 @@ function entryText(entry: CommandSpec): string {
     ...(entry.usesCommit ? [[codeSpan(commitForm), escapeMarkdown(commitDescription)]] : []),
   ];
   const also = aliases.length === 0 ? "" : ` Alias: ${aliases.map(codeSpan).join(", ")}.`;
-  const lines = examples.map(({ line, does }) => `- ${codeSpan(`/talos ${line}`)}: ${does}`);
+  const lines = examples.map(({ line, does }) => `- ${codeSpan(`${prefixOf(entry)} ${line}`)}: ${does}`);
   const label = entry.sources.includes("label") ? ` As a label: ${codeSpan(labelForm(entry))}.` : "";
-  const usage = `${codeSpan(`/talos ${usageOf(entry)}`)}: ${entry.summary}.${also}${label}`;
+  const usage = `${codeSpan(`${prefixOf(entry)} ${usageOf(entry)}`)}: ${entry.summary}.${also}${label}`;
   return [usage, description, tableText(["Argument", "Description"], rows), lines.join("\n")].join("\n\n");
 }

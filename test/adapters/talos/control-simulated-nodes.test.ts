@@ -4,7 +4,7 @@ import { describe, expect, test, vi } from "vitest";
 import { parse } from "yaml";
 import type { NodeOptions, SimulatedCluster } from "../../../simulators/talos/start-simulated-cluster.ts";
 import { minimalConfig } from "../../../simulators/talos/state/minimal-config.ts";
-import { createSnapshotStore } from "../../../src/adapters/snapshots/snapshot-store.ts";
+import { createFolderStore } from "../../../src/adapters/snapshots/folder-store.ts";
 import type { TalosConnection } from "../../../src/adapters/talos/connect-talos.ts";
 import type { ApplyRequest } from "../../../src/lifecycle/node-control.ts";
 import { connectNodes, nodeOf } from "../../support/connect-nodes.ts";
@@ -426,7 +426,7 @@ describe("etcd", () => {
     const talos = await connectNodes(cluster, { roles: ["os:etcd:backup"] });
     const directory = await temporaryFolder();
     const chunks = talos.control.snapshot(nodeOf(cluster, "talos-m02"), { signal });
-    const kept = await createSnapshotStore({ directory, recipients: [] }).keep({ name: "main", chunks }, { signal });
+    const kept = await createFolderStore({ directory, recipients: [] }).keep({ name: "main", chunks }, { signal });
     expect(kept.bytes).toBeGreaterThan(3_000_000);
     expect(await readdir(directory)).toEqual(["main.db"]);
   });
@@ -441,7 +441,7 @@ describe("etcd", () => {
     const directory = await temporaryFolder();
     await cluster.node("talos-m02").setFault(fault);
     const chunks = talos.control.snapshot(nodeOf(cluster, "talos-m02"), { signal });
-    const keep = () => createSnapshotStore({ directory, recipients: [] }).keep({ name: "main", chunks }, { signal });
+    const keep = () => createFolderStore({ directory, recipients: [] }).keep({ name: "main", chunks }, { signal });
     expect([await outcome(keep), await readdir(directory)]).toEqual([code, []]);
   });
 

@@ -101,7 +101,7 @@ export function openPorts(world: World, process: Process): WorldPorts {
         for await (const _ of chunks);
         return write(`keep ${name}`, () => {
           world.snapshots++;
-          return { path: `/snapshots/${name}`, bytes: 32, sha256: "0".repeat(64), encrypted: true };
+          return { name, location: `/snapshots/${name}`, bytes: 32, sha256: "0".repeat(64), encrypted: true };
         });
       },
     },

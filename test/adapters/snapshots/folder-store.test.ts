@@ -3,12 +3,12 @@ import { mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Decrypter, generateHybridIdentity, generateX25519Identity, identityToRecipient } from "age-encryption";
 import { describe, expect, test } from "vitest";
-import { createSnapshotStore } from "../../../src/adapters/snapshots/snapshot-store.ts";
+import { createFolderStore } from "../../../src/adapters/snapshots/folder-store.ts";
 import { inChunks, makeSnapshot } from "../../support/snapshot.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
 const { signal } = new AbortController();
-const name = "main-talos-m01-20261123T084026Z";
+const name = "main-20261123T084026Z";
 const whole = makeSnapshot(1000);
 
 /** Sizes around the piece boundaries of an encrypted file. */
@@ -28,29 +28,30 @@ describe("without encryption", () => {
   test.each(sizes)("keep() writes a snapshot of $what as it is", async ({ pages }) => {
     const directory = join(await temporaryFolder(), "a", "snapshots");
     const bytes = makeSnapshot(pages);
-    const store = createSnapshotStore({ directory, recipients: [] });
+    const store = createFolderStore({ directory, recipients: [] });
     const kept = await store.keep({ name, chunks: inChunks(bytes, 1024) }, { signal });
     expect(kept).toEqual({
-      path: join(directory, `${name}.db`),
+      name,
+      location: join(directory, `${name}.db`),
       bytes: bytes.length,
       sha256: createHash("sha256").update(bytes.subarray(0, -32)).digest("hex"),
       encrypted: false,
     });
-    expect(bytes.equals(await readFile(kept.path))).toBe(true);
+    expect(bytes.equals(await readFile(kept.location))).toBe(true);
     expect(await readdir(directory)).toEqual([`${name}.db`]);
   });
 
   test("keep() restricts the folder and file to their owner", async () => {
     const directory = join(await temporaryFolder(), "snapshots");
-    const store = createSnapshotStore({ directory, recipients: [] });
-    const { path } = await store.keep({ name, chunks: inChunks(whole, 1024) }, { signal });
+    const store = createFolderStore({ directory, recipients: [] });
+    const { location: path } = await store.keep({ name, chunks: inChunks(whole, 1024) }, { signal });
     const modes = [(await stat(directory)).mode & 0o777, (await stat(path)).mode & 0o777];
     expect(modes).toEqual([0o700, 0o600]);
   });
 
   test("keep() replaces the partial file of a killed process", async () => {
     const directory = await temporaryFolder({ [`${name}.db.part`]: "half" });
-    const store = createSnapshotStore({ directory, recipients: [] });
+    const store = createFolderStore({ directory, recipients: [] });
     await store.keep({ name, chunks: inChunks(whole, 70_000) }, { signal });
     expect(await readdir(directory)).toEqual([`${name}.db`]);
   });
@@ -63,18 +64,23 @@ describe("encrypted", () => {
     const recipients = await Promise.all(identities.map(identityToRecipient));
     const bytes = Buffer.concat([randomBytes(pages * 512)]);
     const snapshot = Buffer.concat([bytes, createHash("sha256").update(bytes).digest()]);
-    const store = createSnapshotStore({ directory, recipients });
+    const store = createFolderStore({ directory, recipients });
     const kept = await store.keep({ name, chunks: inChunks(snapshot, 1024) }, { signal });
-    expect(kept).toMatchObject({ path: join(directory, `${name}.db.age`), bytes: snapshot.length, encrypted: true });
-    const read = await Promise.all(identities.map((identity) => decrypted(kept.path, identity)));
+    expect(kept).toMatchObject({
+      name,
+      location: join(directory, `${name}.db.age`),
+      bytes: snapshot.length,
+      encrypted: true,
+    });
+    const read = await Promise.all(identities.map((identity) => decrypted(kept.location, identity)));
     expect(read.map((plain) => plain.equals(snapshot))).toEqual([true, true]);
   });
 
   test("keep() encrypts to post-quantum recipients", async () => {
     const directory = await temporaryFolder();
     const identity = await generateHybridIdentity();
-    const store = createSnapshotStore({ directory, recipients: [await identityToRecipient(identity)] });
-    const { path } = await store.keep({ name, chunks: inChunks(whole, 1024) }, { signal });
+    const store = createFolderStore({ directory, recipients: [await identityToRecipient(identity)] });
+    const { location: path } = await store.keep({ name, chunks: inChunks(whole, 1024) }, { signal });
     expect(whole.equals(await decrypted(path, identity))).toBe(true);
   });
 
@@ -88,7 +94,7 @@ describe("encrypted", () => {
         for (const file of await readdir(directory)) seen.push(await readFile(join(directory, file)));
       }
     }
-    await createSnapshotStore({ directory, recipients }).keep({ name, chunks: looking() }, { signal });
+    await createFolderStore({ directory, recipients }).keep({ name, chunks: looking() }, { signal });
     expect(seen.length).toBeGreaterThan(5);
     expect(seen.filter((bytes) => bytes.includes(whole.subarray(0, 64)))).toEqual([]);
   });
@@ -102,7 +108,7 @@ describe("encrypted", () => {
         taken.push(whole);
         yield whole;
       }
-      const store = createSnapshotStore({ directory, recipients: [recipient] });
+      const store = createFolderStore({ directory, recipients: [recipient] });
       const error = await store.keep({ name, chunks: chunks() }, { signal }).catch((thrown: unknown) => thrown);
       expect(error).toMatchObject({ code: "settings_invalid" });
       expect(String(error)).not.toContain("SECRET");
@@ -134,7 +140,7 @@ describe("nothing is kept", () => {
   ])("keep() leaves nothing of a snapshot that $what", async ({ chunks, error }) => {
     for (const recipients of [[], [await identityToRecipient(await generateX25519Identity())]]) {
       const directory = await temporaryFolder();
-      const store = createSnapshotStore({ directory, recipients, maxBytes: 1_000_000 });
+      const store = createFolderStore({ directory, recipients, maxBytes: 1_000_000 });
       await expect(store.keep({ name, chunks: chunks() }, { signal })).rejects.toMatchObject(error);
       expect(await readdir(directory)).toEqual([]);
     }
@@ -149,7 +155,7 @@ describe("nothing is kept", () => {
       controller.abort(reason);
       yield whole.subarray(200_000);
     }
-    const store = createSnapshotStore({ directory, recipients: [] });
+    const store = createFolderStore({ directory, recipients: [] });
     await expect(store.keep({ name, chunks: chunks() }, controller)).rejects.toBe(reason);
     expect(await readdir(directory)).toEqual([]);
   });
@@ -158,7 +164,7 @@ describe("nothing is kept", () => {
     const folder = await temporaryFolder();
     await writeFile(join(folder, "file"), "");
     for (const directory of [join(folder, "file"), join(folder, "file", "deeper")]) {
-      const store = createSnapshotStore({ directory, recipients: [] });
+      const store = createFolderStore({ directory, recipients: [] });
       await expect(store.keep({ name, chunks: inChunks(whole, 1024) }, { signal })).rejects.toMatchObject({
         code: "snapshot_store_failed",
       });
@@ -168,7 +174,7 @@ describe("nothing is kept", () => {
   test("keep() writes nowhere else", async () => {
     const directory = await temporaryFolder();
     await mkdir(join(directory, "inner"));
-    const store = createSnapshotStore({ directory: join(directory, "inner"), recipients: [] });
+    const store = createFolderStore({ directory: join(directory, "inner"), recipients: [] });
     await expect(store.keep({ name: "../outer", chunks: inChunks(whole, 1024) }, { signal })).rejects.toThrow(
       RangeError,
     );

@@ -7,7 +7,7 @@ import { diskError } from "./folder.ts";
 import { type AgeSeal, sealAge } from "./seal-age.ts";
 import { type CheckedSnapshot, createBufferedWriter, createSnapshotCheck, inPieces } from "./snapshot-stream.ts";
 
-export interface SnapshotStoreOptions {
+export interface FolderStoreOptions {
   /** Created if missing, readable only by the owner. */
   readonly directory: string;
   /** age public keys. Without any, snapshots aren't encrypted. */
@@ -18,7 +18,7 @@ export interface SnapshotStoreOptions {
 
 const defaultMaxBytes = 64 * 1024 ** 3;
 
-export function createSnapshotStore({ maxBytes = defaultMaxBytes, ...options }: SnapshotStoreOptions): SnapshotStore {
+export function createFolderStore({ maxBytes = defaultMaxBytes, ...options }: FolderStoreOptions): SnapshotStore {
   const directory = resolve(options.directory);
   return {
     async keep(request, { signal }) {
@@ -29,7 +29,7 @@ export function createSnapshotStore({ maxBytes = defaultMaxBytes, ...options }: 
       const { bytes, sha256 } = await writeAtomically(path, directory, (file) =>
         writeChecked(file, request, { seal, maxBytes, signal }),
       );
-      return { path, bytes, sha256, encrypted: seal !== undefined };
+      return { name: request.name, location: path, bytes, sha256, encrypted: seal !== undefined };
     },
   };
 }

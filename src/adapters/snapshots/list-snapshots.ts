@@ -1,20 +1,5 @@
-/** A place that holds snapshot files: a folder, a bucket, or a repository's artifacts. */
 import type { Waiting } from "../../health/probes.ts";
-import type { StoredSnapshot } from "../../lifecycle/snapshot-store.ts";
-
-export interface StoredFile {
-  readonly name: string;
-  readonly location: string;
-  readonly bytes: number;
-  read(waiting: Waiting): AsyncIterable<Uint8Array>;
-  remove(waiting: Waiting): Promise<void>;
-}
-
-export interface Destination {
-  /** For messages. */
-  readonly location: string;
-  list(waiting: Waiting): Promise<readonly StoredFile[]>;
-}
+import type { Destination, StoredFile, StoredSnapshot } from "../../lifecycle/snapshot-store.ts";
 
 export interface SnapshotFile {
   readonly snapshot: StoredSnapshot;

@@ -1,0 +1,72 @@
+/** `mode: snapshot`: saves a snapshot of each cluster. It changes no node, so it needs no approval. */
+import { type DefaultBranch, readDefaultBranch } from "../../adapters/github/commits.ts";
+import type { OperationCommand } from "../../chatops/command.ts";
+import { chooseClusters } from "../../cluster/choose-cluster.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
+import { UserError } from "../../errors.ts";
+import { operate } from "../../operate.ts";
+import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
+import { escapeMarkdown } from "../../report/text/escape-markdown.ts";
+import { refuseUnencryptedSnapshot } from "../command/verify-command.ts";
+import type { Job } from "../job/open-job.ts";
+import { writeOutputs, writeSummary } from "../job/outputs.ts";
+
+const command: OperationCommand = {
+  name: "etcd snapshot",
+  dryRun: false,
+  acceptDowntime: false,
+  allowExtensionChange: false,
+  withoutLock: false,
+};
+
+export async function takeScheduledSnapshots(eventName: string | undefined, job: Job): Promise<void> {
+  const { inputs, publisher, repository } = job;
+  const { github, run, signal } = repository;
+  const branch = await readDefaultBranch(github, { signal });
+  if (!["schedule", "workflow_dispatch"].includes(eventName ?? "") || run.ref !== `refs/heads/${branch.name}`) {
+    throw new UserError("Cannot take snapshots: this isn't a scheduled or manual run on the default branch", {
+      code: "ref_refused",
+      hint: "To take a snapshot from a pull request, comment `/talos etcd snapshot`.",
+    });
+  }
+  const selection = { selectors: ["all"], ...(inputs.cluster && { name: inputs.cluster }) };
+  const isScheduled = eventName === "schedule" && run.attempt === "1";
+  const failures: string[] = [];
+  for (const cluster of chooseClusters(await repository.settingsAt(branch.sha), selection)) {
+    const { isSuccess, text } = await takeSnapshot(isScheduled ? cluster : keepingAll(cluster), branch, job);
+    const line = publisher.redactor.text(`${cluster.name}: ${text}`);
+    if (isSuccess) publisher.log.info(line);
+    else failures.push(line);
+    await writeSummary(`${isSuccess ? "📦" : "❌"} ${escapeMarkdown(line)}\n`);
+  }
+  writeOutputs({ outcome: failures.length === 0 ? "succeeded" : "failed" });
+  publisher.conclude(failures);
+}
+
+/** Anyone with write access can start runs. They must not be able to push out the older snapshots. */
+function keepingAll({ snapshots: { keep: _, ...snapshots }, ...cluster }: Cluster): Cluster {
+  return { ...cluster, snapshots };
+}
+
+async function takeSnapshot(cluster: Cluster, branch: DefaultBranch, { connector, repository }: Job) {
+  const { run, signal } = repository;
+  const files = repository.filesAt(branch.sha);
+  const holder = { name: `run ${run.id}`, identity: `run-${run.id}-${run.attempt}` };
+  const spec = { cluster, files, command, commandText: command.name, requester: holder.name };
+  try {
+    refuseUnencryptedSnapshot(command, cluster, branch);
+    const { snapshot, progress } = await connector.withCluster(cluster, files, (ports) =>
+      operate(spec, { ...ports, holder, onOperation: () => undefined }, undefined, { signal, stop: signal }),
+    );
+    if (snapshot === undefined) return failure(progress.reason ?? { message: progress.state });
+    // Nobody reads the warnings of a run that passes.
+    return { isSuccess: !snapshot.temporary && !snapshot.warning, text: describeSnapshot(snapshot) };
+  } catch (error) {
+    if (signal.aborted || !(error instanceof UserError)) throw error;
+    return failure(error);
+  }
+}
+
+function failure({ message, hint = "" }: { readonly message: string; readonly hint?: string | undefined }) {
+  return { isSuccess: false, text: `${message}. ${hint}`.trimEnd() };
+}

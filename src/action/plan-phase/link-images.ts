@@ -1,0 +1,29 @@
+import type { DownloadCommand } from "../../chatops/command.ts";
+import { openFactory } from "../../open-cluster.ts";
+import { findBootImages } from "../../plan/find-boot-images.ts";
+import type { Redactor } from "../../redaction/create-redactor.ts";
+import type { SafeAnswer } from "../../report/answers/render-answers.ts";
+import { codeSpan } from "../../report/text/escape-markdown.ts";
+import { safeLink, tablePieces } from "../../report/text/markdown.ts";
+import { shortList } from "../../report/text/plain-text.ts";
+import { type CommandContext, requirePermission } from "../command/command-context.ts";
+
+/** Answers `download-image` with links, because a file on the runner would help nobody. */
+export async function linkImages(
+  command: DownloadCommand,
+  context: CommandContext,
+  redactor: Redactor,
+): Promise<SafeAnswer> {
+  const { filesAt, signal } = context.repository;
+  const cluster = await context.clusterOf(command);
+  await requirePermission(command, cluster, context);
+  const { sha, settingsSha, trusted } = await context.target();
+  // A fork must not choose what a machine boots.
+  const files = filesAt(trusted ? sha : settingsSha);
+  const images = await findBootImages(cluster, files, command, { factory: await openFactory(cluster), signal });
+  for (const { schematic } of images) redactor.allow(schematic);
+  const rows = redactor
+    .data(images)
+    .map(({ nodes, file, url }) => [safeLink(codeSpan(file), url), shortList(nodes.map(codeSpan), 10)]);
+  return { kind: "pieces", pieces: tablePieces(["Image", "Nodes"], rows) };
+}

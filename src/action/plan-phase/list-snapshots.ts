@@ -1,0 +1,21 @@
+import { openSnapshots } from "../../adapters/snapshots/open-snapshots.ts";
+import type { Command } from "../../chatops/command.ts";
+import type { Redactor } from "../../redaction/create-redactor.ts";
+import type { SafeAnswer } from "../../report/answers/render-answers.ts";
+import { composeSnapshots } from "../../report/answers/snapshot-list.ts";
+import { type CommandContext, requirePermission } from "../command/command-context.ts";
+import type { Connector } from "../job/connector.ts";
+
+/** Uses only the default branch's settings, and works while the cluster is down. */
+export async function listSnapshots(
+  command: Command,
+  context: CommandContext,
+  connector: Connector,
+  redactor: Redactor,
+): Promise<SafeAnswer> {
+  const cluster = await context.clusterOf(command);
+  await requirePermission(command, cluster, context);
+  const source = await openSnapshots(cluster, connector.optionsFor(cluster));
+  const snapshots = redactor.data(await source.list(context.repository));
+  return { kind: "pieces", pieces: composeSnapshots(snapshots, { hasLinks: cluster.snapshots.artifact === true }) };
+}

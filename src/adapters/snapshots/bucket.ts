@@ -1,0 +1,109 @@
+/** Snapshot files in an S3-compatible bucket. */
+import { openAsBlob } from "node:fs";
+import { basename } from "node:path";
+import { S3mini, S3ServiceError } from "s3mini";
+import type { BucketSettings } from "../../cluster/cluster.ts";
+import { systemErrorCode, UserError } from "../../errors.ts";
+import type { Waiting } from "../../health/probes.ts";
+import type { Destination, StoredFile } from "../../lifecycle/snapshot-store.ts";
+import { describeFailure, type Fetch, fetchRetrying, transferTimeoutMs, untilAborted } from "../../network.ts";
+import type { Environment } from "./decrypt-age.ts";
+
+interface Bucket extends BucketSettings {
+  readonly environment: Environment;
+  /** Empty, or ends with a slash. */
+  readonly prefix: string;
+  readonly location: string;
+}
+
+export function openBucket(settings: BucketSettings, environment: Environment): Destination {
+  const url = settings.url.replace(/\/$/, "");
+  const prefix = settings.prefix?.replace(/\/?$/, "/") ?? "";
+  const bucket = { ...settings, environment, url, prefix, location: `${url}/${prefix}` };
+  return {
+    location: bucket.location,
+    list: (waiting) => list(bucket, waiting),
+    upload: (path, waiting) => upload(bucket, path, waiting),
+  };
+}
+
+async function list(bucket: Bucket, waiting: Waiting): Promise<readonly StoredFile[]> {
+  const action = "list the snapshots in";
+  const objects = await call(
+    bucket,
+    action,
+    (s3) => s3.listObjects("/", bucket.prefix, 0, { delimiter: "/" }),
+    waiting,
+  );
+  if (objects === null) throw failed(bucket, action, "the bucket doesn't exist");
+  return objects.map(({ Key: key, Size: bytes }) => ({
+    name: key.slice(bucket.prefix.length),
+    location: `${bucket.url}/${key}`,
+    bytes,
+    read: (reading) => read(bucket, key, reading),
+    async remove(removing) {
+      await call(bucket, "delete a snapshot in", (s3) => s3.deleteObject(key), removing);
+    },
+  }));
+}
+
+async function upload(bucket: Bucket, path: string, waiting: Waiting): Promise<string> {
+  const [action, name, content] = ["upload the snapshot to", basename(path), await openAsBlob(path)];
+  await call(bucket, action, (s3) => s3.putAnyObject(bucket.prefix + name, content), waiting);
+  // S3 can respond with 200 to a multipart upload that failed.
+  const stored = (await list(bucket, waiting)).find((file) => file.name === name);
+  if (stored?.bytes !== content.size) throw failed(bucket, action, "the bucket doesn't list the complete file");
+  return stored.location;
+}
+
+async function* read(bucket: Bucket, key: string, waiting: Waiting): AsyncGenerator<Uint8Array> {
+  const action = "download the snapshot from";
+  const response = await call(bucket, action, (s3) => s3.getObjectResponse(key), waiting);
+  if (!response?.body) throw failed(bucket, action, "it was deleted");
+  try {
+    yield* response.body;
+  } catch (error) {
+    throw failed(bucket, action, explain(error));
+  }
+}
+
+async function call<T>(bucket: Bucket, action: string, send: (s3: S3mini) => Promise<T>, { signal }: Waiting) {
+  const { url: endpoint, region = "us-east-1", environment } = bucket;
+  const accessKeyId = environment["S3_ACCESS_KEY_ID"]?.trim();
+  const secretAccessKey = environment["S3_SECRET_ACCESS_KEY"]?.trim();
+  if (!accessKeyId || !secretAccessKey) throw failed(bucket, action, "no access key is set");
+  const fetch: Fetch = async (url, init) => {
+    const response = await fetchRetrying(
+      String(url),
+      { ...init, redirect: "manual" },
+      { signal, timeoutMs: transferTimeoutMs },
+    );
+    // The client would read a login page as an empty list.
+    const isList = response.ok && String(url).includes("list-type=");
+    if (!isList || (await response.clone().text()).includes("ListBucketResult")) return response;
+    throw failed(bucket, action, "this isn't the URL of a bucket");
+  };
+  try {
+    return await untilAborted(
+      () => send(new S3mini({ endpoint, region, accessKeyId, secretAccessKey, fetch })),
+      signal,
+    );
+  } catch (error) {
+    signal.throwIfAborted();
+    throw error instanceof UserError ? error : failed(bucket, action, explain(error));
+  }
+}
+
+/** Only codes: the server's message can quote the access key. */
+function explain(error: unknown): string {
+  const code = /^\w{1,60}$/.exec(systemErrorCode(error))?.[0];
+  if (error instanceof S3ServiceError) return `it responded with ${error.status} ${code ?? ""}`.trimEnd();
+  return code ?? describeFailure(error, transferTimeoutMs);
+}
+
+function failed({ location }: Bucket, action: string, reason: string): UserError {
+  return new UserError(`Cannot ${action} ${location}: ${reason}`, {
+    code: "snapshot_store_failed",
+    hint: "Check `snapshots.s3` in the settings, and the variables `S3_ACCESS_KEY_ID` and `S3_SECRET_ACCESS_KEY`.",
+  });
+}

@@ -1,0 +1,54 @@
+/** Asks a control plane node for a new client certificate. */
+import { X509Certificate } from "node:crypto";
+import { createClient } from "@connectrpc/connect";
+import { stringify } from "yaml";
+import type { Node } from "../../../cluster/cluster.ts";
+import { UserError } from "../../../errors.ts";
+import type { Waiting } from "../../../health/probes.ts";
+import { MachineService } from "../proto/machine/machine_pb.ts";
+import type { Execute } from "./execute.ts";
+
+export interface TalosconfigRequest {
+  readonly roles: readonly string[];
+  readonly hours: number;
+}
+
+export interface IssuedTalosconfig {
+  /** Contains the private key. */
+  readonly text: string;
+  /** ISO 8601. */
+  readonly expiresAt: string;
+}
+
+/** The node's own talosconfig has no endpoints, and a context name that the settings don't know. So we write one. */
+export interface ContextRequest extends TalosconfigRequest {
+  readonly context: string;
+  readonly endpoints: readonly string[];
+}
+
+export async function issueTalosconfig(
+  node: Node,
+  { roles, hours, context, endpoints }: ContextRequest,
+  { execute, signal }: Waiting & { readonly execute: Execute },
+): Promise<IssuedTalosconfig> {
+  const request = { roles: [...roles], crtTtl: { seconds: BigInt(hours * 3600) } };
+  const { messages } = await execute(
+    node,
+    {
+      action: "issue a talosconfig",
+      roles: ["os:admin"],
+      run: (transport, options) =>
+        createClient(MachineService, transport).generateClientConfiguration(request, options),
+    },
+    { signal },
+  );
+  const [issued] = messages;
+  if (!issued?.crt.length) {
+    throw new UserError(`Cannot issue a talosconfig: ${node.name} sent no certificate`, { code: "node_failed" });
+  }
+  const [ca, crt, key] = [issued.ca, issued.crt, issued.key].map((pem) => Buffer.from(pem).toString("base64"));
+  return {
+    text: stringify({ context, contexts: { [context]: { endpoints, ca, crt, key } } }),
+    expiresAt: new X509Certificate(issued.crt).validToDate.toISOString().replace(".000", ""),
+  };
+}

@@ -1,0 +1,29 @@
+/** Commands that hand out credentials. Only the CLI has them: a credential would bypass permissions and approvals. */
+import type { CredentialCommand } from "./command.ts";
+import type { CommandTable } from "./command-spec.ts";
+
+export const credentialCommands: Pick<CommandTable, CredentialCommand["name"]> = {
+  talosconfig: {
+    name: "talosconfig",
+    aliases: [],
+    risk: "change",
+    usesCommit: false,
+    sources: ["cli"],
+    args: [],
+    flags: [
+      {
+        name: "role",
+        field: "roles",
+        value: { kind: "roles" },
+        description: "os:reader, os:operator, os:etcd:backup or os:admin, separated by commas (default: os:reader)",
+      },
+      { name: "hours", field: "hours", value: { kind: "hours" }, description: "how long it is valid (default: 12)" },
+    ],
+    summary: "issue a talosconfig with limited roles and lifetime",
+    description: "A control plane node signs a new certificate. You need the role os:admin. Talos can't revoke it.",
+    examples: [
+      { line: "talosconfig --role os:reader --hours 12", does: "read-only access for today" },
+      { line: "talosconfig --role os:reader,os:etcd:backup --hours 8760", does: "a year of scheduled snapshots" },
+    ],
+  },
+};

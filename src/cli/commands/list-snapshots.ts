@@ -1,0 +1,17 @@
+import { randomBytes } from "node:crypto";
+import { openSnapshots } from "../../adapters/snapshots/open-snapshots.ts";
+import { createRedactor } from "../../redaction/create-redactor.ts";
+import { renderSnapshotsTerminal } from "../../report/answers/snapshot-list.ts";
+import type { CommandCall, ExitCode } from "../io/command.ts";
+import { clusterOptions, openRepository, readCluster } from "../io/open-repository.ts";
+
+export async function run(call: CommandCall): Promise<ExitCode> {
+  const { output } = call;
+  const repository = await openRepository(call);
+  const cluster = await readCluster(call, repository, []);
+  const source = await openSnapshots(cluster, clusterOptions(call, repository));
+  const snapshots = await source.list(call);
+  if (output.json) output.writeJson({ version: 1, kind: "snapshots", cluster: cluster.name, snapshots });
+  else output.write(renderSnapshotsTerminal(createRedactor({ key: randomBytes(32) }).data(snapshots), output.terminal));
+  return 0;
+}

@@ -1,0 +1,64 @@
+/** Finds the Image Factory's boot images that match the nodes' install images. */
+import type { DownloadCommand } from "../chatops/command.ts";
+import { selectNodes } from "../chatops/select-nodes.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import type { RepositoryFiles } from "../cluster/repository-files.ts";
+import { desireNodes } from "../config/desire-nodes.ts";
+import type { DesiredNode } from "../config/desired-node.ts";
+import { identifyNodes } from "../config/identify-nodes.ts";
+import { isSchematicId, parseImageReference } from "../config/images/image-reference.ts";
+import { openRenderContext } from "../config/open-render-context.ts";
+import type { ImageFactory } from "../config/schematic/image-factory.ts";
+import { parseSchematic } from "../config/schematic/parse-schematic.ts";
+import { UserError } from "../errors.ts";
+
+export interface BootImage {
+  readonly url: string;
+  /** `talos-v1.13.9-37656798-metal-amd64.iso` */
+  readonly file: string;
+  readonly schematic: string;
+  readonly nodes: readonly string[];
+}
+
+/** Nodes can share an image. Submits each schematic, because the factory serves only those that it has seen. */
+export async function findBootImages(
+  cluster: Cluster,
+  files: RepositoryFiles,
+  command: DownloadCommand,
+  { factory, signal }: { readonly factory: ImageFactory; readonly signal: AbortSignal },
+): Promise<readonly BootImage[]> {
+  const context = await openRenderContext(files, { signal, factory });
+  const nodes = selectNodes(cluster.name, await identifyNodes(cluster, context), [command.node ?? "all"]);
+  const images = new Map<string, BootImage>();
+  for (const rendered of await desireNodes(cluster, nodes, context, { concurrency: 1 })) {
+    if (rendered.kind === "failed") throw rendered.error;
+    const { node, schematic } = rendered.desired;
+    const image = bootImageOf(rendered.desired, command, cluster.factory);
+    const sharing = images.get(image.url)?.nodes ?? [];
+    if (sharing.length === 0 && schematic?.id === image.schematic) await factory.submit(schematic.text, { signal });
+    images.set(image.url, { ...image, nodes: [...sharing, node.name] });
+  }
+  return [...images.values()];
+}
+
+/** The id of `customization: {}`. */
+const emptySchematic = "376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba";
+
+function bootImageOf({ node, image = "", schematic: own }: DesiredNode, command: DownloadCommand, factory: string) {
+  const { installer, path, tag } = parseImageReference(image) ?? {};
+  const schematic = installer?.schematic ?? own?.id ?? (path === "siderolabs/installer" ? emptySchematic : "");
+  const version = command.version?.replace(/^v?/, "v") ?? tag ?? "";
+  if (!isSchematicId(schematic)) throw unknown(node.name, "schematic", "Set config.schematic in the settings.");
+  if (!/^v\d+\.\d+\.\d+/.test(version)) throw unknown(node.name, "Talos version", "Add --version.");
+  // Single-board computers have an overlay, and boot from a disk image.
+  const isBoard = own !== undefined && Boolean(parseSchematic(own.text, own).schematic.overlay?.name);
+  const arch = command.arch ?? (isBoard ? "arm64" : "amd64");
+  const name = `${installer?.platform ?? "metal"}-${arch}${installer?.secureBoot ? "-secureboot" : ""}.${isBoard ? "raw.xz" : "iso"}`;
+  const url = `${factory.replace(/\/+$/, "")}/image/${schematic}/${version}/${name}`;
+  return { url, schematic, file: `talos-${version}-${schematic.slice(0, 8)}-${name}` };
+}
+
+function unknown(node: string, what: string, hint: string): UserError {
+  const message = `Cannot choose a boot image for ${node}: its install image names no ${what}`;
+  return new UserError(message, { code: "config_invalid", hint });
+}

@@ -1,0 +1,52 @@
+/** examples/workflows/snapshot.yaml, unchanged, and the commands that answer with files or credentials. */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { pullRequestEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
+import { startArtifactService } from "../../simulators/services/start-artifact-service.ts";
+import { startImageFactory } from "../../simulators/services/start-image-factory.ts";
+import { atEnd } from "../support/at-end.ts";
+import { startChatops } from "../support/chatops-scene.ts";
+
+const workflow = readFileSync("examples/workflows/snapshot.yaml", "utf8");
+
+test("a scheduled run saves an artifact without an approval or an admin, and a comment lists it", async () => {
+  const scene = await startChatops({
+    settings: (text) => text.replace("snapshots: {", "snapshots: { artifact: true, keep: { last: 1 },"),
+  });
+  const { artifacts, id: headRepositoryId } = scene.repository;
+  const name = "main-20200101T000000Z.db.age";
+  artifacts.set(1, { id: 1, name, bytes: 1, contentUrl: "", runId: 1, branch: "main", headRepositoryId });
+  const { environment, close } = await startArtifactService(scene.repository);
+  atEnd(close);
+  const secrets = { TALOSCONFIG: scene.cluster.createTalosconfig({ roles: ["os:reader", "os:etcd:backup"] }) };
+  const options = { workflow, environment, secrets, approver: undefined };
+
+  await scene.dispatch({}, options);
+  expect([...artifacts.keys()], "a manual run deletes nothing").toEqual([1, 2]);
+
+  const { jobs, run } = await scene.dispatch({}, { ...options, event: scheduleEvent(scene.from) });
+  expect(jobs).toMatchObject([{ state: "done", step: { summary: expect.stringContaining("is saved at") } }]);
+  expect([artifacts.has(1), artifacts.has(3)]).toEqual([false, true]);
+
+  const { comments } = await scene.answer(scene.say("/talos etcd snapshots"));
+  expect(comments[0]).toContain(artifacts.get(3)?.name.replace(".db.age", ""));
+  expect(comments[0]).toContain(`/actions/runs/${run.id}/artifacts/3)`);
+});
+
+test("a run fails if its snapshot wouldn't outlive the job, or if a pull request started it", async () => {
+  const scene = await startChatops();
+  const { jobs } = await scene.dispatch({}, { workflow, event: scheduleEvent(scene.from) });
+  expect(jobs).toMatchObject([{ state: "failed", step: { summary: expect.stringContaining("is temporary") } }]);
+  const opened = pullRequestEvent(scene.from, { issue: scene.issue, action: "opened" });
+  expect((await scene.run(opened, { inputs: { mode: "snapshot" } })).outputs["result"]).toContain("ref_refused");
+});
+
+test("a comment gets links to images, but no credentials", async () => {
+  const factory = await startImageFactory({ versions: [] });
+  atEnd(factory.close);
+  const scene = await startChatops({ settings: (text) => `${text}    factory: ${factory.url}\n` });
+  const { comments } = await scene.answer(scene.say("/talos download-image\n/talos talosconfig --role os:admin"));
+  expect(comments[0]).toMatch(/\/image\/[0-9a-f]{64}\/v1\.11\.\d+\/metal-amd64\.iso\) \| `talos-m01`/);
+  expect(comments[0]).toContain("`talos-chatops talosconfig --role os:admin`");
+  expect(scene.cluster.nodes.flatMap(({ calls }) => calls)).toEqual([]);
+});
