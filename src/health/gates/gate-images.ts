@@ -3,13 +3,13 @@ import { extensionName } from "../../config/schematic/compare-schematics.ts";
 import { parseSchematic } from "../../config/schematic/parse-schematic.ts";
 import { UserError } from "../../errors.ts";
 import type { GateFinding } from "../gate.ts";
-import type { Consents, NodeIntent, NodeTarget, OperationIntent } from "../intent.ts";
+import type { Consents, NodeIntent, NodeTarget } from "../intent.ts";
 import type { NodeFacts } from "../observation.ts";
 import type { ImageRegistry, Waiting } from "../probes.ts";
 
 /** Queries the registry once for each installer image. */
 export async function gateImages(
-  intent: OperationIntent,
+  intent: { readonly nodes: readonly Pick<NodeIntent, "node" | "target">[] },
   registry: ImageRegistry,
   { signal }: Waiting,
 ): Promise<readonly GateFinding[]> {
