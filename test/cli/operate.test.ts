@@ -103,7 +103,7 @@ describe("talos-chatops, changing a cluster", () => {
     expect(stderr).toMatch(/warning: .* is not encrypted/);
     const { snapshot } = JSON.parse(stdout);
     const [file = ""] = await readdir(folder);
-    expect(snapshot.path).toBe(join(folder, file));
-    expect((await readFile(snapshot.path)).length).toBe(snapshot.bytes);
+    expect(snapshot.location).toBe(join(folder, file));
+    expect((await readFile(snapshot.location)).length).toBe(snapshot.bytes);
   });
 });
