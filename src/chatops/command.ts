@@ -49,11 +49,13 @@ export interface DownloadCommand {
   readonly arch?: "amd64" | "arm64";
 }
 
-export type CredentialCommand = {
-  readonly name: "talosconfig";
-  readonly roles?: readonly string[];
-  readonly hours?: number;
-};
+export type CredentialCommand =
+  | { readonly name: "kubeconfig" }
+  | {
+      readonly name: "talosconfig";
+      readonly roles?: readonly string[];
+      readonly hours?: number;
+    };
 
 /** Executed under the cluster lock, after approval. `nodes` holds at least one selector. */
 export type OperationCommand = WriteFlags &

@@ -3,6 +3,19 @@ import type { CredentialCommand } from "./command.ts";
 import type { CommandTable } from "./command-spec.ts";
 
 export const credentialCommands: Pick<CommandTable, CredentialCommand["name"]> = {
+  kubeconfig: {
+    name: "kubeconfig",
+    aliases: [],
+    risk: "change",
+    usesCommit: false,
+    sources: ["cli"],
+    args: [],
+    flags: [],
+    summary: "add the cluster to your kubeconfig, as an admin",
+    description:
+      "Keeps your other clusters and a backup. Uses a node's address while the cluster's endpoint doesn't answer.",
+    examples: [{ line: "kubeconfig", does: "merge into $KUBECONFIG or ~/.kube/config" }],
+  },
   talosconfig: {
     name: "talosconfig",
     aliases: [],

@@ -31,6 +31,12 @@ const fileOptions: { readonly [Name in CommandName]?: readonly OptionSpec[] } = 
       description: "where to save the kubeconfig (default: $KUBECONFIG or ~/.kube/config)",
     },
   ],
+  kubeconfig: [
+    {
+      flags: "-o, --output <file>",
+      description: "where to save it; - for stdout (default: $KUBECONFIG or ~/.kube/config)",
+    },
+  ],
   talosconfig: [
     {
       flags: "-o, --output <file>",
@@ -65,6 +71,7 @@ const modules: { readonly [Name in SharedName]: () => Promise<CommandModule> } =
   abort: async () => ({ run: (await lockModule()).runAbort }),
   "etcd snapshots": () => import("./commands/list-snapshots.ts"),
   "download-image": () => import("./commands/download-image.ts"),
+  kubeconfig: () => import("./commands/kubeconfig.ts"),
   talosconfig: () => import("./commands/talosconfig.ts"),
 };
 

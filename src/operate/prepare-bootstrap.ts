@@ -5,6 +5,7 @@ import type { SecretStore } from "../config/secrets/secret-store.ts";
 import { UserError } from "../errors.ts";
 import type { GateFinding } from "../health/gate.ts";
 import { gateRole } from "../health/gates/gate-access.ts";
+import { gateIdentity } from "../health/gates/gate-identity.ts";
 import type { ClusterObservation } from "../health/observation.ts";
 import { observeCluster, publicTokens } from "../health/observe-cluster.ts";
 import type { Waiting } from "../health/probes.ts";
@@ -12,6 +13,7 @@ import { appPlanners } from "../lifecycle/bootstrap/apps/app-planners.ts";
 import { findEtcdStart } from "../lifecycle/bootstrap/bootstrap-etcd.ts";
 import { planEtcd } from "../lifecycle/bootstrap/plan-etcd.ts";
 import { planKubeconfig } from "../lifecycle/bootstrap/plan-kubeconfig.ts";
+import { planTalos } from "../lifecycle/bootstrap/plan-talos.ts";
 import { planWait } from "../lifecycle/bootstrap/plan-wait.ts";
 import { needsApi, runStages, type SelectedStage } from "../lifecycle/bootstrap/run-stages.ts";
 import type { PlannedStage, Stage, StageSource } from "../lifecycle/bootstrap/stage.ts";
@@ -21,6 +23,7 @@ import { bind, bindParts } from "./bind-plan.ts";
 import { type ExecutablePlan, intentOf, isNode, toPrepared } from "./executable-plan.ts";
 import { gateUnidentified } from "./gate-plan.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
+import { planInstalls } from "./plan-installs.ts";
 
 type BootstrapSpec = OperationSpec & { readonly command: { readonly name: "bootstrap" } };
 
@@ -37,7 +40,9 @@ export async function prepareBootstrap(
   const observation = await observeCluster(nodes, access, { signal, concurrency: ports.concurrency });
   const stores = access.stores.map((store) => withRedaction(store, bound.redactor));
   const source: StageSource = { cluster, context: revision.context, stores, helmVersions: access.helmVersions };
-  const planners: Partial<Record<StageName, () => Stage | Promise<Stage>>> = {
+  const planners: Record<StageName, () => Stage | Promise<Stage>> = {
+    talos: async () =>
+      planTalos(source, await planInstalls(observation.nodes, { revision, access, redactor: bound.redactor })),
     kubernetes: async () =>
       planEtcd(source, observation, await findEtcdStart(observation.nodes, access.machines, { signal })),
     kubeconfig: () => planKubeconfig(source, ports.kubeconfigFile),
@@ -46,15 +51,16 @@ export async function prepareBootstrap(
   };
   const stages: SelectedStage[] = [];
   for (const name of command.stages.length === 0 ? stageNames : command.stages) {
-    const stage = await planners[name]?.();
-    if (stage === undefined) continue;
+    const stage = await planners[name]();
     const done = await stage.whyDone({ observation, probes: access, signal }).catch(ignoreKubernetesError);
     stages.push({ name, stage, done });
   }
   const pending = stages.filter(({ done }) => done === undefined);
+  const intent = intentOf(command, []);
   const findings = [
     ...gateUnidentified(revision.nodes),
     ...gateRole(observation.access, "bootstrap"),
+    ...observation.nodes.flatMap((node) => gateIdentity(observation, node, intent)),
     ...gateFirstStage(pending[0]?.name, observation),
     ...pending.flatMap(({ stage }) => stage.findings ?? []),
   ];
@@ -62,7 +68,7 @@ export async function prepareBootstrap(
   const prepared = toPrepared(command, bindParts(bound, stages.flatMap(partsOf)), { observation, works: [], findings });
   return {
     prepared: { ...prepared, stages: stages.map(describeStage) },
-    intent: intentOf(command, []),
+    intent,
     nodes,
     own: undefined,
     changeNodes: (execution) => runStages(stages, execution),
@@ -98,7 +104,8 @@ function partsOf({ name, stage }: SelectedStage): readonly (readonly [string, st
   return [[`stage/${name}`, stage.digestText], ...pending];
 }
 
-function describeStage({ name, stage: { summary, graph = [], consequences = [] }, done }: SelectedStage): PlannedStage {
-  if (done === undefined) return { name, summary, unchanged: false, graph, consequences };
-  return { name, summary: done, unchanged: true, graph: [], consequences: [] };
+function describeStage({ name, stage, done }: SelectedStage): PlannedStage {
+  const { summary, details = [], graph = [], consequences = [] } = stage;
+  if (done === undefined) return { name, summary, details, unchanged: false, graph, consequences };
+  return { name, summary: done, details: [], unchanged: true, graph: [], consequences: [] };
 }

@@ -57,7 +57,9 @@ const plan = fc.stringMatching(/^[0-9a-f]{32,64}$/);
 /** Every command except `can`, which contains another command. */
 const arbitraryPlain: fc.Arbitrary<Command> = fc.oneof(
   command("help", {}, some(fc.constantFrom(...commandNames), "topic")),
-  ...(["whoami", "health", "etcd status", "unlock", "continue", "abort"] as const).map((one) => command(one, {})),
+  ...(["whoami", "kubeconfig", "health", "etcd status", "unlock", "continue", "abort"] as const).map((one) =>
+    command(one, {}),
+  ),
   ...(["status", "diff"] as const).map((one) => command(one, { nodes: fc.oneof(fc.constant([]), selectors) })),
   ...(["render", "schematic"] as const).map((one) => command(one, { node: name })),
   command("etcd snapshots", {}),

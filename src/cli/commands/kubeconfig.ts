@@ -3,8 +3,25 @@ import { homedir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
 import { mergeKubeconfig, readKubeconfigFile } from "../../adapters/workspace/merge-kubeconfig.ts";
 import type { KubeconfigFile } from "../../lifecycle/bootstrap/plan-kubeconfig.ts";
-import type { CommandCall } from "../io/command.ts";
-import type { ClusterSession } from "../io/with-cluster.ts";
+import type { CommandCall, ExitCode } from "../io/command.ts";
+import { readCommand } from "../io/read-command.ts";
+import { type ClusterSession, withCluster } from "../io/with-cluster.ts";
+
+export function run(call: CommandCall): Promise<ExitCode> {
+  const { options, output } = call;
+  return withCluster(call, readCommand(call, "kubeconfig"), async (session) => {
+    const kubeconfig = await session.ports.write.kubernetes.kubeconfig(call);
+    if (options.text("output") === "-") {
+      output.write(kubeconfig.text);
+      return 0;
+    }
+    const { path, save } = await openKubeconfigFile(call, options.text("output"), session);
+    const result = await save(kubeconfig);
+    if (output.json) output.writeJson({ path, server: kubeconfig.server });
+    else output.write(`kubeconfig: ${result}\n`);
+    return 0;
+  });
+}
 
 /** Checks the file at once, before a machine is changed. */
 export async function openKubeconfigFile(

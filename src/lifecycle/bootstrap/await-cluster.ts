@@ -1,4 +1,4 @@
-import type { ClusterObservation } from "../../health/observation.ts";
+import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import { poll } from "../poll.ts";
 import type { Stage, StageTurn } from "./stage.ts";
@@ -26,4 +26,14 @@ export async function awaitCluster(check: Check, turn: StageTurn): Promise<strin
     return isMet ? text : undefined;
   };
   return (await poll(attempt, turn, Infinity)) ?? "";
+}
+
+/** `m01, m02: Ready; m03: not registered`. Nodes without a state aren't listed. */
+export function describeNodes(
+  nodes: readonly ObservedNode[],
+  stateOf: (node: ObservedNode) => string | undefined,
+): string {
+  return [...Map.groupBy(nodes, stateOf)]
+    .flatMap(([state, group]) => (state ? [`${group.map(({ node }) => node.name).join(", ")}: ${state}`] : []))
+    .join("; ");
 }

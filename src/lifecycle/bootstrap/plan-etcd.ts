@@ -1,8 +1,10 @@
 /** The stage `kubernetes` bootstraps etcd unless it exists, and waits until all control plane nodes have joined. */
+
 import { whyUnhealthy } from "../../health/etcd-members.ts";
 import { findEtcdOutage } from "../../health/etcd-outage.ts";
+import type { GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { awaitCluster, type Condition, whyMet } from "./await-cluster.ts";
+import { awaitCluster, type Condition, describeNodes, whyMet } from "./await-cluster.ts";
 import { bootstrapEtcd, type EtcdStart, firstControlPlane } from "./bootstrap-etcd.ts";
 import type { Stage, StageSource } from "./stage.ts";
 
@@ -17,7 +19,7 @@ export function planEtcd({ cluster }: StageSource, { nodes }: ClusterObservation
     return {
       ...stage,
       summary: `wait until all control plane nodes have joined the etcd of ${start.node.name}`,
-      findings: [findEtcdOutage(nodes)].flatMap((outage) => (outage?.code === "etcd_split" ? [outage] : [])),
+      findings: gateOutage(nodes),
       run: (turn) => awaitCluster(haveJoined, turn),
     };
   }
@@ -34,13 +36,16 @@ export function planEtcd({ cluster }: StageSource, { nodes }: ClusterObservation
   };
 }
 
+/** No node can join these clusters. A new etcd has no leader at first either, but all its nodes answer. */
+function gateOutage(nodes: ClusterObservation["nodes"]): readonly GateFinding[] {
+  const outage = findEtcdOutage(nodes);
+  const lacksNode = nodes.some(({ node, reading }) => node.role === "controlplane" && reading.kind !== "read");
+  return outage?.code === "etcd_split" || (outage?.code === "etcd_quorum_lost" && lacksNode) ? [outage] : [];
+}
+
 function haveJoined({ nodes }: ClusterObservation): Condition {
   const controlPlanes = nodes.filter(({ node }) => node.role === "controlplane");
-  const problems = controlPlanes.flatMap((one) => {
-    const why = whyUnhealthy(one);
-    return why === undefined ? [] : [`${one.node.name}: ${why}`];
-  });
-  const problem = problems.join("; ") || findEtcdOutage(nodes)?.message;
+  const problem = describeNodes(controlPlanes, whyUnhealthy) || findEtcdOutage(nodes)?.message;
   const names = controlPlanes.map(({ node }) => node.name).join(", ");
   return { isMet: problem === undefined, text: problem ?? `etcd is healthy on ${names}` };
 }

@@ -1,7 +1,7 @@
 /** The stage `wait` ends when all nodes are registered. They can't be Ready before a later stage installs the CNI. */
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
-import type { ClusterObservation } from "../../health/observation.ts";
-import { awaitCluster, type Condition, whyMet } from "./await-cluster.ts";
+import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
+import { awaitCluster, type Condition, describeNodes, whyMet } from "./await-cluster.ts";
 import type { Stage, StageSource } from "./stage.ts";
 
 export function planWait({ cluster }: StageSource): Stage {
@@ -16,15 +16,13 @@ export function planWait({ cluster }: StageSource): Stage {
 
 function areRegistered({ nodes, kubernetes }: ClusterObservation): Condition {
   if (kubernetes.kind === "problem") return { isMet: false, text: kubernetes.problem.message };
-  const byState = Map.groupBy(nodes, (observed) => {
+  const stateOf = (observed: ObservedNode) => {
     const found = findKubernetesNode(observed, kubernetes);
     // The Node object of a wiped machine can still exist.
     if (found === undefined || observed.reading.kind === "maintenance") return "not registered";
     if (found.ready) return "Ready";
     return found.awaitsCni ? "registered, no CNI yet" : "registered, but not Ready";
-  });
-  return {
-    isMet: !byState.has("not registered") && !byState.has("registered, but not Ready"),
-    text: [...byState].map(([state, group]) => `${group.map(({ node }) => node.name).join(", ")}: ${state}`).join("; "),
   };
+  const isMet = nodes.map(stateOf).every((state) => state === "Ready" || state === "registered, no CNI yet");
+  return { isMet, text: describeNodes(nodes, stateOf) };
 }

@@ -13,6 +13,8 @@ import type { Detail } from "../record-progress.ts";
 export interface Stage {
   /** One line for the approver: `apply 12 namespaces`. */
   readonly summary: string;
+  /** More lines, such as the disk of each machine. */
+  readonly details?: readonly string[];
   /** What the stage installs, in order. */
   readonly graph?: readonly GraphEntry[];
   /** What the approval covers. Its hash is public, so it has no secret values. Running a stage must not change it. */
@@ -38,6 +40,7 @@ export interface PlannedStage {
   readonly name: StageName;
   /** What it does, or why it is skipped. */
   readonly summary: string;
+  readonly details: readonly string[];
   readonly unchanged: boolean;
   readonly graph: readonly GraphEntry[];
   readonly consequences: readonly string[];

@@ -16,7 +16,7 @@ export function composeStagePlan(stages: Stages): readonly Piece[] {
   const rows = stages.map((stage) => [
     numberOf(stage, stages),
     codeSpan(stage.name),
-    `${stage.unchanged ? "🟢" : "🟡"} ${escapeMarkdown(stage.summary)}`,
+    `${stage.unchanged ? "🟢" : "🟡"} ${[stage.summary, ...stage.details].map(escapeMarkdown).join("<br>")}`,
   ]);
   const graphs = withGraph(stages).map(({ name, graph }) =>
     paragraph(`Order of ${codeSpan(name)}:\n\n${codeBlock(flowchart(graph), "mermaid")}`, `the order of ${name}`),
@@ -25,10 +25,13 @@ export function composeStagePlan(stages: Stages): readonly Piece[] {
 }
 
 export function terminalStagePlan(stages: Stages, options: TerminalOptions): string {
-  const rows = stages.map((stage): readonly Cell[] => [
-    { text: numberOf(stage, stages) },
-    { text: stage.name },
-    { text: logLine(stage.summary), color: stage.unchanged ? "dim" : undefined },
+  const rows = stages.flatMap((stage): readonly Cell[][] => [
+    [
+      { text: numberOf(stage, stages) },
+      { text: stage.name },
+      { text: logLine(stage.summary), color: stage.unchanged ? "dim" : undefined },
+    ],
+    ...stage.details.map((line) => [{ text: "" }, { text: "" }, { text: `- ${logLine(line)}` }]),
   ]);
   const trees = withGraph(stages).map(({ name, graph }) => [`Order of ${name}:`, ...treeLines(graph)].join("\n  "));
   return [alignColumns(rows, options), ...trees].join("\n\n");
