@@ -1,10 +1,12 @@
 /** Starts a simulated cluster, a simulated GitHub with a pull request, the bot, and runners for the action. */
-import { mkdtemp, readFile, rm } from "node:fs/promises";
+
+import { appendFile, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { delimiter, join } from "node:path";
 import { parse } from "yaml";
 import { type GitHubServer, startGitHub } from "../simulators/github/start-github.ts";
 import { createWorld, type World } from "../simulators/github/world.ts";
+import { simulatedHelmPath } from "../simulators/helm/programs.ts";
 import { type RunnerService, type RunnerServiceOptions, startRunner } from "../simulators/runner/start-runner.ts";
 import { startAkeyless } from "../simulators/services/start-akeyless.ts";
 import { startImageFactory } from "../simulators/services/start-image-factory.ts";
@@ -26,6 +28,8 @@ export interface PlaygroundOptions
   readonly talosconfig?: (own: string) => string;
   /** How the nodes differ from the repository. Default: the example drift. */
   readonly drift?: Readonly<Record<string, Drift>>;
+  /** Starts with empty machines in maintenance mode, for `bootstrap`. */
+  readonly empty?: boolean;
   /** Environment variables for the bot and the runners. */
   readonly environments?: {
     readonly bot?: NonNullable<BotProcessOptions["environment"]>;
@@ -66,6 +70,7 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
 
 async function startIn(folder: string, options: PlaygroundOptions): Promise<Playground> {
   const { bundles, speed, talosconfig = (own) => own, drift = exampleDrift, environments = {}, signal } = options;
+  const { empty = false } = options;
   const { AKEYLESS_ACCESS_ID: accessId, AKEYLESS_ACCESS_KEY: accessKey } = playgroundStore;
   const [akeyless, factory] = await Promise.all([
     startAkeyless({ items: await readItems(secrets), accessId, accessKey }),
@@ -73,7 +78,9 @@ async function startIn(folder: string, options: PlaygroundOptions): Promise<Play
   ]);
   const addresses = { gateway: akeyless.url, factory: factory.url };
   const root = await copyExample(join(project, "examples", "talos-v1.11"), join(folder, "repository"), addresses);
-  const { simulated: cluster } = await startExampleCluster({ root, secrets, drift, speed, signal });
+  const { simulated: cluster } = await startExampleCluster({ root, secrets, drift, speed, empty, signal });
+  const maintenanceAddresses = `    maintenanceAddresses: ${JSON.stringify(cluster.maintenanceAddresses)}\n`;
+  await appendFile(join(root, ".github", "talos-chatops.yaml"), maintenanceAddresses);
   const world = createWorld(wholeSeconds);
   const server = await startGitHub(world);
   const workflow = await readFile(join(project, "examples", "workflows", "bot.yaml"), "utf8");
@@ -85,7 +92,7 @@ async function startIn(folder: string, options: PlaygroundOptions): Promise<Play
     ...(await readShipped(bundles)),
     labels: ["talos"],
     atOnce: options.atOnce ?? 2,
-    ...(environments.runner && { environment: environments.runner }),
+    environment: { PATH: [simulatedHelmPath, process.env["PATH"]].join(delimiter), ...environments.runner },
     ...(options.cancelTimes && { cancelTimes: options.cancelTimes }),
   });
   const bot = await startBotProcess({

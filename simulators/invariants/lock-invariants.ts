@@ -6,13 +6,13 @@ import type { StoreChange } from "../kubernetes/objects/object-store.ts";
 import { leaseSchema, viewAs } from "../kubernetes/objects/shapes.ts";
 import { isWrite, type RecordedRequest } from "../kubernetes/server/request-log.ts";
 import type { SimulatedKubernetes } from "../kubernetes/simulated-kubernetes.ts";
-import type { WriteLog } from "../talos/state/write-log.ts";
+import type { ClusterView } from "../talos/state/machine.ts";
 import type { Invariants } from "./cluster-invariants.ts";
 
 export interface LockedCluster {
   readonly invariants: Invariants;
   readonly kubernetes: SimulatedKubernetes;
-  readonly view: { readonly writes: WriteLog };
+  readonly view: Pick<ClusterView, "machines" | "writes">;
 }
 
 export interface LockOptions {
@@ -46,7 +46,9 @@ export function requireLock({ invariants, kubernetes, view }: LockedCluster, opt
     if (isWrite(request) && !freeResources.includes(request.resource)) check(describeRequest(request));
   });
   view.writes.onWrite(({ node, method }) => {
-    if (!freeMethods.includes(method)) check(`${node} received ${method}`);
+    const isEmpty = view.machines.some(({ name, inMaintenance }) => name === node && inMaintenance);
+    const rebuildsEtcd = !kubernetes.canWrite && isEmpty;
+    if (!freeMethods.includes(method) && !rebuildsEtcd) check(`${node} received ${method}`);
   });
   kubernetes.api.store.onChange((change) => {
     if (!isReleased(change, namespace)) return;

@@ -56,7 +56,8 @@ export function openPorts(world: World, process: Process): WorldPorts {
   };
   const underLock = <T>(what: string, change: () => T): Promise<T> =>
     write(what, () => {
-      if (world.lease?.process !== process) world.violate("write-without-lock", what);
+      const rebuildsEtcd = !world.hasApi && /^(apply-first|bootstrap|upload|recover) /.test(what);
+      if (world.lease?.process !== process && !rebuildsEtcd) world.violate("write-without-lock", what);
       return change();
     });
   const changing = <T>(what: string, change: () => T): Promise<T> =>

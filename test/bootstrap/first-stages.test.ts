@@ -1,0 +1,116 @@
+import { describe, expect, test } from "vitest";
+import { parseCommand } from "../../src/chatops/parse-command.ts";
+import { UserError } from "../../src/errors.ts";
+// Loaded ahead: the virtual clock would jump while the operation waits for this import.
+import "../../src/operate/prepare-bootstrap.ts";
+import { operateScene, type Scene } from "../support/world/operate-scene.ts";
+
+const nodes = (["m2", "m1", "m3"] as const).map((name) => ({ name, role: "controlplane" as const }));
+const desired = "machine: { type: controlplane, install: { disk: /dev/sda } }\n";
+const command = "bootstrap --confirm main";
+const build = ["apply-first m2", "apply-first m1", "apply-first m3", "bootstrap m1"];
+
+async function withEmpty(names: readonly string[] = ["m1", "m2", "m3"]): Promise<Scene> {
+  const scene = await operateScene({ nodes, desired });
+  for (const name of names) scene.world.swapMachine(scene.world.at(name));
+  return scene;
+}
+
+const callsOf = ({ world }: Scene) => world.log.filter((line) => /^(apply-first|bootstrap|overwrite) /.test(line));
+const endOf = async (running: ReturnType<Scene["operate"]>) => {
+  const progress = (await running)?.progress;
+  return progress?.reason?.code ?? progress?.state;
+};
+
+describe("bootstrap", () => {
+  test.each([1, 2, 3, 4, 5, 6].flatMap((at) => [false, true].map((after) => ({ at, after }))))(
+    "sends each call once after a kill at write $at (took effect: $after)",
+    async (kill) => {
+      const scene = await withEmpty();
+      expect(await scene.operate(command, { process: scene.world.process("killed", kill) })).toBeUndefined();
+      expect(await endOf(scene.operate(command))).toBe("succeeded");
+      expect(callsOf(scene)).toEqual(build);
+      expect((await scene.prepare(command)).stages?.filter(({ unchanged }) => !unchanged)).toEqual([]);
+    },
+  );
+
+  test("repeats no call whose answer was lost", async () => {
+    const scene = await withEmpty();
+    const process = scene.world.process("laptop");
+    process.afterWrite = (what) => {
+      if (build.includes(what)) throw new UserError("no answer", { code: "unreachable" });
+    };
+    expect(await endOf(scene.operate(command, { process }))).toBe("succeeded");
+    expect(callsOf(scene)).toEqual(build);
+  });
+
+  test("can be resumed with continue once it has the lock", async () => {
+    const scene = await withEmpty();
+    scene.world.at("m3").fault = "kubelet-down";
+    expect((await scene.operate(command))?.progress.reason).toMatchObject({
+      code: "stage_timeout",
+      message: expect.stringMatching(/stage wait .* m3: registered, but not Ready/),
+    });
+    scene.world.at("m3").kubeletReady = true;
+    expect(await endOf(scene.continue())).toBe("succeeded");
+  });
+
+  test("lets an empty first node join the existing members", async () => {
+    const scene = await withEmpty(["m1"]);
+    expect(await endOf(scene.operate(command))).toBe("succeeded");
+    expect(callsOf(scene)).toEqual(["apply-first m1"]);
+  });
+
+  test("refuses a cluster that has lost its quorum", async () => {
+    const scene = await withEmpty(["m1", "m2"]);
+    expect(await endOf(scene.operate(command))).toBe("gate_refused");
+    expect(callsOf(scene)).toEqual([]);
+  });
+
+  test("starts no etcd while a control plane node doesn't answer, and names it at the deadline", async () => {
+    const scene = await withEmpty();
+    await scene.operate("bootstrap talos");
+    scene.world.unreachable.add("m3");
+    expect((await scene.operate("bootstrap kubernetes"))?.progress.reason).toMatchObject({
+      code: "stage_timeout",
+      message: expect.stringContaining("m3: no answer"),
+    });
+    expect(callsOf(scene)).toEqual(build.slice(0, 3));
+  });
+
+  test("names the data that is lost, and overwrites none that the approver didn't see", async () => {
+    const scene = await withEmpty();
+    const approval = { digest: (await scene.prepare(command)).digest.value };
+    scene.world.at("m3").partitions = ["photos"];
+    const result = await scene.operate(command, { approval });
+    expect(result?.progress.reason?.code).toBe("plan_changed");
+    expect(result?.prepared.stages?.[0]?.consequences).toEqual([expect.stringMatching(/^m3 .*photos/)]);
+    expect(callsOf(scene)).toEqual([]);
+  });
+
+  test("stops after the current stage", async () => {
+    const scene = await withEmpty();
+    const stop = new AbortController();
+    const process = { ...scene.world.process("laptop"), afterWrite: () => stop.abort() };
+    expect(await endOf(scene.operate(command, { process, stop: stop.signal }))).toBe("cancelled");
+    expect(callsOf(scene)).toEqual(build.slice(0, 3));
+  });
+
+  test("keeps the journal of an operation that left a node cordoned", async () => {
+    const scene = await operateScene({ nodes, desired, faults: { m3: "never-returns" } });
+    await scene.operate("reboot m3");
+    expect(await endOf(scene.operate(command))).toBe("gate_refused");
+    expect(scene.world.record?.command).toBe("reboot m3");
+  });
+
+  test("needs the cluster's name, and known stages", async () => {
+    expect(parseCommand("bootstrap apps,crds")).toMatchObject({
+      kind: "unconfirmed",
+      command: { stages: ["crds", "apps"] },
+    });
+    expect(parseCommand("bootstrap tallos")).toMatchObject({ problem: { nearest: "talos" } });
+    await expect((await withEmpty()).operate("bootstrap --confirm test")).rejects.toMatchObject({
+      code: "confirmation_missing",
+    });
+  });
+});
