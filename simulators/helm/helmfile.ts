@@ -26,7 +26,9 @@ const { values, positionals } = parseArgs({
 });
 
 try {
-  const releases: readonly Release[] = parse(readFileSync(values.file, "utf8")).releases;
+  const state = readFileSync(values.file, "utf8");
+  if (!/^\w+:/m.test(state)) throw new Error("no top-level config keys are found");
+  const releases: readonly Release[] = parse(state).releases;
   process.chdir(dirname(values.file));
   await execute(positionals[0], releases.filter(isSelected));
 } catch (error) {
@@ -70,8 +72,8 @@ async function sync(release: Release): Promise<void> {
 
 function runHooks({ hooks = [] }: Release, event: string): void {
   for (const { command, args = [], showlogs } of hooks.filter(({ events }) => events.includes(event))) {
-    const { status, stdout } = spawnSync(command, args, { encoding: "utf8" });
+    const { status, stdout, stderr } = spawnSync(command, args, { encoding: "utf8" });
     if (showlogs) process.stderr.write(`${stdout.replace(/^/gm, `hook[${event}] logs | `)}\n`);
-    if (status !== 0) throw new Error(`hook[${command}]: command \`${command}\` failed`);
+    if (status !== 0) throw new Error(`hook[${command}]: command \`${command}\` failed:\n${stderr}`);
   }
 }

@@ -83,7 +83,7 @@ async function followLog(input: Readable, { cwd, onLine }: SpawnOptions): Promis
     if (/^in \S+: /.test(line)) causes.helmfile = line;
     causes.last = line;
   }
-  return causes.helm || causes.helmfile || causes.last;
+  return causes.helm || causes.helmfile.replace(/:$/, () => `: ${causes.last}`) || causes.last;
 }
 
 function failure({ action }: SpawnOptions, cause: string): UserError {

@@ -1,5 +1,8 @@
 /** The stages `namespaces` and `resources`. */
+
+import { type ConfigNode, childrenOf, nodeAt } from "../../../config/tree/config-node.ts";
 import { parseYaml } from "../../../config/tree/parse-yaml.ts";
+import { UserError } from "../../../errors.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { ManifestObject } from "../../../health/probes.ts";
 import type { Stage, StageSource } from "../stage.ts";
@@ -7,7 +10,7 @@ import { findLayout } from "./find-layout.ts";
 import { applyObjects, countOf, needsApply } from "./live-objects.ts";
 import { readNamespaces } from "./read-namespaces.ts";
 import { resolveDocuments } from "./resolve-documents.ts";
-import { toObject, unwrapList } from "./to-object.ts";
+import { textAt, toObject, toPlain, unwrapList } from "./to-object.ts";
 
 export async function planNamespaces({ cluster, context: { files } }: StageSource): Promise<Stage> {
   const { appsDirectory } = await findLayout(cluster, files);
@@ -39,8 +42,25 @@ export async function planResources(source: StageSource): Promise<Stage> {
   };
   const documents = (await Promise.all(resources.map(render))).flat();
   const digestText = JSON.stringify(documents.map(toObject));
-  const objects = (await resolveDocuments(documents, source)).map(toObject);
+  const resolved = await resolveDocuments(documents, source);
+  for (const document of resolved) requireBase64(document);
+  const objects = resolved.map(toObject);
   return { ...applyStage(objects, "object", resources.join(", ") || `${directory}/*.yaml.j2`), digestText };
+}
+
+/** Kubernetes would reject this only after the machines are installed. */
+function requireBase64(document: ConfigNode): void {
+  const data = textAt(document, "kind") === "Secret" && nodeAt(document, "data");
+  for (const [key, value] of data ? childrenOf(data) : []) {
+    const text = String(toPlain(value) ?? "").replace(/[\r\n]/g, "");
+    if (text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text)) continue;
+    const hint = "Move it to stringData.";
+    throw new UserError(`Cannot read a Secret: data.${key} isn't base64`, {
+      code: "config_invalid",
+      location: value.origin,
+      hint,
+    });
+  }
 }
 
 function applyStage(objects: readonly ManifestObject[], noun: string, place: string): Omit<Stage, "digestText"> {

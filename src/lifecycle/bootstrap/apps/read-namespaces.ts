@@ -99,14 +99,16 @@ async function applyPatch(patch: ConfigNode, file: string, found: Namespaces, se
   return found.map((namespace) => (matching.includes(namespace) ? changes.reduce(withMetadata, namespace) : namespace));
 }
 
-/** Null removes a key. */
-type MetadataChange = { readonly labels?: object; readonly annotations?: object } | undefined;
+/** Null removes a key. `replaces` names a field that loses all its other keys. */
+type MetadataChange =
+  | { readonly labels?: object; readonly annotations?: object; readonly replaces?: string }
+  | undefined;
 
 function toChange(operation: ConfigNode): MetadataChange {
   const [, field, key] = /^\/metadata\/(labels|annotations)(?:\/(.+))?$/.exec(textAt(operation, "path") ?? "") ?? [];
   const supported = key === undefined ? ["add", "replace"] : ["add", "replace", "remove"];
   if (field === undefined || !supported.includes(textAt(operation, "op") ?? "")) return undefined;
-  if (key === undefined) return { [field]: plainAt(operation, "value") };
+  if (key === undefined) return { [field]: plainAt(operation, "value"), replaces: field };
   const value = nodeAt(operation, "value");
   return { [field]: { [key.replaceAll("~1", "/")]: value?.kind === "scalar" ? value.text : null } };
 }
@@ -122,7 +124,7 @@ function transform(namespace: ManifestObject, root: ConfigNode | undefined): Man
 
 function withMetadata({ metadata, ...object }: ManifestObject, change: MetadataChange): ManifestObject {
   const merge = (field: "labels" | "annotations") => {
-    const entries = Object.entries({ ...Object(metadata[field]), ...change?.[field] });
+    const entries = Object.entries({ ...(change?.replaces !== field && Object(metadata[field])), ...change?.[field] });
     return Object.fromEntries(entries.flatMap(([key, value]) => (value === null ? [] : [[key, String(value)]])));
   };
   return { ...object, metadata: { ...metadata, labels: merge("labels"), annotations: merge("annotations") } };

@@ -1,0 +1,73 @@
+/** Runs the stages from `namespaces` to `flux` in this process, on a simulated cluster with one node. */
+import { delimiter } from "node:path";
+import { onTestFinished } from "vitest";
+import { stringify } from "yaml";
+import { simulatedHelmPath } from "../../simulators/helm/programs.ts";
+import { startSimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
+import { createHelmfile } from "../../src/adapters/helmfile/create-helmfile.ts";
+import { createSecretStores } from "../../src/adapters/secret-stores/create-secret-stores.ts";
+import type { BootstrapSettings } from "../../src/cluster/cluster.ts";
+import { type ApprovedPlan, type OperatePorts, operate, prepareOperation } from "../../src/operate.ts";
+import { realPace } from "../../src/real-pace.ts";
+import { memoryFiles } from "./memory-files.ts";
+import { openOperator } from "./open-operator.ts";
+import { temporaryFolder } from "./temporary-folder.ts";
+import { watchCluster } from "./watch-cluster.ts";
+
+/** For `env://` references. They don't look like secrets, so they are redacted only if they were learned. */
+export const secrets = { PASSWORD: 'correct: "horse" #battery', NOTE: "first line of it\nsecond line of it" };
+
+export const realPath = process.env["PATH"] ?? "";
+export const simulatedPath = simulatedHelmPath + delimiter + realPath;
+
+export const documents = (...objects: readonly object[]) => objects.map((one) => stringify(one)).join("\n---\n");
+
+interface SceneOptions {
+  readonly bootstrap?: BootstrapSettings;
+  readonly path?: string;
+  /** The stage's deadline passes when it shows this text. */
+  readonly timeoutAt?: string;
+}
+
+/** Tests can edit `files` between commands. */
+export async function startApps(files: Record<string, string>, options: SceneOptions = {}) {
+  const { bootstrap = {}, path = simulatedPath, timeoutAt } = options;
+  const nodes = [{ name: "m1", role: "controlplane", address: "10.0.0.1" }] as const;
+  const simulated = await startSimulatedCluster({ name: "main", nodes, speed: 1000 });
+  onTestFinished(watchCluster(simulated));
+  const { kubernetes, talosconfig } = simulated;
+  const [home, temporary] = [await temporaryFolder(), await temporaryFolder()];
+  const operator = await openOperator({ talosconfig, nodes, servers: kubernetes.servers, snapshots: home }, "ann");
+  onTestFinished(operator.close);
+  const environment = { ...secrets, PATH: path, HOME: home, RUNNER_TEMP: temporary, GITHUB_TOKEN: "of-the-job" };
+  const helmfile = createHelmfile(environment);
+  const stores = createSecretStores({ environment: Object.keys(secrets), commands: {} }, { environment, root: home });
+  const log: string[] = [];
+  const deadline = Promise.withResolvers<void>();
+  const ports: OperatePorts = {
+    ...operator.ports,
+    access: { ...operator.ports.access, stores, helmVersions: helmfile.version },
+    write: { ...operator.ports.write, openHelmfile: async () => helmfile },
+    pace: { ...realPace, sleep: (ms, signal) => (ms >= 300_000 ? deadline.promise : realPace.sleep(ms, signal)) },
+    onOperation({ steps }) {
+      log.push(steps.at(-1)?.detail ?? "");
+      if (timeoutAt && log.at(-1)?.includes(timeoutAt)) deadline.resolve();
+    },
+  };
+  const specOf = (stages: string) => ({
+    ...operator.request(`bootstrap ${stages} --confirm main`),
+    cluster: { ...operator.cluster, bootstrap },
+    files: memoryFiles({ ...files }),
+  });
+  const { signal } = new AbortController();
+  return {
+    kubernetes,
+    files,
+    home,
+    temporary,
+    log,
+    plan: (stages: string) => prepareOperation(specOf(stages), ports, { signal }),
+    run: async (stages: string, approval?: ApprovedPlan) =>
+      (await operate(specOf(stages), ports, approval, { signal, stop: signal })).progress,
+  };
+}
