@@ -1,6 +1,6 @@
 /** All commands. The parser, help, permissions, CLI, shell completion and docs/commands.md come from this table. */
 
-import type { Command, CommandName, CredentialCommand, Risk } from "./command.ts";
+import type { Command, CommandName, CredentialCommand, RecoveryCommand, Risk } from "./command.ts";
 import type { CommandSpec, CommandTable, FlagSpec } from "./command-spec.ts";
 import { approvalCommands, lockCommands } from "./control-commands.ts";
 import { credentialCommands } from "./credential-commands.ts";
@@ -45,6 +45,7 @@ const risks: ReadonlyMap<string, Risk> = new Map(commandTable.map(({ name, risk 
 
 export function riskOf(command: Command | { readonly name: CommandName }): Risk {
   if ("dryRun" in command && command.dryRun) return "read";
+  if ("confirm" in command && command.confirm !== undefined) return "destroy";
   return risks.get(command.name) ?? "destroy";
 }
 
@@ -56,6 +57,10 @@ export function isApprovable(command: Command): boolean {
 
 export function isCredentialCommand(command: Command): command is Command & CredentialCommand {
   return command.name in credentialCommands;
+}
+
+export function isRecovery(command: Command): command is RecoveryCommand {
+  return ["join", "replace", "restore", "reset-cluster"].includes(command.name);
 }
 
 /** Empty if the command is for the whole cluster. */

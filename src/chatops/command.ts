@@ -90,6 +90,11 @@ export type OperationCommand = WriteFlags &
     | { readonly name: "etcd snapshot" }
     /** An empty list means all stages. `confirm` is the cluster's name. */
     | { readonly name: "bootstrap"; readonly stages: readonly StageName[]; readonly confirm?: string }
+    /** With `confirm`, it may overwrite a disk that has partitions, and is destructive. */
+    | { readonly name: "join"; readonly node: string; readonly confirm?: string }
+    | { readonly name: "replace"; readonly node: string; readonly confirm?: string }
+    | { readonly name: "restore"; readonly snapshot: string; readonly confirm?: string }
+    | { readonly name: "reset-cluster"; readonly confirm?: string }
     | {
         readonly name: "reset";
         readonly node: string;
@@ -101,6 +106,8 @@ export type OperationCommand = WriteFlags &
       }
     | { readonly name: "shutdown"; readonly node: string; readonly force: boolean; readonly confirm?: string }
   );
+
+export type RecoveryCommand = Extract<OperationCommand, { name: "join" | "replace" | "restore" | "reset-cluster" }>;
 
 export type LockCommand =
   | { readonly name: "lock"; readonly reason?: string }

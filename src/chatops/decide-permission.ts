@@ -76,6 +76,11 @@ function decideFor(
   rules: readonly ResolvedRule[],
   nodeRole: NodeRole | undefined,
 ): PermissionDecision {
+  // A rule that names `join` is meant for empty disks. Overwriting one also takes the permission for `replace`.
+  if (subject.name === "join" && subject.risk === "destroy") {
+    const join = decideFor({ name: "join", risk: "change" }, person, rules, nodeRole);
+    return join.kind === "denied" ? join : decideFor({ name: "replace", risk: "destroy" }, person, rules, nodeRole);
+  }
   const index = rules.findIndex((rule) => ruleMatches(rule, subject, nodeRole));
   const rule = rules[index];
   if (rule === undefined) return noRuleMatches(subject.name);

@@ -261,6 +261,60 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
       { line: "bootstrap crds apps --confirm main", does: "two stages" },
     ],
   },
+  join: {
+    name: "join",
+    aliases: [],
+    risk: "change",
+    usesCommit: true,
+    sources: everywhere,
+    args: [node],
+    flags: [{ ...confirm, description: "repeat the node's name to allow a disk that has partitions" }, dryRun],
+    summary: "add a new or wiped machine to the cluster",
+    description:
+      "Sends a machine in maintenance mode its config, and waits until it is Ready. With --confirm it is destructive, and also needs permission for replace.",
+    examples: [
+      { line: "join talos-w02", does: "install on an empty disk" },
+      { line: "join talos-w02 --confirm talos-w02", does: "overwrite a disk that has partitions" },
+    ],
+  },
+  replace: {
+    name: "replace",
+    aliases: [],
+    risk: "destroy",
+    usesCommit: true,
+    sources: typed,
+    args: [node],
+    flags: [confirm, dryRun],
+    summary: "replace a dead node with a new machine",
+    description:
+      "Removes the node's etcd member and its Node object, then joins the new machine. The old machine must be off.",
+    examples: [
+      { line: "replace talos-m02 --confirm talos-m02", does: "after you booted the new machine from the ISO" },
+    ],
+  },
+  restore: {
+    name: "restore",
+    aliases: [],
+    risk: "destroy",
+    usesCommit: true,
+    sources: typed,
+    args: [
+      {
+        field: "snapshot",
+        kind: "snapshot",
+        required: true,
+        description: "a name from etcd snapshots, latest, or in the CLI a path",
+      },
+    ],
+    flags: [confirmCluster, dryRun],
+    summary: "restore etcd from a snapshot after it lost its quorum",
+    description:
+      "Verifies the snapshot, sets up machines in maintenance mode, and wipes EPHEMERAL on nodes with old etcd data. If it is interrupted, run it again.",
+    examples: [
+      { line: "restore latest --dry-run", does: "show what would be lost" },
+      { line: "restore main-20261123T084026Z --confirm main", does: "restore this snapshot" },
+    ],
+  },
   reset: {
     name: "reset",
     aliases: [],
@@ -298,6 +352,22 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     examples: [
       { line: "reset talos-w01 --confirm talos-w01", does: "wipe STATE and EPHEMERAL" },
       { line: "reset talos-w01 --partitions EPHEMERAL,u-local --confirm talos-w01", does: "keep the node's config" },
+    ],
+  },
+  "reset-cluster": {
+    name: "reset-cluster",
+    aliases: [],
+    risk: "destroy",
+    usesCommit: true,
+    sources: typed,
+    args: [],
+    flags: [confirmCluster, dryRun],
+    summary: "wipe all nodes",
+    description:
+      "Wipes STATE and EPHEMERAL, workers first. All nodes reboot into maintenance mode. If it is interrupted, run it again.",
+    examples: [
+      { line: "reset-cluster --dry-run", does: "list what would be lost" },
+      { line: "reset-cluster --confirm main", does: "wipe the cluster" },
     ],
   },
   shutdown: {

@@ -78,7 +78,7 @@ function readFields(spec: CommandSpec, words: readonly Word[], nameSpan: Span): 
   // `CommandTable` ties each spec to its command's fields, and all required ones are filled now.
   const command = { name: spec.name, ...flagFields, ...fields, ...commit } as Command;
   requireOneCluster(spec, command, selectors);
-  if (spec.risk !== "destroy") return { kind: "command", command, selectors };
+  if (spec.risk !== "destroy" && !("confirm" in command)) return { kind: "command", command, selectors };
   const span = flags.find((flag) => flag.spec.field === "confirm")?.value ?? selectors[0] ?? nameSpan;
   // Every destructive command has `confirm`.
   return checkConfirmation(command as DestroyCommand, selectors, span);

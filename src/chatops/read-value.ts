@@ -15,6 +15,7 @@ export const valueReaders = {
   plan: readPlan,
   roles: readRoles,
   seconds: readSeconds,
+  snapshot: readSnapshot,
   text: readText,
   version: readVersion,
 };
@@ -53,6 +54,11 @@ function readNode(word: Word): string {
 function readPlan(word: Word): string {
   if (/^[0-9a-f]{32,64}$/i.test(word.text)) return word.text.toLowerCase();
   return invalid(word, "This isn't a plan digest", "Copy all 32 digits of the digest from the plan's comment.");
+}
+
+function readSnapshot(word: Word): string {
+  if (/^[\w./][\w./:+-]{0,500}$/.test(word.text)) return word.text;
+  return invalid(word, "This isn't a snapshot", "Use a name from `etcd snapshots`, latest, or a path without spaces.");
 }
 
 const version = /^v?(\d{1,4}\.\d{1,4}\.\d{1,4}(?:-[0-9A-Za-z]+(?:[.-][0-9A-Za-z]+)*)?)$/;

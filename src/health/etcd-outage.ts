@@ -7,11 +7,11 @@ import type { Waiting } from "./probes.ts";
 const outages = {
   etcd_not_bootstrapped: {
     message: "etcd is not bootstrapped: no control plane node has started it",
-    hint: "If the nodes have just booted, wait. For a new cluster, run `talosctl bootstrap` once, on one node. To restore a cluster, add `--recover-from <snapshot>`.",
+    hint: "If the nodes have just booted, wait. For a new cluster, run `bootstrap`. To bring an old one back, run `restore <snapshot>`.",
   },
   etcd_quorum_lost: {
     message: "etcd has lost its quorum",
-    hint: "Run `etcd snapshot` before you restart a surviving node. Then bring the other members back, or restore from the snapshot.",
+    hint: "Run `etcd snapshot` before you restart a surviving node. Then bring the other members back, or run `restore <snapshot>`.",
   },
   etcd_no_leader: {
     message: "etcd has no leader",

@@ -63,7 +63,12 @@ export function fail(error: unknown, execution: Execution, node?: Node): Executi
   return { state: "failed", reason, ...(error instanceof UserError ? {} : { bug: error }) };
 }
 
-export function setState({ name }: Node, state: NodeState, { progress, journal }: Execution, reason?: Reason): void {
+export function setState(
+  { name }: Pick<Node, "name">,
+  state: NodeState,
+  { progress, journal }: Execution,
+  reason?: Reason,
+): void {
   progress.node(name, state, reason);
   journal.note(name, { state });
 }

@@ -12,7 +12,7 @@ export interface Journal {
   open(waiting: Waiting): Promise<void>;
   /** For an operation that started without a Kubernetes API. Does nothing if it has the lock. @throws UserError */
   acquire(waiting: Waiting): Promise<void>;
-  /** Releases the lock before the operation takes the Kubernetes API away. Nothing is stored afterwards. */
+  /** For an operation that takes the Kubernetes API away. Nothing is stored afterwards. */
   release(): Promise<void>;
   /** The node's entry as the interrupted operation left it. */
   previous(node: string): NodeRecord | undefined;
@@ -103,8 +103,9 @@ export function openJournal(
       await save(waiting);
     },
     release: async () => {
-      await held?.release({});
+      const releasing = held?.release({});
       held = undefined;
+      await releasing;
     },
     note,
     hold,

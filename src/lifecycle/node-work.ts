@@ -86,6 +86,9 @@ export interface NodeTurn extends NodeView, Timing {
   snapshot(): Promise<void>;
 }
 
+/** What also works for a node that has no config yet. */
+export type BasicTurn = Omit<NodeTurn, "reading" | "started" | "work" | "operation" | "ownPod" | "gate" | "snapshot">;
+
 /** @throws UserError if the node is unreachable or has no config */
 export function factsOf(node: Node, reading: NodeReading): NodeFacts {
   if (reading.kind === "read") return reading.facts;

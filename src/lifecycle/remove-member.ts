@@ -1,15 +1,16 @@
 import type { Node } from "../cluster/cluster.ts";
 import { UserError } from "../errors.ts";
-import { etcdMembers, etcdOf, etcdSources, quorumOf } from "../health/etcd-members.ts";
-import type { EtcdMember } from "../health/observation.ts";
+import { etcdMembers, etcdOf, etcdSources, hasPeerAddress, quorumOf } from "../health/etcd-members.ts";
+import { firstLabel } from "../health/gates/gate-identity.ts";
+import type { ClusterObservation, EtcdMember } from "../health/observation.ts";
 import { observeCluster } from "../health/observe-cluster.ts";
-import type { NodeTurn } from "./node-work.ts";
+import type { BasicTurn } from "./node-work.ts";
 import { poll } from "./poll.ts";
 
 const removalSeconds = 60;
 
 /** Removes the member unless it has left. @throws UserError `operation_refused`, `gate_refused`, `node_timeout` */
-export async function removeMember(turn: NodeTurn, member: EtcdMember | undefined): Promise<void> {
+export async function removeMember(turn: BasicTurn, member: EtcdMember | undefined): Promise<void> {
   if (member === undefined) {
     // It has left only if a member answered with a list that lacks it.
     if (turn.observation.nodes.some(etcdOf)) return;
@@ -35,7 +36,7 @@ export async function removeMember(turn: NodeTurn, member: EtcdMember | undefine
 }
 
 /** Another member may have failed since the gates were checked. @returns the node of a healthy member */
-async function waitForQuorumWithout(turn: NodeTurn, { id }: EtcdMember): Promise<Node> {
+async function waitForQuorumWithout(turn: BasicTurn, { id }: EtcdMember): Promise<Node> {
   const findHealthy = async () => {
     const voters = etcdMembers((await observePeers(turn)).nodes).filter((one) => one.id !== id && !one.isLearner);
     const healthy = voters.filter(({ problem }) => problem === undefined);
@@ -49,14 +50,14 @@ async function waitForQuorumWithout(turn: NodeTurn, { id }: EtcdMember): Promise
   });
 }
 
-function observePeers({ node: { name }, observation, ports, signal }: NodeTurn) {
+function observePeers({ node: { name }, observation, ports, signal }: BasicTurn) {
   const others = observation.nodes.flatMap(({ node }) =>
     node.role === "controlplane" && node.name !== name ? [node] : [],
   );
   return observeCluster(others, ports.probes, { signal });
 }
 
-async function readMembers(turn: NodeTurn): Promise<readonly EtcdMember[] | undefined> {
+async function readMembers(turn: BasicTurn): Promise<readonly EtcdMember[] | undefined> {
   return etcdSources((await observePeers(turn)).nodes).find(({ facts }) => facts.members)?.facts.members;
 }
 
@@ -72,4 +73,25 @@ function stillThere({ name }: Node): UserError {
     code: "node_timeout",
     hint: "Run `etcd status`.",
   });
+}
+
+export function memberOf({ nodes }: ClusterObservation, node: Node): EtcdMember | undefined {
+  const sources = etcdSources(nodes);
+  const own = sources.find((one) => one.node.name === node.name)?.facts;
+  const others = new Set(sources.flatMap((one) => (one.node.name === node.name ? [] : [one.facts.memberId])));
+  const members = sources.flatMap(({ facts }) => facts.members ?? []).filter(({ id }) => !others.has(id));
+  // Trust the id that the node reports. Without one, try the most reliable match first.
+  if (own !== undefined) return members.find(({ id }) => id === own.memberId);
+  return (
+    members.find(({ hostname }) => hostname.toLowerCase() === node.name.toLowerCase()) ??
+    members.find((member) => hasPeerAddress(member, node)) ??
+    members.find(
+      ({ hostname }) => firstLabel(hostname) === firstLabel(node.name) && !isOfAnother(hostname, node, nodes),
+    )
+  );
+}
+
+/** Two node names can differ in their domain alone. */
+function isOfAnother(hostname: string, { name }: Node, nodes: ClusterObservation["nodes"]): boolean {
+  return nodes.some(({ node }) => node.name !== name && firstLabel(node.name) === firstLabel(hostname));
 }

@@ -1,14 +1,12 @@
 /** Wipes partitions of one node, and removes its etcd member. */
 import type { Node } from "../cluster/cluster.ts";
 import { UserError } from "../errors.ts";
-import { etcdMembers, etcdSources, hasPeerAddress } from "../health/etcd-members.ts";
-import { firstLabel } from "../health/gates/gate-identity.ts";
-import type { ClusterObservation, EtcdMember } from "../health/observation.ts";
+import { etcdMembers } from "../health/etcd-members.ts";
 import { disruptNode, uncordon } from "./disrupt-node.ts";
 import type { ResetRequest } from "./node-control.ts";
 import { factsOf, type NodeTurn, type NodeView, type NodeWork, rebootedSince, type WorkStatus } from "./node-work.ts";
 import { hasStarted } from "./operation-record.ts";
-import { removeMember } from "./remove-member.ts";
+import { memberOf, removeMember } from "./remove-member.ts";
 import { waitUntilBack, waitUntilGone } from "./wait-for-node.ts";
 
 export function resetNode(node: Node, request: ResetRequest): NodeWork {
@@ -81,25 +79,4 @@ function checkRequest({ name }: Node, { partitions }: ResetRequest): void {
     code: "operation_refused",
     hint: "Name the partitions: STATE, EPHEMERAL.",
   });
-}
-
-function memberOf({ nodes }: ClusterObservation, node: Node): EtcdMember | undefined {
-  const sources = etcdSources(nodes);
-  const own = sources.find((one) => one.node.name === node.name)?.facts;
-  const others = new Set(sources.flatMap((one) => (one.node.name === node.name ? [] : [one.facts.memberId])));
-  const members = sources.flatMap(({ facts }) => facts.members ?? []).filter(({ id }) => !others.has(id));
-  // Trust the id that the node reports. Without one, try the most reliable match first.
-  if (own !== undefined) return members.find(({ id }) => id === own.memberId);
-  return (
-    members.find(({ hostname }) => hostname.toLowerCase() === node.name.toLowerCase()) ??
-    members.find((member) => hasPeerAddress(member, node)) ??
-    members.find(
-      ({ hostname }) => firstLabel(hostname) === firstLabel(node.name) && !isOfAnother(hostname, node, nodes),
-    )
-  );
-}
-
-/** Two node names can differ in their domain alone. */
-function isOfAnother(hostname: string, { name }: Node, nodes: ClusterObservation["nodes"]): boolean {
-  return nodes.some(({ node }) => node.name !== name && firstLabel(node.name) === firstLabel(hostname));
 }

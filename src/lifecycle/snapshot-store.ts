@@ -5,6 +5,8 @@ export interface SnapshotRequest {
   /** `main-20261123T084026Z`, without extension. */
   readonly name: string;
   readonly chunks: AsyncIterable<Uint8Array>;
+  /** Skips the retention, which could delete the snapshot that is about to be restored. */
+  readonly keepsOld?: boolean;
 }
 
 export interface KeptSnapshot {

@@ -21,7 +21,11 @@ export async function takeSnapshot(observation: ClusterObservation, execution: E
   );
 }
 
-async function saveFromFirst(nodes: readonly Node[], { cluster, ports, pace, signal }: Execution, detail: Detail) {
+async function saveFromFirst(
+  nodes: readonly Node[],
+  { cluster, intent, ports, pace, signal }: Execution,
+  detail: Detail,
+) {
   let failure = new UserError("Cannot take a snapshot: no etcd member answers", {
     code: "operation_refused",
     hint: "Run `etcd status`.",
@@ -31,7 +35,10 @@ async function saveFromFirst(nodes: readonly Node[], { cluster, ports, pace, sig
     detail(`from ${node.name}`);
     try {
       const chunks = ports.nodeControl.snapshot(node, { signal });
-      const kept = await ports.snapshots.keep({ name, chunks }, { signal });
+      const kept = await ports.snapshots.keep(
+        { name, chunks, keepsOld: intent.kind === "restore" || intent.kind === "reset-cluster" },
+        { signal },
+      );
       detail(`${name} from ${node.name}${kept.temporary ? ", temporary" : ""}`);
       return kept;
     } catch (error) {

@@ -5,7 +5,7 @@ import type { NodeTarget } from "../health/intent.ts";
 import { findKubernetesNode } from "../health/kubernetes-objects.ts";
 import { hasRebooted, runsTarget } from "../health/node-state.ts";
 import type { NodeFacts, NodeReading } from "../health/observation.ts";
-import type { NodeTurn } from "./node-work.ts";
+import type { BasicTurn } from "./node-work.ts";
 import { poll } from "./poll.ts";
 import type { Detail } from "./record-progress.ts";
 
@@ -19,7 +19,7 @@ export interface BackOptions {
 }
 
 /** @throws UserError `node_rolled_back` if the node doesn't run the target, `node_timeout` */
-export async function waitUntilBack(turn: NodeTurn, options: BackOptions): Promise<NodeFacts> {
+export async function waitUntilBack(turn: BasicTurn, options: BackOptions): Promise<NodeFacts> {
   const { name } = turn.node;
   const seconds = options.seconds ?? turn.limits.rebootSeconds;
   let missing = "";
@@ -37,7 +37,7 @@ export async function waitUntilBack(turn: NodeTurn, options: BackOptions): Promi
 
 type Report = (detail: string) => undefined;
 
-async function checkBack(turn: NodeTurn, options: BackOptions, report: Report): Promise<NodeFacts | undefined> {
+async function checkBack(turn: BasicTurn, options: BackOptions, report: Report): Promise<NodeFacts | undefined> {
   const { node, ports, signal } = turn;
   const reading = await ports.probes.nodes.observe(node, { signal });
   const booting = whyNotBooted(reading, options.bootTimeBefore);
@@ -90,7 +90,7 @@ function whyNotMember({ etcd }: NodeFacts): string | undefined {
 const minFailedReads = 3;
 
 /** Also waits until Kubernetes has noticed. After that, no pod is scheduled there, even without a cordon. */
-export async function waitUntilGone(turn: NodeTurn): Promise<void> {
+export async function waitUntilGone(turn: BasicTurn): Promise<void> {
   const { node, ports, limits, signal } = turn;
   let silent = 0;
   await turn.step("wait", async (detail) => {
@@ -107,7 +107,7 @@ export async function waitUntilGone(turn: NodeTurn): Promise<void> {
   });
 }
 
-async function isSeenGone(turn: NodeTurn, reading: NodeReading): Promise<boolean> {
+async function isSeenGone(turn: BasicTurn, reading: NodeReading): Promise<boolean> {
   const { node, ports, observation, kubernetesName, signal } = turn;
   if (kubernetesName === undefined) return true;
   const kubernetes = await ports.probes.kubernetes.observe({ signal });

@@ -13,7 +13,11 @@ export type LockResult =
 const maxQueueSeconds = 3 * 3600;
 
 /** These commands are for a cluster without a Kubernetes API. They acquire the lock as soon as it has one. */
-const worksWithoutApi: ReadonlySet<OperationSpec["command"]["name"]> = new Set(["bootstrap"]);
+const worksWithoutApi: ReadonlySet<OperationSpec["command"]["name"]> = new Set([
+  "bootstrap",
+  "reset-cluster",
+  "restore",
+]);
 
 /** Queues behind other operations, but not behind a person's lock. @throws UserError `cancelled`, or as `onDequeued` */
 export async function acquireLock(

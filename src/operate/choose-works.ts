@@ -1,5 +1,7 @@
 /** Turns a command into the work for each node. */
-import type { OperationCommand } from "../chatops/command.ts";
+
+import type { OperationCommand, RecoveryCommand } from "../chatops/command.ts";
+import { isRecovery } from "../chatops/command-table.ts";
 import type { Cluster, Node, RebootMode } from "../cluster/cluster.ts";
 import type { DesiredNode } from "../config/desired-node.ts";
 import { installerImage, isSchematicId, parseImageReference } from "../config/images/image-reference.ts";
@@ -35,7 +37,7 @@ export function chooseWorks(
   { diffs, evidence }: BoundPlan,
   observation: ClusterObservation,
 ): readonly ChosenWork[] {
-  if (command.name === "sync" || !("nodes" in command || "node" in command)) return [];
+  if (command.name === "sync" || isRecovery(command) || !("nodes" in command || "node" in command)) return [];
   return chosen.map((node) => {
     const { name } = node;
     const known = { facts: factsIn(observation, name), diff: diffs.get(name), evidence: evidence.get(name) };
@@ -55,7 +57,7 @@ interface NodeInputs {
 }
 
 type NodeCommand = Extract<
-  Exclude<OperationCommand, { readonly name: "sync" }>,
+  Exclude<OperationCommand, RecoveryCommand | { readonly name: "sync" }>,
   { readonly nodes: unknown } | { readonly node: unknown }
 >;
 

@@ -58,7 +58,12 @@ const partTitles = new Map([
   ["image", "the image"],
   ["kubernetes", "the Kubernetes components"],
   ["stage", "the content"],
-  ["pending", "the state"],
+  ["etcd", "the state of etcd"],
+  ["machine", "the machine or the disks"],
+  ["member", "the etcd member"],
+  ["object", "the Node object"],
+  ["snapshot", "the snapshot"],
+  ["wipe", "the wipe"],
   ["version", "the Kubernetes version"],
   ["place", "the role or the address"],
   ["reboot", "the reboot mode"],
@@ -68,5 +73,5 @@ const partTitles = new Map([
 export function describeParts(parts: readonly string[]): string {
   const describe = ([kind = "", ...node]: readonly string[]) =>
     partTitles.has(kind) ? [partTitles.get(kind), ...node].join(" of ") : "its digest";
-  return parts.map((part) => describe(part.split("/"))).join(", ");
+  return parts.map((part) => describe(part.replace(/^pending\//, "").split("/"))).join(", ");
 }

@@ -76,6 +76,7 @@ async function reopen(
     command: recordedCommand(record),
     commandText: record.command,
     requester: request.requester,
+    previous: record,
   };
   await waitForBoots(record, spec, ports, options);
   const plan = await prepare(spec, ports, options);

@@ -96,7 +96,8 @@ export async function executePlan(
 /** A resumed operation leaves transient errors to each node's gates, which wait for them. */
 function refusalOf({ plan, previous }: OperationContext): Reason | undefined {
   // After a reset, etcd lacks a member. If the node wasn't reset after all, its own gates still run.
-  if (previous?.nodes.some((node) => hasStarted(node, "leave-etcd", "reset"))) return undefined;
+  if (plan.intent.kind === "reset" && previous?.nodes.some((node) => hasStarted(node, "leave-etcd", "reset")))
+    return undefined;
   // The canary was chosen at the start. If it has broken a check since, it has to go back.
   const isLeftToRounds = (code: string) => previous?.rounds !== undefined && /^(canary|check)_/.test(code);
   const [first, ...others] = errorsOf(plan.prepared.findings).filter(

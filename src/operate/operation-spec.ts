@@ -18,6 +18,7 @@ import type { Helmfile, HelmVersions } from "../lifecycle/helmfile.ts";
 import type { KubernetesControl } from "../lifecycle/kubernetes-control.ts";
 import type { NodeControl } from "../lifecycle/node-control.ts";
 import type { OperationProgress, Reason, SuggestedChange } from "../lifecycle/operation.ts";
+import type { OperationRecord } from "../lifecycle/operation-record.ts";
 import type { Pace } from "../lifecycle/pace.ts";
 import type { KeptSnapshot, SnapshotSource, SnapshotStore } from "../lifecycle/snapshot-store.ts";
 import type { PlanProgress } from "../plan.ts";
@@ -37,6 +38,8 @@ export interface OperationSpec {
   /** `formatCommand(command)`; part of the digest. */
   readonly commandText: string;
   readonly requester: string;
+  /** The journal of the operation that is resumed. */
+  readonly previous?: OperationRecord;
 }
 
 /** Nothing in here can change the cluster. */
@@ -85,6 +88,8 @@ export interface OperationPlan {
   readonly nodes: readonly PreparedNode[];
   /** `bootstrap` has these instead of nodes. */
   readonly stages?: readonly PlannedStage[];
+  /** What is lost, if the command and the observation don't show it. */
+  readonly consequences?: readonly string[];
   /** Any error blocks the operation. */
   readonly findings: readonly GateFinding[];
   readonly redactor: Redactor;

@@ -1,6 +1,7 @@
 /** Plans an operation and runs its gates. Read-only. */
 
 import type { OperationCommand } from "../chatops/command.ts";
+import { isRecovery } from "../chatops/command-table.ts";
 import { selectNodes } from "../chatops/select-nodes.ts";
 import { UserError } from "../errors.ts";
 import { unlessEtcdIsDown } from "../health/etcd-outage.ts";
@@ -36,6 +37,10 @@ export async function prepare(
   if (command.name === "bootstrap") {
     const { prepareBootstrap } = await import("./prepare-bootstrap.ts");
     return prepareBootstrap({ ...request, command }, revision, ports, { signal });
+  }
+  if (isRecovery(command)) {
+    const { prepareRecovery } = await import("./recovery/prepare-recovery.ts");
+    return prepareRecovery({ ...request, command }, revision, ports);
   }
   const identified = revision.nodes;
   const nodes = identified.filter(isNode);

@@ -6,7 +6,7 @@ import { rivalScenarios, scenarios } from "./scenarios.ts";
 export type Schedule = ReturnType<typeof createSchedule>;
 export type ProcessFaults = Partial<Schedule["processes"][number]>;
 
-const sometimes = <T>(percent: number, arbitrary: fc.Arbitrary<T>) =>
+export const sometimes = <T>(percent: number, arbitrary: fc.Arbitrary<T>) =>
   fc.oneof({ weight: percent, arbitrary }, { weight: 100 - percent, arbitrary: fc.constant(undefined) });
 
 const node = fc.constantFrom("m1", "m2", "m3", "w1");
@@ -24,7 +24,7 @@ const nodeFault = fc.constantFrom<Fault>(
   "rolls-back",
 );
 
-const processFaults = fc.record({
+export const processFaults = fc.record({
   kill: sometimes(45, fc.record({ at: write, after: fc.boolean() })),
   /** The hardest moment: a node got its command, and the journal doesn't know yet. */
   killAtChange: sometimes(50, fc.constantFrom(1, 1, 2, 3)),
@@ -47,8 +47,10 @@ const schedule = fc.record({
   processes: fc.array(processFaults, { minLength: 2, maxLength: 4 }),
 });
 
-export function createSchedule(seed: number) {
-  const [sampled] = fc.sample(schedule, { seed, numRuns: 1, unbiased: true });
+export const createSchedule = (seed: number) => sample(schedule, seed);
+
+export function sample<T>(arbitrary: fc.Arbitrary<T>, seed: number): T {
+  const [sampled] = fc.sample(arbitrary, { seed, numRuns: 1, unbiased: true });
   if (sampled === undefined) throw new Error("fast-check returned no sample");
   return sampled;
 }

@@ -3,7 +3,7 @@ import type { RunOptions } from "../support/world/operate-scene.ts";
 import type { World } from "../support/world/world.ts";
 import type { ProcessFaults } from "./create-schedule.ts";
 
-const nodeChange = /^(reboot|rollback|reset|shutdown|upgrade|apply-\S+) /;
+const nodeChange = /^(reboot|recover|remove-member|rollback|reset|shutdown|upgrade|apply-\S+) /;
 
 /** Creates a process that suffers the given faults. `onWrite` gets each write that took effect. */
 export function injectFaults(

@@ -22,6 +22,7 @@ const reason = fc
 
 const flags = { dryRun: fc.boolean(), withoutLock: fc.boolean() };
 const noConsent = { acceptDowntime: fc.constant(false), allowExtensionChange: fc.constant(false) };
+const onlyDryRun = { ...flags, ...noConsent, withoutLock: fc.constant(false) };
 const downtime = { ...flags, acceptDowntime: fc.boolean(), allowExtensionChange: fc.constant(false) };
 const some = <T>(value: fc.Arbitrary<T>, key: string) =>
   fc.oneof(
@@ -44,7 +45,7 @@ const command = (
     )
     .map((parts) => Object.assign({ name: kind }, ...parts) as Command); // the test verifies this by parsing it
 
-const confirmed = (kind: "reset" | "shutdown", fields: Record<string, fc.Arbitrary<unknown>>) =>
+const confirmed = (kind: "join" | "replace" | "reset" | "shutdown", fields: Record<string, fc.Arbitrary<unknown>>) =>
   fc
     .tuple(name, fc.boolean(), command(kind, { ...downtime, ...fields }))
     .map(
@@ -98,6 +99,11 @@ const arbitraryPlain: fc.Arbitrary<Command> = fc.oneof(
     stages: fc.subarray([...stageNames]),
     confirm: name,
   }),
+  command("join", { ...onlyDryRun, node: name }),
+  confirmed("join", onlyDryRun),
+  confirmed("replace", onlyDryRun),
+  command("restore", { ...onlyDryRun, snapshot: fc.constantFrom("latest", "./a/main.db.age"), confirm: name }),
+  command("reset-cluster", { ...onlyDryRun, confirm: name }),
   command("rollback", { ...downtime, node: name }),
   confirmed("reset", {
     partitions: fc.uniqueArray(fc.constantFrom("STATE", "EPHEMERAL", "META", "u-local"), { minLength: 1 }),

@@ -120,7 +120,13 @@ export function refuseUnencryptedSnapshot(command: OperationCommand, cluster: Cl
 
 function takesSnapshot(command: OperationCommand, cluster: Cluster): boolean {
   if (command.name === "etcd snapshot") return true;
-  if (command.dryRun || command.name === "bootstrap" || !cluster.snapshots.beforeControlPlanes) return false;
+  if (
+    command.dryRun ||
+    command.name === "bootstrap" ||
+    command.name === "join" ||
+    !cluster.snapshots.beforeControlPlanes
+  )
+    return false;
   const selectors = selectorsOf(command);
   const nodes = selectors.length === 0 ? cluster.nodes : selectNodes(cluster.name, cluster.nodes, selectors);
   return nodes.some(({ role }) => role !== "worker");

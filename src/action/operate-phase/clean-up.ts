@@ -4,6 +4,7 @@ import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import { chooseCluster } from "../../cluster/choose-cluster.ts";
 import type { NodeState } from "../../lifecycle/operation.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
+import { resumesByRerun } from "../../report/operation/progress-events.ts";
 import { renderProgress } from "../../report/operation/render-progress.ts";
 import type { Connector } from "../job/connector.ts";
 import { listenForCancel } from "../job/listen-for-cancel.ts";
@@ -74,7 +75,7 @@ function markInterrupted(progress: SafeProgress, redactor: Redactor): SafeProgre
   const states: Partial<Record<NodeState, NodeState>> = { running: "failed", waiting: "not-started" };
   const current = progress.nodes.filter(({ state }) => state === "running").map(({ name }) => name);
   const when = current.length === 0 ? "" : ` while changing ${current.join(", ")}`;
-  const resumer = progress.stages ? "the command again" : "`continue`";
+  const resumer = resumesByRerun(progress) ? "the command again" : "`continue`";
   const failRunning = (steps: SafeProgress["steps"]): SafeProgress["steps"] =>
     steps.map((step) => (step.state === "running" ? { ...step, state: "failed", endedAt } : step));
   return {

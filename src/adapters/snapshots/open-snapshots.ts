@@ -39,7 +39,7 @@ export async function openSnapshots(
       const local = await createFolderStore({ directory, recipients }).keep(request, waiting);
       const url = await destination.upload?.(local.location, waiting).finally(() => rm(local.location));
       if (url === undefined && isTemporary) return { ...local, temporary: true };
-      const retention = await deleteOld(cluster, request.name, destination, waiting);
+      const retention = request.keepsOld ? {} : await deleteOld(cluster, request.name, destination, waiting);
       return { ...local, location: url ?? local.location, ...retention };
     },
   };

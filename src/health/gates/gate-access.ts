@@ -51,7 +51,7 @@ function virtualEndpoints(endpoints: readonly string[], nodes: readonly Observed
 }
 
 /** `10.0.0.1:50000`, `[fd00::1]:50000`, `fd00::1`, `https://10.0.0.1` */
-function hostOf(endpoint: string): string {
+export function hostOf(endpoint: string): string {
   const bare = endpoint.replace(/^[a-z]+:\/\//, "").replace(/\/.*$/, "");
   const bracketed = /^\[([^\]]+)\]/.exec(bare)?.[1];
   if (bracketed !== undefined) return bracketed;

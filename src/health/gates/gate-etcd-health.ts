@@ -116,7 +116,7 @@ function gateMembers(members: readonly EtcdMemberView[], missing: readonly Obser
   return [{ code: "etcd_members_unexpected", severity: "error", message, evidence, hint }];
 }
 
-function gateQuorum(members: readonly EtcdMemberView[]): readonly GateFinding[] {
+export function gateQuorum(members: readonly EtcdMemberView[]): readonly GateFinding[] {
   const { voters, healthy, quorum } = countVotes(members);
   if (healthy >= quorum) return [];
   const message = `Only ${healthy} of ${voters} voting etcd members are healthy, and the quorum is ${quorum}`;

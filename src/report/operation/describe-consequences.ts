@@ -21,7 +21,13 @@ export function describeConsequences(command: OperationCommand, observation: Clu
 /** The consequences that follow from the command alone. */
 export function describeDestruction(command: DestroyCommand): readonly string[] {
   if (command.name === "bootstrap") return ["Installing Talos overwrites a disk of each machine in maintenance mode."];
+  if (command.name === "reset-cluster") return ["Wipes all nodes: their configs, etcd and the pods' local data."];
+  if (command.name === "restore")
+    return ["Replaces etcd with the snapshot, and wipes EPHEMERAL on control plane nodes."];
   const name = command.node.slice(command.node.indexOf("/") + 1);
+  const overwrites = `Installing Talos overwrites a disk of the new ${name}.`;
+  if (command.name === "join") return [overwrites];
+  if (command.name === "replace") return [`Removes the old ${name} from etcd and Kubernetes.`, overwrites];
   return command.name === "reset" ? wiped(command, name) : [`${name} stays off until you power it on again.`];
 }
 

@@ -59,6 +59,7 @@ interface UnredactedPlan {
   readonly observation: ClusterObservation;
   readonly nodes: readonly (Omit<PlannedNode, "name" | "role"> & { readonly node: Node })[];
   readonly stages?: readonly PlannedStage[];
+  readonly consequences?: readonly string[];
   readonly findings: readonly GateFinding[];
   readonly redactor: Redactor;
 }
@@ -72,7 +73,7 @@ export interface CommandDetails {
 }
 
 export function describePreparation(
-  { redactor, safe, nodes, stages, findings, command, observation }: UnredactedPlan,
+  { redactor, safe, nodes, stages, findings, consequences, command, observation }: UnredactedPlan,
   { commandText, requester, risk, next }: CommandDetails,
 ): OperationPlanView {
   const planned = nodes.map(({ node: { name, role }, summary, disruptive, unchanged }) => {
@@ -85,9 +86,11 @@ export function describePreparation(
     nodes: redactor.data(planned),
     ...(stages && { stages: redactor.data(stages) }),
     findings: redactor.data(findings),
-    consequences: (stages?.flatMap((stage) => stage.consequences) ?? describeConsequences(command, observation)).map(
-      (line) => redactor.text(line),
-    ),
+    consequences: (
+      consequences ??
+      stages?.flatMap((stage) => stage.consequences) ??
+      describeConsequences(command, observation)
+    ).map((line) => redactor.text(line)),
     plan: safe,
     next,
   };

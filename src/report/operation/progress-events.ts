@@ -54,3 +54,9 @@ function stepEvents(who: string, before: readonly Step[], after: readonly Step[]
 export function totalMs(steps: readonly Step[], now?: number): number {
   return steps.reduce((sum, { startedAt, endedAt }) => sum + (endedAt ?? now ?? startedAt) - startedAt, 0);
 }
+
+/** `continue` needs the Kubernetes API. Operations that may have none are resumed by running their command again. */
+export function resumesByRerun({ command, nodes }: Safe<OperationProgress>): boolean {
+  const isRestored = nodes.some(({ steps }) => steps.some(({ name }) => name === "wait"));
+  return /^(bootstrap|reset-cluster)\b/.test(command) || (command.startsWith("restore ") && !isRestored);
+}

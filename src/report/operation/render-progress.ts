@@ -27,7 +27,7 @@ import {
 import { commentLimits, type Piece, paginate } from "../text/pack-pieces.ts";
 import { durationText, plural, visibleText } from "../text/plain-text.ts";
 import { composeTimeline } from "./compose-timeline.ts";
-import { totalMs } from "./progress-events.ts";
+import { resumesByRerun, totalMs } from "./progress-events.ts";
 import { composeStageProgress } from "./render-stages.ts";
 
 export interface ProgressContext extends ReportContext {
@@ -176,11 +176,11 @@ function composeReasons({ nodes }: Progress): readonly Piece[] {
   });
 }
 
-function nextCommands({ state, reason, stages, command }: Progress): readonly string[] {
+function nextCommands(progress: Progress): readonly string[] {
+  const { state, reason, command } = progress;
   if (state === "succeeded" || isFinal(reason)) return ["/talos status"];
-  // `continue` needs the Kubernetes API, which the first stages don't have.
   return state === "failed" || state === "cancelled"
-    ? ["/talos status", `/talos ${stages ? command : "continue"}`]
+    ? ["/talos status", `/talos ${resumesByRerun(progress) ? command : "continue"}`]
     : [];
 }
 

@@ -16,7 +16,7 @@ import {
   wrapText,
 } from "../text/terminal.ts";
 import { consequencesTitle, describeScope, type OperationPlanView } from "./operation-plan.ts";
-import { totalMs } from "./progress-events.ts";
+import { resumesByRerun, totalMs } from "./progress-events.ts";
 import { stageCells, terminalStagePlan } from "./render-stages.ts";
 import { nodeStates } from "./terminal-progress.ts";
 
@@ -71,7 +71,9 @@ export function renderTerminalResult(
     ...terminalFindings(shown, options),
     ...nodes.map((node) => (node.reason?.hint === reason?.hint ? "" : nodeHint(node, options))),
     extras.lines.map(logText).join("\n"),
-    canContinue(progress) ? "Run `talos-chatops continue` to resume." : "",
+    canContinue(progress)
+      ? `Run ${resumesByRerun(progress) ? "the command again" : "`talos-chatops continue`"} to resume.`
+      : "",
   ]);
 }
 

@@ -56,7 +56,7 @@ export function openPorts(world: World, process: Process): WorldPorts {
   };
   const underLock = <T>(what: string, change: () => T): Promise<T> =>
     write(what, () => {
-      const rebuildsEtcd = !world.hasApi && /^(apply-first|bootstrap|upload|recover) /.test(what);
+      const rebuildsEtcd = !world.hasApi && /^(apply-first|bootstrap|upload|recover|reset) /.test(what);
       if (world.lease?.process !== process && !rebuildsEtcd) world.violate("write-without-lock", what);
       return change();
     });
@@ -132,6 +132,15 @@ function observe(world: World, node: Node): NodeReading {
 function factsOf(world: World, one: WorldNode): NodeFacts {
   const isRunning = one.phase === "running";
   const isMember = one.memberId !== undefined && world.members.has(one.memberId) && isRunning && world.hasQuorum;
+  const status = {
+    memberId: one.memberId ?? "",
+    leaderId: world.leaderId ?? "0",
+    isLearner: false,
+    raftIndex: 100n,
+    raftAppliedIndex: 100n,
+    databaseBytes: 1000,
+    errors: [],
+  };
   return {
     hostname: one.node.name,
     role: one.node.role,
@@ -153,15 +162,10 @@ function factsOf(world: World, one: WorldNode): NodeFacts {
     fallbackPending: one.isPending,
     stagedConfig: one.staged !== undefined,
     virtualAddresses: [],
+    ...(isRunning && one.etcdData && !world.hasQuorum && { etcd: { ...status, leaderId: "0" } }),
     ...(isMember && {
       etcd: {
-        memberId: one.memberId ?? "",
-        leaderId: world.leaderId ?? "0",
-        isLearner: false,
-        raftIndex: 100n,
-        raftAppliedIndex: 100n,
-        databaseBytes: 1000,
-        errors: [],
+        ...status,
         members: [...world.members].map(([id, hostname]) => ({
           id,
           hostname,
@@ -180,15 +184,17 @@ function observeKubernetes(world: World): KubernetesReading {
     kind: "read",
     facts: {
       version: runningVersion(world.nodes[0]?.components.get("kube-apiserver")) ?? "v1.34.1",
-      nodes: world.nodes.map(({ node, kubeletReady, cordon, components }) => ({
-        name: node.name,
-        internalAddress: node.address,
-        controlPlane: node.role === "controlplane",
-        ready: kubeletReady && components.get("kubelet")?.ready !== false,
-        unschedulable: cordon !== undefined,
-        ...(cordon !== undefined && cordon !== "other" && { cordon }),
-        kubeletVersion: runningVersion(components.get("kubelet")) ?? "v1.34.1",
-      })),
+      nodes: world.nodes
+        .filter(({ registered }) => registered)
+        .map(({ node, kubeletReady, cordon, components }) => ({
+          name: node.name,
+          internalAddress: node.address,
+          controlPlane: node.role === "controlplane",
+          ready: kubeletReady && components.get("kubelet")?.ready !== false,
+          unschedulable: cordon !== undefined,
+          ...(cordon !== undefined && cordon !== "other" && { cordon }),
+          kubeletVersion: runningVersion(components.get("kubelet")) ?? "v1.34.1",
+        })),
       pods: world.nodes.flatMap((one) => [...one.pods, ...componentPods(one, world.proxyImage)]),
       budgets: [],
     },
@@ -284,7 +290,10 @@ function nodeControl(world: World, process: Process, { changing, underLock }: Wr
       }),
     shutdown: (node) => actBehindGate(node, "shutdown", (one) => world.takeDown(one, "off")),
     reset: (node, { partitions, graceful, reboot }) =>
-      actBehindGate(node, "reset", (one) => {
+      changing(`reset ${node.name}`, () => {
+        // Talos also resets a node that is still booting.
+        const one = configured(world, node);
+        world.requireGate(process, `reset ${node.name}`, node.name, "changed");
         if (graceful && one.memberId !== undefined) removeMember(world, one.memberId);
         if (partitions.includes("EPHEMERAL")) one.etcdData = undefined;
         if (!reboot) return world.takeDown(one, "off");
@@ -391,7 +400,13 @@ function kubernetesControl(world: World, write: Write, read: Read): KubernetesCo
     readObject: (name) => read(() => ask(() => world.objects.get(`${name.kind} ${name.name}`))),
     applyObject: (object) => write(`apply ${object.kind}`, () => ask(() => world.keep(object))),
     putObject: (object) => write(`put ${object.kind}`, () => ask(() => world.keep(object))),
-    removeObject: (name) => write(`remove ${name.kind}`, () => void world.objects.delete(`${name.kind} ${name.name}`)),
+    removeObject: (name) =>
+      write(`remove ${name.kind}`, () =>
+        ask(() => {
+          if (name.kind === "Node") Object.assign(world.at(name.name), { registered: false, cordon: undefined });
+          world.objects.delete(`${name.kind} ${name.name}`);
+        }),
+      ),
     evict: (evicted) =>
       write(`evict ${evicted.name}`, () =>
         ask(() => {

@@ -50,6 +50,8 @@ export interface WorldNode {
   uploadedSnapshot: boolean;
   /** Labels of the partitions that another system left on its disk. */
   partitions: readonly string[];
+  /** Whether Kubernetes has its Node object. */
+  registered: boolean;
   kubeletReady: boolean;
   cordon: CordonMark | "other" | undefined;
   pods: readonly KubernetesPod[];
@@ -147,6 +149,7 @@ export class World {
       etcdData: role === "controlplane" ? 1 : undefined,
       uploadedSnapshot: false,
       partitions: [],
+      registered: true,
       kubeletReady: true,
       cordon: undefined,
       pods: [pod(name, "app"), pod(name, "agent", "DaemonSet")],
@@ -269,8 +272,7 @@ export class World {
 
   /** Starts a new etcd cluster, which has no lock and no journal. */
   bootstrap(one: WorldNode): void {
-    const withOldData = this.nodes.filter(({ etcdData }) => etcdData === this.etcdCluster);
-    if (withOldData.length > this.members.size / 2) this.violate("etcd-split", `${one.node.name} was bootstrapped`);
+    if (this.nodes.some(({ etcdData }) => etcdData)) this.violate("etcd-split", `${one.node.name} was bootstrapped`);
     one.etcdData = ++this.etcdCluster;
     this.members = new Map([[one.memberId ?? "", one.node.name]]);
     this.lease?.lost.abort();
@@ -281,9 +283,11 @@ export class World {
 
   /** Caused by an operation, so the safety rules apply. */
   takeDown(one: WorldNode, phase: "down" | "maintenance" | "off"): void {
+    const { hasQuorum } = this;
     this.watch.takeDown();
     this.goDown(one, phase);
-    this.#check(one);
+    // A restore wipes the survivors of a lost quorum.
+    if (hasQuorum || one.etcdData) this.#check(one);
   }
 
   /** Restarts the components whose image changed. */
@@ -340,6 +344,7 @@ export class World {
     if (one.memberId !== undefined && one.etcdData !== this.etcdCluster) return;
     if (one.memberId !== undefined) this.members = new Map([...this.members, [one.memberId, one.node.name]]);
     one.phase = "running";
+    one.registered = true;
     one.kubeletReady = false;
     if (kubeletComes) {
       this.time.after(3_000, () => {

@@ -1,0 +1,68 @@
+/** Wipes all nodes. Workers come first, because they are reached through the control plane nodes. */
+import type { Node } from "../../cluster/cluster.ts";
+import { UserError } from "../../errors.ts";
+import { etcdSources } from "../../health/etcd-members.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { factsIn } from "../../health/observe-cluster.ts";
+import { type Execution, setState } from "../execution.ts";
+import type { BasicTurn } from "../node-work.ts";
+import { waitWhile } from "../poll.ts";
+import { snapshotOnce } from "../take-snapshot.ts";
+import { startTurn, stopIfAsked, wipe } from "./recovery-steps.ts";
+
+export async function resetCluster(
+  nodes: readonly Node[],
+  observation: ClusterObservation,
+  execution: Execution,
+): Promise<void> {
+  if (etcdSources(observation.nodes).length > 0) await snapshotOnce(observation, execution);
+  const { worker: workers = [], controlplane: controlPlanes = [] } = Object.groupBy(nodes, ({ role }) => role);
+  const turnOf = (node: Node) => startTurn(node, observation, execution);
+  for (const node of workers) {
+    stopIfAsked(execution);
+    const turn = turnOf(node);
+    await turn.write("reset", () => startWipe(turn));
+  }
+  await waitUntilWiped(workers.map(turnOf), execution);
+  stopIfAsked(execution);
+  await execution.journal.hold(execution);
+  const turns = controlPlanes.map(turnOf);
+  // The lock is held until it goes down with etcd, so the journal can't record these steps.
+  for (const turn of turns) await turn.step("reset", () => startWipe(turn));
+  await Promise.all([execution.journal.release().catch(ignoreUserError), waitUntilWiped(turns, execution)]);
+}
+
+async function startWipe(turn: BasicTurn): Promise<void> {
+  if (factsIn(turn.observation, turn.node.name)?.stage !== "resetting") await wipe(turn, ["STATE", "EPHEMERAL"]);
+}
+
+function ignoreUserError(error: unknown): void {
+  if (!(error instanceof UserError)) throw error;
+}
+
+/** Without its config, a machine can get another address from DHCP. */
+const silentSeconds = 240;
+
+async function waitUntilWiped(turns: readonly BasicTurn[], execution: Execution): Promise<void> {
+  const { ports, pace, cluster } = execution;
+  const wait = async ({ node, step }: BasicTurn) => {
+    let seenAt = pace.now();
+    await step("verify", async (detail) => {
+      const findProblem = async () => {
+        const { kind } = await ports.machines.inspect(node, execution);
+        if (kind === "maintenance") return void detail("in maintenance mode");
+        if (kind === "configured" || (await ports.probes.nodes.observe(node, execution)).kind === "read") {
+          seenAt = pace.now();
+          return "it still has its config";
+        }
+        if (pace.now() - seenAt < silentSeconds * 1000) return "it does not answer";
+        return void detail("started the reset, but isn't back at its address: check its console");
+      };
+      const problem = await waitWhile(findProblem, execution, cluster.operations.rebootSeconds + silentSeconds, detail);
+      const hint = "Check the node's console, then run the command again.";
+      if (problem) throw new UserError(`${node.name} was not wiped: ${problem}`, { code: "node_timeout", hint });
+    });
+    setState(node, "done", execution);
+  };
+  for (const result of await Promise.allSettled(turns.map(wait))) if (result.status === "rejected") throw result.reason;
+}

@@ -1,0 +1,114 @@
+/** Plans `restore`: which machines get a config, and which nodes lose their old etcd data. */
+import type { Node } from "../../cluster/cluster.ts";
+import { etcdSources } from "../../health/etcd-members.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import { findEtcdStart, firstControlPlane } from "../../lifecycle/bootstrap/bootstrap-etcd.ts";
+import { hasStarted, type OperationRecord } from "../../lifecycle/operation-record.ts";
+import { gateRestore, restoreEtcd, waitForNodes } from "../../lifecycle/recovery/restore-etcd.ts";
+import type { StoredSnapshot } from "../../lifecycle/snapshot-store.ts";
+import { planInstalls } from "../plan-installs.ts";
+import { plannedWork, type RecoveryPlan, type RecoverySource } from "./recovery-plan.ts";
+
+export async function planRestore(name: string, source: RecoverySource): Promise<RecoveryPlan> {
+  const { access, observation, revision, redactor, previous } = source;
+  if (previous?.nodes.some((node) => hasStarted(node, "restore"))) return planRest(previous, source);
+  const refusals = gateRestore(observation);
+  if (refusals.length > 0) return { works: [], findings: refusals, consequences: [], pending: {}, run: refused };
+  const snapshot = await access.storedSnapshots.find(name, revision.context);
+  redactor.allow(snapshot.name);
+  const [{ installs, findings, missing, pending }, { survivors, unknown }] = await Promise.all([
+    planInstalls(observation.nodes, source),
+    findSurvivors(source),
+  ]);
+  const controlPlanes = observation.nodes.map(({ node }) => node).filter(({ role }) => role === "controlplane");
+  const first = firstControlPlane(controlPlanes);
+  const works = [...new Set([first, ...controlPlanes, ...installs.map(({ node }) => node)])].map((node) => {
+    const wipes = survivors.includes(node);
+    const install = installs.find((one) => one.node.name === node.name);
+    return plannedWork(
+      node,
+      [install?.summary, wipes && "wipes EPHEMERAL", node === first ? "restores the snapshot" : "joins"],
+      { wipes },
+    );
+  });
+  return {
+    works,
+    findings: [...missing.map((finding) => explainMissing(finding, controlPlanes)), ...unknown, ...findings],
+    consequences: [
+      ...describeLosses(snapshot, survivors, source),
+      ...installs.flatMap(({ consequences }) => consequences),
+    ],
+    pending: {
+      ...pending,
+      ...Object.fromEntries(survivors.map((node) => [`wipe/${node.name}`, "EPHEMERAL"])),
+      snapshot: `${snapshot.name} ${snapshot.takenAt} ${snapshot.bytes}`,
+    },
+    run: (execution) => {
+      const fetchSnapshot = () => access.storedSnapshots.fetch(snapshot.name, execution);
+      return restoreEtcd({ observation, installs, survivors, fetchSnapshot }, execution);
+    },
+  };
+}
+
+async function refused(): Promise<never> {
+  throw new Error("a refused plan was executed");
+}
+
+/** The journal is stored in the restored etcd, so only waiting is left. */
+function planRest({ nodes }: OperationRecord, { observation }: RecoverySource): RecoveryPlan {
+  const planned = observation.nodes.filter(({ node }) => nodes.some(({ name }) => name === node.name));
+  const works = planned.map(({ node }) => plannedWork(node, ["joins"]));
+  return {
+    works,
+    findings: [],
+    consequences: [],
+    pending: {},
+    run: (execution) => waitForNodes(observation, execution),
+  };
+}
+
+async function findSurvivors({ observation, access, revision }: RecoverySource) {
+  const read = observation.nodes.filter(({ node, reading }) => node.role === "controlplane" && reading.kind === "read");
+  const starts = await Promise.all(read.map((one) => findEtcdStart([one], access.machines, revision.context)));
+  const evidence = starts.flatMap((start) => (start.kind === "unknown" ? [start.why] : []));
+  const message = "Cannot tell which nodes have etcd data";
+  const finding: GateFinding = {
+    code: "etcd_unreadable",
+    severity: "error",
+    message,
+    evidence,
+    hint: "Try again when they have booted.",
+  };
+  return {
+    survivors: starts.flatMap((start) => (start.kind === "started" ? [start.node] : [])),
+    unknown: evidence.length === 0 ? [] : [finding],
+  };
+}
+
+/** Control plane nodes that don't answer could come back as a second cluster. */
+function explainMissing(finding: GateFinding, controlPlanes: readonly Node[]): GateFinding {
+  if (!controlPlanes.some(({ name }) => name === finding.node))
+    return { ...finding, severity: "warning", hint: "Run `replace` for it after the restore, unless it comes back." };
+  return { ...finding, hint: `${finding.hint} To restore without it, unplug it and remove it from the repository.` };
+}
+
+function describeLosses(
+  { name, takenAt }: StoredSnapshot,
+  survivors: readonly Node[],
+  { observation }: RecoverySource,
+): readonly string[] {
+  const names = survivors.map((node) => node.name).join(", ");
+  const save =
+    etcdSources(observation.nodes).length > 0
+      ? "take an etcd snapshot first and restore that"
+      : "copy /var/lib/etcd/member/snap/db from there first";
+  return [
+    `All Kubernetes objects go back to ${takenAt.slice(0, 16).replace("T", " ")} UTC, the time of ${name}.`,
+    ...(names === ""
+      ? []
+      : [
+          `Wipes EPHEMERAL on ${names}, with the pods' local data: host paths, local volumes and container images.`,
+          `The etcd data on ${names} may be newer than the snapshot. To keep it, ${save}.`,
+        ]),
+  ];
+}

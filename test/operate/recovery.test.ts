@@ -1,0 +1,150 @@
+import { describe, expect, test } from "vitest";
+import { errorsOf } from "../../src/health/gate.ts";
+import { makeSnapshot } from "../support/snapshot.ts";
+import { installConfig, type RecoveryOptions, recoveryScene, snapshotName } from "../support/world/recovery-scene.ts";
+import type { World } from "../support/world/world.ts";
+
+const restore = "restore latest --confirm main";
+const changes = ({ log }: World) =>
+  log
+    .filter((line) => !/^(acquire|save|release)$/.test(line))
+    .map((line) => line.replace(/ (main-|0000)\S+/, ""))
+    .join(", ");
+const powerOff =
+  (...names: string[]) =>
+  (world: World) => {
+    for (const name of names) world.goDown(world.at(name), "off");
+  };
+const cutOff =
+  (...apis: string[]) =>
+  (world: World) => {
+    for (const api of apis) world.unreachable.add(api);
+  };
+
+test.each<RecoveryOptions & { line: string; writes: string }>([
+  { line: "join w1", lost: ["w1"], writes: "apply-first w1" },
+  { line: "join m2", writes: "" },
+  {
+    line: "join m2 --confirm m2",
+    lost: ["m2"],
+    haveLeft: true,
+    partitions: ["ntfs"],
+    writes: "apply-first m2, overwrite ntfs",
+  },
+  { line: "replace m1", lost: ["m1"], writes: "keep, remove-member via m2, remove Node, apply-first m1" },
+  {
+    line: restore,
+    lost: ["m1", "m3"],
+    writes: "keep, apply-first m1, apply-first m3, reset m2, upload m1, recover m1",
+  },
+  {
+    line: restore,
+    lost: ["m1", "m2", "m3", "w1"],
+    writes: "apply-first m1, apply-first m2, apply-first m3, apply-first w1, upload m1, recover m1",
+  },
+])("$line after losing $lost", async ({ line, writes, ...options }) => {
+  const { world, operate } = await recoveryScene(options);
+  expect((await operate(line))?.progress).toMatchObject({ state: "succeeded" });
+  expect([changes(world), world.healthy.length, world.record]).toEqual([writes, 3, undefined]);
+});
+
+test.each<RecoveryOptions & { line: string; code: string; arrange?: (world: World) => void }>([
+  { line: "join w1", code: "disk_not_empty", lost: ["w1"], partitions: ["photos"] },
+  { line: "join w1", code: "disk_not_found", lost: ["w1"], desired: installConfig.replace("sda", "sdb") },
+  {
+    line: "join m2",
+    code: "config_invalid",
+    lost: ["m2"],
+    haveLeft: true,
+    desired: installConfig.replace(/{{.*}}/, "init"),
+  },
+  { line: "join m2", code: "etcd_old_member", lost: ["m2"] },
+  { line: "replace m2", code: "node_still_running" },
+  { line: "replace m2", code: "node_still_running", arrange: cutOff("m2") },
+  { line: "replace m2", code: "machine_not_found", arrange: powerOff("m2") },
+  { line: "replace m2", code: "etcd_quorum", lost: ["m2"], arrange: cutOff("m3") },
+  { line: "replace m2", code: "etcd_quorum_lost", lost: ["m2", "m3"] },
+  { line: restore, code: "etcd_has_quorum", lost: ["m1"] },
+  { line: restore, code: "etcd_has_quorum", lost: ["m1"], arrange: cutOff("m2", "m3") },
+  { line: restore, code: "machine_not_found", lost: ["m1"], arrange: cutOff("m2", "m3", "kubernetes") },
+  { line: restore, code: "machine_not_found", arrange: powerOff("m2", "m3") },
+])("$line is refused with $code (%#)", async ({ line, code, arrange, ...options }) => {
+  const { world, operate } = await recoveryScene(options);
+  arrange?.(world);
+  await world.time.elapse(60_000);
+  const result = await operate(line);
+  expect([result?.progress.state, errorsOf(result?.prepared.findings ?? [])[0]?.code, changes(world)]).toEqual([
+    "refused",
+    code,
+    "",
+  ]);
+});
+
+test("an approval doesn't cover another machine at the same address", async () => {
+  const { world, prepare, operate } = await recoveryScene({ lost: ["m2"] });
+  const { value: digest, parts } = (await prepare("replace m2")).digest;
+  world.swapMachine(world.at("m2"));
+  expect((await operate("replace m2", { approval: { digest, parts } }))?.progress.reason?.code).toBe("plan_changed");
+  expect(changes(world)).toBe("");
+});
+
+test("join removes the cordon of an operation that the old machine died in", async () => {
+  const { world, operate } = await recoveryScene({ lost: ["w1"] });
+  world.at("w1").cordon = { operation: "upgrade", at: "2026-11-22T03:00:00Z" };
+  await operate("join w1");
+  expect(changes(world)).toBe("apply-first w1, uncordon w1");
+});
+
+test.each([2, 3, 4, 5, 6, 7, 8, 9])("continue finishes a replace that was killed after write %i", async (at) => {
+  const { world, operate, continue: resume } = await recoveryScene({ lost: ["m2"] });
+  expect(await operate("replace m2", { process: world.process("killed", { at, after: true }) })).toBeUndefined();
+  expect((await resume())?.progress).toMatchObject({ state: "succeeded" });
+  expect(changes(world).replaceAll("keep, ", "")).toBe("remove-member via m1, remove Node, apply-first m2");
+});
+
+describe("restore", () => {
+  test("changes nothing if the snapshot is damaged", async () => {
+    const { world, operate } = await recoveryScene({ lost: ["m2", "m3"] });
+    world.snapshotFiles.set(`${snapshotName}.db`, makeSnapshot(4).fill(1, 100, 101));
+    expect([(await operate(restore))?.progress.reason?.code, changes(world)]).toEqual(["snapshot_invalid", ""]);
+  });
+
+  test("doesn't take a newer snapshot than the approved one for latest", async () => {
+    const { world, prepare, operate } = await recoveryScene({ lost: ["m2", "m3"] });
+    const digest = (await prepare(restore)).digest.value;
+    world.snapshotFiles.set("main-20261123T030000Z.db", makeSnapshot(4));
+    expect((await operate(restore, { approval: { digest } }))?.progress.reason?.code).toBe("plan_changed");
+  });
+
+  test("keeps the survivor's data while a new machine doesn't boot", async () => {
+    const { world, operate } = await recoveryScene({ lost: ["m2", "m3"], faults: { m3: "never-returns" } });
+    expect([(await operate(restore))?.progress.reason?.code, world.at("m1").etcdData]).toEqual(["node_timeout", 1]);
+  });
+
+  test("wipes nothing if the nodes were only booting after a power cut", async () => {
+    const { world, operate } = await recoveryScene();
+    powerOff("m1", "m2", "m3")(world);
+    for (const name of ["m1", "m2", "m3"]) world.boot(world.at(name));
+    await world.time.elapse(31_000);
+    expect((await operate(restore))?.progress).toMatchObject({ state: "failed", reason: { code: "gate_refused" } });
+    expect(changes(world)).toBe("");
+  });
+});
+
+describe("reset-cluster", () => {
+  const violations = ["control-planes-down", "quorum-lost", "went-undrained", "write-before-gate"] as const;
+
+  test.each([4, 5, 6, 7])("wipes workers first and the endpoint last, also after a kill at write %i", async (at) => {
+    const { world, operate } = await recoveryScene({ violations });
+    expect(await operate("reset-cluster", { process: world.process("killed", { at, after: true }) })).toBeUndefined();
+    const progress = (await operate("reset-cluster"))?.progress;
+    expect([progress?.state, progress?.reason]).toEqual(["succeeded", undefined]);
+    expect(changes(world).replaceAll("keep, ", "")).toBe("reset w1, reset m2, reset m3, reset m1");
+  });
+
+  test("is refused on a runner in the cluster", async () => {
+    const { prepare } = await recoveryScene();
+    const { findings } = await prepare("reset-cluster", { runner: { inCluster: true, node: "w1" } });
+    expect(errorsOf(findings)).toMatchObject([{ code: "runner_in_cluster" }]);
+  });
+});
