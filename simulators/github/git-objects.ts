@@ -38,7 +38,7 @@ export class GitObjects {
     files: FileTree,
     commit: { readonly parents: readonly string[]; readonly message: string; readonly time: number },
   ): string {
-    const tree = this.#writeTree(Object.entries(files).map(([path, file]) => [path.split("/"), storedFile(file)]));
+    const tree = this.tree(files);
     const lines = [`tree ${tree}`, ...commit.parents.map((parent) => `parent ${parent}`)];
     const person = `playground <playground@example.test> ${commit.time} +0000`;
     const text = [...lines, `author ${person}`, `committer ${person}`, "", commit.message].join("\n");
@@ -47,11 +47,13 @@ export class GitObjects {
     return sha;
   }
 
-  /** The files of a commit, with their paths. */
-  files(commitSha: string): Record<string, StoredFile> {
-    const commit = this.commits.get(commitSha);
-    if (commit === undefined) return {};
-    const entries = this.walk(commit.tree).filter(({ mode }) => mode !== "040000");
+  tree(files: FileTree): string {
+    return this.#writeTree(Object.entries(files).map(([path, file]) => [path.split("/"), storedFile(file)]));
+  }
+
+  /** The files of a commit or tree, with their paths. */
+  files(id: string): Record<string, StoredFile> {
+    const entries = this.walk(this.commits.get(id)?.tree ?? id).filter(({ mode }) => mode !== "040000");
     return Object.fromEntries(
       entries.map(({ path, mode, sha }) => {
         const content = mode === "160000" ? Buffer.from(sha) : (this.blobs.get(sha) ?? Buffer.alloc(0));

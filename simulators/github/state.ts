@@ -32,6 +32,10 @@ export interface Repository {
   readonly runs: Map<number, WorkflowRun>;
   readonly runners: Runner[];
   readonly artifacts: Map<number, Artifact>;
+  readonly secrets: Record<string, string>;
+  readonly organizationSecrets: Record<string, string>;
+  /** Whose workflows from forks need approval. */
+  forkApproval: string;
   /** Paths of the workflow files. */
   readonly disabledWorkflows: Set<string>;
   /** Pushes, newest first. */

@@ -1,5 +1,6 @@
+import { openEnvironment } from "../environment.ts";
 import { presentEnvironment } from "../present-environment.ts";
-import { type Answer, type Call, Refusal, type Route, repositoryOf } from "../route.ts";
+import { type Answer, type Call, Refusal, type Route, repositoryOf, requiredText } from "../route.ts";
 import type { Environment } from "../state.ts";
 
 const base = "/repos/:owner/:repo/environments";
@@ -10,6 +11,13 @@ export const environmentRoutes: readonly Route[] = [
   { method: "GET", path: base, needs, handle: listEnvironments },
   { method: "GET", path: `${base}/:name`, needs, handle: readEnvironment },
   { method: "GET", path: `${base}/:name/deployment-branch-policies`, needs, handle: listBranches },
+  { method: "PUT", path: `${base}/:name`, needs: ["administration=write"], handle: writeEnvironment },
+  {
+    method: "POST",
+    path: `${base}/:name/deployment-branch-policies`,
+    needs: ["administration=write"],
+    handle: addBranch,
+  },
 ];
 
 function environmentOf(call: Call): Environment {
@@ -37,4 +45,37 @@ function listBranches(call: Call): Answer {
   const names = branches === "custom" ? allowedBranches : [];
   const policies = names.map((name, index) => ({ id: id * 100 + index, node_id: "", name, type: "branch" }));
   return { list: policies, wrap: (page) => ({ total_count: policies.length, branch_policies: page }) };
+}
+
+/** As on the plans below Enterprise: a private repository gets the environment, but no reviewers. */
+function writeEnvironment(call: Call): Answer {
+  const {
+    state,
+    body,
+    parameters: { name = "" },
+  } = call;
+  const { environments, isPrivate } = repositoryOf(call);
+  const environment = environments.get(name) ?? openEnvironment(state.nextId(), name);
+  environments.set(name, environment);
+  if (isPrivate && "reviewers" in body) throw new Refusal(422, "Failed to create the environment protection rule.");
+  const ids = Array.isArray(body["reviewers"]) ? body["reviewers"].map(({ id }) => id) : [];
+  const policy = Object(body["deployment_branch_policy"]);
+  environments.set(name, {
+    ...environment,
+    reviewers: [...state.users.values(), ...state.teams.values()].filter(({ id }) => ids.includes(id)),
+    preventsSelfReview: body["prevent_self_review"] === true,
+    branches: policy.custom_branch_policies ? "custom" : policy.protected_branches ? "protected" : "all",
+  });
+  return readEnvironment(call);
+}
+
+function addBranch(call: Call): Answer {
+  const environment = environmentOf(call);
+  if (environment.branches !== "custom") throw new Refusal(404, "Not Found");
+  const name = requiredText(call, "name", "BranchPolicy");
+  repositoryOf(call).environments.set(environment.name, {
+    ...environment,
+    allowedBranches: [...environment.allowedBranches, name],
+  });
+  return { status: 200, body: { id: call.state.nextId(), node_id: "", name, type: "branch" } };
 }

@@ -12,10 +12,11 @@ export const gitRoutes: readonly Route[] = [
   { method: "GET", path: "/repos/:owner/:repo/git/trees/:sha", needs, handle: readTree },
   { method: "GET", path: "/repos/:owner/:repo/git/blobs/:sha", needs, handle: readBlob },
   { method: "GET", path: "/repos/:owner/:repo/compare/*basehead", needs, handle: compare },
+  { method: "GET", path: "/repos/:owner/:repo/commits/:ref", needs, handle: findCommit },
   { method: "GET", path: "/repos/:owner/:repo/commits", needs, handle: listCommits },
 ];
 
-function readRef(call: Call): Answer {
+export function readRef(call: Call): Answer {
   const repository = repositoryOf(call);
   const ref = call.parameters["ref"] ?? "";
   const sha = repository.branches.get(ref.replace(/^heads\//, ""));
@@ -35,7 +36,7 @@ function readCommit(call: Call): Answer {
   return { status: 200, body: presentGitCommit({ apiUrl: call.apiUrl, repository }, commit.sha) };
 }
 
-function readTree(call: Call): Answer {
+export function readTree(call: Call): Answer {
   const { objects, ...repository } = repositoryOf(call);
   const asked = call.parameters["sha"] ?? "";
   const sha = objects.commits.get(asked)?.tree ?? asked;
@@ -62,6 +63,14 @@ function readBlob(call: Call): Answer {
   // GitHub breaks the text into lines of 60 characters.
   const text = content.toString("base64").replace(/.{60}/g, "$&\n");
   return { status: 200, body: { sha, node_id: "", size: content.length, url, content: text, encoding: "base64" } };
+}
+
+function findCommit(call: Call): Answer {
+  const repository = repositoryOf(call);
+  const { ref = "" } = call.parameters;
+  const sha = repository.branches.get(ref) ?? ref;
+  if (!repository.objects.commits.has(sha)) throw new Refusal(422, `No commit found for SHA: ${ref}`);
+  return { status: 200, body: presentCommit({ apiUrl: call.apiUrl, repository }, sha) };
 }
 
 function compare(call: Call): Answer {

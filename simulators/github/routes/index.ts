@@ -6,6 +6,7 @@ import { checkRoutes } from "./checks.ts";
 import { deploymentRoutes } from "./deployments.ts";
 import { environmentRoutes } from "./environments.ts";
 import { gitRoutes } from "./git.ts";
+import { gitWriteRoutes } from "./git-writes.ts";
 import { graphqlRoutes } from "./graphql.ts";
 import { installationRoutes } from "./installations.ts";
 import { issueRoutes } from "./issues.ts";
@@ -15,6 +16,7 @@ import { reactionRoutes } from "./reactions.ts";
 import { repositoryRoutes } from "./repositories.ts";
 import { runReviewRoutes } from "./run-reviews.ts";
 import { runnerRoutes } from "./runners.ts";
+import { settingsRoutes } from "./settings.ts";
 import { workflowRunRoutes } from "./workflow-runs.ts";
 import { workflowRoutes } from "./workflows.ts";
 
@@ -25,6 +27,8 @@ export const openRoutes: readonly OpenRoute[] = [...manifestRoutes, ...publicApp
 /** The routes that require a token. The first match wins. */
 export const routes: readonly Route[] = [
   ...gitRoutes,
+  ...gitWriteRoutes,
+  ...settingsRoutes,
   ...issueRoutes,
   ...reactionRoutes,
   ...pullRoutes,

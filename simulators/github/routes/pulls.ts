@@ -1,15 +1,53 @@
+import { openIssue } from "../issues.ts";
 import { presentChanges } from "../present-commit.ts";
 import { presentListedPull, presentPull } from "../present-pull.ts";
-import { type Answer, type Call, issueOf, Refusal, type Route, repositoryOf } from "../route.ts";
+import {
+  type Answer,
+  type Call,
+  invalid,
+  issueOf,
+  Refusal,
+  type Route,
+  repositoryOf,
+  requiredText,
+  textOf,
+} from "../route.ts";
 import type { Issue, Pull } from "../state.ts";
 
 const needs = ["pull_requests=read"];
 
 export const pullRoutes: readonly Route[] = [
+  { method: "GET", path: "/repos/:owner/:repo/pulls", needs, handle: listPulls },
+  { method: "POST", path: "/repos/:owner/:repo/pulls", needs: ["pull_requests=write"], handle: createPull },
   { method: "GET", path: "/repos/:owner/:repo/pulls/:number", needs, handle: readPull },
   { method: "GET", path: "/repos/:owner/:repo/pulls/:number/files", needs, handle: listFiles },
   { method: "GET", path: "/repos/:owner/:repo/commits/:sha/pulls", needs, handle: listMergedPulls },
 ];
+
+function listPulls(call: Call): Answer {
+  const place = { apiUrl: call.apiUrl, repository: repositoryOf(call) };
+  const wanted = call.query.get("state") ?? "open";
+  const issues = [...place.repository.issues.values()].filter(({ state }) => wanted === "all" || state === wanted);
+  return {
+    list: issues.toReversed().flatMap((issue) => (issue.pull ? [presentListedPull(place, issue, issue.pull)] : [])),
+  };
+}
+
+function createPull(call: Call): Answer {
+  const repository = repositoryOf(call);
+  const field = (name: string) => requiredText(call, name, "PullRequest");
+  const headSha = repository.branches.get(field("head"));
+  if (headSha === undefined) throw invalid("PullRequest", "head", "invalid");
+  const head = { headRepository: repository, headOwner: repository.owner, headRef: field("head"), headSha };
+  const pull = { id: call.state.nextId(), ...head, baseRef: field("base"), draft: false };
+  const issue = openIssue(call.state, repository, {
+    user: call.token.actor,
+    title: field("title"),
+    body: textOf(call, "body") ?? "",
+    pull,
+  });
+  return { status: 201, body: presentPull({ apiUrl: call.apiUrl, repository }, issue, pull) };
+}
 
 function pullOf(call: Call): Issue & { readonly pull: Pull } {
   const issue = issueOf(call);
