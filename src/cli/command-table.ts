@@ -22,8 +22,43 @@ const templateOptions: readonly OptionSpec[] = [
   { flags: "-D, --define <name=value>", description: "set a variable; name:=value for JSON or YAML", repeatable: true },
   { flags: "-e, --env <name=value>", description: "set ENV.name; omit =value to use your shell's", repeatable: true },
 ];
+const githubOptions: readonly OptionSpec[] = [
+  { flags: "--repository <owner/name>", description: "GitHub repository (default: the remote origin)" },
+  { flags: "--token-file <file>", description: "file with a GitHub token (default: $GITHUB_TOKEN, else gh's login)" },
+];
 
 export const commandTable: readonly CommandSpec[] = [
+  {
+    name: "setup",
+    summary: "set up a repository: settings, workflows, environment and secrets",
+    description:
+      "Shows what is missing or out of date, and changes it after you confirm. Opens a pull request, then runs doctor.",
+    options: [
+      {
+        flags: "--mode <mode>",
+        description: "diff, approval or solo (default: the current one, else diff)",
+        choices: ["diff", "approval", "solo"],
+      },
+      {
+        flags: "--runner <label>",
+        description: "runner label or scale set name (default: the current one, else talos)",
+      },
+      {
+        flags: "--reviewers <names>",
+        description: "logins and teams that approve, separated by commas (default: you)",
+      },
+      { flags: "--action <owner/name@ref>", description: "the talos-chatops that workflows use (default: this one)" },
+      { flags: "--no-secrets", description: "create no secrets, because the runner has the credentials" },
+      ...githubOptions,
+      { flags: "--dry-run", description: "show the steps without changing anything" },
+      { flags: "-y, --yes", description: "accept the defaults, and don't ask for confirmation" },
+    ],
+    examples: [
+      { line: "setup", does: "answer a few questions" },
+      { line: "setup --mode approval --reviewers ann,bob --yes", does: "without questions" },
+    ],
+    load: () => import("./commands/setup.ts"),
+  },
   {
     name: "render",
     summary: "print a node's desired machine config",
@@ -164,8 +199,7 @@ export const commandTable: readonly CommandSpec[] = [
     description:
       "Read-only. Checks everything that pull request commands need, and shows how to fix each problem.\nExit code: 0 if there are no errors, 1 otherwise.",
     options: [
-      { flags: "--repository <owner/name>", description: "GitHub repository (default: the remote origin)" },
-      { flags: "--token-file <file>", description: "file with a token that can read it (default: $GITHUB_TOKEN)" },
+      ...githubOptions,
       { flags: "--offline", description: "don't contact the nodes" },
       { flags: "--strict", description: "count warnings as errors" },
     ],

@@ -66,3 +66,11 @@ export async function readHeadsSince(
     .flatMap(({ before, after }) => [after, before]);
   return [...new Set(shas)].filter((sha) => !/^0+$/.test(sha));
 }
+
+/** @param ref a branch, tag or commit. @returns undefined if it doesn't exist, or if the repository is private */
+export async function findPublicCommit(github: GitHub, ref: string, options: CallOptions): Promise<string | undefined> {
+  const { rest, repo } = await openApi(github, options);
+  const call = Promise.all([rest.repos.get(repo), rest.repos.getCommit({ ...repo, ref, per_page: 1 })]);
+  const [repository, commit] = (await awaitApi(call.catch(ignoreStatus(404, 409, 422)), `look up ${ref}`)) ?? [];
+  return repository?.data.private ? undefined : commit?.data.sha;
+}

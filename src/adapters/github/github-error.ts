@@ -6,6 +6,7 @@ import { UserError } from "../../errors.ts";
 export type TokenPermission =
   | "actions: read"
   | "actions: write"
+  | "administration: write"
   | "checks: read"
   | "checks: write"
   | "contents: read"
@@ -15,7 +16,9 @@ export type TokenPermission =
   | "members: read"
   | "metadata: read"
   | "pull-requests: read"
-  | "pull-requests: write";
+  | "pull-requests: write"
+  | "secrets: write"
+  | "workflows: write";
 
 /**
  * Waits for an API call. Every function in this folder reports failures this way.

@@ -66,6 +66,15 @@ export async function readHead(folder: string): Promise<Head | undefined> {
   return status === undefined ? undefined : { commit: commit.trim(), isChanged: status.trim() !== "" };
 }
 
+/** The default branch of `origin` when it was cloned, else `master` if there is no `main`. */
+export async function guessDefaultBranch(folder: string): Promise<string> {
+  const git = (...args: readonly string[]) => runGit(folder, args).catch(() => undefined);
+  const names =
+    (await git("symbolic-ref", "--short", "refs/remotes/origin/HEAD")) ??
+    (await git("branch", "--format=%(refname:short)", "--list", "main", "master"));
+  return names?.split("\n")[0]?.replace(/^origin\//, "") || "main";
+}
+
 export interface Remote {
   /** `github.com` */
   readonly host: string;

@@ -2,11 +2,13 @@ import { chooseCluster } from "../../cluster/choose-cluster.ts";
 import type { Settings } from "../../cluster/cluster.ts";
 import { readSettings } from "../../cluster/read-settings.ts";
 import { checkSettings } from "../doctor/check-settings.ts";
+import { diffsOnly, showsOnlyDiffs } from "../doctor/check-workflows.ts";
 import { examineApp } from "../doctor/examine-app.ts";
 import { examineRepository, examineSettings } from "../doctor/examine-repository.ts";
 import { examineTalos } from "../doctor/examine-talos.ts";
 import { areas, type Finding, findingsOf, renderFindings, tryCheck } from "../doctor/finding.ts";
 import { type GitHubClients, openGitHub } from "../doctor/open-github.ts";
+import { readWorkflows } from "../doctor/read-workflow.ts";
 import type { CommandCall, ExitCode } from "../io/command.ts";
 import { openRepository, type Repository, settingsPath } from "../io/open-repository.ts";
 
@@ -23,7 +25,13 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   return ok ? 0 : 1;
 }
 
-async function examine(call: CommandCall, repository: Repository, clients: GitHubClients): Promise<readonly Finding[]> {
+/** @param proposed a commit to check in place of the default branch */
+export async function examine(
+  call: CommandCall,
+  repository: Repository,
+  clients: GitHubClients,
+  proposed?: string,
+): Promise<readonly Finding[]> {
   const { signal, output } = call;
   output.progress("checking the App");
   const app = await examineApp(clients, { signal, now: new Date() });
@@ -31,16 +39,20 @@ async function examine(call: CommandCall, repository: Repository, clients: GitHu
   output.progress("checking the settings");
   const path = settingsPath(call, repository.root);
   const local = await examineLocalSettings(repository.files, path, { signal });
-  const remote = github && (await examineSettings(github, { path, local: local.text }, { signal }));
+  const remote = github && (await examineSettings(github, { path, local: local.text, proposed }, { signal }));
   const settings = remote?.settings ?? local.settings;
   output.progress("checking GitHub and the nodes");
+  const setUp =
+    github && remote?.settings && remote.branch
+      ? await examineRepository(github, { settings: remote.settings, branch: remote.branch }, { signal })
+      : await tryCheck("workflow", async () =>
+          showsOnlyDiffs(await readWorkflows(repository.files, call)) ? [diffsOnly] : [],
+        );
   const found = await Promise.all([
     remote?.findings ?? local.findings,
-    github && remote?.settings && remote.branch
-      ? examineRepository(github, { settings: remote.settings, branch: remote.branch }, { signal })
-      : [],
-    app.findings(settings?.bot?.appId),
-    ...(settings ? chooseClusters(call, settings) : []).map((cluster) =>
+    setUp,
+    settings && !settings.bot && !clients.app ? [] : app.findings(settings?.bot?.appId),
+    ...(settings && !setUp.includes(diffsOnly) ? chooseClusters(call, settings) : []).map((cluster) =>
       tryCheck("talosconfig", () => examineTalos(call, cluster, repository)),
     ),
     github ? [] : [githubSkipped(clients)],
@@ -68,6 +80,9 @@ function githubSkipped({ repository }: GitHubClients): Finding {
   const [reason, hint] =
     repository === undefined
       ? ["the repository is unknown", "Pass --repository owner/name. For GitHub Enterprise Server, set GITHUB_API_URL."]
-      : ["there is no token", "Set GITHUB_TOKEN or pass --token-file. To list runners, it needs Administration: read."];
+      : [
+          "there is no token",
+          "Run gh auth login or set GITHUB_TOKEN. To list runners, the token needs Administration: read.",
+        ];
   return findingsOf("workflow").unknown("github_skipped", `GitHub was not checked: ${reason}`, hint);
 }

@@ -5,9 +5,9 @@ import { openRenderContext } from "../../config/open-render-context.ts";
 import { UserError } from "../../errors.ts";
 import { proposeSettings, readProposed } from "../../init/propose-settings.ts";
 import { logText } from "../../report/text/plain-text.ts";
+import { checkCluster, describeFinding, formatFinding } from "../io/check-cluster.ts";
 import type { CommandCall, ExitCode } from "../io/command.ts";
 import { openRepository, settingsPath } from "../io/open-repository.ts";
-import { checkCluster, describeFinding, formatFinding } from "./validate.ts";
 
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { options, output, signal } = call;

@@ -42,7 +42,7 @@ function checkLabels(labels: string, runners: readonly Runner[], complete: boole
   return warning("runner_missing", message, fix + caveat);
 }
 
-function hasLabel({ labels }: Runner, required: string): boolean {
+export function hasLabel({ labels }: Runner, required: string): boolean {
   return labels.some((label) => label.toLowerCase() === required.toLowerCase());
 }
 

@@ -16,6 +16,10 @@ export function* checkSettings({ path, clusters, bot }: Settings): Findings {
   }
 }
 
+export function isSolo({ approvals }: Pick<Cluster, "approvals">): boolean {
+  return approvals.change === "none" && approvals.destroy === "cli";
+}
+
 function* checkApprovals({ name, approvals, environment }: Cluster, hasBot: boolean): Findings {
   const modes = Object.values(approvals);
   if (modes.includes("environment") && environment === undefined) {
@@ -26,7 +30,7 @@ function* checkApprovals({ name, approvals, environment }: Cluster, hasBot: bool
     const fix = "Add `bot: { appId: <App ID> }`, or set `approvals` to `environment`.";
     yield error("comment_without_bot", `${name} needs approval by comment, but the settings have no bot`, fix);
   }
-  if (approvals.change === "none" && approvals.destroy === "cli") {
+  if (isSolo({ approvals })) {
     yield ok("approval_solo", `Changes to ${name} need no second person. Destructive commands run only from the CLI`);
   } else if (approvals.change === "none") {
     const fix = "Set `approvals.change` to `environment` or `comment`.";

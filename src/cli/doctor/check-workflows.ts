@@ -26,13 +26,23 @@ export function checkWorkflows(
   return [ok("workflow_ok", `Set up correctly on ${branch}: ${paths.join(", ")}`), ...problems];
 }
 
+export const diffsOnly = ok(
+  "diffs_only",
+  "The workflows show only diffs. They need no environment, runner or talosconfig",
+);
+
+export function showsOnlyDiffs(workflows: readonly Workflow[]): boolean {
+  const ours = workflows.filter(({ uses }) => uses.some(isOurs));
+  return ours.length > 0 && ours.every(({ isOffline }) => isOffline);
+}
+
 export function workflowPath({ workflow }: BotSettings): string {
   return `.github/workflows/${workflow}`;
 }
 
 function missingWorkflow(bot: BotSettings | undefined, branch: string): Finding {
   if (bot === undefined) {
-    const fix = "Copy one from examples/workflows to .github/workflows.";
+    const fix = "Run talos-chatops setup.";
     return warning("workflow_missing", `No workflow on ${branch} uses talos-chatops`, fix);
   }
   const fix = `Copy ${botExample} there, or set \`bot.workflow\` to another file.`;

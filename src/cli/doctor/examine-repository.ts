@@ -7,13 +7,12 @@ import { findTeam, findUserId } from "../../adapters/github/people.ts";
 import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
 import type { Settings } from "../../cluster/cluster.ts";
 import { readSettings } from "../../cluster/read-settings.ts";
-import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { checkEnvironment } from "./check-environment.ts";
 import { checkForkApproval, checkRunners } from "./check-runners.ts";
-import { checkBranchSettings, checkPeople, checkSettings, type NamedPeople } from "./check-settings.ts";
-import { checkDefaults, checkWorkflows, workflowPath } from "./check-workflows.ts";
+import { checkBranchSettings, checkPeople, checkSettings, isSolo, type NamedPeople } from "./check-settings.ts";
+import { checkDefaults, checkWorkflows, diffsOnly, showsOnlyDiffs, workflowPath } from "./check-workflows.ts";
 import { type Finding, tryCheck } from "./finding.ts";
-import { isOurs, readWorkflow, type Workflow } from "./read-workflow.ts";
+import { isOurs, isSelfHosted, readWorkflows, type Workflow } from "./read-workflow.ts";
 
 interface Options {
   readonly signal: AbortSignal;
@@ -28,18 +27,18 @@ export interface RemoteSettings {
 /** The bot and the action use the settings of the default branch. */
 export async function examineSettings(
   github: GitHub,
-  { path, local }: { readonly path: string; readonly local: string | undefined },
+  { path, local, proposed }: { readonly path: string } & Readonly<Record<"local" | "proposed", string | undefined>>,
   { signal }: Options,
 ): Promise<RemoteSettings> {
   let branch: DefaultBranch | undefined;
   let settings: Settings | undefined;
   const findings = await tryCheck("settings", async () => {
-    branch = await readDefaultBranch(github, { signal });
+    branch = { ...(await readDefaultBranch(github, { signal })), ...(proposed && { sha: proposed }) };
     const files = openRepositoryFiles(github, branch.sha);
     settings = await readSettings(files, { path, signal });
     const text = (await files.read(path, { signal })) ?? "";
     return [
-      ...checkBranchSettings(local, text, branch.name),
+      ...(proposed ? [] : checkBranchSettings(local, text, branch.name)),
       ...checkSettings(settings),
       ...checkPeople(await findPeople(github, settings, { signal })),
     ];
@@ -75,11 +74,12 @@ export async function examineRepository(
     workflows = await readWorkflows(files, { signal });
     return checkWorkflows(workflows, settings.bot, branch.name);
   });
+  if (showsOnlyDiffs(workflows)) return [...workflowFindings, diffsOnly];
   const found = await Promise.all([
     tryCheck("workflow", async () => checkDefaults(await readWorkflowPermissions(github, { signal }))),
     ...settings.clusters.map((cluster) =>
       tryCheck("environment", async () => {
-        if (cluster.environment === undefined) return [];
+        if (cluster.environment === undefined || isSolo(cluster)) return [];
         const lookup = await readEnvironmentRules(github, cluster.environment, { signal });
         const facts = { lookup, isPrivate: !branch.isPublic, defaultBranch: branch.name };
         return checkEnvironment(cluster, cluster.environment, facts);
@@ -95,18 +95,8 @@ export async function examineRepository(
   return [...workflowFindings, ...found.flat()];
 }
 
-async function readWorkflows(files: RepositoryFiles, { signal }: Options): Promise<readonly Workflow[]> {
-  const paths = (await files.list(".github/workflows", { signal })).filter((path) => /\.ya?ml$/.test(path));
-  const texts = await Promise.all(paths.map(async (path) => ({ path, text: await files.read(path, { signal }) })));
-  return texts.flatMap(({ path, text }) => readWorkflow(path, text ?? "") ?? []);
-}
-
 /** With a bot, only the workflow that it starts counts. */
 function requiredLabels(workflows: readonly Workflow[], { bot }: Settings): readonly (readonly string[])[] {
   const relevant = bot ? workflows.filter(({ path }) => path === workflowPath(bot)) : workflows;
   return relevant.filter(({ uses }) => uses.some(isOurs)).flatMap(({ labels }) => labels.filter(isSelfHosted));
-}
-
-function isSelfHosted(labels: readonly string[]): boolean {
-  return !labels.some((label) => /^(ubuntu|windows|macos)-/.test(label));
 }

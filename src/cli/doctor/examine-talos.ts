@@ -17,19 +17,23 @@ export async function examineTalos(call: CommandCall, cluster: Cluster, reposito
   try {
     const credential = checkCredential(cluster, talos.context, talos.nodes.access);
     if (call.options.flag("offline")) return credential;
-    return [...credential, ...(await tryCheck("talosconfig", () => probeNodes(call, cluster, repository, talos)))];
+    return [...credential, ...(await tryCheck("talosconfig", () => examineNodes(call, cluster, repository, talos)))];
   } finally {
     talos.close();
   }
 }
 
-async function probeNodes(call: CommandCall, cluster: Cluster, repository: Repository, talos: TalosConnection) {
+async function examineNodes(call: CommandCall, cluster: Cluster, repository: Repository, talos: TalosConnection) {
   const identified = await identifyNodes(cluster, await openContext(call, cluster, repository));
   const nodes = identified.flatMap((node) => ("error" in node ? [] : [node]));
+  return checkReachability(cluster, await probeNodes(talos, nodes, call));
+}
+
+export async function probeNodes(talos: TalosConnection, nodes: readonly Node[], call: CommandCall) {
   const signal = AbortSignal.any([call.signal, AbortSignal.timeout(nodeMs)]);
   const answers = await Promise.all(nodes.map((node) => probe(talos, node, signal)));
   call.signal.throwIfAborted();
-  return checkReachability(cluster, answers);
+  return answers;
 }
 
 async function probe(talos: TalosConnection, node: Node, signal: AbortSignal): Promise<ProbeResult> {

@@ -1,6 +1,8 @@
 /** The GitHub clients that the user's token and the App's key allow. */
+import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
+import { promisify } from "node:util";
 import { readAppCredentials } from "../../adapters/github/app-credentials.ts";
 import { connectApp } from "../../adapters/github/connect-app.ts";
 import { connectGitHub, type GitHub } from "../../adapters/github/connect-github.ts";
@@ -26,7 +28,7 @@ export async function openGitHub(call: CommandCall, root: string): Promise<GitHu
   const { repository, apiUrl } = await findRepository(call, root);
   const log = { warn: (message: string) => output.say(`note: ${message}`) };
   const connection = { apiUrl, repository: repository ?? "", log, paced: false };
-  const token = await readToken(call);
+  const token = (await readToken(call)) ?? (repository && (await readGhToken(call, apiUrl)));
   const { APP_ID, PRIVATE_KEY, PRIVATE_KEY_PATH } = environment;
   const credentials = await readAppCredentials({ APP_ID, PRIVATE_KEY, PRIVATE_KEY_PATH });
   return {
@@ -75,4 +77,11 @@ async function readToken({ options, environment, directory }: CommandCall): Prom
     code: "input_invalid",
     hint: "Put only the token in the file, and make the file readable only by you.",
   });
+}
+
+/** Undefined if the GitHub CLI is missing, or isn't logged in to the API's host. */
+async function readGhToken({ environment: env, signal }: CommandCall, apiUrl: string): Promise<string | undefined> {
+  const args = ["auth", "token", "--hostname", new URL(apiUrl).hostname.replace(/^api\./, "")];
+  const result = await promisify(execFile)("gh", args, { env, signal, timeout: 60_000 }).catch(() => undefined);
+  return result?.stdout.trim() || undefined;
 }

@@ -1,8 +1,12 @@
 /** The parts of a workflow file that `doctor` checks. Expressions aren't evaluated. */
 import { parseDocument } from "yaml";
+import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 
 export interface Workflow {
   readonly path: string;
+  readonly text: string;
+  /** It only runs talos-chatops, on hosted runners and without secrets, so it can't reach a node. */
+  readonly isOffline: boolean;
   readonly triggers: readonly string[];
   readonly dispatchInputs: readonly string[];
   readonly runName: string;
@@ -15,6 +19,15 @@ export interface Workflow {
   readonly missingPermissions: readonly string[];
 }
 
+export async function readWorkflows(
+  files: RepositoryFiles,
+  { signal }: { readonly signal: AbortSignal },
+): Promise<readonly Workflow[]> {
+  const paths = (await files.list(".github/workflows", { signal })).filter((path) => /\.ya?ml$/.test(path));
+  const texts = await Promise.all(paths.map(async (path) => ({ path, text: await files.read(path, { signal }) })));
+  return texts.flatMap(({ path, text }) => readWorkflow(path, text ?? "") ?? []);
+}
+
 /** @returns undefined if the file isn't a valid workflow */
 export function readWorkflow(path: string, text: string): Workflow | undefined {
   const document = parseDocument(text, { prettyErrors: false, logLevel: "silent" });
@@ -25,6 +38,8 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
   const on = root["on"];
   return {
     path,
+    text,
+    isOffline: jobs.every(isOffline),
     triggers: typeof on === "string" ? [on] : Array.isArray(on) ? on.map(String) : Object.keys(toMap(on)),
     dispatchInputs: Object.keys(toMap(toMap(toMap(on)["workflow_dispatch"])["inputs"])),
     runName: textOf(root["run-name"]),
@@ -73,6 +88,15 @@ function labelsOf(job: Fields): readonly (readonly string[])[] {
   return [inputs["runner"] ?? defaultRunner, inputs["operate-runner"] || []]
     .map(labelList)
     .filter(({ length }) => length > 0);
+}
+
+export function isSelfHosted(labels: readonly string[]): boolean {
+  return !labels.some((label) => /^(ubuntu|windows|macos)-/.test(label));
+}
+
+function isOffline(job: Fields): boolean {
+  const isAlone = Array.isArray(job["steps"]) && job["steps"].length === 1;
+  return isAlone && !isSelfHosted(labelsOf(job).flat()) && !/secrets\.|talosconfig/i.test(JSON.stringify(job));
 }
 
 /** Empty if the labels come from an expression. */

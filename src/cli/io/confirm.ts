@@ -18,10 +18,15 @@ export async function confirm(call: CommandCall, { name }: Question): Promise<vo
   }
   const answer = await ask(call, `Type ${name ?? "yes"} to continue: `);
   const isYes = name === undefined ? /^y(es)?$/i.test(answer.trim()) : answer.trim() === name;
-  if (!isYes) throw new UserError("Nothing was changed: it was not confirmed", { code: "confirmation_missing" });
+  if (!isYes) throw notConfirmed();
 }
 
-function ask({ stdin, signal, output }: CommandCall, question: string): Promise<string> {
+function notConfirmed(): UserError {
+  return new UserError("Nothing was changed: it was not confirmed", { code: "confirmation_missing" });
+}
+
+/** @throws UserError `confirmation_missing` if the input ends without an answer */
+export function ask({ stdin, signal, output }: CommandCall, question: string): Promise<string> {
   output.draw([question]);
   return new Promise((resolve, reject) => {
     // With `terminal: true`, readline would intercept Ctrl-C.
@@ -41,6 +46,6 @@ function ask({ stdin, signal, output }: CommandCall, question: string): Promise<
     };
     signal.addEventListener("abort", interrupted, { once: true });
     lines.once("line", (line) => end(() => resolve(line)));
-    lines.once("close", () => resolve(""));
+    lines.once("close", () => reject(notConfirmed()));
   });
 }

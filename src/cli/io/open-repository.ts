@@ -46,7 +46,7 @@ export function findRoot(directory: string): string {
   return findUpward(directory, defaultSettingsPath) ?? findUpward(directory, ".git") ?? directory;
 }
 
-function findUpward(directory: string, path: string): string | undefined {
+export function findUpward(directory: string, path: string): string | undefined {
   for (let folder = directory; ; folder = dirname(folder)) {
     if (existsSync(join(folder, path))) return folder;
     if (folder === dirname(folder)) return undefined;

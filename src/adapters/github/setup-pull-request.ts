@@ -1,0 +1,73 @@
+/** The pull request with the files that `setup` writes. No local branch or file is touched. */
+import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { awaitApi } from "./github-error.ts";
+
+export interface SetupBranch {
+  readonly name: string;
+  readonly sha: string;
+  /** The URL of its open pull request. The default branch has none. */
+  readonly pullRequest?: string;
+}
+
+export interface ProposedFiles {
+  readonly title: string;
+  readonly body: string;
+  /** A file without text is deleted. */
+  readonly files: readonly { readonly path: string; readonly text: string | undefined }[];
+}
+
+const branchPrefix = "talos-chatops/setup-";
+
+/** Only the user's own pull request counts, because `setup` trusts its settings. */
+export async function findSetupBranch(
+  github: GitHub,
+  login: string,
+  options: CallOptions,
+): Promise<SetupBranch | undefined> {
+  const { rest, repo, paginate } = await openApi(github, options);
+  const call = paginate(rest.pulls.list, { ...repo, state: "open", per_page: 100 });
+  const pull = (await awaitApi(call, "list the pull requests", "pull-requests: read")).find(
+    ({ head, base, user }) =>
+      head.ref.startsWith(branchPrefix) && head.repo?.id === base.repo.id && user?.login === login,
+  );
+  return pull && { name: pull.head.ref, sha: pull.head.sha, pullRequest: pull.html_url };
+}
+
+/** Adds a commit to the open pull request, or opens one. */
+export async function proposeFiles(github: GitHub, base: SetupBranch, proposal: ProposedFiles, options: CallOptions) {
+  const { rest, repo } = await openApi(github, options);
+  const sha = await awaitApi(commitFiles(github, base.sha, proposal, options), "commit the files", "workflows: write");
+  if (base.pullRequest !== undefined) {
+    await awaitApi(
+      rest.git.updateRef({ ...repo, ref: `heads/${base.name}`, sha }),
+      "push the commit",
+      "workflows: write",
+    );
+    return;
+  }
+  // The branch of an earlier pull request may still exist.
+  const head = `${branchPrefix}${sha.slice(0, 7)}`;
+  await awaitApi(
+    rest.git.createRef({ ...repo, ref: `refs/heads/${head}`, sha }),
+    "push the commit",
+    "workflows: write",
+  );
+  const call = rest.pulls.create({ ...repo, head, base: base.name, title: proposal.title, body: proposal.body });
+  await awaitApi(call, `open a pull request for ${head}`, "pull-requests: write");
+}
+
+async function commitFiles(github: GitHub, parent: string, { title, files }: ProposedFiles, options: CallOptions) {
+  const { rest, repo } = await openApi(github, options);
+  const { data: base } = await rest.git.getCommit({ ...repo, commit_sha: parent });
+  const { data: tree } = await rest.git.createTree({
+    ...repo,
+    base_tree: base.tree.sha,
+    tree: files.map(({ path, text }) => ({
+      path,
+      mode: "100644",
+      type: "blob",
+      ...(text === undefined ? { sha: null } : { content: text }),
+    })),
+  });
+  return (await rest.git.createCommit({ ...repo, message: title, tree: tree.sha, parents: [parent] })).data.sha;
+}

@@ -1,0 +1,118 @@
+/** Compares the repository with what the chosen mode needs, asks once, then changes what is out of date. */
+import { findSetupBranch } from "../../adapters/github/setup-pull-request.ts";
+import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.ts";
+import { UserError } from "../../errors.ts";
+import { withSettings } from "../../init/propose-settings.ts";
+import { logLine, paint, wrapText } from "../../report/text/terminal.ts";
+import { renderFindings } from "../doctor/finding.ts";
+import type { CommandCall, ExitCode } from "../io/command.ts";
+import { confirm } from "../io/confirm.ts";
+import { openRepository } from "../io/open-repository.ts";
+import { chooseMode, chooseRunner, currentMode, currentRunner } from "../setup/choose.ts";
+import { findAction } from "../setup/find-action.ts";
+import { planFiles } from "../setup/plan-files.ts";
+import { planRepository } from "../setup/plan-repository.ts";
+import { planSecrets } from "../setup/plan-secrets.ts";
+import { applyMode, findLayout } from "../setup/plan-settings.ts";
+import { planWorkflows } from "../setup/plan-workflows.ts";
+import { readSetupState, type SetupState } from "../setup/setup-state.ts";
+import type { SetupStep } from "../setup/setup-step.ts";
+import { examine } from "./doctor.ts";
+
+export async function run(call: CommandCall): Promise<ExitCode> {
+  try {
+    const state = await readSetupState(call);
+    const steps = await planSetup(call, state);
+    const changes = steps.filter(({ apply }) => apply);
+    call.output.say(formatSteps(call, "setup will:", changes) || "setup has nothing to change.\n");
+    if (call.options.flag("dryRun")) return report(call, steps, {});
+    if (changes.length > 0 && !call.options.flag("yes")) await confirm(call, {});
+    await applySteps(call, changes);
+    return await checkSetup(call, state, steps);
+  } catch (error) {
+    throw withUserTokenHint(error);
+  }
+}
+
+async function planSetup(call: CommandCall, state: SetupState): Promise<readonly SetupStep[]> {
+  const action = await findAction(call, state);
+  const layout = await findLayout(call, state);
+  const modeBefore = currentMode(state, layout.clusters);
+  const mode = await chooseMode(call, modeBefore);
+  const runner = mode === "diff" ? "" : await chooseRunner(call, currentRunner(state));
+  const text = mode === modeBefore ? layout.text : applyMode(layout, mode);
+  const settings = await readSettings(withSettings(text, state.local.files));
+  const workflows = await planWorkflows(call, state, { mode, settings, action, runner, paths: layout.paths });
+  const steps = [
+    ...(mode === "diff" ? [] : await planRepository(call, state, settings, runner)),
+    ...(mode === "diff" ? [] : await planSecrets(call, state, settings.clusters)),
+    // Last, so that no workflow exists before its protection.
+    ...(await planFiles(call, state, new Map([[defaultSettingsPath, text], ...workflows]))),
+  ];
+  call.output.say(
+    `\nRepository  ${describeRepository(state)}\nMode        ${mode}\nAction      ${action.owner}/talos-chatops@${action.ref}\n`,
+  );
+  return steps;
+}
+
+function describeRepository({ clients: { repository }, remote }: SetupState): string {
+  if (repository === undefined) return "unknown; to let setup change GitHub, pass --repository";
+  return remote
+    ? `${repository}, as ${remote.login}`
+    : `${repository}; to let setup change GitHub, run gh auth login or set GITHUB_TOKEN`;
+}
+
+async function applySteps(call: CommandCall, steps: readonly SetupStep[]): Promise<void> {
+  for (const [index, { title, apply }] of steps.entries()) {
+    try {
+      await apply?.();
+      call.output.say(`done: ${logLine(title)}`);
+    } catch (error) {
+      const rest = steps.slice(index).map(({ title, manual }) => ({ title, manual }));
+      call.output.say(formatSteps(call, "Not done. Run setup again, or do it by hand:", rest));
+      throw error;
+    }
+  }
+}
+
+/** Runs `doctor` as if the pull request were merged. */
+async function checkSetup(
+  call: CommandCall,
+  { remote, clients }: SetupState,
+  steps: readonly SetupStep[],
+): Promise<ExitCode> {
+  const { output } = call;
+  const proposed = remote && (await findSetupBranch(remote.github, remote.login, call));
+  const findings = await examine(call, await openRepository(call), clients, proposed?.sha);
+  if (!output.json)
+    output.write(`\n${renderFindings(proposed ? "doctor, after the merge" : "doctor", findings, output.terminal)}\n`);
+  const merge = proposed ? [{ title: "Review and merge the pull request", manual: `${proposed.pullRequest}` }] : [];
+  report(call, [...steps, ...merge], { pullRequest: proposed?.pullRequest, findings });
+  return findings.some(({ severity }) => severity === "error") ? 1 : 0;
+}
+
+function report(call: CommandCall, steps: readonly SetupStep[], result: object): 0 {
+  const { changes = [], todo = [] } = Object.groupBy(steps, ({ apply }) => (apply ? "changes" : "todo"));
+  if (call.output.json) call.output.writeJson({ version: 1, kind: "setup", changes, todo, ...result });
+  else call.output.write(formatSteps(call, "Left for you:", todo));
+  return 0;
+}
+
+function formatSteps({ output: { terminal } }: CommandCall, heading: string, steps: readonly SetupStep[]): string {
+  const indent = "     ";
+  const lines = steps.flatMap(({ title, details = [], manual, apply }, index) => [
+    `${String(index + 1).padStart(3)}. ${logLine(title)}`,
+    ...(apply ? details : [...details, manual]).map((line) => `${indent}${logLine(line)}`),
+  ]);
+  return steps.length === 0
+    ? ""
+    : `${paint(heading, "bold", terminal)}\n${wrapText(lines.join("\n"), terminal.width, indent)}\n`;
+}
+
+/** The adapter's hints are about a workflow's token. */
+function withUserTokenHint(error: unknown): unknown {
+  if (!(error instanceof UserError) || !/permissions:|github-token|run's log/.test(error.hint ?? "")) return error;
+  const hint =
+    "Use a repository admin's token with the scopes repo and workflow. With gh, run gh auth refresh -s workflow.";
+  return new UserError(error.message, { code: error.code, hint, cause: error.cause });
+}

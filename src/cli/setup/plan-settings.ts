@@ -1,0 +1,78 @@
+import { posix } from "node:path";
+import { parseDocument } from "yaml";
+import type { Cluster } from "../../cluster/cluster.ts";
+import { defaultSettingsPath } from "../../cluster/read-settings.ts";
+import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import { openRenderContext } from "../../config/open-render-context.ts";
+import { UserError } from "../../errors.ts";
+import { proposeSettings, readProposed } from "../../init/propose-settings.ts";
+import { checkCluster, describeFinding, formatFinding } from "../io/check-cluster.ts";
+import type { CommandCall } from "../io/command.ts";
+import type { Mode } from "./choose.ts";
+import type { SetupState } from "./setup-state.ts";
+
+export interface Layout {
+  /** Of the settings file. */
+  readonly text: string;
+  readonly clusters: readonly Cluster[];
+  /** Patterns for a workflow's `paths`. They cover every file that rendering looks for. */
+  readonly paths: readonly string[];
+}
+
+/** Uses the settings on GitHub, else the local ones, else new ones. Shows whether each node renders. */
+export async function findLayout(call: CommandCall, { files, local }: SetupState): Promise<Layout> {
+  const { output, signal } = call;
+  const existing = (await files.read(defaultSettingsPath, call)) ?? (await local.files.read(defaultSettingsPath, call));
+  const text = existing ?? (await proposeSettings(await openRenderContext(local.files, { signal })));
+  const clusters = await readProposed(text, local.files);
+  const used = new Set<string>();
+  for (const cluster of clusters) {
+    const finding = await checkCluster(call, cluster, { ...local, files: recordReads(local.files, used) });
+    output.say(formatFinding(finding, output.color.stderr).trimEnd());
+    if (existing === undefined && !describeFinding(finding).nodes.every(({ ok }) => ok)) {
+      throw new UserError("Nothing was changed: the detected settings are incomplete", {
+        code: "layout_unknown",
+        hint: `Run talos-chatops init and complete ${defaultSettingsPath}. Then run setup again.`,
+      });
+    }
+  }
+  return { text, clusters, paths: [...toPatterns([...used].sort()), defaultSettingsPath] };
+}
+
+function recordReads(files: RepositoryFiles, used: Set<string>): RepositoryFiles {
+  return {
+    ...files,
+    read(path, options) {
+      used.add(path);
+      return files.read(path, options);
+    },
+  };
+}
+
+/** Whole folders, so that the file of a new node counts too. */
+function toPatterns(paths: readonly string[]): ReadonlySet<string> {
+  const folders = paths.map(posix.dirname).toSorted((a, b) => a.length - b.length);
+  return new Set(
+    paths.map((path) => {
+      const folder = folders.find((name) => path.startsWith(`${name}/`));
+      if (folder !== undefined) return `${folder}/**`;
+      return path.startsWith(".") ? path : `*${posix.extname(path)}`;
+    }),
+  );
+}
+
+/** Changes only `approvals` and `environment`, and keeps comments. */
+export function applyMode({ text, clusters }: Layout, mode: Mode): string {
+  const document = parseDocument(text);
+  const format = () => document.toString({ lineWidth: 0, nullStr: "" });
+  const before = format();
+  for (const { name, approvals, environment } of clusters) {
+    const set = (key: string, value: unknown) =>
+      document.setIn(["clusters", name, key], document.createNode(value, { flow: true }));
+    if (mode === "solo") set("approvals", { change: "none", destroy: "cli" });
+    if (mode === "approval" && approvals.change === "none")
+      set("approvals", { change: "environment", destroy: "environment" });
+    if (mode === "approval" && approvals.change !== "comment" && !environment) set("environment", `talos-${name}`);
+  }
+  return format() === before ? text : format();
+}

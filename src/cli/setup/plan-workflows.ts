@@ -1,0 +1,90 @@
+/** The workflows that `setup` writes are those in examples/workflows, filled in for one repository. */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { stringify } from "yaml";
+import type { Settings } from "../../cluster/cluster.ts";
+import { UserError } from "../../errors.ts";
+import { logLine } from "../../report/text/terminal.ts";
+import { readWorkflow, type Workflow } from "../doctor/read-workflow.ts";
+import type { CommandCall } from "../io/command.ts";
+import type { Mode } from "./choose.ts";
+import { type ActionSource, packageRoot } from "./find-action.ts";
+import type { SetupState } from "./setup-state.ts";
+
+export interface WorkflowValues {
+  readonly mode: Mode;
+  readonly settings: Settings;
+  readonly action: ActionSource;
+  readonly runner: string;
+  readonly paths: readonly string[];
+}
+
+const marker =
+  "# Written by talos-chatops setup. If you edit this file, remove this line: setup then updates only its pins.";
+
+/** @returns the desired text of each workflow, or undefined for one that the mode no longer needs */
+export async function planWorkflows(
+  { output }: CommandCall,
+  state: SetupState,
+  values: WorkflowValues,
+): Promise<ReadonlyMap<string, string | undefined>> {
+  const { written = [], edited = [] } = Object.groupBy(state.workflows, ({ text }) =>
+    text.includes(marker) ? "written" : "edited",
+  );
+  const desired = new Map<string, string | undefined>(written.map(({ path }) => [path, undefined]));
+  for (const { path, text } of edited) desired.set(path, pin(text, values.action));
+  for (const [example, name] of Object.entries(chooseExamples(values))) {
+    const path = `.github/workflows/${name}`;
+    const text = await readFile(join(packageRoot, "examples/workflows", `${example}.yaml`), "utf8");
+    const purpose = purposeOf(readWorkflow(path, text));
+    const own = edited.find((workflow) => purposeOf(workflow) === purpose);
+    // Two workflows with one purpose would answer everything twice.
+    if (own !== undefined && !(own.isOffline && values.mode !== "diff")) continue;
+    if (own !== undefined) desired.set(own.path, undefined);
+    const isReplaced = desired.has(path) && desired.get(path) === undefined;
+    if (!isReplaced && (await state.files.read(path)) !== undefined) {
+      throw new UserError(`Cannot write ${path}: another workflow has that name`, {
+        code: "input_invalid",
+        hint: "Rename that file.",
+      });
+    }
+    desired.set(path, `${marker}\n${fillIn(text, state.defaultBranch, values)}`);
+  }
+  for (const { path } of edited.filter(({ path }) => desired.get(path)?.includes(marker) === false)) {
+    output.say(`note: setup updates only the pins in ${logLine(path)}. To have it replaced, delete it.`);
+  }
+  return desired;
+}
+
+/** Example → file name in the repository. */
+function chooseExamples({ mode, settings: { bot } }: WorkflowValues): Readonly<Record<string, string>> {
+  if (mode === "diff") return { "diff-only": "talos-diff.yaml" };
+  return {
+    "config-diff": "talos-diff.yaml",
+    ...(bot ? { bot: bot.workflow } : { chatops: "talos-chatops.yaml" }),
+    drift: "talos-drift.yaml",
+  };
+}
+
+function purposeOf(workflow: Workflow | undefined): string | undefined {
+  return ["pull_request", "push", "schedule"].find((trigger) => workflow?.triggers.includes(trigger));
+}
+
+function fillIn(text: string, branch: string, { action, runner, paths }: WorkflowValues): string {
+  const list = (items: readonly string[]) => `[${items.map((item) => JSON.stringify(item)).join(", ")}]`;
+  return pin(text, action)
+    .replace(/(?<=(?:runs-on|runner): )talos\b/g, stringify(runner).trim())
+    .replace(/(?<=branches: )\[.*\]/g, () => list([branch]))
+    .replace(/(?<=paths: )\[.*\]/g, () => list(paths));
+}
+
+/** A comment after an old pin names the old version, so it goes too. */
+function pin(text: string, { owner, ref }: ActionSource): string {
+  return text.replace(
+    /(?<=uses: ["']?)[\w-]+(\/talos-chatops(?:\/[^@\s]+)?)@[\w./-]+(["']?)(?: +#.*)?/g,
+    (old, path, quote) => {
+      const pinned = `${owner}${path}@${ref}${quote}`;
+      return old.startsWith(pinned) ? old : pinned;
+    },
+  );
+}

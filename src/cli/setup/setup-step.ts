@@ -1,0 +1,11 @@
+/** Something that is out of date. */
+export interface SetupStep {
+  /** An instruction, such as "Create the label talos-drift". */
+  readonly title: string;
+  /** What you should know before you confirm. */
+  readonly details?: readonly string[];
+  /** How to do it by hand. */
+  readonly manual: string;
+  /** Undefined if only you can do it. */
+  readonly apply?: (() => Promise<unknown>) | undefined;
+}

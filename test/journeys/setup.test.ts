@@ -1,0 +1,105 @@
+/** From a repository without workflows to a plan comment, with nothing but what `setup` wrote. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { commentEvent, type EventPayload, pullRequestEvent } from "../../simulators/github/event-payloads.ts";
+import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
+import { defaultInputs, storeEnvironment } from "../support/action-scene.ts";
+import { calls, drifted, main, openPull, post, type Scene, settings, shows, start } from "../support/drive-action.ts";
+import { runCli } from "../support/run-cli.ts";
+import { cloneForSetup, textsOf } from "../support/setup-scene.ts";
+
+async function trigger({ world, repository, from }: Scene, name: string, event: EventPayload, environment = {}) {
+  const path = `.github/workflows/${name}.yaml`;
+  const called = readFileSync(".github/workflows/talos-chatops.yaml", "utf8");
+  const workflow = { path, called, text: textsOf(repository)[path] ?? "", secrets: repository.secrets };
+  const action = { main, post, defaults: defaultInputs() };
+  const jobs = await runWorkflow(workflow, event, { ...from, world, actor: from.sender, action, environment });
+  return jobs.map(({ job, state }) => `${job} ${state}`);
+}
+
+async function changeConfig(scene: Scene, environment = {}) {
+  const issue = openPull(scene);
+  const jobs = await trigger(
+    scene,
+    "talos-diff",
+    pullRequestEvent(scene.from, { issue, action: "opened" }),
+    environment,
+  );
+  return { issue, jobs, comment: issue.comments[0]?.body };
+}
+
+test("with approval: the live diff, a command that waits for its reviewer; then alone", async () => {
+  const scene = await start({ drift: drifted, speed: 40 });
+  const { world, repository, cluster } = scene;
+  world.addUser("bob");
+  const { root, environment, write, merge, setup } = await cloneForSetup(scene);
+  await write(".talos/config", cluster.talosconfig);
+  const args = "setup --mode approval --reviewers alice,bob --action tools/talos-chatops@main --yes".split(" ");
+  const run = await runCli(args, {
+    directory: root,
+    environment: { ...environment, ...storeEnvironment, PATH: process.env["PATH"] ?? "" },
+  });
+  expect(run).toMatchObject({ code: 0, stdout: expect.stringContaining("doctor, after the merge: no errors") });
+  const [, key = ""] = /key: (\S+)/.exec(repository.secrets["TALOSCONFIG"] ?? "") ?? [];
+  expect(cluster.talosconfig).not.toContain(key);
+  const shown = JSON.stringify([run, scene.server.requests]);
+  expect([key, ...scene.secrets].filter((secret) => shown.includes(secret))).toEqual([]);
+  expect(repository.forkApproval).toBe("all_external_contributors");
+  expect(repository.environments.get("talos-main")).toMatchObject({
+    preventsSelfReview: true,
+    allowedBranches: ["main"],
+  });
+  merge();
+
+  const { issue, jobs, comment } = await changeConfig(scene);
+  expect(jobs).toEqual(["live done", "offline skipped", "watch done"]);
+  expect(comment).toMatch(shows("mtu", 1500, 1400));
+
+  // A command must be newer than the commit that it refers to.
+  for (const push of repository.activity) Object.assign(push, { timestamp: "2020-01-01T00:00:00Z" });
+  const say = (body: string) =>
+    trigger(
+      scene,
+      "talos-chatops",
+      commentEvent(scene.from, { issue, comment: world.comment(issue, { author: "alice", body }) }),
+    );
+  expect(await say("/talos apply talos-m02")).toEqual(["plan done", "operate waiting", "watch done"]);
+
+  await setup("--mode solo --yes");
+  merge();
+  world.setRole(repository, "alice", "admin");
+  expect(await say("/talos apply talos-m02")).toContain("operate done");
+  expect(await say("/talos reset talos-m02 --confirm talos-m02")).toContain("operate skipped");
+  expect(issue.comments.at(-1)?.body).toContain("only from the CLI");
+});
+
+test("diffs only: setup finds the layout, and needs no secret", async () => {
+  const scene = await start();
+  scene.world.push(scene.repository, "main", { [settings]: null });
+  const { setup, merge } = await cloneForSetup(scene);
+  expect(await setup("--yes", storeEnvironment)).toContain("doctor, after the merge: no errors\n");
+  expect(Object.keys(merge()).filter((path) => path.startsWith(".github"))).toEqual([
+    settings,
+    ".github/workflows/talos-diff.yaml",
+  ]);
+  expect(scene.repository.secrets).toEqual({});
+  expect((await changeConfig(scene)).comment).toMatch(shows("mtu", 9000, 1400));
+});
+
+test("diffs only: one copied file is enough in a large repository, and reaches no node", async () => {
+  const scene = await start();
+  const { root, write } = await cloneForSetup(scene);
+  await write("talosconfig", scene.cluster.talosconfig);
+  scene.world.push(scene.repository, "main", {
+    ...Object.fromEntries(Array.from({ length: 250 }, (_, app) => [`kubernetes/apps/${app}.yaml`, `app: ${app}`])),
+    [settings]: null,
+    ".github/workflows/talos-diff.yaml": readFileSync("examples/workflows/diff-only.yaml", "utf8"),
+  });
+  const { jobs, comment } = await changeConfig(scene, { TALOSCONFIG: join(root, "talosconfig") });
+  expect(jobs).toEqual(["diff done"]);
+  expect(comment).toMatch(shows("mtu", 9000, 1400));
+  expect(comment).toContain("detected layout");
+  expect(calls(scene)).toBe(0);
+  expect(scene.server.requests.length).toBeLessThan(50);
+});

@@ -1,0 +1,76 @@
+/** A user's clone of a repository on the simulated GitHub, and `setup` in this process. */
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import { PassThrough, Writable } from "node:stream";
+import type { Repository, TokenPermissions } from "../../simulators/github/state.ts";
+import { writeFileAtomically } from "../../src/adapters/workspace/write-file.ts";
+import { run } from "../../src/cli/commands/setup.ts";
+import { createOutput } from "../../src/cli/io/output.ts";
+import { readCommandLine } from "../../src/cli/program.ts";
+import { calm, type TestGitHub } from "./github.ts";
+import { temporaryFolder } from "./temporary-folder.ts";
+
+export const adminPermissions: TokenPermissions = Object.fromEntries(
+  ["actions", "administration", "contents", "issues", "metadata", "pull_requests", "secrets", "workflows"].map(
+    (name) => [name, "write"],
+  ),
+);
+
+export function textsOf({ objects, branches }: Repository): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(objects.files(branches.get("main") ?? "")).map(([path, { content }]) => [path, String(content)]),
+  );
+}
+
+export async function cloneForSetup({ world, server, repository }: TestGitHub) {
+  const root = await temporaryFolder();
+  const write = (path: string, text: string) =>
+    writeFileAtomically(join(root, path), text, { replace: true, mode: 0o755 });
+  await Promise.all(Object.entries(textsOf(repository)).map(([path, text]) => write(path, text)));
+  execFileSync("git", ["init", "-q", root]);
+  execFileSync("git", ["-C", root, "remote", "add", "origin", `git@github.com:acme/${repository.name}.git`]);
+  const action = world.addRepository("tools/talos-chatops");
+  const token = (permissions = adminPermissions) =>
+    world.addToken({ actor: world.addUser("alice"), permissions, repositories: [repository] }).value;
+  const environment = { GITHUB_API_URL: server.url, GITHUB_TOKEN: token(), HOME: root, PATH: join(root, "bin") };
+  const setup = (line: string, variables: Readonly<Record<string, string>> = {}, answers?: readonly string[]) =>
+    runSetup(
+      `setup --action tools/talos-chatops@${action.branches.get("main")} ${line}`,
+      root,
+      { ...environment, ...variables },
+      answers,
+    );
+  const merge = () => {
+    for (const issue of repository.issues.values()) {
+      if (issue.state === "open" && issue.title === "Set up talos-chatops") world.mergePullRequest(issue, "alice");
+    }
+    return textsOf(repository);
+  };
+  const writes = () => server.requests.filter(({ method, path }) => method !== "GET" && path !== "/graphql");
+  return { root, action, environment, write, token, setup, merge, writes };
+}
+
+/** With answers, it runs on a terminal. */
+async function runSetup(
+  line: string,
+  directory: string,
+  environment: Record<string, string>,
+  answers?: readonly string[],
+) {
+  const invocation = readCommandLine(line.trim().split(" "), 100);
+  if (invocation.kind !== "run") throw new Error(invocation.text);
+  const isTTY = answers !== undefined;
+  const left = [...(answers ?? [])];
+  // setup only reads lines from it
+  const stdin = Object.assign(new PassThrough(), { isTTY }) as unknown as NodeJS.ReadStream;
+  let text = "";
+  const write = (chunk: Buffer, _: string, done: () => void) => {
+    text += chunk;
+    if (String(chunk).endsWith(": ")) stdin.push(left.length > 0 ? `${left.shift()}\n` : null);
+    done();
+  };
+  const stdout = Object.assign(new Writable({ write }), { isTTY });
+  const output = createOutput({ stdout, stderr: stdout, environment, color: false, json: false, verbose: false });
+  await run({ ...invocation, output, environment, directory, stdin, ...calm, deferInterrupt: () => calm.signal });
+  return text;
+}
