@@ -1,5 +1,5 @@
 /** Settings for a repository that has none, from files that cost one API call each. */
-import type { Settings } from "../cluster/cluster.ts";
+import type { Cluster, Settings } from "../cluster/cluster.ts";
 import { defaultSettingsPath, readSettings } from "../cluster/read-settings.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { openRenderContext } from "../config/open-render-context.ts";
@@ -23,9 +23,12 @@ export async function detectSettings(
   if (paths.length > maxFiles) throw needsSettings("the repository has too many files");
   const text = await proposeSettings(await openRenderContext(files, { signal }), paths);
   const settings = await readSettings(withSettings(text, files), options);
-  if (settings.clusters.some(({ config }) => config.todo?.length))
-    throw needsSettings("the recipes leave questions open");
+  if (settings.clusters.some(isUnfinished)) throw needsSettings("the recipes leave questions open");
   return settings;
+}
+
+function isUnfinished({ config: { todo = [], variables, definitions } }: Cluster): boolean {
+  return todo.length > 0 || [variables, definitions].flatMap(Object.values).includes(null);
 }
 
 function needsSettings(reason: string): UserError {

@@ -1,10 +1,11 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { unsealSecret } from "../../simulators/github/routes/settings.ts";
 import { openWorkspace } from "../../src/adapters/workspace/open-workspace.ts";
-import { startTestGitHub } from "../support/github.ts";
+import { detectSettings } from "../../src/init/detect-settings.ts";
+import { calm, startTestGitHub } from "../support/github.ts";
 import { adminPermissions, cloneForSetup } from "../support/setup-scene.ts";
 
 const settings = ".github/talos-chatops.yaml";
@@ -58,6 +59,17 @@ describe("talos-chatops setup", () => {
     world.addRepository("OWNER/talos-chatops");
     await expect(setup(line, {}, answers)).rejects.toMatchObject({ code });
     expect(writes()).toEqual([]);
+  });
+
+  test("doesn't guess the value of a template's variable, and neither does the action", async () => {
+    const { setup, world, repository, root, writes } = await start();
+    world.push(repository, "main", { [settings]: null });
+    rmSync(join(root, settings));
+    await expect(setup("--yes")).rejects.toMatchObject({ code: "layout_unknown" });
+    expect(writes()).toEqual([]);
+    await expect(detectSettings(example, { nodesFrom: example, ...calm })).rejects.toMatchObject({
+      code: "settings_missing",
+    });
   });
 
   test("changes only what is out of date", async () => {

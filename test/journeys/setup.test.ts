@@ -29,6 +29,15 @@ async function changeConfig(scene: Scene, environment = {}) {
   return { issue, jobs, comment: issue.comments[0]?.body };
 }
 
+/** Only the settings know the value of IS_NVIDIA, so that goes too. */
+function removeSettings({ world, repository }: Scene): void {
+  const texts = Object.entries(textsOf(repository)).map(([path, text]) => [
+    path,
+    text.replace("ENV.IS_NVIDIA", "false"),
+  ]);
+  world.push(repository, "main", { ...Object.fromEntries(texts), [settings]: null });
+}
+
 test("with approval: the live diff, a command that waits for its reviewer; then alone", async () => {
   const scene = await start({ drift: drifted, speed: 40 });
   const { world, repository, cluster } = scene;
@@ -76,7 +85,7 @@ test("with approval: the live diff, a command that waits for its reviewer; then 
 
 test("diffs only: setup finds the layout, and needs no secret", async () => {
   const scene = await start();
-  scene.world.push(scene.repository, "main", { [settings]: null });
+  removeSettings(scene);
   const { setup, merge } = await cloneForSetup(scene);
   expect(await setup("--yes", storeEnvironment)).toContain("doctor, after the merge: no errors\n");
   expect(Object.keys(merge()).filter((path) => path.startsWith(".github"))).toEqual([
@@ -89,11 +98,11 @@ test("diffs only: setup finds the layout, and needs no secret", async () => {
 
 test("diffs only: one copied file is enough in a large repository, and reaches no node", async () => {
   const scene = await start();
+  removeSettings(scene);
   const { root, write } = await cloneForSetup(scene);
   await write("talosconfig", scene.cluster.talosconfig);
   scene.world.push(scene.repository, "main", {
     ...Object.fromEntries(Array.from({ length: 250 }, (_, app) => [`kubernetes/apps/${app}.yaml`, `app: ${app}`])),
-    [settings]: null,
     ".github/workflows/talos-diff.yaml": readFileSync("examples/workflows/diff-only.yaml", "utf8"),
   });
   const { jobs, comment } = await changeConfig(scene, { TALOSCONFIG: join(root, "talosconfig") });
