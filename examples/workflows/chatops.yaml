@@ -1,5 +1,5 @@
 # Runs pull request commands such as `/talos upgrade talos-m02` and `/talos apply all`.
-# The settings define who may run them. Changes wait for the reviewers of the cluster's environment.
+# The settings define who may run them, and who has to approve a change.
 # It also answers read-only commands, so use it instead of chatops-read.yaml.
 name: Talos ChatOps
 run-name: ${{ inputs.command && format('/talos {0}', inputs.command) || 'Talos ChatOps' }}

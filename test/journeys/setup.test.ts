@@ -1,6 +1,7 @@
 /** From a repository without workflows to a plan comment, with nothing but what `setup` wrote. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { generateIdentity, identityToRecipient } from "age-encryption";
 import { expect, test } from "vitest";
 import { commentEvent, type EventPayload, pullRequestEvent } from "../../simulators/github/event-payloads.ts";
 import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
@@ -59,7 +60,9 @@ test("with approval: the live diff, a command that waits for its reviewer; then 
     preventsSelfReview: true,
     allowedBranches: ["main"],
   });
-  merge();
+  // The step that setup leaves to the user of a public repository.
+  const snapshots = `    snapshots: { recipients: [${await identityToRecipient(await generateIdentity())}] }\n`;
+  world.push(repository, "main", { [settings]: `${merge()[settings]}${snapshots}` });
 
   const { issue, jobs, comment } = await changeConfig(scene);
   expect(jobs).toEqual(["live done", "offline skipped", "watch done"]);
@@ -78,9 +81,12 @@ test("with approval: the live diff, a command that waits for its reviewer; then 
   await setup("--mode solo --yes");
   merge();
   world.setRole(repository, "alice", "admin");
-  expect(await say("/talos apply talos-m02")).toContain("operate done");
-  expect(await say("/talos reset talos-m02 --confirm talos-m02")).toContain("operate skipped");
-  expect(issue.comments.at(-1)?.body).toContain("only from the CLI");
+  expect(await say("/talos etcd snapshot\n/talos reset talos-m02 --confirm talos-m02")).toEqual([
+    "plan done",
+    "operate done",
+    "watch done",
+  ]);
+  expect(issue.comments.map(({ body }) => body).join()).toContain("only from the CLI");
 });
 
 test("diffs only: setup finds the layout, and needs no secret", async () => {

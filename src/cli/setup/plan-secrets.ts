@@ -37,13 +37,15 @@ export async function planSecrets(
   ];
 }
 
-function credentialsOf({ secrets: { akeyless, onepassword, commands } }: Cluster): readonly string[] {
+function credentialsOf({ secrets: { akeyless, onepassword, commands }, snapshots }: Cluster): readonly string[] {
   const needs = {
     AKEYLESS_ACCESS_ID: akeyless && !akeyless.accessId,
     AKEYLESS_ACCESS_KEY: akeyless && akeyless.accessType !== "github",
     OP_CONNECT_TOKEN: onepassword,
     OP_SERVICE_ACCOUNT_TOKEN: commands["op"] ?? commands["ref+op"],
     SOPS_AGE_KEY: commands["ref+sops"],
+    S3_ACCESS_KEY_ID: snapshots.s3,
+    S3_SECRET_ACCESS_KEY: snapshots.s3,
   };
   return Object.entries(needs).flatMap(([name, isNeeded]) => (isNeeded ? [name] : []));
 }
@@ -73,7 +75,7 @@ async function planTalosconfig(
 ): Promise<SetupStep> {
   const step = {
     title: "Create the secret TALOSCONFIG",
-    manual: `Run talosctl config new --roles os:admin runner.talosconfig, and paste that file into ${page}.`,
+    manual: `Run talos-chatops talosconfig --role os:admin --hours ${access.hours}, and paste that file into ${page}.`,
   };
   if (!store) return step;
   if (clusters.length > 1 && clusters.some(({ context }) => context === undefined)) {

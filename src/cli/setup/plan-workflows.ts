@@ -66,8 +66,12 @@ function chooseExamples({ mode, settings: { bot } }: WorkflowValues): Readonly<R
   };
 }
 
-function purposeOf(workflow: Workflow | undefined): string | undefined {
-  return ["pull_request", "push", "schedule"].find((trigger) => workflow?.triggers.includes(trigger));
+function purposeOf(workflow: Workflow | undefined): string {
+  const { text = "", triggers = [] } = workflow ?? {};
+  const mode = /^ +mode: ["']?(drift|snapshot|sync)\b/m.exec(text)?.[1];
+  if (mode !== undefined) return mode;
+  if (triggers.includes("pull_request") || triggers.includes("push")) return "diff";
+  return triggers.includes("schedule") ? "drift" : "commands";
 }
 
 function fillIn(text: string, branch: string, { action, runner, paths }: WorkflowValues): string {
