@@ -2,6 +2,7 @@
 import { metaTags } from "../state/disk.ts";
 import type { Machine } from "../state/machine.ts";
 import { earlyServices, lateServices, runningService } from "../state/services.ts";
+import { whyUndecodable } from "../state/validate-config.ts";
 import { isAtLeast } from "../version-profile.ts";
 import { installPhases } from "./install-phases.ts";
 import type { Phase } from "./sequencer.ts";
@@ -123,8 +124,11 @@ function configPhase(machine: Machine, ms: number): Phase {
       if (hasOldServer()) machine.apiUp = true;
       machine.enter("maintenance");
     },
-    // Try mode activates a config without storing it.
-    until: () => machine.disk.config !== undefined || !machine.inMaintenance,
+    // Try mode activates a config without storing it. A stored config for a newer Talos is retried forever.
+    until: () =>
+      machine.disk.config === undefined
+        ? !machine.inMaintenance
+        : whyUndecodable(machine.disk.config, machine.version) === undefined,
     end: () => {
       const isFirstConfig = machine.stage === "maintenance";
       if (isFirstConfig) machine.apiUp = false;

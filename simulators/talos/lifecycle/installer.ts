@@ -1,6 +1,7 @@
 /** The installer container: checks the host's version and writes the other boot entry. */
 import { type ImageContents, metaTags } from "../state/disk.ts";
 import type { Machine } from "../state/machine.ts";
+import { whyUndecodable } from "../state/validate-config.ts";
 
 export interface InstallerRun {
   /** The installer's output, without line endings. */
@@ -25,6 +26,9 @@ export function planInstaller(machine: Machine, contents: ImageContents): Instal
   ];
   const refusal = versionRefusal(machine.version, contents.version);
   if (refusal !== undefined) return { lines: [...begin, `Error: pre-flight checks failed: ${refusal}`], exitCode: 4 };
+  // Both upgrade APIs pass the active config to the installer, never a staged one.
+  const problem = whyUndecodable(machine.activeConfig, contents.version);
+  if (problem !== undefined) return { lines: [`Error: error loading machine configuration: ${problem}`], exitCode: 1 };
   const fault = machine.faults.get("installer-exit");
   const checked = [...begin, "all pre-flight checks successful", "installing boot assets"];
   if (fault !== undefined) return { lines: [...checked, "Error: failed to install bootloader"], exitCode: fault.code };

@@ -9,7 +9,7 @@ import { diffConfigs } from "./config-diff.ts";
 import { encodeConfig } from "./encode-config.ts";
 import type { Machine } from "./machine.ts";
 import { InvalidConfigError, type ParsedConfig, parseConfig, readConfig } from "./parse-config.ts";
-import { validateConfig } from "./validate-config.ts";
+import { validateConfig, validateKubernetes } from "./validate-config.ts";
 
 interface Resolution {
   readonly mode: ApplyResult["mode"];
@@ -46,6 +46,7 @@ function readSubmitted(machine: Machine, data: Uint8Array): ParsedConfig {
       );
     }
     validateConfig(submitted, machine.profile);
+    validateKubernetes(submitted, machine.version);
     return submitted;
   } catch (error) {
     if (error instanceof InvalidConfigError) throw new ConnectError(error.message, Code.InvalidArgument);

@@ -1,7 +1,7 @@
 /** The config validation that all Talos versions share, limited to fields that repositories change. */
 import { isMap, isSeq, type YAMLMap } from "yaml";
-import { isAtLeast, type VersionProfile } from "../version-profile.ts";
-import { InvalidConfigError, type ParsedConfig } from "./parse-config.ts";
+import { isAtLeast, type VersionProfile, versionProfile } from "../version-profile.ts";
+import { InvalidConfigError, type ParsedConfig, parseConfig } from "./parse-config.ts";
 
 /** Throws one error that lists all problems in Talos' format. */
 export function validateConfig({ root }: ParsedConfig, profile: VersionProfile): void {
@@ -10,6 +10,40 @@ export function validateConfig({ root }: ParsedConfig, profile: VersionProfile):
   if (problems.length === 0) return;
   const text = joinProblems(problems);
   throw new InvalidConfigError(isAtLeast(profile, "1.12") ? joinProblems([`v1alpha1.Config: ${text}`]) : text);
+}
+
+/** A running node also checks the support matrix, in every apply mode. It doesn't when it boots from its disk. */
+export function validateKubernetes({ root }: ParsedConfig, talosVersion: string): void {
+  const newest = Number(versionProfile(talosVersion).kubernetes.split(".")[1]);
+  const isWorker = root?.getIn(["machine", "type"]) === "worker";
+  const problems = Object.entries(imagePaths)
+    .slice(0, isWorker ? 1 : undefined)
+    .flatMap(([name, path]) => {
+      const [, version, minor] = /:v(1\.(\d+)\.\d+)/.exec(String(root?.getIn([...path, "image"]))) ?? [];
+      const behind = newest - Number(minor);
+      if (version === undefined || (behind >= 0 && behind <= 5)) return [];
+      const why = `is too ${behind < 0 ? "new" : "old"} to be used with Talos ${talosVersion.slice(1)}`;
+      return [`${name} image is not valid: version of Kubernetes ${version} ${why}`];
+    });
+  if (problems.length > 0) throw new InvalidConfigError(joinProblems(problems));
+}
+
+const imagePaths = {
+  kubelet: ["machine", "kubelet"],
+  "kube-apiserver": ["cluster", "apiServer"],
+  "kube-controller-manager": ["cluster", "controllerManager"],
+  "kube-scheduler": ["cluster", "scheduler"],
+};
+
+/** Why a Talos version can't decode a stored config, if it can't. */
+export function whyUndecodable(config: Uint8Array | undefined, talosVersion: string): string | undefined {
+  try {
+    if (config !== undefined) parseConfig(config, versionProfile(talosVersion));
+    return undefined;
+  } catch (error) {
+    if (error instanceof InvalidConfigError) return error.message;
+    throw error;
+  }
 }
 
 function joinProblems(problems: readonly string[]): string {

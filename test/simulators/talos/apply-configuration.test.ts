@@ -222,3 +222,12 @@ describe("an applied configuration", () => {
     expect([node.machine.bootId === bootId, node.machine.bootTime > bootTime]).toEqual([false, true]);
   });
 });
+
+test.each([
+  ["v1.36.0", "1.36.0 is too new to be used with Talos 1.12.4"],
+  ["v1.29.0", "1.29.0 is too old to be used with Talos 1.12.4"],
+])("even a staged config is refused with the unsupported Kubernetes %s", async (version, message) => {
+  const { api } = await startNode("v1.12.4");
+  const config = base.replace("certSANs: []", `kubelet: { image: "ghcr.io/siderolabs/kubelet:${version}" }`);
+  await expect(apply(api, Mode.STAGED, config)).rejects.toThrow(message);
+});

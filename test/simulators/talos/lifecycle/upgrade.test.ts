@@ -1,6 +1,7 @@
 import { Code } from "@connectrpc/connect";
 import { describe, expect, test } from "vitest";
 import type { SimulatedNode } from "../../../../simulators/talos/simulated-node.ts";
+import { minimalConfig } from "../../../../simulators/talos/state/minimal-config.ts";
 import { ContainerdNamespace } from "../../../../src/adapters/talos/proto/common/common_pb.ts";
 import {
   installerImage,
@@ -52,6 +53,18 @@ describe("LifecycleService.Upgrade", () => {
     });
     expect(node.machine.disk.meta.has(6)).toBe(false);
     expect(cluster.writes().map(({ method }) => method)).toEqual(["ImageService.Pull", "LifecycleService.Upgrade"]);
+  });
+
+  test("gives the installer the active config, not the staged one", async () => {
+    const cluster = await startFreeCluster({ nodes: worker("v1.13.8"), images });
+    const { machine } = cluster.node("talos-w01");
+    const api = openTalosApi(cluster);
+    const older = await pullImage(api, installerImage("v1.12.4"));
+    const newer = Buffer.from(`${minimalConfig("worker")}---\napiVersion: v1alpha1\nkind: EnvironmentConfig\n`);
+    machine.stageConfig(newer);
+    expect((await runInstaller(api, older)).exitCode).toBe(0);
+    machine.setConfig(newer);
+    expect((await runInstaller(api, older)).exitCode).toBe(1);
   });
 
   test("to the same version with another schematic writes a separate entry", async () => {
