@@ -15,7 +15,8 @@ const benches = new Map(
     plan: benchPlan,
     observe: benchObserve,
     snapshot: benchSnapshot,
-    upgrade: benchUpgrade,
+    upgrade: () => benchUpgrade("upgrade"),
+    sync: () => benchUpgrade("sync"),
     bot: benchBot,
   }),
 );

@@ -4,6 +4,8 @@ import { startSimulatedCluster } from "../simulators/talos/start-simulated-clust
 export interface Served {
   readonly talosconfig: string;
   readonly nodes: readonly { readonly name: string; readonly role: "controlplane"; readonly address: string }[];
+  /** How much faster than real machines they are. */
+  readonly speed: number;
   readonly servers: readonly string[];
 }
 
@@ -43,6 +45,7 @@ function measureBoot(name: string): void {
 const served: Served = {
   talosconfig: cluster.talosconfig,
   nodes: cluster.nodes.map(({ name, address }) => ({ name, role: "controlplane", address })),
+  speed,
   servers: cluster.kubernetes.servers,
 };
 process.on("message", () => process.send?.(own));

@@ -1,9 +1,10 @@
-/** Our overhead in a three-node upgrade through the real adapters. */
+/** Our overhead in a three-node upgrade or sync through the real adapters. */
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { minimalConfig } from "../simulators/talos/state/minimal-config.ts";
 import { observeCluster } from "../src/health/observe-cluster.ts";
 import { type OperationResult, operate } from "../src/operate.ts";
 import { type Operator, openOperator } from "../test/support/open-operator.ts";
@@ -13,35 +14,45 @@ import type { OwnTimes, Served } from "./serve-machines.ts";
 const runs = 4;
 const schematic = "376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba";
 
+type Command = "sync" | "upgrade";
+
 interface Measured {
   readonly wholeMs: number;
   readonly nodes: readonly { readonly tookMs: number; readonly ownMs: number }[];
 }
 
 /** Subtracts the time that the nodes need to pull, install and boot. */
-export async function benchUpgrade(): Promise<boolean> {
-  console.log("\nupgrade of three control plane nodes (baseline: node -e 0)");
+export async function benchUpgrade(command: Command): Promise<boolean> {
+  console.log(`\n${command} of three control plane nodes (baseline: node -e 0)`);
   const machines = fork(join(import.meta.dirname, "serve-machines.ts"));
   const snapshots = mkdtempSync(join(tmpdir(), "talos-chatops-"));
   try {
     const [served] = (await once(machines, "message")) as [Served];
     // Warm-up.
-    await upgrade(served, snapshots, machines, "v1.13.9");
+    await upgrade(command, served, snapshots, machines, "v1.13.9");
     const measured: Measured[] = [];
     for (let run = 0; run < runs; run++) {
-      measured.push(await upgrade(served, snapshots, machines, run % 2 === 0 ? "v1.13.8" : "v1.13.9"));
+      measured.push(await upgrade(command, served, snapshots, machines, run % 2 === 0 ? "v1.13.8" : "v1.13.9"));
     }
     const nodes = measured.flatMap((one) => one.nodes);
     const ours = summarise(nodes.map(({ tookMs, ownMs }) => tookMs - ownMs)).p50;
+    const own = summarise(nodes.map(({ ownMs }) => ownMs)).p50;
+    const share = summarise(measured.map(({ wholeMs }) => wholeMs)).p50 / served.nodes.length - own;
     const bare = await measureBareNode();
     return [
       report({ name: "whole operation", value: summarise(measured.map(({ wholeMs }) => wholeMs)).p50, unit: "ms" }),
       report({
         name: "a node: pull, install and boot",
-        value: summarise(nodes.map(({ ownMs }) => ownMs)).p50,
+        value: own,
         unit: "ms",
       }),
       report({ name: "a node: our overhead", value: ours, unit: "ms", budget: { times: 10, of: bare.tookMs } }),
+      report({
+        name: "a node: our overhead / the node's own time",
+        value: (100 * share) / (own * served.speed),
+        unit: "%",
+        detail: `with its part of the plan, against ${((own * served.speed) / 1000).toFixed(0)} s at real speed`,
+      }),
     ].every(Boolean);
   } finally {
     machines.disconnect();
@@ -49,11 +60,22 @@ export async function benchUpgrade(): Promise<boolean> {
   }
 }
 
-async function upgrade(served: Served, snapshots: string, machines: ChildProcess, version: string): Promise<Measured> {
+async function upgrade(
+  command: Command,
+  served: Served,
+  snapshots: string,
+  machines: ChildProcess,
+  version: string,
+): Promise<Measured> {
   const before = await ownTimes(machines);
-  const operator = await openOperator({ ...served, snapshots }, `bench-${version}`);
+  const image = `factory.talos.dev/metal-installer/${schematic}:${version}`;
+  const desired = minimalConfig("controlplane").replace(
+    "certSANs: []",
+    `install: { disk: /dev/sda, image: "${image}" }`,
+  );
+  const operator = await openOperator({ ...served, snapshots, desired }, `bench-${version}`);
   const { signal } = new AbortController();
-  const request = operator.request(`upgrade all --image factory.talos.dev/metal-installer/${schematic}:${version}`);
+  const request = operator.request(command === "sync" ? command : `upgrade all --image ${image}`);
   await untilReadable(operator, served);
   const start = performance.now();
   const result = await operate(request, operator.ports, undefined, { signal, stop: signal });
