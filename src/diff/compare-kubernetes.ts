@@ -69,6 +69,6 @@ export function changeText({ live, desired }: KubernetesChange): string {
 function nextStep({ live, desired = "" }: KubernetesChange): string {
   const isUpgrade = parseTalosVersion(desired) !== undefined && (live === undefined || atLeast(desired, live));
   return isUpgrade
-    ? `Run \`upgrade-k8s ${desired}\` before you apply.`
+    ? `Run \`sync\`, or \`upgrade-k8s ${desired}\` before you apply.`
     : "Set the images in the repository to the live version. To change the version, use `upgrade-k8s`.";
 }

@@ -32,13 +32,15 @@ async function rollOn(works: readonly NodeWork[], execution: Execution): Promise
     const stopped = checkStop(execution);
     if (stopped !== undefined) return leave(index, "not-started", stopped);
     try {
-      const reason = mayPauseBefore(work, execution) ? await execution.reasonToPause?.(work.intent) : undefined;
+      const ask = () => reasonToPause(work, execution);
+      const reason = await ask();
       if (reason !== undefined) return leave(index, "not-started", { state: "paused", reason });
       if (takesRunnerDown(work, execution)) {
         await prepareHandover(work, execution);
         return leave(index, "handed-over", { state: "handed-over" });
       }
-      await takeTurn(work, execution);
+      const late = await takeTurn(work, execution, ask);
+      if (late !== undefined) return leave(index, "not-started", { state: "paused", reason: late });
     } catch (error) {
       return leave(index + 1, "not-started", fail(error, execution, work.intent.node));
     }
@@ -47,9 +49,10 @@ async function rollOn(works: readonly NodeWork[], execution: Execution): Promise
 }
 
 /** A node that was interrupted while it was cordoned is finished first. */
-function mayPauseBefore({ intent, unchanged }: NodeWork, { journal }: Execution): boolean {
-  const left = journal.previous(intent.node.name);
-  return !unchanged && (left?.state === "failed" || !hasStarted(left, "cordon"));
+async function reasonToPause({ intent, unchanged }: NodeWork, execution: Execution) {
+  const left = execution.journal.previous(intent.node.name);
+  const isInterrupted = left?.state !== "failed" && hasStarted(left, "cordon");
+  return unchanged || isInterrupted ? undefined : execution.reasonToPause?.(intent);
 }
 
 function takesRunnerDown({ intent, unchanged }: NodeWork, { own }: Execution): boolean {

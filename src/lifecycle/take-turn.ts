@@ -13,7 +13,7 @@ import {
   type WorkStatus,
 } from "./node-work.ts";
 import { bootSecondsLeft, observeSettled } from "./observe-settled.ts";
-import type { StepName } from "./operation.ts";
+import type { Reason, StepName } from "./operation.ts";
 import type { NodeRecord } from "./operation-record.ts";
 import { snapshotOnce } from "./take-snapshot.ts";
 import { waitUntilBack } from "./wait-for-node.ts";
@@ -22,16 +22,25 @@ import { waitUntilBack } from "./wait-for-node.ts";
 const lastGateSeconds = 60;
 /** How long a resumed operation waits for something that is overdue already. */
 const resumeSeconds = 60;
+/** A window can close while the gates wait. */
+const longCheckMs = 2000;
 const disruptive: ReadonlySet<StepName> = new Set(["reboot", "reset", "rollback", "shutdown", "upgrade"]);
 
-/** @throws UserError that includes the node's state */
-export async function takeTurn(work: NodeWork, execution: Execution): Promise<void> {
-  const { progress, journal } = execution;
+/** @returns the reason if the operation has to pause instead. @throws UserError that includes the node's state */
+export async function takeTurn(
+  work: NodeWork,
+  execution: Execution,
+  reasonToPause: () => Promise<Reason | undefined>,
+): Promise<Reason | undefined> {
+  const { progress, journal, pace } = execution;
   const { node, disrupts } = work.intent;
   progress.node(node.name, "running");
   const left = journal.previous(node.name);
   const started = left?.step === undefined ? undefined : left;
+  const startedAt = pace.now();
   const { view, status } = await checkNode(work, started, execution);
+  const reason = status === "pending" && pace.now() - startedAt > longCheckMs ? await reasonToPause() : undefined;
+  if (reason !== undefined) return reason;
   const turn = createTurn(work, view, startOf(work, view, status), execution);
   if (status !== "done") await work.run(turn);
   const lastStep = journal.nodes().find(({ name }) => name === node.name)?.step;
@@ -39,6 +48,7 @@ export async function takeTurn(work: NodeWork, execution: Execution): Promise<vo
   const state = status === "done" && started === undefined ? "unchanged" : "done";
   if (disrupts && state === "done") execution.hasDisrupted = true;
   setState(node, state, execution);
+  return undefined;
 }
 
 /** Work that is done already needs no gate. */

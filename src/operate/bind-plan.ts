@@ -35,7 +35,7 @@ export async function planFromRepository(
   const request = { cluster, files, ...(earlier && { earlier }), selectors, command: commandText };
   const { plan, safe, evidence, redactor } = await planChanges(request, { ...ports, openAccess }, { signal });
   return {
-    safe: command.name === "upgrade" ? onlyImages(safe, redactor) : safe,
+    safe: { ...safe, nodes: safe.nodes.map((node) => limitTo(command, node, redactor)) },
     digest: plan.digest,
     redactor,
     diffs: new Map(plan.nodes.map((diff) => [diff.node.name, diff])),
@@ -63,18 +63,23 @@ export function bind(
   return { safe: redactor.plan(plan), digest, redactor, diffs: new Map(), evidence: new Map() };
 }
 
-/** An upgrade changes only images, so a note replaces each config diff. */
-function onlyImages(plan: SafePlan, { text }: Pick<Redactor, "text">): SafePlan {
-  const leave = (node: SafeNodeDiff): SafeNodeDiff => {
-    if (node.kind !== "changed") return node;
-    const { documents: _, reboot: __, ...rest } = node;
-    const note = {
-      code: "config_not_applied",
-      severity: "info",
-      message: text("Its config differs too, but an upgrade doesn't change it"),
-      hint: text(`Review it with diff ${node.name}, then run apply ${node.name}.`),
-    } as const;
-    return { ...rest, kind: "unchanged", notes: [...rest.notes, note] };
+/** These notes assume a single step. The gates of `sync` check each of its steps instead. */
+const plannedBySync = ["kubernetes_change", "version_downgrade", "version_path_refused", "version_skips_minor"];
+
+/** Shows only what the command does. A note names what it leaves undone. */
+function limitTo({ name }: OperationCommand, node: SafeNodeDiff, { text }: Redactor): SafeNodeDiff {
+  if (node.kind !== "changed" && node.kind !== "unchanged") return node;
+  const withNote = (code: string, message: string) => {
+    const hint = text("Run `sync` to change both Talos and the config.");
+    return [...node.notes, { code, severity: "info" as const, message: text(message), hint }];
   };
-  return { ...plan, nodes: plan.nodes.map(leave) };
+  if (name === "sync") return { ...node, notes: node.notes.filter(({ code }) => !plannedBySync.includes(code)) };
+  if (name === "apply" && node.image && node.image.upgrade !== "none") {
+    const message = "apply doesn't upgrade Talos, so the version or schematic will still differ from the repository";
+    return { ...node, image: { ...node.image, upgrade: "none" }, notes: withNote("image_not_installed", message) };
+  }
+  if (name !== "upgrade" || node.kind !== "changed") return node;
+  const { documents: _, reboot: __, ...rest } = node;
+  const message = "upgrade doesn't apply the config, so it will still differ from the repository";
+  return { ...rest, kind: "unchanged", notes: withNote("config_not_applied", message) };
 }

@@ -32,6 +32,8 @@ export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanD
     const slash = part.indexOf("/");
     const [kind, node] = [part.slice(0, slash), part.slice(slash + 1)];
     if (kind === "pending") return part in now.parts;
+    // Secrets are hashed with the live config, so they can be compared only while that is the same.
+    if (kind === "secrets" && digestParts[`live/${node}`] === now.parts[`live/${node}`]) return true;
     return slash === -1 || kind === "desired" || kind === "place" || kind === "reboot" || !started.has(node);
   });
 }

@@ -33,7 +33,8 @@ export function openOperation(context: Omit<OperationContext, "progress">): Oper
     ...(stages && { stages: stages.map(({ name }) => name) }),
     steps: [],
     nodes: nodes.map(({ node: { name, role } }) => ({ name, role, state: "waiting", steps: [] })),
-    findings,
+    // The outcome names the window, if it is still closed by then.
+    findings: findings.filter(({ code }) => code !== "outside_window"),
   };
   const onChange = (progress: OperationProgress) => ports.onOperation(redactor.data(progress));
   return { ...context, progress: recordProgress(initial, { pace: ports.pace, onChange }) };

@@ -1,7 +1,7 @@
 /** Turns a seed into a command and everything that goes wrong while it runs. */
 import fc from "fast-check";
 import type { Fault } from "../support/world/world.ts";
-import { rivalScenarios, scenarios } from "./scenarios.ts";
+import { rivalScenarios, scenarios, syncScenarios } from "./scenarios.ts";
 
 export type Schedule = ReturnType<typeof createSchedule>;
 export type ProcessFaults = Partial<Schedule["processes"][number]>;
@@ -52,5 +52,7 @@ export const createSchedule = (seed: number) => sample(schedule, seed);
 export function sample<T>(arbitrary: fc.Arbitrary<T>, seed: number): T {
   const [sampled] = fc.sample(arbitrary, { seed, numRuns: 1, unbiased: true });
   if (sampled === undefined) throw new Error("fast-check returned no sample");
-  return sampled;
+  // Chosen by the seed itself, so that the seeds of past failures keep their scenarios.
+  const sync = seed % 4 === 2 ? syncScenarios[Math.floor(seed / 4) % syncScenarios.length] : undefined;
+  return { ...sampled, scenario: sync ?? sampled.scenario };
 }

@@ -111,10 +111,12 @@ function countDisruptions({ disruptions }: Trial, id: string | undefined, node: 
 
 function checkNothingTwice(trial: Trial): void {
   for (const { id, node } of trial.disruptions) {
+    const scenario = trial.operations.get(id ?? "");
     // If the node booted its old system again, `continue` asks for a second attempt.
-    const changesSystem = /^(upgrade|rollback) /.test(trial.operations.get(id ?? "")?.command ?? "");
+    const changesSystem = /^(upgrade |rollback |sync)/.test(scenario?.command ?? "");
     const mayRetry = changesSystem && ["rolls-back", "never-returns"].includes(trial.nodeFaults[node] ?? "");
-    assert(countDisruptions(trial, id, node) <= (mayRetry ? 2 : 1), `done twice: ${node} was taken down again`);
+    const allowed = (scenario?.reboots?.(node) ?? 1) + Number(mayRetry);
+    assert(countDisruptions(trial, id, node) <= allowed, `done twice: ${node} was taken down again`);
   }
 }
 

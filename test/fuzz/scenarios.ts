@@ -1,10 +1,15 @@
 /** The commands that fault schedules run, each with what its success has to mean. */
+import { isDeepStrictEqual } from "node:util";
+import { parseAllDocuments } from "yaml";
 import { nextImage, type SceneOptions } from "../support/world/operate-scene.ts";
+import { needsNoReboot, needsReboot, since112, syncing } from "../support/world/sync-configs.ts";
 import type { World, WorldNode } from "../support/world/world.ts";
 
 export interface Scenario {
   readonly command: string;
   readonly options?: SceneOptions;
+  /** How often the command may take a node down. Default: once. */
+  readonly reboots?: (node: string) => number;
   /** @param disruptions how often this operation took the node down */
   readonly isDone: (node: WorldNode, disruptions: number, world: World) => boolean;
 }
@@ -73,6 +78,27 @@ export const scenarios: readonly Scenario[] = [
     isDone: ({ components }) =>
       [...components.values()].every(({ image, ready }) => ready && image.endsWith(":v1.34.2")),
   },
+];
+
+function sync(command: string, ...[live, desired]: Parameters<typeof syncing>): Scenario {
+  const options = syncing(live, desired);
+  const documentsOf = (text: string) => parseAllDocuments(text).map((document) => document.toJS());
+  const isDone: Goal = (node) =>
+    runs(desired.talos ?? options.version)(node) &&
+    node.staged === undefined &&
+    isDeepStrictEqual(documentsOf(String(node.config)), documentsOf(options.desired)) &&
+    [...node.components.values()].every(({ image }) => options.desired.includes(image));
+  return { command, options, isDone };
+}
+
+export const syncScenarios: readonly Scenario[] = [
+  sync("sync", {}, { talos: "v1.13.9", machine: needsReboot }),
+  sync("sync", { talos: "v1.12.6" }, { talos: "v1.13.9", kubernetes: "v1.35.1" }),
+  sync("sync", { talos: "v1.11.6" }, { talos: "v1.12.6", documents: since112 }),
+  sync("sync", { talos: "v1.12.6", kubernetes: "v1.30.1" }, { talos: "v1.13.9", kubernetes: "v1.31.1" }),
+  { ...sync("sync", { talos: "v1.11.6" }, { talos: "v1.13.9" }), reboots: () => 2 },
+  sync("sync --canary m2", {}, { machine: needsNoReboot }),
+  { ...sync("sync --canary m2", {}, { talos: "v1.13.9" }), reboots: (node) => (node === "m2" ? 2 : 1) },
 ];
 
 /** What a second operator starts. */

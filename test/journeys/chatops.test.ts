@@ -66,7 +66,7 @@ describe.concurrent("a command in a comment", () => {
     const answer = await scene.answer(scene.say("/talos upgrade talos-m02"));
     expect(states(answer)).toEqual(["plan done", "operate done"]);
     expect(answer.comments[0]).toContain("v1.11.4 → v1.11.5, reboots");
-    expect(answer.comments[0]).toContain("an upgrade doesn't change it");
+    expect(answer.comments[0]).toContain("upgrade doesn't apply the config");
     expect(answer.comments[0]).not.toContain("image_unverified");
     expect(scene.cluster.node("talos-m02").machine.booted.version).toBe("v1.11.5");
   });

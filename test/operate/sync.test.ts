@@ -173,6 +173,13 @@ describe("sync", () => {
     expect((await scene.continue())?.progress.reason?.code).toBe("plan_changed");
   });
 
+  it("doesn't resume with other secrets than the approved ones, also on an upgraded node", async () => {
+    const scene = await operateScene(syncing({ talos: "v1.11.6" }, { talos: "v1.13.9" }));
+    await scene.operate("sync", killedAfter(scene, "uncordon w1"));
+    Object.assign(scene.world.record?.digestParts ?? {}, { "secrets/w1": "before the rotation" });
+    expect((await scene.continue())?.progress.reason?.message).toContain("the secrets of w1");
+  });
+
   it.each(["sync", "upgrade-k8s"])(
     "%s takes the repository's Kubernetes version, also on a single node",
     async (name) => {
@@ -201,6 +208,15 @@ describe("sync with maintenance windows", () => {
     await expectInSync(scene, await scene.continue());
   });
 
+  it("doesn't start a node if the window closes while its checks wait", async () => {
+    const checks = "    checks: [{ apiVersion: v1, kind: Storage, expr: status.healthy }]\n";
+    const scene = await operateScene({ ...patchUpgrade, settings: until("09:45") + checks });
+    const { world } = scene;
+    const healsAt = world.time.now() + 6 * 60_000;
+    world.resources = () => [{ status: { healthy: !world.log.includes("reboot w1") || world.time.now() > healsAt } }];
+    expect(statesOf(await scene.operate("sync"))).toEqual(["done", "not-started", "not-started", "not-started"]);
+  });
+
   it("pauses a Kubernetes upgrade", async () => {
     const scene = await operateScene({ ...syncing({}, { kubernetes: "v1.35.1" }), settings: until("09:41") });
     expect((await scene.operate("sync"))?.progress).toMatchObject({ state: "paused", reason: closed });
@@ -211,7 +227,8 @@ describe("sync with maintenance windows", () => {
 
   it("warns in the plan and changes nothing outside a window, unless it has --now", async () => {
     const scene = await operateScene({ ...patchUpgrade, settings: until("05:00") });
-    expect((await scene.operate("sync"))?.progress).toMatchObject({ state: "paused", findings: [closed] });
+    expect((await scene.prepare("sync")).findings).toMatchObject([closed]);
+    expect((await scene.operate("sync"))?.progress).toMatchObject({ state: "paused", findings: [] });
     expect(scene.world.log).toEqual(["acquire", "save", "release"]);
     await expectInSync(scene, await scene.operate("sync --now"));
   });
@@ -314,4 +331,12 @@ describe("sync --canary", () => {
     const { findings } = await (await operateScene(options)).prepare(line);
     expect(errorsOf(findings)).toMatchObject([{ code: "canary_unusable" }]);
   });
+});
+
+it.each([
+  ["apply w1", "image_not_installed"],
+  ["upgrade w1", "config_not_applied"],
+])("%s says what it leaves to sync", async (line, code) => {
+  const { safe } = await (await operateScene(patchUpgrade)).prepare(line);
+  expect(safe.nodes[0]?.notes).toContainEqual(expect.objectContaining({ code, hint: expect.stringContaining("sync") }));
 });

@@ -39,7 +39,8 @@ function render(operation: OperationPlanView, context: ReportContext, limits: Pa
     ...composeFindings(operation.findings),
     ...composeOrder(operation),
     ...composeStagePlan(operation.stages ?? []),
-    ...composeChanges(operation, context),
+    ...composeRemarks(plan, context),
+    ...composeDiffs(plan, context),
   ];
   return paginate(pieces, {
     ...limits,
@@ -103,11 +104,4 @@ function composeOrder({ nodes }: OperationPlanView): readonly Piece[] {
     return [unchanged ? "–" : String(number), codeSpan(name), roleText(role), `${icon} ${escapeMarkdown(summary)}`];
   });
   return tablePieces(["", "Node", "Role", "Action"], rows);
-}
-
-function composeChanges({ command, plan }: OperationPlanView, context: ReportContext): readonly Piece[] {
-  const skipsConfig = /^upgrade\b/.test(command) && plan.nodes.some(({ kind }) => kind === "changed");
-  const note = "An upgrade installs the image only. To apply the config changes below, use `/talos apply`.";
-  const notes = skipsConfig ? [paragraph(alertBlock("NOTE", note), "a note")] : [];
-  return [...composeRemarks(plan, context), ...notes, ...composeDiffs(plan, context)];
 }
