@@ -86,6 +86,7 @@ function findRandom(text: string, options: ShapeOptions): Shape[] {
 
 /** Base64 has slashes too, so only a path with a known digest is split into segments. */
 function randomPieces(found: string, options: ShapeOptions): [number, string][] {
+  if (options.isPublic(found)) return [];
   if (!found.split("/").some(options.isPublic)) return looksRandom(found) ? [[0, found]] : [];
   const pieces = [...found.matchAll(/[^/]+/g)].filter(([piece]) => looksRandom(piece) && !options.isPublic(piece));
   return pieces.map((match) => [match.index, match[0]]);

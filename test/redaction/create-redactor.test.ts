@@ -238,6 +238,13 @@ describe("redactor.allow()", () => {
     expect(redactor.text(`rook-ceph/${pod} on talos-w01`)).toBe(`rook-ceph/${pod} on talos-w01`);
   });
 
+  it("keeps a fingerprint with a slash in it", () => {
+    const redactor = createRedactor({ key });
+    const fingerprint = "xA9a1t2dMxB0NJ0qH1pD/zqWgnYW8mJQ+1yKqtrZVR4=";
+    redactor.allow(fingerprint);
+    expect(redactor.text(fingerprint)).toBe(fingerprint);
+  });
+
   it("still redacts a learned secret", () => {
     const redactor = createRedactor({ key });
     redactor.learnValue(pod);

@@ -29,8 +29,10 @@ type Execute = (
 export async function executeWithProgress(call: CommandCall, execute: Execute): Promise<ExitCode> {
   const { output, signal } = call;
   const stop = call.deferInterrupt();
-  stop.addEventListener("abort", () => output.say("Stopping after the current node. Press Ctrl-C again to stop now."));
   const live = createLiveProgress(output);
+  stop.addEventListener("abort", () =>
+    output.say(`Stopping after the current ${live.unit()}. Press Ctrl-C again to stop now.`),
+  );
   return showResult(output, await execute(live.update, { signal, stop }).finally(live.end));
 }
 
@@ -48,6 +50,7 @@ function createLiveProgress(output: Output) {
   };
   const timer = output.isLive ? setInterval(draw, redrawMs) : undefined;
   return {
+    unit: () => (latest?.stages ? "stage" : "node"),
     update(progress: Progress) {
       if (!output.isLive) for (const line of progressEvents(latest, progress)) output.say(line);
       latest = progress;
