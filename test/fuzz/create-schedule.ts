@@ -47,12 +47,15 @@ const schedule = fc.record({
   processes: fc.array(processFaults, { minLength: 2, maxLength: 4 }),
 });
 
-export const createSchedule = (seed: number) => sample(schedule, seed);
+export function createSchedule(seed: number) {
+  const sampled = sample(schedule, seed);
+  // Chosen by the seed itself, so that the seeds of past failures keep their scenarios.
+  const sync = seed % 4 === 2 ? syncScenarios[Math.floor(seed / 4) % syncScenarios.length] : undefined;
+  return { ...sampled, scenario: sync ?? sampled.scenario };
+}
 
 export function sample<T>(arbitrary: fc.Arbitrary<T>, seed: number): T {
   const [sampled] = fc.sample(arbitrary, { seed, numRuns: 1, unbiased: true });
   if (sampled === undefined) throw new Error("fast-check returned no sample");
-  // Chosen by the seed itself, so that the seeds of past failures keep their scenarios.
-  const sync = seed % 4 === 2 ? syncScenarios[Math.floor(seed / 4) % syncScenarios.length] : undefined;
-  return { ...sampled, scenario: sync ?? sampled.scenario };
+  return sampled;
 }
