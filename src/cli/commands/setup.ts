@@ -45,7 +45,7 @@ async function planSetup(call: CommandCall, state: SetupState): Promise<readonly
   const workflows = await planWorkflows(call, state, { mode, settings, action, runner, paths: layout.paths });
   const steps = [
     ...(mode === "diff" ? [] : await planRepository(call, state, settings, runner)),
-    ...(mode === "diff" ? [] : await planSecrets(call, state, settings.clusters)),
+    ...(mode === "diff" ? [] : await planSecrets(call, state, layout)),
     // Last, so that no workflow exists before its protection.
     ...(await planFiles(call, state, new Map([[defaultSettingsPath, text], ...workflows]))),
   ];

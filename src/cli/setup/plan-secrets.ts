@@ -9,6 +9,7 @@ import { openTalos } from "../../open-cluster.ts";
 import { probeNodes } from "../doctor/examine-talos.ts";
 import type { CommandCall } from "../io/command.ts";
 import { clusterOptions, openContext, type Repository } from "../io/open-repository.ts";
+import type { Layout } from "./plan-settings.ts";
 import type { SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 
@@ -22,14 +23,15 @@ const access = { roles: ["os:admin"], hours: 365 * 24 } as const;
 export async function planSecrets(
   call: CommandCall,
   { remote, local }: SetupState,
-  clusters: readonly Cluster[],
+  { clusters, usesSops }: Layout,
 ): Promise<readonly SetupStep[]> {
   if (call.options.isOff("secrets")) return [];
   const listed = remote && (await listSecretNames(remote.github, call));
   const existing = listed?.kind === "found" ? listed.value : undefined;
   const store: Store | undefined =
     remote && existing && ((name, value) => writeSecret(remote.github, name, value, call));
-  const missing = [...new Set(clusters.flatMap(credentialsOf))].filter((name) => !existing?.includes(name));
+  const needed = [...new Set(clusters.flatMap(credentialsOf)), ...(usesSops ? ["SOPS_AGE_KEY"] : [])];
+  const missing = needed.filter((name) => !existing?.includes(name));
   return [
     ...(existing?.includes("TALOSCONFIG") ? [] : [await planTalosconfig(call, local, clusters, store)]),
     ...missing.map((name) => planCredential(name, call.environment[name], store)),
@@ -43,7 +45,6 @@ function credentialsOf({ secrets: { akeyless, onepassword, commands }, snapshots
     AKEYLESS_ACCESS_KEY: akeyless && akeyless.accessType !== "github",
     OP_CONNECT_TOKEN: onepassword,
     OP_SERVICE_ACCOUNT_TOKEN: commands["op"] ?? commands["ref+op"],
-    SOPS_AGE_KEY: commands["ref+sops"],
     S3_ACCESS_KEY_ID: snapshots.s3,
     S3_SECRET_ACCESS_KEY: snapshots.s3,
   };

@@ -17,6 +17,7 @@ export interface Layout {
   readonly clusters: readonly Cluster[];
   /** Patterns for a workflow's `paths`. They cover every file that rendering looks for. */
   readonly paths: readonly string[];
+  readonly usesSops: boolean;
 }
 
 /** Uses the settings on GitHub, else the local ones, else new ones. Shows whether each node renders. */
@@ -25,7 +26,7 @@ export async function findLayout(call: CommandCall, { files, local }: SetupState
   const existing = (await files.read(defaultSettingsPath, call)) ?? (await local.files.read(defaultSettingsPath, call));
   const text = existing ?? (await proposeSettings(await openRenderContext(local.files, { signal })));
   const clusters = await readProposed(text, local.files);
-  const used = new Set<string>();
+  const used = new Map<string, string | undefined>();
   for (const cluster of clusters) {
     const finding = await checkCluster(call, cluster, { ...local, files: recordReads(local.files, used) });
     output.say(formatFinding(finding, output.color.stderr).trimEnd());
@@ -36,15 +37,17 @@ export async function findLayout(call: CommandCall, { files, local }: SetupState
       });
     }
   }
-  return { text, clusters, paths: [...toPatterns([...used].sort()), defaultSettingsPath] };
+  const usesSops = [...used.values()].some((file = "") => /ENC\[AES256_GCM,|ref\+sops:/.test(file));
+  return { text, clusters, usesSops, paths: [...toPatterns([...used.keys()].sort()), defaultSettingsPath] };
 }
 
-function recordReads(files: RepositoryFiles, used: Set<string>): RepositoryFiles {
+function recordReads(files: RepositoryFiles, used: Map<string, string | undefined>): RepositoryFiles {
   return {
     ...files,
-    read(path, options) {
-      used.add(path);
-      return files.read(path, options);
+    async read(path, options) {
+      const text = await files.read(path, options);
+      used.set(path, text);
+      return text;
     },
   };
 }
