@@ -63,7 +63,7 @@ async function chooseComment(payload: Fields): Promise<Task> {
   // An edit could change a command that was already answered.
   if (payload["action"] !== "created") return ignored("only new comments are read");
   if (pull_request === undefined) return ignored("the comment is not on a pull request");
-  if (state !== "open") return ignored("the pull request is closed");
+  if (state !== "open" && !fieldsOf(pull_request)["merged_at"]) return ignored("the pull request is closed");
   if (app || isBot(user) || isBot(payload["sender"])) return ignored("a bot or an app wrote the comment");
   // Unrelated comments must not wait for the Markdown parser to load.
   const { findCommandLines } = await import("../chatops/find-command-lines.ts");

@@ -87,6 +87,7 @@ export interface Cluster {
   readonly secrets: SecretSettings;
   readonly checks: readonly HealthCheck[];
   readonly approvals: Approvals;
+  readonly onMerge: "plan" | "ask" | "sync";
   /** The first matching rule decides. */
   readonly permissions: readonly PermissionRule[];
   readonly snapshots: SnapshotSettings;

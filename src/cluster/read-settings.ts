@@ -132,6 +132,7 @@ async function completeCluster(
     secrets: toSecrets(raw.secrets ?? {}),
     checks: await toChecks(source, name, raw.checks),
     approvals: { change: "environment", destroy: "environment", ...raw.approvals },
+    onMerge: raw.onMerge ?? "plan",
     permissions: toPermissions(raw.permissions),
     snapshots: { recipients: [], beforeControlPlanes: true, ...raw.snapshots },
     operations: toOperations(raw.operations),

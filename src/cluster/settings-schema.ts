@@ -264,6 +264,10 @@ const cluster = z.strictObject({
   secrets: optional(secrets, "How secret references are looked up."),
   checks: optional(z.array(check), "Additional health checks."),
   approvals: optional(approvals, "How commands are approved, by risk."),
+  onMerge: optional(
+    z.enum(["plan", "ask", "sync"]),
+    "After a merge: change nothing (plan), ask for approval of a sync (ask), or treat the merge as the approval (sync). Default: plan.",
+  ),
   permissions: optional(
     z.array(permission),
     "Who may run each command. The first matching rule decides (default: admin for destroy, otherwise write).",

@@ -29,7 +29,7 @@ export interface CommandContext {
 
 export interface CommandTarget extends Target {
   readonly defaultBranch: DefaultBranch;
-  /** The pull request's branch. */
+  /** The pull request's branch, or the default branch after the merge. */
   readonly headRef?: string;
 }
 
@@ -82,14 +82,22 @@ export function replyPlace(context: CommandContext, topic: string, position?: nu
 
 /** @throws UserError `input_invalid`, `head_moved`, `ref_refused` */
 export async function resolveTarget(
-  { pullRequest, sha }: CommandEvent,
+  { pullRequest, sha, plannedSha, request }: CommandEvent,
   repository: Repository,
 ): Promise<CommandTarget> {
-  if (pullRequest === undefined) return defaultBranchTarget(sha, repository);
+  if (pullRequest === undefined) return defaultBranchTarget(plannedSha ?? sha, repository);
   const { github, signal } = repository;
   const pull = await readPullRequest(github, pullRequest, { signal });
-  if (!pull.open) throw new UserError(`Cannot plan #${pullRequest}: it is closed`, { code: "input_invalid" });
+  if (!pull.open && !pull.merged)
+    throw new UserError(`Cannot plan #${pullRequest}: it is closed`, { code: "input_invalid" });
   if (sha !== undefined && sha !== pull.headSha) throw headMoved(pullRequest);
+  if (pull.merged) {
+    // An earlier request was for the pull request's own commit.
+    if (request && Date.parse(request.stored.record.requestedAt) < Date.parse(pull.merged.at))
+      throw headMoved(pullRequest);
+    const target = await defaultBranchTarget(plannedSha, repository);
+    return { ...target, pullRequest, isMerged: true, headRef: target.defaultBranch.name };
+  }
   const defaultBranch = await readDefaultBranch(github, { signal });
   return { ...pullRequestTarget(pull, defaultBranch.sha, repository), defaultBranch, headRef: pull.headRef };
 }

@@ -10,6 +10,8 @@ export interface CommandEvent {
   readonly pullRequest?: number;
   /** The head that the pull request must have. Without a pull request: a commit on the default branch. */
   readonly sha?: string | undefined;
+  /** On the default branch, an approved operation uses this commit even if there is a newer one. */
+  readonly plannedSha?: string;
   readonly cluster?: string | undefined;
   /** The comment that must still contain the lines when an operation starts. */
   readonly comment?: CommandComment;

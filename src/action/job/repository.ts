@@ -43,6 +43,8 @@ export interface Target {
   /** The head of the default branch. Settings never come from a pull request. */
   readonly settingsSha: string;
   readonly pullRequest?: number;
+  /** Commands on a merged pull request use the default branch. */
+  readonly isMerged?: boolean;
   /** False for forks, which never reach secrets or nodes. */
   readonly trusted: boolean;
   /** The commit that an offline diff compares with. */

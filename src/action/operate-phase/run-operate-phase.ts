@@ -13,7 +13,7 @@ import type { CommandEvent } from "../command/command-event.ts";
 import { lockDigest } from "../command/lock-state.ts";
 import { specOf } from "../command/operation-plan.ts";
 import { type PlannedOperation, parseOperation } from "../command/planned-operation.ts";
-import { planChanged, refuseUnencryptedSnapshot } from "../command/verify-command.ts";
+import { commandIn, planChanged, refuseUnencryptedSnapshot } from "../command/verify-command.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Cancel } from "../job/listen-for-cancel.ts";
 import type { Job } from "../job/open-job.ts";
@@ -57,9 +57,10 @@ export async function runOperatePhase(event: CommandEvent, job: Job, cancel: Can
   return outcomeOfOperate(outcome, operation.digest);
 }
 
-/** Without a pull request, the planned commit is applied even if the default branch has moved on. */
-function pinCommit(event: CommandEvent, { sha }: PlannedOperation): CommandEvent {
-  return event.pullRequest === undefined && !/^0+$/.test(sha) ? { ...event, sha } : event;
+/** `continue` on a merged pull request may resume a commit that a squash left out of the default branch. */
+function pinCommit(event: CommandEvent, { command, sha }: PlannedOperation): CommandEvent {
+  const isResumed = event.pullRequest !== undefined && commandIn(command)?.name === "continue";
+  return isResumed || /^0+$/.test(sha) ? event : { ...event, plannedSha: sha };
 }
 
 /** Executes a verified command. This is the only place where the action changes nodes. */

@@ -53,8 +53,8 @@ export async function diffCommand(selection: Selection, job: Job): Promise<Comma
   const { selectors, target } = selection;
   const placesOf = (cluster: string): DiffPlaces => {
     const places = defaultPlaces(target, cluster, { check: job.inputs.check, comment: true, isDrift: false });
-    if (selectors.every((selector) => selector === "all")) return places;
-    // A diff of some nodes must not replace the diff of all nodes.
+    if (!target.isMerged && selectors.every((selector) => selector === "all")) return places;
+    // It must replace neither the diff of all nodes, nor the plan that a merge approved.
     const key = `diff ${cluster} ${selectors.toSorted().join(" ")}`;
     return places.comment ? { comment: { ...places.comment, key } } : {};
   };
@@ -116,8 +116,12 @@ function noteDetectedSettings({ settingsPath }: Repository, log: RunLog) {
   return [{ code: "settings_detected", severity: "info", message: log.redactor.text(message) } as const];
 }
 
-async function noteChangedSettings({ pullRequest }: Target, { github, settingsPath, signal }: Repository, log: RunLog) {
-  if (pullRequest === undefined) return [];
+async function noteChangedSettings(
+  { pullRequest, isMerged }: Target,
+  { github, settingsPath, signal }: Repository,
+  log: RunLog,
+) {
+  if (pullRequest === undefined || isMerged) return [];
   try {
     if (!(await listChangedFiles(github, pullRequest, { signal })).includes(settingsPath)) return [];
   } catch (error) {

@@ -1,3 +1,4 @@
+import type { Identity } from "../../chatops/permission.ts";
 import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
 
@@ -7,16 +8,22 @@ export interface PullRequest {
   readonly headSha: string;
   readonly headRef: string;
   readonly baseSha: string;
+  /** False after a merge, because commands then use the default branch. */
   readonly fork: boolean;
+  /** Only for a merge into the default branch. */
+  readonly merged?: { readonly by: Identity; readonly at: string };
 }
 
 /** The head can move at any time. Read it once per command and keep the result. */
 export async function readPullRequest(github: GitHub, number: number, options: CallOptions): Promise<PullRequest> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.pulls.get({ ...repo, pull_number: number });
-  const { state, head, base } = (await awaitApi(call, `read pull request ${number}`, "pull-requests: read")).data;
-  const fork = isFork(head.repo?.id, base.repo.id);
-  return { number, open: state === "open", headSha: head.sha, headRef: head.ref, baseSha: base.sha, fork };
+  const { data } = await awaitApi(call, `read pull request ${number}`, "pull-requests: read");
+  const { state, head, base, merged_at: at, merged_by: by } = data;
+  const pull = { number, open: state === "open", headSha: head.sha, headRef: head.ref, baseSha: base.sha };
+  if (at === null || base.ref !== base.repo.default_branch)
+    return { ...pull, fork: isFork(head.repo?.id, base.repo.id) };
+  return { ...pull, fork: false, merged: { by: { login: by?.login ?? "ghost", id: by?.id ?? 0 }, at } };
 }
 
 /**

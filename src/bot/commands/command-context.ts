@@ -36,7 +36,7 @@ export async function readCommandContext(
   const [role, settings] = await Promise.all([
     people.role(requester, repo),
     // A fork must not define nodes.
-    cachedSettings(repo, sha, pull.fork ? sha : pull.headSha).catch(keepSettingsError),
+    cachedSettings(repo, sha, pull.fork || pull.merged ? sha : pull.headSha).catch(keepSettingsError),
   ]);
   // Several clusters may name the same users and teams.
   const cached = { role: async () => role, userId: once(people.userId), isTeamMember: once(people.isTeamMember) };

@@ -141,6 +141,8 @@ function requirePermission(command: Command, cluster: Cluster, context: CommandC
 
 /** The requester can't have seen a commit that was pushed in the same second or later. */
 function requireSeenCommit(command: Command, { pull, activity }: CommandInput): void {
+  // The command then uses the default branch, and the action checks its commit.
+  if (pull.merged) return;
   if (command.commit && !pull.headSha.startsWith(command.commit)) throw commitDiffers(pull.number, pull.headSha);
   if (riskOf(command) === "read") return;
   if (pull.fork) throw fromFork(pull.number);

@@ -54,7 +54,7 @@ export function createCommandHandler(services: Services): (repo: Repository, eve
       ignoredUntil.set(person, pace.now() + ignoreMs);
       return skip(repo, "ignored", metrics);
     }
-    if (!context.pull.open) return skip(repo, "closed", metrics);
+    if (!context.pull.open && !context.pull.merged) return skip(repo, "closed", metrics);
     if ((botOf(context)?.appId ?? repo.appId) !== repo.appId) return skip(repo, "other_app", metrics);
     if (context.access === "allowed") await react(repo, event.commentId, "eyes");
     metrics.acknowledged((pace.now() - Date.parse(event.requestedAt)) / 1000);

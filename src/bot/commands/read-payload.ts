@@ -42,7 +42,11 @@ const sha = z.string().check(z.regex(/^[0-9a-f]{40,64}$/));
 
 const commentEvent = z.object({
   action: z.string(),
-  issue: z.object({ number: id, state: z.string(), pull_request: z.optional(z.nullable(z.object({}))) }),
+  issue: z.object({
+    number: id,
+    state: z.string(),
+    pull_request: z.nullish(z.object({ merged_at: z.nullish(z.string()) })),
+  }),
   comment: z.object({
     id,
     body: z.string(),
@@ -66,7 +70,7 @@ export function readCommentPayload(payload: unknown): NewComment | ChangedCommen
     return { kind: action, ...place, createdAt: comment.created_at };
   }
   if (action !== "created") return ignored("not_for_us");
-  if (issue.state !== "open") return ignored("closed");
+  if (issue.state !== "open" && !issue.pull_request.merged_at) return ignored("closed");
   if (comment.body.startsWith(ownText)) return ignored("own_text");
   const author = comment.user;
   if (author === null || [author, sender].some(isMachine) || comment.performed_via_github_app) {
