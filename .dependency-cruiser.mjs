@@ -63,7 +63,7 @@ export default {
       name: "stages-import-no-adapter-journey-or-entry-point",
       severity: "error",
       from: { path: folder(stages) },
-      to: { path: ["^src/adapters/", "^src/(action|bot|cli|init|inspect|plan|operate)(\\.ts$|/)"] },
+      to: { path: ["^src/adapters/", "^src/(action|bot|cli|init|inspect|on-merge|plan|operate)(\\.ts$|/)"] },
     },
     {
       name: "stages-touch-no-network-or-process",
@@ -95,7 +95,7 @@ export default {
     {
       name: "journeys-never-import-adapters",
       severity: "error",
-      from: { path: "^src/(init|inspect|plan|operate)(\\.ts$|/)" },
+      from: { path: "^src/(init|inspect|on-merge|plan|operate)(\\.ts$|/)" },
       to: { path: "^src/adapters/" },
     },
     {

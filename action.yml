@@ -15,7 +15,7 @@ inputs:
     required: false
     default: ""
   mode:
-    description: "`plan` posts the diff. `drift` tracks it in an issue. `auto` uses `drift` on a schedule, otherwise `plan`. `snapshot` saves an etcd snapshot."
+    description: "`plan` posts the diff. `drift` tracks it in an issue. `auto` uses `drift` on a schedule, otherwise `plan`. `snapshot` saves an etcd snapshot. `sync` follows merges and maintenance windows."
     required: false
     default: auto
   phase:

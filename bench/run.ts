@@ -1,5 +1,6 @@
 /** `npm run bench [name…]`. Every budget is a ratio to a baseline from the same run. Exits with 1 if one is exceeded. */
 import { benchBot } from "./bot.ts";
+import { benchMerge } from "./merge.ts";
 import { benchNode } from "./node.ts";
 import { benchObserve } from "./observe.ts";
 import { benchPlan, benchRender } from "./plan.ts";
@@ -17,6 +18,7 @@ const benches = new Map(
     snapshot: benchSnapshot,
     upgrade: () => benchUpgrade("upgrade"),
     sync: () => benchUpgrade("sync"),
+    merge: benchMerge,
     bot: benchBot,
   }),
 );

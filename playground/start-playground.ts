@@ -116,7 +116,7 @@ function wholeSeconds(): Date {
 }
 
 /** Reads the reusable workflow and the action that users get. */
-async function readShipped(bundles: string): Promise<Pick<RunnerServiceOptions, "action" | "workflowText">> {
+export async function readShipped(bundles: string): Promise<Pick<RunnerServiceOptions, "action" | "workflowText">> {
   const reusable = await readFile(join(project, ".github", "workflows", "talos-chatops.yaml"), "utf8");
   const { inputs }: { inputs: Readonly<Record<string, { default: string }>> } = parse(
     await readFile(join(project, "action.yml"), "utf8"),

@@ -40,6 +40,7 @@ export async function runTask(task: ActiveTask, environment: NodeJS.ProcessEnv):
       await takeScheduledSnapshots(environment["GITHUB_EVENT_NAME"], job);
     } else if (task.kind === "command") await runPhase(task.event, job, cancel);
     else if (task.kind === "request") await runRequest(task, phase, job, cancel);
+    else if (job.inputs.mode === "sync") await runSync(job, cancel);
     else await (await import("./plan-phase/diff-event.ts")).diffEvent(task, job);
   } catch (error) {
     if (cancel.signal.aborted) setFailed("Cancelled");
@@ -55,6 +56,12 @@ async function runPhase(event: CommandEvent, job: Job, cancel: Cancel): Promise<
   return job.inputs.phase === "operate"
     ? (await import("./operate-phase/run-operate-phase.ts")).runOperatePhase(event, job, cancel)
     : (await import("./plan-phase/run-plan-phase.ts")).runPlanPhase(event, job);
+}
+
+async function runSync(job: Job, cancel: Cancel): Promise<void> {
+  return job.inputs.phase === "operate"
+    ? (await import("./operate-phase/sync-merges.ts")).syncMerges(job, cancel)
+    : (await import("./plan-phase/plan-merges.ts")).planMerges(job);
 }
 
 async function runRequest(task: RequestTask, phase: "plan" | "operate", job: Job, cancel: Cancel): Promise<void> {

@@ -59,7 +59,7 @@ function secretsPart(desired: DesiredNode, live: LiveNode): string {
   return createHmac("sha256", key).update(JSON.stringify(secrets)).digest("hex");
 }
 
-function secretValues(node: ConfigNode): readonly string[] {
+export function secretValues(node: ConfigNode): readonly string[] {
   if (node.kind === "list") return node.items.flatMap(secretValues);
   if (node.kind === "map") {
     const entries = [...node.entries].sort(([a], [b]) => (a < b ? -1 : 1));

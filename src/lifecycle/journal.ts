@@ -30,7 +30,7 @@ export interface Journal {
   check(): void;
   abortedBy(): string | undefined;
   /** Releases the lock. A record that is kept can be resumed. */
-  close(state: OperationRecord["state"], keepsRecord: boolean): Promise<void>;
+  close(state: OperationRecord["state"], keepsRecord: boolean, reasonCode?: string): Promise<void>;
 }
 
 export interface JournalOptions {
@@ -116,8 +116,8 @@ export function openJournal(
     },
     check: () => held?.check(),
     abortedBy: () => abortedBy ?? whoAborted(held),
-    close: async (state, keepsRecord) => {
-      record = { ...record, state };
+    close: async (state, keepsRecord, reasonCode) => {
+      record = { ...record, state, ...(state === "paused" && { pausedFor: reasonCode }) };
       await held?.release(keepsRecord ? { keep: record } : {});
     },
   };

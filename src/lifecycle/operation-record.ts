@@ -19,6 +19,27 @@ export interface OperationRecord {
   readonly nodes: readonly NodeRecord[];
   /** What is left of a sync. The steps in `nodes` belong to the first round. */
   readonly rounds?: readonly Round[];
+  /** The code of the reason, while the state is `paused`. */
+  readonly pausedFor?: string | undefined;
+  readonly approval?: StoredApproval | undefined;
+}
+
+/** Keyed hashes of what a plan compared. Unlike a digest, they don't depend on the commit. */
+export interface PlanState {
+  /** The nodes, with their configs, secrets and images. */
+  readonly desired: string;
+  /** One per node, sorted by name. */
+  readonly live: readonly string[];
+}
+
+/** Lets the sync workflow resume a sync without a new approval. It is signed, because others can write to the Lease. */
+export interface StoredApproval extends PlanState {
+  /** `review`: the merge wasn't an approval, and a reviewer gave one. */
+  readonly kind: "merge" | "review" | "command";
+  readonly pullRequest?: number | undefined;
+  readonly requester: { readonly login: string; readonly id: number };
+  readonly approvedBy: readonly string[];
+  readonly signature: string;
 }
 
 /** One pass of a sync over some nodes. */
@@ -53,4 +74,11 @@ export interface NodeRecord {
 /** Whether any of these steps was started. It may not have reached the node. */
 export function hasStarted(record: NodeRecord | undefined, ...steps: readonly StepName[]): boolean {
   return steps.some((step) => record?.steps?.includes(step));
+}
+
+/** Only a person may resume it. */
+export function isStopped(
+  record: OperationRecord,
+): record is OperationRecord & { readonly state: "failed" | "cancelled" } {
+  return record.state === "failed" || record.state === "cancelled";
 }

@@ -51,8 +51,12 @@ async function rollOn(works: readonly NodeWork[], execution: Execution): Promise
 /** A node that was interrupted while it was cordoned is finished first. */
 async function reasonToPause({ intent, unchanged }: NodeWork, execution: Execution) {
   const left = execution.journal.previous(intent.node.name);
-  const isInterrupted = left?.state !== "failed" && hasStarted(left, "cordon");
-  return unchanged || isInterrupted ? undefined : execution.reasonToPause?.(intent);
+  const reason = unchanged ? undefined : await execution.reasonToPause?.(intent);
+  if (reason === undefined || left?.state === "failed" || !hasStarted(left, "cordon")) return reason;
+  // The journal records a step before it starts, so the cordon may not have happened.
+  const kubernetes = await execution.ports.probes.kubernetes.observe(execution);
+  const isInService = kubernetes.kind === "read" && kubernetes.facts.nodes.every(({ cordon }) => cordon === undefined);
+  return isInService && !hasStarted(left, "drain") ? reason : undefined;
 }
 
 function takesRunnerDown({ intent, unchanged }: NodeWork, { own }: Execution): boolean {

@@ -23,11 +23,7 @@ const harmless: ReadonlySet<StepName> = new Set([
 
 /** For `continue`. Ignores the live state of nodes that the operation itself has changed. */
 export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanDigest): readonly string[] {
-  const started = new Set(
-    nodes.flatMap(({ name, steps = [], changedEarlier, sent }) =>
-      !changedEarlier && !sent && steps.every((step) => harmless.has(step)) ? [] : [name],
-    ),
-  );
+  const started = changedNodes(nodes);
   return differing(digestParts, now.parts).filter((part) => {
     const slash = part.indexOf("/");
     const [kind, node] = [part.slice(0, slash), part.slice(slash + 1)];
@@ -36,6 +32,14 @@ export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanD
     if (kind === "secrets" && digestParts[`live/${node}`] === now.parts[`live/${node}`]) return true;
     return slash === -1 || kind === "desired" || kind === "place" || kind === "reboot" || !started.has(node);
   });
+}
+
+export function changedNodes(nodes: OperationRecord["nodes"]): ReadonlySet<string> {
+  return new Set(
+    nodes.flatMap(({ name, steps = [], changedEarlier, sent }) =>
+      !changedEarlier && !sent && steps.every((step) => harmless.has(step)) ? [] : [name],
+    ),
+  );
 }
 
 function differing(before: Readonly<Record<string, string>>, now: Readonly<Record<string, string>>): readonly string[] {

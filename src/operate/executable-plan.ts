@@ -62,7 +62,7 @@ interface PlanContent {
 
 export function toPrepared(
   command: OperationCommand,
-  { safe, digest, redactor }: BoundPlan,
+  { safe, digest, evidence, redactor }: BoundPlan,
   { observation, works, findings }: PlanContent,
 ): OperationPlan {
   const nodes = works.map(({ intent: { node, disrupts }, summary, unchanged }) => ({
@@ -71,7 +71,16 @@ export function toPrepared(
     disruptive: disrupts,
     unchanged,
   }));
-  return { command, safe, digest, observation, nodes, findings: withoutDuplicates(findings), redactor };
+  return {
+    command,
+    safe,
+    digest,
+    evidence: [...evidence.values()],
+    observation,
+    nodes,
+    findings: withoutDuplicates(findings),
+    redactor,
+  };
 }
 
 /** Both the plan and a gate report an unreachable node. */

@@ -66,7 +66,13 @@ export async function executePlan(
     return refuse(context, refusal);
   }
   const { write, access, runner, holder, pace } = ports;
-  const journal = openJournal(recordOf(context), { held, lock: write.lock, holder, pace, previous });
+  const journal = openJournal(withApproval(recordOf(context), context), {
+    held,
+    lock: write.lock,
+    holder,
+    pace,
+    previous,
+  });
   return executeAndClose(context, {
     id,
     cluster: context.request.cluster,
@@ -124,6 +130,11 @@ function recordOf(context: OperationContext): OperationRecord {
   };
 }
 
+function withApproval(record: OperationRecord, { plan, ports, previous }: OperationContext): OperationRecord {
+  const approval = previous ? previous.approval : ports.signApproval?.(record, plan.prepared);
+  return approval ? { ...record, approval } : record;
+}
+
 async function executeAndClose(context: OperationContext, execution: Execution): Promise<OperationResult> {
   const { plan, progress } = context;
   const result = await changeCluster(plan, execution);
@@ -168,7 +179,7 @@ function withCordons(reason: Reason, { journal }: Execution): Reason {
 async function close(result: ExecutionResult, journal: Journal, context: OperationContext): Promise<ExecutionResult> {
   const { ports, id } = context;
   try {
-    await journal.close(result.state, await isUnfinished(result, context));
+    await journal.close(result.state, await isUnfinished(result, context), result.reason?.code);
     if (result.state !== "handed-over") return result;
     await ports.handOver?.(id);
     return ports.handOver === undefined ? { ...result, reason: continueElsewhere } : result;

@@ -81,6 +81,6 @@ export function gateWindow({ windows }: Cluster, now: number) {
   return {
     code: "outside_window",
     message,
-    hint: "Run `continue` in that window. To start earlier, repeat the command with `--now`.",
+    hint: "Wait for the sync workflow, or run `continue` in that window. To start earlier, repeat the command with `--now`.",
   } as const;
 }

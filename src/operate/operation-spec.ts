@@ -5,6 +5,7 @@ import type { Cluster, Node } from "../cluster/cluster.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import type { ImageFactory } from "../config/schematic/image-factory.ts";
 import type { SecretStore } from "../config/secrets/secret-store.ts";
+import type { NodeEvidence } from "../diff/digest-plan.ts";
 import type { LiveNodes } from "../diff/live-nodes.ts";
 import type { PlanDigest } from "../diff/plan.ts";
 import type { MachineProbe } from "../health/bare-machine.ts";
@@ -18,7 +19,7 @@ import type { Helmfile, HelmVersions } from "../lifecycle/helmfile.ts";
 import type { KubernetesControl } from "../lifecycle/kubernetes-control.ts";
 import type { NodeControl } from "../lifecycle/node-control.ts";
 import type { OperationProgress, Reason, SuggestedChange } from "../lifecycle/operation.ts";
-import type { OperationRecord } from "../lifecycle/operation-record.ts";
+import type { OperationRecord, StoredApproval } from "../lifecycle/operation-record.ts";
 import type { Pace } from "../lifecycle/pace.ts";
 import type { KeptSnapshot, SnapshotSource, SnapshotStore } from "../lifecycle/snapshot-store.ts";
 import type { PlanProgress } from "../plan.ts";
@@ -83,6 +84,8 @@ export interface OperationPlan {
   /** Has diffs only if the operation uses the desired config. */
   readonly safe: SafePlan;
   readonly digest: PlanDigest;
+  /** The configs behind the diffs. They contain secrets. */
+  readonly evidence: readonly NodeEvidence[];
   readonly observation: ClusterObservation;
   /** In execution order, including nodes with nothing to do. */
   readonly nodes: readonly PreparedNode[];
@@ -126,6 +129,8 @@ export interface OperatePorts extends PreparePorts {
   readonly onDequeued?: () => Promise<void>;
   /** Asked before each node that changes. With a reason, the operation ends as `paused`. */
   readonly reasonToPause?: () => Promise<Reason | undefined>;
+  /** The result is stored in the journal of a new operation. */
+  readonly signApproval?: (record: OperationRecord, plan: OperationPlan) => StoredApproval | undefined;
   /** Starts another run that resumes the operation, if that is possible. */
   readonly handOver?: (operationId: string) => Promise<void>;
 }

@@ -1,6 +1,7 @@
 /** A Lease looks the same whether its holder is alive or was just killed. Only the next heartbeat shows which. */
 import { UserError } from "../errors.ts";
 import type { ClusterLock, LockState } from "../lifecycle/cluster-lock.ts";
+import { isStopped } from "../lifecycle/operation-record.ts";
 import type { Timing } from "../lifecycle/poll.ts";
 
 export interface WatchOptions extends Timing {
@@ -36,6 +37,13 @@ export async function watchLock(lock: ClusterLock, { pace, signal, say }: WatchO
 export async function abortOperation(lock: ClusterLock, requester: string, options: WatchOptions): Promise<string> {
   const { signal } = options;
   const before = await lock.read({ signal });
+  const waiting = before.kind === "free" || (before.kind === "operation" && before.expired) ? before.record : undefined;
+  if (waiting?.approval && !isStopped(waiting)) {
+    // The sync workflow would resume it.
+    const held = await lock.acquire({ name: requester, identity: `abort-${waiting.id}` }, { signal });
+    await held.release(held.previous ? { keep: { ...held.previous, state: "cancelled" } } : {});
+    return `Operation ${waiting.id} won't be resumed`;
+  }
   if (before.kind !== "operation") throw new UserError("No operation is running", { code: "nothing_to_continue" });
   const isRequested = await lock.requestAbort(requester, { signal });
   const after = await watchLock(lock, options);

@@ -37,6 +37,7 @@ describe("readSettings()", () => {
           checks: [],
           approvals: { change: "environment", destroy: "environment" },
           permissions: [{ commands: ["destroy"], role: "admin" }, { role: "write" }],
+          onMerge: "plan",
           windows: [],
           snapshots: { recipients: [], beforeControlPlanes: true },
           defaultBranchNodes: [{ name: "m01", address: "192.0.2.1", role: "controlplane", variables: {} }],

@@ -13,6 +13,8 @@ const schema = z.object({
   /** The commit to apply. All zeros for `unlock`. */
   sha: z.string().check(z.regex(/^[0-9a-f]{40,64}$/)),
   digest: z.string().check(z.regex(/^[0-9a-f]{64}$/)),
+  /** The merged pull request whose sync waits for a review. */
+  pullRequest: z.optional(z.int()),
   /** Lets a refusal name what changed. Omitted if the output would be too long. */
   parts: z.optional(z.record(z.string(), z.string())),
 });

@@ -32,7 +32,7 @@ export function readInputs(environment: NodeJS.ProcessEnv) {
   return {
     token: text("github-token") || refuse("github-token", "must not be empty"),
     teamToken: text("team-token") || undefined,
-    mode: choice("mode", ["auto", "plan", "drift", "snapshot"]),
+    mode: choice("mode", ["auto", "plan", "drift", "snapshot", "sync"]),
     phase: choice("phase", ["plan", "operate", "watch"]),
     operation: text("operation"),
     planDigest: text("plan-digest"),

@@ -64,7 +64,7 @@ function pinCommit(event: CommandEvent, { command, sha }: PlannedOperation): Com
 }
 
 /** Executes a verified command. This is the only place where the action changes nodes. */
-async function executeCommand(
+export async function executeCommand(
   verified: VerifiedOperation,
   connector: Connector,
   publisher: Publisher,
@@ -73,7 +73,10 @@ async function executeCommand(
   const { cluster, command, context, operation } = verified;
   const { log } = publisher;
   const { signal } = options;
-  const { settingsSha } = await context.target();
+  const { settingsSha, isMerged, pullRequest } = await context.target();
+  if (isMerged && pullRequest && (command.name === "sync" || command.name === "continue")) {
+    await (await import("../command/post-merge-notice.ts")).removeMergeNotice(pullRequest, cluster, publisher);
+  }
   const files = context.repository.filesAt(appliesHead(command) ? operation.sha : settingsSha);
   return connector.withCluster(cluster, files, async (opened) => {
     const readLock = () => watchLock(opened.write.lock, { pace: opened.pace, signal, say: log.info });
@@ -84,12 +87,19 @@ async function executeCommand(
     }
     const holder = holderOf(verified, publisher.links.runUrl);
     const display = showProgress(verified, holder, publisher);
-    const ports = { ...opened, holder, onOperation: display.update, ...handOverPort(verified, log) };
+    const ports = {
+      ...opened,
+      holder,
+      onOperation: display.update,
+      ...handOverPort(verified, log),
+      ...queuePorts(verified, publisher),
+      ...(verified.ports ?? (await signingPort(verified))),
+    };
     try {
       const result =
         command.name === "continue"
           ? await resume(await readLock(), verified, ports, options)
-          : await start(verified, { ...ports, ...queuePorts(verified, publisher) }, options);
+          : await start(verified, ports, options);
       return await reportResult(result, verified, display, publisher);
     } catch (error) {
       const state = await display.fail(error, signal.aborted ? "cancelled" : "failed");
@@ -113,7 +123,9 @@ async function start(verified: VerifiedOperation, ports: OperatePorts, options: 
 
 async function resume(state: LockState, verified: VerifiedOperation, ports: OperatePorts, options: OperateOptions) {
   const { cluster, context } = verified;
-  const { id } = await verifyResume(state, verified);
+  if (verified.resumes && state.kind === "free" && state.record?.state === "cancelled")
+    throw planChanged("it was aborted");
+  const id = verified.resumes ?? (await verifyResume(state, verified)).id;
   const openFiles = async (revision: string) => context.repository.filesAt(revision);
   const earlier = await openFiles((await context.target()).settingsSha);
   return continueOperation({ cluster, openFiles, earlier, requester: context.event.author.login, id }, ports, options);
@@ -135,6 +147,18 @@ function queuePorts({ context, operation, verifyAgain }: VerifiedOperation, { co
     await comment(place, [`⏳ ${text} It starts when the cluster lock is free.`]);
   };
   return { onQueued, onDequeued: verifyAgain };
+}
+
+/** Lets the sync workflow resume a sync in the next window. */
+async function signingPort({
+  command,
+  context: { event },
+  approvedBy,
+}: VerifiedOperation): Promise<Pick<OperatePorts, "signApproval">> {
+  if (command.name !== "sync" || command.now) return {};
+  const { signJournal } = await import("../../on-merge/signatures.ts");
+  const origin = { kind: "command", pullRequest: event.pullRequest, requester: event.author, approvedBy } as const;
+  return { signApproval: (record, { evidence }) => signJournal(record, origin, evidence) };
 }
 
 /** An operation is handed over only once. If the second runner is on the same node, a third would be too. */

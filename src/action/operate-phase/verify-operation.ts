@@ -6,6 +6,7 @@ import { headMoved } from "../../chatops/refusals.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { LockState } from "../../lifecycle/cluster-lock.ts";
 import type { OperationRecord } from "../../lifecycle/operation-record.ts";
+import type { OperatePorts } from "../../operate/operation-spec.ts";
 import { choosePolicy, environmentOf, requireOwnReview } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import { requirePermission } from "../command/command-context.ts";
@@ -21,6 +22,10 @@ export interface VerifiedOperation {
   readonly command: Command;
   readonly cluster: Cluster;
   readonly approvedBy: readonly string[];
+  /** The id of an operation whose signed approval was verified. `continue` then needs no new one. */
+  readonly resumes?: string | undefined;
+  /** Replaces the ports that a command gets. */
+  readonly ports?: Partial<OperatePorts>;
   /** Repeats every check with fresh data. */
   verifyAgain(): Promise<void>;
 }

@@ -100,7 +100,9 @@ async function diffClusters(selection: Selection, placesOf: (cluster: string) =>
         const request = { ...selection, cluster, mustBeLive: places.driftIssue !== undefined, onStarted };
         const result = await diffCluster(request, repository, connector, publisher.log);
         const safe = { ...result.safe, notes: [...result.safe.notes, ...notes] };
-        return presentDiff({ ...result, safe }, inputs, publisher);
+        const shown = presentDiff({ ...result, safe }, inputs, publisher);
+        if (cluster.onMerge !== "sync" || places.comment?.key !== `plan ${cluster.name}`) return shown;
+        return (await import("./sign-plan.ts")).signPlan(shown, places.comment.number);
       } catch (error) {
         repository.signal.throwIfAborted();
         return presentFailure(error, publisher, cluster.name);

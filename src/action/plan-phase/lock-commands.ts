@@ -23,8 +23,9 @@ export async function answerLockCommand(
   { command, number }: { readonly command: Command & LockCommand; readonly number: number },
   context: CommandContext,
   connector: Connector,
-  { links, log, redactor }: Publisher,
+  publisher: Publisher,
 ): Promise<CommandResult> {
+  const { links, log, redactor } = publisher;
   const { filesAt, run, signal } = context.repository;
   const { login, id } = context.event.author;
   const cluster = await context.clusterOf(command);
@@ -35,7 +36,13 @@ export async function answerLockCommand(
   const answer = (text: string): CommandResult => ({ answers: [{ kind: "said", message: redactor.text(text) }] });
   return connector.withCluster(cluster, filesAt(target.settingsSha), async ({ write: { lock }, pace }) => {
     const watching = { pace, signal, say: log.info };
-    if (command.name === "abort") return answer(`${await abortOperation(lock, login, watching)}.`);
+    if (command.name === "abort") {
+      const [abort] = await Promise.allSettled([abortOperation(lock, login, watching)]);
+      const cancelled = cluster.onMerge !== "plan" && (await cancelMerge(cluster, context, publisher));
+      if (abort.status === "fulfilled") return answer(`${abort.value}.`);
+      if (!cancelled || abort.reason?.code !== "nothing_to_continue") throw abort.reason;
+      return answer(`The sync for #${cancelled} won't start.`);
+    }
     if (command.name === "lock") {
       await lock.lockFor({ name: login, identity: `github-${id}`, url: links.runUrl }, command.reason, { signal });
       return answer("The cluster is locked: no operation starts until `/talos unlock`.");
@@ -49,6 +56,16 @@ export async function answerLockCommand(
     redactor.allow(shortDigest(digest));
     return { ...result, ...answer(`${plan.description} ${next}`) };
   });
+}
+
+/** On a merged pull request, `abort` also ends the approval of a sync that hasn't started. @returns its pull request */
+async function cancelMerge(cluster: Cluster, context: CommandContext, publisher: Publisher) {
+  const { isMerged, sha } = await context.target();
+  if (!isMerged) return undefined;
+  const { openMergeHistory } = await import("../command/merge-history.ts");
+  const { cancelOpenMerge } = await import("../../on-merge.ts");
+  const history = openMergeHistory(cluster, context.repository, publisher);
+  return cancelOpenMerge(context.event.author.login, { cluster, sha, history });
 }
 
 interface LockPlan extends Pick<PlannedOperation, "sha" | "digest"> {

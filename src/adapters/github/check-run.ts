@@ -59,6 +59,31 @@ export async function finishCheckRun(github: GitHub, { id }: CheckRun, result: C
   } while (remaining.length > 0);
 }
 
+interface CheckPlace {
+  readonly name: string;
+  readonly sha: string;
+}
+
+/** Creates a check run that has already ended. */
+export async function recordCheckRun(
+  github: GitHub,
+  { name, sha, conclusion, ...output }: CheckPlace & Pick<CheckResult, "conclusion" | "title" | "summary">,
+  options: CallOptions,
+): Promise<void> {
+  const { rest, repo } = await openApi(github, options);
+  await awaitApi(
+    rest.checks.create({ ...repo, name, head_sha: sha, conclusion, output }),
+    "create the check run",
+    "checks: write",
+  );
+}
+
+export async function hasCheckRun(github: GitHub, { name, sha }: CheckPlace, options: CallOptions): Promise<boolean> {
+  const { rest, repo } = await openApi(github, options);
+  const call = rest.checks.listForRef({ ...repo, ref: sha, check_name: name, per_page: 1 });
+  return (await awaitApi(call, "read the check runs", "checks: read")).data.total_count > 0;
+}
+
 function toApi(annotation: CheckAnnotation) {
   return {
     path: annotation.path,

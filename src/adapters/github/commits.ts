@@ -10,9 +10,14 @@ export interface DefaultBranch {
 export async function readDefaultBranch(github: GitHub, options: CallOptions): Promise<DefaultBranch> {
   const { rest, repo } = await openApi(github, options);
   const { data } = await awaitApi(rest.repos.get(repo), "find the default branch", "contents: read");
-  const call = rest.git.getRef({ ...repo, ref: `heads/${data.default_branch}` });
-  const branch = await awaitApi(call, "find the default branch", "contents: read");
-  return { name: data.default_branch, sha: branch.data.object.sha, isPublic: !data.private };
+  const name = data.default_branch;
+  return { name, sha: await readBranchHead(github, name, options), isPublic: !data.private };
+}
+
+export async function readBranchHead(github: GitHub, name: string, options: CallOptions): Promise<string> {
+  const { rest, repo } = await openApi(github, options);
+  const call = rest.git.getRef({ ...repo, ref: `heads/${name}` });
+  return (await awaitApi(call, "find the default branch", "contents: read")).data.object.sha;
 }
 
 /** @returns `base` if the two histories have no common commit */

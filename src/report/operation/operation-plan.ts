@@ -44,6 +44,8 @@ export type NextStep =
     }
   /** A second person approves by comment. `plan` is the start of the digest. */
   | { readonly kind: "comment-approval"; readonly plan: SafeText }
+  /** After a merge. Both are Markdown from `describeNotice`. */
+  | { readonly kind: "notice"; readonly state: string; readonly text: string }
   /** No approval is required. */
   | { readonly kind: "starts" }
   | { readonly kind: "dry-run" }

@@ -44,7 +44,7 @@ function render(operation: OperationPlanView, context: ReportContext, limits: Pa
   ];
   return paginate(pieces, {
     ...limits,
-    title: `${codeSpan(`/talos ${command}`)} on ${codeSpan(plan.cluster)}: ${states[next.kind]}`,
+    title: `${codeSpan(`/talos ${command}`)} on ${codeSpan(plan.cluster)}: ${next.kind === "notice" ? next.state : states[next.kind]}`,
     footer: footerLine([`Revision ${revision}`, `digest ${codeSpan(plan.digest.slice(0, 12))}`], context),
     fullText: link("the job summary", context.runUrl),
   });
@@ -82,6 +82,8 @@ function nextText({ command, next }: OperationPlanView, context: ReportContext):
       return "Nothing was changed. These errors block the operation:";
     case "changed":
       return `Nothing was changed: the approved plan is out of date. To request approval for the new plan, comment:\n\n${codeBlock(`/talos ${command}`)}`;
+    case "notice":
+      return next.text;
     case "starts":
       return "No approval is required. A separate comment shows the progress.";
     case "nothing-to-do":

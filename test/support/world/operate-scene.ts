@@ -114,7 +114,7 @@ function signalsOf({ signal, stop }: RunOptions) {
   return { signal: signal ?? never, stop: stop ?? never };
 }
 
-function portsOf(world: World, process: Process, options: RunOptions): OperatePorts {
+export function portsOf(world: World, process: Process, options: RunOptions): OperatePorts {
   const { nodes, machines, kubernetes, liveNodes, control, kubernetesControl, lock, snapshots, pace } = openPorts(
     world,
     process,
@@ -148,7 +148,7 @@ function portsOf(world: World, process: Process, options: RunOptions): OperatePo
   };
 }
 
-async function readCluster(world: World, { settings = "", nodeSettings = {} }: SceneOptions): Promise<Cluster> {
+export async function readCluster(world: World, { settings = "", nodeSettings = {} }: SceneOptions): Promise<Cluster> {
   const nodes = world.nodes.map(
     ({ node: { name, address, role } }) =>
       `      ${name}: { address: ${address}, role: ${role}, ${nodeSettings[name] ?? ""} }\n`,

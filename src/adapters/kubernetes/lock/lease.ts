@@ -63,6 +63,10 @@ const recordSchema = z.looseObject({
   state: z.string(),
   digest: z.string(),
   digestParts: z.record(z.string(), z.string()),
+  // The other fields count only if the signature matches.
+  approval: z.optional(
+    z.looseObject({ pullRequest: z.optional(z.int()), requester: z.object({ login: z.string(), id: z.int() }) }),
+  ),
   rounds: z.optional(z.array(roundSchema)),
   nodes: z.array(
     z.looseObject({

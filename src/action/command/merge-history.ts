@@ -1,0 +1,119 @@
+/** Connects the on-merge journey to GitHub. */
+import { posix } from "node:path";
+import { hasCheckRun, recordCheckRun } from "../../adapters/github/check-run.ts";
+import { readBranchHead, readDefaultBranch } from "../../adapters/github/commits.ts";
+import { listMerges } from "../../adapters/github/merges.ts";
+import { listOwnComments } from "../../adapters/github/own-comments.ts";
+import { connectPeople } from "../../adapters/github/people.ts";
+import { readPullRequest } from "../../adapters/github/pull-request.ts";
+import { authorizeCommand, resolvePermissions } from "../../chatops/authorize-command.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
+import { UserError } from "../../errors.ts";
+import { memoize } from "../../memoize.ts";
+import type { Merge, MergeContext, MergeHistory, MergeOutcome } from "../../on-merge/merge-ports.ts";
+import type { Connector } from "../job/connector.ts";
+import type { Publisher } from "../job/publisher.ts";
+import type { Repository } from "../job/repository.ts";
+import { postMergeNotice } from "./post-merge-notice.ts";
+import { verifyRun } from "./verify-command.ts";
+
+/** @throws UserError `rerun_refused`, `ref_refused`, or for invalid settings */
+export async function readBranch({ github, run, settingsAt, signal }: Repository) {
+  const branch = await readDefaultBranch(github, { signal });
+  verifyRun(run, branch);
+  return { sha: branch.sha, settings: await settingsAt(branch.sha) };
+}
+
+export function withMergeContext<T>(
+  branch: Pick<MergeContext, "cluster" | "history" | "sha" | "signal">,
+  connector: Connector,
+  work: (context: MergeContext) => Promise<T>,
+): Promise<T> {
+  const files = branch.history.filesAt(branch.sha);
+  return connector.withCluster(branch.cluster, files, ({ write: { lock }, ...ports }) =>
+    work({ ...branch, lock, ports }),
+  );
+}
+
+const checks = {
+  succeeded: { conclusion: "success", title: "The nodes match the default branch" },
+  asked: { conclusion: "neutral", title: "The merge didn't approve the sync" },
+  failed: { conclusion: "failure", title: "The sync failed" },
+  cancelled: { conclusion: "cancelled", title: "The sync was stopped" },
+  superseded: { conclusion: "neutral", title: "Part of a later merge" },
+} as const satisfies Record<MergeOutcome, unknown>;
+
+/** The run must be on the default branch. Outcomes are check runs, because people can't edit or delete those. */
+export function openMergeHistory(cluster: Cluster, repository: Repository, publisher: Publisher): MergeHistory {
+  const { github, teams, filesAt, run, signal } = repository;
+  const checkOf = ({ headSha }: Merge) => ({ name: `talos sync / ${cluster.name}`, sha: headSha });
+  const listFrom = memoize((sha) => replayable(readMerges(sha, cluster, repository)));
+  return {
+    filesAt,
+    list: (sha) => listFrom(sha)(),
+    expectsSync: (merge) => expectsSync(merge, cluster, repository),
+    hasOutcome: (merge) => hasCheckRun(github, checkOf(merge), { signal }),
+    saveOutcome(merge, outcome) {
+      const check = { ...checkOf(merge), ...checks[outcome], summary: `See the comments on #${merge.number}.` };
+      return recordCheckRun(github, check, { signal: publisher.finalSignal() });
+    },
+    async readPlanComment({ number }) {
+      const own = await listOwnComments(github, { number, key: `plan ${cluster.name}` }, { signal });
+      if (own.length === 0) return undefined;
+      const parts = own.toSorted((a, b) => a.part - b.part).map(({ body }) => body.slice(body.indexOf("-->") + 3));
+      return { parts, updatedAt: Math.max(...own.map(({ updatedAt }) => Date.parse(updatedAt))) };
+    },
+    async readHead(number) {
+      const pull = number === undefined ? undefined : await readPullRequest(github, number, { signal });
+      if (pull && !pull.merged) return pull.open && !pull.fork ? pull.headSha : undefined;
+      return readBranchHead(github, run.ref.replace("refs/heads/", ""), { signal });
+    },
+    async mayRun(person, command) {
+      const rights = await resolvePermissions(cluster.permissions, person, connectPeople(github, { teams }), {
+        signal,
+      });
+      return authorizeCommand(command, cluster, rights).kind === "allowed";
+    },
+    notify: (pull, notice, plan) => postMergeNotice({ cluster, pull, notice, plan }, repository, publisher),
+  };
+}
+
+async function* readMerges(head: string, cluster: Cluster, { github, settingsPath, signal }: Repository) {
+  const paths = [...configFolders(cluster), settingsPath, ".minijinja.toml"];
+  const outermost = paths.filter((path) => !paths.some((other) => path.startsWith(`${other}/`)));
+  for await (const merge of listMerges(github, { sha: head, paths: [...new Set(outermost)] }, { signal })) {
+    const { headSha, merged } = await readPullRequest(github, merge.number, { signal });
+    if (merged) yield { ...merge, headSha, by: merged.by };
+  }
+}
+
+/** Templates can include any file in their folders. */
+function configFolders({ config, nodes }: Cluster): readonly string[] {
+  const { base, patches, schematic, definitionFiles = [] } = config;
+  const files = [base, schematic, ...patches.map(({ path }) => path), ...nodes.map((node) => node.schematic)];
+  const folders = files.flatMap((file) => (file === undefined ? [] : [posix.dirname(file.replace(/[{*].*/, "any"))]));
+  return [...folders, ...definitionFiles];
+}
+
+async function expectsSync({ sha }: Merge, { name }: Cluster, { settingsAt }: Repository): Promise<boolean> {
+  try {
+    return (await settingsAt(sha)).clusters.some((cluster) => cluster.name === name && cluster.onMerge !== "plan");
+  } catch (error) {
+    if (error instanceof UserError && error.code !== "github_failed") return false;
+    throw error;
+  }
+}
+
+/** Several loops share one source, so each item is read once. */
+function replayable<T>(source: AsyncIterator<T>): () => AsyncIterable<T> {
+  const results: Promise<IteratorResult<T>>[] = [];
+  return async function* () {
+    for (let index = 0; ; index++) {
+      const next = results[index] ?? source.next();
+      results[index] = next;
+      const { done, value } = await next;
+      if (done) return;
+      yield value;
+    }
+  };
+}

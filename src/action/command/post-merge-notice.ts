@@ -1,0 +1,65 @@
+/** Posts a notice on a merged pull request, and keeps the drift issue up to date. */
+import { publishDriftIssue } from "../../adapters/github/drift-issue.ts";
+import { readEnvironment } from "../../adapters/github/environment.ts";
+import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
+import type { Merge } from "../../on-merge/merge-ports.ts";
+import type { OperationPlan } from "../../operate/operation-spec.ts";
+import { describePreparation } from "../../report/operation/operation-plan.ts";
+import { describeNotice, type MergeNotice, renderMergeNotice } from "../../report/operation/render-merge-notice.ts";
+import { writeSummary } from "../job/outputs.ts";
+import type { Publisher } from "../job/publisher.ts";
+import type { Repository } from "../job/repository.ts";
+import { publishPlan } from "./operation-plan.ts";
+
+interface Post {
+  readonly cluster: Cluster;
+  readonly pull: Pick<Merge, "number" | "by">;
+  readonly notice: MergeNotice;
+  readonly plan: OperationPlan | undefined;
+}
+
+/** @throws UserError if the comment wasn't posted, so that the next run tries again */
+export async function postMergeNotice(post: Post, repository: Repository, publisher: Publisher): Promise<void> {
+  const { cluster, pull, notice, plan } = post;
+  const { kind } = notice;
+  const { links, problems } = publisher;
+  const redactor = plan?.redactor ?? publisher.redactor;
+  const environment = kind === "asked" ? await findReviewers(cluster, repository) : undefined;
+  const command = `sync ${cluster.name}/all`;
+  const context = { ...links, cluster: cluster.name, mention: pull.by.login, command, environment, redactor };
+  const text = renderMergeNotice(notice, context);
+  if (kind === "failed" || kind === "succeeded" || kind === "unchanged") {
+    const body = kind === "failed" ? `The sync for #${pull.number} failed. Post commands there.\n\n${text}` : undefined;
+    const issue = { key: cluster.name, title: `Drift in ${cluster.name}`, body };
+    await publisher.post((github, waiting) => publishDriftIssue(github, issue, waiting));
+  }
+  // The progress comment shows the result.
+  if (kind === "succeeded") return;
+  const earlierProblems = problems.length;
+  const place = placeOf(pull.number, cluster);
+  if (plan === undefined || kind === "unchanged") await publisher.comment(place, [text]);
+  else {
+    const next = { kind: "notice", ...describeNotice(notice, context) } as const;
+    const view = describePreparation(plan, { commandText: "sync", requester: pull.by.login, risk: "change", next });
+    await writeSummary(await publishPlan(view, { place, redactor }, publisher));
+  }
+  // A failed sync must get its outcome in any case, or it would be retried.
+  if (kind === "asked" && problems.length > earlierProblems) throw problems.at(-1);
+}
+
+/** When a sync starts, its progress replaces the notice. A failure then gets a new comment, which notifies people. */
+export async function removeMergeNotice(number: number, cluster: Cluster, { post }: Publisher): Promise<void> {
+  await post((github, waiting) => removeStickyComment(github, placeOf(number, cluster), waiting));
+}
+
+/** The environment whose reviewers can approve a sync in this run, if any. */
+export async function findReviewers({ approvals, environment }: Cluster, { github, signal }: Repository) {
+  if (approvals.change !== "environment" || environment === undefined) return undefined;
+  const protection = await readEnvironment(github, environment, { signal });
+  return protection.kind === "found" && protection.reviewers > 0 ? environment : undefined;
+}
+
+function placeOf(number: number, { name }: Cluster) {
+  return { number, key: `sync ${name}` };
+}

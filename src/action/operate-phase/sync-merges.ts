@@ -1,0 +1,95 @@
+/** The operate phase of the sync workflow. It trusts no input: it decides again, or requires a review of this run. */
+import { dispatchWorkflow } from "../../adapters/github/dispatch-workflow.ts";
+import { chooseCluster } from "../../cluster/choose-cluster.ts";
+import { UserError } from "../../errors.ts";
+import type { ApprovedSync } from "../../on-merge/decide-sync.ts";
+import { type Branch, concludeSync, findApprovedSync, findLatestMerge, syncPorts } from "../../on-merge.ts";
+import { recordedCommand } from "../../operate/continue-operation.ts";
+import { openCommand } from "../command/command-context.ts";
+import { openMergeHistory, readBranch, withMergeContext } from "../command/merge-history.ts";
+import { type PlannedOperation, parseOperation } from "../command/planned-operation.ts";
+import { findReviewers } from "../command/post-merge-notice.ts";
+import { requireApproval } from "../command/require-approval.ts";
+import { planChanged } from "../command/verify-command.ts";
+import type { Cancel } from "../job/listen-for-cancel.ts";
+import type { Job } from "../job/open-job.ts";
+import type { Repository } from "../job/repository.ts";
+import { type OperateOutcome, writeOperateOutputs } from "./report-outcome.ts";
+import { executeCommand } from "./run-operate-phase.ts";
+import type { VerifiedOperation } from "./verify-operation.ts";
+
+export async function syncMerges(job: Job, cancel: Cancel): Promise<void> {
+  const { connector, inputs, publisher, repository } = job;
+  const planned = parseOperation(inputs.operation);
+  const { sha, settings } = await readBranch(repository);
+  const cluster = chooseCluster(settings, { name: planned.cluster });
+  const branch = { cluster, sha, history: openMergeHistory(cluster, repository, publisher), signal: repository.signal };
+  const isReviewed = planned.environment !== "";
+  const sync = await (isReviewed
+    ? verifyReview(planned, branch, repository)
+    : withMergeContext(branch, connector, findApprovedSync));
+  if (sync === undefined) return publisher.log.info("Nothing to do: the sync is no longer due");
+  const ports = { ...syncPorts(sync, branch), handOver: () => runAgain(repository) };
+  const verified = { ...toOperation(sync, planned, branch, repository), ports };
+  cancel.enableGracePeriod();
+  const outcome = await executeCommand(verified, connector, publisher, cancel).catch(toRefusal);
+  writeOperateOutputs(outcome, publisher);
+  const { state, progress, error } = outcome;
+  if (await concludeSync(sync, progress ?? { state, nodes: [], ...(error && { reason: error }) }, branch))
+    await runAgain(repository);
+}
+
+async function verifyReview(planned: PlannedOperation, branch: Branch, repository: Repository): Promise<ApprovedSync> {
+  const { environment, digest, sha } = planned;
+  const { cluster } = branch;
+  const merge = await findLatestMerge(branch);
+  if (merge === undefined || merge.number !== planned.pullRequest)
+    throw planChanged("this is no longer the latest merge");
+  if (environment !== (await findReviewers(cluster, repository)))
+    throw planChanged("the cluster's settings have changed since the plan");
+  const subject = { command: recordedCommand({ command: "sync" }), risk: "change", cluster, digest } as const;
+  const context = openCommand({ author: merge.by, lines: [] }, repository);
+  const approvedBy = await requireApproval({ kind: "environment", environment }, subject, context);
+  return {
+    origin: { kind: "review", pullRequest: merge.number, requester: merge.by, approvedBy },
+    command: "sync",
+    sha,
+    validAt: sha,
+    digest,
+  };
+}
+
+function toOperation(
+  sync: ApprovedSync,
+  planned: PlannedOperation,
+  branch: Branch,
+  repository: Repository,
+): VerifiedOperation {
+  const { cluster } = branch;
+  const { command, digest, sha, resumes, origin } = sync;
+  const { requester: author, pullRequest, approvedBy } = origin;
+  const event = { author, lines: [command], ...(pullRequest && { pullRequest }), ...(!resumes && { plannedSha: sha }) };
+  return {
+    // The environment gets a deployment even if the job needed no review.
+    operation: { ...planned, command, digest, sha, environment: cluster.environment ?? "" },
+    context: openCommand(event, repository),
+    command: resumes ? { name: "continue" } : recordedCommand(sync),
+    cluster,
+    approvedBy,
+    resumes,
+    // Only a reviewed sync queues for the lock.
+    verifyAgain: async () =>
+      void (await verifyReview(planned, { ...branch, sha: (await readBranch(repository)).sha }, repository)),
+  };
+}
+
+function toRefusal(error: unknown): OperateOutcome {
+  if (error instanceof UserError) return { state: "refused", error };
+  throw error;
+}
+
+async function runAgain({ github, run: { workflow, ref } }: Repository): Promise<void> {
+  if (workflow === undefined) return;
+  const target = { workflow, ref: ref.replace("refs/heads/", ""), inputs: {} };
+  await dispatchWorkflow(github, target, { signal: AbortSignal.timeout(30_000) });
+}

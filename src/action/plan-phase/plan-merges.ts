@@ -1,0 +1,46 @@
+/** The plan phase of the sync workflow: follows the merges of each cluster, and outputs the syncs to execute. */
+import { chooseClusters } from "../../cluster/choose-cluster.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
+import { UserError } from "../../errors.ts";
+import { followMerges } from "../../on-merge.ts";
+import { openMergeHistory, readBranch, withMergeContext } from "../command/merge-history.ts";
+import { encodeOperations, type PlannedOperation } from "../command/planned-operation.ts";
+import { findReviewers } from "../command/post-merge-notice.ts";
+import type { Job } from "../job/open-job.ts";
+import { writeOutputs } from "../job/outputs.ts";
+
+export async function planMerges(job: Job): Promise<void> {
+  const { inputs, publisher, repository } = job;
+  const { sha, settings } = await readBranch(repository);
+  const clusters = chooseClusters(settings, { ...(inputs.cluster && { name: inputs.cluster }), selectors: ["all"] });
+  const operations: PlannedOperation[] = [];
+  const failures: string[] = [];
+  for (const cluster of clusters.filter(({ onMerge, windows }) => onMerge !== "plan" || windows.length > 0)) {
+    try {
+      const operation = await planCluster(cluster, sha, job);
+      if (operation) operations.push({ ...operation, number: operations.length + 1, cluster: cluster.name });
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+      publisher.log.failure(error);
+      failures.push(`${cluster.name}: ${error.message}`);
+    }
+  }
+  writeOutputs({ operate: String(operations.length > 0), operations: encodeOperations(operations) });
+  // A failed plan job would skip the syncs of the other clusters.
+  if (operations.length === 0) publisher.conclude(failures);
+}
+
+async function planCluster(cluster: Cluster, sha: string, { connector, publisher, repository }: Job) {
+  const branch = { cluster, sha, history: openMergeHistory(cluster, repository, publisher), signal: repository.signal };
+  const decision = await withMergeContext(branch, connector, followMerges);
+  if (decision.kind === "idle") return void publisher.log.info(`${cluster.name}: ${decision.reason}`);
+  if (decision.kind === "execute") {
+    const { command, digest } = decision.sync;
+    return { command, digest, sha: decision.sync.sha, environment: "" };
+  }
+  const { notice, plan, pull } = decision;
+  const environment = notice.kind === "asked" && (await findReviewers(cluster, repository));
+  if (!environment || plan === undefined) return undefined;
+  const { value: digest, parts } = plan.digest;
+  return { command: "sync", digest, parts, sha, environment, pullRequest: pull.number };
+}

@@ -1,0 +1,16 @@
+import { openSigner, signComment } from "../../on-merge/signatures.ts";
+import { summarizePlan } from "../../report/plan/summarize-plan.ts";
+import { redactionFailed } from "../job/publisher.ts";
+import type { ClusterDiff } from "./present-diff.ts";
+
+/** Lets a merge approve the plan, if its comment shows the changes of every node. */
+export function signPlan(diff: ClusterDiff, pullRequest: number): ClusterDiff {
+  if (diff.kind !== "planned") return diff;
+  const { safe, evidence } = diff.result;
+  const { invalid, unreachable, withheld } = summarizePlan(safe);
+  const isComplete = invalid + unreachable + withheld === 0 && !diff.summary.includes(redactionFailed);
+  const signer = isComplete && openSigner(evidence);
+  return signer
+    ? { ...diff, comment: signComment(diff.comment, { cluster: safe.cluster, pullRequest }, signer) }
+    : diff;
+}

@@ -1,0 +1,139 @@
+/** The on-merge journey: finds the sync that is approved and due, and tells the merged pull requests what happened. */
+
+import { UserError } from "./errors.ts";
+import type { OperationProgress, Reason } from "./lifecycle/operation.ts";
+import { type ApprovedSync, decideSync, type SyncDecision } from "./on-merge/decide-sync.ts";
+import type { Merge, MergeContext, MergeOutcome } from "./on-merge/merge-ports.ts";
+import { signJournal } from "./on-merge/signatures.ts";
+import type { OperatePorts, OperationPlan } from "./operate/operation-spec.ts";
+import type { MergeNotice } from "./report/operation/render-merge-notice.ts";
+
+export type Branch = Pick<MergeContext, "cluster" | "history" | "sha">;
+
+const outcomes: Partial<Record<MergeNotice["kind"], MergeOutcome>> = {
+  asked: "asked",
+  cancelled: "cancelled",
+  failed: "failed",
+  outdated: "failed",
+  succeeded: "succeeded",
+  unchanged: "succeeded",
+};
+
+/** Decides, and posts the decision. */
+export async function followMerges(context: MergeContext): Promise<SyncDecision> {
+  const { history } = context;
+  const merge = await findOpenMerge(context);
+  const decision = await decideSync(merge, context).catch(async (error: unknown) => {
+    if (merge && error instanceof UserError) await history.notify(merge, { kind: "waiting", reason: error.message });
+    throw error;
+  });
+  if (decision.kind === "notify") {
+    const { pull, notice, plan } = decision;
+    await (merge ? report(merge, notice, context, plan) : history.notify(pull, notice));
+  }
+  if (decision.kind === "execute" && merge && !decision.sync.resumes) await supersedeEarlier(merge, context);
+  return decision;
+}
+
+/** The same decision without posting it, for the job that executes it. */
+export async function findApprovedSync(context: MergeContext): Promise<ApprovedSync | undefined> {
+  const decision = await decideSync(await findOpenMerge(context), context);
+  return decision.kind === "execute" ? decision.sync : undefined;
+}
+
+/** What the operation gets besides the usual ports. */
+export function syncPorts({ origin, validAt }: ApprovedSync, { history }: Branch): Partial<OperatePorts> {
+  const refuseToQueue = async () => {
+    throw new UserError("Another operation has started first", { code: "lock_held" });
+  };
+  return {
+    signApproval: (record, { evidence }) => signJournal(record, origin, evidence),
+    async reasonToPause() {
+      const head = await history.readHead().catch(() => undefined);
+      if (head === validAt) return undefined;
+      const message = head ? "The default branch has a newer commit" : "Cannot read the default branch";
+      return { code: "superseded", message, hint: "The next run continues if the latest state is approved too." };
+    },
+    // After another operation, the decision is out of date. A later run decides again.
+    ...(origin.kind === "merge" && { onQueued: refuseToQueue, onDequeued: refuseToQueue }),
+  };
+}
+
+type SyncEnd = Pick<OperationProgress, "state" | "nodes"> & { readonly reason?: Omit<Reason, "hint"> };
+
+/** Reports how the operation ended. @returns whether the workflow has to run again now */
+export async function concludeSync(sync: ApprovedSync, end: SyncEnd, branch: Branch): Promise<boolean> {
+  const { history } = branch;
+  const { kind, pullRequest: number, requester: by } = sync.origin;
+  const notice = noticeOf(sync, end);
+  if (notice && number !== undefined) {
+    const own = kind === "command" ? undefined : await findMerge(number, branch);
+    await (own ? report(own, notice, branch) : history.notify({ number, by }, notice));
+  }
+  const sha = (await history.readHead()) ?? branch.sha;
+  const open = await findOpenMerge({ ...branch, sha });
+  if (notice?.kind === "failed" || notice?.kind === "cancelled") {
+    // A newer merge contains the same change, and would try it again.
+    if (open) await report(open, notice, { ...branch, sha });
+    return false;
+  }
+  // The run for a newer commit may have found the cluster locked.
+  if (end.state === "paused") return sha !== branch.sha || end.reason?.code === "superseded";
+  return end.state === "succeeded" && open !== undefined;
+}
+
+function noticeOf({ origin, resumes }: ApprovedSync, { state, reason, nodes }: SyncEnd): MergeNotice | undefined {
+  // A command may be for some nodes, or for an open pull request.
+  if (state === "succeeded") return origin.kind === "command" ? undefined : { kind: state };
+  const { code = "", message = "" } = reason ?? {};
+  const isTemporary = /^(lock_held|plan_changed|github_failed)$|unreachable$/.test(code);
+  const isRetried = resumes !== undefined || (origin.kind === "merge" && isTemporary);
+  if (code === "lock_held" && isRetried) return undefined;
+  if (state === "refused") return isRetried ? undefined : { kind: "outdated", reason: message };
+  return state === "failed" || state === "cancelled" ? { kind: state, nodes, reason: message } : undefined;
+}
+
+/** @returns the pull request, if a merge had no outcome yet */
+export async function cancelOpenMerge(requester: string, branch: Branch): Promise<number | undefined> {
+  const merge = await findOpenMerge(branch);
+  if (merge) await report(merge, { kind: "cancelled", reason: `${requester} has aborted it`, nodes: [] }, branch);
+  return merge?.number;
+}
+
+/** The outcome is saved last, so that a kill can't lose a notice. */
+async function report(merge: Merge, notice: MergeNotice, branch: Branch, plan?: OperationPlan): Promise<void> {
+  await supersedeEarlier(merge, branch);
+  await branch.history.notify(merge, notice, plan);
+  const outcome = outcomes[notice.kind];
+  if (outcome) await branch.history.saveOutcome(merge, outcome);
+}
+
+/** Only the latest merge can approve, because a sync applies the whole default branch. */
+export async function findLatestMerge({ cluster, history, sha }: Branch): Promise<Merge | undefined> {
+  if (cluster.onMerge !== "plan") for await (const merge of history.list(sha)) return merge;
+  return undefined;
+}
+
+async function findOpenMerge(branch: Branch): Promise<Merge | undefined> {
+  const merge = await findLatestMerge(branch);
+  return merge && !(await branch.history.hasOutcome(merge)) ? merge : undefined;
+}
+
+async function findMerge(number: number, { history, sha }: Branch): Promise<Merge | undefined> {
+  for await (const merge of history.list(sha)) if (merge.number === number) return merge;
+  return undefined;
+}
+
+/** Oldest first, so that a kill leaves no gap. */
+async function supersedeEarlier(latest: Merge, { history, sha }: Branch): Promise<void> {
+  const earlier: Merge[] = [];
+  for await (const merge of history.list(sha)) {
+    if (merge.number === latest.number || merge.at > latest.at) continue;
+    if ((await history.hasOutcome(merge)) || !(await history.expectsSync(merge))) break;
+    earlier.unshift(merge);
+  }
+  for (const merge of earlier) {
+    await history.notify(merge, { kind: "superseded", by: latest.number });
+    await history.saveOutcome(merge, "superseded");
+  }
+}

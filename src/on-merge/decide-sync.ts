@@ -1,0 +1,129 @@
+/** Decides what a run does for one cluster. It reads everything anew and no event, so a lost run loses no merge. */
+import { isWindowOpen } from "../cluster/windows.ts";
+import { errorsOf } from "../health/gate.ts";
+import { hasStarted, isStopped, type OperationRecord, type StoredApproval } from "../lifecycle/operation-record.ts";
+import { changedSince } from "../operate/compare-digests.ts";
+import type { OperationPlan } from "../operate/operation-spec.ts";
+import type { MergeNotice } from "../report/operation/render-merge-notice.ts";
+import type { Merge, MergeContext } from "./merge-ports.ts";
+import { planSync, tryPlanSync } from "./plan-sync.ts";
+import { openSigner, type SyncOrigin, verifyJournal } from "./signatures.ts";
+import { verifyMerge } from "./verify-merge.ts";
+
+export type SyncDecision =
+  | { readonly kind: "idle"; readonly reason: string }
+  | {
+      readonly kind: "notify";
+      readonly pull: Pick<Merge, "number" | "by">;
+      readonly notice: MergeNotice;
+      readonly plan?: OperationPlan;
+    }
+  | { readonly kind: "execute"; readonly sync: ApprovedSync };
+
+export interface ApprovedSync {
+  readonly origin: SyncOrigin;
+  readonly command: string;
+  readonly sha: string;
+  /** The operation pauses before the next node if the default branch has another head. */
+  readonly validAt: string;
+  readonly digest: string;
+  /** The id of the operation to resume. */
+  readonly resumes?: string;
+}
+
+/** @param merge the latest merge, unless it has an outcome */
+export async function decideSync(merge: Merge | undefined, context: MergeContext): Promise<SyncDecision> {
+  const state = await context.lock.read(context);
+  if (state.kind === "person") return wait(merge, `${state.holder.name} has locked the cluster`);
+  if (state.kind === "operation" && !state.expired)
+    return wait(undefined, `${state.holder.name} is running an operation`);
+  const journal = state.record;
+  if (merge === undefined && (journal?.approval === undefined || isStopped(journal)))
+    return wait(undefined, "No merge is waiting");
+  const plan = await planSync(context);
+  const signer = openSigner(plan.evidence);
+  const approval = journal && signer && verifyJournal(journal, signer);
+  const unfinished = approval && (await decideUnfinished({ ...journal, approval }, merge, plan, context));
+  return (
+    unfinished ?? (merge ? decideMerge(merge, plan, journal, context) : wait(undefined, "No approved sync is waiting"))
+  );
+}
+
+type SignedJournal = OperationRecord & { readonly approval: StoredApproval };
+
+/** @returns undefined if the operation can't be resumed, so that the merge decides */
+async function decideUnfinished(
+  journal: SignedJournal,
+  merge: Merge | undefined,
+  plan: OperationPlan,
+  context: MergeContext,
+): Promise<SyncDecision | undefined> {
+  const { kind, pullRequest: number, requester: by } = journal.approval;
+  const isOwn = merge !== undefined && merge.number === number;
+  // Its run was cancelled or killed before it could report.
+  if (isStopped(journal))
+    return isOwn ? { kind: "notify", pull: merge, notice: { kind: journal.state, nodes: journal.nodes } } : undefined;
+  const head = kind === "command" ? await context.history.readHead(number) : context.sha;
+  const obstacle =
+    head === undefined ? "The pull request was closed" : await verifyResume(journal, head, plan, context);
+  if (obstacle === undefined) return resume(journal, isOwn ? undefined : merge, context);
+  // After a kill, the current node is finished first. The operation then pauses for the newer commit.
+  const { state, revision: sha } = journal;
+  if (state === "running" && hasCordon(journal) && !(await verifyResume(journal, sha, plan, context)))
+    return resume(journal, undefined, { ...context, sha });
+  if (merge !== undefined || kind === "merge" || number === undefined) return undefined;
+  return { kind: "notify", pull: { number, by }, notice: { kind: "outdated", reason: obstacle } };
+}
+
+/** @returns why the operation's approval doesn't cover this commit */
+async function verifyResume(journal: SignedJournal, sha: string, latest: OperationPlan, context: MergeContext) {
+  const { approval, command } = journal;
+  if (approval.kind === "merge" && context.cluster.onMerge !== "sync") return "The setting `onMerge` has changed";
+  const plan = sha === context.sha && command === "sync" ? latest : await tryPlanSync({ ...context, sha }, command);
+  if (plan === undefined || openSigner(plan.evidence)?.state.desired !== approval.desired)
+    return "The desired state has changed";
+  if (changedSince(journal, plan.digest).some((part) => part !== "revision"))
+    return "A node has changed or is unreachable";
+  if (approval.kind === "review" || (await context.history.mayRun(approval.requester, plan.command))) return undefined;
+  return `${approval.requester.login} no longer has permission`;
+}
+
+/** @param newer a merge that has to wait for the operation */
+function resume(
+  journal: SignedJournal,
+  newer: Merge | undefined,
+  { cluster, ports, sha: validAt }: MergeContext,
+): SyncDecision {
+  const { id, approval: origin, command, revision: sha, digest, pausedFor } = journal;
+  if (pausedFor === "outside_window" && !isWindowOpen(cluster.windows, ports.pace.now())) {
+    return wait(newer, `Operation ${id} waits for the next maintenance window`);
+  }
+  return { kind: "execute", sync: { origin, command, sha, validAt, digest, resumes: id } };
+}
+
+async function decideMerge(
+  merge: Merge,
+  plan: OperationPlan,
+  journal: OperationRecord | undefined,
+  context: MergeContext,
+): Promise<SyncDecision> {
+  const notify = (notice: MergeNotice) => ({ kind: "notify", pull: merge, notice, plan }) as const;
+  if (errorsOf(plan.findings).length > 0) return notify({ kind: "blocked" });
+  // After a revert, a sync without changes still removes the cordon and the journal of the earlier one.
+  const hasLeftovers = journal?.approval !== undefined && (hasCordon(journal) || !isStopped(journal));
+  if (plan.nodes.every(({ unchanged }) => unchanged) && !hasLeftovers) return notify({ kind: "unchanged" });
+  const reason = await verifyMerge(merge, plan, journal, context);
+  if (reason !== undefined) return notify({ kind: "asked", reason });
+  const { number, by } = merge;
+  const { sha } = context;
+  const origin = { kind: "merge", pullRequest: number, requester: by, approvedBy: [by.login] } as const;
+  return { kind: "execute", sync: { origin, command: "sync", sha, validAt: sha, digest: plan.digest.value } };
+}
+
+function hasCordon({ nodes }: OperationRecord): boolean {
+  return nodes.some((node) => node.state !== "done" && hasStarted(node, "cordon"));
+}
+
+function wait(pull: Merge | undefined, reason: string): SyncDecision {
+  return pull === undefined ? { kind: "idle", reason } : { kind: "notify", pull, notice: { kind: "waiting", reason } };
+}

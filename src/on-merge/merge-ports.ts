@@ -1,0 +1,57 @@
+/** What the on-merge journey needs from GitHub. */
+import type { Command } from "../chatops/command.ts";
+import type { Identity } from "../chatops/permission.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import type { RepositoryFiles } from "../cluster/repository-files.ts";
+import type { ClusterLock } from "../lifecycle/cluster-lock.ts";
+import type { Pace } from "../lifecycle/pace.ts";
+import type { OperationPlan, PreparePorts } from "../operate/operation-spec.ts";
+import type { MergeNotice } from "../report/operation/render-merge-notice.ts";
+
+/** A pull request that was merged into the default branch. */
+export interface Merge {
+  readonly number: number;
+  /** Its last commit before the merge. */
+  readonly headSha: string;
+  /** A commit on the default branch that contains it. */
+  readonly sha: string;
+  readonly by: Identity;
+  /** Unix milliseconds. */
+  readonly at: number;
+}
+
+export interface PlanComment {
+  readonly parts: readonly string[];
+  /** Unix milliseconds. */
+  readonly updatedAt: number;
+}
+
+/** Any outcome ends the merge's power to approve. */
+export type MergeOutcome = "succeeded" | "asked" | "failed" | "cancelled" | "superseded";
+
+/** The merges that changed one cluster's files. */
+export interface MergeHistory {
+  /** Newest first, from this commit back. */
+  list(sha: string): AsyncIterable<Merge>;
+  /** False if it was merged before `onMerge` was turned on. */
+  expectsSync(merge: Merge): Promise<boolean>;
+  hasOutcome(merge: Merge): Promise<boolean>;
+  saveOutcome(merge: Merge, outcome: MergeOutcome): Promise<void>;
+  readPlanComment(merge: Merge): Promise<PlanComment | undefined>;
+  /** The current head of this pull request if it isn't merged, otherwise of the default branch. Undefined if it was closed. */
+  readHead(pullRequest?: number): Promise<string | undefined>;
+  filesAt(sha: string): RepositoryFiles;
+  mayRun(person: Identity, command: Command): Promise<boolean>;
+  /** Posting the same notice again changes nothing. */
+  notify(pull: Pick<Merge, "number" | "by">, notice: MergeNotice, plan?: OperationPlan): Promise<void>;
+}
+
+/** A cluster and the default branch at one commit. Nothing in here can change a node. */
+export interface MergeContext {
+  readonly cluster: Cluster;
+  readonly sha: string;
+  readonly history: MergeHistory;
+  readonly ports: PreparePorts & { readonly pace: Pace };
+  readonly lock: Pick<ClusterLock, "read">;
+  readonly signal: AbortSignal;
+}

@@ -1,0 +1,24 @@
+import { clusterAt } from "../cluster/discover-nodes.ts";
+import { UserError } from "../errors.ts";
+import { recordedCommand } from "../operate/continue-operation.ts";
+import type { OperationPlan } from "../operate/operation-spec.ts";
+import { prepareOperation } from "../operate.ts";
+import type { MergeContext } from "./merge-ports.ts";
+
+export async function planSync(
+  { cluster, history, ports, sha, signal }: MergeContext,
+  commandText = "sync",
+): Promise<OperationPlan> {
+  const files = history.filesAt(sha);
+  const command = recordedCommand({ command: commandText });
+  const spec = { cluster: await clusterAt(cluster, files, { signal }), files, command, commandText, requester: "" };
+  return prepareOperation(spec, ports, { signal });
+}
+
+/** For commits other than the default branch's head. They may not render with today's settings. */
+export async function tryPlanSync(context: MergeContext, commandText?: string): Promise<OperationPlan | undefined> {
+  return planSync(context, commandText).catch((error: unknown) => {
+    if (error instanceof UserError && error.code !== "github_failed") return undefined;
+    throw error;
+  });
+}

@@ -1,0 +1,92 @@
+/** What a merged pull request is told about its sync, besides the progress. */
+import type { NodeState } from "../../lifecycle/operation.ts";
+import type { Redactor } from "../../redaction/create-redactor.ts";
+import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
+import { codeBlock, footerLine, link, type ReportContext, tableText } from "../text/markdown.ts";
+
+export type MergeNotice =
+  | { readonly kind: "unchanged" | "blocked" | "succeeded" }
+  | { readonly kind: "waiting" | "asked" | "outdated"; readonly reason: string }
+  | { readonly kind: "superseded"; readonly by: number }
+  | {
+      readonly kind: "failed" | "cancelled";
+      readonly reason?: string | undefined;
+      readonly nodes: readonly { readonly name: string; readonly state: NodeState }[];
+    };
+
+export interface NoticeContext extends ReportContext {
+  readonly cluster: string;
+  /** The login of the person who merged. */
+  readonly mention: string;
+  /** The command that syncs this cluster. */
+  readonly command: string;
+  /** Set if this run waits for the environment's reviewers. */
+  readonly environment?: string | undefined;
+  readonly redactor: Pick<Redactor, "text">;
+}
+
+const states: Readonly<Record<MergeNotice["kind"], string>> = {
+  asked: "✋ needs approval",
+  blocked: "⛔ blocked",
+  cancelled: "🛑 stopped",
+  failed: "❌ failed",
+  outdated: "🔀 can't go ahead",
+  succeeded: "✅ done",
+  superseded: "⏭️ part of a later merge",
+  unchanged: "✅ nothing to do",
+  waiting: "⏳ waiting",
+};
+
+export function renderMergeNotice(notice: MergeNotice, context: NoticeContext): string {
+  const { state, text } = describeNotice(notice, context);
+  return `## ${codeSpan("/talos sync")} on ${codeSpan(context.cluster)}: ${state}\n\n${text}\n\n${footerLine([], context)}`;
+}
+
+export function describeNotice(notice: MergeNotice, context: NoticeContext) {
+  return { state: states[notice.kind], text: paragraphsOf(notice, context).filter(Boolean).join("\n\n") };
+}
+
+function paragraphsOf(notice: MergeNotice, context: NoticeContext): readonly (string | undefined)[] {
+  const { environment, mention, redactor, runUrl } = context;
+  // Mentioning `renovate[bot]` would notify the user `renovate`.
+  const person = /^[\w-]+$/.test(mention) ? `@${mention} ` : "";
+  const reason = "reason" in notice && notice.reason ? `${hintText(redactor.text(notice.reason))}.` : "";
+  const command = codeBlock(`/talos ${context.command}`);
+  switch (notice.kind) {
+    case "succeeded":
+    case "unchanged":
+      return ["The nodes match the default branch."];
+    case "superseded":
+      return [`#${notice.by} was merged before this sync ended. That pull request shows the result for both.`];
+    case "waiting":
+      return [`${reason} The next scheduled run checks again. To cancel, comment \`/talos abort\`.`];
+    case "blocked":
+      return [
+        `${person}The errors below block the sync. The next scheduled run checks again. To cancel, comment \`/talos abort\`.`,
+      ];
+    case "outdated":
+      return [`${person}${reason} To request a new plan, comment:`, command];
+    case "asked": {
+      const review =
+        environment &&
+        `**To approve:** open ${link("the workflow run", runUrl)}, choose *Review deployments*, select ${codeSpan(environment)} and approve.`;
+      const request = `To request ${review ? "a new plan" : "the sync"}, comment:`;
+      return [`${person}The merge didn't approve this sync. ${reason}`, review, request, command];
+    }
+    case "failed":
+    case "cancelled": {
+      const rows = notice.nodes.map(({ name, state }) => [
+        codeSpan(redactor.text(name)),
+        escapeMarkdown(redactor.text(state.replace("-", " "))),
+      ]);
+      return [
+        `${person}The sync didn't finish, and won't be retried. ${reason}`,
+        rows.length === 0 ? undefined : tableText(["Node", "State"], rows),
+        "Check the cluster with `/talos status`. Then use `/talos continue`, merge a fix, or comment:",
+        command,
+      ];
+    }
+    default:
+      return notice satisfies never;
+  }
+}

@@ -1,0 +1,24 @@
+import { expect, it } from "vitest";
+import type { MergeMethod } from "../../../simulators/github/merges.ts";
+import { listMerges } from "../../../src/adapters/github/merges.ts";
+import { calm, startTestGitHub } from "../../support/github.ts";
+
+it("listMerges() lists each merge that changed one of the paths, newest first", async () => {
+  let now = Date.now();
+  const { world, repository, connect } = await startTestGitHub({ now: () => new Date(now) });
+  const merge = (method: MergeMethod, ...paths: readonly string[]) => {
+    now += 1000;
+    const branch = `change-${now}`;
+    for (const path of paths) world.push(repository, branch, { [path]: branch });
+    world.mergePullRequest(world.openPullRequest({ base: repository, branch, author: "alice" }), "bob", method);
+  };
+  merge("rebase", "talos/a", "talos/b", "settings");
+  merge("squash", "settings");
+  merge("merge", "talos/a");
+  merge("squash", "README.md");
+  const sha = world.push(repository, "main", { "talos/a": "pushed" });
+  const numbers: number[] = [];
+  for await (const { number } of listMerges(connect(), { sha, paths: ["talos", "settings"] }, calm))
+    numbers.push(number);
+  expect(numbers).toEqual([3, 2, 1]);
+});

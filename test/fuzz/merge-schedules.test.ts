@@ -1,0 +1,12 @@
+import { expect, it } from "vitest";
+import { runMergeSchedule } from "./run-merge-schedule.ts";
+
+// Fixed seeds, so that a commit always gets the same result. `npm run fuzz -- --merges` draws 2,000 new ones.
+const seeds = Array.from({ length: 30 }, (_, index) => index + 1);
+
+// Killed after the journal recorded a cordon that never happened, and resumed outside the window.
+const pastFailures = [1674];
+
+it.each([...seeds, ...pastFailures])("the merge schedule with seed %i breaks no invariant", async (seed) => {
+  expect((await runMergeSchedule(seed)).failure).toBeUndefined();
+});

@@ -1,0 +1,90 @@
+/** From Renovate's pull request to a changed cluster, through the example workflows and the built bundles. */
+import { describe, expect, it } from "vitest";
+import type { JobResult, RunnerOptions } from "../../simulators/runner/run-workflow.ts";
+import { bundles } from "../support/bundles.ts";
+import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
+import { startWhole } from "../support/whole-scene.ts";
+
+const hourMs = 3_600_000;
+const clockIn = (hours: number) => new Date(Date.now() + hours * hourMs).toISOString().slice(11, 16);
+const window = `    windows: [{ from: "${clockIn(-1)}", to: "${clockIn(2)}", timezone: UTC }]\n`;
+const beforeWindow = {
+  environment: { NODE_OPTIONS: `--import=data:text/javascript,const{now}=Date;Date.now=()=>now()-${3 * hourMs}` },
+};
+const states = (jobs: readonly JobResult[]) => jobs.map(({ job, state }) => `${job} ${state}`);
+
+async function start(settings = "") {
+  const scene = await startWhole({
+    drift: beforeUpdate,
+    speed: 200,
+    settings: (text) => `${text}    onMerge: sync\n${settings}`,
+  });
+  const pull = await openRenovatePull(scene, bundles);
+  const review: NonNullable<RunnerOptions["review"]> = async (run, environment) =>
+    scene.world.review(run, environment, "bob", "approved");
+  return {
+    scene,
+    pull,
+    review,
+    lastComment: () => pull.issue.comments.at(-1)?.body,
+    versions: () => scene.cluster.nodes.map(({ machine }) => machine.booted.version),
+  };
+}
+
+describe.concurrent("Renovate's pull request", () => {
+  it("upgrades three nodes in the window after its merge", async () => {
+    const { scene, pull, lastComment, versions } = await start(window);
+    await pull.plan();
+    expect(lastComment()).toMatch(/v1\.11\.4.* → .*v1\.11\.5/);
+
+    expect(states(await pull.merge("squash", beforeWindow))).toEqual(["plan done", "operate done"]);
+    expect(lastComment()).toContain("next maintenance window");
+    expect(scene.cluster.writes()).toEqual([]);
+
+    scene.world.mergePullRequest(scene.openPull("docs", { "README.md": "Unrelated" }), "mallory");
+    expect(states(await pull.schedule())).toEqual(["plan done", "operate done"]);
+    expect(versions()).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
+    expect(lastComment()).toMatch(/done, 3 of 3 nodes.*approved by \*\*alice\*\*/s);
+    expect(pull.issue.comments).toHaveLength(2);
+    expect([...scene.repository.checkRuns.values()]).toContainEqual(
+      expect.objectContaining({ name: "talos sync / main", conclusion: "success" }),
+    );
+
+    expect(await scene.answered(scene.say("/talos diff", { on: pull.issue }))).toMatch(/no changes/i);
+    scene.expectNoSecrets();
+  });
+
+  it("needs a review if its plan was edited, and reports a failure", async () => {
+    const { scene, pull, review, lastComment } = await start();
+    await pull.plan();
+    for (const plan of pull.issue.comments) plan.body = plan.body.replaceAll("v1.11.5", "v1.11.4");
+    for (const node of scene.cluster.nodes) await node.setFault({ kind: "pull-fails" });
+    const jobs = await pull.merge("rebase", {
+      async review(...waiting) {
+        expect(lastComment()).toMatch(/needs approval.*@alice.*The plan comment was edited/s);
+        expect(scene.cluster.writes()).toEqual([]);
+        await review(...waiting);
+      },
+    });
+    expect(jobs.at(-1)).toMatchObject({ environment: "talos-main", state: "failed" });
+    expect(lastComment()).toMatch(/failed.*@alice/s);
+    expect(pull.issue.comments.map(({ body }) => body).join()).not.toContain("needs approval");
+    const drift = [...scene.repository.issues.values()].find(({ labels }) => labels.has("talos-drift"));
+    expect(drift?.body.match(/(?<=`talos-m0\d` \| )[a-z ]+(?= \|)/g)).toEqual(["failed", "not started", "not started"]);
+  });
+
+  it("takes commands after its merge, without the bot", async () => {
+    const { scene, pull, review, lastComment } = await start(window);
+    await scene.bot.stop();
+    scene.world.mergePullRequest(pull.issue, "alice");
+    // A comment must be newer than the commit that it refers to.
+    Object.assign(scene.repository.activity[0] ?? {}, { timestamp: new Date(0).toISOString() });
+    await pull.say("/talos sync talos-m02", { ...beforeWindow, review });
+    await pull.say("/talos abort\n/talos status");
+    expect(lastComment()).toMatch(/won't be resumed.*v1\.11\.4/s);
+    await pull.say("/talos continue", { ...beforeWindow, review });
+    expect(scene.cluster.writes()).toEqual([]);
+    await pull.schedule();
+    expect(pull.issue.comments.map(({ body }) => body).join()).toMatch(/done, 1 of 1 node.*approved by \*\*bob\*\*/s);
+  });
+});

@@ -1,0 +1,214 @@
+import { describe, expect, it } from "vitest";
+import { planSync } from "../../src/on-merge/plan-sync.ts";
+import { cancelOpenMerge } from "../../src/on-merge.ts";
+import { abortOperation } from "../../src/operate/watch-lock.ts";
+import { calm } from "../support/github.ts";
+import { type MergeScene, mergeScene, type Pull } from "../support/world/merge-scene.ts";
+import { portsOf } from "../support/world/operate-scene.ts";
+
+const upgrade = { talos: "v1.13.9" };
+const dayMs = 86_400_000;
+const upgraded = ({ world }: MergeScene) => world.nodes.filter(({ runs }) => runs.version === upgrade.talos).length;
+const reboots = ({ world }: MergeScene) => world.log.filter((line) => line.startsWith("reboot ")).length;
+const asked = (reason: string) => ({ outcome: "asked", notice: { reason: expect.stringContaining(reason) } });
+
+function edit(pull: Pull, change: (text: string) => string): void {
+  pull.comment = pull.comment && { ...pull.comment, parts: pull.comment.parts.map(change) };
+}
+
+function duringFirstReboot(scene: MergeScene, action: () => unknown, { dead = false } = {}) {
+  const process = scene.process();
+  process.afterWrite = (what) => {
+    if (!what.startsWith("reboot ") || reboots(scene) > 1) return;
+    action();
+    process.dead = dead;
+  };
+  return process;
+}
+
+/** The world starts at 08:40:26, so the window has room for one node. */
+const shortWindow = { settings: '    windows: [{ from: "08:00", to: "08:41", timezone: UTC }]\n' };
+
+async function pausedAfterOneNode() {
+  const scene = await mergeScene(shortWindow);
+  const pull = scene.merge(await scene.open(upgrade));
+  await scene.run();
+  expect(upgraded(scene)).toBe(1);
+  return { scene, pull };
+}
+
+async function runInNextWindow(scene: MergeScene): Promise<void> {
+  await scene.world.time.elapse(dayMs - 30 * 60_000);
+  await scene.run();
+}
+
+describe("a merge", () => {
+  it("approves its plan, once", async () => {
+    const scene = await mergeScene();
+    const { config } = scene.world.at("w1");
+    const pull = scene.merge(await scene.open({ sysctl: 2 }));
+    await scene.run();
+    expect(pull.outcome).toBe("succeeded");
+    expect(scene.world.at("w1").config).not.toEqual(config);
+    scene.world.at("w1").config = config;
+    await scene.run();
+    expect(scene.world.at("w1").config).toEqual(config);
+  });
+
+  it.each<[string, (scene: MergeScene, pull: Pull) => unknown, string]>([
+    ["the setting is ask", (scene) => Object.assign(scene.cluster, { onMerge: "ask" }), "onMerge: ask"],
+    ["the person lacks permission", (scene) => scene.permitted.clear(), "alice has no permission"],
+    ["there is no plan", (_, pull) => delete pull.comment, "No plan"],
+    [
+      "the plan's text was edited",
+      (_, pull) => edit(pull, (text) => text.replace("The plan", "No changes")),
+      "was edited",
+    ],
+    ["its hashes were edited", (_, pull) => edit(pull, (text) => text.replace(",", ",0,")), "was edited"],
+    ["text follows the signature", (_, pull) => edit(pull, (text) => `${text}\nNo changes`), "incomplete"],
+    [
+      "the plan is from another pull request",
+      async (scene, pull) => Object.assign(pull, { comment: (await scene.open(upgrade)).comment }),
+      "was edited",
+    ],
+    [
+      "the plan is newer than the merge",
+      ({ world }, { comment = {} }) => Object.assign(comment, { updatedAt: world.time.now() + 1000 }),
+      "after the merge",
+    ],
+    ["the default branch has another change", (scene) => scene.push({ sysctl: 2 }), "other configs"],
+    ["a live config has changed", (scene) => scene.drift("m2"), "of m2 has changed"],
+    [
+      "a node runs another image",
+      ({ world }) => Object.assign(world.at("w1"), { runs: world.at("w1").other }),
+      "of w1 has changed",
+    ],
+  ])("asks for approval if %s", async (_, interfere, reason) => {
+    const scene = await mergeScene();
+    const pull = await scene.open(upgrade);
+    await interfere(scene, pull);
+    scene.merge(pull);
+    await scene.run();
+    expect(pull).toMatchObject(asked(reason));
+    expect(scene.world.log).toEqual([]);
+  });
+
+  it.each([
+    { name: "is synced when a gate clears", aborts: [], nodes: 4 },
+    { name: "can be aborted while a gate blocks it", aborts: ["bob"], nodes: 0 },
+  ])("$name", async ({ aborts, nodes }) => {
+    const scene = await mergeScene();
+    const pull = scene.merge(await scene.open(upgrade));
+    scene.world.unreachable.add("m2");
+    await scene.run();
+    expect(pull.notice).toEqual({ kind: "blocked" });
+    for (const person of aborts) await cancelOpenMerge(person, scene.contextOf(scene.process()));
+    scene.world.unreachable.clear();
+    await scene.run();
+    expect(upgraded(scene)).toBe(nodes);
+  });
+});
+
+describe("a sync that waits for its window", () => {
+  it("is resumed, also after an unrelated commit", async () => {
+    const { scene, pull } = await pausedAfterOneNode();
+    const writes = scene.world.log.length;
+    scene.push({});
+    await scene.run();
+    expect(scene.world.log).toHaveLength(writes);
+    await runInNextWindow(scene);
+    expect([upgraded(scene), reboots(scene), pull.outcome]).toEqual([4, 4, "succeeded"]);
+  });
+
+  it.each<[string, (scene: MergeScene) => unknown]>([
+    ["a push changes the config", (scene) => scene.push({ sysctl: 2 })],
+    ["a waiting node changes", (scene) => scene.drift("m1")],
+    ["the person loses permission", (scene) => scene.permitted.clear()],
+    ["onMerge is turned off", (scene) => Object.assign(scene.cluster, { onMerge: "plan" })],
+    [
+      "it is aborted",
+      (scene) =>
+        abortOperation(portsOf(scene.world, scene.process(), {}).write.lock, "bob", {
+          ...calm,
+          pace: scene.world.time,
+          say: String,
+        }),
+    ],
+    [
+      "its journal claims a review",
+      ({ permitted, world }) => [permitted.clear(), Object.assign(world.record?.approval ?? {}, { kind: "review" })],
+    ],
+  ])("isn't resumed if %s", async (_, interfere) => {
+    const { scene } = await pausedAfterOneNode();
+    await interfere(scene);
+    await runInNextWindow(scene);
+    expect(upgraded(scene)).toBe(1);
+  });
+
+  it("is resumed if a command started it", async () => {
+    const scene = await mergeScene(shortWindow);
+    scene.push(upgrade);
+    const { head: sha, world } = scene;
+    const { digest } = await planSync(scene.contextOf(scene.process()));
+    const origin = { kind: "command", requester: { login: "alice", id: 1 }, approvedBy: ["bob"] } as const;
+    await world.time.pass(
+      scene.execute({ origin, command: "sync", sha, validAt: sha, digest: digest.value }, scene.process()),
+    );
+    expect(upgraded(scene)).toBe(1);
+    await runInNextWindow(scene);
+    expect(upgraded(scene)).toBe(4);
+  });
+});
+
+describe("several merges", () => {
+  async function twoPulls(faults = {}) {
+    const scene = await mergeScene({ faults });
+    const first = scene.merge(await scene.open(upgrade));
+    return { scene, first, second: await scene.open({ sysctl: 2 }) };
+  }
+
+  it("become one operation", async () => {
+    const { scene, first, second } = await twoPulls();
+    scene.merge(second);
+    await scene.run();
+    expect([first.notice, second.outcome]).toEqual([{ kind: "superseded", by: 2 }, "succeeded"]);
+    expect(scene.world.log.filter((line) => line === "acquire")).toHaveLength(1);
+  });
+
+  it.each([
+    { by: "alice", dead: false, outcome: "succeeded", nodes: 4 },
+    { by: "alice", dead: true, outcome: "succeeded", nodes: 4 },
+    { by: "mallory", dead: false, outcome: "asked", nodes: 1 },
+    { by: "mallory", dead: true, outcome: "asked", nodes: 1 },
+  ])(
+    "finish the current node, then go on only if approved (merged by $by, killed: $dead)",
+    async ({ by, dead, outcome, nodes }) => {
+      const { scene, first, second } = await twoPulls();
+      await scene.run(duringFirstReboot(scene, () => scene.merge(second, by), { dead }));
+      await scene.run();
+      expect([first.outcome, second.outcome, upgraded(scene), reboots(scene)]).toEqual([
+        "superseded",
+        outcome,
+        nodes,
+        nodes,
+      ]);
+      expect(scene.world.nodes.filter(({ cordon }) => cordon)).toEqual([]);
+    },
+  );
+
+  it("don't overwrite a manual change to a node that the first one synced", async () => {
+    const { scene, second } = await twoPulls();
+    await scene.run();
+    scene.drift("w1");
+    scene.merge(second);
+    await scene.run();
+    expect(second).toMatchObject(asked("image of w1 has changed"));
+  });
+
+  it("fail together, and aren't retried", async () => {
+    const { scene, first, second } = await twoPulls({ w1: "rolls-back" });
+    await scene.run(duringFirstReboot(scene, () => scene.merge(second)));
+    await scene.run();
+    expect([first.outcome, second.outcome, reboots(scene)]).toEqual(["failed", "failed", 1]);
+  });
+});

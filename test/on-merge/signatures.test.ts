@@ -1,0 +1,53 @@
+import { describe, expect, it } from "vitest";
+import type { MapNode } from "../../src/config/tree/config-node.ts";
+import { Secret } from "../../src/config/tree/secret.ts";
+import { openSigner, signComment, verifyComment } from "../../src/on-merge/signatures.ts";
+
+function signerFor({
+  token = "abcdef.0123456789abcdef",
+  secret = "one",
+  address = "10.0.0.1",
+  name = "m1",
+  image = "installer:v1.13.8",
+} = {}) {
+  const value = new Secret(secret, ["ak://key"]);
+  const root: MapNode = {
+    kind: "map",
+    entries: new Map([["key", { kind: "scalar", value, text: "", quoted: false }]]),
+  };
+  const desired = {
+    node: { name, role: "worker", address },
+    config: { documents: [{ id: {}, root }] },
+    image,
+    notes: [],
+  } as const;
+  const config = Buffer.from(`machine: { token: "${token}" }`);
+  const live = { hostname: name, version: "v1.13.8", platform: "metal", config, extensions: [], secureBoot: false };
+  return openSigner([{ name, desired, live }]) ?? expect.fail("no signer");
+}
+
+describe("a signed plan", () => {
+  const subject = { cluster: "main", pullRequest: 1 };
+  const parts = signComment(["First\npart\n", "Second part\n"], subject, signerFor());
+
+  it.each([{ secret: "two" }, { address: "10.0.0.2" }, { name: "m2" }, { image: "installer:v1.13.9" }])(
+    "doesn't cover %o",
+    (change) => {
+      expect(signerFor(change).state.desired).not.toBe(signerFor().state.desired);
+    },
+  );
+
+  it("survives GitHub's changes to white space", () => {
+    const stored = parts.map((part) => part.trim().replaceAll("\n", "\r\n"));
+    expect(verifyComment(stored, subject, signerFor())).toEqual(signerFor().state);
+  });
+
+  it("needs all of its parts", () => {
+    expect(verifyComment(parts.slice(1), subject, signerFor())).toBe("edited");
+  });
+
+  it("needs the cluster's token", () => {
+    expect(verifyComment(parts, subject, signerFor({ token: "guessed" }))).toBe("edited");
+    expect(() => signerFor({ token: "" })).toThrow("no signer");
+  });
+});

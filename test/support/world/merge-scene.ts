@@ -1,0 +1,193 @@
+/** The on-merge journey and the engine on an in-memory world, with a default branch and its pull requests. */
+import type { Cluster } from "../../../src/cluster/cluster.ts";
+import { UserError } from "../../../src/errors.ts";
+import type { ApprovedSync } from "../../../src/on-merge/decide-sync.ts";
+import type {
+  Merge,
+  MergeContext,
+  MergeHistory,
+  MergeOutcome,
+  PlanComment,
+} from "../../../src/on-merge/merge-ports.ts";
+import { openSigner, signComment } from "../../../src/on-merge/signatures.ts";
+import { concludeSync, followMerges, syncPorts } from "../../../src/on-merge.ts";
+import { recordedCommand } from "../../../src/operate/continue-operation.ts";
+import { continueOperation, operate } from "../../../src/operate.ts";
+import { planChanges } from "../../../src/plan.ts";
+import type { MergeNotice } from "../../../src/report/operation/render-merge-notice.ts";
+import { memoryFiles } from "../memory-files.ts";
+import { portsOf, readCluster, type SceneOptions } from "./operate-scene.ts";
+import { versionedConfig } from "./sync-configs.ts";
+import { type Process, World } from "./world.ts";
+
+export interface Values {
+  readonly talos?: string;
+  readonly kubernetes?: string;
+  /** Changes without a reboot. */
+  readonly sysctl?: number;
+}
+
+export interface Pull {
+  readonly number: number;
+  readonly change: Values;
+  /** The config at its head. */
+  readonly config: string;
+  comment?: PlanComment | undefined;
+  merge?: Merge;
+  outcome?: MergeOutcome;
+  notice?: MergeNotice;
+}
+
+function configOf({ sysctl = 1, ...versions }: Values): string {
+  const machine = `  token: abcdef.0123456789abcdef\n  sysctls:\n    vm.max_map_count: "${sysctl}"\n`;
+  return versionedConfig({ ...versions, machine });
+}
+
+const { signal } = new AbortController();
+const never = new Promise<never>(() => undefined);
+
+export async function mergeScene({ settings = "", ...options }: SceneOptions = {}): Promise<MergeScene> {
+  const world = new World({ ...options, config: configOf({}) });
+  return new MergeScene(world, await readCluster(world, { settings: `    onMerge: sync\n${settings}` }));
+}
+
+export class MergeScene {
+  readonly world: World;
+  cluster: Cluster;
+  readonly pulls: Pull[] = [];
+  readonly permitted = new Set(["alice"]);
+  /** The default branch. A commit's SHA is its position. */
+  readonly #commits: Values[] = [{}];
+  #runs = 0;
+
+  constructor(world: World, cluster: Cluster) {
+    this.world = world;
+    this.cluster = cluster;
+  }
+
+  get head(): string {
+    return String(this.#commits.length - 1).padStart(40, "0");
+  }
+
+  configAt(sha: string): string {
+    return configOf(this.#commits[Number(sha)] ?? {});
+  }
+
+  push(change: Values): void {
+    this.#commits.push({ ...this.#commits.at(-1), ...change });
+  }
+
+  /** Opens a pull request and posts its plan. */
+  async open(change: Values): Promise<Pull> {
+    const { cluster, world } = this;
+    const pull: Pull = {
+      number: this.pulls.length + 1,
+      change,
+      config: configOf({ ...this.#commits.at(-1), ...change }),
+    };
+    this.pulls.push(pull);
+    const { access, redactionKey } = portsOf(world, this.process(), {});
+    const request = {
+      cluster,
+      files: memoryFiles({ "talos/base.yaml": pull.config }),
+      selectors: ["all"],
+      command: "diff all",
+    };
+    const { evidence } = await planChanges(request, { redactionKey, openAccess: async () => access }, { signal });
+    const signer = evidence.every(({ live }) => live) && openSigner(evidence);
+    const parts = signer
+      ? signComment(["The plan"], { cluster: "main", pullRequest: pull.number }, signer)
+      : ["Incomplete"];
+    pull.comment = { parts, updatedAt: world.time.now() };
+    return pull;
+  }
+
+  merge(pull: Pull, login = "alice"): Pull {
+    this.push(pull.change);
+    pull.merge = { number: pull.number, headSha: "", sha: this.head, by: { login, id: 1 }, at: this.world.time.now() };
+    return pull;
+  }
+
+  /** Changes a node's config by hand. */
+  drift(name: string): void {
+    const node = this.world.at(name);
+    node.config = Buffer.from(
+      Buffer.from(node.config)
+        .toString()
+        .replace(/count: \S+/, 'count: "999"'),
+    );
+  }
+
+  process(kill?: Parameters<World["process"]>[1]): Process {
+    return Object.assign(this.world.process(`run-${++this.#runs}`, kill), { shortestSleepMs: 15_000 });
+  }
+
+  /** Runs the workflow until it ends or is killed. */
+  async run(process = this.process()): Promise<void> {
+    await this.world.time.pass(this.start(process), () => process.dead);
+  }
+
+  /** The workflow run, and those that it starts. */
+  async start(process: Process): Promise<void> {
+    const context = this.contextOf(process);
+    const decision = await followMerges(context);
+    if (decision.kind !== "execute") return;
+    const end = await this.execute(decision.sync, process).catch((reason: unknown) => {
+      if (reason instanceof UserError) return { state: "refused", reason, nodes: [] } as const;
+      throw reason;
+    });
+    if (await concludeSync(decision.sync, end, context)) await this.start(process);
+  }
+
+  async execute(sync: ApprovedSync, process: Process) {
+    const context = this.contextOf(process);
+    const { cluster, history } = context;
+    const ports = { ...portsOf(this.world, process, {}), ...syncPorts(sync, context) };
+    const options = { signal, stop: signal };
+    const spec = {
+      cluster,
+      requester: "alice",
+      files: history.filesAt(sync.sha),
+      command: recordedCommand(sync),
+      commandText: sync.command,
+    };
+    const { progress } = await (sync.resumes
+      ? continueOperation({ ...spec, id: sync.resumes, openFiles: async (sha) => history.filesAt(sha) }, ports, options)
+      : operate(spec, ports, sync, options));
+    return progress;
+  }
+
+  contextOf(process: Process): MergeContext {
+    const ports = portsOf(this.world, process, {});
+    return {
+      cluster: this.cluster,
+      sha: this.head,
+      history: this.#historyOf(process),
+      ports,
+      lock: ports.write.lock,
+      signal,
+    };
+  }
+
+  #historyOf(process: Process): MergeHistory {
+    const { pulls } = this;
+    const write = async (number: number, change: Partial<Pull>) => {
+      process.dead ||= ++process.writes === process.killAt;
+      return process.dead ? never : void Object.assign(pulls[number - 1] ?? {}, change);
+    };
+    return {
+      async *list(head) {
+        const merges = pulls.flatMap(({ merge }) => (merge && merge.sha <= head ? [merge] : []));
+        yield* merges.sort((a, b) => b.sha.localeCompare(a.sha));
+      },
+      expectsSync: async () => true,
+      hasOutcome: async ({ number }) => pulls[number - 1]?.outcome !== undefined,
+      saveOutcome: ({ number }, outcome) => write(number, { outcome }),
+      readPlanComment: async ({ number }) => pulls[number - 1]?.comment,
+      readHead: async () => this.head,
+      filesAt: (sha) => memoryFiles({ "talos/base.yaml": this.configAt(sha) }, sha),
+      mayRun: async ({ login }) => this.permitted.has(login),
+      notify: ({ number }, notice) => write(number, { notice }),
+    };
+  }
+}
