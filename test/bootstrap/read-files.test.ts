@@ -62,9 +62,8 @@ describe("readNamespaces()", () => {
     readNamespaces(
       "apps",
       memoryFiles({
-        "apps/media/kustomization.yaml": `namespace: media\ncomponents: [../../common]\n${more}`,
-        "apps/media/patch.yaml":
-          "{ apiVersion: v1, kind: Namespace, metadata: { name: _, labels: { a: null, b: c } } }",
+        "apps/tv/kustomization.yaml": `namespace: media\ncomponents: [../../common]\n${more}`,
+        "apps/tv/patch.yaml": "{ apiVersion: v1, kind: Namespace, metadata: { name: _, labels: { a: null, b: c } } }",
         "common/kustomization.yaml": "kind: Component\nresources: [./namespace.yaml]",
         "common/namespace.yaml": "{ apiVersion: v1, kind: Namespace, metadata: { name: _, labels: { a: b } } }",
       }),
@@ -87,11 +86,16 @@ describe("readNamespaces()", () => {
   test.each(["resources: [https://example.com/a.yaml]", "resources: [../../../a.yaml]", patch("/spec")])(
     "warns about %s",
     async (more) => {
-      expect((await read(more)).problems).toEqual([expect.stringContaining("apps/media/kustomization.yaml")]);
+      expect((await read(more)).problems).toEqual([expect.stringContaining("apps/tv/kustomization.yaml")]);
     },
   );
 
+  test("replaces a placeholder by the folder's name", async () => {
+    const files = memoryFiles({ "apps/home/ns.yaml": "{ apiVersion: v1, kind: Namespace, metadata: { name: _ } }" });
+    expect((await readNamespaces("apps", files)).namespaces).toMatchObject([{ metadata: { name: "home" } }]);
+  });
+
   test("refuses a kustomization that includes itself", async () => {
-    await expect(read("resources: [../media]")).rejects.toMatchObject({ code: "config_invalid" });
+    await expect(read("resources: [../tv]")).rejects.toMatchObject({ code: "config_invalid" });
   });
 });

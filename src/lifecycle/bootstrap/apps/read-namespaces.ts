@@ -27,9 +27,12 @@ export async function readNamespaces(directory: string, files: RepositoryFiles) 
   for (const folder of folders) {
     const plainFiles = paths.filter((path) => posix.dirname(path) === folder);
     const found = (await build(folder, [], search)) ?? (await readPlain(plainFiles, search));
-    const named = found.filter(({ metadata }) => /^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(metadata.name));
-    if (named.length === 0) search.warn(`${folder} has no Namespace with a valid name`);
-    for (const namespace of named) byName.set(namespace.metadata.name, namespace);
+    if (found.length === 0) search.warn(`${folder} has no Namespace`);
+    for (const { metadata, ...object } of found) {
+      // A placeholder such as `_` is left if a transformer or Flux sets the name.
+      const name = /^[a-z0-9-]+$/.test(metadata.name) ? metadata.name : posix.basename(folder);
+      byName.set(name, { ...object, metadata: { ...metadata, name } });
+    }
   }
   return { namespaces: [...byName.values()], problems: [...problems] };
 }

@@ -116,7 +116,12 @@ function suggest(unknown: string, releases: readonly Release[]): string {
 /** A release without a namespace can only be selected by its name. */
 function refuseDuplicates(releases: readonly Release[]): void {
   const second = releases.findLast((a) => releases.some((b) => a !== b && (a.id === b.id || a.id === b.name)));
-  if (second) throw invalid(`there are two releases ${second.id}`, second, "Give each its own name or namespace.");
+  if (second)
+    throw invalid(
+      `there are two releases ${second.id}`,
+      second,
+      "Remove one, or choose the files with bootstrap.apps in the settings.",
+    );
 }
 
 function invalid(problem: string, { origin }: Pick<ConfigNode, "origin">, hint: string): UserError {
