@@ -1,12 +1,24 @@
 // The import rules of docs/architecture.md. A stage may import only earlier stages.
-const stages = ["chatops", "cluster", "config", "diff", "health", "jinja", "lifecycle", "redaction", "report"];
+const stages = [
+  "chatops",
+  "cluster",
+  "config",
+  "diff",
+  "go-template",
+  "health",
+  "jinja",
+  "lifecycle",
+  "redaction",
+  "report",
+];
 
 /** The folders that each stage may import, besides the shared files. */
 const allowed = {
   chatops: [],
   cluster: ["chatops"],
   jinja: [],
-  config: ["jinja", "cluster"],
+  "go-template": [],
+  config: ["jinja", "go-template", "cluster"],
   diff: ["cluster", "config"],
   health: ["cluster", "config", "diff"],
   lifecycle: ["cluster", "config", "diff", "health"],

@@ -44,7 +44,7 @@ export async function openCluster(
   files: RepositoryFiles,
   options: ClusterOptions,
 ): Promise<ClusterAccess> {
-  const [factory, stores] = await Promise.all([openFactory(cluster), openStores(cluster, options)]);
+  const [factory, stores] = await Promise.all([openFactory(cluster), openStores(cluster, files, options)]);
   const identified = await identifyNodes(cluster, await openRenderContext(files, { signal: options.signal, factory }));
   // The plan reports nodes without a role or an address.
   const nodes = identified.flatMap((node) => ("error" in node ? [] : [node]));
@@ -71,8 +71,12 @@ export async function openCluster(
   };
 }
 
-export async function openPlanAccess(cluster: Cluster, options: ClusterOptions): Promise<PlanAccess> {
-  const [talos, stores] = await Promise.all([openTalos(cluster, options), openStores(cluster, options)]);
+export async function openPlanAccess(
+  cluster: Cluster,
+  files: RepositoryFiles,
+  options: ClusterOptions,
+): Promise<PlanAccess> {
+  const [talos, stores] = await Promise.all([openTalos(cluster, options), openStores(cluster, files, options)]);
   return { liveNodes: talos.liveNodes, stores, close: () => talos.close() };
 }
 
@@ -90,9 +94,16 @@ export async function openFactory(cluster: Cluster): Promise<ImageFactory> {
   return createImageFactory({ url: cluster.factory });
 }
 
-export async function openStores(cluster: Cluster, options: ClusterOptions): Promise<readonly SecretStore[]> {
+export async function openStores(
+  cluster: Cluster,
+  files: RepositoryFiles,
+  options: ClusterOptions,
+): Promise<readonly SecretStore[]> {
   const { createSecretStores } = await import("./adapters/secret-stores/create-secret-stores.ts");
-  return createSecretStores(cluster.secrets, options).map((store) => ({
+  const configured = createSecretStores(cluster.secrets, options);
+  // The first store of a scheme is used. vals would read topf's files from the disk instead of the planned revision.
+  const isGenerated = cluster.config.topf !== undefined || cluster.config.generate !== undefined;
+  return configured.toSpliced(isGenerated ? 0 : configured.length, 0, sopsStore(files, options)).map((store) => ({
     ...store,
     async read(references, waiting) {
       const lookups = await store.read(references, waiting);
@@ -100,6 +111,17 @@ export async function openStores(cluster: Cluster, options: ClusterOptions): Pro
       return lookups;
     },
   }));
+}
+
+function sopsStore(files: RepositoryFiles, { environment }: ClusterOptions): SecretStore {
+  return {
+    scheme: "ref+sops",
+    async read(references, { signal }) {
+      const { readAgeKeys } = await import("./adapters/secret-stores/read-age-keys.ts");
+      const { lookUpSops } = await import("./config/sops/look-up-sops.ts");
+      return lookUpSops(references, { files, keys: await readAgeKeys(environment), signal });
+    },
+  };
 }
 
 export async function openTalos(

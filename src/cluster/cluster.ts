@@ -43,8 +43,24 @@ export type Definition =
   | readonly Definition[]
   | { readonly [key: string]: Definition };
 
+/** The options of `talosctl gen config`. */
+export interface GenerateSettings {
+  readonly secretsBundle: string;
+  readonly clusterName: string;
+  readonly endpoint: string;
+  readonly talosVersion: string;
+  readonly kubernetesVersion: string;
+  readonly installImage: string;
+  readonly installDisk?: string;
+  readonly additionalSans?: readonly string[];
+}
+
 export interface ConfigSources {
+  /** The file that the config starts from: a template, topf.yaml, or the secrets bundle of `generate`. */
   readonly base: string;
+  readonly topf?: string;
+  readonly secretsBundle?: string;
+  readonly generate?: GenerateSettings;
   readonly patches: readonly PatchLayer[];
   readonly schematic?: string;
   readonly roleNames: Readonly<Record<Role, string>>;
@@ -79,7 +95,7 @@ export interface Cluster {
   readonly nodes: readonly NodeEntry[];
   /** The nodes at the revision of the settings. Unlike `nodes`, a pull request can't change them. */
   readonly defaultBranchNodes: readonly NodeEntry[];
-  /** The nodes come from file names, because the settings don't list them. */
+  /** The nodes come from file names or topf.yaml, because the settings don't list them. */
   readonly findsNodes: boolean;
   /** Where machines listen until they have a config, by node name. Default: the node's address. */
   readonly maintenanceAddresses?: Readonly<Record<string, string>>;

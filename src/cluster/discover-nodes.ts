@@ -1,3 +1,4 @@
+import { UserError } from "../errors.ts";
 import type { Cluster, ConfigSources, NodeEntry, PatchLayer, Role } from "./cluster.ts";
 import type { RepositoryFiles } from "./repository-files.ts";
 
@@ -5,14 +6,20 @@ export interface DiscoveredNodes {
   readonly nodes: readonly NodeEntry[];
   /** Nodes with a file in the folders of both roles. */
   readonly ambiguous: readonly { readonly name: string; readonly paths: readonly string[] }[];
+  /** Why topf.yaml gives no nodes. It isn't thrown: a broken base revision must not block its fix. */
+  readonly problem?: UserError;
 }
 
-/** Finds a node for each file that matches a patch path with `{node}`. `{role}` in the path sets its role. */
+/** Reads the nodes from topf.yaml, or finds one for each file that matches a patch path with `{node}`. */
 export async function discoverNodes(
   config: ConfigSources,
   files: RepositoryFiles,
   options: { readonly signal?: AbortSignal } = {},
 ): Promise<DiscoveredNodes> {
+  if (config.topf !== undefined) {
+    const nodes = await (await import("./read-topf-nodes.ts")).readTopfNodes(config.topf, files, options);
+    return nodes instanceof UserError ? { nodes: [], ambiguous: [], problem: nodes } : { nodes, ambiguous: [] };
+  }
   const found = new Map<string, { entry: NodeEntry; path: string; layer: PatchLayer }>();
   const ambiguous = new Map<string, Set<string>>();
   for (const layer of config.patches.filter((patch) => patch.path.includes("{node}"))) {

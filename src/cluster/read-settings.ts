@@ -109,7 +109,7 @@ async function completeCluster(
   files: RepositoryFiles,
   options: ReadSettingsOptions,
 ): Promise<Cluster> {
-  const config = toSources(raw.config);
+  const config = toSources(source, ["clusters", name, "config"], raw.config);
   const wrongRule = findWrongRule(raw.permissions ?? []);
   if (wrongRule !== undefined) {
     const { index, message, hint } = wrongRule;
@@ -140,9 +140,26 @@ async function completeCluster(
   };
 }
 
-function toSources({ patches = [], ...raw }: RawCluster["config"]): ConfigSources {
+const settingsWithTopf = ["topf", "secretsBundle", "variables", "todo"];
+
+function toSources(source: SettingsDocument, path: readonly string[], raw: RawCluster["config"]): ConfigSources {
+  const { patches = [], topf, generate, base = topf ?? generate?.secretsBundle } = raw;
+  if (base === undefined) {
+    throw settingsError(source, {
+      path: [...path, "base"],
+      message: "is missing",
+      hint: "Set base, topf or generate.",
+    });
+  }
+  const isUnused = (key: string) =>
+    topf ? !settingsWithTopf.includes(key) : key === "secretsBundle" || (key === "base" && generate);
+  const unused = Object.keys(raw).find(isUnused);
+  if (unused !== undefined) {
+    const message = `can't be used together with ${topf ? "topf" : generate ? "generate" : "base"}`;
+    throw settingsError(source, { path: [...path, unused], message, atKey: true });
+  }
   const roleNames = { controlplane: "controlplane", worker: "worker", ...raw.roleNames };
-  return { variables: {}, definitions: {}, ...raw, roleNames, patches: patches.map(toLayer) };
+  return { variables: {}, definitions: {}, ...raw, base, roleNames, patches: patches.map(toLayer) };
 }
 
 function toLayer(path: string): PatchLayer {
@@ -162,7 +179,7 @@ async function findNodes(
 ): Promise<readonly NodeEntry[]> {
   const place = ["clusters", cluster, "config", "patches"];
   const patterns = config.patches.map((patch) => patch.path).filter((path) => path.includes("{node}"));
-  if (patterns.length === 0) {
+  if (patterns.length === 0 && config.topf === undefined) {
     throw settingsError(source, {
       path: ["clusters", cluster],
       message: "names no nodes",
@@ -170,7 +187,8 @@ async function findNodes(
       atKey: true,
     });
   }
-  const { nodes, ambiguous } = await discoverNodes(config, files, options);
+  const { nodes, ambiguous, problem } = await discoverNodes(config, files, options);
+  if (problem !== undefined) throw problem;
   const [twice] = ambiguous;
   if (twice !== undefined) {
     const message = `finds node ${twice.name} twice: ${twice.paths.join(", ")}`;

@@ -5,5 +5,11 @@ export interface RepositoryFiles {
   /** The file's text, or undefined when there is no such file. */
   read(path: string, options?: { readonly signal?: AbortSignal }): Promise<string | undefined>;
   /** Every file path below `directory` (recursively), sorted; empty when the folder does not exist. */
-  list(directory: string, options?: { readonly signal?: AbortSignal }): Promise<readonly string[]>;
+  list(directory: string, options?: ListOptions): Promise<readonly string[]>;
+}
+
+export interface ListOptions {
+  readonly signal?: AbortSignal;
+  /** Also lists the symbolic links and submodules that can't be read as files, each with a final `/`. */
+  readonly links?: boolean;
 }

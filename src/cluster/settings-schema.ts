@@ -15,9 +15,13 @@ const matching = (pattern: RegExp, rule: string) => z.string().check(z.regex(pat
 const nonEmpty = z.string().check(z.minLength(1, "must not be empty"));
 
 const nameRule = "must be a name of letters, digits, dots, dashes and underscores";
-const name = matching(/^[A-Za-z0-9]([A-Za-z0-9._-]{0,251}[A-Za-z0-9])?$/, nameRule);
+export const namePattern = /^[A-Za-z0-9]([A-Za-z0-9._-]{0,251}[A-Za-z0-9])?$/;
+const name = matching(namePattern, nameRule);
 
 const reserved = new Set(["all", "controlplane", "workers"]);
+
+/** These words select nodes, so no node can have them as its name. */
+export const usableName = (text: string): string => (reserved.has(text) ? `${text}-node` : text);
 
 const nodeName = name.check(
   z.refine((text) => !reserved.has(text), "must not be all, controlplane or workers: these words are selectors"),
@@ -50,8 +54,22 @@ const node = z.strictObject({
   variables: optional(texts, "Overrides config.variables for this node."),
 });
 
+const generate = z.strictObject({
+  secretsBundle: path.check(described("The file from talosctl gen secrets, with SOPS or secret references.")),
+  clusterName: nonEmpty,
+  endpoint: nonEmpty.check(described("URL of the Kubernetes API.")),
+  talosVersion: nonEmpty.check(described("Decides the form of the config, like --talos-version.")),
+  kubernetesVersion: nonEmpty,
+  installImage: nonEmpty,
+  installDisk: optional(z.string(), "Disk to install Talos on (default: /dev/sda)."),
+  additionalSans: optional(z.array(nonEmpty), "More names for the certificates of Talos and the Kubernetes API."),
+});
+
 const config = z.strictObject({
-  base: path.check(described("Template of the machine config that all nodes share.")),
+  base: optional(path, "Template of the machine config that all nodes share. Set one of base, topf and generate."),
+  topf: optional(path, "Path of topf.yaml."),
+  secretsBundle: optional(path, "Replaces secretsPath and secretsProvider of topf.yaml."),
+  generate: optional(generate, "Options of talosctl gen config. Its result takes the place of base."),
   patches: optional(
     z.array(patchPath),
     "Patch templates, in order. Paths may contain {node} and {role}. A trailing ? marks an optional file.",
@@ -251,7 +269,7 @@ const cluster = z.strictObject({
     matching(/^v?\d+\.\d+(\.\d+)?(-[0-9A-Za-z.-]+)?$/, "must be a version such as v1.13.8"),
     "Talos version for patching and validation (default: from the install image).",
   ),
-  config,
+  config: config.check(z.meta({ oneOf: ["base", "topf", "generate"].map((key) => ({ required: [key] })) })),
   nodes: optional(
     z.record(nodeName, z.nullable(node)),
     "All nodes of the cluster (default: one for each file that matches a patch path with {node}).",

@@ -1,11 +1,22 @@
 import type { Node } from "../cluster/cluster.ts";
 import type { Note } from "../errors.ts";
+import type { ConfigPatch } from "./merge/config-patch.ts";
 import type { MachineConfig } from "./tree/machine-config.ts";
 
 export interface DesiredSchematic {
   readonly id: string;
   readonly text: string;
   readonly file: string;
+}
+
+/** What a repository's layout provides for one node. */
+export interface ConfigLayers {
+  readonly base: MachineConfig;
+  readonly patches: readonly ConfigPatch[];
+  readonly schematic: DesiredSchematic | undefined;
+  /** For merging and validation (default: from the install image). */
+  readonly talosVersion: string | undefined;
+  readonly notes: readonly Note[];
 }
 
 export interface DesiredNode {

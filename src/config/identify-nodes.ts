@@ -1,7 +1,7 @@
 /** Reads each node's role and address from its patches, unless the settings have them. */
 import pMap from "p-map";
 import type { Cluster, Node, NodeEntry, Role } from "../cluster/cluster.ts";
-import { layerPath, nodeSources } from "../cluster/discover-nodes.ts";
+import { discoverNodes, layerPath, nodeSources } from "../cluster/discover-nodes.ts";
 import { UserError } from "../errors.ts";
 import { isIpAddress } from "./fields/parse-scalar.ts";
 import { findAddress } from "./find-address.ts";
@@ -18,11 +18,29 @@ export type IdentifiedNode = Node | { readonly name: string; readonly error: Use
 const concurrency = 16;
 
 export async function identifyNodes(cluster: Cluster, context: RenderContext): Promise<readonly IdentifiedNode[]> {
+  if (cluster.config.topf !== undefined) return identifyTopfNodes(cluster, context);
   const isComplete = cluster.nodes.every((node) => node.role !== undefined && node.address !== undefined);
   const shared = isComplete ? [] : await renderShared(cluster, { name: "", variables: {} }, context);
   return pMap(cluster.nodes, (entry) => identify(cluster, entry, shared, context), {
     concurrency,
     signal: context.signal,
+  });
+}
+
+async function identifyTopfNodes(
+  { config, nodes }: Cluster,
+  context: RenderContext,
+): Promise<readonly IdentifiedNode[]> {
+  const found = await discoverNodes(config, context.files, context);
+  return nodes.map((entry) => {
+    const listed = found.nodes.find(({ fileName }) => fileName === (entry.fileName ?? entry.name));
+    const { name, role, address } = { ...listed, ...entry };
+    if (listed && role && address) return { name, role, address };
+    const hint = "Add it there, or remove it from the settings.";
+    return {
+      name,
+      error: found.problem ?? new UserError(`${config.topf} has no node ${name}`, { code: "node_unknown", hint }),
+    };
   });
 }
 

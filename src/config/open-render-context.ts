@@ -15,6 +15,8 @@ export interface RenderContext {
   readonly templates: TemplateSettings;
   /** Needed only for a schematic whose id can't be computed offline. */
   readonly factory?: ImageFactory | undefined;
+  /** With topf, the running version decides the form of the config (default: the version in Git). */
+  readonly runningVersion?: string;
   readonly signal: AbortSignal;
   render(file: string, values: Pick<RenderOptions, "environment" | "definitions" | "strict">): Promise<RenderedText>;
 }
@@ -24,11 +26,13 @@ export async function openRenderContext(
   { signal, factory }: Pick<RenderContext, "signal" | "factory">,
 ): Promise<RenderContext> {
   const texts = new Map<string, Promise<string | undefined>>();
+  const lists = new Map<string, Promise<readonly string[]>>();
   const results = new Map<string, Promise<RenderedText>>();
   const files: RepositoryFiles = {
     revision: source.revision,
     read: (path) => once(texts, path, () => source.read(path, { signal })),
-    list: (directory) => source.list(directory, { signal }),
+    list: (directory, options) =>
+      once(lists, `${options?.links} ${directory}`, () => source.list(directory, { ...options, signal })),
   };
   const templates = await readTemplateSettings(files, { signal });
   const render: RenderContext["render"] = (file, values) =>

@@ -4,7 +4,7 @@ import type { Cluster, Node, PatchLayer } from "../cluster/cluster.ts";
 import { layerPath, type NodeSources, nodeSources } from "../cluster/discover-nodes.ts";
 import { type Note, UserError } from "../errors.ts";
 import type { RenderedText } from "../jinja/index.ts";
-import type { DesiredNode, DesiredSchematic } from "./desired-node.ts";
+import type { ConfigLayers, DesiredNode, DesiredSchematic } from "./desired-node.ts";
 import { type InstallImage, readInstallImage } from "./images/image-reference.ts";
 import { applyPatches } from "./merge/apply-patches.ts";
 import { parsePatch } from "./merge/parse-patch.ts";
@@ -22,20 +22,10 @@ const newestTalos = "v1.14.0";
 /** @throws UserError if the config can't be built. Validation errors are notes instead. */
 export async function renderNode(cluster: Cluster, node: Node, context: RenderContext): Promise<DesiredNode> {
   refuseUnfinished(nodeSources(cluster, node.name));
-  const schematic = await renderSchematic(cluster, node, context);
-  const render = await renderer(cluster, node, context, schematic?.id);
-  const file = nodePath(cluster.config.base, cluster, node);
-  if (cluster.config.base.includes("{node}") && (await context.files.read(file, context)) === undefined) {
-    throw new UserError(`Cannot find the node's config ${cluster.config.base}`, {
-      code: "file_missing",
-      hint: "If a tool generates it, run that first: talhelper genconfig, or topf render.",
-    });
-  }
-  const baseConfig = parseBase(file, await render(file));
-  const layers = cluster.config.patches.map((layer) => renderLayer(cluster, layer, node, render, context));
-  const patches = (await Promise.all(layers)).filter((patch) => patch !== undefined);
-  const talosVersion = cluster.talosVersion ?? readInstallImage(baseConfig)?.tag ?? newestTalos;
-  const merged = applyPatches(baseConfig, patches, { talosVersion });
+  const { base, patches, schematic, talosVersion, notes } = await readLayers(cluster, node, context);
+  const merged = applyPatches(base, patches, {
+    talosVersion: talosVersion ?? readInstallImage(base)?.tag ?? newestTalos,
+  });
   const image = readInstallImage(merged.config);
   return {
     node,
@@ -43,11 +33,11 @@ export async function renderNode(cluster: Cluster, node: Node, context: RenderCo
     ...(schematic && { schematic }),
     ...(image !== undefined && { image: image.reference }),
     notes: [
-      ...(baseConfig.documents.length === 0 ? [emptyBase(file)] : []),
+      ...notes,
       ...checkReferences(merged.config, configuredSchemes(cluster.secrets)),
       ...merged.notes,
       ...(await validateConfig(merged.config, {
-        talosVersion: cluster.talosVersion ?? image?.tag,
+        talosVersion: talosVersion ?? image?.tag,
         role: node.role,
         secretSchemes: configuredSchemes(cluster.secrets),
       })),
@@ -71,6 +61,29 @@ export function refuseUnfinished({ variables, definitions, todo = [] }: NodeSour
     code: "settings_invalid",
     hint: "Resolve each entry of config.todo, then remove it.",
   });
+}
+
+async function readLayers(cluster: Cluster, node: Node, context: RenderContext): Promise<ConfigLayers> {
+  const { topf, generate } = cluster.config;
+  if (topf !== undefined)
+    return (await import("./topf/read-topf-layers.ts")).readTopfLayers(topf, cluster, node, context);
+  const schematic = await renderSchematic(cluster, node, context);
+  const render = await renderer(cluster, node, context, schematic?.id);
+  const file = nodePath(cluster.config.base, cluster, node);
+  if (cluster.config.base.includes("{node}") && (await context.files.read(file, context)) === undefined) {
+    throw new UserError(`Cannot find the node's config ${cluster.config.base}`, {
+      code: "file_missing",
+      hint: "If a tool generates it, run that first, such as talhelper genconfig.",
+    });
+  }
+  const scope = { node: { ...node, schematic: schematic?.id ?? "" }, cluster: { name: cluster.name } };
+  const base = generate
+    ? await (await import("./generate/generate-base.ts")).generateBase(generate, scope, context)
+    : parseBase(file, await render(file));
+  const layers = cluster.config.patches.map((layer) => renderLayer(cluster, layer, node, render, context));
+  const patches = (await Promise.all(layers)).filter((patch) => patch !== undefined);
+  const notes = base.documents.length === 0 ? [emptyBase(file)] : [];
+  return { base, patches, schematic, talosVersion: cluster.talosVersion, notes };
 }
 
 function nodePath(path: string, cluster: Cluster, { name, role }: Node): string {

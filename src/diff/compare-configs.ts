@@ -14,19 +14,17 @@ import {
   type ScalarNode,
 } from "../config/tree/config-node.ts";
 import { isPlainSecret } from "../config/tree/encode-yaml.ts";
-import { type ConfigDocument, documentKey, type MachineConfig } from "../config/tree/machine-config.ts";
+import { type ConfigDocument, type MachineConfig, resolvedKey } from "../config/tree/machine-config.ts";
 import { Secret } from "../config/tree/secret.ts";
 import { compareTrees, needsQuotes } from "./compare-trees.ts";
 import type { DocumentDiff, RebootForecast } from "./node-diff.ts";
 
 /** Returns the changed documents in the desired order, then the removed ones. Reordering isn't a change. */
 export function compareConfigs(desired: MachineConfig, live: MachineConfig): readonly DocumentDiff[] {
-  const liveByKey = new Map(live.documents.map((document) => [documentKey(document.id), document]));
-  const desiredKeys = new Set(desired.documents.map((document) => documentKey(document.id)));
-  const kept = desired.documents.flatMap((document) =>
-    compareDocument(document, liveByKey.get(documentKey(document.id))),
-  );
-  const removed = live.documents.filter((document) => !desiredKeys.has(documentKey(document.id)));
+  const liveByKey = new Map(live.documents.map((document) => [resolvedKey(document), document]));
+  const desiredKeys = new Set(desired.documents.map((document) => resolvedKey(document)));
+  const kept = desired.documents.flatMap((document) => compareDocument(document, liveByKey.get(resolvedKey(document))));
+  const removed = live.documents.filter((document) => !desiredKeys.has(resolvedKey(document)));
   return [...kept, ...removed.map(removedDocument)];
 }
 

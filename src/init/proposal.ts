@@ -1,12 +1,13 @@
 import { Document, isPair, visit } from "yaml";
 import type { Role } from "../cluster/cluster.ts";
+import { usableName } from "../cluster/settings-schema.ts";
 
 /** The settings that `init` proposes for one cluster. Undefined and empty entries aren't written. */
 export interface Proposal {
   readonly name: string;
   /** Where the settings come from, and what else you should know. */
   readonly remarks: readonly string[];
-  readonly config: { readonly base: string; readonly todo?: readonly string[]; readonly [setting: string]: unknown };
+  readonly config: { readonly todo?: readonly string[]; readonly [setting: string]: unknown };
   readonly nodes: readonly ProposedNode[];
   readonly secrets?: object;
 }
@@ -17,11 +18,6 @@ export interface ProposedNode {
   readonly address: string | undefined;
   readonly schematic?: string | undefined;
   readonly variables?: Readonly<Record<string, string>>;
-}
-
-/** These words select nodes, so no node can have them as its name. */
-export function usableName(name: string): string {
-  return /^(all|controlplane|workers)$/.test(name) ? `${name}-node` : name;
 }
 
 export function formatSettings(proposals: readonly Proposal[]): string {

@@ -1,4 +1,4 @@
-/** talos-chatops can't render talhelper's or topf's input, but it can use the configs that they generate. */
+/** talos-chatops can't render talhelper's input, but it can use the configs that it generates. */
 import { posix } from "node:path";
 import type { InlineValue } from "../jinja/index.ts";
 import type { Proposal, ProposedNode } from "./proposal.ts";
@@ -6,12 +6,10 @@ import { listAt, readData, textAt } from "./recipes/read-data.ts";
 import { clusterFolder } from "./recipes/recipe.ts";
 import type { Texts } from "./recipes/trace.ts";
 
-export const generatorInput = /(^|\/)(talconfig|topf)\.ya?ml$/;
+export const generatorInput = /(^|\/)talconfig\.ya?ml$/;
 
 /** Skips `takenFolders`, which already have a cluster. */
 export function proposeGenerated(texts: Texts, takenFolders: readonly string[]): readonly Proposal[] {
-  const topfOutput =
-    /topf render .*?(?:-o|--output)[ =](?:\.\/)?([\w-]+)\s/.exec([...texts.values()].join("\n"))?.[1] ?? "output";
   return [...texts].flatMap(([file, text]) => {
     if (!generatorInput.test(file) || takenFolders.includes(file.replace(/[^/]+$/, ""))) return [];
     const data = readData(
@@ -19,25 +17,22 @@ export function proposeGenerated(texts: Texts, takenFolders: readonly string[]):
       file,
     );
     const name = literal(data, "clusterName");
-    const isTalhelper = file.includes("talconfig.");
     const folder = posix.dirname(file);
-    const output = posix.join(folder, isTalhelper ? "clusterconfig" : topfOutput);
+    const output = posix.join(folder, "clusterconfig");
     const nodes = listAt(data, "nodes").map(readNode);
     const todo = [
       ...(nodes.length === 0 || nodes.includes(undefined)
         ? [`Cannot read all node names in ${file}. List the nodes under nodes.`]
         : []),
-      ...(isTalhelper && (!name || text.includes("filenameTmpl"))
-        ? ["Check that base matches the names of the generated files."]
-        : []),
+      ...(!name || text.includes("filenameTmpl") ? ["Check that base matches the names of the generated files."] : []),
     ];
     const remarks = [
       `talos-chatops can't render ${file} yet. These settings use the generated configs.`,
-      `After each change, run in ${folder}/: ${isTalhelper ? "talhelper genconfig" : `topf render --output ${topfOutput}`}`,
+      `After each change, run in ${folder}/: talhelper genconfig`,
       `Keep ${output}/ out of Git: it holds your keys. So the CLI works, but pull request plans don't.`,
       "For an offline diff, generate the configs in a second checkout too, then run: talos-chatops diff --base <folder>",
     ];
-    const base = `${output}/${isTalhelper ? `${name ?? "CLUSTER"}-` : ""}{node}.yaml`;
+    const base = `${output}/${name ?? "CLUSTER"}-{node}.yaml`;
     return [
       {
         name: name ?? clusterFolder(file) ?? "main",
@@ -54,13 +49,10 @@ function substitute(text: string, variables: InlineValue): string {
 }
 
 function readNode(node: InlineValue): ProposedNode | undefined {
-  const name = literal(node, "hostname") ?? literal(node, "host");
-  const isControlPlane =
-    /^(true|yes)$/i.test(textAt(node, "controlPlane") ?? "") || textAt(node, "role") === "control-plane";
-  const key = ["ipAddress", "ip"].find((one) => textAt(node, one) !== undefined);
-  return name === undefined
-    ? undefined
-    : { name, role: isControlPlane ? "controlplane" : "worker", address: key ? literal(node, key) : name };
+  const name = literal(node, "hostname");
+  const isControlPlane = /^(true|yes)$/i.test(textAt(node, "controlPlane") ?? "");
+  const address = textAt(node, "ipAddress") === undefined ? name : literal(node, "ipAddress");
+  return name === undefined ? undefined : { name, role: isControlPlane ? "controlplane" : "worker", address };
 }
 
 function unnamed(index: number): ProposedNode {

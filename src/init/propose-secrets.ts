@@ -1,6 +1,6 @@
 /** Only these backends of vals are proposed. With `exec` or `file`, a pull request could run or read anything. */
 const valsReference =
-  /\bref\+(op|sops|vault|openbao|awsssm|awssecrets|gcpsecrets|azurekeyvault|doppler|bw|infisical)(?=:\/\/)/g;
+  /\bref\+(op|vault|openbao|awsssm|awssecrets|gcpsecrets|azurekeyvault|doppler|bw|infisical)(?=:\/\/)/g;
 
 /** The stores for the references in the templates. Rendering reports any other reference. */
 export function proposeSecrets(text: string): object {

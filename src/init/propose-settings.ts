@@ -4,14 +4,16 @@ import pMap from "p-map";
 import { discoverNodes } from "../cluster/discover-nodes.ts";
 import { defaultSettingsPath, readSettings } from "../cluster/read-settings.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
+import { usableName } from "../cluster/settings-schema.ts";
 import { isIpAddress } from "../config/fields/parse-scalar.ts";
 import { identifyNodes } from "../config/identify-nodes.ts";
 import type { RenderContext } from "../config/open-render-context.ts";
 import { UserError } from "../errors.ts";
 import { findLayouts, folderOf } from "./find-layouts.ts";
-import { formatSettings, type Proposal, usableName } from "./proposal.ts";
+import { formatSettings, type Proposal } from "./proposal.ts";
 import { proposeCluster } from "./propose-cluster.ts";
 import { proposeGenerated } from "./propose-generated.ts";
+import { findTopfFiles, proposeTopf } from "./propose-topf.ts";
 import type { Texts } from "./recipes/trace.ts";
 
 /**
@@ -20,12 +22,20 @@ import type { Texts } from "./recipes/trace.ts";
  */
 export async function proposeSettings(context: RenderContext, paths?: readonly string[]): Promise<string> {
   const texts = await readTexts(context, paths ?? (await context.files.list("", context)).filter(isCandidate));
-  const layouts = findLayouts(texts);
+  const topfFiles = findTopfFiles(texts);
+  const topfFolders = topfFiles.map((file) => file.replace(/[^/]+$/, ""));
+  const layouts = findLayouts(texts).filter(
+    ({ nodes }) => !nodes.some(({ file }) => topfFolders.some((folder) => file.startsWith(folder))),
+  );
   const rendered = await pMap(layouts, (layout) =>
     shortenNodes(proposeCluster(layout, layouts, texts, context.templates), context),
   );
-  const folders = layouts.flatMap(({ nodes }) => nodes.map(folderOf));
-  const proposals = [...rendered, ...proposeGenerated(texts, folders)];
+  const folders = [...topfFolders, ...layouts.flatMap(({ nodes }) => nodes.map(folderOf))];
+  const proposals = [
+    ...topfFiles.map((file) => proposeTopf(file, texts)),
+    ...rendered,
+    ...proposeGenerated(texts, folders),
+  ];
   if (proposals.length === 0) {
     throw new UserError("Cannot find the nodes: no recipe or folder has a Talos config file for each node", {
       code: "layout_unknown",
@@ -52,7 +62,7 @@ export function withSettings(text: string, files: RepositoryFiles): RepositoryFi
 
 /** Whether a file may be a config or a recipe. */
 export function isCandidate(path: string): boolean {
-  const isText = /\.(ya?ml|j2|jinja2?|json|toml|env|just|justfile|mk|sh|py|go|nu|tf|nix)$|(^|\/)[^./]+$/i;
+  const isText = /\.(ya?ml|tpl|j2|jinja2?|json|toml|env|just|justfile|mk|sh|py|go|nu|tf|nix)$|(^|\/)[^./]+$/i;
   const isSetAside = /(^|\/)([._]?archived?|clusterconfig|\.(?!talos|task|mise|just|config|bin|scripts)[^/]*)\//i;
   return isText.test(path) && !isSetAside.test(path);
 }

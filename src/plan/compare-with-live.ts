@@ -8,6 +8,7 @@ import { compareNode, parseLiveConfig } from "../diff/compare-node.ts";
 import type { LiveNodes, LiveReading } from "../diff/live-nodes.ts";
 import { UserError } from "../errors.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
+import { desireForRunning, followsRunningVersion } from "./desire-for-running.ts";
 import { type Compared, concurrencyOf, desireOptions, invalid, openBase, type Revision } from "./open-revision.ts";
 import type { PlanPorts, PlanRequest } from "./plan-request.ts";
 
@@ -23,14 +24,18 @@ export async function compareWithLive(
   const building = desireNodes(cluster, nodes, context, desireOptions(ports, nodes.length, first.resolve));
   // If no node renders, don't contact nodes or stores.
   const isNeeded = await Promise.race([first.promise.then(() => true), building.then((built) => built.some(isBuilt))]);
-  if (!isNeeded) return (await building).map((one) => compareLiveNode(one, undefined, redactor));
+  const followsNodes = followsRunningVersion(request);
+  if (!isNeeded && !followsNodes) return (await building).map((one) => compareLiveNode(one, undefined, redactor));
   const access = openAccess();
   try {
-    const [built, readings] = await Promise.all([
+    const [forGit, readings] = await Promise.all([
       building,
       access.then(({ liveNodes }) => readLiveNodes(nodes, liveNodes, ports, context.signal)),
       access.then(({ stores }) => learnEarlier(request, stores, ports, redactor, context.signal)),
     ]);
+    const built = followsNodes
+      ? await desireForRunning(request, { cluster, nodes, context }, forGit, readings)
+      : forGit;
     const desired = await resolveDesired(built, (await access).stores, context.signal);
     for (const config of configsOf(built)) redactor.addSource(config, "git");
     const compared = desired.map((one, index) => compareLiveNode(one, readings[index], redactor));

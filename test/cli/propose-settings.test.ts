@@ -301,13 +301,6 @@ describe("proposeSettings() uses the generated configs", () => {
         "clusterconfig/lab-controlplane.yaml": generated,
       },
     ],
-    [
-      "topf",
-      {
-        "os/topf.yaml": "clusterName: lab\nnodes: [{ host: controlplane, role: control-plane }]",
-        "os/output/controlplane.yaml": generated,
-      },
-    ],
   ])("of %s, also for a node called controlplane", async (_, files) => {
     expect(await render(files)).toEqual({ "controlplane-node": { certSANs: ["generated"] } });
   });

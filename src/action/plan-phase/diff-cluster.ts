@@ -34,7 +34,7 @@ export async function diffCluster(
   const request = { cluster, files, selectors, command: `diff ${selectors.join(" ")}` };
   const ports = { redactionKey: log.redactionKey, onProgress };
   if (isLive) {
-    const openAccess = () => openPlanAccess(cluster, connector.optionsFor(cluster));
+    const openAccess = () => openPlanAccess(cluster, files, connector.optionsFor(cluster));
     const live = { ...request, ...(sha !== settingsSha && { earlier: filesAt(settingsSha) }) };
     return planChanges(live, { ...ports, openAccess, factory: await openFactory(cluster) }, { signal });
   }

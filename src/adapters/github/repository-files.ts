@@ -44,9 +44,11 @@ export function openRepositoryFiles(
       text.catch(() => texts.delete(entry.sha));
       return text;
     },
-    async list(directory, { signal } = {}) {
+    async list(directory, { signal, links } = {}) {
       const files = await (await entries(signal)).below(directory);
-      return files.filter(({ kind }) => kind === "file").map(({ path }) => path);
+      return files
+        .filter(({ kind }) => kind === "file" || (links && kind !== "directory"))
+        .map(({ kind, path }) => (kind === "file" ? path : `${path}/`));
     },
   };
 }

@@ -22,10 +22,13 @@ export async function openRevision(folder: string, revision: string): Promise<Re
   return {
     revision: sha,
     read: (path, { signal } = {}) => git(["cat-file", "blob", `${sha}:${prefix}${path}`], maxBytes, signal),
-    list: async (directory, { signal } = {}) => {
-      const args = ["ls-tree", "-r", "-z", "--name-only", "--full-tree", sha, "--", `${prefix}${directory}` || "."];
+    list: async (directory, { signal, links } = {}) => {
+      const args = ["ls-tree", "-r", "-z", "--full-tree", sha, "--", `${prefix}${directory}` || "."];
       const listed = (await git(args, maxListBytes, signal)) ?? "";
-      const paths = listed.split("\0").filter((path) => path !== "" && path.startsWith(prefix));
+      const paths = listed
+        .split("\0")
+        .map((entry) => entry.slice(entry.indexOf("\t") + 1) + (links && /^1[26]0000/.test(entry) ? "/" : ""))
+        .filter((path) => path !== "" && path.startsWith(prefix));
       return paths.map((path) => path.slice(prefix.length)).sort();
     },
   };

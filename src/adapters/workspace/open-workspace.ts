@@ -1,7 +1,7 @@
 import type { Dirent } from "node:fs";
 import { readdir, readFile, realpath, stat } from "node:fs/promises";
 import { isAbsolute, join, relative, resolve, sep } from "node:path";
-import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import type { ListOptions, RepositoryFiles } from "../../cluster/repository-files.ts";
 import { systemErrorCode, UserError } from "../../errors.ts";
 
 export interface WorkspaceOptions {
@@ -20,7 +20,7 @@ export async function openWorkspace(folder: string, options: WorkspaceOptions = 
   return {
     revision: "working-tree",
     read: (path, { signal } = {}) => readText(root, path, maxBytes, signal),
-    list: (directory, { signal } = {}) => listFiles(root, directory, signal),
+    list: (directory, listing = {}) => listFiles(root, directory, listing),
   };
 }
 
@@ -59,7 +59,7 @@ function decode(path: string, bytes: Uint8Array): string {
   }
 }
 
-async function listFiles(root: string, directory: string, signal: AbortSignal | undefined): Promise<readonly string[]> {
+async function listFiles(root: string, directory: string, { signal, links }: ListOptions): Promise<readonly string[]> {
   const found: string[] = [];
   const folders = [inside(root, directory)];
   for (let folder = folders.pop(); folder !== undefined; folder = folders.pop()) {
@@ -67,9 +67,9 @@ async function listFiles(root: string, directory: string, signal: AbortSignal | 
     for (const entry of await readFolder(root, folder)) {
       const path = join(folder, entry.name);
       if (entry.isDirectory() && !skipped.has(entry.name)) folders.push(path);
-      if (entry.isFile() || (entry.isSymbolicLink() && (await isFileInside(root, path)))) {
-        found.push(relative(root, path).split(sep).join("/"));
-      }
+      const name = relative(root, path).split(sep).join("/");
+      if (entry.isFile() || (entry.isSymbolicLink() && (await isFileInside(root, path)))) found.push(name);
+      else if (links && entry.isSymbolicLink()) found.push(`${name}/`);
     }
     if (found.length > maxListed) throw refused(directory, `it contains more than ${maxListed} files`);
   }

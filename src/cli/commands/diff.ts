@@ -27,7 +27,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
     redactionKey: randomBytes(32),
     onProgress: progressLine(output),
   };
-  const openAccess = () => openPlanAccess(cluster, clusterOptions(call, repository));
+  const openAccess = () => openPlanAccess(cluster, repository.files, clusterOptions(call, repository));
   const { safe } = base
     ? await planChanges({ ...request, base }, ports, { signal })
     : await planChanges(request, { ...ports, openAccess }, { signal });

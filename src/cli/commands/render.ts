@@ -14,7 +14,11 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const { repository, cluster, rendered, templateNotes } = await renderOneNode(call, args[0] ?? "");
   const resolved = options.flag("keepReferences")
     ? rendered
-    : await resolveDesired(rendered, await openStores(cluster, clusterOptions(call, repository)), signal);
+    : await resolveDesired(
+        rendered,
+        await openStores(cluster, repository.files, clusterOptions(call, repository)),
+        signal,
+      );
   const { node, image, schematic, config, notes: nodeNotes } = requireBuilt(resolved);
   const notes = [...templateNotes, ...nodeNotes];
   showNotes(notes, output);

@@ -59,10 +59,11 @@ async function readFromNode(call: CommandCall, name: string): Promise<NamedSchem
   const { cluster, rendered } = await renderOneNode(call, name);
   const missing = new UserError(`${name} has no schematic in the settings`, {
     code: "schematic_invalid",
-    hint: "Set config.schematic in the settings, or pass a schematic file.",
+    hint: `Set ${cluster.config.topf ? 'schematicId to "@FILE" in topf.yaml' : "config.schematic in the settings"}, or pass a schematic file.`,
   });
   // Checked first: without a schematic, rendering fails with a less helpful error.
-  if ([cluster.config, ...cluster.nodes].every(({ schematic }) => schematic === undefined)) throw missing;
+  if (!cluster.config.topf && [cluster.config, ...cluster.nodes].every(({ schematic }) => schematic === undefined))
+    throw missing;
   const { schematic, image, notes } = requireBuilt(rendered);
   if (schematic === undefined) throw missing;
   const mismatches = notes.filter(({ code }) => code === "image_schematic_mismatch");

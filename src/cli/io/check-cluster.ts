@@ -43,11 +43,11 @@ async function strayFiles(cluster: Cluster, { files }: Repository): Promise<read
   const listed = new Set(cluster.nodes.map((node) => node.fileName ?? node.name));
   const { nodes } = await discoverNodes(cluster.config, files);
   return nodes
-    .filter(({ name }) => !listed.has(name))
+    .filter(({ name, fileName = name }) => !listed.has(fileName))
     .map(({ name }) => ({
       code: "node_unlisted",
       severity: "warning",
-      message: `There is a patch for ${name}, but cluster ${cluster.name} doesn't list that node`,
+      message: `There is ${cluster.config.topf ? "an entry" : "a patch"} for ${name}, but cluster ${cluster.name} doesn't list that node`,
       hint: "Add it to nodes, or remove the file.",
     }));
 }

@@ -22,10 +22,20 @@ export function mergeLists(left: ListNode, right: ListNode, place: MergePlace, m
   for (const item of right.items) {
     const index = items.findIndex((old) => matches(old, item));
     const old = items[index];
+    if (old === undefined) checkSecretKeys(left, item, place);
     if (old === undefined) items.push(item);
     else items[index] = mergeNodes(old, item, place.below(index));
   }
   return { ...left, items };
+}
+
+/** Two different references may stand for the same key. */
+function checkSecretKeys({ items }: ListNode, item: ConfigNode, place: MergePlace): void {
+  const keys = typeof place.rule === "object" ? [place.rule.key] : ["interface", "deviceSelector"];
+  const isSecret = (node: ConfigNode) => keys.some((key) => meaning(nodeAt(node, key)).includes("ref+"));
+  if (items.length === 0 || ![item, ...items].some(isSecret)) return;
+  const hint = `To change an existing entry, write ${keys.join(" or ")} as plain text.`;
+  place.warn("merge_key_secret", item, "gets a new entry, because entries can't be matched by a secret", hint);
 }
 
 export function isKeyed(place: MergePlace): boolean {

@@ -31,6 +31,7 @@ export class MergePlace {
   get rule(): MergeRule | undefined {
     const { document, talosVersion } = this.context;
     if (document.kind === "RoutingRuleConfig" && !atLeast(talosVersion, "1.14")) return "refused";
+    if (this.path.join(".") === "searchDomains.domains" && atLeast(talosVersion, "1.14")) return "replace";
     return this.field && mergeRule(this.field, talosVersion);
   }
 

@@ -75,7 +75,7 @@ function checkReference(reference: FoundReference, text: string, schemes: readon
   const { scheme, path, index, end } = reference;
   if (!schemes.includes(scheme)) return noStore(scheme);
   const isWrapped = /(?:\{\{|\$[{(]) *["']?$/.test(text.slice(Math.max(0, index - 8), index));
-  const isCutShort = !"+}".includes(text.charAt(end - 1)) && /[$*[{\p{L}]/u.test(text.charAt(end));
+  const isCutShort = !reference.filter && !"+}".includes(text.charAt(end - 1)) && /[$*[{\p{L}]/u.test(text.charAt(end));
   const isNested = text.endsWith("ref+", end) && /^\w+:\/\//.test(text.slice(end, end + 30));
   const lacksNames = scheme === "op" && !/^[^/]+(?:\/[^/]+){2,3}$/.test(path);
   if (isWrapped || isCutShort || isNested || lacksNames) return malformed(scheme);
@@ -95,7 +95,7 @@ function checkPlainText(text: string, shown: Visibility | undefined, schemes: re
   if (text.includes(sopsValue)) {
     return {
       subject: "a SOPS-encrypted value",
-      hint: "Use a sops://path/of/key reference, and set secrets.commands.sops to [sops, decrypt, --output-type, json, FILE].",
+      hint: "Keep it in a SOPS file of its own, and refer to it as ref+sops://FILE#/path/of/key.",
     };
   }
   const isCredential = shown === "secret" || shown === "certificate";

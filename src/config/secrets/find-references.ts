@@ -6,6 +6,8 @@ export interface FoundReference extends SecretReference {
   /** The range that the secret replaces. It includes 1Password's braces and the closing `+` of vals. */
   readonly index: number;
   readonly end: number;
+  /** `b64dec` or `quote`, written after a `|`. */
+  readonly filter?: string;
 }
 
 /** Schemes with a built-in store. */
@@ -21,7 +23,7 @@ export const knownSchemes: readonly string[] = [
 
 /** The built-in schemes and those that the settings add. */
 export function configuredSchemes({ file, commands }: SecretSettings): readonly string[] {
-  return [...wellKnownSchemes, ...(file ? ["file"] : []), ...Object.keys(commands)];
+  return [...wellKnownSchemes, "ref+sops", ...(file ? ["file"] : []), ...Object.keys(commands)];
 }
 
 /**
@@ -39,7 +41,8 @@ export function findReferences(
     return [{ ...parseReference(text, schemes), index: 0, end: text.length }];
   }
   return [...text.matchAll(patternOf(schemes.join(" ")))].map(({ 0: written, groups, index }) => ({
-    ...parseReference(groups?.["vals"] ?? groups?.["braced"] ?? written, schemes),
+    ...parseReference(groups?.["vals"] ?? groups?.["braced"] ?? groups?.["plain"] ?? written, schemes),
+    ...(groups?.["filter"] && { filter: groups["filter"] }),
     index,
     end: index + written.length,
   }));
@@ -51,7 +54,8 @@ const anyScheme = [...knownSchemes, "file"];
 export function isReference(text: string): boolean {
   const [first] = findReferences({ text, quoted: false }, anyScheme);
   // ref+echo:// holds its value, and parameters may hold a token.
-  return first?.index === 0 && first.scheme !== "ref+echo" && !/[?@]/.test(text) && first.end === text.length;
+  const hasParameters = /\?(?!version=[\da-f]{8}#)|@/.test(text);
+  return first?.index === 0 && first.scheme !== "ref+echo" && !hasParameters && first.end === text.length;
 }
 
 /** Names may contain spaces if the reference is the whole value. The field's name needs quotes for that. */
@@ -77,13 +81,14 @@ const patternOf = memoize((schemes) => {
   const plain = (schemes.match(/\S+/g) ?? []).map(
     (scheme) => `${scheme.replace(/[.+]/g, "\\$&")}://${(paths.get(scheme) ?? commandPath).source}`,
   );
-  return new RegExp(`${vals}|${bracedOnePassword}|(?<![A-Za-z0-9]\\+?)(?:${plain.join("|")})`, "g");
+  const reference = `${vals}|${bracedOnePassword}|(?<![A-Za-z0-9]\\+?)(?<plain>${plain.join("|")})`;
+  return new RegExp(`(?:${reference})(?:\\|(?<filter>b64dec|quote))?`, "g");
 });
 
 function parseReference(written: string, schemes: readonly string[]): SecretReference {
   // vals passes these to 1Password unchanged, so every 1Password store can read them.
   const isOnePassword = !schemes.includes("ref+op") && /^ref\+op:\/\/[\w/.-]+$/.test(written);
-  const text = isOnePassword ? written.slice("ref+".length) : written;
+  const text = isOnePassword || written.startsWith("ref+env://") ? written.slice("ref+".length) : written;
   const scheme = text.slice(0, text.indexOf("://"));
   return { scheme, path: text.slice(scheme.length + 3), text };
 }

@@ -63,7 +63,7 @@ function checkValue(lookup: SecretLookup): SecretLookup {
   const value = lookup.value.replace(/(?<![\r\n])[\r\n]+$/, "");
   if (isReference(value)) return { kind: "missing", reason: "its value is another reference" };
   if (value.startsWith(sopsValue)) return { kind: "missing", reason: "its value is still encrypted with SOPS" };
-  return value === "" ? { kind: "missing", reason: "its value is empty" } : { kind: "found", value };
+  return value === "" ? { kind: "missing", reason: "its value is empty" } : { ...lookup, value };
 }
 
 /** Ends at the deadline even if a store ignores the signal. The first failure cancels the other stores. */

@@ -2,10 +2,16 @@ import type { SecretSettings } from "../../cluster/cluster.ts";
 import { formatLocation, type Note, type SourceLocation, UserError } from "../../errors.ts";
 import type { ConfigNode, ConfigPath, ScalarNode } from "../tree/config-node.ts";
 import { childrenOf, mapChildren } from "../tree/config-node.ts";
-import type { ConfigDocument, MachineConfig } from "../tree/machine-config.ts";
+import { type ConfigDocument, type MachineConfig, resolvedKey } from "../tree/machine-config.ts";
 import { joinPieces, Secret, type SecretPiece } from "../tree/secret.ts";
 import { checkReferences, formatField } from "./check-references.ts";
-import { configuredSchemes, findReferences, knownSchemes, wellKnownSchemes } from "./find-references.ts";
+import {
+  configuredSchemes,
+  type FoundReference,
+  findReferences,
+  knownSchemes,
+  wellKnownSchemes,
+} from "./find-references.ts";
 import { lookUpReferences, settingFor } from "./look-up-references.ts";
 import type { SecretLookup, SecretReference, SecretStore } from "./secret-store.ts";
 
@@ -42,9 +48,8 @@ export async function resolveSecrets(
     if (problem)
       return { kind: "failed", error: new UserError(problem.message, { ...problem, code: "secret_missing" }) };
     const { documents, missing } = replaceReferences(config, schemes, (text) => lookups.get(text));
-    return missing.length === 0
-      ? { kind: "resolved", config: { documents } }
-      : { kind: "failed", error: missingError(missing) };
+    const error = missing.length > 0 ? missingError(missing) : repeatedName(documents);
+    return error === undefined ? { kind: "resolved", config: { documents } } : { kind: "failed", error };
   });
 }
 
@@ -108,14 +113,18 @@ function replaceReferences(config: MachineConfig, schemes: readonly string[], lo
       const written = node.value;
       const pieces: SecretPiece[] = [];
       let end = 0;
-      for (const { text, index, end: next } of references) {
+      for (const reference of references) {
+        const { text, index, end: next } = reference;
         const lookup = lookUp(text);
         if (lookup === undefined) throw new Error("a reference was not looked up");
         if (lookup.kind === "missing") {
           missing.push({ text, reason: lookup.reason, place: formatField(document, path), origin: node.origin });
           continue;
         }
-        pieces.push({ text: written.slice(end, index) }, { text: lookup.value, reference: text });
+        pieces.push(
+          { text: written.slice(end, index) },
+          { text: insertedText(lookup, reference, node), reference: text },
+        );
         end = next;
       }
       pieces.push({ text: written.slice(end) });
@@ -125,6 +134,35 @@ function replaceReferences(config: MachineConfig, schemes: readonly string[], lo
     }
   });
   return { documents, missing };
+}
+
+function insertedText(
+  { value, exact = value }: SecretLookup & { readonly kind: "found" },
+  { text, filter, index, end }: FoundReference,
+  node: ScalarNode,
+): string {
+  // Only marked, not resolved.
+  if (value === text) return text;
+  if (filter === "quote") return JSON.stringify(exact).slice(1, -1);
+  if (filter === "b64dec") return decodePem(value);
+  return node.quoted && index === 0 && end === node.text.length ? exact : value;
+}
+
+/** Decodes nothing else: the redaction might not recognize a few odd bytes of a secret. */
+function decodePem(base64: string): string {
+  const text = Buffer.from(base64, "base64").toString();
+  return text.includes("-----BEGIN ") ? text : base64;
+}
+
+/** Patches are merged before secret names are known. */
+function repeatedName(documents: readonly ConfigDocument[]): UserError | undefined {
+  const [, second] = [...Map.groupBy(documents, resolvedKey).values()].find((group) => group.length > 1) ?? [];
+  if (second === undefined) return undefined;
+  return new UserError(`Cannot merge two ${second.id.kind} documents: their name is a secret`, {
+    code: "patch_failed",
+    hint: "Write the name as plain text, or join the two documents.",
+    location: second.origin,
+  });
 }
 
 const maxNamed = 5;

@@ -8,7 +8,8 @@ export interface SecretReference {
 }
 
 export type SecretLookup =
-  | { readonly kind: "found"; readonly value: string }
+  /** `exact` keeps its final newlines. It is used if the reference is a whole quoted value. */
+  | { readonly kind: "found"; readonly value: string; readonly exact?: string }
   | { readonly kind: "missing"; readonly reason: string };
 
 /** Returns results in the order of the references. Throws `secret_store_failed` if the store is unreachable. */

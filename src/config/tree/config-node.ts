@@ -89,6 +89,24 @@ export function mapChildren<Parent extends MapNode | ListNode>(
   return entries === undefined ? parent : { ...parent, entries };
 }
 
+/** Replaces each scalar below `root`, or drops it for `undefined`. */
+export function mapScalars(
+  root: ConfigNode,
+  change: (node: ScalarNode, path: ConfigPath) => ScalarNode | undefined,
+  path: ConfigPath = [],
+): ConfigNode {
+  if (root.kind === "scalar") return root;
+  return mapChildren(root, (node, step) =>
+    node.kind === "scalar" ? change(node, [...path, step]) : mapScalars(node, change, [...path, step]),
+  );
+}
+
+export function scalarsOf(node: ConfigNode): readonly ScalarNode[] {
+  return node.kind === "scalar" ? [node] : [...childrenOf(node)].flatMap(([, child]) => scalarsOf(child));
+}
+
+export const withText = (node: ScalarNode, text: string): ScalarNode => ({ ...node, value: text, text });
+
 export function isEmpty(node: MapNode | ListNode): boolean {
   return (node.kind === "map" ? node.entries.size : node.items.length) === 0;
 }

@@ -54,7 +54,9 @@ function toSecret(text: string, node: ScalarNode): Scalar {
 
 /** A reference without quotes may stand for a number (`mtu: ak://net/MTU`). Go accepts a plain number as text too. */
 export function isPlainSecret(text: string, node: ScalarNode): boolean {
-  return !node.quoted && /^(true|false|0|[1-9][0-9]*)$/.test(text);
+  const isWhole = node.value instanceof Secret && node.value.revealPieces().some((piece) => piece.text === text);
+  const isSignedOrDecimal = isWhole && /^-?(0|[1-9]\d*)(\.\d*[1-9])?$/.test(text);
+  return !node.quoted && (isSignedOrDecimal || /^(true|false|0|[1-9][0-9]*)$/.test(text));
 }
 
 function toKey(key: string): Scalar {

@@ -5,7 +5,7 @@ import type { MapNode, Origin } from "./config-node.ts";
 import { scalarAt } from "./config-node.ts";
 import { encodeYaml } from "./encode-yaml.ts";
 import { type ParseOptions, parseYaml } from "./parse-yaml.ts";
-import type { Secret } from "./secret.ts";
+import { Secret } from "./secret.ts";
 
 /** Empty for the root document. */
 export interface DocumentId {
@@ -33,6 +33,12 @@ export function formatDocumentId(id: DocumentId): string {
 /** Talos treats documents with the same key as one. */
 export function documentKey(id: DocumentId): string {
   return JSON.stringify([id.apiVersion ?? "", id.kind ?? "", id.name ?? ""]);
+}
+
+/** The key that a node sees. It may hold a secret name, whereas the `id` keeps the reference. */
+export function resolvedKey({ id, root }: ConfigDocument): string {
+  const name = scalarAt(root, "name")?.value;
+  return documentKey(name instanceof Secret ? { ...id, name: name.reveal() } : id);
 }
 
 export function rootDocument(config: MachineConfig): ConfigDocument | undefined {

@@ -1,0 +1,124 @@
+/** topf.yaml comes in. One node's generated config and its patches go out. */
+import type { Cluster, Node } from "../../cluster/cluster.ts";
+import { nodeSources } from "../../cluster/discover-nodes.ts";
+import type { Note } from "../../errors.ts";
+import { renderGoTemplate } from "../../go-template/render-go-template.ts";
+import { Placeholder, type Value } from "../../go-template/values.ts";
+import type { ConfigLayers, DesiredSchematic } from "../desired-node.ts";
+import { generateConfig } from "../generate/generate-config.ts";
+import { readSecretsBundle } from "../generate/secrets-bundle.ts";
+import { nodeVariables } from "../node-variables.ts";
+import type { RenderContext } from "../open-render-context.ts";
+import { resolveSchematicId } from "../schematic/schematic-id.ts";
+import { sopsValue } from "../secrets/check-references.ts";
+import { readRequired } from "../sops/read-with-references.ts";
+import { buildScalar } from "../tree/build-map.ts";
+import { type ConfigNode, type ScalarNode, scalarAt, withText } from "../tree/config-node.ts";
+import { type Render, readPatches } from "./read-patches.ts";
+import { templateData } from "./template-data.ts";
+import {
+  checkKeys,
+  hasSecureBoot,
+  isSecret,
+  pathOf,
+  plainAt,
+  providerError,
+  readTopfFile,
+  requiredAt,
+  type TopfFile,
+  topfError,
+} from "./topf-file.ts";
+
+const emptySchematic = "376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba";
+
+export async function readTopfLayers(
+  file: string,
+  cluster: Cluster,
+  node: Node,
+  context: RenderContext,
+): Promise<ConfigLayers> {
+  const topf = await readTopfFile(file, context.files);
+  const entry = findEntry(topf, nodeSources(cluster, node.name).fileName);
+  const version = desiredVersion(topf, entry, cluster);
+  const talosVersion = context.runningVersion ?? version.text;
+  const environment = await readEnvironment(cluster, node, context);
+  const renderer = (schematicId: string): Render => {
+    const data = templateData(topf, entry, { schematicId, talosVersion });
+    return async (path) => renderGoTemplate(await readRequired(path, topf.files), { file: path, data, environment });
+  };
+  const written = inherited(topf, entry, "schematicId");
+  const schematic = written?.text.startsWith("@")
+    ? await readSchematic(pathOf(topf, withText(written, written.text.slice(1))), renderer(written.text), context)
+    : undefined;
+  const schematicId = schematic?.id ?? written?.text ?? emptySchematic;
+  const base = generateConfig({
+    role: requiredAt(entry, "role").text === "worker" ? "worker" : "controlplane",
+    bundle: await readSecretsBundle(cluster.config.secretsBundle ?? bundlePath(topf), topf),
+    talosVersion: withText(version, talosVersion),
+    kubernetesVersion: requiredAt(topf.root, "kubernetesVersion"),
+    clusterName: requiredAt(topf.root, "clusterName", scalarAt),
+    endpoint: requiredAt(topf.root, "clusterEndpoint", scalarAt),
+    installImage: withText(version, `${installer(topf, entry)}/${schematicId}:v${version.text.replace(/^v/, "")}`),
+    origin: { file },
+  });
+  const patches = await readPatches(topf, entry, renderer(schematicId));
+  return { base, patches, schematic, talosVersion, notes: [...checkKeys(topf, entry), ...checkAddress(entry, node)] };
+}
+
+function findEntry({ nodes, root }: TopfFile, host: string): ConfigNode {
+  const entry = nodes.find((one) => plainAt(one, "host")?.text === host);
+  if (entry === undefined) throw topfError(root, `it has no node ${host}`, "Add it, or remove it from the settings.");
+  return entry;
+}
+
+function inherited({ root }: TopfFile, entry: ConfigNode, key: string): ScalarNode | undefined {
+  return plainAt(entry, key) ?? plainAt(root, key);
+}
+
+/** topf's own default depends on which topf is installed. */
+function desiredVersion(topf: TopfFile, entry: ConfigNode, { talosVersion }: Cluster): ScalarNode {
+  const fromSettings = talosVersion === undefined ? undefined : buildScalar(talosVersion, { file: topf.file });
+  return inherited(topf, entry, "talosVersion") ?? fromSettings ?? requiredAt(topf.root, "talosVersion");
+}
+
+async function readEnvironment(cluster: Cluster, node: Node, context: RenderContext) {
+  const scope = { node: { ...node, schematic: "" }, cluster: { name: cluster.name } };
+  const { environment } = await nodeVariables(nodeSources(cluster, node.name), scope, context);
+  const secrets = (cluster.secrets.environment ?? []).map(
+    (name) => [name, new Placeholder(`secretref+env://${name}+`)] as const,
+  );
+  return new Map<string, Value>([...secrets, ...Object.entries(environment)]);
+}
+
+async function readSchematic(file: string, render: Render, context: RenderContext): Promise<DesiredSchematic> {
+  const { text, ...lines } = file.endsWith(".tpl")
+    ? await render(file)
+    : { text: await readRequired(file, context.files) };
+  if (text.includes(sopsValue))
+    throw topfError(
+      { origin: { file } },
+      "a schematic can't be encrypted",
+      "Decrypt it, or set schematicId to its id.",
+    );
+  return { id: await resolveSchematicId(text, { ...context, file, ...lines }), text, file };
+}
+
+function bundlePath(topf: TopfFile): string {
+  const provider = scalarAt(topf.root, "secretsProvider");
+  if (provider !== undefined) throw providerError("secretsProvider", provider);
+  return pathOf(topf, plainAt(topf.root, "secretsPath") ?? { text: "secrets.yaml" });
+}
+
+function installer(topf: TopfFile, entry: ConfigNode): string {
+  const factory = inherited(topf, entry, "factory")?.text ?? "factory.talos.dev";
+  const platform = inherited(topf, entry, "platform")?.text ?? "metal";
+  return `${factory}/${platform}-installer${[topf.root, entry].some(hasSecureBoot) ? "-secureboot" : ""}`;
+}
+
+function checkAddress(entry: ConfigNode, { name, address }: Node): readonly Note[] {
+  const ip = scalarAt(entry, "ip");
+  if (ip === undefined || !isSecret(ip) || address !== scalarAt(entry, "host")?.text) return [];
+  const message = `The ip of ${name} is a secret, so the node is contacted by its name`;
+  const hint = "If DNS doesn't know the name, set the node's address in the settings.";
+  return [{ code: "address_secret", severity: "warning", message, hint, location: ip.origin }];
+}

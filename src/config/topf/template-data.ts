@@ -1,0 +1,94 @@
+/** topf.yaml as its templates see it. Secrets are placeholders, so a template can't encode one past the redaction. */
+
+import { quoteMark } from "../../go-template/format.ts";
+import { compareBytes, Placeholder, Struct, type Value } from "../../go-template/values.ts";
+import { canonicalSpelling } from "../fields/canonical-spelling.ts";
+import { findReferences } from "../secrets/find-references.ts";
+import { type ConfigNode, nodeAt, type ScalarNode, scalarAt, withText } from "../tree/config-node.ts";
+import { goScalar, isGoTime } from "../tree/go-scalar.ts";
+import { hasSecureBoot, isSecret, listAt, type TopfFile, topfError } from "./topf-file.ts";
+
+interface NodeFacts {
+  /** `@FILE` while that file is rendered. */
+  readonly schematicId: string;
+  readonly talosVersion: string;
+}
+
+export function templateData(
+  { root, nodes }: TopfFile,
+  node: ConfigNode,
+  { schematicId, talosVersion }: NodeFacts,
+): Value {
+  const order = (one: ConfigNode) => `${scalarAt(one, "role")?.text} ${scalarAt(one, "host")?.text}`;
+  return new Struct({
+    ...sharedFields(root),
+    ClusterName: textAt(root, "clusterName"),
+    ClusterEndpoint: textAt(root, "clusterEndpoint"),
+    KubernetesVersion: textAt(root, "kubernetesVersion"),
+    SchematicID: schematicId,
+    Nodes: nodes.toSorted((a, b) => compareBytes(order(a), order(b))).map((one) => new Struct(nodeFields(one))),
+    Node: new Struct({
+      ...nodeFields(node),
+      ResolvedSchematicID: schematicId.startsWith("@") ? "" : schematicId,
+      RuntimeData: new Struct({ TalosVersion: talosVersion.replace(/^v/, "") }),
+    }),
+  });
+}
+
+function sharedFields(map: ConfigNode): Record<string, Value> {
+  const data = nodeAt(map, "data");
+  return {
+    TalosVersion: textAt(map, "talosVersion"),
+    SchematicID: textAt(map, "schematicId"),
+    Factory: textAt(map, "factory"),
+    Platform: textAt(map, "platform"),
+    SecureBoot: hasSecureBoot(map),
+    Data: data === undefined ? new Map() : toValue(data),
+  };
+}
+
+function nodeFields(node: ConfigNode): Record<string, Value> {
+  const written = textAt(node, "ip");
+  const ip = typeof written === "string" ? canonicalSpelling(written, { kind: "ip" }) : written;
+  const family = typeof ip === "string" && { Is4: !ip.includes(":"), Is6: ip.includes(":") };
+  return {
+    ...sharedFields(node),
+    Host: textAt(node, "host"),
+    Role: textAt(node, "role"),
+    IP: new Struct(ip === "" ? {} : { String: ip, ...family }),
+    Endpoint: ip || textAt(node, "host"),
+    Classes: listAt(node, "classes").map(toValue),
+  };
+}
+
+function textAt(map: ConfigNode, key: string): string | Placeholder {
+  const node = scalarAt(map, key);
+  return node !== undefined && isSecret(node) ? toPlaceholder(node) : (node?.text ?? "");
+}
+
+export function toValue(node: ConfigNode): Value {
+  if (node.kind === "list") return node.items.map(toValue);
+  if (node.kind === "scalar") return isSecret(node) ? toPlaceholder(node) : topfScalar(node);
+  return new Map([...node.entries].map(([key, item]) => [key, toValue(item)]));
+}
+
+export function topfScalar(node: ScalarNode) {
+  if (isGoTime(node)) throw topfError(node, "topf would rewrite this date", "Put it in quotes.");
+  return goScalar(node);
+}
+
+/** Uses the long form `secretref+…+`, so that the template's text around it can't become part of the reference. */
+function toPlaceholder(node: ScalarNode): Placeholder {
+  const { text, quoted } = node;
+  const isOpen = findReferences(node, []).at(-1)?.end === text.length && !text.endsWith("+");
+  const isNumber = !quoted && /^ref\+sops:[^?]*\?version=/.test(text);
+  const long = text.replace(/^ref\+/, "secretref+") + (isOpen ? "+" : "");
+  return new Placeholder(long, isNumber ? "number" : "string");
+}
+
+/** Turns printed placeholders into references. A secret needs escaping only if its quotes are still in the value. */
+export function fromPlaceholders(node: ScalarNode): ScalarNode {
+  if (!isSecret(node)) return node;
+  const text = node.text.replaceAll("+|quote", "+").replaceAll(quoteMark, "|quote");
+  return withText(node, text.replace(/(?<!secret)secretref\+/g, "ref+"));
+}

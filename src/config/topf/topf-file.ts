@@ -1,0 +1,121 @@
+/** Reads topf.yaml: https://postfinance.github.io/topf/main/configuration/ */
+import { posix } from "node:path";
+import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import { type Note, UserError } from "../../errors.ts";
+import { nearestName } from "../../nearest-name.ts";
+import { parseBoolean } from "../fields/parse-scalar.ts";
+import { type ReferenceBase, readWithReferences } from "../sops/read-with-references.ts";
+import { type ConfigNode, childrenOf, nodeAt, type ScalarNode, scalarAt, withText } from "../tree/config-node.ts";
+
+export interface TopfFile extends ReferenceBase {
+  readonly file: string;
+  readonly root: ConfigNode;
+  readonly nodes: readonly ConfigNode[];
+}
+
+export async function readTopfFile(file: string, files: RepositoryFiles): Promise<TopfFile> {
+  const base = { files, folder: posix.dirname(file) };
+  const [root] = await readWithReferences(file, base);
+  if (root?.kind !== "map") throw topfError({ origin: { file } }, "it isn't a map", "Start from examples/topf.");
+  for (const [key, node] of root.entries) {
+    const isProgram = key.endsWith("Provider") && key !== "secretsProvider" && nodeAt(root, key) !== undefined;
+    if (isProgram && (node.kind !== "scalar" || node.text !== "")) throw providerError(key, node);
+    if (key === "configDir") throw topfError(node, "topf no longer has configDir", "Rename it to patchesDir.");
+  }
+  return { ...base, file, root, nodes: listAt(root, "nodes") };
+}
+
+const insteadOfProvider: ReadonlyMap<string, string> = new Map([
+  [
+    "secretsProvider",
+    "Commit a secrets bundle with SOPS or secret references, and set config.secretsBundle to its path.",
+  ],
+  ["nodesProvider", "List the nodes under nodes instead."],
+  ["patchesProvider", "Commit its patches as files instead. Use SOPS or secret references for their secrets."],
+]);
+
+export function providerError(key: string, node: ConfigNode): UserError {
+  const hint = insteadOfProvider.get(key) ?? "Commit what the program prints instead.";
+  return topfError(node, `${key} is never run, because a pull request could change the program`, hint);
+}
+
+const sharedKeys = ["talosVersion", "schematicId", "factory", "platform", "secureboot", "data"];
+const nodeKeys = [...sharedKeys, "host", "ip", "role", "classes"];
+const clusterKeys = [
+  ...sharedKeys,
+  ...insteadOfProvider.keys(),
+  "clusterName",
+  "clusterEndpoint",
+  "kubernetesVersion",
+  "nodes",
+  "patchesDir",
+  "secretsPath",
+];
+
+/** topf ignores a misspelt key, and a newer topf may give it a meaning. Keys such as `x-disks` only hold anchors. */
+export function checkKeys({ root, file }: TopfFile, node: ConfigNode): readonly Note[] {
+  const check = (map: ConfigNode, known: readonly string[]) =>
+    [...childrenOf(map)].flatMap(([step, { origin }]): Note[] => {
+      const key = String(step);
+      if (known.includes(key) || /^(x-|[._])/.test(key)) return [];
+      const nearest = nearestName(key, known);
+      const hint = nearest && `Did you mean ${nearest}?`;
+      return [
+        {
+          code: "topf_key_unknown",
+          severity: "warning",
+          message: `Unknown key ${key} in ${file} is ignored`,
+          hint,
+          location: origin,
+        },
+      ];
+    });
+  return [...check(root, clusterKeys), ...check(node, nodeKeys)];
+}
+
+export function listAt(map: ConfigNode, key: string): readonly ConfigNode[] {
+  const list = nodeAt(map, key);
+  if (list === undefined || list.kind === "list") return list?.items ?? [];
+  throw topfError(list, `${key} isn't a list`, "Write it in square brackets.");
+}
+
+/** A value that rendering needs, so it can't be a secret. */
+export function plainAt(map: ConfigNode, key: string): ScalarNode | undefined {
+  const node = nodeAt(map, key);
+  if (node === undefined || (node.kind === "scalar" && !isSecret(node))) return scalarAt(map, key);
+  throw topfError(node, `${key} isn't plain text`, "Write one value, without SOPS or a reference.");
+}
+
+export function requiredAt(map: ConfigNode, key: string, read = plainAt): ScalarNode {
+  const node = read(map, key);
+  if (node !== undefined) return withText(node, node.text);
+  throw topfError(map, `${key} is missing`, `Add ${key}.`);
+}
+
+export function hasSecureBoot(map: ConfigNode): boolean {
+  const node = plainAt(map, "secureboot");
+  const value = parseBoolean(node?.text ?? "false");
+  if (value !== undefined) return value;
+  throw topfError(node ?? map, "secureboot isn't a boolean", "Write true or false.");
+}
+
+export const isSecret = ({ text }: ScalarNode): boolean => /ref\+\w+:\/\//.test(text);
+
+/** Paths in topf.yaml start at its folder. */
+export function pathOf({ folder }: TopfFile, node: Pick<ScalarNode, "text" | "origin">): string {
+  const path = posix.join(folder, node.text, ".");
+  if (!node.text.startsWith("/") && !/^\.\.(\/|$)/.test(path)) return path === "." ? "" : path;
+  throw topfError(
+    node,
+    `${node.text} is outside the repository`,
+    "Move it into the repository, and use a relative path.",
+  );
+}
+
+export function topfError({ origin }: Pick<ConfigNode, "origin">, reason: string, hint: string): UserError {
+  return new UserError(`Cannot use ${origin?.file ?? "topf.yaml"}: ${reason}`, {
+    code: "config_invalid",
+    hint,
+    location: origin,
+  });
+}

@@ -1,0 +1,28 @@
+import type { ConfigNode, MapNode, Origin, ScalarNode } from "./config-node.ts";
+
+export interface MapData {
+  readonly [key: string]: Data | undefined;
+}
+
+type Data = string | number | boolean | ScalarNode | readonly Data[] | MapData;
+
+/** Builds a tree from an object in the code. Undefined entries are left out, and nodes keep their own origin. */
+export function buildMap(data: MapData, origin: Origin): MapNode {
+  const entries = Object.entries(data).flatMap(([key, value]) =>
+    value === undefined ? [] : [[key, build(value, origin)] as const],
+  );
+  return { kind: "map", entries: new Map(entries), origin };
+}
+
+export function buildScalar(value: string | number | boolean, origin: Origin | undefined): ScalarNode {
+  return { kind: "scalar", value, text: String(value), quoted: typeof value === "string", origin };
+}
+
+function build(data: Data, origin: Origin): ConfigNode {
+  if (typeof data !== "object") return buildScalar(data, origin);
+  if (isList(data)) return { kind: "list", items: data.map((item) => build(item, origin)), origin };
+  return isNode(data) ? data : buildMap(data, origin);
+}
+
+const isList = (data: Data): data is readonly Data[] => Array.isArray(data);
+const isNode = (data: ScalarNode | MapData): data is ScalarNode => data.kind === "scalar";

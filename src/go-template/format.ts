@@ -1,0 +1,58 @@
+import {
+  asString,
+  holdsSecret,
+  Placeholder,
+  print,
+  printedAs,
+  sortedEntries,
+  TemplateError,
+  unsupported,
+  type Value,
+  wrongType,
+} from "./values.ts";
+
+/** Where Go would print a complaint such as `%!d(string=a)`, this fails. */
+export function printf(format: string, values: readonly Value[]): string {
+  const rest = values.values();
+  const text = format.replace(/%([-0]?)(\d{0,2})(.?)/gs, (all, flag: string, width: string, verb: string) => {
+    if (all === "%%") return "%";
+    const { value } = rest.next();
+    if (value === undefined) throw new TemplateError(`there is no value for ${all}`);
+    const printed = formatValue(printedAs(value), verb);
+    if (width !== "" && (holdsSecret(value) || /^-|\P{ASCII}/u.test(printed)))
+      throw unsupported(`${all} for this value`);
+    return flag === "-" ? printed.padEnd(Number(width)) : printed.padStart(Number(width), flag || " ");
+  });
+  if (!rest.next().done) throw new TemplateError("there are more values than the format uses");
+  return text;
+}
+
+function formatValue(value: Value, verb: string): string {
+  const secret = value instanceof Placeholder ? value.type : undefined;
+  if (verb === "v" || (verb === "t" && typeof value === "boolean")) return print(value);
+  if (verb === "s") return print(secret === "string" ? value : asString(value));
+  if (verb === "q") return quote(secret === "string" ? value : asString(value));
+  if (verb !== "d" && verb !== "x") throw unsupported(`the format %${verb}`);
+  if (verb === "d" && secret === "number") return print(value);
+  if (typeof value !== "bigint") throw wrongType(value, "an integer");
+  return value.toString(verb === "d" ? 10 : 16);
+}
+
+/** Follows a quoted secret. It is an escape itself, so it shows later whether YAML has read the quotes or kept them. */
+export const quoteMark = "\\u007cquote";
+
+export function quote(value: Value): string {
+  const text = print(value);
+  if (/(?![ \t\r\n])[\p{C}\p{Z}]/u.test(text)) throw unsupported("quoting an invisible character");
+  if (!holdsSecret(value)) return JSON.stringify(text);
+  if (text.includes(quoteMark)) throw unsupported("quoting a secret twice");
+  return JSON.stringify(text).replace(/ref\+\w+:\/\/[^+]*\+/g, `$&${quoteMark}`);
+}
+
+export function toJson(source: Value): string {
+  const value = printedAs(source);
+  if (value instanceof Map) return `{${sortedEntries(value).map(([key, item]) => `${quote(key)}:${toJson(item)}`)}}`;
+  if (Array.isArray(value)) return `[${value.map(toJson)}]`;
+  if (value instanceof Placeholder && value.type === "number") return value.text;
+  return typeof value === "string" || value instanceof Placeholder ? quote(value) : String(value);
+}

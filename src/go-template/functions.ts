@@ -1,0 +1,259 @@
+/** Go's built-in functions, and those of https://masterminds.github.io/sprig/ that topf repositories use. */
+import { printf, quote, toJson } from "./format.ts";
+import { semverCompare } from "./semver-compare.ts";
+import {
+  asInteger,
+  asList,
+  asMap,
+  asString,
+  checkSize,
+  compareBytes,
+  holdsSecret,
+  isTrue,
+  Placeholder,
+  print,
+  TemplateError,
+  unsupported,
+  type Value,
+  wrongType,
+} from "./values.ts";
+
+/** Its `length` is the number of arguments that it needs. With 0, it takes any number. */
+export type TemplateFunction = (...values: Value[]) => Value;
+type Table = Readonly<Record<string, TemplateFunction>>;
+
+const logic: Table = {
+  not: (value) => !isTrue(value),
+  empty: (value) => !isTrue(value),
+  eq: (a = null, b = wrongCount(), ...more) => [b, ...more].some((other) => isEqual(a, other)),
+  ne: (a, b) => !isEqual(a, b),
+  lt: (a, b) => compare(a, b) < 0,
+  le: (a, b) => compare(a, b) <= 0,
+  gt: (a, b) => compare(a, b) > 0,
+  ge: (a, b) => compare(a, b) >= 0,
+  default: (fallback, value) => (isTrue(value) ? value : fallback),
+  coalesce: (...values) => values.find(isTrue) ?? null,
+  ternary: (yes, no, condition) => {
+    if (typeof condition !== "boolean") throw wrongType(condition, "a boolean");
+    return condition ? yes : no;
+  },
+  fail: (message) => {
+    throw new TemplateError(print(message));
+  },
+};
+
+const collections: Table = {
+  index: (owner = wrongCount(), ...keys) => keys.reduce(index, owner),
+  len: (value) =>
+    BigInt(
+      typeof value === "string" ? Buffer.byteLength(value) : value instanceof Map ? value.size : asList(value).length,
+    ),
+  list: (...items) => items,
+  first: (list) => asList(list)[0] ?? null,
+  last: (list) => asList(list).at(-1) ?? null,
+  initial: (list) => asList(list).slice(0, -1),
+  rest: (list) => asList(list).slice(1),
+  prepend: (list, item) => [item, ...asList(list)],
+  append: (list, item) => [...asList(list), item],
+  concat: (...lists) => lists.flatMap(asList),
+  has: (item, list) =>
+    asList(list ?? [])
+      .map(comparable)
+      .includes(comparable(item)),
+  uniq: (list) => [...new Set(asList(list).map(comparable))],
+  sortAlpha: (list) => present(asList(list)).map(comparable).map(print).sort(compareBytes),
+  until: (count) => {
+    const length = Math.abs(asInteger(count));
+    checkSize(length, 100_000);
+    return Array.from({ length }, (_, step) => BigInt(step * Math.sign(asInteger(count))));
+  },
+  dict: (...items) =>
+    new Map(items.flatMap((key, at) => (at % 2 ? [] : [[asString(key), orElse(items[at + 1], "")] as const]))),
+  hasKey: (map, key) => asMap(map).has(asString(key)),
+  get: (map, key) => orElse(asMap(map).get(asString(key)), ""),
+  keys: (...maps) => maps.flatMap((map) => [...asMap(map).keys()]),
+  dig: (...values) => {
+    const step = (map: Value | undefined, key: Value) => (map === undefined ? map : asMap(map).get(asString(key)));
+    return orElse(values.slice(0, -2).reduce(step, values.at(-1)), values.at(-2) ?? null);
+  },
+};
+
+const numbers: Table = {
+  int: toInteger,
+  int64: toInteger,
+  atoi: (text) => (/^[-+]?\d+$/.test(asString(text)) ? toInteger(asString(text).replace(/\b0+(?=\d)/, "")) : 0n),
+  add: (...values) => values.map(toInteger).reduce((a, b) => BigInt.asIntN(64, a + b), 0n),
+  add1: (value) => toInteger(value) + 1n,
+  sub: (a, b) => BigInt.asIntN(64, toInteger(a) - toInteger(b)),
+  mul: (...values) => values.map(toInteger).reduce((a, b) => BigInt.asIntN(64, a * b), 1n),
+  div: (a, b) => toInteger(a) / divisor(b),
+  mod: (a, b) => toInteger(a) % divisor(b),
+  max: (...values) => values.map(toInteger).reduce((a, b) => (a > b ? a : b), -(2n ** 63n)),
+  min: (...values) => values.map(toInteger).reduce((a, b) => (a < b ? a : b), 2n ** 63n),
+  mulf: (...values) => {
+    // sprig multiplies decimals, so 0.1 times 3 is exactly 0.3.
+    const factors = values.map(toDecimal);
+    const digits = factors.reduce((product, factor) => product * factor.digits, 1n);
+    return Number(`${digits}e${factors.reduce((sum, { exponent }) => sum + exponent, 0)}`);
+  },
+};
+
+/** All their arguments are strings. */
+const strings: Readonly<Record<string, (...texts: string[]) => Value>> = {
+  lower: (text) => ascii(text).toLowerCase(),
+  upper: (text) => ascii(text).toUpperCase(),
+  trim: (text) => text.trim(),
+  trimAll: (signs, text) => {
+    const cut = new Set(signs);
+    const kept = [...text].map((sign) => !cut.has(sign));
+    return [...text].slice(kept.indexOf(true), kept.lastIndexOf(true) + 1).join("");
+  },
+  trimPrefix: (prefix, text) => (text.startsWith(prefix) ? text.slice(prefix.length) : text),
+  trimSuffix: (suffix, text) => (text.endsWith(suffix) ? text.slice(0, text.length - suffix.length) : text),
+  hasPrefix: (prefix, text) => text.startsWith(prefix),
+  hasSuffix: (suffix, text) => text.endsWith(suffix),
+  contains: (part, text) => part === "" || split(part, text).length > 1,
+  replace: (old, replacement, text) => join(old === "" ? ["", ...text, ""] : split(old, text), replacement),
+  splitList: split,
+  split: (separator, text) => new Map(split(separator, text).map((part, at) => [`_${at}`, part])),
+  b64enc: (text) => Buffer.from(text).toString("base64"),
+  b64dec: (base64) => {
+    const text = Buffer.from(base64, "base64").toString();
+    if (Buffer.from(text).toString("base64") === base64.replace(/[\r\n]/g, "")) return text;
+    throw new TemplateError("expected text in base64");
+  },
+  semverCompare,
+  urlParse,
+};
+
+/** They copy their arguments into the result, so they work for secrets too. */
+const printers: Readonly<Record<string, (...values: Value[]) => string>> = {
+  printf: (format = wrongCount(), ...values) => printf(asString(format), values),
+  print: (...values) =>
+    values
+      .map((value, at) => (at === 0 || values.slice(at - 1, at + 1).some(isText) ? "" : " ") + print(value))
+      .join(""),
+  toString: print,
+  quote: (...values) => present(values).map(quote).join(" "),
+  squote: (...values) =>
+    present(values)
+      .map((value) => `'${print(value)}'`)
+      .join(" "),
+  join: (separator, list) => join(present(Array.isArray(list) ? list : [list]).map(print), asString(separator)),
+  toJson: (value) => toJson(value).replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`),
+  toRawJson: toJson,
+};
+
+export const functions: ReadonlyMap<string, TemplateFunction> = new Map([
+  ...Object.entries({ ...logic, ...collections, ...numbers, indent, trunc }),
+  ["nindent", (width, text) => `\n${indent(width, text)}`],
+  ...Object.entries(strings).map(([name, compute]) => [name, onStrings(compute)] as const),
+  ...Object.entries(printers).map(([name, compute]) => [name, keepingSecrets(compute)] as const),
+]);
+
+function onStrings(compute: (...texts: string[]) => Value): TemplateFunction {
+  return (...values) => callFunction(compute, values.map(asString));
+}
+
+function keepingSecrets(compute: (...values: Value[]) => string): TemplateFunction {
+  return (...values) => {
+    const text = callFunction(compute, values);
+    return holdsSecret(values) ? new Placeholder(text) : text;
+  };
+}
+
+export function callFunction<Argument, Result>(
+  compute: ((...values: Argument[]) => Result) | undefined,
+  values: readonly Argument[],
+): Result {
+  return compute?.length === 0 || compute?.length === values.length ? compute(...values) : wrongCount();
+}
+
+function wrongCount(): never {
+  throw new TemplateError("wrong number of arguments");
+}
+
+const present = (values: readonly Value[]) => values.filter((value) => value !== null);
+const orElse = (value: Value | undefined, fallback: Value) => (value === undefined ? fallback : value);
+const isText = (value: Value) => (value instanceof Placeholder ? value.type : typeof value) === "string";
+
+function comparable(value: Value): Value {
+  if (typeof value === "object" && value !== null) throw wrongType(value, "a string, a number or a boolean");
+  return value;
+}
+
+function isEqual(a: Value, b: Value): boolean {
+  if (a === null || b === null) return a === b;
+  // A secret is never empty.
+  if ([a, b].includes("") && isText(a) && isText(b)) return a === b;
+  if (typeof comparable(a) === typeof comparable(b)) return a === b;
+  throw new TemplateError("the values have different types");
+}
+
+function compare(a: Value, b: Value): number {
+  if (isEqual(a, b)) return 0;
+  return typeof a === "bigint" || typeof a === "number"
+    ? Number(a) - Number(b)
+    : compareBytes(asString(a), asString(b));
+}
+
+function index(owner: Value, key: Value): Value {
+  if (owner instanceof Map) return owner.get(asString(key)) ?? null;
+  const item = asList(owner)[asInteger(key)];
+  if (item === undefined) throw new TemplateError("the list has no item at that position");
+  return item;
+}
+
+/** sprig takes other text as octal or as 0, which is rarely intended. */
+function toInteger(value: Value): bigint {
+  if (typeof value === "number") return BigInt(Math.trunc(value));
+  if (value === null || typeof value === "bigint" || typeof value === "boolean") return BigInt(value ?? 0);
+  if (/^([-+]?[1-9]\d{0,17}|0?)$/.test(asString(value))) return BigInt(asString(value));
+  throw new TemplateError("expected a decimal integer");
+}
+
+function divisor(value: Value): bigint {
+  if (toInteger(value) === 0n) throw new TemplateError("division by zero");
+  return toInteger(value);
+}
+
+function toDecimal(value: Value) {
+  const [, whole, fraction = "", exponent = "0"] =
+    /^(-?\d{1,20})(?:\.(\d{1,20}))?(?:e([-+]\d\d))?$/.exec(print(value)) ?? [];
+  if (whole === undefined) throw wrongType(value, "a number");
+  return { digits: BigInt(whole + fraction), exponent: Number(exponent) - fraction.length };
+}
+
+function ascii(text: string): string {
+  if (/\P{ASCII}/u.test(text)) throw unsupported("text outside ASCII");
+  return text;
+}
+
+function split(separator: string, text: string): string[] {
+  checkSize(separator.length * text.length, 1e8);
+  return separator === "" ? [...text] : text.split(separator);
+}
+
+function join(parts: readonly string[], separator: string): string {
+  checkSize(parts.length * separator.length);
+  return parts.join(separator);
+}
+
+function indent(width: Value, text: Value): string {
+  checkSize(asInteger(width));
+  const spaces = " ".repeat(asInteger(width));
+  return spaces + join(asString(text).split("\n"), `\n${spaces}`);
+}
+
+function trunc(count: Value, text: Value): string {
+  const length = asInteger(count);
+  return ascii(asString(text)).slice(...(length < 0 ? [length] : [0, length]));
+}
+
+function urlParse(text: string): Value {
+  const pattern = /^([a-z]+):\/\/(([\w.-]+|\[[\da-fA-F:.]+\])(?::\d+)?)(\/[\w./~-]*)?(?:\?([^#\s]*))?$/;
+  const [, scheme, host = "", name = "", path = "", query = ""] = pattern.exec(text) ?? [];
+  if (scheme === undefined) throw unsupported("this form of URL");
+  const hostname = name.replace(/[[\]]/g, "");
+  return new Map(Object.entries({ scheme, host, hostname, path, query, opaque: "", fragment: "", userinfo: "" }));
+}

@@ -1,0 +1,60 @@
+/** https://github.com/Masterminds/semver#checking-version-constraints, without hyphen ranges. */
+import { checkSize, TemplateError, unsupported } from "./values.ts";
+
+interface Version {
+  /** Fewer than three for `1.14` and `1.14.x`. */
+  readonly numbers: readonly number[];
+  readonly prerelease: string | undefined;
+}
+
+export function semverCompare(constraints: string, text: string): boolean {
+  checkSize(constraints.length + text.length, 1000);
+  const version = parseVersion(text);
+  if (version === undefined) throw new TemplateError(`"${text}" isn't a version`);
+  const groups = constraints.split("||").map((group) =>
+    group
+      .replace(/(?<=[<>=~^]) +/g, "")
+      .trim()
+      .split(/[ ,]+/),
+  );
+  // A prerelease matches only a group that names one.
+  const admits = (group: readonly string[]) => version.prerelease === undefined || group.join().includes("-");
+  return groups.some((group) => group.map((one) => satisfies(version, one)).every(Boolean) && admits(group));
+}
+
+function parseVersion(text: string): Version | undefined {
+  const [, numbers, prerelease] = /^v?(\d+(?:\.\d+){0,2})(?:\.[xX*])*(?:-([\w.-]+))?(?:\+[\w.-]+)?$/.exec(text) ?? [];
+  return numbers === undefined ? undefined : { numbers: numbers.split(".").map(Number), prerelease };
+}
+
+function satisfies(version: Version, constraint: string): boolean {
+  const [, operator = "", text = ""] = /^([<>!]=|[<>=~^]?)(.*)$/s.exec(constraint) ?? [];
+  const bound = parseVersion(text);
+  const isPartial = bound?.numbers.length !== 3;
+  if (bound === undefined || (operator === "!=" && isPartial) || (bound.numbers[0] === 0 && !/[<>]/.test(operator)))
+    throw unsupported(`the constraint "${constraint}"`);
+  const upTo = (count: number) =>
+    [0, 1, 2].slice(0, count).reduce((order, at) => order || (version.numbers[at] ?? 0) - (bound.numbers[at] ?? 0), 0);
+  const order = upTo(3) || comparePrereleases(version.prerelease, bound.prerelease);
+  const rangeOrder = isPartial ? upTo(bound.numbers.length) : order;
+  const results: Readonly<Record<string, boolean>> = {
+    "!=": order !== 0,
+    ">=": order >= 0,
+    "<": order < 0,
+    ">": rangeOrder > 0,
+    "<=": rangeOrder <= 0,
+    "^": order >= 0 && upTo(1) === 0,
+    "~": order >= 0 && upTo(Math.min(2, bound.numbers.length)) === 0,
+  };
+  return results[operator] ?? (order >= 0 && rangeOrder === 0);
+}
+
+function comparePrereleases(a: string | undefined, b: string | undefined): number {
+  if (a === undefined || b === undefined) return Number(a === undefined) - Number(b === undefined);
+  const sortable = (text: string) =>
+    text
+      .split(".")
+      .map((part) => (/^\d+$/.test(part) ? part.padStart(20, "!") : part))
+      .join(" ");
+  return Number(sortable(a) > sortable(b)) - Number(sortable(a) < sortable(b));
+}
