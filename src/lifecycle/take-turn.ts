@@ -71,14 +71,16 @@ function checkNode(work: NodeWork, started: NodeRecord | undefined, execution: E
 type Start = Omit<NodeRecord, "name" | "state">;
 
 /** The recorded start is the only proof that a node has rebooted. It stays, unless the reboot didn't do the work. */
-function startOf({ image }: NodeWork, view: NodeView, status: WorkStatus): Start {
+function startOf({ image, intent: { node } }: NodeWork, view: NodeView, status: WorkStatus): Start {
   const isNewAttempt = view.started?.bootTime === undefined || (status === "pending" && rebootedSince(view));
   if (!isNewAttempt || view.reading.kind !== "read") return {};
   const { facts } = view.reading;
+  const known = findKubernetesNode({ node, reading: view.reading }, view.observation.kubernetes);
   return {
     bootTime: facts.bootTime,
     ran: bootedSystem(facts),
-    steps: [],
+    // A failure has to name a cordon that an earlier attempt left.
+    steps: known?.cordon && known.unschedulable ? ["cordon"] : [],
     disruptedAt: undefined,
     ...(image && { image }),
   };

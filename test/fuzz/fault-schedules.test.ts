@@ -6,7 +6,12 @@ const seeds = Array.from({ length: 300 }, (_, index) => index + 1);
 
 // A resumed operation fails at its first journal write, with a node still cordoned.
 const pastFailures = [197193883, 197195059, 197195209, 197197560, 197199805];
+// A canary is still rebooting when it has to go back.
+const lateCanaries = [4590, 7614];
 
-it.each([...seeds, ...pastFailures])("the fault schedule with seed %i breaks no invariant", async (seed) => {
-  expect((await runSchedule(seed)).failure).toBeUndefined();
-});
+it.each([...seeds, ...pastFailures, ...lateCanaries])(
+  "the fault schedule with seed %i breaks no invariant",
+  async (seed) => {
+    expect((await runSchedule(seed)).failure).toBeUndefined();
+  },
+);

@@ -91,6 +91,10 @@ export async function revertCanary(
 ): Promise<NodeWork> {
   const { facts, live, desired } = gap;
   const { node } = desired;
+  // Until it has rebooted, the node looks as if it were back already.
+  if (["rebooting", "upgrading"].includes(facts.stage) || (facts.fallbackPending && bootedSystem(facts) === ran)) {
+    throw new UserError("It hasn't finished its reboot", { code: "node_busy" });
+  }
   const isOriginal = (config?: Uint8Array) => config !== undefined && isOriginalConfig(node.name, config, execution);
   const previous = [live.config, live.persistentConfig, first?.config].find(isOriginal);
   const versions = { on: ran.split(" ")[0] ?? "", writtenFor: facts.version };
