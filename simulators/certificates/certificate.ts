@@ -81,12 +81,13 @@ function serialNumber(): Buffer {
   return bytes;
 }
 
-function encodeSubject(subject: Subject): Buffer {
-  const attribute = (identifier: string, value: string) =>
-    set(sequence(objectIdentifier(identifier), utf8String(value)));
+/** Like Go, it puts all organizations into one set. DER sorts a set by its bytes. */
+function encodeSubject({ organizations = [], commonName }: Subject): Buffer {
+  const attribute = (identifier: string, value: string) => sequence(objectIdentifier(identifier), utf8String(value));
+  const roles = organizations.map((name) => attribute("2.5.4.10", name)).sort(Buffer.compare);
   return sequence(
-    ...(subject.organizations ?? []).map((name) => attribute("2.5.4.10", name)),
-    ...(subject.commonName === undefined ? [] : [attribute("2.5.4.3", subject.commonName)]),
+    ...(roles.length === 0 ? [] : [set(...roles)]),
+    ...(commonName === undefined ? [] : [set(attribute("2.5.4.3", commonName))]),
   );
 }
 

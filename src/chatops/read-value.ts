@@ -118,7 +118,10 @@ function readRoles(word: Word): readonly string[] {
   const wrong = roles.find((role) => !talosRoles.includes(role));
   if (wrong === undefined) return roles;
   const nearest = nearestName(wrong, talosRoles);
-  throw new ParseError("value_invalid", `Roles are ${talosRoles.join(", ")}`, word, { nearest });
+  throw new ParseError("value_invalid", "This isn't a Talos role", word, {
+    nearest,
+    hint: `Use ${talosRoles.join(", ")}.`,
+  });
 }
 
 const maxTextLength = 200;

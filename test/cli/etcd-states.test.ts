@@ -47,12 +47,16 @@ test("etcd status fails when one of three members is dead", async () => {
   );
 });
 
+const sendersOf = ({ nodes }: Awaited<ReturnType<typeof start>>["cluster"]) =>
+  nodes.filter(({ calls }) => calls.some(({ method }) => method.endsWith("EtcdSnapshot"))).map(({ name }) => name);
+
 test("a lost quorum is named, and etcd snapshot reads from the survivor", async () => {
   const simulation = await start();
   await powerOff(simulation, m1, m3);
   expect(await simulation.run("etcd", "status")).toMatch(/^exit 2: main: quorum lost.*hint: Run `etcd snapshot`/);
   expect(await simulation.snapshot()).toMatch(/^exit 0: .*lost its quorum/);
-  expect(await simulation.files()).toEqual([expect.stringContaining(m2)]);
+  expect(await simulation.files()).toHaveLength(1);
+  expect(sendersOf(simulation.cluster)).toEqual([m2]);
   expect(new Set(simulation.etcdCalls())).toEqual(new Set(["EtcdStatus", "EtcdSnapshot"]));
 });
 
@@ -60,7 +64,8 @@ test("etcd snapshot tries the next member when one sends a damaged snapshot", as
   const { cluster, snapshot, files } = await start();
   await cluster.node(m2).setFault({ kind: "snapshot-cut", bytes: 1000 });
   expect(await snapshot()).toMatch(/^exit 0/);
-  expect(await files()).toEqual([expect.stringContaining(m3)]);
+  expect(await files()).toHaveLength(1);
+  expect(sendersOf(cluster)).toEqual([m2, m3]);
 });
 
 test("a new cluster is not bootstrapped, then joining", async () => {

@@ -53,7 +53,8 @@ describe("gateOperation()", () => {
     ["reboot", ["os:reader"], ["error credential_role"]],
     ["upgrade", ["os:operator"], ["error credential_role"]],
     ["apply", ["os:reader", "os:admin"], []],
-    ["etcd-snapshot", ["os:etcd:backup"], []],
+    ["etcd-snapshot", ["os:reader", "os:etcd:backup"], []],
+    ["etcd-snapshot", ["os:etcd:backup"], ["error credential_role"]],
     ["etcd-snapshot", ["os:reader"], ["error credential_role"]],
     ["shutdown", [], ["error credential_role"]],
   ])("%s with %j", (kind, roles, expected) => {

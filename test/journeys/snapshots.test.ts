@@ -25,7 +25,9 @@ test("a scheduled run saves an artifact without an approval or an admin, and a c
   expect([...artifacts.keys()], "a manual run deletes nothing").toEqual([1, 2]);
 
   const { jobs, run } = await scene.dispatch({}, { ...options, event: scheduleEvent(scene.from) });
-  expect(jobs).toMatchObject([{ state: "done", step: { summary: expect.stringContaining("is saved at") } }]);
+  expect(jobs).toMatchObject([
+    { state: "done", step: { summary: expect.stringMatching(/main-\d+T\d+Z.* is saved at .*artifacts\/3.* Deleted/) } },
+  ]);
   expect([artifacts.has(1), artifacts.has(3)]).toEqual([false, true]);
 
   const { comments } = await scene.answer(scene.say("/talos etcd snapshots"));

@@ -12,10 +12,15 @@ const allowedRoles: Readonly<Partial<Record<OperationIntent["kind"], readonly st
   shutdown: ["os:admin", "os:operator"],
 };
 
+/** Every operation observes the nodes first. */
+const readingRoles = ["os:admin", "os:operator", "os:reader"];
+
 export function gateRole({ roles }: TalosAccess, kind: OperationIntent["kind"]): readonly GateFinding[] {
   const needed = allowedRoles[kind] ?? ["os:admin"];
-  if (roles.some((role) => needed.includes(role))) return [];
-  const message = `${kind} needs the role ${needed.join(" or ")}, but the talosconfig has ${roles.join(", ") || "none"}`;
+  const isAllowed = roles.some((role) => needed.includes(role));
+  if (isAllowed && roles.some((role) => readingRoles.includes(role))) return [];
+  const missing = isAllowed ? "os:reader too" : needed.join(" or ");
+  const message = `${kind} needs the role ${missing}, but the talosconfig has ${roles.join(", ") || "none"}`;
   const hint = "Use a talosconfig with that role.";
   return [{ code: "credential_role", severity: "error", message, evidence: roles, hint }];
 }

@@ -55,9 +55,10 @@ function secureContextOf({ authorities, ...context }: TalosContext): SecureConte
   );
 }
 
+/** Talos puts several roles into one part of the subject: `O=os:reader + O=os:etcd:backup`. */
 function rolesOf(certificate: X509Certificate): readonly string[] {
-  const lines = certificate.subject?.split("\n") ?? [];
-  return lines.filter((line) => line.startsWith("O=")).map((line) => line.slice(2));
+  const attributes = certificate.subject?.split(/\n| \+ /) ?? [];
+  return attributes.filter((text) => text.startsWith("O=")).map((text) => text.slice(2));
 }
 
 function attempt<Value>({ name }: { readonly name: string }, field: string, read: () => Value): Value {
