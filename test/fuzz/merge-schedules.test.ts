@@ -6,7 +6,9 @@ const seeds = Array.from({ length: 30 }, (_, index) => index + 1);
 
 // Killed after the journal recorded a cordon that never happened, and resumed outside the window.
 const pastFailures = [1674];
+// An unapproved commit arrives in the middle of an operation.
+const rareCases = [76, 147];
 
-it.each([...seeds, ...pastFailures])("the merge schedule with seed %i breaks no invariant", async (seed) => {
+it.each([...seeds, ...pastFailures, ...rareCases])("the merge schedule with seed %i breaks no invariant", async (seed) => {
   expect((await runMergeSchedule(seed)).failure).toBeUndefined();
 });

@@ -100,7 +100,7 @@ const templates = Object.entries(subset.operations).map(([name, operation]) => {
 function findOperation(method: string, path: string): MatchedOperation | undefined {
   const fitting = templates
     .filter((template) => template.method === method && template.pattern.test(path))
-    .toSorted((one, other) => one.names.length - other.names.length);
+    .toSorted((one, other) => one.names.length - other.names.length || other.name.length - one.name.length);
   const [best] = fitting;
   if (best === undefined) return undefined;
   const values = best.pattern.exec(path)?.slice(1) ?? [];
