@@ -19,6 +19,7 @@ import { readInstallImage } from "../src/config/images/image-reference.ts";
 import { openRenderContext } from "../src/config/open-render-context.ts";
 import type { SecretStore } from "../src/config/secrets/secret-store.ts";
 import { encodeMachineConfig } from "../src/config/tree/machine-config.ts";
+import { openSopsStore } from "../src/open-cluster.ts";
 
 /** How the cluster differs from the repository. */
 export interface Drift {
@@ -56,7 +57,10 @@ export async function startExampleCluster(options: ExampleOptions): Promise<Exam
   const { root, secrets, scheme = "ak", drift = {}, speed = 1, clock = systemClock, signal } = options;
   const files = await openWorkspace(root);
   const cluster = chooseCluster(await readSettings(files, { signal }), {});
-  const stores = [createFileStore({ directory: secrets, scheme })];
+  const stores = [
+    createFileStore({ directory: secrets, scheme }),
+    openSopsStore(files, { SOPS_AGE_KEY_FILE: `${secrets}/age.txt` }),
+  ];
   const desired = await desireAll(cluster, files, stores, signal);
   const nodes = desired.map((node) => ({
     ...simulate(node, drift[node.node.name] ?? {}),

@@ -103,17 +103,19 @@ export async function openStores(
   const configured = createSecretStores(cluster.secrets, options);
   // The first store of a scheme is used. vals would read topf's files from the disk instead of the planned revision.
   const isGenerated = cluster.config.topf !== undefined || cluster.config.generate !== undefined;
-  return configured.toSpliced(isGenerated ? 0 : configured.length, 0, sopsStore(files, options)).map((store) => ({
-    ...store,
-    async read(references, waiting) {
-      const lookups = await store.read(references, waiting);
-      for (const lookup of lookups) if (lookup.kind === "found") options.onSecret?.(lookup.value);
-      return lookups;
-    },
-  }));
+  return configured
+    .toSpliced(isGenerated ? 0 : configured.length, 0, openSopsStore(files, options.environment))
+    .map((store) => ({
+      ...store,
+      async read(references, waiting) {
+        const lookups = await store.read(references, waiting);
+        for (const lookup of lookups) if (lookup.kind === "found") options.onSecret?.(lookup.value);
+        return lookups;
+      },
+    }));
 }
 
-function sopsStore(files: RepositoryFiles, { environment }: ClusterOptions): SecretStore {
+export function openSopsStore(files: RepositoryFiles, environment: ClusterOptions["environment"]): SecretStore {
   return {
     scheme: "ref+sops",
     async read(references, { signal }) {

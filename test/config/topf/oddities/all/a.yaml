@@ -1,0 +1,1 @@
+machine: { certSANs: [a.yaml] }

@@ -1,0 +1,1 @@
+customization: { extraKernelArgs: ["host={{ .Node.Host }}"] }
