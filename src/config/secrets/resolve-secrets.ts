@@ -156,7 +156,8 @@ function decodePem(base64: string): string {
 
 /** Patches are merged before secret names are known. */
 function repeatedName(documents: readonly ConfigDocument[]): UserError | undefined {
-  const [, second] = [...Map.groupBy(documents, resolvedKey).values()].find((group) => group.length > 1) ?? [];
+  const named = documents.filter(({ id }) => id.name !== undefined);
+  const [, second] = [...Map.groupBy(named, resolvedKey).values()].find((group) => group.length > 1) ?? [];
   if (second === undefined) return undefined;
   return new UserError(`Cannot merge two ${second.id.kind} documents: their name is a secret`, {
     code: "patch_failed",
