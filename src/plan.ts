@@ -1,4 +1,6 @@
 /** The plan journey is read-only. It compares desired and live state, and returns a redacted plan with a digest. */
+
+import { templateNotes } from "./config/open-render-context.ts";
 import { digestPlan } from "./diff/digest-plan.ts";
 import type { Plan } from "./diff/plan.ts";
 import { compareWithBase } from "./plan/compare-with-base.ts";
@@ -30,7 +32,7 @@ export async function planChanges(
     mode: base === undefined ? "live" : "offline",
     nodes: compared.map(({ diff }) => diff),
     digest: digestPlan({ revision: files.revision, command, nodes: evidence }),
-    notes: head.context.templates.notes,
+    notes: templateNotes(cluster, head.context),
   };
   return { plan, safe: redactor.plan(plan), evidence, redactor };
 }

@@ -19,7 +19,14 @@ const nodeSchema = z.object(
 );
 
 const listRule = "must list the nodes (a nodesProvider is never run)";
-const schema = z.object({ nodes: z.array(nodeSchema, listRule).check(z.minLength(1, listRule)) }, "must be a map");
+const schema = z.object(
+  {
+    nodes: z
+      .array(nodeSchema, listRule)
+      .check(z.minLength(1, listRule), z.maxLength(1000, "must list at most 1000 nodes")),
+  },
+  "must be a map",
+);
 
 /** The nodes in a topf.yaml, or why they can't be read. */
 export async function readTopfNodes(

@@ -1,3 +1,4 @@
+import type { Cluster } from "../cluster/cluster.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import {
   Float,
@@ -40,6 +41,11 @@ export async function openRenderContext(
       renderFile(file, { ...values, files, settings: templates, signal }),
     );
   return { files, templates, factory, signal, render };
+}
+
+/** Notes about Jinja's settings, if the cluster uses Jinja. */
+export function templateNotes({ config }: Cluster, { templates }: RenderContext): TemplateSettings["notes"] {
+  return config.topf === undefined ? templates.notes : [];
 }
 
 function once<Result>(cache: Map<string, Result>, key: string, compute: () => Result): Result {

@@ -8,7 +8,7 @@ import type { PlanRequest } from "./plan-request.ts";
 /** `sync` applies the config after the upgrade. If merging approves a sync, the diff has to show that config too. */
 export function followsRunningVersion({ cluster, command }: PlanRequest): boolean {
   if (cluster.config.topf === undefined) return false;
-  return /^apply\b/.test(command) || /^diff\b/.test(command);
+  return /^apply\b/.test(command) || (/^diff\b/.test(command) && cluster.onMerge !== "sync");
 }
 
 /** @param built rendered for the versions in Git, in the order of `nodes` and `readings` */

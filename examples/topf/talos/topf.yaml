@@ -27,4 +27,4 @@ nodes:
   - host: worker-1
     ip: 192.168.7.21
     role: worker
-    data: { installDisk: /dev/sda, mtu: 9000 }
+    data: { installDisk: /dev/nvme0n1, mtu: 9000 }

@@ -2,9 +2,21 @@
 import { type Authority, createAuthority, loadAuthority } from "../../certificates/authority.ts";
 import { readConfig } from "./parse-config.ts";
 
-/** Reads a string from the v1alpha1 document. Returns undefined if it is missing or has another type. */
+/** Where Talos 1.14 has these fields of the v1alpha1 document. */
+const moved: Readonly<Record<string, readonly string[]>> = {
+  "cluster.clusterName": ["KubeClusterConfig", "clusterName"],
+  "cluster.controlPlane.endpoint": ["KubeClusterConfig", "endpoint"],
+  "cluster.ca.crt": ["KubeAPIServerCAConfig", "issuingCA", "cert"],
+  "cluster.ca.key": ["KubeAPIServerCAConfig", "issuingCA", "key"],
+  "machine.install.image": ["UnattendedInstallConfig", "installer", "image"],
+};
+
+/** Reads a string by its path in the v1alpha1 document. Returns undefined if it is missing or has another type. */
 export function readText(config: Uint8Array | undefined, path: readonly string[]): string | undefined {
-  const value = config === undefined ? undefined : readConfig(config).root?.getIn(path);
+  if (config === undefined) return undefined;
+  const { root, documents } = readConfig(config);
+  const [kind = "", ...newPath] = moved[path.join(".")] ?? [];
+  const value = root?.getIn(path) ?? documents.find((document) => document.get("kind") === kind)?.getIn(newPath);
   return typeof value === "string" && value !== "" ? value : undefined;
 }
 
@@ -35,4 +47,4 @@ function tryLoad(certificate: string, key: string): Authority | undefined {
   }
 }
 
-const decode = (base64: string): string => Buffer.from(base64, "base64").toString();
+const decode = (text: string): string => (text.startsWith("-----") ? text : Buffer.from(text, "base64").toString());

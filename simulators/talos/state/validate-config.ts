@@ -4,9 +4,9 @@ import { isAtLeast, type VersionProfile, versionProfile } from "../version-profi
 import { InvalidConfigError, type ParsedConfig, parseConfig } from "./parse-config.ts";
 
 /** Throws one error that lists all problems in Talos' format. */
-export function validateConfig({ root }: ParsedConfig, profile: VersionProfile): void {
+export function validateConfig({ root, documents }: ParsedConfig, profile: VersionProfile): void {
   if (root === undefined) return;
-  const problems = findProblems(root);
+  const problems = findProblems(root, documents);
   if (problems.length === 0) return;
   const text = joinProblems(problems);
   throw new InvalidConfigError(isAtLeast(profile, "1.12") ? joinProblems([`v1alpha1.Config: ${text}`]) : text);
@@ -51,11 +51,11 @@ function joinProblems(problems: readonly string[]): string {
   return `${count} occurred:\n${problems.map((problem) => `\t* ${problem}\n`).join("")}\n`;
 }
 
-function findProblems(root: YAMLMap): readonly string[] {
+function findProblems(root: YAMLMap, documents: readonly YAMLMap[]): readonly string[] {
   const [machine, cluster] = [root.get("machine"), root.get("cluster")];
   if (!isMap(machine)) return ["machine instructions are required"];
   return [
-    ...(isMap(cluster) ? clusterProblems(cluster) : ["cluster instructions are required"]),
+    ...(isMap(cluster) ? clusterProblems(cluster, documents) : ["cluster instructions are required"]),
     ...(hasAuthority(machine) || hasAcceptedAuthorities(machine)
       ? []
       : ["issuing CA or some accepted CAs are required (.machine.ca, machine.acceptedCAs)"]),
@@ -63,7 +63,8 @@ function findProblems(root: YAMLMap): readonly string[] {
   ];
 }
 
-function clusterProblems(cluster: YAMLMap): readonly string[] {
+function clusterProblems(cluster: YAMLMap, documents: readonly YAMLMap[]): readonly string[] {
+  if (!cluster.has("controlPlane") && documents.some((one) => one.get("kind") === "KubeClusterConfig")) return [];
   const endpoint = cluster.getIn(["controlPlane", "endpoint"]);
   return isSet(endpoint) ? [] : ["cluster controlplane endpoint is required"];
 }

@@ -4,6 +4,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { discoverNodes } from "../../cluster/discover-nodes.ts";
 import { type Desired, desireNodes } from "../../config/desire-nodes.ts";
 import { identifyNodes } from "../../config/identify-nodes.ts";
+import { templateNotes } from "../../config/open-render-context.ts";
 import { checkStores } from "../../config/secrets/resolve-secrets.ts";
 import type { Note } from "../../errors.ts";
 import { paint } from "../../report/text/terminal.ts";
@@ -27,7 +28,7 @@ export async function checkCluster(call: CommandCall, cluster: Cluster, reposito
     concurrency: 8,
     onRendered: (node) => output.progress(`rendered ${node}`),
   });
-  const notes = [...context.templates.notes, ...(await strayFiles(cluster, repository))];
+  const notes = [...templateNotes(cluster, context), ...(await strayFiles(cluster, repository))];
   return { cluster: cluster.name, nodes: built.map((node) => withStoreNotes(node, cluster)), notes };
 }
 

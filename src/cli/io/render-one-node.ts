@@ -2,6 +2,7 @@ import { selectNodes } from "../../chatops/select-nodes.ts";
 import { type Desired, desireNodes } from "../../config/desire-nodes.ts";
 import type { DesiredNode } from "../../config/desired-node.ts";
 import { identifyNodes } from "../../config/identify-nodes.ts";
+import { templateNotes } from "../../config/open-render-context.ts";
 import { UserError } from "../../errors.ts";
 import type { CommandCall } from "./command.ts";
 import { openContext, openRepository, readCluster } from "./open-repository.ts";
@@ -19,7 +20,7 @@ export async function renderOneNode(call: CommandCall, selector: string) {
     });
   }
   const rendered = await desireNodes(cluster, nodes, context, { concurrency: 1 });
-  return { repository, cluster, rendered, templateNotes: context.templates.notes };
+  return { repository, cluster, rendered, templateNotes: templateNotes(cluster, context) };
 }
 
 /** Throws the node's error if it failed. */

@@ -37,6 +37,9 @@ export async function findLayout(call: CommandCall, { files, local }: SetupState
       });
     }
   }
+  // topf also reads patch folders that don't exist yet.
+  const hasRootTopf = clusters.some(({ config }) => config.topf?.includes("/") === false);
+  for (const name of hasRootTopf ? ["all", "control-plane", "worker", "class", "node"] : []) used.set(`${name}/*`, "");
   const usesSops = [...used.values()].some((file = "") => /ENC\[AES256_GCM,|ref\+sops:/.test(file));
   return { text, clusters, usesSops, paths: [...toPatterns([...used.keys()].sort()), defaultSettingsPath] };
 }

@@ -43,6 +43,7 @@ const containerMount = object({
 const containerSecurity = object({
   profile: oneOf("restricted", "privileged"),
   capabilities: pointer(object({ add: list("string"), drop: list("string") })),
+  machinedAccess: "bool",
 });
 
 const containerDependsOn = object({

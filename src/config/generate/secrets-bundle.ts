@@ -1,5 +1,6 @@
 import { UserError } from "../../errors.ts";
-import { type ReferenceBase, readWithReferences } from "../sops/read-with-references.ts";
+import type { ReferenceBase } from "../sops/adapt-references.ts";
+import { readWithReferences } from "../sops/read-with-references.ts";
 import { type ConfigNode, type ScalarNode, scalarAt } from "../tree/config-node.ts";
 
 /** What `talosctl gen secrets` writes. Each value is plain text or a secret reference. */

@@ -3,9 +3,8 @@ import { posix } from "node:path";
 import { unescape as percentDecode } from "node:querystring";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import type { SecretLookup, SecretReference } from "../secrets/secret-store.ts";
-import type { ConfigNode, ScalarNode } from "../tree/config-node.ts";
 import { decryptSops } from "./decrypt-sops.ts";
-import { parseSopsFile, versionOf } from "./sops-file.ts";
+import { parseSopsFile, scalarBelow, versionOf } from "./sops-file.ts";
 
 interface SopsAccess {
   readonly files: RepositoryFiles;
@@ -51,10 +50,4 @@ async function open(file: string, { files, keys, signal }: SopsAccess) {
   if (text === undefined) return undefined;
   const source = parseSopsFile(text, file);
   return { encrypted: source.documents, decrypted: await decryptSops(source, keys) };
-}
-
-function scalarBelow(node: ConfigNode | undefined, [step, ...rest]: readonly string[]): ScalarNode | undefined {
-  if (step === undefined) return node?.kind === "scalar" && node.value !== null ? node : undefined;
-  if (node?.kind === "list") return scalarBelow(node.items[Number(step)], rest);
-  return node?.kind === "map" ? scalarBelow(node.entries.get(step), rest) : undefined;
 }

@@ -62,7 +62,13 @@ export function versionOf({ text }: ScalarNode): string {
   return createHash("sha256").update(text).digest("hex").slice(0, 8);
 }
 
-export function encodePath(path: ConfigPath): string {
+function encodePath(path: ConfigPath): string {
   const encode = (text: string) => Buffer.from(text).toString("hex").replace(/../g, "%$&");
   return path.map((step) => String(step).replace(/[^\w.-]+/g, encode)).join("/");
+}
+
+export function scalarBelow(node: ConfigNode | undefined, [step, ...rest]: readonly string[]): ScalarNode | undefined {
+  if (step === undefined) return node?.kind === "scalar" && node.value !== null ? node : undefined;
+  if (node?.kind === "list") return scalarBelow(node.items[Number(step)], rest);
+  return node?.kind === "map" ? scalarBelow(node.entries.get(step), rest) : undefined;
 }

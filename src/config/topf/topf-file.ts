@@ -4,7 +4,8 @@ import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { type Note, UserError } from "../../errors.ts";
 import { nearestName } from "../../nearest-name.ts";
 import { parseBoolean } from "../fields/parse-scalar.ts";
-import { type ReferenceBase, readWithReferences } from "../sops/read-with-references.ts";
+import type { ReferenceBase } from "../sops/adapt-references.ts";
+import { readWithReferences } from "../sops/read-with-references.ts";
 import { type ConfigNode, childrenOf, nodeAt, type ScalarNode, scalarAt, withText } from "../tree/config-node.ts";
 
 export interface TopfFile extends ReferenceBase {

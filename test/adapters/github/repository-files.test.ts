@@ -64,6 +64,14 @@ describe("openRepositoryFiles()", () => {
     await expect(opened.read(path)).rejects.toMatchObject({ code });
   });
 
+  it("lists links and submodules on request", async () => {
+    const { opened } = await open({ maxBytes: 1000, maxFiles: 10 });
+    expect((await opened.list("", { links: true })).filter((path) => path.endsWith("/"))).toEqual([
+      "link.yaml/",
+      "vendored/",
+    ]);
+  });
+
   it("refuses to read more files than its limit", async () => {
     const { opened } = await open({ maxBytes: 1000, maxFiles: 1 });
     await opened.read("README.md");

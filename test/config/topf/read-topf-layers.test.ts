@@ -69,6 +69,14 @@ describe("config.topf", () => {
     expect(sansOf(await render(files, settings, { B: "b" }))).toEqual(["A", "xbx", "c"]);
   });
 
+  test("keeps the type of a ref+sops:// value", async () => {
+    const data =
+      "data:\n  enabled: ref+sops://other.yaml#/data/enabled\n  name: a.ref+sops://other.yaml#/data/domain+.b";
+    const template = san("{{ if .Data.enabled }}wrong{{ else }}{{ .Data.name }}{{ end }}");
+    const files = { "topf.yaml": topf + data, "other.yaml": oddities["topf.yaml"] ?? "", "all/a.yaml.tpl": template };
+    expect(sansOf(await render(files))).toEqual(["a.example.org.b"]);
+  });
+
   test("replaces search domains on Talos 1.14", async () => {
     const patch = (name: string) =>
       `{ apiVersion: v1alpha1, kind: ResolverConfig, searchDomains: { domains: [${name}] } }`;
@@ -80,7 +88,7 @@ describe("config.topf", () => {
     expect(text.match(/\w\.test/g)).toEqual(["b.test"]);
   });
 
-  test.each([
+  test.each<readonly [string, string, string, number]>([
     ...["secrets", "nodes", "patches"].map(
       (name) => [`${name}Provider`, "topf.yaml", `${topf}${name}Provider: ./run`, 8] as const,
     ),
@@ -96,6 +104,7 @@ describe("config.topf", () => {
     ["map", "all/a.yaml", "\n- { op: remove, path: /debug }", 2],
     ["date", "all/a.yaml", san("2026-01-01"), 1],
     ["SOPS_AGE_KEY", "all/a.yaml.tpl", '\n{{ env "SOPS_AGE_KEY" }}', 2],
+    ["no single value", "all/a.yaml", san("ref+sops://secrets.yaml#/cluster"), 1],
     ["ref+exec", "all/a.yaml", san("ref+exec://id"), 1],
     ["ref+file", "all/a.yaml", san("ref+file:///etc/passwd"), 1],
   ])("refuses with a reason about %s, in %s", async (word, file, text, line) => {

@@ -27,7 +27,7 @@ export async function findLayout({ bootstrap = {}, config }: Cluster, files: Rep
   return {
     directory,
     appsDirectory: await findFolder(bootstrap.appsDirectory, ["kubernetes/apps", "apps"]),
-    resources: bootstrap.resources ?? matching(/^((resources|kustomize)\/)?[^/]+\.ya?ml\.j2$/),
+    resources: bootstrap.resources ?? matching(/^((resources|kustomize)\/)?[^/]+\.(ya?ml\.j2|sops\.ya?ml)$/),
     crds: bootstrap.crds ?? crds,
     apps: bootstrap.apps ?? helmfiles.filter((path) => !crds.includes(path) && !bootstrap.crds?.includes(path)),
   };

@@ -1,5 +1,7 @@
 /** The stages `namespaces` and `resources`. */
 
+import { readRequired } from "../../../config/sops/read-with-references.ts";
+import { parseSopsFile, withReferences } from "../../../config/sops/sops-file.ts";
 import { type ConfigNode, childrenOf, nodeAt } from "../../../config/tree/config-node.ts";
 import { parseYaml } from "../../../config/tree/parse-yaml.ts";
 import { UserError } from "../../../errors.ts";
@@ -33,6 +35,8 @@ export async function planResources(source: StageSource): Promise<Stage> {
   const { cluster, context } = source;
   const { directory, resources } = await findLayout(cluster, context.files);
   const render = async (file: string) => {
+    if (/\.sops\.ya?ml$/.test(file))
+      return withReferences(parseSopsFile(await readRequired(file, context.files), file)).flatMap(unwrapList);
     // An undefined variable would become an empty password.
     const { text, origins } = await context.render(file, {
       environment: cluster.bootstrap?.variables ?? {},

@@ -1,0 +1,64 @@
+/** Handles the references of vals that need no program: `ref+sops://`, `ref+file://` and `ref+envsubst://`. */
+import { posix } from "node:path";
+import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import { UserError } from "../../errors.ts";
+import { type FoundReference, findReferences } from "../secrets/find-references.ts";
+import { type ConfigNode, mapScalars, type ScalarNode, scalarsOf, withText } from "../tree/config-node.ts";
+import { parseSopsFile, scalarBelow, withReferences } from "./sops-file.ts";
+
+export interface ReferenceBase {
+  readonly files: RepositoryFiles;
+  /** Paths in references start here. If no file is there, they start at the repository root. */
+  readonly folder: string;
+}
+
+export async function adaptReferences(
+  documents: readonly ConfigNode[],
+  base: ReferenceBase,
+): Promise<readonly ConfigNode[]> {
+  const adapted = new Map<ScalarNode, ScalarNode>();
+  for (const node of documents.flatMap(scalarsOf))
+    if (node.text.includes("ref+")) adapted.set(node, await adapt(node, base));
+  return documents.map((root) => mapScalars(root, (node) => adapted.get(node) ?? node));
+}
+
+async function adapt(node: ScalarNode, base: ReferenceBase): Promise<ScalarNode> {
+  const variable = /^ref\+envsubst:\/\/\$\{?(\w+)\}?\+?$/.exec(node.text)?.[1];
+  if (variable !== undefined) return withText(node, `ref+env://${variable}+`);
+  const included = /^ref\+file:\/\/([\w.][\w./-]*)$/.exec(node.text)?.[1];
+  if (included !== undefined) return { ...withText(node, (await findFile(included, node, base)).text), quoted: true };
+  let { text } = node;
+  for (const reference of findReferences(node, ["ref+sops"]).toReversed()) {
+    const target = await findSopsValue(reference, node, base);
+    if (target === undefined) continue;
+    const { index, end, filter } = reference;
+    if (end - index === node.text.length && !filter) return { ...target, origin: node.origin };
+    text = text.slice(0, index) + target.text + (filter ? `|${filter}` : "") + text.slice(end);
+  }
+  return withText(node, text);
+}
+
+/** As if the value were encrypted in place. So it has its type and version, and a wrong path is found without the key. */
+async function findSopsValue({ text }: FoundReference, node: ScalarNode, base: ReferenceBase) {
+  const [, name, pointer = ""] = /^ref\+sops:\/\/([\w./-]+)(?:\?format=\w+)?(?:#\/?(.*))?$/.exec(text) ?? [];
+  if (name === undefined) return undefined;
+  const found = await findFile(name, node, base);
+  const source = parseSopsFile(found.text, found.file);
+  if (source.metadata === undefined) throw unresolved(node, `${found.file} isn't encrypted with SOPS`);
+  const target = scalarBelow(withReferences(source)[0], pointer.split("/"));
+  if (target === undefined) throw unresolved(node, `${found.file} has no single value at #/${pointer}`);
+  return target;
+}
+
+async function findFile(name: string, node: ScalarNode, { files, folder }: ReferenceBase) {
+  for (const file of [posix.join(folder, name), posix.normalize(name)]) {
+    const text = name.startsWith("/") || file.startsWith("../") ? undefined : await files.read(file);
+    if (text !== undefined) return { file, text };
+  }
+  throw unresolved(node, `the repository has no file ${name}`);
+}
+
+function unresolved({ origin }: ScalarNode, reason: string): UserError {
+  const hint = "Correct the reference, or commit what it refers to.";
+  return new UserError(`Cannot resolve a reference: ${reason}`, { code: "secret_missing", hint, location: origin });
+}
