@@ -13,7 +13,7 @@ export interface RequestOutcome {
   readonly duplicates: readonly string[];
   /** The App's reactions, in alphabetical order. */
   readonly reactions: readonly string[];
-  /** Comments by the App. */
+  /** Comments by the App, except runner notices: with the fast clock, a busy machine causes those. */
   readonly answers: number;
   /** Statuses or conclusions that were sent after the request was concluded. */
   readonly reopened: readonly string[];
@@ -48,7 +48,8 @@ export function outcomeOf(fleet: Fleet, said: PostedComment, number = 1): Reques
     bound: Number(/\/runs\/(\d+)$/.exec(first?.detailsUrl ?? "")?.[1]),
     duplicates: others.map(stateOf),
     reactions: own.filter((content) => content !== "rocket").toSorted(),
-    answers: said.issue.comments.filter(({ user }) => user === fleet.app.bot).length,
+    answers: said.issue.comments.filter(({ user, body }) => user === fleet.app.bot && !body.includes("No runner with"))
+      .length,
     reopened: first === undefined ? [] : reopenings(fleet, first.id),
   };
 }

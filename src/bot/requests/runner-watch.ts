@@ -34,17 +34,19 @@ export class RunnerWatch {
     const key = `${repo.url}#${id}`;
     const place = { number: record.pullRequest, key: `runner check-${id}` };
     const wait = this.#waits.get(key);
+    // The request goes on without the notice.
+    const logFailure = (error: unknown) => repo.log.failure("cannot update the runner notice", error, { request: id });
     if (wait?.jobUrl !== queued?.url) {
       if (queued) this.#waits.set(key, { jobUrl: queued.url, since: this.#pace.now(), state: "waiting" });
       else this.#waits.delete(key);
-      if (wait?.state === "reported") await removeStickyComment(repo.github, place, repo);
+      if (wait?.state === "reported") await removeStickyComment(repo.github, place, repo).catch(logFailure);
     } else if (queued && wait?.state === "overdue") {
       wait.state = "reported";
       await publishStickyComment(
         repo.github,
         { ...place, parts: [renderRunnerNotice(queued.labels, queued.url)] },
         repo,
-      );
+      ).catch(logFailure);
     }
   }
 }
