@@ -22,7 +22,7 @@ jobs:
       # To delete old artifacts. Remove it if you use a folder or a bucket.
       actions: write
     steps:
-      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # replace with the commit of a release
+      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # talos-chatops setup fills this in
         with:
           mode: snapshot
           # The roles os:reader and os:etcd:backup are enough.

@@ -38,7 +38,7 @@ jobs:
       operations: ${{ steps.plan.outputs.operations }}
     steps:
       - id: plan
-        uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # replace with the commit of a release
+        uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # talos-chatops setup fills this in
         with:
           mode: sync
           talosconfig: ${{ secrets.TALOSCONFIG }}
@@ -75,7 +75,7 @@ jobs:
       actions: write
       id-token: write
     steps:
-      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # replace with the commit of a release
+      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # talos-chatops setup fills this in
         with:
           mode: sync
           phase: operate

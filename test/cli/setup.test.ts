@@ -109,14 +109,14 @@ describe("talos-chatops setup", () => {
   });
 
   test("uses the login of gh, and follows the settings and the default branch", async () => {
-    const more = { [settings]: `${files[settings]}bot: { appId: 1, workflow: bot.yaml }\n` };
+    const more = { [settings]: `${files[settings]}    onMerge: sync\nbot: { appId: 1, workflow: bot.yaml }\n` };
     const { setup, write, token, repository } = await start(more, { defaultBranch: "trunk" });
     await write("bin/gh", `#!/bin/sh\ntest "$*" = "auth token --hostname 127.0.0.1" && echo ${token()}\n`);
     expect(await setup("--mode approval --yes", { GITHUB_TOKEN: "" })).toContain(
       "Set up correctly on trunk: .github/workflows/bot.yaml",
     );
     const proposed = repository.objects.files(repository.issues.get(1)?.pull?.headSha ?? "");
-    expect(parse(String(proposed[diff]?.content)).on.push.branches).toEqual(["trunk"]);
+    expect(parse(String(proposed[".github/workflows/talos-sync.yaml"]?.content)).on.push.branches).toEqual(["trunk"]);
     expect([...repository.labels.keys()]).toContain("talos/upgrade/all");
   });
 
@@ -140,6 +140,15 @@ describe("talos-chatops setup", () => {
     await setup("--yes", variables);
     await setup("--yes", { AKEYLESS_ACCESS_KEY: "second" });
     expect(repository.secrets).toEqual({ AKEYLESS_ACCESS_KEY: "first" });
+  });
+
+  test("stores the age key if a config uses SOPS", async () => {
+    const base = "talos/machineconfig.yaml.j2";
+    const { setup, repository } = await start({
+      [base]: files[base].replace("ak://talos/", "ref+sops://talos/secrets.yaml#/"),
+    });
+    await setup("--mode solo --yes", { SOPS_AGE_KEY: "key" });
+    expect(repository.secrets).toEqual({ SOPS_AGE_KEY: "key" });
   });
 
   test("stops before secrets and workflows if GitHub refuses the reviewers", async () => {

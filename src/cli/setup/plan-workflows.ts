@@ -57,12 +57,13 @@ export async function planWorkflows(
 }
 
 /** Example → file name in the repository. */
-function chooseExamples({ mode, settings: { bot } }: WorkflowValues): Readonly<Record<string, string>> {
+function chooseExamples({ mode, settings: { bot, clusters } }: WorkflowValues): Readonly<Record<string, string>> {
   if (mode === "diff") return { "diff-only": "talos-diff.yaml" };
   return {
     "config-diff": "talos-diff.yaml",
     ...(bot ? { bot: bot.workflow } : { chatops: "talos-chatops.yaml" }),
     drift: "talos-drift.yaml",
+    ...(clusters.some(({ onMerge }) => onMerge !== "plan") && { sync: "talos-sync.yaml" }),
   };
 }
 
