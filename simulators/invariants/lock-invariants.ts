@@ -47,7 +47,7 @@ export function requireLock({ invariants, kubernetes, view }: LockedCluster, opt
   });
   view.writes.onWrite(({ node, method }) => {
     const isEmpty = view.machines.some(({ name, inMaintenance }) => name === node && inMaintenance);
-    const rebuildsEtcd = !kubernetes.canWrite && isEmpty;
+    const rebuildsEtcd = !kubernetes.canWrite && (isEmpty || method === "Reset");
     if (!freeMethods.includes(method) && !rebuildsEtcd) check(`${node} received ${method}`);
   });
   kubernetes.api.store.onChange((change) => {

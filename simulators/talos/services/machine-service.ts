@@ -154,7 +154,7 @@ async function* streamEvents(
   const incoming = subscribe<LoggedEvent>((push) => machine.events.listen(push), signal);
   let next = incoming.next();
   const wanted = (event: LoggedEvent) => request.withActorId === "" || event.actorId === request.withActorId;
-  yield {};
+  yield { id: "subscribed", data: {} };
   for (const event of machine.events.past(toTail(request))) if (wanted(event)) yield describeEvent(event);
   for (let step = await next; !step.done; next = incoming.next(), step = await next) {
     if (wanted(step.value)) yield describeEvent(step.value);

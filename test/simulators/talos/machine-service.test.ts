@@ -34,7 +34,7 @@ describe("Events", () => {
   test("start with an empty event and use Talos' type URL", async () => {
     const cluster = await startFreeCluster();
     const next = listen(openTalosApi(cluster));
-    expect((await next())?.data).toBeUndefined();
+    expect((await next())?.data?.typeUrl).toBe("");
     cluster.node("talos-m01").machine.enter("upgrading");
     const event = await next();
     expect(event?.data?.typeUrl).toBe("talos/runtime/machine.MachineStatusEvent");

@@ -5,8 +5,8 @@ import { MachineService } from "../proto/machine/machine_pb.ts";
 
 /** Until etcd has started, only the events of this boot show that the node has accepted a bootstrap. */
 export async function readBootstrap(transport: Transport, options: CallOptions): Promise<boolean> {
-  // The stream never ends, so find out first which event is the last one.
-  const last = await findEvent(transport, options, 1, ({ data }) => data !== undefined);
+  // The stream never ends, so find out first which event is the last one. Each stream starts with an empty event.
+  const last = await findEvent(transport, options, 1, ({ data }) => Boolean(data?.typeUrl));
   return isBootstrap(await findEvent(transport, options, -1, (event) => event.id === last.id || isBootstrap(event)));
 }
 
