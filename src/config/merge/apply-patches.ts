@@ -57,10 +57,28 @@ function applyStrategicPatch(config: MachineConfig, patch: StrategicPatch, talos
     for (const deletion of deletes) applyDeletion(documents, deletion, context);
     if (root === undefined) continue;
     const old = documents.get(documentKey(id));
+    if (old === undefined) checkSecretNames(documents, root, context);
     const merged = old ? mergeNodes(old.root, root, new MergePlace(context)) : root;
     if (merged.kind === "map") documents.set(documentKey(id), { id, origin, ...old, root: merged });
   }
   return { documents: rootFirst(documents.values()) };
+}
+
+/** Comparing the resolved names instead would let a pull request test its guesses of a secret. */
+function checkSecretNames(
+  documents: ReadonlyMap<string, ConfigDocument>,
+  added: ConfigNode,
+  context: MergeContext,
+): void {
+  const others = [...documents.values()].map(({ id }) => id).filter(({ kind }) => kind === context.document.kind);
+  if (others.length === 0 || ![context.document, ...others].some(({ name }) => name?.includes("ref+"))) return;
+  const reason = "is added as a new document, because documents can't be matched by a secret name";
+  new MergePlace(context).warn(
+    "merge_key_secret",
+    added,
+    reason,
+    "To change an existing document, write its name as plain text.",
+  );
 }
 
 function applyDeletion(documents: Map<string, ConfigDocument>, deletion: Deletion, context: MergeContext): void {

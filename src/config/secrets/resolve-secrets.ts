@@ -2,7 +2,7 @@ import type { SecretSettings } from "../../cluster/cluster.ts";
 import { formatLocation, type Note, type SourceLocation, UserError } from "../../errors.ts";
 import type { ConfigNode, ConfigPath, ScalarNode } from "../tree/config-node.ts";
 import { childrenOf, mapChildren } from "../tree/config-node.ts";
-import { type ConfigDocument, type MachineConfig, resolvedKey } from "../tree/machine-config.ts";
+import type { ConfigDocument, MachineConfig } from "../tree/machine-config.ts";
 import { joinPieces, Secret, type SecretPiece } from "../tree/secret.ts";
 import { checkReferences, formatField } from "./check-references.ts";
 import {
@@ -48,8 +48,9 @@ export async function resolveSecrets(
     if (problem)
       return { kind: "failed", error: new UserError(problem.message, { ...problem, code: "secret_missing" }) };
     const { documents, missing } = replaceReferences(config, schemes, (text) => lookups.get(text));
-    const error = missing.length > 0 ? missingError(missing) : repeatedName(documents);
-    return error === undefined ? { kind: "resolved", config: { documents } } : { kind: "failed", error };
+    return missing.length === 0
+      ? { kind: "resolved", config: { documents } }
+      : { kind: "failed", error: missingError(missing) };
   });
 }
 
@@ -152,18 +153,6 @@ function insertedText(
 function decodePem(base64: string): string {
   const text = Buffer.from(base64, "base64").toString();
   return text.includes("-----BEGIN ") ? text : base64;
-}
-
-/** Patches are merged before secret names are known. */
-function repeatedName(documents: readonly ConfigDocument[]): UserError | undefined {
-  const named = documents.filter(({ id }) => id.name !== undefined);
-  const [, second] = [...Map.groupBy(named, resolvedKey).values()].find((group) => group.length > 1) ?? [];
-  if (second === undefined) return undefined;
-  return new UserError(`Cannot merge two ${second.id.kind} documents: their name is a secret`, {
-    code: "patch_failed",
-    hint: "Write the name as plain text, or join the two documents.",
-    location: second.origin,
-  });
 }
 
 const maxNamed = 5;

@@ -26,7 +26,7 @@ async function adapt(node: ScalarNode, base: ReferenceBase): Promise<ScalarNode>
   const variable = /^ref\+envsubst:\/\/\$\{?(\w+)\}?\+?$/.exec(node.text)?.[1];
   if (variable !== undefined) return withText(node, `ref+env://${variable}+`);
   const included = /^ref\+file:\/\/([\w.][\w./-]*)$/.exec(node.text)?.[1];
-  if (included !== undefined) return { ...withText(node, (await findFile(included, node, base)).text), quoted: true };
+  if (included !== undefined) return { ...withText(node, await readIncluded(included, node, base)), quoted: true };
   let { text } = node;
   for (const reference of findReferences(node, ["ref+sops"]).toReversed()) {
     const target = await findSopsValue(reference, node, base);
@@ -36,6 +36,13 @@ async function adapt(node: ScalarNode, base: ReferenceBase): Promise<ScalarNode>
     text = text.slice(0, index) + target.text + (filter ? `|${filter}` : "") + text.slice(end);
   }
   return withText(node, text);
+}
+
+/** A working tree may hold keys that aren't in Git, such as age.key in its root. */
+async function readIncluded(name: string, node: ScalarNode, base: ReferenceBase): Promise<string> {
+  const { file, text } = await findFile(name, node, base);
+  if (!posix.relative(base.folder, file).startsWith("../")) return text;
+  throw unresolved(node, `${file} is outside ${base.folder}/`);
 }
 
 /** As if the value were encrypted in place. So it has its type and version, and a wrong path is found without the key. */

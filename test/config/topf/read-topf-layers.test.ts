@@ -77,6 +77,23 @@ describe("config.topf", () => {
     expect(sansOf(await render(files))).toEqual(["a.example.org.b"]);
   });
 
+  test("doesn't include a file from outside the folder of topf.yaml", async () => {
+    const files = {
+      "talos/topf.yaml": `${topf}data: { a: ref+file://../age.key }`,
+      "talos/secrets.yaml": bundle,
+      "age.key": "a",
+    };
+    await expect(render(files, { config: { topf: "talos/topf.yaml" } })).rejects.toMatchObject({
+      location: { line: 8 },
+    });
+  });
+
+  test("lets a patch replace a secret endpoint", async () => {
+    const patch = "cluster: { controlPlane: { endpoint: https://a.test:6443 } }";
+    const { text } = await render({ "topf.yaml": topf.replace("192.0.2.1", `${secret}+`), "all/a.yaml": patch });
+    expect(text).toContain("endpoint: https://a.test:6443\n");
+  });
+
   test("replaces search domains on Talos 1.14", async () => {
     const patch = (name: string) =>
       `{ apiVersion: v1alpha1, kind: ResolverConfig, searchDomains: { domains: [${name}] } }`;
@@ -115,9 +132,11 @@ describe("config.topf", () => {
     });
   });
 
-  test("refuses two documents whose names turn out to be equal", async () => {
+  test("warns that it can't match a document by an encrypted name", async () => {
     const plain = "{ apiVersion: v1alpha1, kind: ExtensionServiceConfig, name: tailscale, environment: [A=b] }";
-    await expect(render({ ...oddities, "all/c.yaml": plain })).rejects.toMatchObject({ code: "patch_failed" });
+    expect((await render({ ...oddities, "all/c.yaml": plain })).notes).toContainEqual(
+      expect.objectContaining({ code: "merge_key_secret" }),
+    );
   });
 
   const link = (name: string) => `machine: { network: { interfaces: [{ interface: ${name} }] } }`;
