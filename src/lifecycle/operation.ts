@@ -14,6 +14,7 @@ export type StepName =
   | "install"
   | "kubelet"
   | "leave-etcd"
+  | "lock"
   | "manifests"
   | "move-leader"
   | "pull"

@@ -179,7 +179,7 @@ function describeInstall({ name }: Node, disk: MachineDisk | undefined, needsIns
   const [title, volumes] = [describeDisk(disk), disk.volumes?.map(describeVolume).join(", ")];
   if (!needsInstall) {
     const consequences = [`${name} keeps its installed Talos, and takes over ${title}: ${volumes}.`];
-    return { summary: `starts the Talos on ${title}`, consequences };
+    return { summary: `uses the installed Talos on ${title}`, consequences };
   }
   return {
     summary: `installs Talos on ${volumes ? "" : "the empty disk "}${title}`,

@@ -29,6 +29,16 @@ const nothing = { everywhere: [], controlPlanes: [], workers: [], approvals: [] 
 const team = { teams: ["example/platform"] };
 
 describe("decidePermission()", () => {
+  it.each([
+    { flags: {}, who: person("write"), kind: "allowed" },
+    { flags: { confirm: "w1" }, who: person("write"), kind: "denied" },
+    { flags: { confirm: "w1" }, who: person("admin"), kind: "allowed" },
+    { flags: { confirm: "w1" }, who: person("admin", { id: 2 }), kind: "denied" },
+  ])("needs the rules for join and for replace to overwrite a disk (%#)", ({ flags, who, kind }) => {
+    const rules: readonly ResolvedRule[] = [{ commands: ["join"], users: ["octocat"], userIds: [1] }, ...usual];
+    expect(decidePermission({ name: "join", ...flags }, who, rules, ["worker"]).kind).toBe(kind);
+  });
+
   it.each<{
     name: CommandName;
     who: Person;

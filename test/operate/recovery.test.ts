@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { UserError } from "../../src/errors.ts";
 import { errorsOf } from "../../src/health/gate.ts";
 import { makeSnapshot } from "../support/snapshot.ts";
 import { installConfig, type RecoveryOptions, recoveryScene, snapshotName } from "../support/world/recovery-scene.ts";
@@ -140,6 +141,26 @@ describe("reset-cluster", () => {
     const progress = (await operate("reset-cluster"))?.progress;
     expect([progress?.state, progress?.reason]).toEqual(["succeeded", undefined]);
     expect(changes(world).replaceAll("keep, ", "")).toBe("reset w1, reset m2, reset m3, reset m1");
+  });
+
+  test("survives a lost answer, and a node that is cut off for a moment", async () => {
+    const { world, operate } = await recoveryScene({ violations });
+    const process = world.process("laptop");
+    process.afterWrite = (what) => {
+      if (what !== "reset m2") return;
+      world.cutOff("m3", 5_000);
+      throw new UserError("The answer was lost", { code: "unreachable" });
+    };
+    expect((await operate("reset-cluster", { process }))?.progress.state).toBe("succeeded");
+    expect(world.log.filter((line) => line === "reset m2")).toHaveLength(1);
+    expect(world.nodes.filter(({ phase }) => phase !== "maintenance")).toEqual([]);
+  });
+
+  test("isn't resumed from the journal in its own snapshot", async () => {
+    const { world, operate, continue: resume } = await recoveryScene();
+    await operate("reset-cluster", { process: world.process("killed", { at: 3, after: true }) });
+    await expect(resume()).rejects.toMatchObject({ code: "nothing_to_continue" });
+    expect([world.record?.command, changes(world)]).toEqual(["reset-cluster", "keep"]);
   });
 
   test("is refused on a runner in the cluster", async () => {

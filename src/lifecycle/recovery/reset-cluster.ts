@@ -3,10 +3,9 @@ import type { Node } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import { etcdSources } from "../../health/etcd-members.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { factsIn } from "../../health/observe-cluster.ts";
 import { type Execution, setState } from "../execution.ts";
 import type { BasicTurn } from "../node-work.ts";
-import { waitWhile } from "../poll.ts";
+import { retry, waitWhile } from "../poll.ts";
 import { snapshotOnce } from "../take-snapshot.ts";
 import { startTurn, stopIfAsked, wipe } from "./recovery-steps.ts";
 
@@ -32,8 +31,17 @@ export async function resetCluster(
   await Promise.all([execution.journal.release().catch(ignoreUserError), waitUntilWiped(turns, execution)]);
 }
 
-async function startWipe(turn: BasicTurn): Promise<void> {
-  if (factsIn(turn.observation, turn.node.name)?.stage !== "resetting") await wipe(turn, ["STATE", "EPHEMERAL"]);
+const retrySeconds = 120;
+
+/** The endpoint that forwards the call may be going down itself, if the talosconfig has it by another name. */
+function startWipe(turn: BasicTurn): Promise<void> {
+  const attempt = async () => {
+    const reading = await turn.ports.probes.nodes.observe(turn.node, turn);
+    const isStarted =
+      reading.kind === "maintenance" || (reading.kind === "read" && reading.facts.stage === "resetting");
+    if (!isStarted) await wipe(turn, ["STATE", "EPHEMERAL"]);
+  };
+  return retry(attempt, turn, retrySeconds, ({ code }) => code === "unreachable" || code === "timeout");
 }
 
 function ignoreUserError(error: unknown): void {

@@ -2,6 +2,7 @@
  * Restores etcd from a snapshot. There is no lock and no journal until that is done, so an observation decides each
  * step, and a second run resumes the first. The old data is wiped as late as possible.
  */
+
 import type { Node } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import { etcdOf, etcdService, etcdSources, hasLeader, quorumOf, whyUnhealthy } from "../../health/etcd-members.ts";
@@ -13,6 +14,7 @@ import { bootstrapEtcd, findEtcdStart, firstControlPlane } from "../bootstrap/bo
 import { type Execution, setState } from "../execution.ts";
 import type { BasicTurn } from "../node-work.ts";
 import { retry, waitWhile } from "../poll.ts";
+import type { Detail } from "../record-progress.ts";
 import { type Install, sendFirstConfig } from "../send-first-config.ts";
 import type { VerifiedSnapshot } from "../snapshot-store.ts";
 import { snapshotOnce } from "../take-snapshot.ts";
@@ -36,7 +38,7 @@ export async function restoreEtcd(plan: RestorePlan, execution: Execution): Prom
   const first = startTurn(firstControlPlane(execution.nodes), observation, execution);
   await recover(first, snapshot, execution);
   await waitForApi(first);
-  await takeLock(first, execution);
+  await execution.progress.step(undefined, "lock", (detail) => takeLock(execution, detail));
   await waitForNodes(observation, execution);
 }
 
@@ -185,13 +187,15 @@ function waitFor(
 }
 
 /** This replaces the journal in the snapshot, which `continue` would otherwise resume. */
-async function takeLock(turn: BasicTurn, { journal }: Execution): Promise<void> {
+async function takeLock({ journal, signal }: Execution, detail: Detail): Promise<void> {
+  detail("a lock in the snapshot has to expire first");
   try {
-    await journal.acquire(turn);
+    await journal.acquire({ signal });
+    detail("acquired");
   } catch (error) {
     // The snapshot can have a person's lock. Only waiting is left, which needs none.
     if (!(error instanceof UserError) || error.code !== "lock_held") throw error;
-    turn.skip("check", error.message);
+    detail(error.message);
   }
 }
 

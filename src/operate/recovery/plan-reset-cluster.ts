@@ -1,5 +1,7 @@
 /** Plans `reset-cluster`, and lists what will be lost. */
+
 import type { Node } from "../../cluster/cluster.ts";
+import { UserError } from "../../errors.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { hostOf } from "../../health/gates/gate-access.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
@@ -7,7 +9,20 @@ import { resetCluster } from "../../lifecycle/recovery/reset-cluster.ts";
 import { plural, shortList } from "../../report/text/plain-text.ts";
 import { plannedWork, type RecoveryPlan, type RecoverySource } from "./recovery-plan.ts";
 
-export async function planResetCluster({ observation, access, revision }: RecoverySource): Promise<RecoveryPlan> {
+export async function planResetCluster({
+  observation,
+  access,
+  revision,
+  previous,
+}: RecoverySource): Promise<RecoveryPlan> {
+  // Its own snapshot has its journal, so a restore brings that back.
+  if (previous !== undefined) {
+    const hint = "Run `reset-cluster` again if you still want to wipe the cluster.";
+    throw new UserError("Cannot resume reset-cluster: the cluster may have been restored since", {
+      code: "nothing_to_continue",
+      hint,
+    });
+  }
   const found = await Promise.all(
     observation.nodes.map(async ({ node, reading }) => ({
       node,

@@ -108,7 +108,7 @@ function describeLosses(
       ? []
       : [
           `Wipes EPHEMERAL on ${names}, with the pods' local data: host paths, local volumes and container images.`,
-          `The etcd data on ${names} may be newer than the snapshot. To keep it, ${save}.`,
+          `The etcd data on ${names} is lost too. If it is newer than the snapshot, ${save}.`,
         ]),
   ];
 }

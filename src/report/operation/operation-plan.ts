@@ -99,12 +99,14 @@ export function describePreparation(
 }
 
 /** `3 nodes, one at a time; 2 go down`. Undefined if no node changes. */
-export function describeScope({ nodes, stages }: OperationPlanView): string | undefined {
+export function describeScope({ command, nodes, stages }: OperationPlanView): string | undefined {
   if (stages && hasWork({ nodes, stages })) {
     return `the whole cluster, in ${plural(stages.filter((stage) => !stage.unchanged).length, "stage")}`;
   }
   const changing = nodes.filter((node) => !node.unchanged);
   if (changing.length === 0) return undefined;
+  // These nodes are down already, or go down together.
+  if (/^(join|replace|restore|reset-cluster)\b/.test(command)) return plural(changing.length, "node");
   const down = changing.filter((node) => node.disruptive).length;
   if (changing.length === 1) return `1 node, which ${down === 0 ? "stays up" : "goes down"}`;
   return `${changing.length} nodes, one at a time; ${down || "none"} ${down === 1 ? "goes" : "go"} down`;

@@ -37,8 +37,8 @@ async function open(settings: Partial<SnapshotSettings>, options: Partial<Snapsh
   const store = await openSnapshots(cluster, { root, temporaryFolder: root, environment, ...options });
   return {
     root,
-    save: (day: number, bytes = makeSnapshot(4)) =>
-      store.keep({ name: nameOf(day), chunks: inChunks(bytes, 65_536) }, waiting),
+    save: (day: number, bytes = makeSnapshot(4), keepsOld = false) =>
+      store.keep({ keepsOld, name: nameOf(day), chunks: inChunks(bytes, 65_536) }, waiting),
     days: async () => (await store.list(waiting)).map(({ takenAt }) => new Date(takenAt).getUTCDate()),
     readLatest: async () => buffer((await store.fetch("latest", waiting)).chunks(waiting)),
   };
@@ -74,6 +74,12 @@ describe("a folder", () => {
     await save(20);
     expect(await days()).toEqual(left);
     expect(await readdir(directory)).toHaveLength(left.length + 1);
+  });
+
+  test("keep() deletes nothing before a restore", async () => {
+    const { save, days } = await open({ directory: await folderWith(10, 11), keep: { last: 1 } });
+    await save(20, makeSnapshot(4), true);
+    expect(await days()).toEqual([20, 11, 10]);
   });
 
   test("keep() deletes nothing if the new snapshot is damaged", async () => {

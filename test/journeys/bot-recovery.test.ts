@@ -1,0 +1,58 @@
+/** End to end: comments replace a node, wipe the cluster and restore it, through the real bot, workflows and action. */
+
+import { expect, test } from "vitest";
+import { parseDocument } from "yaml";
+import { temporaryFolder } from "../support/temporary-folder.ts";
+import { startWhole } from "../support/whole-scene.ts";
+
+const oldLock = {
+  apiVersion: "coordination.k8s.io/v1",
+  kind: "Lease",
+  metadata: { name: "talos-chatops", namespace: "kube-system" },
+  spec: { renewTime: "2020-01-01T00:00:00.000000Z" },
+};
+
+test("the bot replaces a node, wipes the cluster and restores it, each after an approval", async () => {
+  const scene = await startWhole({ violations: ["control-planes-down", "quorum-lost", "write-before-gate"] });
+  const { cluster, repository, world } = scene;
+  const directory = await temporaryFolder();
+  scene.settle((text) => {
+    const settings = parseDocument(text);
+    settings.setIn(["clusters", "main", "snapshots"], { directory });
+    return settings.toString();
+  });
+  const run = async (line: string) => {
+    const comment = scene.say(`/talos ${line}`);
+    const request = await scene.requestOf(comment);
+    await scene.approve(request);
+    expect(await scene.concluded(request), scene.answersTo(comment).join()).toBe("success");
+    return scene.answersTo(comment).join();
+  };
+  const node = cluster.node("talos-m02");
+  node.swapMachine({ partitions: ["photos"] });
+  await scene.until(
+    () =>
+      node.machine.apiUp && JSON.stringify(cluster.kubernetes.get("nodes", node.name)).includes("NodeStatusUnknown"),
+  );
+
+  world.setRole(repository, "alice", "write");
+  expect(await scene.answered(scene.say("/talos join talos-m02 --confirm talos-m02"))).toContain("applies to replace");
+  world.setRole(repository, "alice", "admin");
+  expect(await run("replace talos-m02 --confirm talos-m02")).toMatch(/loses all data on .*QEMU HARDDISK.*photos/);
+  expect([node.machine.isUp, cluster.etcd.voters.length, cluster.invariants.violations]).toEqual([true, 3, []]);
+
+  cluster.kubernetes.createNamespace("media");
+  await run("reset-cluster --confirm main");
+  expect(cluster.nodes.map(({ machine }) => machine.stage)).toEqual(Array(3).fill("maintenance"));
+
+  // The snapshot has the lock of reset-cluster. Skip the minute until it expires.
+  const stop = cluster.kubernetes.api.store.onChange(({ object: { kind, metadata } }) => {
+    if (kind !== "Lease" || metadata.name !== oldLock.metadata.name) return;
+    stop();
+    queueMicrotask(() => cluster.kubernetes.apply(oldLock));
+  });
+  await run("restore latest --confirm main");
+  expect(cluster.nodes.map(({ machine }) => machine.isUp)).toEqual([true, true, true]);
+  expect(cluster.kubernetes.get("namespaces", "media")).toBeDefined();
+  scene.expectNoSecrets();
+}, 600_000);
