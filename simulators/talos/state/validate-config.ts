@@ -25,7 +25,7 @@ export function validateKubernetes({ root }: ParsedConfig, talosVersion: string)
       const why = `is too ${behind < 0 ? "new" : "old"} to be used with Talos ${talosVersion.slice(1)}`;
       return [`${name} image is not valid: version of Kubernetes ${version} ${why}`];
     });
-  if (problems.length > 0) throw new InvalidConfigError(joinProblems(problems));
+  refuse(problems, versionProfile(talosVersion));
 }
 
 const imagePaths = {
