@@ -6,7 +6,10 @@ import { InvalidConfigError, type ParsedConfig, parseConfig } from "./parse-conf
 /** Throws one error that lists all problems in Talos' format. */
 export function validateConfig({ root, documents }: ParsedConfig, profile: VersionProfile): void {
   if (root === undefined) return;
-  const problems = findProblems(root, documents);
+  refuse(findProblems(root, documents), profile);
+}
+
+function refuse(problems: readonly string[], profile: VersionProfile): void {
   if (problems.length === 0) return;
   const text = joinProblems(problems);
   throw new InvalidConfigError(isAtLeast(profile, "1.12") ? joinProblems([`v1alpha1.Config: ${text}`]) : text);
