@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
 import { UserError } from "../../src/errors.ts";
 // Loaded ahead: the virtual clock would jump while the operation waits for this import.
@@ -76,6 +76,19 @@ describe("bootstrap", () => {
       message: expect.stringContaining("m3: no answer"),
     });
     expect(callsOf(scene)).toEqual(build.slice(0, 3));
+  });
+
+  test("starts no etcd while machines outside the repository serve the Kubernetes API", async () => {
+    const scene = await withEmpty();
+    vi.spyOn(scene.world, "hasApi", "get").mockReturnValue(true);
+    expect(await endOf(scene.operate(command))).toBe("gate_refused");
+    expect(callsOf(scene)).toEqual(build.slice(0, 3));
+  });
+
+  test("saves the kubeconfig again if it is out of date after the last stage", async () => {
+    const kubeconfigFile = { path: "config", isCurrent: async () => false, save: async () => "saved" };
+    const result = await (await withEmpty()).operate(command, { kubeconfigFile });
+    expect(result?.progress.steps.slice(-2)).toMatchObject([{ name: "flux" }, { name: "kubeconfig", detail: "saved" }]);
   });
 
   test("names the data that is lost, and overwrites none that the approver didn't see", async () => {

@@ -49,6 +49,7 @@ export interface RunOptions {
   readonly handOver?: (id: string) => Promise<void>;
   readonly onOperation?: (progress: OperationProgress) => void;
   readonly revision?: string;
+  readonly kubeconfigFile?: OperatePorts["kubeconfigFile"];
   readonly reasonToPause?: OperatePorts["reasonToPause"];
 }
 
@@ -144,6 +145,7 @@ export function portsOf(world: World, process: Process, options: RunOptions): Op
     pace,
     onOperation: (progress) => options.onOperation?.(progress),
     ...(options.reasonToPause && { reasonToPause: options.reasonToPause }),
+    ...(options.kubeconfigFile && { kubeconfigFile: options.kubeconfigFile }),
     ...(options.handOver && { handOver: options.handOver }),
   };
 }

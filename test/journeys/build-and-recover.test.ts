@@ -1,0 +1,232 @@
+/** End to end: the life of the example cluster, from empty machines to a restore after all of them were lost. */
+
+import { once } from "node:events";
+import { appendFile, readFile, writeFile } from "node:fs/promises";
+import { delimiter, join } from "node:path";
+import { generateIdentity, identityToRecipient } from "age-encryption";
+import { expect, onTestFinished, test } from "vitest";
+import { playgroundStore } from "../../playground/start-playground.ts";
+import { hasRealHelm, simulatedHelmPath, useLocalCharts } from "../../simulators/helm/programs.ts";
+import { asObject } from "../../simulators/kubernetes/objects/json.ts";
+import { isWrite } from "../../simulators/kubernetes/server/request-log.ts";
+import type { SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
+import { type StageName, stageNames } from "../../src/chatops/command.ts";
+import { startChatops } from "../support/chatops-scene.ts";
+import { startCli } from "../support/run-cli.ts";
+import { temporaryFolder } from "../support/temporary-folder.ts";
+import { startWhole, type WholeScene } from "../support/whole-scene.ts";
+
+const names = ["talos-m01", "talos-m02", "talos-m03"];
+const releases = ["cilium", "coredns", "spegel", "cert-manager", "external-secrets", "flux-operator", "flux-instance"];
+const bootstrap = "bootstrap --yes --confirm main";
+const helm = hasRealHelm() ? "real helm" : "simulated helm, because the real one isn't installed";
+
+test(`the CLI builds a cluster despite a kill in every stage, and recovers lost nodes (${helm})`, async () => {
+  const scene = await startWhole({
+    empty: true,
+    speed: 100,
+    violations: ["control-planes-down", "quorum-lost"],
+  });
+  const { cluster } = scene;
+  const cli = await openCli(scene);
+  const lose = (count: number) => {
+    for (const node of cluster.nodes.slice(0, count)) node.swapMachine();
+    return scene.until(() => cluster.nodes.every(({ machine }) => machine.apiUp));
+  };
+
+  const plan = await cli.run("bootstrap --dry-run", 2);
+  expect(plan).toMatch(new RegExp(stageNames.map((name, index) => `${index + 1}  ${name} `).join(".*"), "s"));
+  expect(plan).toMatch(/talos-m03 installs Talos on the empty disk .*└─ kube-system\/coredns/s);
+  await buildWithKills(cluster, cli);
+  expect(callsOf(cluster)).toEqual([...names.map((name) => `ApplyConfiguration ${name}`), "Bootstrap talos-m01"]);
+  expect(await readFile(cli.kubeconfig, "utf8")).toContain(cluster.kubernetes.endpoint);
+  await expectComplete(scene);
+  expect(await cli.run("bootstrap --dry-run")).toContain("bootstrap --dry-run on main: nothing to do");
+
+  await lose(1);
+  await expect.poll(() => readyNodes(cluster)).toEqual(names.slice(1));
+  await cli.run("replace talos-m01 --yes --confirm talos-m01");
+  await expectComplete(scene);
+  expect(cluster.invariants.violations).toEqual([]);
+
+  cluster.kubernetes.createNamespace("before-snapshot");
+  await lose(2);
+  expect(await cli.run(bootstrap, 1)).toContain("etcd_quorum_lost");
+  await cli.run("etcd snapshot --yes");
+  await cli.run("restore latest --yes --confirm main");
+  await expectComplete(scene);
+
+  cluster.kubernetes.createNamespace("after-snapshot");
+  await lose(3);
+  await cli.run("restore latest --yes --confirm main");
+  await expectComplete(scene);
+  const namespaces = cluster.kubernetes.list("namespaces").map(({ metadata }) => metadata.name);
+  expect(namespaces.filter((name) => name.endsWith("-snapshot"))).toEqual(["before-snapshot"]);
+  expect(callsOf(cluster).filter((call) => call.startsWith("Bootstrap"))).toHaveLength(3);
+
+  const secrets = Object.values<string>(JSON.parse(await readFile("examples/secrets/talos.json", "utf8")));
+  expect([...secrets, "client-key-data"].filter((secret) => cli.transcript().includes(secret))).toEqual([]);
+}, 900_000);
+
+test("the bot builds a cluster after an approval, and shows all stages in one comment", async () => {
+  const scene = await startWhole({ empty: true, speed: 100 });
+  scene.world.setRole(scene.repository, "alice", "admin");
+  const stages = stageNames.slice(0, 6);
+  const comment = scene.say(`/talos bootstrap ${stages.join(" ")} --confirm main`);
+  const request = await scene.requestOf(comment);
+  await scene.inReview(request);
+  expect(scene.cluster.writes()).toEqual([]);
+  await scene.approve(request);
+  expect(await scene.concluded(request), scene.answersTo(comment).join()).toBe("success");
+  expect(scene.answersTo(comment)).toEqual([
+    expect.stringContaining("installs Talos on the empty disk"),
+    expect.stringMatching(new RegExp(stages.map((name) => `\\| \`${name}\` \\| (✅|🟢).*\n`).join(""))),
+  ]);
+  expect(await scene.answered(scene.say("/talos kubeconfig"))).toContain("talos-chatops kubeconfig");
+  expect(scene.cluster.etcd.voters).toHaveLength(3);
+  scene.expectNoSecrets();
+});
+
+test("a dispatch shows the plan, with the order of the apps", async () => {
+  const { jobs } = await (await startChatops()).dispatch({ command: "bootstrap talos apps --dry-run" });
+  expect(jobs.map(({ step }) => step?.summary).join()).toMatch(/`talos` \| 🟢.*```mermaid\nflowchart.*n0 --> n1/s);
+});
+
+/** A fault holds each stage, so that the kill lands in it on a machine of any speed. */
+async function buildWithKills(cluster: SimulatedCluster, cli: Cli): Promise<void> {
+  const { kubernetes } = cluster;
+  const first = cluster.node("talos-m01");
+  const killIn = async (stage: StageName, text: string, reached?: Promise<unknown>) => {
+    const running = cli.start(bootstrap);
+    await running.shows(`\n${stage}: ${text}`, reached);
+    expect(await running.kill()).not.toContain(`\n${stage}: done`);
+    expireLock(cluster);
+  };
+  const killAtWrite = async (stage: StageName, resource: string) => {
+    kubernetes.addFault({ kind: "hang", verbs: ["create", "patch"], resources: [resource] });
+    const reached = new Promise((resolve) =>
+      kubernetes.log.onRequest((request) => isWrite(request) && request.resource === resource && resolve(true)),
+    );
+    await killIn(stage, "started", reached);
+    kubernetes.repair();
+  };
+
+  const secondConfig = Promise.withResolvers<void>();
+  cluster.node("talos-m02").beforeCall("ApplyConfiguration", 1, () => new Promise(() => secondConfig.resolve()));
+  await killIn("talos", "sending the config to talos-m02", secondConfig.promise);
+
+  // While the node pulls etcd's image, it looks as if it still waited for a bootstrap.
+  first.beforeCall("Bootstrap", 1, () => first.setFault({ kind: "pull-fails" }));
+  for (const _ of ["sends the call", "only waits"])
+    await killIn("kubernetes", `${names.join(", ")}: etcd service is Preparing`);
+  first.repair("pull-fails");
+
+  const repairNodes = kubernetes.addFault({ kind: "reset", resources: ["nodes"] });
+  await killIn("kubeconfig", "Cannot get a working kubeconfig");
+  repairNodes();
+  kubernetes.addFault({ kind: "reset", resources: ["pods"] });
+  await killIn("wait", "Kubernetes is unreachable");
+  kubernetes.repair();
+
+  await killAtWrite("namespaces", "namespaces");
+  expect(cli.transcript()).toContain(`${names.join(", ")}: registered, no CNI yet`);
+  await killAtWrite("resources", "secrets");
+  await killAtWrite("crds", "customresourcedefinitions.apiextensions.k8s.io");
+  await killAtWrite("apps", "daemonsets.apps");
+
+  const setFlux = (status: string) => {
+    for (const object of kubernetes.list("kustomizations")) {
+      const {
+        apiVersion = "",
+        kind = "",
+        metadata: { name, namespace = "" },
+      } = object;
+      kubernetes.apply({
+        apiVersion,
+        kind,
+        metadata: { name, namespace },
+        status: { conditions: [{ type: "Ready", status }] },
+      });
+    }
+  };
+  const releaseFlux = kubernetes.log.onRequest(
+    ({ resource, verb }) => verb === "list" && resource.startsWith("kustomizations") && setFlux("False"),
+  );
+  await killIn("flux", "Kustomization");
+  const last = cli.start(bootstrap);
+  await last.shows("\nflux: Kustomization");
+  releaseFlux();
+  setFlux("True");
+  expect(await last.closed, last.output()).toEqual([0, null]);
+}
+
+/** Skips the minute for which a killed process keeps its lock. */
+function expireLock({ kubernetes }: SimulatedCluster): void {
+  const metadata = { name: "talos-chatops", namespace: "kube-system" };
+  if (kubernetes.get("leases", metadata.name, metadata.namespace) === undefined) return;
+  kubernetes.apply({
+    apiVersion: "coordination.k8s.io/v1",
+    kind: "Lease",
+    metadata,
+    spec: { renewTime: "2020-01-01T00:00:00.000000Z" },
+  });
+}
+
+const callsOf = (cluster: SimulatedCluster) => cluster.writes().map(({ method, node }) => `${method} ${node}`);
+
+function readyNodes({ kubernetes }: SimulatedCluster): readonly string[] {
+  const isReady = ({ type, status }: Readonly<Record<string, unknown>>) => type === "Ready" && status === "True";
+  const ready = kubernetes.list("nodes").filter((node) => Object(node["status"]).conditions.some(isReady));
+  return ready.map(({ metadata }) => metadata.name).sort();
+}
+
+async function expectComplete({ cluster }: WholeScene): Promise<void> {
+  expect(cluster.etcd.voters.map(({ name }) => name).sort()).toEqual(names);
+  await expect.poll(() => readyNodes(cluster)).toEqual(names);
+  const labels = cluster.kubernetes.list("secrets").map(({ metadata }) => asObject(metadata.labels));
+  expect(labels.flatMap(({ status, name }) => (status === "deployed" ? [name] : [])).sort()).toEqual(
+    releases.toSorted(),
+  );
+}
+
+type Cli = Awaited<ReturnType<typeof openCli>>;
+
+async function openCli({ cluster, root }: WholeScene) {
+  const [HOME, key] = await Promise.all([temporaryFolder(), generateIdentity()]);
+  const TALOSCONFIG = join(HOME, "talosconfig");
+  await writeFile(TALOSCONFIG, cluster.talosconfig);
+  const snapshots = { directory: join(HOME, "snapshots"), recipients: [await identityToRecipient(key)] };
+  await appendFile(join(root, ".github/talos-chatops.yaml"), `    snapshots: ${JSON.stringify(snapshots)}\n`);
+  if (hasRealHelm()) useLocalCharts(root);
+  const PATH = [...(hasRealHelm() ? [] : [simulatedHelmPath]), process.env["PATH"]].join(delimiter);
+  const environment = { ...playgroundStore, HOME, PATH, TALOSCONFIG, TALOS_SNAPSHOT_KEY: key };
+  let transcript = "";
+  const start = (line: string) => {
+    const child = startCli(line.split(" "), { directory: root, environment });
+    const offset = transcript.length;
+    const output = () => transcript.slice(offset);
+    for (const stream of [child.stdout, child.stderr]) {
+      stream.setEncoding("utf8").on("data", (chunk: string) => {
+        transcript += chunk;
+      });
+    }
+    const closed = once(child, "close");
+    const kill = () => {
+      child.kill("SIGKILL");
+      return closed.then(output);
+    };
+    onTestFinished(() => void kill());
+    const shows = async (text: string, reached?: Promise<unknown>) => {
+      const shown = new Promise((resolve) => child.stderr.on("data", () => output().includes(text) && resolve(true)));
+      await Promise.race([Promise.all([shown, reached]), closed]);
+      expect(output()).toContain(text);
+    };
+    return { closed, output, kill, shows };
+  };
+  const run = async (line: string, expectedCode = 0) => {
+    const { closed, output } = start(line);
+    expect((await closed)[0], output()).toBe(expectedCode);
+    return output();
+  };
+  return { start, run, transcript: () => transcript, kubeconfig: join(HOME, ".kube", "config") };
+}
