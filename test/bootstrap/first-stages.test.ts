@@ -1,6 +1,8 @@
+import assert from "node:assert/strict";
 import { describe, expect, test, vi } from "vitest";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
 import { UserError } from "../../src/errors.ts";
+import { terminalProgress } from "../../src/report/operation/terminal-progress.ts";
 // Loaded ahead: the virtual clock would jump while the operation waits for this import.
 import "../../src/operate/prepare-bootstrap.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
@@ -107,6 +109,16 @@ describe("bootstrap", () => {
     const process = { ...scene.world.process("laptop"), afterWrite: () => stop.abort() };
     expect(await endOf(scene.operate(command, { process, stop: stop.signal }))).toBe("cancelled");
     expect(callsOf(scene)).toEqual(build.slice(0, 3));
+  });
+
+  test("draws one line per stage, within the terminal's size", async () => {
+    const scene = await withEmpty();
+    scene.world.at("m3").fault = "never-returns";
+    const result = await scene.operate("bootstrap talos kubernetes wait");
+    assert(result);
+    expect(
+      terminalProgress(result.progress, { color: false, width: 44, height: 3, now: scene.world.time.now() }).slice(1),
+    ).toEqual(["  talos       failed       30 min  m3: no a…", "  kubernetes  not started"]);
   });
 
   test("keeps the journal of an operation that left a node cordoned", async () => {
