@@ -1,4 +1,4 @@
-/** The schema of `.github/talos-chatops.yaml`. docs/settings.schema.json is generated from it. */
+/** The schema of `.github/talos-chatops.yaml`. The JSON schema and the tables in docs/settings.md are generated from it. */
 
 import * as z from "zod/mini";
 import { rebootModes } from "../chatops/command.ts";
@@ -51,16 +51,16 @@ const node = z.strictObject({
   rebootMode: optional(z.enum(rebootModes), "Overrides operations.rebootMode for this node."),
   fileName: optional(name, "What {node} stands for in paths (default: the node's name)."),
   schematic: optional(path, "Overrides config.schematic for this node."),
-  variables: optional(texts, "Overrides config.variables for this node."),
+  variables: optional(texts, "Adds to or overrides config.variables for this node."),
 });
 
 const generate = z.strictObject({
   secretsBundle: path.check(described("The file from talosctl gen secrets, with SOPS or secret references.")),
-  clusterName: nonEmpty,
+  clusterName: nonEmpty.check(described("Name of the cluster in the configs.")),
   endpoint: nonEmpty.check(described("URL of the Kubernetes API.")),
   talosVersion: nonEmpty.check(described("Decides the form of the config, like --talos-version.")),
-  kubernetesVersion: nonEmpty,
-  installImage: nonEmpty,
+  kubernetesVersion: nonEmpty.check(described("Version of the Kubernetes images.")),
+  installImage: nonEmpty.check(described("Installer image, with its tag.")),
   installDisk: optional(z.string(), "Disk to install Talos on (default: /dev/sda)."),
   additionalSans: optional(z.array(nonEmpty), "More names for the certificates of Talos and the Kubernetes API."),
 });
@@ -72,11 +72,14 @@ const config = z.strictObject({
   generate: optional(generate, "Options of talosctl gen config. Its result takes the place of base."),
   patches: optional(
     z.array(patchPath),
-    "Patch templates, in order. Paths may contain {node} and {role}. A trailing ? marks an optional file.",
+    "Strategic merge patches or JSON patches, in order. Paths may contain {node} and {role}. A trailing ? marks an optional file.",
   ),
   schematic: optional(path, "Template of the image factory schematic."),
   roleNames: optional(
-    z.strictObject({ controlplane: optional(name), worker: optional(name) }),
+    z.strictObject({
+      controlplane: optional(name, "For control plane nodes (default: controlplane)."),
+      worker: optional(name, "For workers (default: worker)."),
+    }),
     "What {role} stands for in paths (default: controlplane and worker).",
   ),
   variables: optional(
@@ -92,7 +95,10 @@ const config = z.strictObject({
     "YAML, JSON, TOML or dotenv files whose top-level keys become names in templates.",
   ),
   todo: optional(z.array(z.string()), "Open questions from init. No node renders until you remove them."),
-  strict: optional(z.boolean(), "Refuse undefined names in templates (default: from .minijinja.toml)."),
+  strict: optional(
+    z.boolean(),
+    "Refuse undefined names in templates (default: from .minijinja.toml, otherwise false).",
+  ),
 });
 
 const variable = matching(/^[A-Za-z_][A-Za-z0-9_]*$/, "must be the name of an environment variable, without $");
@@ -102,7 +108,10 @@ const secrets = z.strictObject({
     z.strictObject({
       gateway: optional(url, "API address (default: https://api.akeyless.io)."),
       accessId: optional(z.string(), "Access ID (default: $AKEYLESS_ACCESS_ID)."),
-      accessType: optional(z.enum(["api_key", "github"]), "Use github to sign in with the job's OIDC token."),
+      accessType: optional(
+        z.enum(["api_key", "github"]),
+        "Use github to sign in with the job's OIDC token (default: api_key if the key is set, otherwise github).",
+      ),
       audience: optional(z.string(), "Audience of the job's OIDC token (default: set by GitHub)."),
     }),
     "ak:// references.",
@@ -135,15 +144,16 @@ const durationRule = "must be a duration such as 90s or 10m";
 const duration = matching(/^(\d+(\.\d+)?(ms|s|m|h))+$/, durationRule);
 
 const selector = z.strictObject({
-  matchLabels: optional(z.record(z.string(), z.string())),
+  matchLabels: optional(z.record(z.string(), z.string()), "Labels that an object must have."),
   matchExpressions: optional(
     z.array(
       z.strictObject({
-        key: z.string(),
-        operator: z.enum(["In", "NotIn", "Exists", "DoesNotExist"]),
-        values: optional(z.array(z.string())),
+        key: z.string().check(described("The label's name.")),
+        operator: z.enum(["In", "NotIn", "Exists", "DoesNotExist"]).check(described("How the label is compared.")),
+        values: optional(z.array(z.string()), "Values for In and NotIn."),
       }),
     ),
+    "Conditions that its labels must meet.",
   ),
 });
 
@@ -151,16 +161,19 @@ const check = z.strictObject({
   apiVersion: nonEmpty.check(described("API version of the objects, such as ceph.rook.io/v1.")),
   kind: nonEmpty.check(described("Kind of the objects, such as CephCluster.")),
   name: optional(nonEmpty, "Name of one object (default: all objects of the kind)."),
-  namespace: optional(nonEmpty),
+  namespace: optional(nonEmpty, "Namespace of the objects (default: all namespaces)."),
   labelSelector: optional(selector, "Selects objects by label. Can't be used with name."),
   expr: z.string().check(described("CEL that must be true for every object. It can use object, self and status.")),
   timeout: optional(duration, "How long to wait for it between two nodes (default: 10m)."),
-  description: optional(z.string(), "The check's name in reports."),
+  description: optional(z.string(), "The check's name in reports (default: kind and name)."),
 });
 
 const approvals = z.strictObject({
-  change: optional(z.enum(["environment", "comment", "none"])),
-  destroy: optional(z.enum(["environment", "comment", "cli"])),
+  change: optional(z.enum(["environment", "comment", "none"]), "For changes, such as upgrade (default: environment)."),
+  destroy: optional(
+    z.enum(["environment", "comment", "cli"]),
+    "For destructive commands, such as reset (default: environment).",
+  ),
 });
 
 const permission = z.strictObject({
@@ -168,10 +181,16 @@ const permission = z.strictObject({
     z.array(z.enum(permissionNames)).check(z.minLength(1, "must name a command")),
     "Names of commands, or the risks read, change and destroy (default: all commands).",
   ),
-  nodes: optional(role, "Only for commands on nodes of this role."),
-  role: optional(z.enum(["read", "triage", "write", "maintain", "admin"]), "Minimum role in the repository."),
-  users: optional(z.array(nonEmpty), "Login names."),
-  teams: optional(z.array(matching(/^[^/\s]+\/[^/\s]+$/, "must be organisation/team")), "Teams."),
+  nodes: optional(role, "Only for commands on nodes of this role (default: both roles)."),
+  role: optional(
+    z.enum(["read", "triage", "write", "maintain", "admin"]),
+    "Minimum role in the repository (default: any role).",
+  ),
+  users: optional(z.array(nonEmpty), "Allowed logins (default: anyone)."),
+  teams: optional(
+    z.array(matching(/^[^/\s]+\/[^/\s]+$/, "must be organisation/team")),
+    "Allowed teams, as organization/team (default: anyone).",
+  ),
 });
 
 const bucket = z.strictObject({
@@ -195,7 +214,7 @@ const retention = z
 const snapshotFields = z.strictObject({
   directory: optional(nonEmpty, "Folder for snapshots (default: the run's temporary folder)."),
   s3: optional(bucket, "Upload snapshots to an S3-compatible bucket."),
-  artifact: optional(z.boolean(), "Upload snapshots as workflow artifacts."),
+  artifact: optional(z.boolean(), "Upload snapshots as workflow artifacts (default: false)."),
   keep: optional(retention, "Which snapshots to keep (default: all)."),
   recipients: optional(
     z.array(matching(/^age1[0-9a-z]+$/, "must be an age recipient, age1…")),
@@ -221,10 +240,10 @@ const snapshots = snapshotFields.check(
 const operations = z.strictObject({
   lockNamespace: optional(name, "Namespace of the lock's Lease (default: kube-system)."),
   drainTimeout: optional(duration, "How long a node may take to drain (default: 10m)."),
-  rebootTimeout: optional(duration, "How long a node may take to reboot (default: 15m)."),
+  rebootTimeout: optional(duration, "How long a node may take to become healthy after a reboot (default: 15m)."),
   rebootMode: optional(
     z.enum(rebootModes),
-    "How nodes reboot: default uses kexec, powercycle goes through the firmware.",
+    "How nodes reboot: default uses kexec, powercycle goes through the firmware (default: default).",
   ),
   installTimeout: optional(duration, "Time limit for pulling an image, and for installing it (default: 15m)."),
 });
@@ -234,9 +253,9 @@ const time = matching(/^([01]\d|2[0-3]):[0-5]\d$/, 'must be a time such as "02:0
 const window = z.strictObject({
   days: optional(
     z.array(z.enum(weekdays)).check(z.minLength(1, "must name a day")),
-    "Days on which the window opens (default: every day).",
+    "Days on which the window opens, mon to sun (default: every day).",
   ),
-  from: time.check(described("When the window opens.")),
+  from: time.check(described("Local time when the window opens, such as 02:00.")),
   to: time.check(described("When it closes. If this isn't after from, it closes on the next day.")),
   timezone: z
     .string()
@@ -249,11 +268,26 @@ const fixedPath = matching(
 );
 
 const bootstrap = z.strictObject({
-  directory: optional(fixedPath, "Folder with resources and helmfiles (default: the nearest bootstrap folder)."),
-  appsDirectory: optional(fixedPath, "Folder with one folder per namespace (default: kubernetes/apps)."),
-  resources: optional(z.array(fixedPath), "Templates of Kubernetes objects (default: *.yaml.j2 in the directory)."),
-  crds: optional(z.array(fixedPath), "Helmfiles whose CRDs are applied (default: those with crd in their name)."),
-  apps: optional(z.array(fixedPath), "Helmfiles whose releases are installed (default: all others)."),
+  directory: optional(
+    fixedPath,
+    "Folder with resources and helmfiles (default: the bootstrap or kubernetes/bootstrap nearest to config.base).",
+  ),
+  appsDirectory: optional(
+    fixedPath,
+    "Folder with one folder per namespace (default: the kubernetes/apps or apps nearest to config.base).",
+  ),
+  resources: optional(
+    z.array(fixedPath),
+    "Templates of Kubernetes objects (default: *.yaml.j2 and *.sops.yaml in the directory, and in its folders resources and kustomize).",
+  ),
+  crds: optional(
+    z.array(fixedPath),
+    "Helmfiles whose CRDs are applied (default: files in helmfile.d or helmfile with crd in their name).",
+  ),
+  apps: optional(
+    z.array(fixedPath),
+    "Helmfiles whose releases are installed (default: the other files there, and helmfile.yaml).",
+  ),
   include: optional(z.array(fixedPath), "Additional files and folders that helmfile reads."),
   variables: optional(
     z.record(variable, z.string()),
@@ -264,12 +298,17 @@ const bootstrap = z.strictObject({
 
 const cluster = z.strictObject({
   context: optional(z.string(), "Context of the talosconfig (default: the active context)."),
-  environment: optional(z.string(), "GitHub environment that guards writes."),
+  environment: optional(z.string(), "GitHub environment whose reviewers approve changes."),
   talosVersion: optional(
     matching(/^v?\d+\.\d+(\.\d+)?(-[0-9A-Za-z.-]+)?$/, "must be a version such as v1.13.8"),
     "Talos version for patching and validation (default: from the install image).",
   ),
-  config: config.check(z.meta({ oneOf: ["base", "topf", "generate"].map((key) => ({ required: [key] })) })),
+  config: config.check(
+    z.meta({
+      description: "The files that make up a node's config.",
+      oneOf: ["base", "topf", "generate"].map((key) => ({ required: [key] })),
+    }),
+  ),
   nodes: optional(
     z.record(nodeName, z.nullable(node)),
     "All nodes of the cluster (default: one for each file that matches a patch path with {node}).",
@@ -281,18 +320,18 @@ const cluster = z.strictObject({
   factory: optional(url, "Image factory (default: https://factory.talos.dev)."),
   secrets: optional(secrets, "How secret references are looked up."),
   checks: optional(z.array(check), "Additional health checks."),
-  approvals: optional(approvals, "How commands are approved, by risk."),
+  approvals: optional(approvals, "How commands are approved (default: by the environment's reviewers)."),
   onMerge: optional(
     z.enum(["plan", "ask", "sync"]),
-    "After a merge: change nothing (plan), ask for approval of a sync (ask), or treat the merge as the approval (sync). Default: plan.",
+    "After a merge: change nothing (plan), ask for approval of a sync (ask), or treat the merge as the approval (sync) (default: plan).",
   ),
   permissions: optional(
     z.array(permission),
     "Who may run each command. The first matching rule decides (default: admin for destroy, otherwise write).",
   ),
-  snapshots: optional(snapshots, "Where etcd snapshots go."),
-  bootstrap: optional(bootstrap, "What bootstrap installs in a new cluster."),
-  operations: optional(operations, "Limits of operations."),
+  snapshots: optional(snapshots, "Where etcd snapshots go (default: a temporary folder, unencrypted)."),
+  bootstrap: optional(bootstrap, "What bootstrap installs in a new cluster (default: found in the bootstrap folder)."),
+  operations: optional(operations, "Timeouts, reboot mode and lock (default: see each setting)."),
   windows: optional(z.array(window), "When sync may reboot nodes and upgrade Kubernetes (default: at any time)."),
 });
 

@@ -2,15 +2,10 @@ import { readFileSync } from "node:fs";
 import { Ajv } from "ajv";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { settingsJsonSchema } from "../../scripts/settings-json-schema.ts";
 
 const published = readFileSync("docs/settings.schema.json", "utf8");
 
 describe("docs/settings.schema.json", () => {
-  test("is up to date (node scripts/settings-schema.ts writes it)", () => {
-    expect(published).toBe(settingsJsonSchema());
-  });
-
   const validate = new Ajv({ strict: false }).compile(JSON.parse(published));
 
   test.each([

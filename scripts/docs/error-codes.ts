@@ -1,0 +1,202 @@
+import type { CommandProblemCode } from "../../src/chatops/parsed-command.ts";
+import type { ErrorCode } from "../../src/errors.ts";
+import type { UnstartedReason } from "../../src/report/request/view-unstarted.ts";
+
+type Explanations<Code extends string> = Readonly<Record<Code, readonly [cause: string, fix: string]>>;
+
+/** The type requires a row for each code in these unions. The other rows are reasons that are reported, but never thrown. */
+export const errorCodes: Explanations<ErrorCode | CommandProblemCode | UnstartedReason> & Explanations<string> = {
+  already_decided: [
+    "The request is already approved or rejected.",
+    "Comment the command again if you need a new decision.",
+  ],
+  approval_ambiguous: ["Several waiting plans match.", "Name the digest, or reject your duplicate request."],
+  approval_elsewhere: [
+    "The environment's reviewers must approve, so a comment doesn't count.",
+    "Choose *Review deployments* in the workflow run.",
+  ],
+  approval_missing: [
+    "The plan has no valid approval, or was rejected.",
+    "Comment the command again, and ask an approver.",
+  ],
+  approval_shared: [
+    "The command needs a review, but isn't the first operation in its comment.",
+    "Post it in its own comment.",
+  ],
+  approval_unavailable: [
+    "[Nobody can approve](security.md#who-has-to-approve) the command.",
+    "Add required reviewers, change `approvals`, or use the CLI.",
+  ],
+  argument_missing: ["The command needs another argument.", "Add it. See [Commands](commands.md)."],
+  argument_surplus: ["The command has too many arguments.", "Put other text on its own line."],
+  bug: ["talos-chatops has a bug.", "Check the nodes with `status`, and open an issue."],
+  canary_failed: [
+    "The [canary](sync.md#try-one-node-first) failed, so no other node was changed.",
+    "Fix or revert the commit, then run `sync`.",
+  ],
+  canary_not_reverted: [
+    "The canary failed, and couldn't go back.",
+    "Fix the cause in the message, then run `continue`.",
+  ],
+  cancelled: ["A person or GitHub stopped the command.", "Run `continue` if nodes are left."],
+  cluster_unknown: [
+    "The cluster isn't in the settings, or there are several to choose from.",
+    "Name one with `--cluster`.",
+  ],
+  command_invalid: ["The command can't be used as written.", "Compare it with [Commands](commands.md)."],
+  command_unknown: ["No command has this name.", "Comment `/talos help`."],
+  comment_changed: ["The command's comment was edited or deleted.", "Post a new comment."],
+  config_invalid: ["A rendered config isn't valid.", "Run `validate`, and fix the line that it names."],
+  config_rejected: ["A node rejected the config.", "Fix the config, then run the command again."],
+  confirmation_missing: [
+    "The command wasn't confirmed.",
+    "Add `--confirm <name>` to a destructive command. In a script, add `--yes`.",
+  ],
+  confirmation_wrong: [
+    "`--confirm` has another name than the command's target.",
+    "Check the target, and repeat its name.",
+  ],
+  credential_invalid: ["A certificate or key was rejected.", "Run `doctor`, and renew the credential that it names."],
+  duplicate: ["The bot recorded the same command twice.", "Follow the other check run."],
+  earlier_failed: [
+    "An earlier command in the same comment didn't succeed.",
+    "Fix that one, then comment the rest again.",
+  ],
+  factory_failed: [
+    "A request to the Image Factory or a registry failed.",
+    "Check the image and the setting `factory`, then try again.",
+  ],
+  file_missing: ["A file doesn't exist or can't be read.", "Correct the path, or commit the file."],
+  flag_conflict: ["The flags can't be used in this combination.", "Follow the hint, or see [Commands](commands.md)."],
+  flag_repeated: ["A flag is given twice.", "Remove one."],
+  flag_unknown: ["The command doesn't have this flag.", "Look up its flags in [Commands](commands.md)."],
+  fork_refused: [
+    "The pull request comes from a fork.",
+    "Review the change, and push it to a branch of this repository.",
+  ],
+  gate_refused: ["A gate reports an error.", "Look up the finding in [Gates](gates.md)."],
+  github_failed: [
+    "A call to GitHub failed.",
+    "Check the [token's permissions](action-reference.md#token-permissions) and GitHub's status.",
+  ],
+  head_moved: [
+    "The branch was pushed in the same second as the comment or later, or its head isn't the commit that you named.",
+    "Review the new commits, then comment again.",
+  ],
+  helmfile_failed: ["helmfile or one of its hooks failed.", "Read its log, fix the cause, and run `bootstrap` again."],
+  helmfile_invalid: [
+    "A helmfile can't be planned.",
+    "Fix the named line. See the [rules for helmfiles](bootstrap-apps.md#helmfiles).",
+  ],
+  input_invalid: [
+    "An option, an input of the action or the event can't be used.",
+    "Correct the value that the message names.",
+  ],
+  internal: ["The CLI has a bug.", "Open an issue. `--verbose` adds a stack trace, which can contain secrets."],
+  interrupted: ["The job was killed during an operation.", "Run `continue`."],
+  kubernetes_failed: ["A Kubernetes API call failed.", "Fix the cause in the message, then run `continue`."],
+  kubernetes_unreachable: ["No Kubernetes API server answers.", "Check access to port 6443, and run `etcd status`."],
+  label_refused: ["This command can't be given as a label.", "Use a comment."],
+  label_unknown: ["GitHub has no record that you added the label.", "Remove the label, and add it again."],
+  layout_unknown: [
+    "The repository's layout wasn't fully detected.",
+    "Write or complete the [settings](settings.md) by hand.",
+  ],
+  line_too_long: ["The command's line is too long.", "Select nodes with a glob or a group."],
+  lock_held: [
+    "A person or another operation holds [the lock](operations.md#the-lock).",
+    "Run `status` to see who. Wait, or run `unlock`.",
+  ],
+  node_busy: ["The node is still busy, for example with a boot.", "Wait, then try again."],
+  node_failed: ["A step failed on a node.", "Check the node, then run `continue`."],
+  node_rolled_back: [
+    "The node came back with its old Talos version.",
+    "Read its console and logs before you try again.",
+  ],
+  node_timeout: [
+    "The node didn't become healthy in time.",
+    "Read its console, then run `continue`. If it hangs in kexec, change the [reboot mode](operations.md#reboot-mode).",
+  ],
+  node_unknown: ["No node matches the name.", "List the nodes with `status`."],
+  not_dispatched: ["The bot couldn't start the workflow.", "Run `doctor`, then comment again."],
+  nothing_to_continue: ["There is no unfinished operation.", "Check the nodes with `status`."],
+  nothing_to_decide: [
+    "No plan on this commit was waiting when you commented.",
+    "Wait for the plan, and copy its approval line.",
+  ],
+  operation_refused: [
+    "The step isn't safe or possible in the cluster's current state.",
+    "Fix the cause in the message, then run the command again.",
+  ],
+  operation_unsupported: [
+    "The command isn't available here, for example without the bot.",
+    "Use the alternative in the hint.",
+  ],
+  patch_failed: ["A patch can't be merged into the config.", "Fix the named line, and check the result with `render`."],
+  permission_denied: [
+    "The requester, the approver or a credential lacks a permission.",
+    "Ask a repository admin. Access for people is set under [`permissions`](settings.md#permissions).",
+  ],
+  plan_changed: [
+    "The commit, nodes, configs, images or settings differ from the approved plan.",
+    "Run the command again, and review the new plan.",
+  ],
+  quote_open: ["A quote isn't closed.", "Close it on the same line."],
+  ref_refused: ["The workflow run isn't on the default branch.", "Start it from the default branch."],
+  request_expired: ["The bot's request has expired or ended.", "Comment the command again."],
+  request_unknown: [
+    "The bot's request doesn't exist, or belongs to another run.",
+    "Check `bot.appId`, and let the bot start the workflow.",
+  ],
+  rerun_refused: ["The run was started with *Re-run jobs*.", "Post a new comment."],
+  run_deleted: ["The request's workflow run was deleted.", "Check the nodes with `status`, then comment again."],
+  schematic_invalid: ["The schematic isn't valid.", "Fix the named file, and check it with `schematic`."],
+  secret_missing: [
+    "A reference has no usable value.",
+    "Add the secret to its store, or correct the [reference](secrets.md).",
+  ],
+  secret_store_failed: ["A secret store can't be read.", "Check its [settings and credentials](secrets.md#stores)."],
+  self_approval: ["You tried to approve your own request.", "Ask a second person."],
+  settings_invalid: ["The settings have an error.", "Run `validate`, and merge the fix into the default branch."],
+  settings_missing: ["There is no settings file.", "Run `init`, and merge the file into the default branch."],
+  snapshot_invalid: ["The snapshot is incomplete or damaged.", "Take a new one, or restore an older one."],
+  snapshot_key_invalid: [
+    "The snapshot's private key is missing or wrong.",
+    "Set `TALOS_SNAPSHOT_KEY` or `TALOS_SNAPSHOT_KEY_FILE`.",
+  ],
+  snapshot_refused: [
+    "The snapshot can't be kept safely, for example unencrypted in a public repository.",
+    "Set [a key and a destination](snapshots.md).",
+  ],
+  snapshot_store_failed: [
+    "The snapshots' destination can't be read or written.",
+    "Check its [settings and credentials](snapshots.md#2-choose-a-destination).",
+  ],
+  snapshot_unknown: ["The snapshot doesn't exist.", "List the names with `etcd snapshots`."],
+  stage_timeout: [
+    "A stage of `bootstrap` passed its deadline.",
+    "[Fix what it waits for](bootstrap.md#if-a-stage-doesnt-finish), then run it again.",
+  ],
+  superseded: ["A new commit paused the sync of a merge.", "Wait for [the next run](on-merge.md#what-happens-next)."],
+  talosconfig_invalid: [
+    "The talosconfig is missing or malformed, or lacks the context.",
+    "Check `TALOSCONFIG` and the setting `context`.",
+  ],
+  template_invalid: ["A template has an error.", "Fix the named line, then run `validate`."],
+  template_limit: [
+    "A template exceeds a [limit](templates.md#limits).",
+    "Look for a runaway loop, or a value that keeps growing.",
+  ],
+  template_unsupported: [
+    "A template uses an unsupported feature.",
+    "Use the supported [Jinja](templates.md#supported-features) or [Go templates](topf.md#templates).",
+  ],
+  timeout: [
+    "A call or step took too long. It may still have taken effect.",
+    "Check the nodes with `status`, then run `continue` or try again.",
+  ],
+  too_many_requests: ["You sent the bot [too many commands](bot.md#limits).", "Wait ten minutes."],
+  unreachable: ["A node doesn't answer.", "Check its power, the talosconfig's endpoints, and access to port 50000."],
+  value_invalid: ["An argument or a flag has an invalid value.", "Use the form that the message shows."],
+  value_missing: ["A flag has no value.", "Write the value after the flag."],
+};

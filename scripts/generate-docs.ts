@@ -1,0 +1,5 @@
+/** Writes the references in docs/ from the code. */
+import { writeFileSync } from "node:fs";
+import { generatedFiles } from "./docs/generated-files.ts";
+
+for (const [path, generate] of Object.entries(generatedFiles)) writeFileSync(path, generate());
