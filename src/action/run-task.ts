@@ -79,14 +79,18 @@ async function runRequest(task: RequestTask, phase: "plan" | "operate", job: Job
 }
 
 /** A run that doesn't own the request explains the refusal only in its job summary. */
-async function refuseRequest({ error, stored }: RefusedRequest, { inputs, publisher }: Job): Promise<PhaseOutcome> {
+async function refuseRequest(
+  { error, stored }: RefusedRequest,
+  { inputs, publisher, repository }: Job,
+): Promise<PhaseOutcome> {
   const { reportRefusal, writeOperateOutputs } = await import("./operate-phase/report-outcome.ts");
   const { log, redactor, links } = publisher;
   log.failure(error);
   if (stored === undefined) await writeSummary(renderErrorComment(redactor.error(error), links));
   else {
-    const place = { number: stored.record.pullRequest, key: `refusal check-${stored.id}` };
-    await reportRefusal(error, stored.record, place, publisher);
+    const { commandPlace } = await import("./command/command-context.ts");
+    const event = { id: `check-${stored.id}`, pullRequest: stored.record.pullRequest };
+    await reportRefusal(error, stored.record, commandPlace({ event, repository }, 1), publisher);
   }
   if (inputs.phase === "operate") writeOperateOutputs({ state: "refused", error }, publisher);
   else {

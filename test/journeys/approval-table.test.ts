@@ -39,6 +39,6 @@ describe("approval without the bot", () => {
     const { comments } = await scene.answer(scene.say(`/talos ${reboot}\n/talos ${shutdown}`, { role: "admin" }));
     expect(scene.cluster.node("talos-m03").machine.power).toBe("on");
     expect(comments.join()).toContain("approval_shared");
-    expect(comments.at(-1)).toContain("approved by **bob**");
+    expect(comments[0]).toContain("approved by **bob**");
   });
 });

@@ -78,8 +78,8 @@ test("the bot builds a cluster after an approval, and shows all stages in one co
   expect(scene.cluster.writes()).toEqual([]);
   await scene.approve(request);
   expect(await scene.concluded(request), scene.answersTo(comment).join()).toBe("success");
+  expect(scene.answersTo(comment)[0]).toContain("installs Talos on the empty disk");
   expect(scene.answersTo(comment)).toEqual([
-    expect.stringContaining("installs Talos on the empty disk"),
     expect.stringMatching(new RegExp(stages.map((name) => `\\| \`${name}\` \\| (✅|🟢).*\n`).join(""))),
   ]);
   expect(await scene.answered(scene.say("/talos kubeconfig"))).toContain("talos-chatops kubeconfig");

@@ -55,7 +55,7 @@ describe.concurrent("an interrupted operation", () => {
     expect(answer.comments.at(-1)).toContain("/talos continue");
     expect([...scene.repository.deployments.values()].at(-1)?.statuses.at(-1)).toMatchObject({ state: "failure" });
     const after = await scene.answer(scene.say("/talos continue"));
-    expect(after.comments[0]).toContain("will resume with talos-m02, talos-m01");
+    expect(after.comments[1]).toMatch(/done, approved by.*#issuecomment-.*will resume with talos-m02, talos-m01/s);
     expect(states(after)).toEqual(["plan done", "operate done"]);
     // It updates the same comment.
     expect(scene.issue.comments.filter(({ body }) => body.includes("Operation `"))).toHaveLength(1);

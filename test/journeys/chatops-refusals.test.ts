@@ -60,7 +60,8 @@ describe.concurrent("a command in a comment is refused", () => {
     expect(states(answer)).toEqual(["plan done", "operate failed"]);
     expect(outputs(answer)).toMatchObject({ outcome: "refused" });
     expect(JSON.parse(outputs(answer)["result"] ?? "")).toMatchObject({ state: "refused", error: { code } });
-    expect(shown(answer)).toContain(code);
+    expect(answer.comments).toEqual([expect.stringContaining(code)]);
+    expect(shown(answer)).not.toContain("needs approval");
     expect(scene.cluster.writes()).toEqual([]);
     expect(announced(scene)).toEqual([]);
   });
@@ -70,7 +71,7 @@ describe.concurrent("a command in a comment is refused", () => {
     const comment = scene.say("/talos apply talos-m02");
     const answer = await scene.answer(comment, { meanwhile: () => changeNode(scene, "talos-m02") });
     expect(states(answer)).toEqual(["plan done", "operate failed"]);
-    const [, refused = "", plan = ""] = answer.comments;
+    const [refused = "", plan = ""] = answer.comments;
     expect(refused).toContain("plan_changed");
     expect(refused).toContain("the live config of talos-m02");
     expect(plan).toContain("the plan has changed");

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { startImageFactory } from "../../simulators/services/start-image-factory.ts";
 import { atEnd } from "../support/at-end.ts";
 import { type Answer, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
-import { expectNoSecrets } from "../support/drive-action.ts";
+import { expectNoSecrets, postedStates } from "../support/drive-action.ts";
 
 const states = ({ jobs }: Answer) => jobs.map(({ job, state }) => `${job} ${state}`);
 const shown = ({ comments }: Answer) => comments.at(-1) ?? "";
@@ -17,9 +17,10 @@ describe.concurrent("a command in a comment", () => {
     const answer = await scene.answer(comment);
     expect(states(answer)).toEqual(["plan done", "operate done"]);
     expect(comment.reactions.map(({ content }) => content)).toEqual(["eyes", "rocket", "+1"]);
-    const [plan = "", live = "", ...more] = answer.comments;
+    const [live = "", ...more] = answer.comments;
     expect(more).toEqual([]);
-    expect(plan).toContain("needs approval");
+    expect(postedStates(scene)).toEqual(["needs approval", "starts now, approved by **bob**", "running", "done"]);
+    expect(live).not.toMatch(/needs approval|To approve/);
     expect(live).toContain("✅ done, 1 of 1 node");
     expect(live).toContain("approved by **bob**");
     expect(live).toMatch(/The etcd snapshot .* is temporary/);
@@ -111,7 +112,8 @@ describe.concurrent("a command in a comment", () => {
     const held = await scene.answer(scene.say("/talos reboot talos-m02"));
     expect(shown(held)).toContain("lock_held");
     const unlocked = await scene.answer(scene.say("/talos unlock"));
-    expect(unlocked.comments[0]).toContain("new switch");
+    expect(unlocked.comments).toEqual([expect.stringMatching(/done, approved by \*\*bob.*new switch/s)]);
+    expect(shown(unlocked)).not.toContain("needs approval");
     expect(states(unlocked)).toEqual(["plan done", "operate done"]);
     const after = await scene.answer(scene.say("/talos reboot talos-m02"));
     expect(outputs(after)).toMatchObject({ outcome: "succeeded" });

@@ -61,7 +61,7 @@ describe.concurrent("examples/workflows", () => {
     setLockHolder(scene, "ann@laptop");
     const comment = scene.say("/talos apply talos-m02");
     const running = scene.answer(comment);
-    const queued = "`/talos apply talos-m02` was queued behind the operation of `ann@laptop`";
+    const queued = "queued, approved by **bob**\n\nThe command was queued behind the operation of `ann@laptop`";
     await expect.poll(() => comments.some(({ body }) => body.includes(queued))).toBe(true);
     comments.splice(comments.indexOf(comment), deleted);
     setLockHolder(scene, "");

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import { type RequestResult, startBotScene } from "../support/bot-scene.ts";
-import { expectNoSecrets } from "../support/drive-action.ts";
+import { expectNoSecrets, postedStates } from "../support/drive-action.ts";
 import { byComment, digest, letBobWrite, shown, states } from "../support/request-results.ts";
 
 describe.concurrent("the bot's requests", () => {
@@ -10,9 +10,10 @@ describe.concurrent("the bot's requests", () => {
     const scene = await startBotScene();
     const answer = await scene.request("/talos reboot talos-m02");
     expect(states(answer)).toEqual(["plan done", "operate done"]);
-    const [plan = "", live = "", ...more] = answer.comments;
+    const [live = "", ...more] = answer.comments;
     expect(more).toEqual([]);
-    expect(plan).toContain("needs approval");
+    expect(postedStates(scene)).toEqual(["needs approval", "starts now, approved by **bob**", "running", "done"]);
+    expect(live).not.toMatch(/needs approval|To approve/);
     expect(live).toContain("✅ done, 1 of 1 node");
     expect(live).toContain("Requested by **alice**");
     expect(live).toContain("approved by **bob**");
@@ -52,7 +53,9 @@ describe.concurrent("the bot's requests", () => {
     await scene.approve(first.request, first.notes[0]);
     const second = await scene.runNext(first.request);
     expect(states(second)).toEqual(["plan done", "operate done"]);
-    expect(second.comments).toHaveLength(1);
+    expect(scene.issue.comments.filter(({ user }) => user.type === "Bot")).toHaveLength(1);
+    expect(postedStates(scene)).toEqual(["needs approval", "starts now, approved by **bob**", "running", "done"]);
+    expect(shown(second)).toMatch(/<summary>Plan.*^\+\s*mtu: "?1400/ms);
     expect(shown(second)).toContain("approved by **bob**");
     expect(second.notes).toMatchObject([
       { phase: "plan", outcome: "planned", approval: "none", digest: first.notes[0]?.digest },

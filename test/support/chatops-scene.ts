@@ -35,7 +35,7 @@ export interface AnswerOptions extends Partial<RunnerOptions> {
 export interface Answer {
   readonly jobs: readonly JobResult[];
   readonly run: WorkflowRun;
-  /** The action's new comments on the pull request, oldest first. */
+  /** The action's new and edited comments on the pull request, oldest first. */
   readonly comments: readonly string[];
 }
 
@@ -77,7 +77,7 @@ export async function startChatops(options: ChatopsOptions = {}): Promise<Chatop
     ...repository.activity.map((entry) => ({ ...entry, timestamp: earlier })),
   );
   const answer = async (event: EventPayload, actor: User, given: AnswerOptions): Promise<Answer> => {
-    const before = issue.comments.length;
+    const before = new Map(issue.comments.map(({ id, body }) => [id, body]));
     const review: RunnerOptions["review"] = async (waiting, name) => {
       await given.meanwhile?.();
       const environment = repository.environments.get(name);
@@ -109,8 +109,7 @@ export async function startChatops(options: ChatopsOptions = {}): Promise<Chatop
     const run = given.run ?? [...repository.runs.values()].at(-1);
     if (run === undefined) throw new Error("no run was started");
     const comments = issue.comments
-      .slice(before)
-      .filter(({ user }) => user.type === "Bot")
+      .filter(({ id, body, user }) => user.type === "Bot" && before.get(id) !== body)
       .map(({ body }) => body);
     return { jobs, run, comments };
   };

@@ -74,3 +74,9 @@ export const shows = (key: string, old: number, now: number) =>
   new RegExp(`^-\\s*${key}: "?${old}"?\\n\\+\\s*${key}: "?${now}"?$`, "m");
 
 export const calls = (scene: Scene) => scene.cluster.nodes.flatMap(({ calls }) => calls).length;
+
+/** The states that the headlines of all comments went through, in order. */
+export function postedStates({ server }: Pick<ActionScene, "server">): readonly string[] {
+  const states = server.requests.flatMap(({ body }) => /-->\\n## .*?: \S+ (.*?)(, \d+ of|\\n)/.exec(body)?.[1] ?? []);
+  return states.filter((state, index) => state !== states[index - 1]);
+}

@@ -73,11 +73,18 @@ export async function requirePermission(command: Command, cluster: Cluster, cont
   if (decision.kind !== "allowed") throw notAllowed(command.name, cluster.name, decision.reason);
 }
 
+type ReplyContext = Pick<CommandContext, "repository"> & { readonly event: Pick<CommandEvent, "id" | "pullRequest"> };
+
 /** Where to reply to the event, or to one of its commands. A re-run updates the same comment. */
-export function replyPlace(context: CommandContext, topic: string, position?: number): CommentPlace | undefined {
+export function replyPlace(context: ReplyContext, topic: string, position?: number): CommentPlace | undefined {
   const { pullRequest, id = `run-${context.repository.run.id}` } = context.event;
   if (pullRequest === undefined) return undefined;
   return { number: pullRequest, key: position === undefined ? `${topic} ${id}` : `${topic} ${id} ${position}` };
+}
+
+/** The comment with a command's plan and status. A re-run is refused, and must not replace the earlier outcome. */
+export function commandPlace(context: ReplyContext, position: number): CommentPlace | undefined {
+  return replyPlace(context, context.repository.run.attempt === "1" ? "request" : "rerun", position);
 }
 
 /** @throws UserError `input_invalid`, `head_moved`, `ref_refused` */

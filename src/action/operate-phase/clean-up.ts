@@ -57,13 +57,14 @@ async function releaseLock(held: Held, repository: Repository, connector: Connec
   });
 }
 
-async function showInterrupted({ deployment, operation, pullRequest }: Held, publisher: Publisher): Promise<void> {
+async function showInterrupted(held: Held, publisher: Publisher): Promise<void> {
+  const { deployment, operation } = held;
   const progress = operation === undefined ? undefined : readProgress(operation);
   let commentUrl: string | undefined;
   if (progress !== undefined) {
     const last = progress.state === "running" ? markInterrupted(progress, publisher.redactor) : progress;
     const text = renderProgress(last, { ...publisher.links, now: Date.now() });
-    const comment = openProgressComment(pullRequest, publisher);
+    const comment = openProgressComment(held, publisher);
     commentUrl = await comment.finish(progress.id, publisher.isClean([text]) ? text : redactionFailed);
   }
   const description = "Interrupted: the run was cancelled or killed";

@@ -1,13 +1,17 @@
 /** Reports how the operate phase ended: on the pull request, to the workflow and to the bot. */
+
 import { riskOf } from "../../chatops/command-table.ts";
 import type { UserError } from "../../errors.ts";
 import type { OperationResult } from "../../operate/operation-spec.ts";
 import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
 import { operationJson } from "../../report/operation/operation-json.ts";
 import { describePreparation } from "../../report/operation/operation-plan.ts";
+import { operationStates } from "../../report/operation/render-progress.ts";
 import { renderRefusal } from "../../report/render-error.ts";
+import { link } from "../../report/text/markdown.ts";
 import { replyPlace } from "../command/command-context.ts";
 import { publishPlan } from "../command/operation-plan.ts";
+import { showStatus, writeStatus } from "../command/show-status.ts";
 import type { PhaseOutcome } from "../job/outputs.ts";
 import { writeOutputs, writeSummary } from "../job/outputs.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
@@ -20,6 +24,7 @@ export interface OperateOutcome {
   /** Why the operation didn't finish. */
   readonly error?: UserError;
   readonly progress?: SafeProgress;
+  readonly commentUrl?: string | undefined;
   /** The output `result`. */
   readonly json?: string;
 }
@@ -45,7 +50,7 @@ export async function reportResult(
     next: { kind: "changed" },
   });
   if (reason?.code === "plan_changed") {
-    // The comment with the approved plan stays as it is.
+    // The command's comment keeps the plan that was approved.
     const place = replyPlace(context, "new plan", operation.number);
     await writeSummary(await publishPlan(view, { place, redactor }, publisher));
   }
@@ -54,19 +59,38 @@ export async function reportResult(
     ...(suggestedChange && { suggestedChange }),
   };
   const json = JSON.stringify(operationJson(progress, view, extras));
-  return { state, progress, json: publisher.isClean([json], redactor) ? json : shortJson({ state, omitted: true }) };
+  return {
+    state,
+    progress,
+    commentUrl: display.url(),
+    json: publisher.isClean([json], redactor) ? json : shortJson({ state, omitted: true }),
+  };
+}
+
+/** `unlock` has no progress, and `continue` shows it in the comment of the operation that it resumes. */
+export async function reportLockCommand(
+  { state, commentUrl }: OperateOutcome,
+  verified: VerifiedOperation,
+  publisher: Publisher,
+) {
+  const text =
+    verified.command.name === "unlock"
+      ? "The lock is released."
+      : `See ${link("the operation's comment", commentUrl)}.`;
+  await showStatus(verified, operationStates[state], text, publisher);
 }
 
 export async function reportRefusal(
   error: UserError,
   { command, cluster }: { readonly command: string; readonly cluster?: string | undefined },
   place: CommentPlace | undefined,
-  { comment, finalSignal, links, redactor }: Publisher,
+  publisher: Publisher,
 ): Promise<void> {
+  const { links, redactor } = publisher;
   const subject = { command: redactor.text(command), ...(cluster && { cluster: redactor.text(cluster) }) };
   const text = renderRefusal({ ...subject, error: redactor.error(error) }, links);
   await writeSummary(text);
-  await comment(place, [text], finalSignal());
+  await writeStatus(place, text, publisher);
 }
 
 export function writeOperateOutputs(outcome: OperateOutcome, { conclude, redactor }: Publisher): void {

@@ -8,11 +8,12 @@ import type { OperateOptions, OperatePorts } from "../../operate/operation-spec.
 import { watchLock } from "../../operate/watch-lock.ts";
 import { operate } from "../../operate.ts";
 import { codeSpan } from "../../report/text/escape-markdown.ts";
-import { openCommand, replyPlace } from "../command/command-context.ts";
+import { commandPlace, openCommand } from "../command/command-context.ts";
 import type { CommandEvent } from "../command/command-event.ts";
 import { lockDigest } from "../command/lock-state.ts";
 import { specOf } from "../command/operation-plan.ts";
 import { type PlannedOperation, parseOperation } from "../command/planned-operation.ts";
+import { showApproval, showStatus } from "../command/show-status.ts";
 import { commandIn, planChanged, refuseUnencryptedSnapshot } from "../command/verify-command.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Cancel } from "../job/listen-for-cancel.ts";
@@ -24,6 +25,7 @@ import {
   isSuccess,
   type OperateOutcome,
   outcomeOfOperate,
+  reportLockCommand,
   reportRefusal,
   reportResult,
   writeOperateOutputs,
@@ -43,13 +45,14 @@ export async function runOperatePhase(event: CommandEvent, job: Job, cancel: Can
   let outcome: OperateOutcome;
   try {
     const verified = await verifyOperation(operation, open);
-    await react("rocket");
+    await Promise.all([react("rocket"), showApproval(verified, publisher)]);
     cancel.enableGracePeriod();
     outcome = await executeCommand(verified, connector, publisher, { signal: cancel.signal, stop: cancel.stop });
+    if (!appliesHead(verified.command)) await reportLockCommand(outcome, verified, publisher);
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     publisher.log.failure(error);
-    await reportRefusal(error, operation, replyPlace(open(), "refusal", operation.number), publisher);
+    await reportRefusal(error, operation, commandPlace(open(), operation.number), publisher);
     outcome = { state: cancel.stop.aborted ? "cancelled" : "refused", error };
   }
   await react(isSuccess(outcome) ? "+1" : "-1");
@@ -138,15 +141,13 @@ function holderOf({ context, operation }: VerifiedOperation, url: string): LockH
   return { name, identity: `run-${id}-${attempt}-${operation.number}`, url };
 }
 
-function queuePorts({ context, operation, verifyAgain }: VerifiedOperation, { comment, log, redactor }: Publisher) {
-  const quote = (text: string) => codeSpan(redactor.text(text));
-  const place = replyPlace(context, "queue", operation.number);
+function queuePorts(verified: VerifiedOperation, publisher: Publisher) {
   const onQueued = async ({ name }: LockHolder) => {
-    const text = `${quote(`/talos ${operation.command}`)} was queued behind the operation of ${quote(name)}.`;
-    log.info(text);
-    await comment(place, [`⏳ ${text} It starts when the cluster lock is free.`]);
+    const text = `The command was queued behind the operation of ${codeSpan(publisher.redactor.text(name))}.`;
+    publisher.log.info(text);
+    await showStatus(verified, "⏳ queued", `${text} It starts when the cluster lock is free.`, publisher);
   };
-  return { onQueued, onDequeued: verifyAgain };
+  return { onQueued, onDequeued: verified.verifyAgain };
 }
 
 /** Lets the sync workflow resume a sync in the next window. */

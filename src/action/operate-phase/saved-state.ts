@@ -15,6 +15,8 @@ export interface Held {
   /** The job's identity as the lock holder. */
   readonly identity: string;
   readonly pullRequest?: number | undefined;
+  /** The key of the comment with the plan, which the progress takes over. */
+  readonly planKey?: string | undefined;
   readonly operation?: string;
   readonly deployment?: number | undefined;
 }

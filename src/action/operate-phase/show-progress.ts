@@ -7,9 +7,11 @@ import type { LockHolder } from "../../lifecycle/cluster-lock.ts";
 import type { OperationState } from "../../lifecycle/operation.ts";
 import { realPace } from "../../real-pace.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
+import { replaceStatus } from "../../report/operation/command-status.ts";
 import { progressEvents } from "../../report/operation/progress-events.ts";
 import type { ProgressContext } from "../../report/operation/render-progress.ts";
 import { renderProgress } from "../../report/operation/render-progress.ts";
+import { commandPlace } from "../command/command-context.ts";
 import type { PlannedOperation } from "../command/planned-operation.ts";
 import { internalError } from "../job/outputs.ts";
 import type { Publisher } from "../job/publisher.ts";
@@ -23,6 +25,7 @@ import type { VerifiedOperation } from "./verify-operation.ts";
 export type FinalState = Exclude<OperationState, "running">;
 
 export interface ProgressDisplay {
+  url(): string | undefined;
   update(progress: SafeProgress): void;
   /** @returns the final text */
   finish(progress: SafeProgress, extras?: Partial<ProgressContext>, planRedactor?: Redactor): Promise<string>;
@@ -37,8 +40,14 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
   const { links, log, redactor } = publisher;
   const { context, operation } = verified;
   const approvedBy = verified.approvedBy.map((login) => redactor.text(login));
-  const held = { cluster: operation.cluster, identity: holder.identity, pullRequest: context.event.pullRequest };
-  const comment = openProgressComment(held.pullRequest, publisher);
+  const planKey = verified.command.name === "continue" ? undefined : commandPlace(context, operation.number)?.key;
+  const held = {
+    cluster: operation.cluster,
+    identity: holder.identity,
+    pullRequest: context.event.pullRequest,
+    planKey,
+  };
+  const comment = openProgressComment(held, publisher);
   const render = (progress: SafeProgress, extras?: Partial<ProgressContext>, planRedactor?: Redactor) => {
     const text = renderProgress(progress, { ...links, now: Date.now(), approvedBy, ...extras });
     return publisher.isClean([text], planRedactor) ? text : redactionFailed;
@@ -62,6 +71,7 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
   saveHeld(held);
   return {
     finish,
+    url: comment.url,
     update(progress) {
       for (const event of progressEvents(latest, progress)) log.info(event);
       saveProgress(progress);
@@ -81,16 +91,17 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
 }
 
 /** A run that resumes the operation finds the same comment by the operation's id. */
-export function openProgressComment(number: number | undefined, { post, finalSignal }: Publisher) {
+export function openProgressComment({ pullRequest: number, planKey }: Held, { post, finalSignal }: Publisher) {
   let live: LiveComment | undefined;
   let updates: PacedUpdates | undefined;
   const write = (id: string, text: string) =>
     post(async (github, waiting) => {
       if (number === undefined) return;
-      live ??= openLiveComment(github, { number, key: `operation ${id}` });
-      await live.write(text, waiting);
+      live ??= openLiveComment(github, { number, key: `operation ${id}` }, planKey);
+      await live.write((found) => replaceStatus(found, text), waiting);
     }, finalSignal());
   return {
+    url: () => live?.url,
     update(id: string, render: () => string) {
       updates ??= paceUpdates((text) => write(id, text), pacing);
       updates.update(render);

@@ -7,12 +7,15 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import type { LockState } from "../../lifecycle/cluster-lock.ts";
 import { abortOperation, watchLock } from "../../operate/watch-lock.ts";
+import { planMarker } from "../../report/operation/command-status.ts";
+import { hintText } from "../../report/text/escape-markdown.ts";
 import { choosePolicy, requireOwnReview, requireReviewers } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import { requirePermission } from "../command/command-context.ts";
 import { authorizeResume, lockDigest, requireResumable } from "../command/lock-state.ts";
 import type { PlannedOperation } from "../command/planned-operation.ts";
 import { approvalMissing, findCommentApproval } from "../command/require-approval.ts";
+import { showApproval, showStatus } from "../command/show-status.ts";
 import { refuseFork, refuseLaterPush, verifyRun } from "../command/verify-command.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
@@ -52,9 +55,16 @@ export async function answerLockCommand(
     const plan = command.name === "unlock" ? planUnlock(state, command) : await planResume(state, cluster, context);
     const { sha, digest } = plan;
     const operation = { number, command: formatCommand(command), cluster: cluster.name, sha, digest };
-    const { next, ...result } = await requestApproval(operation, plan.command, cluster, context);
+    const { ask, approvedBy = [], ...result } = await requestApproval(operation, plan.command, cluster, context);
     redactor.allow(shortDigest(digest));
-    return { ...result, ...answer(`${plan.description} ${next}`) };
+    const subject = { context, operation, approvedBy };
+    if (approvedBy.length > 0) return showApproval(subject, publisher).then(() => result);
+    const safe = (text: string) => hintText(redactor.text(text));
+    const text = [safe(ask ?? "No approval is required."), planMarker, safe(plan.description)].join("\n\n");
+    return {
+      ...result,
+      summary: await showStatus(subject, ask ? "✋ needs approval" : "🚀 starts now", text, publisher),
+    };
   });
 }
 
@@ -95,20 +105,19 @@ async function requestApproval(
   command: Command,
   cluster: Cluster,
   context: CommandContext,
-): Promise<CommandResult & { readonly next: string }> {
+): Promise<CommandResult & { readonly ask?: string; readonly approvedBy?: readonly string[] }> {
   const { digest, number } = operation;
   const policy = choosePolicy(cluster, riskOf(command), context.event);
   requireOwnReview(policy, number, context.event);
-  if (policy.kind === "none") return { ...scheduled(operation, policy), next: "It starts now." };
+  if (policy.kind === "none") return scheduled(operation, policy);
   if (policy.kind === "environment") {
     await requireReviewers(policy.environment, riskOf(command), context.repository);
-    const next = `This needs approval in the environment ${policy.environment}: open the workflow run and select Review deployments.`;
-    return { ...scheduled(operation, policy), next };
+    const ask = `This needs approval in the environment ${policy.environment}: open the workflow run and select Review deployments.`;
+    return { ...scheduled(operation, policy), ask };
   }
   const approval = await findCommentApproval({ command, cluster, digest }, context);
-  if (approval)
-    return { ...scheduled(operation, policy), next: `Approved by ${approval.person.login}. It starts now.` };
+  if (approval) return { ...scheduled(operation, policy), approvedBy: [approval.person.login] };
   if (context.event.handOver) throw approvalMissing("nobody has approved it");
-  const next = `A second person must comment \`/talos approve ${shortDigest(digest)}\` or \`/talos reject\`.`;
-  return { ...awaitingComment(digest), next };
+  const ask = `A second person must comment \`/talos approve ${shortDigest(digest)}\` or \`/talos reject\`.`;
+  return { ...awaitingComment(digest), ask };
 }

@@ -10,9 +10,10 @@ import { describePreparation, hasWork } from "../../report/operation/operation-p
 import type { ApprovalPolicy } from "../command/approval-policy.ts";
 import { choosePolicy, requireOwnReview, requireReviewers } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
-import { replyPlace, requirePermission } from "../command/command-context.ts";
+import { commandPlace, requirePermission } from "../command/command-context.ts";
 import { publishPlan, specOf } from "../command/operation-plan.ts";
 import { findCommentApproval } from "../command/require-approval.ts";
+import { showApproval } from "../command/show-status.ts";
 import { refuseFork, refuseLaterPush, refuseUnencryptedSnapshot, verifyRun } from "../command/verify-command.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
@@ -36,6 +37,7 @@ export async function proposeOperation(
   if (approval) {
     // The operate phase plans again and compares the digests.
     publisher.log.info(`Approved by ${approval.person.login}`);
+    await showApproval({ context, operation, approvedBy: [approval.person.login] }, publisher);
     return scheduled({ ...operation, digest: approval.digest }, policy);
   }
   publisher.log.info(`Planning ${command.name} on ${cluster.name} at ${sha.slice(0, 12)}`);
@@ -44,8 +46,7 @@ export async function proposeOperation(
   );
   const next = await chooseNextStep(plan, policy, context.repository);
   const view = describePreparation(plan, { commandText, requester, risk: riskOf(command), next });
-  // Each plan has its own comment, which stays as the record of what was approved.
-  const place = replyPlace(context, "request", number);
+  const place = commandPlace(context, number);
   const summary = await publishPlan(view, { place, redactor: plan.redactor }, publisher);
   const { value: digest, parts } = plan.digest;
   const isScheduled = next.kind === "approval" || next.kind === "starts";

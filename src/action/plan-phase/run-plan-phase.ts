@@ -5,7 +5,7 @@ import { decideAccess } from "../../chatops/authorize-command.ts";
 import { notAllowedAnything } from "../../chatops/refusals.ts";
 import { UserError } from "../../errors.ts";
 import type { CommandContext } from "../command/command-context.ts";
-import { openCommand, replyPlace } from "../command/command-context.ts";
+import { commandPlace, openCommand, replyPlace } from "../command/command-context.ts";
 import type { CommandEvent } from "../command/command-event.ts";
 import { encodeOperations } from "../command/planned-operation.ts";
 import type { Job } from "../job/open-job.ts";
@@ -77,8 +77,15 @@ async function reply(results: readonly CommandResult[], context: CommandContext,
   const { renderAnswers } = await import("../../report/answers/render-answers.ts");
   const parts = renderAnswers(answers, { ...publisher.links, revision });
   const place = replyPlace(context, "answer");
-  if (publisher.isClean(parts)) await (place ? publisher.comment(place, parts) : writeSummary(parts.join("\n")));
   const isRefused = kinds.has("problem") || kinds.has("error");
+  if (publisher.isClean(parts)) {
+    if (place === undefined) await writeSummary(parts.join("\n"));
+    else if (isRefused && context.event.request) {
+      // An earlier run of this request may have asked for approval.
+      const { writeStatus } = await import("../command/show-status.ts");
+      await writeStatus(commandPlace(context, 1), parts.join("\n"), publisher);
+    } else await publisher.comment(place, parts);
+  }
   if (isRefused) await publisher.react(reactTo, "-1");
   return isRefused;
 }

@@ -78,22 +78,31 @@ export function sameText(one: string, other: string): boolean {
 export interface LiveComment {
   /** Undefined before the first write. */
   readonly url: string | undefined;
-  /** Replaces the text. A deleted comment is posted again. */
-  write(text: string, options: { readonly signal: AbortSignal }): Promise<void>;
+  /** Replaces the first part. A deleted comment is posted again. @param edit gets the text that was found, if any */
+  write(edit: (found: string) => string, options: { readonly signal: AbortSignal }): Promise<void>;
 }
 
-/** For frequent updates: looks the comment up once, then edits it by id. */
-export function openLiveComment(github: GitHub, target: CommentTarget): LiveComment {
+/**
+ * For frequent updates: looks the comment up once, then edits it by id.
+ *
+ * @param formerKey A comment with this key is taken over: it gets the target's key.
+ */
+export function openLiveComment(github: GitHub, target: CommentTarget, formerKey?: string): LiveComment {
   let known: OwnComment | undefined;
+  const find = async (key: string, options: CallOptions) =>
+    (await listOwnComments(github, { ...target, key }, options)).find(({ part }) => part === 1);
   return {
     get url() {
       return known?.url;
     },
-    async write(text, options) {
-      const edit = known && update(github, known.id, `${commentMarker(target.key, 1)}\n${text}`, options);
-      if (edit && (await awaitApi(edit.catch(ignoreStatus(404)), "update the comment", "pull-requests: write"))) return;
-      await publishStickyComment(github, { ...target, parts: [text] }, options);
-      [known] = await listOwnComments(github, target, options);
+    async write(edit, options) {
+      if (formerKey !== undefined) known ??= await find(formerKey, options);
+      known ??= await find(target.key, options);
+      const body = `${commentMarker(target.key, 1)}\n${edit(known?.body.replace(/^.*\r?\n/, "") ?? "")}`;
+      const call = known && update(github, known.id, body, options).catch(ignoreStatus(404));
+      if (call && (await awaitApi(call, "update the comment", "pull-requests: write"))) return;
+      await createOnce(github, target, body, options);
+      known = await find(target.key, options);
     },
   };
 }

@@ -17,6 +17,7 @@ import {
 } from "../text/markdown.ts";
 import { commentLimits, type PackLimits, type Piece, paginate, summaryLimits } from "../text/pack-pieces.ts";
 import { roleText } from "../text/plain-text.ts";
+import { commandTitle, planMarker } from "./command-status.ts";
 import { consequencesTitle, describeScope, type OperationPlanView } from "./operation-plan.ts";
 import { composeStagePlan } from "./render-stages.ts";
 
@@ -33,7 +34,7 @@ function render(operation: OperationPlanView, context: ReportContext, limits: Pa
   const { command, plan, next, requester } = operation;
   const revision = linkRevision(plan.revision, context);
   const lead = `Requested by ${bold(requester)} at ${revision}. Affects ${describeScope(operation) ?? "no nodes"}.`;
-  const introduction = [lead, nextText(operation, context), consequencesText(operation)].filter(Boolean);
+  const introduction = [lead, nextText(operation, context), planMarker, consequencesText(operation)].filter(Boolean);
   const pieces = [
     paragraph(introduction.join("\n\n"), "the introduction"),
     ...composeFindings(operation.findings),
@@ -44,7 +45,8 @@ function render(operation: OperationPlanView, context: ReportContext, limits: Pa
   ];
   return paginate(pieces, {
     ...limits,
-    title: `${codeSpan(`/talos ${command}`)} on ${codeSpan(plan.cluster)}: ${next.kind === "notice" ? next.state : states[next.kind]}`,
+    title: commandTitle({ command, cluster: plan.cluster }),
+    state: next.kind === "notice" ? next.state : states[next.kind],
     footer: footerLine([`Revision ${revision}`, `digest ${codeSpan(plan.digest.slice(0, 12))}`], context),
     fullText: link("the job summary", context.runUrl),
   });
@@ -85,7 +87,7 @@ function nextText({ command, next }: OperationPlanView, context: ReportContext):
     case "notice":
       return next.text;
     case "starts":
-      return "No approval is required. A separate comment shows the progress.";
+      return "No approval is required. This comment will show the progress.";
     case "nothing-to-do":
       return "";
     default:

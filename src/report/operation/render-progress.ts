@@ -26,6 +26,7 @@ import {
 } from "../text/markdown.ts";
 import { commentLimits, type Piece, paginate } from "../text/pack-pieces.ts";
 import { durationText, plural, visibleText } from "../text/plain-text.ts";
+import { approvalText, commandTitle } from "./command-status.ts";
 import { composeTimeline } from "./compose-timeline.ts";
 import { resumesByRerun, totalMs } from "./progress-events.ts";
 import { composeStageProgress } from "./render-stages.ts";
@@ -60,7 +61,7 @@ export function renderProgress(progress: Progress, context: ProgressContext): st
   return paginate(pieces, { ...commentLimits, maxParts: 1, title: titleOf(progress), footer, fullText }).join("");
 }
 
-const states: Readonly<Record<OperationState, string>> = {
+export const operationStates: Readonly<Record<OperationState, string>> = {
   running: "🔄 running",
   succeeded: "✅ done",
   failed: "❌ failed",
@@ -71,20 +72,19 @@ const states: Readonly<Record<OperationState, string>> = {
 };
 
 function titleOf(progress: Progress): string {
-  const { command, cluster, state, nodes } = progress;
+  const { state, nodes } = progress;
   const working = nodes.filter((node) => node.state !== "unchanged");
   const done = working.filter((node) => node.state === "done").length;
   const count = working.length === 0 ? "" : `, ${done} of ${plural(working.length, "node")}`;
-  return `${codeSpan(`/talos ${command}`)} on ${codeSpan(cluster)}: ${states[state]}${count}`;
+  return `${commandTitle(progress)}: ${operationStates[state]}${count}`;
 }
 
 function leadText(progress: Progress, context: ProgressContext): string {
   const { requester, revision, startedAt, endedAt } = progress;
-  const names = (context.approvedBy ?? []).map(bold);
-  const approval = names.length === 0 ? "" : `, approved by ${names.join(", ")}`;
+  const approval = approvalText(context.approvedBy ?? []);
   const start = `${new Date(startedAt).toISOString().slice(11, 19)} UTC`;
   const time = endedAt === undefined ? `Started at ${start}` : `Took ${durationText(endedAt - startedAt)}`;
-  return `Requested by ${bold(requester)} at ${linkRevision(revision, context)}${approval}. ${time}.`;
+  return `Requested by ${bold(requester)} at ${linkRevision(revision, context)}${approval && `, ${approval}`}. ${time}.`;
 }
 
 function composeReason({ reason, state }: Progress): readonly Piece[] {

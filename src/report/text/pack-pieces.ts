@@ -33,6 +33,8 @@ export const summaryLimits: PackLimits = { maxUnits: 900_000, maxBytes: 900_000,
 
 export interface PageLayout extends PackLimits {
   readonly title: string;
+  /** Follows the title on the first page only, because later pages aren't updated. */
+  readonly state?: string;
   readonly footer: string;
   /** Where to find omitted pieces. */
   readonly fullText: string;
@@ -47,7 +49,8 @@ export function paginate(pieces: readonly Piece[], layout: PageLayout): readonly
       index === length - 1
         ? omissionNotice(omitted, layout.fullText)
         : `Continued in part ${index + 2} of ${length}.\n\n`;
-    return `## ${layout.title}${number}\n\n${body}${end}${layout.footer}`;
+    const state = index === 0 && layout.state ? `: ${layout.state}` : "";
+    return `## ${layout.title}${state}${number}\n\n${body}${end}${layout.footer}`;
   });
 }
 

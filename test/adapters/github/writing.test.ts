@@ -193,19 +193,19 @@ describe("openLiveComment()", () => {
     const { server, issue, github } = await start();
     const live = openLiveComment(github, { number: issue.number, key: "operation 1" });
     expect(server.requests).toEqual([]);
-    await live.write("one", calm);
-    await live.write("two", calm);
+    await live.write(() => "one", calm);
+    await live.write(() => "two", calm);
     expect(issue.comments.map(({ body }) => body)).toEqual(["<!-- talos-chatops operation%201 1 -->\ntwo"]);
     expect(live.url).toContain(`#issuecomment-${issue.comments[0]?.id}`);
     issue.comments.splice(0, 1);
-    await live.write("three", calm);
+    await live.write(() => "three", calm);
     expect(issue.comments).toHaveLength(1);
   });
 
   it("reuses the comment of an earlier run", async () => {
     const { issue, github, connect } = await start();
-    await openLiveComment(github, { number: issue.number, key: "operation 1" }).write("one", calm);
-    await openLiveComment(connect(writing), { number: issue.number, key: "operation 1" }).write("two", calm);
+    await openLiveComment(github, { number: issue.number, key: "operation 1" }).write(() => "one", calm);
+    await openLiveComment(connect(writing), { number: issue.number, key: "operation 1" }).write(() => "two", calm);
     expect(issue.comments).toHaveLength(1);
     expect(issue.comments[0]?.body).toMatch(/two$/);
   });

@@ -1,0 +1,35 @@
+/** Updates a command's comment while no operation shows its progress there. */
+import { openLiveComment } from "../../adapters/github/sticky-comment.ts";
+import { approvalText, commandTitle, replaceStatus } from "../../report/operation/command-status.ts";
+import { footerLine } from "../../report/text/markdown.ts";
+import type { CommentPlace, Publisher } from "../job/publisher.ts";
+import { type CommandContext, commandPlace } from "./command-context.ts";
+import type { PlannedOperation } from "./planned-operation.ts";
+
+interface StatusSubject {
+  readonly context: CommandContext;
+  readonly operation: Pick<PlannedOperation, "number" | "command" | "cluster">;
+  readonly approvedBy: readonly string[];
+}
+
+/** @param text Markdown @returns the comment's new status */
+export async function showStatus(subject: StatusSubject, state: string, text: string, publisher: Publisher) {
+  const { context, operation, approvedBy } = subject;
+  const { links, redactor } = publisher;
+  const headline = [state, approvalText(redactor.data(approvedBy))].filter(Boolean).join(", ");
+  const title = commandTitle({ command: redactor.text(operation.command), cluster: redactor.text(operation.cluster) });
+  const status = `## ${title}: ${headline}\n\n${text}\n\n${footerLine([], links)}`;
+  await writeStatus(commandPlace(context, operation.number), status, publisher);
+  return status;
+}
+
+export async function showApproval(subject: StatusSubject, publisher: Publisher): Promise<void> {
+  if (subject.approvedBy.length === 0) return;
+  await showStatus(subject, "🚀 starts now", "Nothing runs if the plan has changed since.", publisher);
+}
+
+export async function writeStatus(place: CommentPlace | undefined, status: string, { post, finalSignal }: Publisher) {
+  if (place === undefined) return;
+  const edit = (comment: string) => replaceStatus(comment, status);
+  await post((github, waiting) => openLiveComment(github, place).write(edit, waiting), finalSignal());
+}
