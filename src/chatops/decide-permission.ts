@@ -86,6 +86,15 @@ function decideFor(
   if (rule === undefined) return noRuleMatches(subject.name);
   const what = rule.nodes === undefined ? subject.name : `${subject.name} on ${nodeNames[rule.nodes]}`;
   const missing = unmetCondition(rule, person);
+  if (missing === undefined && subject.name === "sync") {
+    // A rule that names `sync` overrides the later rules for its parts.
+    const isOverridden = (part: PermissionDecision) =>
+      rule.commands?.includes("sync") && (part.rule ?? Infinity) > index;
+    const denied = partsOfSync(nodeRole)
+      .map(([name, role]) => decideFor({ ...subject, name }, person, rules, role))
+      .find((part) => part.kind === "denied" && !isOverridden(part));
+    if (denied) return { ...denied, reason: `sync includes apply, upgrade and upgrade-k8s. ${denied.reason}` };
+  }
   return missing === undefined
     ? { kind: "allowed", rule: index + 1, reason: `Permission rule ${index + 1} allows ${what}` }
     : {
@@ -93,6 +102,11 @@ function decideFor(
         rule: index + 1,
         reason: `Permission rule ${index + 1} applies to ${what} and ${missing}`,
       };
+}
+
+/** A sync of workers leaves Kubernetes as it is. */
+function partsOfSync(role: NodeRole | undefined): readonly (readonly [CommandName, NodeRole | undefined])[] {
+  return [["apply", role], ["upgrade", role], ...(role === "worker" ? [] : [["upgrade-k8s", undefined] as const])];
 }
 
 const nodeNames = { controlplane: "control plane nodes", worker: "workers" };

@@ -29,6 +29,22 @@ const nothing = { everywhere: [], controlPlanes: [], workers: [], approvals: [] 
 const team = { teams: ["example/platform"] };
 
 describe("decidePermission()", () => {
+  const only = (role: "write" | "admin", name: string): ResolvedRule => ({ commands: [name], role });
+
+  it.each<[readonly ResolvedRule[], "controlplane" | "worker", string]>([
+    [[only("admin", "apply"), ...usual], "worker", "denied"],
+    [[only("admin", "upgrade-k8s"), ...usual], "controlplane", "denied"],
+    [[only("admin", "upgrade-k8s"), ...usual], "worker", "allowed"],
+    [byPeople, "controlplane", "denied"],
+    [byPeople, "worker", "allowed"],
+    [[{ nodes: "controlplane", role: "write" }, only("admin", "change")], "controlplane", "denied"],
+    [[only("write", "apply"), only("admin", "change")], "worker", "denied"],
+    [[only("admin", "upgrade"), only("write", "sync")], "worker", "denied"],
+    [[only("write", "sync"), only("admin", "upgrade")], "controlplane", "allowed"],
+  ])("applies the rules for apply, upgrade and upgrade-k8s to sync (%#)", (rules, nodes, kind) => {
+    expect(decidePermission({ name: "sync" }, person("write"), rules, [nodes]).kind).toBe(kind);
+  });
+
   it.each([
     { flags: {}, who: person("write"), kind: "allowed" },
     { flags: { confirm: "w1" }, who: person("write"), kind: "denied" },
@@ -182,7 +198,7 @@ describe("an approval command", () => {
 describe("describeRights()", () => {
   it("groups commands by the node roles they are allowed on", () => {
     expect(describeRights(person("write"), { rules: byPeople, approvals })).toMatchObject({
-      workers: ["reboot", "upgrade"],
+      workers: ["sync", "reboot", "upgrade"],
       controlPlanes: [],
     });
     expect(describeRights(person("write"), { rules: byPeople, approvals }).everywhere).toEqual(
