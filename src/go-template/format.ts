@@ -38,8 +38,8 @@ function formatValue(value: Value, verb: string): string {
   return value.toString(verb === "d" ? 10 : 16);
 }
 
-/** Follows a quoted secret. It is an escape itself, so it shows later whether YAML has read the quotes or kept them. */
-export const quoteMark = "\\u007cquote";
+/** Follows a quoted secret. Its escape shows later whether YAML has read the quotes, and its `&` whether `toJson` wrote them. */
+const quoteMark = "\\u007cquote&";
 
 export function quote(value: Value): string {
   const text = print(value);

@@ -28,11 +28,13 @@ export interface GoTemplateOptions {
   readonly data: Value;
   /** All that the function `env` can read. */
   readonly environment: ReadonlyMap<string, Value>;
+  /** Templates that share it also share the limit on work. */
+  readonly spent?: { work: number };
 }
 
-export function renderGoTemplate(source: string, { file, data, environment }: GoTemplateOptions) {
+export function renderGoTemplate(source: string, { file, data, environment, spent = { work: 0 } }: GoTemplateOptions) {
   const known = new Map(functions).set("env", (name) => readVariable(asString(name), environment));
-  const evaluation = new Evaluation(file, known);
+  const evaluation = new Evaluation(file, known, spent);
   try {
     const body = parseTemplate(source, evaluation, (name) => known.has(name) || name === "and" || name === "or");
     const jump = evaluation.execute(body, [
@@ -71,11 +73,12 @@ class Evaluation implements Cursor {
   line = 1;
   text = "";
   readonly origins: (SourceLocation | undefined)[] = [undefined];
-  private work = 0;
+  private readonly spent: { work: number };
   private readonly file: string;
   private readonly functions: ReadonlyMap<string, TemplateFunction>;
 
-  constructor(file: string, known: ReadonlyMap<string, TemplateFunction>) {
+  constructor(file: string, known: ReadonlyMap<string, TemplateFunction>, spent: { work: number }) {
+    this.spent = spent;
     this.file = file;
     this.functions = known;
   }
@@ -83,6 +86,7 @@ class Evaluation implements Cursor {
   execute(body: readonly Statement[], scopes: Scopes): Jump {
     for (const statement of body) {
       this.line = statement.line;
+      this.spent.work += scopes.length;
       const jump = this.executeOne(statement, scopes);
       if (jump !== undefined) return jump;
     }
@@ -165,15 +169,15 @@ class Evaluation implements Cursor {
     if (operand.kind === "literal") return this.charge(operand.value);
     if (operand.kind === "function") return this.call(operand.name, []);
     const { from, fields } = operand;
-    this.work += scopes.length + fields.length;
+    this.spent.work += scopes.length + fields.length;
     const start = typeof from === "string" ? scopeOf(from, scopes).get(from) : this.evaluate(from, scopes);
     return fields.reduce(readField, start ?? null);
   }
 
   /** Counts work instead of time, so that a runaway template stops at the same place on every machine. */
   private charge<Charged extends Value>(value: Charged): Charged {
-    this.work += sizeOf(value);
-    checkSize(this.work, 8_000_000);
+    this.spent.work += sizeOf(value);
+    checkSize(this.spent.work, 8_000_000);
     return value;
   }
 }

@@ -1,4 +1,5 @@
 import { canonicalSpelling, zeroSpelling } from "../fields/canonical-spelling.ts";
+import { anyScheme, findReferences } from "../secrets/find-references.ts";
 import { type ConfigNode, isNull, type MapNode, type ScalarNode } from "../tree/config-node.ts";
 import { isKeyed, mergeLists } from "./merge-lists.ts";
 import type { MergePlace } from "./merge-place.ts";
@@ -93,6 +94,9 @@ function isPercentage(node: ScalarNode): boolean {
 }
 
 function mergeUrlNodes(left: ScalarNode, right: ScalarNode, place: MergePlace): ScalarNode {
+  // The parts of a secret reference aren't those of its URL. `resolveSecrets` checks that no part is lost.
+  if (left.replacedUrl || [left, right].some((node) => findReferences(node, anyScheme).length > 0))
+    return { ...right, replacedUrl: left };
   const url = mergeUrls(left.text, right.text);
   if (url === undefined) throw place.fail(right, "cannot be merged: both URLs hold user information");
   return url === right.text ? right : { ...right, value: url, text: url };

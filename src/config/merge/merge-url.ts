@@ -1,7 +1,5 @@
 /** Talos merges URLs part by part. Returns undefined if both have user information, which it can't merge. */
 export function mergeUrls(left: string, right: string): string | undefined {
-  // The parts of a secret reference aren't those of its URL.
-  if (right !== "" && /ref\+\w+:\/\//.test(left + right)) return right;
   const [a, b] = [splitUrl(left), splitUrl(right)];
   if (a.user !== "" && b.user !== "") return undefined;
   return joinUrl({ ...a, ...Object.fromEntries(Object.entries(b).filter(([, part]) => part !== "")) });

@@ -58,7 +58,7 @@ function checkKey(text: string, schemes: readonly string[]): Problem | undefined
 }
 
 function checkValue(node: ScalarNode, shown: Visibility | undefined, schemes: readonly string[]): Problem | undefined {
-  const { value: text, quoted } = node;
+  const { value: text, quoted, replacedUrl } = node;
   if (typeof text !== "string") return undefined;
   let rest = "";
   let end = 0;
@@ -68,7 +68,9 @@ function checkValue(node: ScalarNode, shown: Visibility | undefined, schemes: re
     rest += `${text.slice(end, reference.index)} `;
     end = reference.end;
   }
-  return checkPlainText(rest + text.slice(end), shown, schemes);
+  return (
+    checkPlainText(rest + text.slice(end), shown, schemes) ?? (replacedUrl && checkValue(replacedUrl, shown, schemes))
+  );
 }
 
 function checkReference(reference: FoundReference, text: string, schemes: readonly string[]): Problem | undefined {

@@ -48,7 +48,7 @@ export function findReferences(
   }));
 }
 
-const anyScheme = [...knownSchemes, "file"];
+export const anyScheme = [...knownSchemes, "file"];
 
 /** Whether a text only names a secret. */
 export function isReference(text: string): boolean {

@@ -1,5 +1,6 @@
 import type { SecretSettings } from "../../cluster/cluster.ts";
 import { formatLocation, type Note, type SourceLocation, UserError } from "../../errors.ts";
+import { mergeUrls } from "../merge/merge-url.ts";
 import type { ConfigNode, ConfigPath, ScalarNode } from "../tree/config-node.ts";
 import { childrenOf, mapChildren } from "../tree/config-node.ts";
 import type { ConfigDocument, MachineConfig } from "../tree/machine-config.ts";
@@ -81,6 +82,7 @@ function collectReferences(configs: readonly MachineConfig[], schemes: readonly 
   const visit = (node: ConfigNode): void => {
     if (node.kind !== "scalar") for (const [, child] of childrenOf(node)) visit(child);
     else for (const { scheme, path, text } of referencesOf(node, schemes)) found.set(text, { scheme, path, text });
+    if (node.kind === "scalar" && node.replacedUrl) visit(node.replacedUrl);
   };
   for (const { documents } of configs) for (const { root } of documents) visit(root);
   return [...found.values()];
@@ -93,6 +95,7 @@ function referencesOf(node: ScalarNode, schemes: readonly string[]) {
 interface MissingReference {
   readonly text: string;
   readonly reason: string;
+  readonly hint?: string;
   readonly place: string;
   readonly origin: SourceLocation | undefined;
 }
@@ -109,6 +112,16 @@ function replaceReferences(config: MachineConfig, schemes: readonly string[], lo
     }
 
     function replaceScalar(node: ScalarNode, path: ConfigPath): ScalarNode {
+      if (node.replacedUrl === undefined) return insertSecrets(node, path);
+      const { replacedUrl, ...own } = node;
+      const [earlier, later] = [replaceScalar(replacedUrl, path), insertSecrets(own, path)];
+      // Merging would cut a secret into parts that the redaction doesn't know.
+      if (missing.length === 0 && mergeUrls(reveal(earlier), reveal(later)) !== mergeUrls("", reveal(later)))
+        missing.push({ ...partlyReplaced, place: formatField(document, path), origin: node.origin });
+      return later;
+    }
+
+    function insertSecrets(node: ScalarNode, path: ConfigPath): ScalarNode {
       const references = referencesOf(node, schemes);
       if (references.length === 0 || typeof node.value !== "string") return node;
       const written = node.value;
@@ -122,10 +135,10 @@ function replaceReferences(config: MachineConfig, schemes: readonly string[], lo
           missing.push({ text, reason: lookup.reason, place: formatField(document, path), origin: node.origin });
           continue;
         }
-        pieces.push(
-          { text: written.slice(end, index) },
-          { text: insertedText(lookup, reference, node), reference: text },
-        );
+        const inserted = insertedText(lookup, reference, node);
+        if (node.breaksYaml?.(inserted))
+          missing.push({ ...readAsYaml, text, place: formatField(document, path), origin: node.origin });
+        pieces.push({ text: written.slice(end, index) }, { text: inserted, reference: text });
         end = next;
       }
       pieces.push({ text: written.slice(end) });
@@ -136,6 +149,19 @@ function replaceReferences(config: MachineConfig, schemes: readonly string[], lo
   });
   return { documents, missing };
 }
+
+const reveal = ({ value, text }: ScalarNode) => (value instanceof Secret ? value.reveal() : text);
+
+const partlyReplaced = {
+  text: "in a URL",
+  reason: "Talos would merge it part by part with an earlier URL",
+  hint: "Set the URL only once, or remove the earlier one with $patch: delete in a patch of its own.",
+};
+
+const readAsYaml = {
+  reason: "topf would read some of its characters as YAML",
+  hint: 'Print the whole value with quote, as in {{ printf "key=%s" .Data.key | quote }}.',
+};
 
 function insertedText(
   { value, exact = value }: SecretLookup & { readonly kind: "found" },
@@ -169,7 +195,7 @@ function missingError(missing: readonly MissingReference[]): UserError {
   const location = missing.find(({ origin }) => origin !== undefined)?.origin;
   return new UserError(message, {
     code: "secret_missing",
-    hint: "Create the secret in its store, or correct the reference.",
+    hint: missing[0]?.hint ?? "Create the secret in its store, or correct the reference.",
     location,
   });
 }

@@ -12,17 +12,34 @@ export interface ReferenceBase {
   readonly folder: string;
 }
 
+interface Reading extends ReferenceBase {
+  /** The first document of each file that was parsed, with references as its values. */
+  readonly sopsFiles: Map<string, ConfigNode | undefined>;
+}
+
+const maxReferences = 1000;
+const maxLength = 4_000_000;
+const limitHint = "Look for a runaway loop, or split the file.";
+
 export async function adaptReferences(
   documents: readonly ConfigNode[],
   base: ReferenceBase,
 ): Promise<readonly ConfigNode[]> {
   const adapted = new Map<ScalarNode, ScalarNode>();
-  for (const node of documents.flatMap(scalarsOf))
-    if (node.text.includes("ref+")) adapted.set(node, await adapt(node, base));
+  const reading = { ...base, sopsFiles: new Map() };
+  let [references, length] = [0, 0];
+  for (const node of documents.flatMap(scalarsOf).filter(({ text }) => text.includes("ref+"))) {
+    references += node.text.split("ref+").length - 1;
+    if (references > maxReferences) throw unresolved(node, "the file has too many", limitHint);
+    const result = await adapt(node, reading);
+    length += result.text.length;
+    if (length > maxLength) throw unresolved(node, "the file includes too much text", limitHint);
+    adapted.set(node, result);
+  }
   return documents.map((root) => mapScalars(root, (node) => adapted.get(node) ?? node));
 }
 
-async function adapt(node: ScalarNode, base: ReferenceBase): Promise<ScalarNode> {
+async function adapt(node: ScalarNode, base: Reading): Promise<ScalarNode> {
   const variable = /^ref\+envsubst:\/\/\$\{?(\w+)\}?\+?$/.exec(node.text)?.[1];
   if (variable !== undefined) return withText(node, `ref+env://${variable}+`);
   const included = /^ref\+file:\/\/([\w.][\w./-]*)$/.exec(node.text)?.[1];
@@ -41,18 +58,23 @@ async function adapt(node: ScalarNode, base: ReferenceBase): Promise<ScalarNode>
 /** A working tree may hold keys that aren't in Git, such as age.key in its root. */
 async function readIncluded(name: string, node: ScalarNode, base: ReferenceBase): Promise<string> {
   const { file, text } = await findFile(name, node, base);
+  if (text.includes("AGE-SECRET-KEY-"))
+    throw unresolved(node, `${file} holds an age key`, "Use ref+sops:// for secrets.");
   if (!posix.relative(base.folder, file).startsWith("../")) return text;
   throw unresolved(node, `${file} is outside ${base.folder}/`);
 }
 
 /** As if the value were encrypted in place. So it has its type and version, and a wrong path is found without the key. */
-async function findSopsValue({ text }: FoundReference, node: ScalarNode, base: ReferenceBase) {
+async function findSopsValue({ text }: FoundReference, node: ScalarNode, base: Reading) {
   const [, name, pointer = ""] = /^ref\+sops:\/\/([\w./-]+)(?:\?format=\w+)?(?:#\/?(.*))?$/.exec(text) ?? [];
   if (name === undefined) return undefined;
   const found = await findFile(name, node, base);
-  const source = parseSopsFile(found.text, found.file);
-  if (source.metadata === undefined) throw unresolved(node, `${found.file} isn't encrypted with SOPS`);
-  const target = scalarBelow(withReferences(source)[0], pointer.split("/"));
+  if (!base.sopsFiles.has(found.file)) {
+    const source = parseSopsFile(found.text, found.file);
+    if (source.metadata === undefined) throw unresolved(node, `${found.file} isn't encrypted with SOPS`);
+    base.sopsFiles.set(found.file, withReferences(source)[0]);
+  }
+  const target = scalarBelow(base.sopsFiles.get(found.file), pointer.split("/"));
   if (target === undefined) throw unresolved(node, `${found.file} has no single value at #/${pointer}`);
   return target;
 }
@@ -65,7 +87,10 @@ async function findFile(name: string, node: ScalarNode, { files, folder }: Refer
   throw unresolved(node, `the repository has no file ${name}`);
 }
 
-function unresolved({ origin }: ScalarNode, reason: string): UserError {
-  const hint = "Correct the reference, or commit what it refers to.";
+function unresolved(
+  { origin }: ScalarNode,
+  reason: string,
+  hint = "Correct the reference, or commit what it refers to.",
+): UserError {
   return new UserError(`Cannot resolve a reference: ${reason}`, { code: "secret_missing", hint, location: origin });
 }

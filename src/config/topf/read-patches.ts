@@ -5,9 +5,10 @@ import type { ConfigPatch } from "../merge/config-patch.ts";
 import { readPatchDocument } from "../merge/read-patch-document.ts";
 import { adaptReferences } from "../sops/adapt-references.ts";
 import { readWithReferences } from "../sops/read-with-references.ts";
-import { type ConfigNode, isNull, mapChildren, mapScalars, type ScalarNode } from "../tree/config-node.ts";
-import { type ParseOptions, parseYaml } from "../tree/parse-yaml.ts";
-import { fromPlaceholders, topfScalar } from "./template-data.ts";
+import { type ConfigNode, isNull, mapChildren, type ScalarNode } from "../tree/config-node.ts";
+import type { ParseOptions } from "../tree/parse-yaml.ts";
+import { parsePrinted } from "./parse-printed.ts";
+import { topfScalar } from "./template-data.ts";
 import { listAt, pathOf, plainAt, requiredAt, type TopfFile, topfError } from "./topf-file.ts";
 
 export type Render = (file: string) => Promise<{ readonly text: string } & Pick<ParseOptions, "origins">>;
@@ -60,10 +61,7 @@ async function readTemplate(file: string, topf: TopfFile, render: Render): Promi
   const { text, ...lines } = await render(file);
   if (/^sops:/m.test(text))
     throw topfError({ origin: { file } }, "a template can't be encrypted", `Move its secrets to data in ${topf.file}.`);
-  return adaptReferences(
-    parseYaml(text, { file, ...lines }).map((root) => mapScalars(root, fromPlaceholders)),
-    topf,
-  );
+  return adaptReferences(parsePrinted(text, { file, ...lines }), topf);
 }
 
 /** Each document is a patch of its own. */

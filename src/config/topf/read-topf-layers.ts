@@ -42,9 +42,11 @@ export async function readTopfLayers(
   const version = desiredVersion(topf, entry, cluster);
   const talosVersion = context.runningVersion ?? version.text;
   const environment = await readEnvironment(cluster, node, context);
+  const spent = { work: 0 };
   const renderer = (schematicId: string): Render => {
     const data = templateData(topf, entry, { schematicId, talosVersion });
-    return async (path) => renderGoTemplate(await readRequired(path, topf.files), { file: path, data, environment });
+    return async (path) =>
+      renderGoTemplate(await readRequired(path, topf.files), { file: path, data, environment, spent });
   };
   const written = inherited(topf, entry, "schematicId");
   const schematic = written?.text.startsWith("@")

@@ -1,10 +1,9 @@
 /** topf.yaml as its templates see it. Secrets are placeholders, so a template can't encode one past the redaction. */
 
-import { quoteMark } from "../../go-template/format.ts";
 import { compareBytes, Placeholder, Struct, type Value } from "../../go-template/values.ts";
 import { canonicalSpelling } from "../fields/canonical-spelling.ts";
 import { findReferences } from "../secrets/find-references.ts";
-import { type ConfigNode, nodeAt, type ScalarNode, scalarAt, withText } from "../tree/config-node.ts";
+import { type ConfigNode, nodeAt, type ScalarNode, scalarAt } from "../tree/config-node.ts";
 import { goScalar, isGoTime } from "../tree/go-scalar.ts";
 import { hasSecureBoot, isSecret, listAt, type TopfFile, topfError } from "./topf-file.ts";
 
@@ -80,15 +79,8 @@ export function topfScalar(node: ScalarNode) {
 /** Uses the long form `secretref+…+`, so that the template's text around it can't become part of the reference. */
 function toPlaceholder(node: ScalarNode): Placeholder {
   const { text, quoted } = node;
-  const isOpen = findReferences(node, []).at(-1)?.end === text.length && !text.endsWith("+");
+  const isOpen = findReferences(node, ["ref+sops"]).at(-1)?.end === text.length && !text.endsWith("+");
   const isNumber = !quoted && /^ref\+sops:[^?]*\?version=/.test(text);
-  const long = text.replace(/^ref\+/, "secretref+") + (isOpen ? "+" : "");
+  const long = text.replace(/(?<!secret)ref\+(?=\w+:\/\/)/g, "secretref+") + (isOpen ? "+" : "");
   return new Placeholder(long, isNumber ? "number" : "string");
-}
-
-/** Turns printed placeholders into references. A secret needs escaping only if its quotes are still in the value. */
-export function fromPlaceholders(node: ScalarNode): ScalarNode {
-  if (!isSecret(node)) return node;
-  const text = node.text.replaceAll("+|quote", "+").replaceAll(quoteMark, "|quote");
-  return withText(node, text.replace(/(?<!secret)secretref\+/g, "ref+"));
 }

@@ -14,6 +14,10 @@ export interface ScalarNode {
   /** As written, without quotes: `0644` stays `0644`, which Go reads as octal and YAML 1.2 does not. */
   readonly text: string;
   readonly quoted: boolean;
+  /** Whether a secret would have changed the YAML that a template printed it into. */
+  readonly breaksYaml?: (secret: string) => boolean;
+  /** The earlier URL, if a secret kept the two from being merged. */
+  readonly replacedUrl?: ScalarNode;
   readonly origin?: Origin | undefined;
 }
 

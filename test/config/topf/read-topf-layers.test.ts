@@ -94,6 +94,77 @@ describe("config.topf", () => {
     expect(text).toContain("endpoint: https://a.test:6443\n");
   });
 
+  const withSecret = (files: Files, value: string) => render(files, { secrets: { environment: ["S"] } }, { S: value });
+  const printing = (yaml: string) => ({
+    "all/a.yaml.tpl": `{{ $s := env "S" }}machine:\n  certSANs:\n    - ${yaml}\n`,
+  });
+
+  test.each([
+    ...["a #b", "a: b", "'a'", "!a b", "&a b", "a\nb", "1.10", "0123", "null", "True", "2026-01-01"].map((value) => [
+      "{{ $s }}",
+      value,
+    ]),
+    ["1.{{ $s }}", "10"],
+    ['"{{ $s }}"', "a\\tb"],
+    ["{{ squote $s }}", "a''b"],
+    ["'{{ quote $s }}'", "a''b"],
+    ["|\n      {{ $s }}", "a\nb"],
+    ["|\n      {{ toJson $s }}", "a&b"],
+  ])("refuses %j for the secret %j, which topf would change", async (yaml = "", value = "") => {
+    await expect(withSecret(printing(yaml), value)).rejects.toMatchObject({
+      message: expect.not.stringContaining(value),
+      hint: expect.stringContaining("quote"),
+      location: { file: "all/a.yaml.tpl", line: 3 },
+    });
+  });
+
+  test.each([
+    ["{{ $s }}", "a#b:c\\'\"", "a#b:c\\'\""],
+    ["{{ $s }}", "1500", 1500],
+    ["10.0.0.{{ $s }}", "10", "10.0.0.10"],
+    ["a{{ $s }}", "!b", "a!b"],
+    ['"{{ $s }}"', "a #'b", "a #'b"],
+    ["{{ squote $s }}", 'a\\"b', 'a\\"b'],
+    ["{{ toJson $s }}", 'a&"\nb', 'a&"\nb'],
+    ["ref+envsubst://$S", "a #b", "a #b"],
+  ])("accepts %j for the secret %j", async (yaml, value, result) => {
+    expect(sansOf(await withSecret(printing(yaml), value))).toEqual([result]);
+  });
+
+  test("keeps the text after a secret in data", async () => {
+    const files = { "topf.yaml": `${topf}data: { a: ref+env://S+/ }`, ...printing("{{ .Data.a }}") };
+    expect(sansOf(await withSecret(files, "a"))).toEqual(["a/"]);
+  });
+
+  const endpoints = (urls: readonly string[]) => ({
+    "all/a.yaml": urls.map((url) => `cluster: { controlPlane: { endpoint: "${url}" } }`).join("\n---\n"),
+  });
+
+  test.each([
+    [["ref+env://S", "https://b.test"], "part by part"],
+    [["env://S", "https://b.test", "https://c.test"], "part by part"],
+    [["https://b.test?query", "ref+env://S"], "part by part"],
+    [["ref+sops://a?address=b", "https://b.test"], "parameters"],
+  ])("refuses to merge the URLs %j", async (urls, reason) => {
+    await expect(withSecret(endpoints(urls), "https://a.test/path")).rejects.toThrow(reason);
+  });
+
+  test("lets a secret URL replace one with the same parts", async () => {
+    const { text } = await withSecret(endpoints(["https://b.test/old", "env://S"]), "https://a.test/path");
+    expect(text).toContain("endpoint: https://a.test/path\n");
+  });
+
+  const loop = "{{ range 30 }}{{ $a := indent 100000 `` }}{{ end }}";
+
+  test.each<[string, Files]>([
+    ["too many", { "all/a.yaml.tpl": san("{{ range 1001 }}ref+sops://secrets.yaml#/cluster/id, {{ end }}") }],
+    ["too much", { "all/a.yaml.tpl": san("{{ range 50 }}ref+file://a, {{ end }}"), a: "a ".repeat(50_000) }],
+    ["too much", { "all/a.yaml.tpl": loop, "all/b.yaml.tpl": loop, "all/c.yaml.tpl": loop }],
+    ["age key", { "all/a.yaml": san("ref+file://a"), a: readFileSync("examples/secrets/age.txt", "utf8") }],
+  ])("limits what a pull request can read and compute (%#)", async (reason, files) => {
+    await expect(render(files).then(() => "rendered")).rejects.toThrow(reason);
+  });
+
   test("replaces search domains on Talos 1.14", async () => {
     const patch = (name: string) =>
       `{ apiVersion: v1alpha1, kind: ResolverConfig, searchDomains: { domains: [${name}] } }`;
