@@ -22,8 +22,8 @@ export interface Route {
 }
 
 /** The patch releases that a sync passes through, by minor version. Default: the first release. */
-const talosPatches: Readonly<Record<number, number>> = { 9: 6, 10: 9, 11: 6, 12: 6, 13: 9 };
-const kubernetesPatches: typeof talosPatches = { 28: 15, 29: 14, 30: 14, 31: 13, 32: 9, 33: 6, 34: 3, 35: 4, 36: 2 };
+const talosPatches: Readonly<Record<number, number>> = { 9: 6, 10: 9, 11: 6, 12: 11, 13: 9 };
+const kubernetesPatches: typeof talosPatches = { 28: 15, 29: 14, 30: 14, 31: 14, 32: 13, 33: 6, 34: 3, 35: 4, 36: 4 };
 
 const minorOf = (version: string) => parseTalosVersion(version)?.minor ?? Number.NaN;
 const nameOf = ({ desired }: NodeGap) => desired.node.name;
