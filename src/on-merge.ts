@@ -59,6 +59,20 @@ export function syncPorts({ origin, validAt }: ApprovedSync, { history }: Branch
   };
 }
 
+/** For a sync of the default branch that a command started. Other commits don't pause it: no run may follow for a while. */
+export async function reasonToYield(branch: Branch): Promise<Reason | undefined> {
+  const hint = "The sync workflow continues if the latest state is approved too.";
+  try {
+    const sha = (await branch.history.readHead()) ?? branch.sha;
+    const merge = sha === branch.sha ? undefined : await findLatestMerge({ ...branch, sha });
+    if (merge === undefined || merge.number === (await findLatestMerge(branch))?.number) return undefined;
+    return { code: "superseded", message: `Pull request ${merge.number} was merged in the meantime`, hint };
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return { code: "superseded", message: "Cannot read the default branch", hint: "Run `continue`." };
+  }
+}
+
 type SyncEnd = Pick<OperationProgress, "state" | "nodes"> & { readonly reason?: Omit<Reason, "hint"> };
 
 /** Reports how the operation ended. @returns whether the workflow has to run again now */

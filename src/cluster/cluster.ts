@@ -108,6 +108,8 @@ export interface Cluster {
   readonly permissions: readonly PermissionRule[];
   readonly snapshots: SnapshotSettings;
   readonly operations: OperationSettings;
+  /** Only for `sync`, because a merge has no flags. */
+  readonly acceptDowntime?: boolean;
   /** Without any, `sync` may disrupt nodes at any time. */
   readonly windows: readonly MaintenanceWindow[];
   readonly bootstrap?: BootstrapSettings;
@@ -189,4 +191,9 @@ export interface CheckSelector {
 export interface Approvals {
   readonly change: "environment" | "comment" | "none";
   readonly destroy: "environment" | "comment" | "cli";
+}
+
+/** It follows merges, and resumes a sync in the next window. */
+export function usesSyncWorkflow({ onMerge, windows }: Cluster): boolean {
+  return onMerge !== "plan" || windows.length > 0;
 }

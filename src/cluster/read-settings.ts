@@ -136,6 +136,7 @@ async function completeCluster(
     permissions: toPermissions(raw.permissions),
     snapshots: { recipients: [], beforeControlPlanes: true, ...raw.snapshots },
     operations: toOperations(raw.operations),
+    ...(raw.acceptDowntime && { acceptDowntime: true }),
     windows: raw.windows ?? [],
   };
 }

@@ -13,3 +13,14 @@ export interface ListOptions {
   /** Also lists the symbolic links and submodules that can't be read as files, each with a final `/`. */
   readonly links?: boolean;
 }
+
+export function recordReads(files: RepositoryFiles, used: Map<string, string | undefined>): RepositoryFiles {
+  return {
+    ...files,
+    async read(path, options) {
+      const text = await files.read(path, options);
+      used.set(path, text);
+      return text;
+    },
+  };
+}

@@ -332,6 +332,10 @@ const cluster = z.strictObject({
   snapshots: optional(snapshots, "Where etcd snapshots go (default: a temporary folder, unencrypted)."),
   bootstrap: optional(bootstrap, "What bootstrap installs in a new cluster (default: found in the bootstrap folder)."),
   operations: optional(operations, "Timeouts, reboot mode and lock (default: see each setting)."),
+  acceptDowntime: optional(
+    z.boolean(),
+    "Let sync take down the only control plane node without --accept-downtime (default: false).",
+  ),
   windows: optional(z.array(window), "When sync may reboot nodes and upgrade Kubernetes (default: at any time)."),
 });
 

@@ -38,6 +38,9 @@ async function readShown(merge: Merge, signer: Signer, { cluster, history }: Mer
   return state === "edited" ? "The plan comment was edited" : { ...state, at: comment.updatedAt };
 }
 
+/** Each one costs several calls. A node that none of them explains counts as drifted. */
+const maxEarlierMerges = 30;
+
 /** A node may differ from the plan only because the sync of an earlier merge took it on from the same state. */
 async function findDrifted(
   plan: OperationPlan,
@@ -56,7 +59,9 @@ async function findDrifted(
     .filter((name) => !startsAsShown(name, signer.state))
     .filter((name) => !(halfDone.has(name) && startsAsShown(name, journal && verifyJournal(journal, signer))));
   if (drifted.length === 0) return [];
+  let merges = 0;
   for await (const earlier of context.history.list(context.sha)) {
+    if (++merges > maxEarlierMerges) break;
     const state = await readShown(earlier, signer, context);
     if (typeof state === "string" || state.desired === shown.desired) continue;
     const candidates = drifted.filter((name) => startsAsShown(name, state));

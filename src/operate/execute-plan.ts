@@ -96,7 +96,7 @@ export async function executePlan(
     signal: context.options.signal,
     stop: context.options.stop,
     reasonToPause: async ({ disrupts }) =>
-      (await ports.reasonToPause?.()) ?? (disrupts ? plan.closedWindow?.(pace.now()) : undefined),
+      (plan.rounds && (await ports.reasonToPause?.())) ?? (disrupts ? plan.closedWindow?.(pace.now()) : undefined),
   });
 }
 

@@ -46,7 +46,7 @@ export async function prepareSync(
     combine(node, forecastsOf(node.name), kubernetes.running[0], canary),
   );
   const works = [...planned, ...blocked];
-  const intent = intentOf(command, works);
+  const intent = intentOf(cluster.acceptDowntime ? { ...command, acceptDowntime: true } : command, works);
   const steps = forecasts.flatMap(({ work }) => (work?.unchanged === false ? [work.intent] : []));
   const targets = steps.flatMap(({ target }) => target ?? []);
   for (const token of publicTokens(observation, targets)) bound.redactor.allow(token);

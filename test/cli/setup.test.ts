@@ -108,6 +108,13 @@ describe("talos-chatops setup", () => {
     expect(workflowsIn(merge())).toEqual([diff]);
   });
 
+  test("adds the sync workflow for maintenance windows", async () => {
+    const window = '    windows: [{ from: "02:00", to: "05:00", timezone: UTC }]\n';
+    const { setup, merge } = await start({ [settings]: files[settings] + window });
+    await setup("--mode approval --yes");
+    expect(workflowsIn(merge())).toContain(".github/workflows/talos-sync.yaml");
+  });
+
   test("uses the login of gh, and follows the settings and the default branch", async () => {
     const more = { [settings]: `${files[settings]}    onMerge: sync\nbot: { appId: 1, workflow: bot.yaml }\n` };
     const { setup, write, token, repository } = await start(more, { defaultBranch: "trunk" });

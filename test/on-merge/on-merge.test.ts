@@ -94,6 +94,16 @@ describe("a merge", () => {
   });
 
   it.each([
+    { settings: "", kind: "blocked", nodes: 0 },
+    { settings: "    acceptDowntime: true\n", kind: "succeeded", nodes: 1 },
+  ])("reboots a single node only if the settings accept downtime ($kind)", async ({ settings, kind, nodes }) => {
+    const scene = await mergeScene({ settings, nodes: [{ name: "m1", role: "controlplane" }] });
+    const pull = scene.merge(await scene.open(upgrade));
+    await scene.run();
+    expect([pull.notice, upgraded(scene)]).toEqual([{ kind }, nodes]);
+  });
+
+  it.each([
     { name: "is synced when a gate clears", aborts: [], nodes: 4 },
     { name: "can be aborted while a gate blocks it", aborts: ["bob"], nodes: 0 },
   ])("$name", async ({ aborts, nodes }) => {

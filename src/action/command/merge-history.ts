@@ -1,5 +1,5 @@
 /** Connects the on-merge journey to GitHub. */
-import { posix } from "node:path";
+
 import { hasCheckRun, recordCheckRun } from "../../adapters/github/check-run.ts";
 import { readBranchHead, readDefaultBranch } from "../../adapters/github/commits.ts";
 import { listMerges } from "../../adapters/github/merges.ts";
@@ -11,6 +11,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import { memoize } from "../../memoize.ts";
 import type { Merge, MergeContext, MergeHistory, MergeOutcome } from "../../on-merge/merge-ports.ts";
+import { watchedPaths } from "../../on-merge/watched-paths.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
 import type { Repository } from "../job/repository.ts";
@@ -47,7 +48,7 @@ const checks = {
 export function openMergeHistory(cluster: Cluster, repository: Repository, publisher: Publisher): MergeHistory {
   const { github, teams, filesAt, run, signal } = repository;
   const checkOf = ({ headSha }: Merge) => ({ name: `talos sync / ${cluster.name}`, sha: headSha });
-  const listFrom = memoize((sha) => replayable(readMerges(sha, cluster, repository)));
+  const listFrom = memoize((sha) => replayable(readMerges(sha, cluster, repository, publisher)));
   return {
     filesAt,
     list: (sha) => listFrom(sha)(),
@@ -78,21 +79,13 @@ export function openMergeHistory(cluster: Cluster, repository: Repository, publi
   };
 }
 
-async function* readMerges(head: string, cluster: Cluster, { github, settingsPath, signal }: Repository) {
-  const paths = [...configFolders(cluster), settingsPath, ".minijinja.toml"];
-  const outermost = paths.filter((path) => !paths.some((other) => path.startsWith(`${other}/`)));
-  for await (const merge of listMerges(github, { sha: head, paths: [...new Set(outermost)] }, { signal })) {
+async function* readMerges(sha: string, cluster: Cluster, repository: Repository, { log }: Publisher) {
+  const { filesAt, github, settingsPath, signal } = repository;
+  const paths = await watchedPaths(cluster, filesAt(sha), settingsPath);
+  for await (const merge of listMerges(github, { sha, paths, warn: log.warn }, { signal })) {
     const { headSha, merged } = await readPullRequest(github, merge.number, { signal });
     if (merged) yield { ...merge, headSha, by: merged.by };
   }
-}
-
-/** Templates can include any file in their folders. */
-function configFolders({ config, nodes }: Cluster): readonly string[] {
-  const { base, patches, schematic, definitionFiles = [] } = config;
-  const files = [base, schematic, ...patches.map(({ path }) => path), ...nodes.map((node) => node.schematic)];
-  const folders = files.flatMap((file) => (file === undefined ? [] : [posix.dirname(file.replace(/[{*].*/, "any"))]));
-  return [...folders, ...definitionFiles];
 }
 
 async function expectsSync({ sha }: Merge, { name }: Cluster, { settingsAt }: Repository): Promise<boolean> {

@@ -96,7 +96,7 @@ export async function executeCommand(
       onOperation: display.update,
       ...handOverPort(verified, log),
       ...queuePorts(verified, publisher),
-      ...(verified.ports ?? (await signingPort(verified))),
+      ...(verified.ports ?? { ...(await signingPort(verified)), ...(await newerMergePort(verified, publisher)) }),
     };
     try {
       const result =
@@ -160,6 +160,18 @@ async function signingPort({
   const { signJournal } = await import("../../on-merge/signatures.ts");
   const origin = { kind: "command", pullRequest: event.pullRequest, requester: event.author, approvedBy } as const;
   return { signApproval: (record, { evidence }) => signJournal(record, origin, evidence) };
+}
+
+async function newerMergePort(
+  { cluster, command, context }: VerifiedOperation,
+  publisher: Publisher,
+): Promise<Pick<OperatePorts, "reasonToPause">> {
+  const { sha, settingsSha } = await context.target();
+  if (cluster.onMerge === "plan" || sha !== settingsSha || !["sync", "continue"].includes(command.name)) return {};
+  const { openMergeHistory } = await import("../command/merge-history.ts");
+  const { reasonToYield } = await import("../../on-merge.ts");
+  const history = openMergeHistory(cluster, context.repository, publisher);
+  return { reasonToPause: () => reasonToYield({ cluster, history, sha }) };
 }
 
 /** An operation is handed over only once. If the second runner is on the same node, a third would be too. */

@@ -1,6 +1,6 @@
 /** The plan phase of the sync workflow: follows the merges of each cluster, and outputs the syncs to execute. */
 import { chooseClusters } from "../../cluster/choose-cluster.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
+import { type Cluster, usesSyncWorkflow } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import { followMerges } from "../../on-merge.ts";
 import { openMergeHistory, readBranch, withMergeContext } from "../command/merge-history.ts";
@@ -15,7 +15,7 @@ export async function planMerges(job: Job): Promise<void> {
   const clusters = chooseClusters(settings, { ...(inputs.cluster && { name: inputs.cluster }), selectors: ["all"] });
   const operations: PlannedOperation[] = [];
   const failures: string[] = [];
-  for (const cluster of clusters.filter(({ onMerge, windows }) => onMerge !== "plan" || windows.length > 0)) {
+  for (const cluster of clusters.filter(usesSyncWorkflow)) {
     try {
       const operation = await planCluster(cluster, sha, job);
       if (operation) operations.push({ ...operation, number: operations.length + 1, cluster: cluster.name });

@@ -9,16 +9,19 @@ interface MergedPull {
   readonly at: number;
 }
 
-/** Each commit costs a call, also in a repository without pull requests. */
-const commitsPerPath = 30;
+interface Search {
+  readonly sha: string;
+  /** Files or folders. `.` is the whole repository. */
+  readonly paths: readonly string[];
+  warn(message: string): void;
+}
 
-/** Newest first. It reads only as far as the caller does. @param paths files or folders; `.` is the whole repository */
-export async function* listMerges(
-  github: GitHub,
-  { sha, paths }: { readonly sha: string; readonly paths: readonly string[] },
-  options: CallOptions,
-): AsyncGenerator<MergedPull> {
-  const lists = paths.map((path) => listMergesOf(github, sha, path, options));
+/** Each commit costs a call, also in a repository without pull requests. */
+const maxPushesInRow = 30;
+
+/** Newest first. It reads only as far as the caller does. */
+export async function* listMerges(github: GitHub, search: Search, options: CallOptions): AsyncGenerator<MergedPull> {
+  const lists = search.paths.map((path) => listMergesOf(github, search, path, options));
   const next = await Promise.all(lists.map(async (list) => (await list.next()).value));
   const seen = new Set<number>();
   for (;;) {
@@ -33,18 +36,17 @@ export async function* listMerges(
 
 async function* listMergesOf(
   github: GitHub,
-  head: string,
+  { sha: head, warn }: Search,
   path: string,
   options: CallOptions,
 ): AsyncGenerator<MergedPull, undefined> {
   const { rest, repo } = await openApi(github, options);
-  const commits = rest.repos.listCommits({
-    ...repo,
-    sha: head,
-    ...(path !== "." && { path }),
-    per_page: commitsPerPath,
-  });
-  for (const { sha } of (await awaitApi(commits, "list the default branch's commits", "contents: read")).data) {
+  let pushes = 0;
+  for await (const { sha } of listCommits(github, head, path, options)) {
+    if (pushes === maxPushesInRow)
+      return void warn(
+        `Older merges that changed ${path} start no sync: ${pushes} commits without a pull request follow them`,
+      );
     const call = rest.repos.listPullRequestsAssociatedWithCommit({ ...repo, commit_sha: sha });
     const { data } = await awaitApi(call, "find the commit's pull request", "pull-requests: read");
     // In a fork, a commit can belong to a pull request of the parent.
@@ -54,6 +56,17 @@ async function* listMergesOf(
         base.ref === base.repo.default_branch &&
         base.repo.full_name.toLowerCase() === `${repo.owner}/${repo.repo}`.toLowerCase(),
     );
+    pushes = pull ? 0 : pushes + 1;
     if (pull?.merged_at) yield { number: pull.number, sha, at: Date.parse(pull.merged_at) };
+  }
+}
+
+async function* listCommits(github: GitHub, sha: string, path: string, options: CallOptions) {
+  const { rest, repo } = await openApi(github, options);
+  for (let page = 1; ; page++) {
+    const call = rest.repos.listCommits({ ...repo, sha, ...(path !== "." && { path }), page });
+    const { data, headers } = await awaitApi(call, "list the default branch's commits", "contents: read");
+    yield* data;
+    if (!headers.link?.includes('rel="next"')) return;
   }
 }

@@ -2,7 +2,7 @@ import { posix } from "node:path";
 import { parseDocument } from "yaml";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { defaultSettingsPath } from "../../cluster/read-settings.ts";
-import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import { recordReads } from "../../cluster/repository-files.ts";
 import { openRenderContext } from "../../config/open-render-context.ts";
 import { UserError } from "../../errors.ts";
 import { proposeSettings, readProposed } from "../../init/propose-settings.ts";
@@ -42,17 +42,6 @@ export async function findLayout(call: CommandCall, { files, local }: SetupState
   for (const name of hasRootTopf ? ["all", "control-plane", "worker", "class", "node"] : []) used.set(`${name}/*`, "");
   const usesSops = [...used.values()].some((file = "") => /ENC\[AES256_GCM,|ref\+sops:/.test(file));
   return { text, clusters, usesSops, paths: [...toPatterns([...used.keys()].sort()), defaultSettingsPath] };
-}
-
-function recordReads(files: RepositoryFiles, used: Map<string, string | undefined>): RepositoryFiles {
-  return {
-    ...files,
-    async read(path, options) {
-      const text = await files.read(path, options);
-      used.set(path, text);
-      return text;
-    },
-  };
 }
 
 /** Whole folders, so that the file of a new node counts too. */

@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import type { Settings } from "../../cluster/cluster.ts";
+import { type Settings, usesSyncWorkflow } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import { logLine } from "../../report/text/terminal.ts";
 import { readWorkflow, type Workflow } from "../doctor/read-workflow.ts";
@@ -63,7 +63,7 @@ function chooseExamples({ mode, settings: { bot, clusters } }: WorkflowValues): 
     "config-diff": "talos-diff.yaml",
     ...(bot ? { bot: bot.workflow } : { chatops: "talos-chatops.yaml" }),
     drift: "talos-drift.yaml",
-    ...(clusters.some(({ onMerge }) => onMerge !== "plan") && { sync: "talos-sync.yaml" }),
+    ...(clusters.some(usesSyncWorkflow) && { sync: "talos-sync.yaml" }),
   };
 }
 

@@ -21,15 +21,15 @@ export function gateEtcdLoss(
   const isLearner = members.some((member) => member.isLearner && member.node?.name === planned.node.name);
   if (isLearner || findEtcdOutage(nodes) !== undefined) return condition;
   const voters = members.filter((member) => !member.isLearner);
-  return [...condition, ...gateLoss(voters, planned, intent.consents.acceptDowntime)];
+  return [...condition, ...gateLoss(voters, planned, intent)];
 }
 
 function gateLoss(
   voters: readonly EtcdMemberView[],
   { node, leavesEtcd }: NodeIntent,
-  acceptDowntime: boolean,
+  intent: OperationIntent,
 ): readonly GateFinding[] {
-  if (voters.length <= 1) return leavesEtcd ? [lastMember(node)] : gateDowntime(node, acceptDowntime);
+  if (voters.length <= 1) return leavesEtcd ? [lastMember(node)] : gateDowntime(node, intent);
   const evidence = voters.map(describeMember);
   if (voters.length === 2) {
     const message = `etcd has two voting members: without ${node.name} it has no quorum`;
@@ -46,11 +46,13 @@ function gateLoss(
   return leavesEtcd && left <= quorumOf(voters.length - 1) ? [noneToSpare(node, left, evidence)] : [];
 }
 
-function gateDowntime(node: Node, accepted: boolean): readonly GateFinding[] {
+function gateDowntime(node: Node, { kind, consents }: OperationIntent): readonly GateFinding[] {
   const message = `${node.name} is the only control plane node: etcd and the Kubernetes API go down with it`;
   const evidence = [`${node.name}: 1 of 1 members`];
-  if (accepted) return [{ code: "downtime_not_accepted", severity: "warning", message, evidence, node: node.name }];
-  const hint = "Add --accept-downtime to proceed.";
+  if (consents.acceptDowntime)
+    return [{ code: "downtime_not_accepted", severity: "warning", message, evidence, node: node.name }];
+  const setting = kind === "sync" ? " For every sync, set `acceptDowntime: true` in the settings." : "";
+  const hint = `Add --accept-downtime to proceed.${setting}`;
   return [{ code: "downtime_not_accepted", severity: "error", message, evidence, hint, node: node.name }];
 }
 

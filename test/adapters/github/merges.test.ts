@@ -16,9 +16,20 @@ it("listMerges() lists each merge that changed one of the paths, newest first", 
   merge("squash", "settings");
   merge("merge", "talos/a");
   merge("squash", "README.md");
-  const sha = world.push(repository, "main", { "talos/a": "pushed" });
-  const numbers: number[] = [];
-  for await (const { number } of listMerges(connect(), { sha, paths: ["talos", "settings"] }, calm))
-    numbers.push(number);
-  expect(numbers).toEqual([3, 2, 1]);
+  const warnings: string[] = [];
+  const listAfterPushes = async (count: number) => {
+    const shas = Array.from({ length: count }, () => world.push(repository, "main", { "talos/a": `${++now}` }));
+    const search = {
+      sha: shas.at(-1) ?? "",
+      paths: ["talos", "settings"],
+      warn: (text: string) => warnings.push(text),
+    };
+    const numbers: number[] = [];
+    for await (const { number } of listMerges(connect(), search, calm)) numbers.push(number);
+    return numbers;
+  };
+  expect(await listAfterPushes(1)).toEqual([3, 2, 1]);
+  merge("squash", "talos/b");
+  expect([await listAfterPushes(29), warnings]).toEqual([[5, 3, 2, 1], []]);
+  expect([await listAfterPushes(1), warnings]).toEqual([[2, 1], [expect.stringContaining("talos start no sync")]]);
 });
