@@ -12,6 +12,8 @@ export interface Change {
   readonly desired?: ConfigNode;
   readonly live?: ConfigNode;
   readonly origin?: Origin | undefined;
+  /** The default branch would make this change too. */
+  readonly isPending?: boolean;
 }
 
 /** Both trees are normalised and have the same key order. */
@@ -56,6 +58,8 @@ export type NodeDiff =
 
 export interface UnchangedNode {
   readonly kind: "unchanged";
+  /** The default branch has the same image. */
+  readonly isUpgradePending?: boolean;
   readonly node: Node;
   readonly image?: ImageComparison;
   readonly notes: readonly Note[];
@@ -66,6 +70,7 @@ export interface ChangedNode {
   readonly node: Node;
   readonly documents: readonly DocumentDiff[];
   readonly reboot: RebootForecast;
+  readonly isUpgradePending?: boolean;
   /** Only in a diff against a live node. */
   readonly kubernetes?: readonly KubernetesChange[];
   readonly image?: ImageComparison;

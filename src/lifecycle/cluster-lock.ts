@@ -1,5 +1,7 @@
 /** The port to the lock. It is a Lease in the cluster, so that bots, laptops and workflows exclude each other. */
+
 import type { Waiting } from "../health/probes.ts";
+import type { Durations } from "./durations.ts";
 import type { OperationRecord } from "./operation-record.ts";
 
 export interface LockHolder {
@@ -39,12 +41,14 @@ export interface HeldLock {
   /** Checks the clock: a suspended process can lose the lock before any timer fires. @throws UserError `lock_held` */
   check(): void;
   /** Pass `keep` to leave a journal for `continue`. Does nothing if another process holds the lock now. */
-  release(options: { readonly keep?: OperationRecord }): Promise<void>;
+  release(options: { readonly keep?: OperationRecord; readonly durations?: Durations }): Promise<void>;
 }
 
 export interface ClusterLock {
   /** @throws UserError `kubernetes_unreachable` */
   read(waiting: Waiting): Promise<LockState>;
+  /** What earlier operations passed to `release`. @throws UserError `kubernetes_unreachable` */
+  readDurations(waiting: Waiting): Promise<Durations>;
   /**
    * Acquires a lock that is free, expired or held by the same identity. Renews it until it is released.
    * @throws UserError `lock_held`, `kubernetes_unreachable`

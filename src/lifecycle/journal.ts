@@ -1,8 +1,10 @@
 /** The journal records each step in the lock's Lease before the step starts. */
+
 import { isDeepStrictEqual } from "node:util";
 import { UserError } from "../errors.ts";
 import type { Waiting } from "../health/probes.ts";
 import type { ClusterLock, HeldLock, LockHolder } from "./cluster-lock.ts";
+import type { Durations } from "./durations.ts";
 import type { NodeRecord, OperationRecord, Round } from "./operation-record.ts";
 import type { Pace } from "./pace.ts";
 import { retry, retryKubernetes } from "./poll.ts";
@@ -30,7 +32,12 @@ export interface Journal {
   check(): void;
   abortedBy(): string | undefined;
   /** Releases the lock. A record that is kept can be resumed. */
-  close(state: OperationRecord["state"], keepsRecord: boolean, reasonCode?: string): Promise<void>;
+  close(
+    state: OperationRecord["state"],
+    keepsRecord: boolean,
+    reasonCode?: string,
+    durations?: Durations,
+  ): Promise<void>;
 }
 
 export interface JournalOptions {
@@ -116,9 +123,9 @@ export function openJournal(
     },
     check: () => held?.check(),
     abortedBy: () => abortedBy ?? whoAborted(held),
-    close: async (state, keepsRecord, reasonCode) => {
+    close: async (state, keepsRecord, reasonCode, durations) => {
       record = { ...record, state, ...(state === "paused" && { pausedFor: reasonCode }) };
-      await held?.release(keepsRecord ? { keep: record } : {});
+      await held?.release(keepsRecord ? { keep: record } : { ...(durations && { durations }) });
     },
   };
 }

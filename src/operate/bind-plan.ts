@@ -24,7 +24,7 @@ export function usesDesiredConfig(command: OperationCommand): boolean {
 }
 
 export async function planFromRepository(
-  { cluster, files, earlier, command, commandText }: OperationSpec,
+  { cluster, files, earlier, command, commandText, diff }: OperationSpec,
   selectors: readonly string[],
   { access, runner: _, ...ports }: PreparePorts,
   signal: AbortSignal,
@@ -33,7 +33,7 @@ export async function planFromRepository(
   // The operation still needs the connections. The entry point closes them.
   const openAccess = async () => ({ liveNodes, stores, close: () => undefined });
   const request = { cluster, files, ...(earlier && { earlier }), selectors, command: commandText };
-  const { plan, safe, evidence, redactor } = await planChanges(request, { ...ports, openAccess }, { signal });
+  const { plan, safe, evidence, redactor } = diff ?? (await planChanges(request, { ...ports, openAccess }, { signal }));
   return {
     safe: { ...safe, nodes: safe.nodes.map((node) => limitTo(command, node, redactor)) },
     digest: plan.digest,

@@ -1,8 +1,10 @@
 /** Executes a plan under the lock, and always releases the lock. */
+
 import { UserError } from "../errors.ts";
 import { errorsOf } from "../health/gate.ts";
 import { transientCodes } from "../lifecycle/await-gates.ts";
 import type { HeldLock } from "../lifecycle/cluster-lock.ts";
+import { measureDurations } from "../lifecycle/durations.ts";
 import { type Execution, type ExecutionResult, fail } from "../lifecycle/execution.ts";
 import { type Journal, openJournal, releaseUnused } from "../lifecycle/journal.ts";
 import { isFinal, type OperationProgress, type Reason } from "../lifecycle/operation.ts";
@@ -179,7 +181,11 @@ function withCordons(reason: Reason, { journal }: Execution): Reason {
 async function close(result: ExecutionResult, journal: Journal, context: OperationContext): Promise<ExecutionResult> {
   const { ports, id } = context;
   try {
-    await journal.close(result.state, await isUnfinished(result, context), result.reason?.code);
+    // A resumed operation may have seen only the end of a node's work.
+    const isWhole =
+      result.state === "succeeded" && !context.previous?.nodes.some(({ state, step }) => step && state !== "done");
+    const durations = isWhole ? measureDurations(context.progress.current()) : undefined;
+    await journal.close(result.state, await isUnfinished(result, context), result.reason?.code, durations);
     if (result.state !== "handed-over") return result;
     await ports.handOver?.(id);
     return ports.handOver === undefined ? { ...result, reason: continueElsewhere } : result;

@@ -15,6 +15,7 @@ import type { ComponentProbe, ImageRegistry, KubernetesProbe, NodeProbe } from "
 import type { KubeconfigFile } from "../lifecycle/bootstrap/plan-kubeconfig.ts";
 import type { PlannedStage } from "../lifecycle/bootstrap/stage.ts";
 import type { ClusterLock, LockHolder } from "../lifecycle/cluster-lock.ts";
+import type { WorkKind } from "../lifecycle/durations.ts";
 import type { Helmfile, HelmVersions } from "../lifecycle/helmfile.ts";
 import type { KubernetesControl } from "../lifecycle/kubernetes-control.ts";
 import type { NodeControl } from "../lifecycle/node-control.ts";
@@ -22,7 +23,7 @@ import type { OperationProgress, Reason, SuggestedChange } from "../lifecycle/op
 import type { OperationRecord, StoredApproval } from "../lifecycle/operation-record.ts";
 import type { Pace } from "../lifecycle/pace.ts";
 import type { KeptSnapshot, SnapshotSource, SnapshotStore } from "../lifecycle/snapshot-store.ts";
-import type { PlanProgress } from "../plan.ts";
+import type { PlanProgress, PlanResult } from "../plan.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
 import type { Safe } from "../redaction/redact-data.ts";
 import type { SafePlan } from "../redaction/redacted.ts";
@@ -39,6 +40,8 @@ export interface OperationSpec {
   /** `formatCommand(command)`; part of the digest. */
   readonly commandText: string;
   readonly requester: string;
+  /** For a forecast: a diff of the same nodes that was just made. Its digest approves nothing. */
+  readonly diff?: PlanResult;
   /** The journal of the operation that is resumed. */
   readonly previous?: OperationRecord;
 }
@@ -89,6 +92,8 @@ export interface OperationPlan {
   readonly observation: ClusterObservation;
   /** In execution order, including nodes with nothing to do. */
   readonly nodes: readonly PreparedNode[];
+  /** For `sync`: one entry for each node in each round. */
+  readonly works?: readonly WorkKind[];
   /** `bootstrap` has these instead of nodes. */
   readonly stages?: readonly PlannedStage[];
   /** What is lost, if the command and the observation don't show it. */

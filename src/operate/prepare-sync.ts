@@ -1,4 +1,5 @@
 /** Plans `sync`: what each node lacks, in which rounds it gets that, and the gates. */
+
 import { selectNodes } from "../chatops/select-nodes.ts";
 import type { Node } from "../cluster/cluster.ts";
 import { atLeast } from "../config/images/talos-version.ts";
@@ -9,6 +10,7 @@ import { gateOperation } from "../health/gates/gate-operation.ts";
 import { runningComponents } from "../health/kubernetes-objects.ts";
 import { publicTokens } from "../health/observe-cluster.ts";
 import type { Waiting } from "../health/probes.ts";
+import type { WorkKind } from "../lifecycle/durations.ts";
 import type { PlannedWork } from "../lifecycle/node-work.ts";
 import { withCanary } from "../lifecycle/sync/canary.ts";
 import { findGap, imageIn, type NodeGap, type NodeGoal } from "../lifecycle/sync/node-goal.ts";
@@ -82,7 +84,10 @@ export async function prepareSync(
       planKubernetesRound({ version, desiredImage: imagesOf(goals) }, { access, place }, execution),
   };
   return {
-    prepared: toPrepared(command, bindParts(bound, parts), { observation, works, findings }),
+    prepared: {
+      ...toPrepared(command, bindParts(bound, parts), { observation, works, findings }),
+      works: forecasts.flatMap(kindOf),
+    },
     intent,
     nodes,
     own: place.name,
@@ -166,6 +171,13 @@ function combine(node: Node, forecasts: readonly Forecast[], kubernetes = "?", c
     unchanged: lines.length === 0,
     summary: `${node.name === canary ? "canary: " : ""}${lines.join("; then ") || "matches the repository"}`,
   };
+}
+
+function kindOf({ round, work }: Forecast): readonly WorkKind[] {
+  if (round.kind === "kubernetes") return ["kubernetes"];
+  if (work?.unchanged !== false) return [];
+  if (!work.intent.disrupts) return ["config"];
+  return [work.intent.target?.image ? "upgrade" : "reboot"];
 }
 
 function imagesOf(goals: readonly NodeGoal[]): DesiredImage {

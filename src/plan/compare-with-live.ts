@@ -1,4 +1,5 @@
 /** Renders and reads the nodes in parallel, resolves the secrets, then compares each node. */
+
 import pMap from "p-map";
 import { type Desired, desireNodes, resolveDesired } from "../config/desire-nodes.ts";
 import type { IdentifiedNode } from "../config/identify-nodes.ts";
@@ -6,6 +7,7 @@ import { markReferences } from "../config/secrets/resolve-secrets.ts";
 import type { SecretStore } from "../config/secrets/secret-store.ts";
 import { compareNode, parseLiveConfig } from "../diff/compare-node.ts";
 import type { LiveNodes, LiveReading } from "../diff/live-nodes.ts";
+import { markPending } from "../diff/mark-pending.ts";
 import { UserError } from "../errors.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
 import { desireForRunning, followsRunningVersion } from "./desire-for-running.ts";
@@ -28,7 +30,7 @@ export async function compareWithLive(
   if (!isNeeded && !followsNodes) return (await building).map((one) => compareLiveNode(one, undefined, redactor));
   const access = openAccess();
   try {
-    const [forGit, readings] = await Promise.all([
+    const [forGit, readings, earlier] = await Promise.all([
       building,
       access.then(({ liveNodes }) => readLiveNodes(nodes, liveNodes, ports, context.signal)),
       access.then(({ stores }) => learnEarlier(request, stores, ports, redactor, context.signal)),
@@ -41,7 +43,7 @@ export async function compareWithLive(
     const compared = desired.map((one, index) => compareLiveNode(one, readings[index], redactor));
     // Last, because it matters which of the secrets the nodes have.
     for (const config of configsOf(desired)) redactor.learn(config);
-    return compared;
+    return earlier && request.marksPending ? await withPending(compared, built, earlier, request) : compared;
   } finally {
     access.then(({ close }) => close()).catch(() => undefined);
   }
@@ -59,8 +61,8 @@ async function learnEarlier(
   ports: PlanPorts,
   redactor: Redactor,
   signal: AbortSignal,
-): Promise<void> {
-  if (earlier === undefined) return;
+): Promise<RenderedRevision | undefined> {
+  if (earlier === undefined) return undefined;
   try {
     const { cluster, nodes, context } = await openBase(request.cluster, earlier, ports, signal);
     const built = await desireNodes(cluster, nodes, context, { concurrency: concurrencyOf(ports) });
@@ -68,10 +70,38 @@ async function learnEarlier(
       redactor.addSource(config, "git");
       redactor.learn(markReferences(config, stores));
     }
+    return { cluster, nodes, context, built };
   } catch (error) {
     // A broken earlier revision must not block the plan that fixes it.
     if (!(error instanceof UserError)) throw error;
+    return undefined;
   }
+}
+
+type RenderedRevision = Revision & { readonly built: readonly Desired[] };
+
+async function withPending(
+  compared: readonly Compared[],
+  heads: readonly Desired[],
+  earlier: RenderedRevision,
+  request: PlanRequest,
+): Promise<readonly Compared[]> {
+  const readings = new Map(
+    compared.map(({ evidence: { name, live } }) => [name, live && { kind: "read" as const, live }]),
+  );
+  const bases = followsRunningVersion(request)
+    ? await desireForRunning(
+        request,
+        earlier,
+        earlier.built,
+        earlier.nodes.map(({ name }) => readings.get(name)),
+      )
+    : earlier.built;
+  return compared.map(({ diff, evidence }) => {
+    const [head, base] = [heads, bases].map((all) => all.find(({ name }) => name === evidence.name));
+    const isRendered = head?.kind === "built" && base?.kind === "built";
+    return { diff: isRendered ? markPending(diff, head.desired, base.desired) : diff, evidence };
+  });
 }
 
 function configsOf(desired: readonly Desired[]) {

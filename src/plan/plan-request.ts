@@ -16,6 +16,8 @@ export interface PlanRequest {
   readonly base?: RepositoryFiles;
   /** A trusted earlier revision. Live values are redacted wherever it has a secret reference. */
   readonly earlier?: RepositoryFiles;
+  /** Marks the changes that `earlier` would make too. */
+  readonly marksPending?: boolean;
   /** Names, globs, `all`, `controlplane`, `workers`. */
   readonly selectors: readonly string[];
   /** The command in its canonical form, `diff all`; part of the digest. */

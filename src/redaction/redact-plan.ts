@@ -88,7 +88,10 @@ function redactNode(node: NodeDiff, secrets: KnownSecrets): SafeNodeDiff {
   if (node.kind === "unreachable") {
     return { kind: "unreachable", ...base, reason: node.problem.kind, ...redactMessage(node.problem, text) };
   }
-  const image = node.image === undefined ? {} : { image: redactImage(node.image, text) };
+  const image = {
+    ...(node.image && { image: redactImage(node.image, text) }),
+    ...(node.isUpgradePending && { isUpgradePending: true }),
+  };
   if (node.kind === "unchanged") return { kind: "unchanged", ...base, ...image };
   const paths = node.reboot.kind === "none" ? [] : node.reboot.paths.map(text);
   return {
@@ -106,8 +109,9 @@ function redactDocument({ id, kind, desired, live, changes }: DocumentDiff, secr
     kind,
     ...(desired && { desired: redactTree(desired, id, secrets) }),
     ...(live && { live: redactTree(live, id, secrets, writtenPlainly(desired, id, secrets)) }),
-    changes: changes.map(({ kind, path, origin }) => ({
+    changes: changes.map(({ kind, path, origin, isPending }) => ({
       kind,
+      ...(isPending && { isPending }),
       path: path.map((step) => (typeof step === "number" ? step : redactKey(step, secrets))),
       ...(origin && { origin: redactLocation(origin, secrets.text) }),
     })),

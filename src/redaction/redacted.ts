@@ -34,6 +34,7 @@ export interface SafeChange {
   readonly kind: "added" | "removed" | "changed";
   readonly path: SafePath;
   readonly origin?: SafeLocation;
+  readonly isPending?: boolean;
 }
 
 export interface SafeDocumentDiff {
@@ -42,6 +43,8 @@ export interface SafeDocumentDiff {
   readonly desired?: SafeTree;
   readonly live?: SafeTree;
   readonly changes: readonly SafeChange[];
+  /** Further changes between the two trees, which another part of the report shows. */
+  readonly elsewhere?: readonly SafeChange[];
 }
 
 export type SafeImage = Safe<ImageComparison>;
@@ -59,6 +62,7 @@ interface SafeNodeBase {
 interface SafeNode extends SafeNodeBase {
   readonly role: string;
   readonly address: SafeText;
+  readonly isUpgradePending?: boolean;
 }
 
 export type SafeNodeDiff =

@@ -36,6 +36,9 @@ describe.concurrent("Renovate's pull request", () => {
     const { scene, pull, lastComment, versions } = await start(window);
     await pull.plan();
     expect(lastComment()).toMatch(/v1\.11\.4.* → .*v1\.11\.5/);
+    expect(lastComment()).toMatch(
+      /Merging approves a sync of this plan\*\*: 3 reboots, in the order .* → `talos-m01`\./,
+    );
 
     expect(states(await pull.merge("squash", beforeWindow))).toEqual(["plan done", "operate done"]);
     expect(lastComment()).toContain("next maintenance window");

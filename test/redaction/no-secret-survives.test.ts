@@ -14,7 +14,7 @@ const runs = 1_000;
 
 /** All published output of a plan. */
 function renderAll(safe: SafePlan, redactor: Redactor, texts: readonly string[]): Record<string, string> {
-  const context = { repositoryUrl: "https://github.com/example/home-ops", offersCommands: true };
+  const context = { repositoryUrl: "https://github.com/example/home-ops" };
   const errors = texts.map((text) => redactor.error(new UserError(text, { code: "config_invalid", hint: text })));
   return {
     comment: renderComment(safe, context).join("\n"),

@@ -10,7 +10,6 @@ import { expectGolden } from "./expect-golden.ts";
 const context = {
   repositoryUrl: "https://github.com/example/home-ops",
   runUrl: "https://github.com/example/home-ops/actions/runs/4711",
-  offersCommands: true,
 };
 
 const toHtml = (body: string) => new MarkdownIt({ html: true, linkify: true }).render(body);

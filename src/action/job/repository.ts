@@ -57,6 +57,8 @@ export interface Selection {
   readonly selectors: readonly string[];
   readonly files: RepositoryFiles;
   readonly clusters: readonly Cluster[];
+  /** The settings have several clusters, so a command has to name one. */
+  readonly hasOthers?: boolean;
   /** There is no settings file. Nobody has reviewed the detected settings, so they never reach secrets or nodes. */
   readonly isDetected?: boolean;
 }
@@ -83,7 +85,7 @@ export function openRepository(access: RepositoryAccess, { settingsPath: path, r
       const read = isDetected ? (await import("../../init/detect-settings.ts")).detectSettings : readSettings;
       const settings = await read(settingsFiles, { path, nodesFrom: files, signal });
       const clusters = chooseClusters(settings, { ...(cluster !== undefined && { name: cluster }), selectors });
-      return { target, selectors, files, clusters, isDetected };
+      return { target, selectors, files, clusters, isDetected, hasOthers: settings.clusters.length > 1 };
     },
   };
 }

@@ -35,7 +35,11 @@ export async function diffCluster(
   const ports = { redactionKey: log.redactionKey, onProgress };
   if (isLive) {
     const openAccess = () => openPlanAccess(cluster, files, connector.optionsFor(cluster));
-    const live = { ...request, ...(sha !== settingsSha && { earlier: filesAt(settingsSha) }) };
+    const live = {
+      ...request,
+      marksPending: target.pullRequest !== undefined,
+      ...(sha !== settingsSha && { earlier: filesAt(settingsSha) }),
+    };
     return planChanges(live, { ...ports, openAccess, factory: await openFactory(cluster) }, { signal });
   }
   const base = mustBeLive ? undefined : await target.readBase();

@@ -1,8 +1,12 @@
 /** Posts a diff for each cluster: on a push, a pull request, a schedule, or for `/talos diff`. */
 
-import { listChangedFiles, readDefaultBranch, readMergeBase } from "../../adapters/github/commits.ts";
+import { isAncestor, listChangedFiles, readDefaultBranch, readMergeBase } from "../../adapters/github/commits.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
+import type { PlanResult } from "../../plan.ts";
+import type { ReviewContext } from "../../report/plan/render-comment.ts";
+import { differs } from "../../report/plan/summarize-plan.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeSummary } from "../job/outputs.ts";
 import type { PullRequestCommits, Repository, Selection, Target } from "../job/repository.ts";
@@ -100,7 +104,8 @@ async function diffClusters(selection: Selection, placesOf: (cluster: string) =>
         const request = { ...selection, cluster, mustBeLive: places.driftIssue !== undefined, onStarted };
         const result = await diffCluster(request, repository, connector, publisher.log);
         const safe = { ...result.safe, notes: [...result.safe.notes, ...notes] };
-        const shown = presentDiff({ ...result, safe }, inputs, publisher);
+        const review = places.comment?.key === `plan ${cluster.name}` ? await prepareReview(result, request, job) : {};
+        const shown = presentDiff({ ...result, safe, review }, inputs, publisher);
         if (cluster.onMerge !== "sync" || places.comment?.key !== `plan ${cluster.name}`) return shown;
         return (await import("./sign-plan.ts")).signPlan(shown, places.comment.number);
       } catch (error) {
@@ -111,6 +116,22 @@ async function diffClusters(selection: Selection, placesOf: (cluster: string) =>
     diffs.push(await publishDiff(diff, places, repository, publisher));
   }
   return diffs;
+}
+
+async function prepareReview(
+  diff: PlanResult,
+  request: Selection & { readonly cluster: Cluster },
+  job: Job,
+): Promise<ReviewContext> {
+  const { github, signal } = job.repository;
+  const { selectors, target } = request;
+  if (diff.safe.mode === "offline" || selectors.some((one) => one !== "all") || !diff.safe.nodes.some(differs))
+    return {};
+  const [forecast, isCurrent] = await Promise.all([
+    import("./forecast-sync.ts").then(({ forecastSync }) => forecastSync(diff, request, job)),
+    isAncestor(github, { commit: target.settingsSha, of: target.sha }, { signal }),
+  ]);
+  return { forecast, isBehind: !isCurrent };
 }
 
 function noteDetectedSettings({ settingsPath }: Repository, log: RunLog) {

@@ -2,7 +2,12 @@
 import type { CheckResult } from "../../adapters/github/check-run.ts";
 import type { PlanResult } from "../../plan/plan-request.ts";
 import { checkRunOutput } from "../../report/plan/check-run-output.ts";
-import { renderComment, renderDriftIssue, renderSummary } from "../../report/plan/render-comment.ts";
+import {
+  type ReviewContext,
+  renderComment,
+  renderDriftIssue,
+  renderSummary,
+} from "../../report/plan/render-comment.ts";
 import { summarizePlan } from "../../report/plan/summarize-plan.ts";
 import { renderErrorComment } from "../../report/render-error.ts";
 import type { Inputs } from "../job/inputs.ts";
@@ -28,7 +33,7 @@ interface DiffTexts {
 }
 
 export function presentDiff(
-  result: PlanResult,
+  { review, ...result }: PlanResult & { readonly review?: ReviewContext },
   { failOnChanges, failOnUnreachable }: Pick<Inputs, "failOnChanges" | "failOnUnreachable">,
   { isClean, links }: Publisher,
 ): ClusterDiff {
@@ -37,9 +42,9 @@ export function presentDiff(
   const differs = changed + withheld + upgrades > 0;
   const mustFail = (failOnChanges && differs) || (failOnUnreachable && unreachable > 0);
   const texts: DiffTexts = {
-    comment: renderComment(safe, links),
+    comment: renderComment(safe, { ...links, ...review }),
     check: { ...checkRunOutput(safe, links), ...(mustFail && { conclusion: "failure" }) },
-    summary: renderSummary(safe, links),
+    summary: renderSummary(safe, { ...links, ...review }),
     issue: renderDriftIssue(safe, links),
   };
   const countsOnly = sameText(`${headline}.\n\n${redactionFailed}`, headline, texts.check.conclusion);

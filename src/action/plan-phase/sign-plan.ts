@@ -1,5 +1,6 @@
 import { openSigner, signComment } from "../../on-merge/signatures.ts";
-import { summarizePlan } from "../../report/plan/summarize-plan.ts";
+import type { SafePlan } from "../../redaction/redacted.ts";
+import { isInvalid } from "../../report/plan/summarize-plan.ts";
 import { redactionFailed } from "../job/publisher.ts";
 import type { ClusterDiff } from "./present-diff.ts";
 
@@ -7,10 +8,13 @@ import type { ClusterDiff } from "./present-diff.ts";
 export function signPlan(diff: ClusterDiff, pullRequest: number): ClusterDiff {
   if (diff.kind !== "planned") return diff;
   const { safe, evidence } = diff.result;
-  const { invalid, unreachable, withheld } = summarizePlan(safe);
-  const isComplete = invalid + unreachable + withheld === 0 && !diff.summary.includes(redactionFailed);
+  const isComplete = findUncompared(safe).length === 0 && !diff.summary.includes(redactionFailed);
   const signer = isComplete && openSigner(evidence);
   return signer
     ? { ...diff, comment: signComment(diff.comment, { cluster: safe.cluster, pullRequest }, signer) }
     : diff;
+}
+
+export function findUncompared({ nodes }: SafePlan): SafePlan["nodes"] {
+  return nodes.filter((node) => isInvalid(node) || node.kind === "unreachable" || node.kind === "withheld");
 }

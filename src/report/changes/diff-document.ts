@@ -28,6 +28,13 @@ export function diffDocument(document: SafeDocumentDiff): readonly DiffBlock[] {
   return blocks.map((block, index) => ({ ...block, changes: changes[index] ?? [] }));
 }
 
+/** A block with lines from both parts of a report is shown in both. */
+export function isShownElsewhere(block: DiffBlock, { changes, elsewhere = [] }: SafeDocumentDiff): boolean {
+  const touches = ({ path }: SafeChange) =>
+    [...block.removed, ...block.added].some((line) => isAtOrBelow(line.path, path) || isAtOrBelow(path, line.path));
+  return block.changes.length === 0 && elsewhere.some(touches) && !changes.some(touches);
+}
+
 type LineBlock = Omit<DiffBlock, "changes">;
 
 function diffLines(live: readonly OutlineLine[], desired: readonly OutlineLine[]): readonly LineBlock[] {

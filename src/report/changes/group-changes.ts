@@ -1,7 +1,7 @@
 import { type ConfigNode, type ConfigPath, formatPath } from "../../config/tree/config-node.ts";
 import { documentKey } from "../../config/tree/machine-config.ts";
 import type { SafeChange, SafeDocumentDiff, SafeDocumentId, SafePlan, SafeText } from "../../redaction/redacted.ts";
-import { contextLines, type DiffBlock, diffDocument, sectionOf } from "./diff-document.ts";
+import { contextLines, type DiffBlock, diffDocument, isShownElsewhere, sectionOf } from "./diff-document.ts";
 import type { OutlineLine } from "./outline-yaml.ts";
 
 export interface HunkLine {
@@ -63,6 +63,7 @@ function collectBlocks(plan: SafePlan): readonly SharedBlock[] {
     if (node.kind !== "changed") continue;
     for (const document of node.documents) {
       for (const [index, block] of diffDocument(document).entries()) {
+        if (isShownElsewhere(block, document)) continue;
         const key = blockKey(document, block);
         const known = shared.get(key);
         if (known === undefined) {

@@ -45,6 +45,7 @@ function stateCell(node: SafeNodeDiff): string {
 }
 
 function rebootCell(node: SafeNodeDiff): string {
+  if (needsUpgrade(node)) return "**yes**, to upgrade";
   if (node.kind !== "changed") return "–";
   return node.reboot.kind === "none" ? "no" : "**yes**, after a drain";
 }

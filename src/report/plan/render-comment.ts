@@ -1,13 +1,24 @@
 /** A plan as a pull request comment, a job summary or a drift issue. */
-import type { SafeNodeDiff, SafePlan } from "../../redaction/redacted.ts";
-import { codeSpan } from "../text/escape-markdown.ts";
-import { footerLine, link, linkRevision, type ReportContext, suggestCommands } from "../text/markdown.ts";
-import { commentLimits, type PageLayout, paginate, summaryLimits } from "../text/pack-pieces.ts";
-import { composeDiffs } from "./compose-diffs.ts";
-import { composeRemarks, composeTable } from "./compose-plan.ts";
-import { isInvalid, needsUpgrade, summarizePlan } from "./summarize-plan.ts";
 
-export interface CommentContext extends ReportContext {
+import type { Safe } from "../../redaction/redact-data.ts";
+import type { SafePlan } from "../../redaction/redacted.ts";
+import { codeSpan } from "../text/escape-markdown.ts";
+import { footerLine, link, linkRevision, paragraph, type ReportContext } from "../text/markdown.ts";
+import { commentLimits, type PageLayout, type Piece, paginate, summaryLimits } from "../text/pack-pieces.ts";
+import { composeDiffs } from "./compose-diffs.ts";
+import { composeForecast, type SyncForecast } from "./compose-forecast.ts";
+import { composeRemarks, composeTable } from "./compose-plan.ts";
+import { splitPlan } from "./split-plan.ts";
+import { differs, summarizePlan } from "./summarize-plan.ts";
+
+/** For the plan of an open pull request. */
+export interface ReviewContext {
+  readonly forecast?: Safe<SyncForecast>;
+  /** The branch lacks commits of the default branch. */
+  readonly isBehind?: boolean;
+}
+
+export interface CommentContext extends ReportContext, ReviewContext {
   /** The maximum number of comments (default: 4). The job summary has the rest. */
   readonly maxParts?: number;
 }
@@ -17,7 +28,7 @@ export function renderComment(plan: SafePlan, context: CommentContext): readonly
   return renderPages(plan, context, { ...commentLimits, maxParts, fullText: link("the job summary", runUrl) });
 }
 
-export function renderSummary(plan: SafePlan, context: ReportContext): string {
+export function renderSummary(plan: SafePlan, context: CommentContext): string {
   const fullText = "the output of `talos-chatops diff`";
   return renderPages(plan, context, { ...summaryLimits, fullText, maxLineLength: 20_000 }).join("");
 }
@@ -32,42 +43,36 @@ export function renderDriftIssue(plan: SafePlan, context: ReportContext): string
 
 function renderPages(
   plan: SafePlan,
-  context: ReportContext,
+  context: CommentContext,
   layout: Omit<PageLayout, "title" | "footer"> & { readonly maxLineLength?: number },
 ): readonly string[] {
-  const pieces = [
-    ...composeTable(plan),
-    ...composeRemarks(plan, context),
-    ...composeDiffs(plan, context, layout.maxLineLength),
-    ...suggestCommands(context.offersCommands ? nextCommands(plan) : []),
+  const { forecast, isBehind } = context;
+  const { own, pending } = splitPlan(plan);
+  const compose = (part: SafePlan) => [
+    ...composeTable(part),
+    ...composeRemarks(part, context),
+    ...composeDiffs(part, context, layout.maxLineLength),
   ];
-  const title = `Talos plan for ${codeSpan(plan.cluster)}: ${summarizePlan(plan).headline}`;
+  const pieces = [
+    ...(forecast ? [composeForecast(forecast, { hasPending: pending !== undefined })] : []),
+    ...(pending ? [paragraph("### Changes in this pull request", "a heading")] : []),
+    ...(isBehind && own.nodes.some(differs) ? [paragraph(behindText, "a note")] : []),
+    ...compose(own),
+    ...(pending ? collapsePending(compose(pending), pending) : []),
+  ];
+  const title = `Talos plan for ${codeSpan(plan.cluster)}: ${summarizePlan(own).headline}${pending ? "; other changes are pending" : ""}`;
   return paginate(pieces, { ...layout, title, footer: composeFooter(plan, context) });
+}
+
+const behindText = "This branch is behind the default branch. If the plan undoes newer changes, update the branch.";
+
+function collapsePending(pieces: readonly Piece[], pending: SafePlan): readonly Piece[] {
+  const title = `<b>Already pending on the default branch</b> · ${summarizePlan(pending).headline}`;
+  const details = { open: `<details><summary>${title}</summary>\n\n`, close: "</details>\n\n" };
+  return pieces.map((piece) => ({ ...piece, wrappers: [details, ...piece.wrappers] }));
 }
 
 export function composeFooter({ revision, command, digest }: SafePlan, context: ReportContext): string {
   const facts = [`command ${codeSpan(command)}`, `digest ${codeSpan(digest.slice(0, 12))}`];
   return footerLine([`Revision ${linkRevision(revision, context)}`, ...facts], context);
-}
-
-export function nextCommands(plan: SafePlan): readonly string[] {
-  if (plan.mode === "offline") return [];
-  const commands: string[] = [];
-  const changed = plan.nodes.filter((node) => node.kind === "changed" && !changesKubernetes(node) && !isInvalid(node));
-  const outdated = plan.nodes.filter(needsUpgrade);
-  if (changed.length > 0) commands.push(`/talos apply ${selectNodes(changed, plan)}`);
-  if (outdated.length > 0) commands.push(`/talos upgrade ${selectNodes(outdated, plan)}`);
-  return commands;
-}
-
-/** `apply` would be refused. The note names the next step. */
-function changesKubernetes({ notes }: SafeNodeDiff): boolean {
-  return notes.some(({ code }) => code === "kubernetes_change");
-}
-
-/** Uses `all` only if the plan covers the whole cluster. */
-function selectNodes(nodes: readonly SafeNodeDiff[], plan: SafePlan): string {
-  const isWholeCluster = plan.command.split(" ").at(-1) === "all";
-  if (isWholeCluster && nodes.length === plan.nodes.length && nodes.length > 1) return "all";
-  return nodes.map((node) => node.name).join(" ");
 }

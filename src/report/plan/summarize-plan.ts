@@ -39,6 +39,10 @@ export function needsUpgrade(node: SafeNodeDiff): node is SafeNodeDiff & { reado
   return "image" in node && node.image !== undefined && node.image.upgrade !== "none";
 }
 
+export function differs(node: SafeNodeDiff): boolean {
+  return node.kind === "changed" || needsUpgrade(node);
+}
+
 function headline(counts: Omit<PlanSummary, "headline">): string {
   const { nodes, changed, unchanged, upgrades, unreachable, invalid, withheld } = counts;
   if (nodes === 0) return "no nodes selected";

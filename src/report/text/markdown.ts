@@ -7,8 +7,6 @@ export interface ReportContext {
   /** `https://github.com/owner/name`, for links to lines and commits. */
   readonly repositoryUrl?: string;
   readonly runUrl?: string;
-  /** Suggest the next commands (default: false). */
-  readonly offersCommands?: boolean;
 }
 
 export function paragraph(text: string, name: string): Piece {

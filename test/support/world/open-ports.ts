@@ -478,6 +478,7 @@ function lockOf(world: World, process: Process, read: Read, write: Write): Clust
           };
         }),
       ),
+    readDurations: async () => ({}),
     acquire: () =>
       write("acquire", () =>
         ask(() => {

@@ -1,8 +1,10 @@
 /** The cluster lock is one Lease. An operation holds it with a heartbeat, a person without one. */
+
 import { randomUUID } from "node:crypto";
 import { UserError } from "../../../errors.ts";
 import type { Waiting } from "../../../health/probes.ts";
 import type { ClusterLock, HeldLock, LockHolder, LockState } from "../../../lifecycle/cluster-lock.ts";
+import type { Durations } from "../../../lifecycle/durations.ts";
 import { attempt, refused } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { holdLock, momentOf } from "./held-lock.ts";
@@ -22,6 +24,7 @@ export function createClusterLock(call: CallApi, { namespace, now, timers }: Loc
   const lock = new LeaseLock(createLeaseStore(call, namespace), now, timers);
   return {
     read: (waiting) => attempt("read the cluster lock", () => lock.read(waiting)),
+    readDurations: (waiting) => attempt("read the cluster lock", () => lock.readDurations(waiting)),
     acquire: (holder, waiting) => attempt("acquire the cluster lock", () => lock.acquire(holder, waiting)),
     lockFor: (holder, reason, waiting) => attempt("lock the cluster", () => lock.lockFor(holder, reason, waiting)),
     unlock: (waiting) => attempt("unlock the cluster", () => lock.unlock(waiting)),
@@ -48,6 +51,10 @@ class LeaseLock {
 
   async read(waiting: Waiting): Promise<LockState> {
     return this.#stateOf(await this.#readLease(waiting));
+  }
+
+  async readDurations(waiting: Waiting): Promise<Durations> {
+    return (await this.#readLease(waiting))?.durations ?? {};
   }
 
   async acquire(holder: LockHolder, waiting: Waiting): Promise<HeldLock> {

@@ -1,6 +1,8 @@
 /** Renews an acquired lock, saves its journal and releases it. */
+
 import { UserError } from "../../../errors.ts";
 import type { HeldLock } from "../../../lifecycle/cluster-lock.ts";
+import type { Durations } from "../../../lifecycle/durations.ts";
 import type { OperationRecord } from "../../../lifecycle/operation-record.ts";
 import { attempt } from "../connection/api-failure.ts";
 import type { CallOptions } from "../connection/call-api.ts";
@@ -39,7 +41,7 @@ export function holdLock(options: HeldLockOptions): HeldLock {
     ...(record === undefined ? {} : { previous: record }),
     save: (page, { signal }) => held.save(page, signal),
     check: () => held.check(),
-    release: ({ keep }) => held.release(keep),
+    release: ({ keep, durations }) => held.release(keep, durations),
   };
 }
 
@@ -87,12 +89,12 @@ class Heartbeat {
     this.#refuseWhenOver();
   }
 
-  async release(keep: OperationRecord | undefined): Promise<void> {
+  async release(keep: OperationRecord | undefined, durations: Durations | undefined): Promise<void> {
     if (this.#isOver) return;
     this.#nextBeat();
     const signal = new AbortController().signal;
     try {
-      const free = () => released(keep ?? null);
+      const free = () => released(keep ?? null, durations && { ...this.#lease.durations, ...durations });
       await attempt("release the lock", () => this.#write(free, { signal, withinMs: releaseTimeoutMs }, true));
     } catch (error) {
       if (!this.lost.aborted) throw error;

@@ -1,6 +1,8 @@
 /** Changes to the Lease, as merge patches: null removes a field. */
+
 import type { V1LeaseSpec } from "@kubernetes/client-node";
 import type { LockHolder } from "../../../lifecycle/cluster-lock.ts";
+import type { Durations } from "../../../lifecycle/durations.ts";
 import type { OperationRecord } from "../../../lifecycle/operation-record.ts";
 import { annotations, type Lease, leaseSeconds } from "./lease.ts";
 
@@ -62,7 +64,7 @@ export function heldByPerson(
 }
 
 /** A record replaces the journal, null removes it, and undefined keeps it. */
-export function released(record: OperationRecord | null | undefined): LeaseChange {
+export function released(record: OperationRecord | null | undefined, durations?: Durations): LeaseChange {
   const kept = record === undefined ? {} : { [annotations.record]: record === null ? null : JSON.stringify(record) };
   return {
     notes: {
@@ -71,6 +73,7 @@ export function released(record: OperationRecord | null | undefined): LeaseChang
       [annotations.person]: null,
       [annotations.abort]: null,
       ...kept,
+      ...(durations && { [annotations.durations]: JSON.stringify(durations) }),
     },
     spec: { holderIdentity: null, leaseDurationSeconds: null, acquireTime: null, renewTime: null },
   };

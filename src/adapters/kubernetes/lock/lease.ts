@@ -1,7 +1,9 @@
 /** Reads the state of the lock from its Lease. */
+
 import type { V1Lease } from "@kubernetes/client-node";
 import * as z from "zod/mini";
 import type { LockHolder } from "../../../lifecycle/cluster-lock.ts";
+import type { Durations } from "../../../lifecycle/durations.ts";
 import type { OperationRecord } from "../../../lifecycle/operation-record.ts";
 import { expectPresent } from "../connection/api-failure.ts";
 
@@ -18,6 +20,8 @@ export const annotations = {
   person: "talos-chatops/person",
   /** Set by `abort`. */
   abort: "talos-chatops/abort",
+  /** Seconds per node in earlier operations, for estimates. */
+  durations: "talos-chatops/durations",
 } as const;
 
 export interface Lease {
@@ -34,6 +38,7 @@ export interface Lease {
   readonly person?: { readonly reason?: string };
   readonly record?: OperationRecord;
   readonly abortedBy?: string;
+  readonly durations?: Durations | undefined;
 }
 
 /** A Lease written by another program may have a different duration. */
@@ -41,6 +46,7 @@ export const leaseSeconds = 60;
 
 const holderSchema = z.object({ name: z.string(), identity: z.string(), url: z.optional(z.string()) });
 const personSchema = z.object({ reason: z.optional(z.string()) });
+const durationsSchema = z.record(z.string(), z.int().check(z.gte(0)));
 const abortSchema = z.object({ by: z.string() });
 /** The largest valid JavaScript date. */
 const latestTime = 8.64e15;
@@ -100,6 +106,7 @@ export function readLease({ metadata = {}, spec }: V1Lease): Lease {
     since: readTime(spec?.acquireTime)?.toISOString() ?? "",
     ...(renewedAt === undefined ? {} : { renewedAt: renewedAt.getTime() }),
     durationSeconds: spec?.leaseDurationSeconds ?? leaseSeconds,
+    durations: readAnnotation(notes[annotations.durations], durationsSchema),
     transitions: spec?.leaseTransitions ?? 0,
     ...(person === undefined ? {} : { person: withoutUndefined(person) }),
     ...(record === undefined ? {} : { record }),

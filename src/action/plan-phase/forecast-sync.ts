@@ -1,0 +1,81 @@
+/** Plans the sync of a pull request's diff, to tell reviewers what it would do. Read-only. */
+import { formatCommand } from "../../chatops/format-command.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
+import { UserError } from "../../errors.ts";
+import type { LockState } from "../../lifecycle/cluster-lock.ts";
+import { type Durations, estimateMinutes } from "../../lifecycle/durations.ts";
+import { recordedCommand } from "../../operate/continue-operation.ts";
+import { type OperationPlan, type OperationSpec, prepareOperation } from "../../operate.ts";
+import { followsRunningVersion } from "../../plan/desire-for-running.ts";
+import type { PlanResult } from "../../plan.ts";
+import type { Safe } from "../../redaction/redact-data.ts";
+import type { SyncForecast } from "../../report/plan/compose-forecast.ts";
+import { isBlocking } from "../../report/render-findings.ts";
+import type { Job } from "../job/open-job.ts";
+import type { Selection } from "../job/repository.ts";
+import { findUncompared } from "./sign-plan.ts";
+
+/** The diff is worth posting without a forecast, especially if the cluster is in trouble. */
+const timeoutMs = 30_000;
+
+export async function forecastSync(
+  diff: PlanResult,
+  { cluster, files, selectors, hasOthers }: Selection & { readonly cluster: Cluster },
+  job: Job,
+): Promise<Safe<SyncForecast>> {
+  const command = recordedCommand({ command: "sync" });
+  const commandText = formatCommand({ ...command, ...(hasOthers && { cluster: cluster.name }) });
+  const blockers = findUncompared(diff.safe).map(
+    ({ name, kind }) => `${name} is ${kind === "changed" ? "invalid" : kind}`,
+  );
+  const onMerge = cluster.onMerge === "sync" && blockers.length > 0 ? "ask" : cluster.onMerge;
+  const known = { command: commandText, onMerge, blockers, delays: [] };
+  if (blockers.length > 0) return diff.redactor.data(known);
+  const isSame = !followsRunningVersion({ cluster, files, selectors, command: diff.plan.command });
+  const spec = { cluster, files, command, commandText, requester: "", ...(isSame && { diff }) };
+  return diff.redactor.data({ ...known, ...(await planSync(spec, job)) });
+}
+
+async function planSync(spec: OperationSpec, { connector, repository }: Job): Promise<Partial<SyncForecast>> {
+  const waiting = { signal: AbortSignal.any([repository.signal, AbortSignal.timeout(timeoutMs)]) };
+  try {
+    return await connector.withCluster(spec.cluster, spec.files, async ({ write: { lock }, ...ports }) => {
+      const plan = await prepareOperation(spec, ports, waiting);
+      // Without Kubernetes, the lock can't be read. The gates report that.
+      if (plan.observation.kubernetes.kind !== "read") return describePlan(plan, undefined, {});
+      return describePlan(plan, ...(await Promise.all([lock.read(waiting), lock.readDurations(waiting)])));
+    });
+  } catch (error) {
+    repository.signal.throwIfAborted();
+    if (waiting.signal.aborted) return { unknown: `no answer within ${timeoutMs / 1000} seconds` };
+    if (error instanceof UserError) return { unknown: error.message };
+    throw error;
+  }
+}
+
+function describePlan(
+  { nodes, works = [], findings, redactor }: OperationPlan,
+  lock: LockState | undefined,
+  durations: Durations,
+) {
+  const minutes = estimateMinutes(works, durations);
+  const waits = ["outside_window", "budget_blocks_drain"].flatMap((code) =>
+    findings.filter((one) => one.code === code),
+  );
+  return redactor.data({
+    work: {
+      nodes: nodes.filter(({ unchanged }) => !unchanged).map(({ node }) => node.name),
+      reboots: works.filter((kind) => kind === "reboot" || kind === "upgrade").length,
+      ...(minutes && { minutes }),
+    },
+    blockers: [
+      ...findings.filter(isBlocking).map(({ message }) => message),
+      ...(lock?.kind === "person" ? [`${lock.holder.name} has locked the cluster`] : []),
+    ],
+    delays: [
+      ...waits.filter((finding) => !isBlocking(finding)).map(({ message }) => message),
+      ...(lock?.kind === "operation" && !lock.expired ? [`${lock.holder.name} is running an operation`] : []),
+    ],
+    ...(lock === undefined && { unknown: "the Kubernetes API doesn't answer" }),
+  });
+}

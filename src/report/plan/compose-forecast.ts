@@ -1,0 +1,61 @@
+/** The line below a plan's headline: what merging or the next command will do, and what blocks it. */
+import type { Cluster } from "../../cluster/cluster.ts";
+import type { Safe } from "../../redaction/redact-data.ts";
+import { codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
+import { codeBlock, paragraph } from "../text/markdown.ts";
+import type { Piece } from "../text/pack-pieces.ts";
+import { plural, shortList } from "../text/plain-text.ts";
+
+/** The sync of the whole plan, including its pending part. */
+export interface SyncForecast {
+  readonly command: string;
+  /** What a merge does with this plan. */
+  readonly onMerge: Cluster["onMerge"];
+  /** Missing if the sync couldn't be planned. */
+  readonly work?: {
+    /** The nodes that change, in order. */
+    readonly nodes: readonly string[];
+    readonly reboots: number;
+    readonly minutes?: number;
+  };
+  /** Why it would be refused now. */
+  readonly blockers: readonly string[];
+  /** What it would wait for. */
+  readonly delays: readonly string[];
+  /** Why the gates couldn't be checked. */
+  readonly unknown?: string;
+}
+
+export function composeForecast(forecast: Safe<SyncForecast>, { hasPending }: { readonly hasPending: boolean }): Piece {
+  const { command, onMerge, work, blockers, delays, unknown } = forecast;
+  const subject = {
+    plan: `Merging changes no node. **${codeSpan(`/talos ${command}`)} applies this plan`,
+    ask: "**Merging requests approval to sync this plan",
+    sync: "**Merging approves a sync of this plan",
+  }[onMerge];
+  const line = [
+    `${subject}${hasPending ? ", including the changes that are already pending" : ""}**${workText(work)}.`,
+    ...reasonsText("⛔ **Blocked now:**", blockers),
+    ...reasonsText("⏳", delays),
+    ...reasonsText("⚠️ The gates couldn't be checked:", unknown ? [unknown] : []),
+  ];
+  if (line.length === 1) line.push("Nothing blocks it now.");
+  return paragraph(`${line.join(" ")}\n\n${nextText(forecast)}`, "the forecast");
+}
+
+function workText(work: SyncForecast["work"]): string {
+  if (work === undefined || work.nodes.length === 0) return "";
+  const { nodes, reboots, minutes } = work;
+  const order = `${nodes.length === 1 ? "only" : "in the order"} ${shortList(nodes.map(codeSpan), 6, " → ")}`;
+  const time = minutes === undefined ? "" : `, about ${plural(minutes, "minute")}`;
+  return `: ${reboots === 0 ? "no reboot" : plural(reboots, "reboot")}, ${order}${time}`;
+}
+
+function reasonsText(label: string, reasons: readonly string[]): readonly string[] {
+  return reasons.length === 0 ? [] : [`${label} ${shortList([...new Set(reasons)].map(escapeMarkdown), 2, "; ")}.`];
+}
+
+function nextText({ command, onMerge, blockers, unknown }: SyncForecast): string {
+  if (blockers.length > 0 || unknown) return `For details, comment:\n\n${codeBlock(`/talos ${command} --dry-run`)}`;
+  return `To start it${onMerge === "plan" ? "" : " before the merge"}, comment:\n\n${codeBlock(`/talos ${command}`)}`;
+}

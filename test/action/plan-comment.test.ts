@@ -1,0 +1,77 @@
+/** What reviewers read before they merge, from the built action. */
+import { describe, expect, it } from "vitest";
+import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
+import { type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
+import { expectNoSecrets, openPull, shows } from "../support/drive-action.ts";
+
+const path = "talos/machineconfig.yaml.j2";
+
+async function plan(scene: ChatopsScene, issue = scene.issue, options = {}) {
+  expectNoSecrets(scene, await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }), options));
+  const body = issue.comments.find((comment) => comment.body.includes("Talos plan for"))?.body ?? "";
+  const [own, pending] = body.split("<details><summary><b>Already pending on the default branch");
+  const [, headline, , forecast] = body.split("\n");
+  return { headline, forecast, own, pending, check: [...scene.repository.checkRuns.values()].at(-1) };
+}
+
+describe.concurrent("the plan comment", () => {
+  it("separates the pull request's change from what is pending, and says that a merge approves both", async () => {
+    const hour = (hours: number) => new Date(Date.now() + hours * 3_600_000).toISOString().slice(11, 16);
+    const scene = await startChatops({
+      drift: { "talos-m02": { version: "v1.11.4", edits: [[":v1.11.5", ":v1.11.4"]] } },
+      settings: (text) =>
+        `${text}    onMerge: sync\n    windows: [{ from: "${hour(5)}", to: "${hour(7)}", timezone: UTC }]\n`,
+    });
+    const { headline, forecast, own, pending } = await plan(scene);
+    expect(headline).toMatch(/: 1 of 3 nodes changes; other changes are pending$/);
+    expect(forecast).toMatch(
+      /Merging approves .* already pending\*\*: 1 reboot, only `talos-m02`\. ⏳ .*maintenance window/,
+    );
+    expect(own).toMatch(shows("mtu", 9000, 1400));
+    expect(own).toContain("\n/talos sync\n");
+    expect(own).not.toMatch(/v1\.11\.4` →|installer|\*\*yes|behind/);
+    expect(pending).toMatch(/\*\*yes\*\*, to upgrade.*^\+\s*image: .*talos-chatops signed/ms);
+    expect(pending).not.toContain("mtu");
+  });
+
+  it("estimates from an earlier operation, and names a lock and an outdated branch", async () => {
+    const scene = await startChatops();
+    await scene.answer(scene.say("/talos apply talos-m02"));
+    await scene.answer(scene.say("/talos lock"));
+    const issue = openPull(scene, { branch: "next", change: (text) => text.replace("mtu: 9000", "mtu: 1300") });
+    scene.world.push(scene.repository, "main", { "README.md": "Newer" });
+    const { forecast, own, pending } = await plan(scene, issue);
+    expect(forecast).toMatch(/^Merging changes no node.*no reboot.*about \d+ minute.*Blocked now.*alice has locked/);
+    expect(own).toMatch(shows("mtu", 1400, 1300));
+    expect(own).toContain("behind the default branch");
+    expect(pending).toBeUndefined();
+  });
+});
+
+describe.concurrent("the check run of a Kubernetes update on Talos 1.11", () => {
+  const unsupported = "is Kubernetes 1.35, Talos v1.11.5 supports 1.29 to 1.34";
+  it.each([
+    {
+      version: "v1.34.4",
+      hasTalosconfig: true,
+      conclusion: "success",
+      line: /no reboot, in the order.*Nothing blocks/,
+    },
+    { version: "v1.35.0", hasTalosconfig: true, conclusion: "failure", line: /Blocked now.*1\.35/ },
+    { version: "v1.35.0", hasTalosconfig: false, conclusion: "failure", line: /^\| Node/ },
+  ])(
+    "is a $conclusion for $version (nodes: $hasTalosconfig)",
+    async ({ version, hasTalosconfig, conclusion, line }) => {
+      const scene = await startChatops();
+      const issue = openPull(scene, {
+        branch: "renovate",
+        path,
+        change: (text) => text.replaceAll("v1.34.3", version),
+      });
+      const { check, forecast } = await plan(scene, issue, { hasTalosconfig });
+      expect(check).toMatchObject({ name: "talos plan / main", conclusion });
+      expect(check?.output.summary?.includes(unsupported)).toBe(conclusion === "failure");
+      expect(forecast).toMatch(line);
+    },
+  );
+});

@@ -1,0 +1,27 @@
+import { expect, it } from "vitest";
+import { estimateMinutes, measureDurations } from "../../src/lifecycle/durations.ts";
+import type { NodeProgress, StepName } from "../../src/lifecycle/operation.ts";
+
+const node = (...steps: (readonly [StepName, number])[]): NodeProgress => ({
+  name: "n",
+  role: "worker",
+  state: "done",
+  steps: steps.map(([name, seconds]) => ({ name, state: "done", startedAt: 0, endedAt: seconds * 1000 })),
+});
+
+it("measureDurations() averages each kind of work, and skips a try", () => {
+  const nodes = [
+    node(["install", 40], ["drain", 20], ["reboot", 1], ["wait", 139], ["kubelet", 20], ["kubelet", 40]),
+    node(["upgrade", 10], ["wait", 90]),
+    node(["apply", 2], ["verify", 3]),
+    node(["check", 9]),
+  ];
+  expect(measureDurations({ command: "sync", nodes })).toEqual({ upgrade: 150, kubernetes: 30, config: 5 });
+  expect(measureDurations({ command: "apply all --mode try", nodes })).toEqual({});
+});
+
+it("estimateMinutes() doesn't guess work that was never measured", () => {
+  expect(estimateMinutes(["upgrade", "upgrade", "config"], { upgrade: 150 })).toBe(5);
+  expect(estimateMinutes(["upgrade", "kubernetes"], { upgrade: 150 })).toBeUndefined();
+  expect(estimateMinutes(["config"], {})).toBeUndefined();
+});
