@@ -67,7 +67,8 @@ export const buildOptions = {
   splitting: true,
   format: "esm",
   platform: "node",
-  target: "node24",
+  // The oldest version that the CLI runs on.
+  target: "node20.19",
   // Users can audit the code that they run, and stack traces need no source map.
   minify: false,
   legalComments: "none",
