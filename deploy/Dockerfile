@@ -1,7 +1,8 @@
 # The bot: docker build -f deploy/Dockerfile -t talos-chatops-bot .
 # Pin both base images by digest. To find a digest: docker buildx imagetools inspect <image>.
 
-FROM node:24-bookworm-slim AS bot
+# The bundle is the same for each architecture, so this stage needs no emulation.
+FROM --platform=$BUILDPLATFORM node:24-bookworm-slim AS bot
 COPY --chmod=0555 dist/bot /bot
 COPY --chmod=0444 LICENSE /bot/LICENSE
 # Fail the build if the bundle doesn't start.

@@ -2,7 +2,7 @@ replicas: 2
 
 image:
   repository: ghcr.io/OWNER/talos-chatops-bot
-  # To pin a digest, use "…/talos-chatops-bot@sha256" as the repository, and its 64 digits as the tag.
+  # In a released chart, the tag ends with "@sha256:…", which pins the image.
   tag: 0.1.0
   pullPolicy: IfNotPresent
 imagePullSecrets: []

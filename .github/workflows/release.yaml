@@ -1,0 +1,156 @@
+# Publishes a tag such as v1.2.3. CONTRIBUTING.md explains what to set up first.
+# If a job fails, use "Re-run failed jobs". test/release/ runs the scripts of the named steps.
+name: Release
+
+on:
+  push:
+    tags: ["v[0-9]+.[0-9]+.[0-9]+"]
+
+permissions: {}
+
+defaults:
+  run:
+    # Adds pipefail.
+    shell: bash
+
+jobs:
+  # The only job that runs our dependencies. It can't publish anything.
+  verify:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    outputs:
+      version: ${{ steps.tag.outputs.version }}
+      registry: ${{ steps.tag.outputs.registry }}
+    steps:
+      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 24
+      - name: Check the tag
+        id: tag
+        env:
+          BRANCH: ${{ github.event.repository.default_branch }}
+        run: |
+          fail() { echo "::error::Cannot release $GITHUB_REF_NAME: $1"; exit 1; }
+          version=$(node -p 'require("./package.json").version')
+          url=$(node -p 'require("./package.json").repository.url')
+          [ "$GITHUB_REF_NAME" = "v$version" ] || fail "package.json has version $version"
+          [ "$url" = "git+https://github.com/$GITHUB_REPOSITORY.git" ] || fail "package.json names the repository $url"
+          git merge-base --is-ancestor HEAD "origin/$BRANCH" || fail "its commit isn't on $BRANCH"
+          echo "version=$version" >> "$GITHUB_OUTPUT"
+          echo "registry=ghcr.io/${GITHUB_REPOSITORY%/*}" | tr '[:upper:]' '[:lower:]' >> "$GITHUB_OUTPUT"
+      # Tests, builds, and compares the build with dist/. The other jobs publish that dist/.
+      - run: bash .ci/run
+
+  image-and-chart:
+    needs: verify
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    permissions:
+      contents: read
+      packages: write
+      id-token: write
+      attestations: write
+    env:
+      VERSION: ${{ needs.verify.outputs.version }}
+      IMAGE: ${{ needs.verify.outputs.registry }}/talos-chatops-bot
+      CHARTS: ${{ needs.verify.outputs.registry }}/charts
+    steps:
+      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          persist-credentials: false
+      - uses: sigstore/cosign-installer@6f9f17788090df1f26f669e9d70d6ae9567deba6 # v4.1.2
+      - uses: docker/setup-buildx-action@37fe631027851001ddb9b187196cc803df7f5f0e # v4.3.0
+      # Helm and cosign use this login too.
+      - uses: docker/login-action@4907a6ddec9925e35a0a9e82d7399ccc52663121 # v4.1.0
+        with:
+          registry: ghcr.io
+          username: ${{ github.actor }}
+          password: ${{ github.token }}
+      - id: image
+        uses: docker/build-push-action@53b7df96c91f9c12dcc8a07bcb9ccacbed38856a # v7.3.0
+        with:
+          context: .
+          file: deploy/Dockerfile
+          platforms: linux/amd64,linux/arm64
+          tags: ${{ env.IMAGE }}:${{ env.VERSION }}
+          sbom: true
+          push: true
+      - name: Package the chart
+        env:
+          DIGEST: ${{ steps.image.outputs.digest }}
+        run: |
+          cp -R deploy/charts/talos-chatops-bot "$RUNNER_TEMP/chart"
+          sed "s/^  tag: .*/  tag: $VERSION@${DIGEST:?}/" deploy/charts/talos-chatops-bot/values.yaml > "$RUNNER_TEMP/chart/values.yaml"
+          helm lint --strict "$RUNNER_TEMP/chart"
+          helm template --kube-version 1.30.0 "$RUNNER_TEMP/chart" | grep -F "image: \"$IMAGE:$VERSION@$DIGEST\""
+          helm package --destination "$RUNNER_TEMP" "$RUNNER_TEMP/chart"
+      - id: chart
+        run: |
+          helm push "$RUNNER_TEMP/talos-chatops-bot-$VERSION.tgz" "oci://$CHARTS" 2>&1 | tee "$RUNNER_TEMP/pushed"
+          grep '^Digest: ' "$RUNNER_TEMP/pushed" | sed 's/Digest: /digest=/' >> "$GITHUB_OUTPUT"
+      - env:
+          IMAGE_DIGEST: ${{ steps.image.outputs.digest }}
+          CHART_DIGEST: ${{ steps.chart.outputs.digest }}
+        run: cosign sign --yes "$IMAGE@$IMAGE_DIGEST" "$CHARTS/talos-chatops-bot@$CHART_DIGEST"
+      - uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
+        with:
+          subject-name: ${{ env.IMAGE }}
+          subject-digest: ${{ steps.image.outputs.digest }}
+      - uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
+        with:
+          subject-name: ${{ env.CHARTS }}/talos-chatops-bot
+          subject-digest: ${{ steps.chart.outputs.digest }}
+
+  # After the image, because npm never accepts a version twice.
+  npm:
+    needs: image-and-chart
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: read
+      id-token: write
+      attestations: write
+    steps:
+      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 24
+      - run: npm pack
+      - uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
+        with:
+          subject-path: talos-chatops-*.tgz
+      - env:
+          # Only the first release needs a token. Later ones use trusted publishing.
+          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
+        run: |
+          registry=$(npm config get registry)
+          [ -z "$NPM_TOKEN" ] || npm config set "${registry#*:}:_authToken" "$NPM_TOKEN"
+          npm publish ./talos-chatops-*.tgz --provenance --access public --loglevel notice
+
+  major-tag:
+    needs: npm
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          fetch-depth: 0
+      - name: Move the major tag
+        run: |
+          major=${GITHUB_REF_NAME%%.*}
+          newest=$(git tag --list "$major.*" --sort version:refname | grep -E '^v[0-9.]+$' | tail -n 1)
+          # A repeated run of an older release must not move the tag back.
+          if [ "$newest" = "$GITHUB_REF_NAME" ]; then git push --force origin "HEAD:refs/tags/$major"; fi
+      - env:
+          GH_TOKEN: ${{ github.token }}
+        run: gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes

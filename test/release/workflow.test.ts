@@ -1,0 +1,113 @@
+/** Runs the scripts of the release workflow with the real git and helm. */
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { parse } from "yaml";
+import { findPrograms, runScript } from "../support/installed-programs.ts";
+import { temporaryFolder } from "../support/temporary-folder.ts";
+
+interface Job {
+  readonly needs?: string;
+  readonly permissions: object;
+  readonly steps: readonly { readonly name?: string; readonly run?: string }[];
+}
+
+const jobs: Record<string, Job> = parse(readFileSync(".github/workflows/release.yaml", "utf8")).jobs;
+
+function scriptOf(name: string): string {
+  const step = Object.values(jobs)
+    .flatMap(({ steps }) => steps)
+    .find((one) => one.name === name);
+  if (step?.run === undefined) throw new Error(`there is no step "${name}"`);
+  return step.run;
+}
+
+async function runInClone(lines: readonly string[], variables = {}) {
+  const repository = { url: "git+https://github.com/Acme/tool.git" };
+  const root = await temporaryFolder({
+    "package.json": JSON.stringify({ version: "1.10.0", repository }),
+    ".gitconfig": "[user]\nname = alice\nemail = alice@example.test",
+  });
+  const clone = `commit() { git commit -q --allow-empty -m "$1"; }
+    git init -q --bare origin.git; git init -q -b main; git remote add origin origin.git
+    commit first; git push -q origin main`;
+  const context = {
+    GITHUB_REF_NAME: "v1.10.0",
+    GITHUB_REPOSITORY: "Acme/tool",
+    GITHUB_OUTPUT: "output",
+    BRANCH: "main",
+  };
+  return runScript([clone, ...lines].join("\n"), root, { ...context, ...variables });
+}
+
+describe("the release workflow", () => {
+  test("publishes after the tests, and moves the major tag last", () => {
+    expect(Object.entries(jobs).map(([name, { needs }]) => [needs, name])).toEqual([
+      [undefined, "verify"],
+      ["verify", "image-and-chart"],
+      ["image-and-chart", "npm"],
+      ["npm", "major-tag"],
+    ]);
+  });
+
+  test("installs dependencies only in a job that can't publish", () => {
+    const installing = Object.values(jobs).filter(({ steps }) =>
+      /\.ci\/run|npm (ci|i)|npx/.test(JSON.stringify(steps)),
+    );
+    expect(installing.map(({ permissions }) => permissions)).toEqual([{ contents: "read" }]);
+  });
+
+  test("passes on the version, and the registry in lower case", async () => {
+    expect(await runInClone([scriptOf("Check the tag"), "cat output"])).toMatchObject({
+      code: 0,
+      stdout: "version=1.10.0\nregistry=ghcr.io/acme\n",
+    });
+  });
+
+  test.each([
+    { reason: "has version 1.10.0", variables: { GITHUB_REF_NAME: "v1.10.1" } },
+    { reason: "names the repository", variables: { GITHUB_REPOSITORY: "fork/tool" } },
+    { reason: "isn't on main", before: "commit unmerged" },
+  ])("refuses a tag: $reason", async ({ reason, variables, before = "" }) => {
+    expect(await runInClone([before, scriptOf("Check the tag")], variables)).toMatchObject({
+      code: 1,
+      stdout: expect.stringContaining(reason),
+    });
+  });
+
+  test.each([
+    { other: "v1.9.0", commit: "second" },
+    { other: "v10.0.0", commit: "second" },
+    { other: "v1.11.0-rc.1", commit: "second" },
+    { other: "v1.11.0", commit: "first" },
+  ])("points v1 at the newest release of v1.10.0 and $other", async ({ other, commit }) => {
+    const tags = `git tag ${other}; git tag v1; git push -q --tags origin; commit second; git tag -m release v1.10.0`;
+    const run = await runInClone([
+      tags,
+      scriptOf("Move the major tag"),
+      "git --git-dir origin.git log -1 --format=%s v1",
+    ]);
+    expect(run).toMatchObject({ code: 0, stdout: `${commit}\n` });
+  });
+});
+
+describe.skipIf(findPrograms("helm").length === 0)("the released chart", () => {
+  const { image } = parse(readFileSync("deploy/charts/talos-chatops-bot/values.yaml", "utf8"));
+  const DIGEST = `sha256:${"5e".repeat(32)}`;
+
+  async function packageChart(changes = {}) {
+    const HOME = await temporaryFolder();
+    const variables = { HOME, RUNNER_TEMP: HOME, VERSION: image.tag, IMAGE: image.repository, DIGEST, ...changes };
+    return { folder: HOME, ...(await runScript(scriptOf("Package the chart"), ".", variables)) };
+  }
+
+  test("pins the image by its digest", async () => {
+    const { folder, ...run } = await packageChart();
+    expect(run).toMatchObject({ code: 0 });
+    const { stdout } = await runScript(`helm template talos-chatops-bot-${image.tag}.tgz`, folder);
+    expect(stdout.match(/image: .*/g)).toEqual([`image: "${image.repository}:${image.tag}@${DIGEST}"`]);
+  });
+
+  test.each([{ DIGEST: "" }, { IMAGE: "registry.invalid/other" }])("isn't packaged with %j", async (changes) => {
+    expect((await packageChart(changes)).code).toBeGreaterThan(0);
+  });
+});
