@@ -67,6 +67,7 @@ export async function executePlan(
     await releaseUnused(held);
     return refuse(context, refusal);
   }
+  if (held?.previous && previous === undefined) await ports.onReplace?.(held.previous);
   const { write, access, runner, holder, pace } = ports;
   const journal = openJournal(withApproval(recordOf(context), context), {
     held,

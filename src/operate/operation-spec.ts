@@ -132,7 +132,9 @@ export interface OperatePorts extends PreparePorts {
   readonly onQueued?: (holder: LockHolder) => void | Promise<void>;
   /** Called after that wait, which can take hours. Throw to stop an operation that is no longer wanted. */
   readonly onDequeued?: () => Promise<void>;
-  /** Asked before each node that changes. With a reason, the operation ends as `paused`. */
+  /** Called with the journal of an unfinished operation that this one replaces. It must not throw. */
+  readonly onReplace?: (record: OperationRecord) => Promise<void>;
+  /** Asked before each node that a sync changes. With a reason, the operation ends as `paused`. */
   readonly reasonToPause?: () => Promise<Reason | undefined>;
   /** The result is stored in the journal of a new operation. */
   readonly signApproval?: (record: OperationRecord, plan: OperationPlan) => StoredApproval | undefined;

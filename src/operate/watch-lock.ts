@@ -1,7 +1,7 @@
 /** A Lease looks the same whether its holder is alive or was just killed. Only the next heartbeat shows which. */
 import { UserError } from "../errors.ts";
 import type { ClusterLock, LockState } from "../lifecycle/cluster-lock.ts";
-import { isStopped } from "../lifecycle/operation-record.ts";
+import { isStopped, type OperationRecord } from "../lifecycle/operation-record.ts";
 import type { Timing } from "../lifecycle/poll.ts";
 
 export interface WatchOptions extends Timing {
@@ -27,6 +27,11 @@ export async function watchLock(lock: ClusterLock, { pace, signal, say }: WatchO
   return state;
 }
 
+interface AbortOptions extends WatchOptions {
+  /** Called for a sync that was waiting, because no process will report its end. */
+  readonly onCancel?: (record: OperationRecord) => Promise<void>;
+}
+
 /**
  * Asks the running operation to stop after the current node, and waits for its next heartbeat.
  * That proves receipt: the holder can't write to the Lease again without reading the abort first.
@@ -34,7 +39,7 @@ export async function watchLock(lock: ClusterLock, { pace, signal, say }: WatchO
  * @returns what happened, for the requester
  * @throws UserError `nothing_to_continue` if no process received it; `lock_held` if another operation runs now
  */
-export async function abortOperation(lock: ClusterLock, requester: string, options: WatchOptions): Promise<string> {
+export async function abortOperation(lock: ClusterLock, requester: string, options: AbortOptions): Promise<string> {
   const { signal } = options;
   const before = await lock.read({ signal });
   const waiting = before.kind === "free" || (before.kind === "operation" && before.expired) ? before.record : undefined;
@@ -42,6 +47,7 @@ export async function abortOperation(lock: ClusterLock, requester: string, optio
     // The sync workflow would resume it.
     const held = await lock.acquire({ name: requester, identity: `abort-${waiting.id}` }, { signal });
     await held.release(held.previous ? { keep: { ...held.previous, state: "cancelled" } } : {});
+    await options.onCancel?.(waiting);
     return `Operation ${waiting.id} won't be resumed`;
   }
   if (before.kind !== "operation") throw new UserError("No operation is running", { code: "nothing_to_continue" });

@@ -76,6 +76,29 @@ describe.concurrent("Renovate's pull request", () => {
     expect(drift?.body.match(/(?<=`talos-m0\d` \| )[a-z ]+(?= \|)/g)).toEqual(["failed", "not started", "not started"]);
   });
 
+  it("is merged by Renovate, synced early through the bot, and paused for a newer merge", async () => {
+    const { scene, pull, lastComment, versions } = await start(`${window}    approvals: { change: comment }
+    permissions: [{ commands: [sync], users: ["renovate[bot]", alice, bob] }, { role: write }]\n`);
+    await pull.plan();
+    await pull.merge("squash", beforeWindow, "renovate[bot]");
+    const waiting = pull.issue.comments.at(-1);
+    expect(waiting?.body).toMatch(/paused.*approved by \*\*renovate/s);
+
+    Object.assign(scene.repository.activity[0] ?? {}, { timestamp: new Date(0).toISOString() });
+    const request = await scene.requestOf(scene.say("/talos sync --now", { on: pull.issue }));
+    await scene.until(() => request.check.output.title?.includes("/talos approve"));
+    expect(scene.cluster.writes()).toEqual([]);
+    const own = pull.issue.comments.at(-1);
+    scene.say(lastComment()?.match(/\/talos approve \w+/)?.[0] ?? "", { on: pull.issue, author: "bob" });
+    await scene.until(() => versions().includes("v1.11.5") || request.check.status === "completed");
+    scene.world.mergePullRequest(scene.openPull("newer", { "talos/notes.md": "Newer" }), "alice");
+
+    expect(await scene.concluded(request)).toBe("neutral");
+    expect(own?.body).toMatch(/paused.*approved by \*\*bob.*merged in the meantime/s);
+    expect(versions()).toContain("v1.11.4");
+    expect(waiting?.body).toMatch(/stopped.*has replaced this one/s);
+  });
+
   it("takes commands after its merge, without the bot", async () => {
     const { scene, pull, review, lastComment } = await start(window);
     await scene.bot.stop();
@@ -85,6 +108,7 @@ describe.concurrent("Renovate's pull request", () => {
     await pull.say("/talos sync talos-m02", { ...beforeWindow, review });
     await pull.say("/talos abort\n/talos status");
     expect(lastComment()).toMatch(/won't be resumed.*v1\.11\.4/s);
+    expect(pull.issue.comments.map(({ body }) => body).join()).not.toContain("paused");
     await pull.say("/talos continue", { ...beforeWindow, review });
     expect(scene.cluster.writes()).toEqual([]);
     await pull.schedule();

@@ -130,6 +130,18 @@ describe("a sync that waits for its window", () => {
     expect([upgraded(scene), reboots(scene), pull.outcome]).toEqual([4, 4, "succeeded"]);
   });
 
+  it("keeps its journal during a snapshot", async () => {
+    const { scene } = await pausedAfterOneNode();
+    const { world, head: sha } = scene;
+    const { record } = world;
+    const command = "etcd snapshot";
+    const { digest } = await planSync(scene.contextOf(scene.process()), command);
+    const origin = { kind: "command", requester: { login: "alice", id: 1 }, approvedBy: [] } as const;
+    const snapshot = scene.execute({ origin, command, sha, validAt: sha, digest: digest.value }, scene.process());
+    await world.time.pass(snapshot);
+    expect([(await snapshot).state, world.record]).toEqual(["succeeded", record]);
+  });
+
   it.each<[string, (scene: MergeScene) => unknown]>([
     ["a push changes the config", (scene) => scene.push({ sysctl: 2 })],
     ["a waiting node changes", (scene) => scene.drift("m1")],

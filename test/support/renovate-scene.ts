@@ -27,6 +27,7 @@ export async function openRenovatePull({ cluster, repository, server, world }: P
     ".github/workflows/sync.yaml": example("sync"),
   });
   const [author, branch] = ["renovate[bot]", "renovate/talos"];
+  world.addUser(author, { type: "Bot" });
   world.push(repository, branch, { [template]: updated }, { author });
   const issue = world.openPullRequest({ base: repository, branch, author, title: "Update Talos to v1.11.5" });
   const origin = { repository, apiUrl: server.url, sender: world.addUser("alice") };
@@ -44,9 +45,9 @@ export async function openRenovatePull({ cluster, repository, server, world }: P
   return {
     issue,
     plan: () => run("config-diff", pullRequestEvent(origin, { issue, action: "opened" })),
-    merge(method: MergeMethod, options?: Partial<RunnerOptions>) {
+    merge(method: MergeMethod, options?: Partial<RunnerOptions>, by = "alice") {
       const before = head();
-      world.mergePullRequest(issue, "alice", method);
+      world.mergePullRequest(issue, by, method);
       return run("sync", pushEvent(origin, { branch: "main", before }), options);
     },
     schedule: () => run("sync", scheduleEvent(origin)),

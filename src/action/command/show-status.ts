@@ -1,6 +1,9 @@
 /** Updates a command's comment while no operation shows its progress there. */
 import { openLiveComment } from "../../adapters/github/sticky-comment.ts";
+import { isStopped, type OperationRecord } from "../../lifecycle/operation-record.ts";
 import { approvalText, commandTitle, replaceStatus } from "../../report/operation/command-status.ts";
+import { operationStates } from "../../report/operation/render-progress.ts";
+import { codeSpan } from "../../report/text/escape-markdown.ts";
 import { footerLine } from "../../report/text/markdown.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import { type CommandContext, commandPlace } from "./command-context.ts";
@@ -26,6 +29,17 @@ export async function showStatus(subject: StatusSubject, state: string, text: st
 export async function showApproval(subject: StatusSubject, publisher: Publisher): Promise<void> {
   if (subject.approvedBy.length === 0) return;
   await showStatus(subject, "🚀 starts now", "Nothing runs if the plan has changed since.", publisher);
+}
+
+/** The comment of a sync that was waiting must stop saying that it will be resumed. @param text Markdown */
+export async function showDiscarded(record: OperationRecord, text: string, publisher: Publisher): Promise<void> {
+  const { links, redactor } = publisher;
+  const { id, approval, command, cluster } = record;
+  if (approval?.pullRequest === undefined || isStopped(record)) return;
+  const title = commandTitle(redactor.data({ command, cluster }));
+  const footer = footerLine([`Operation ${codeSpan(redactor.text(id))}`], links);
+  const status = `## ${title}: ${operationStates.cancelled}\n\n${text} To see what is left, comment \`/talos diff\`.\n\n${footer}`;
+  await writeStatus({ number: approval.pullRequest, key: `operation ${id}` }, status, publisher);
 }
 
 export async function writeStatus(place: CommentPlace | undefined, status: string, { post, finalSignal }: Publisher) {

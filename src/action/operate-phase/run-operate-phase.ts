@@ -13,7 +13,7 @@ import type { CommandEvent } from "../command/command-event.ts";
 import { lockDigest } from "../command/lock-state.ts";
 import { specOf } from "../command/operation-plan.ts";
 import { type PlannedOperation, parseOperation } from "../command/planned-operation.ts";
-import { showApproval, showStatus } from "../command/show-status.ts";
+import { showApproval, showDiscarded, showStatus } from "../command/show-status.ts";
 import { commandIn, planChanged, refuseUnencryptedSnapshot } from "../command/verify-command.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Cancel } from "../job/listen-for-cancel.ts";
@@ -90,10 +90,12 @@ export async function executeCommand(
     }
     const holder = holderOf(verified, publisher.links.runUrl);
     const display = showProgress(verified, holder, publisher);
-    const ports = {
+    const place = pullRequest === undefined ? "" : ` on #${pullRequest}`;
+    const ports: OperatePorts = {
       ...opened,
       holder,
       onOperation: display.update,
+      onReplace: (record) => showDiscarded(record, `A newer operation${place} has replaced this one.`, publisher),
       ...handOverPort(verified, log),
       ...queuePorts(verified, publisher),
       ...(verified.ports ?? { ...(await signingPort(verified)), ...(await newerMergePort(verified, publisher)) }),

@@ -6,6 +6,7 @@ import { formatCommand, shortDigest } from "../../chatops/format-command.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import type { LockState } from "../../lifecycle/cluster-lock.ts";
+import type { OperationRecord } from "../../lifecycle/operation-record.ts";
 import { abortOperation, watchLock } from "../../operate/watch-lock.ts";
 import { planMarker } from "../../report/operation/command-status.ts";
 import { hintText } from "../../report/text/escape-markdown.ts";
@@ -15,7 +16,7 @@ import { requirePermission } from "../command/command-context.ts";
 import { authorizeResume, lockDigest, requireResumable } from "../command/lock-state.ts";
 import type { PlannedOperation } from "../command/planned-operation.ts";
 import { approvalMissing, findCommentApproval } from "../command/require-approval.ts";
-import { showApproval, showStatus } from "../command/show-status.ts";
+import { showApproval, showDiscarded, showStatus } from "../command/show-status.ts";
 import { refuseFork, refuseLaterPush, verifyRun } from "../command/verify-command.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
@@ -40,7 +41,8 @@ export async function answerLockCommand(
   return connector.withCluster(cluster, filesAt(target.settingsSha), async ({ write: { lock }, pace }) => {
     const watching = { pace, signal, say: log.info };
     if (command.name === "abort") {
-      const [abort] = await Promise.allSettled([abortOperation(lock, login, watching)]);
+      const onCancel = (record: OperationRecord) => showDiscarded(record, "It was aborted while it waited.", publisher);
+      const [abort] = await Promise.allSettled([abortOperation(lock, login, { ...watching, onCancel })]);
       const cancelled = cluster.onMerge !== "plan" && (await cancelMerge(cluster, context, publisher));
       if (abort.status === "fulfilled") return answer(`${abort.value}.`);
       if (!cancelled || abort.reason?.code !== "nothing_to_continue") throw abort.reason;
