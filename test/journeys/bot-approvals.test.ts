@@ -56,6 +56,9 @@ describe.concurrent("approvals", () => {
     scene.say(`/talos reject ${first.digest} --reason "not today"`, { author: "bob" });
     expect(await scene.concluded(first)).not.toBe("success");
     expect(first.check.output.summary).toContain("rejected by **bob**");
+    const plan = scene.issue.comments.find(({ body }) => body.includes("## `/talos reboot talos-m02`"))?.body;
+    expect(plan).toMatch(/rejected by \*\*bob\*\*.*<summary>Plan/s);
+    expect(plan).not.toContain("/talos approve");
     // The requester can cancel their own request without approval.
     scene.say(`/talos reject ${second.digest}`);
     expect(await scene.concluded(second)).not.toBe("success");

@@ -56,6 +56,22 @@ export function isOwnComment({ author, appId, body }: RecentComment, own: { appI
   return author.isBot && appId === own.appId && body.startsWith(`${commentMarker(own.key, 1)}\n`);
 }
 
+/** Edits a comment that the action posted, under whichever bot account. Does nothing if there is none. */
+export async function editBotComment(
+  github: GitHub,
+  place: { readonly number: number; readonly key: string; readonly since: string },
+  edit: (body: string) => string,
+  options: CallOptions,
+): Promise<void> {
+  const { rest, repo } = await openApi(github, options);
+  const marker = commentMarker(place.key, 1);
+  const comments = await listRecentComments(github, place, options);
+  const found = comments.find(({ author, body }) => author.isBot && body.startsWith(marker));
+  if (found === undefined) return;
+  const call = rest.issues.updateComment({ ...repo, comment_id: found.id, body: `${marker}\n${edit(found.body)}` });
+  await awaitApi(call, "update the comment", "pull-requests: write");
+}
+
 export type Reaction = "eyes" | "rocket" | "+1" | "-1" | "confused";
 
 export async function reactToComment(

@@ -2,6 +2,7 @@
  * Reconciles a request's check run with its workflow run, and starts what comes next. Events only name the request, so
  * lost, repeated and reordered events all lead to the same state.
  */
+
 import type { Reaction } from "../../adapters/github/comments.ts";
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import { readRequest } from "../../adapters/github/request-store.ts";
@@ -15,6 +16,7 @@ import { type RequestView, viewRequest } from "../../report/request/view-request
 import { type Repository, react, type SettingsCache } from "../github/repository.ts";
 import type { RequestMetrics } from "../telemetry/create-metrics.ts";
 import { bindApprovedRun, bindHandoverRun } from "./bind-next-run.ts";
+import { closePlanComment } from "./close-plan-comment.ts";
 import { createCoalesced } from "./coalesce.ts";
 import type { Dispatcher } from "./dispatcher.ts";
 import { commentOf, eventKey, findRequests, ofEvent } from "./find-requests.ts";
@@ -99,6 +101,7 @@ export class Follower {
     const rewrites = isSameView(rounds.lastView, view) ? rounds.rewrites + 1 : 0;
     if (isShown(request, view) || rewrites > maxRewrites) return "settled";
     if (run && mustCancel(run, progress)) await cancelRun(repo.github, run.id, repo);
+    await closePlanComment(repo, request, progress);
     await this.#dispatcher.show(repo, request, view);
     if (progress.kind !== "ended") await reactTo(repo, request, view.reaction);
     else if (request.status !== "completed") this.#metrics.request(progress.outcome);

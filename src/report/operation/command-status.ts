@@ -20,8 +20,14 @@ export function replaceStatus(comment: string, status: string): string {
   return compose(compose(plan).length <= maxLength ? plan : "\n\nToo long to keep. See this comment's edit history.");
 }
 
-export function commandTitle({ command, cluster }: Readonly<Record<"command" | "cluster", SafeText>>): string {
-  return `${codeSpan(`/talos ${command}`)} on ${codeSpan(cluster)}`;
+export function commandTitle({
+  command,
+  cluster,
+}: {
+  readonly command: string;
+  readonly cluster?: string | undefined;
+}): string {
+  return `${codeSpan(`/talos ${command}`)}${cluster ? ` on ${codeSpan(cluster)}` : ""}`;
 }
 
 export function approvalText(approvedBy: readonly SafeText[]): string {

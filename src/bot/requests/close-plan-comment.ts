@@ -1,0 +1,23 @@
+/** No job runs after a rejection, a cancellation or an expiry. So the bot removes the call for approval. */
+import { editBotComment } from "../../adapters/github/comments.ts";
+import type { RequestProgress } from "../../chatops/request-progress.ts";
+import type { BotRequest } from "../../chatops/request-record.ts";
+import { UserError } from "../../errors.ts";
+import { commandTitle, replaceStatus } from "../../report/operation/command-status.ts";
+import { bold } from "../../report/text/escape-markdown.ts";
+import type { Repository } from "../github/repository.ts";
+
+export async function closePlanComment(repo: Repository, { id, record }: BotRequest, progress: RequestProgress) {
+  if (progress.kind !== "ended" || progress.begun) return;
+  const { outcome, by } = progress;
+  if (outcome !== "rejected" && outcome !== "cancelled" && outcome !== "expired") return;
+  const status = `## ${commandTitle(record)}: 🛑 ${outcome}${by ? ` by ${bold(by)}` : ""}\n\nNothing was changed.`;
+  const place = { number: record.pullRequest, key: `request check-${id} 1`, since: record.requestedAt };
+  try {
+    await editBotComment(repo.github, place, (comment) => replaceStatus(comment, status), repo);
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    // The check run shows the outcome too.
+    repo.log.failure("cannot update the plan's comment", error, { request: id });
+  }
+}
