@@ -56,7 +56,7 @@ const reasons: Readonly<Partial<Record<ErrorCode | RunCode | "canary_failed" | "
     next: "Check the node's console and logs before trying again.",
   },
   node_timeout: {
-    text: "a node did not come back in time",
+    text: "a step on a node timed out",
     next: "Check the node, then resume with `/talos continue`.",
   },
   node_unknown: { text: "unknown node", next: answer },

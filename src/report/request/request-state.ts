@@ -66,7 +66,8 @@ function afterEnd({ outcome, code, begun }: RequestEnd, run: string): string | u
   switch (outcome) {
     case "refused":
     case "failed":
-      return code === undefined ? `see the log of ${run}.` : lowerFirst(reasonText(code).next);
+      if (code !== undefined) return lowerFirst(reasonText(code).next);
+      return `see the log of ${run}.${begun ? " If the runner was lost, resume with `/talos continue`." : ""}`;
     case "cancelled":
     case "timed-out":
     case "expired":

@@ -247,7 +247,7 @@ const cases: readonly Case[] = [
       notes: [planned, note("operate", "failed", { code: "node_timeout" })],
     }),
     view: bad("failure"),
-    title: /^Failed: a node did not come back in time$/,
+    title: /^Failed: a step on a node timed out$/,
     says: /`\/talos continue`/,
   },
   {
