@@ -19,6 +19,7 @@ import { type BotProcess, type BotProcessOptions, startBotProcess } from "./star
 
 export interface PlaygroundOptions
   extends RepositoryOptions,
+    Pick<RunnerServiceOptions["action"], "onSpawn">,
     Partial<Pick<RunnerServiceOptions, "atOnce" | "cancelTimes">> {
   /** Folder of the bundles: `action/index.mjs`, `action/post.mjs`, `bot/index.mjs`. */
   readonly bundles: string;
@@ -86,10 +87,12 @@ async function startIn(folder: string, options: PlaygroundOptions): Promise<Play
   const workflow = await readFile(join(project, "examples", "workflows", "bot.yaml"), "utf8");
   const added = await addPlaygroundRepository(world, { root, workflow }, options);
   const { app, repository } = added;
+  const { action, workflowText } = await readShipped(bundles);
   const runner = startRunner({
     ...{ world, server, repository },
     secrets: { TALOSCONFIG: talosconfig(cluster.talosconfig), ...playgroundStore },
-    ...(await readShipped(bundles)),
+    workflowText,
+    action: { ...action, onSpawn: options.onSpawn },
     labels: ["talos"],
     atOnce: options.atOnce ?? 2,
     environment: { PATH: [simulatedHelmPath, process.env["PATH"]].join(delimiter), ...environments.runner },

@@ -2,12 +2,11 @@
 import { existsSync } from "node:fs";
 import { join, relative } from "node:path";
 import { parseArgs } from "node:util";
-import { openPage } from "./page/open-page.ts";
-import { type Playground, startPlayground } from "./start-playground.ts";
+import { startDemo } from "./demo/start-demo.ts";
 
-/** A one-minute boot takes six seconds. */
-const speed = 10;
-const { values } = parseArgs({ options: { bundles: { type: "string" } } });
+/** A one-minute boot takes ten seconds. */
+const speed = 6;
+const { values } = parseArgs({ options: { bundles: { type: "string" }, empty: { type: "boolean" } } });
 const bundles = values.bundles ?? join(import.meta.dirname, "..", "dist");
 
 // Listen for signals first, so that an interrupted start also cleans up.
@@ -26,30 +25,21 @@ if (missing.length > 0) {
 }
 
 console.log("Starting nodes, Kubernetes, GitHub, runners and the bot …");
-const playground = await startPlayground({ bundles, speed, signal: new AbortController().signal });
-const page = await openPage(playground, port).catch((error: unknown) => giveUp(playground, error));
+const page = await startDemo({ bundles, speed, port, scenario: values.empty ? "empty" : "plan" }).catch(giveUp);
 
 console.log(`
 Open the pull request:
 
   ${page.url}
 
-Comment on it as alice:
-
-  /talos help
-  /talos diff
-  /talos upgrade talos-m03
-
-Then click "Approve as bob" and watch the node upgrade. Press Ctrl-C to stop.`);
+Click the green button, approve as bob, and watch the nodes. Press Ctrl-C to stop.`);
 
 await asked;
-console.log("\nEnding …");
+console.log("\nStopping …");
 await page.close();
-await playground.stop();
 process.exit();
 
-async function giveUp(started: Playground, error: unknown): Promise<never> {
-  await started.stop();
+function giveUp(error: unknown): never {
   if (!(error instanceof Error && "code" in error && error.code === "EADDRINUSE")) throw error;
   return fail(`Port ${port} is taken. Choose another: PORT=${port + 1} npm start`);
 }

@@ -1,33 +1,28 @@
 /** Builds the page's model from the simulated GitHub and cluster. */
 
 import type { Gate, Job, WorkflowRun } from "../../simulators/github/runs/run-state.ts";
-import type { CheckRun, Comment, Issue, Reaction, Repository, User } from "../../simulators/github/state.ts";
-import type { SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
-import type { PageCheck, PageComment, PageModel, PageNode, PageRun } from "./page-model.ts";
+import type { CheckRun, Comment, Reaction } from "../../simulators/github/state.ts";
+import type { Machine } from "../../simulators/talos/state/machine.ts";
+import { stageNames } from "../../src/chatops/command.ts";
+import type { PageCheck, PageComment, PageModel, PageNode, PageRun, PageStep } from "../page/page-model.ts";
+import { accidents } from "./accidents.ts";
+import type { Scene } from "./start-scene.ts";
+import { suggestNext } from "./suggest-next.ts";
 
-export interface PageScene {
-  readonly repository: Repository;
-  readonly issue: Issue;
-  readonly cluster: SimulatedCluster;
-  /** URL of the simulated GitHub. */
-  readonly serverUrl: string;
-  /** In display order. */
-  readonly people: readonly User[];
-  readonly labels: readonly string[];
-}
-
-export function describeScene({ cluster, issue, labels, people, repository, serverUrl }: PageScene): PageModel {
+export function describeScene(scene: Scene, labels: readonly string[]): PageModel {
+  const { cluster, isEmpty, issue, jobs, people, repository, server } = scene;
   const { body, comments, number, pull, title, user } = issue;
   const name = `${repository.owner.login}/${repository.name}`;
   return {
     repository: name,
-    url: `${serverUrl}/${name}`,
+    url: `${server.url}/${name}`,
     pull: {
       number,
       title,
       body,
       author: user.login,
       branch: pull?.headRef ?? "",
+      isMerged: pull?.merge !== undefined,
       headSha: pull?.headSha ?? "",
       labels: [...issue.labels],
       comments: comments.map(describeComment),
@@ -36,7 +31,10 @@ export function describeScene({ cluster, issue, labels, people, repository, serv
     labels,
     checks: [...repository.checkRuns.values()].filter(isShown).map(describeCheck).reverse(),
     runs: [...repository.runs.values()].map(describeRun).reverse(),
-    nodes: cluster.nodes.map(({ name, machine }) => describeNode(name, machine)),
+    nodes: cluster.nodes.map(({ name, machine }) => describeNode(machine, jobs.stepsOf(name))),
+    stages: isEmpty ? stageNames.map(jobs.stage) : [],
+    guide: suggestNext(scene),
+    accidents: Object.entries(accidents).map(([name, { title }]) => ({ name, title })),
   };
 }
 
@@ -48,7 +46,7 @@ function isShown({ job }: CheckRun): boolean {
 function describeComment({ body, createdAt, id, reactions, updatedAt, user }: Comment): PageComment {
   return {
     id,
-    author: user.login,
+    author: user.login.replace("[bot]", ""),
     isBot: user.type === "Bot",
     isEdited: updatedAt !== createdAt,
     body,
@@ -67,8 +65,8 @@ function countReactions(reactions: readonly Reaction[]): PageComment["reactions"
   }));
 }
 
-function describeCheck({ app, conclusion, id, name, output, status }: CheckRun): PageCheck {
-  return { id, name, app: app.name, status, conclusion, title: output.title ?? "", summary: output.summary ?? "" };
+function describeCheck({ conclusion, id, name, output, status }: CheckRun): PageCheck {
+  return { id, name, status, conclusion, title: output.title ?? "", summary: output.summary ?? "" };
 }
 
 function describeRun({ attempt, conclusion, gates, id, jobs, status, title }: WorkflowRun): PageRun {
@@ -89,14 +87,14 @@ function describeGate({ environment: { name, reviewers } }: Gate) {
   };
 }
 
-function describeNode(name: string, machine: SimulatedCluster["nodes"][number]["machine"]): PageNode {
-  const { booted, power, role, stage, unschedulable } = machine;
+function describeNode(machine: Machine, steps: readonly PageStep[]): PageNode {
+  const { booted, name, power, role, stage, unschedulable } = machine;
   return {
     name,
     role: role === "controlplane" ? "control plane" : role,
     version: booted.version,
-    schematic: `schematic ${booted.schematic?.id.slice(0, 8) ?? "none"}`,
-    state: power === "on" ? stage : power,
+    steps,
+    state: power === "on" ? stage : "down",
     isCordoned: unschedulable,
   };
 }

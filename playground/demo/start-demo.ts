@@ -3,9 +3,16 @@
 import type { Issue, Repository } from "../../simulators/github/state.ts";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
 import { formatLabel } from "../../src/chatops/parse-label.ts";
-import type { Playground } from "../start-playground.ts";
+import { type Page, type PageActions, startPage } from "../page/start-page.ts";
 import { describeScene } from "./describe-scene.ts";
-import { type Page, type PageActions, startPage } from "./start-page.ts";
+import { type Scene, type SceneOptions, startScene } from "./start-scene.ts";
+import { suggestNext } from "./suggest-next.ts";
+
+export interface DemoOptions extends SceneOptions {
+  readonly scenario: string;
+  /** 0 picks a free port. */
+  readonly port: number;
+}
 
 /** Commands that you can try as labels. */
 const labels = ["diff", "status", "apply talos-m02", "upgrade talos-m03"].flatMap((line) => {
@@ -14,20 +21,41 @@ const labels = ["diff", "status", "apply talos-m02", "upgrade talos-m03"].flatMa
   return label === undefined ? [] : [label];
 });
 
-/** @param port 0 picks a free port */
-export function openPage(playground: Playground, port: number): Promise<Page> {
-  const { cluster, issue, people, repository, server } = playground;
-  return startPage(
-    {
-      describe: () => describeScene({ cluster, issue, labels, people, repository, serverUrl: server.url }),
-      readLog: (run) => readLog(run, playground),
-      actions: actionsOf(playground),
+export async function startDemo({ scenario, port, ...options }: DemoOptions): Promise<Page & { scene(): Scene }> {
+  let scene = await startScene(scenario, options);
+  let restarts = Promise.resolve();
+  const restart: PageActions["restart"] = (form) => {
+    const done = restarts.then(async () => {
+      const old = scene;
+      scene = await startScene(form.scenario, options);
+      await old.stop();
+    });
+    // The page shows the error, and keeps the old scene.
+    restarts = done.catch(() => {});
+    return done;
+  };
+  const parts = {
+    describe: () => describeScene(scene, labels),
+    readLog: (run: number) => readLog(run, scene),
+    actions: () => ({ ...actionsOf(scene), restart }),
+  };
+  const page = await startPage(parts, port).catch(async (error: unknown) => {
+    await scene.stop();
+    throw error;
+  });
+  return {
+    url: page.url,
+    scene: () => scene,
+    async close() {
+      await page.close();
+      await restarts;
+      await scene.stop();
     },
-    port,
-  );
+  };
 }
 
-function actionsOf({ issue, people, repository, world }: Playground): PageActions {
+function actionsOf(scene: Scene): Omit<PageActions, "restart"> {
+  const { issue, people, repository, world } = scene;
   const person = (login: string) => {
     if (people.some((one) => one.login === login)) return login;
     throw new Error("Unknown user");
@@ -37,6 +65,12 @@ function actionsOf({ issue, people, repository, world }: Playground): PageAction
     edit: ({ comment, body }) => world.editComment(commentOf(issue, comment), body),
     remove: ({ comment }) => world.deleteComment(commentOf(issue, comment)),
     label: ({ author, label }) => world.addLabel(issue, label, person(author)),
+    merge: ({ author }) => scene.merge(person(author)),
+    next({ author }) {
+      const { act } = suggestNext(scene);
+      if (act === undefined) throw new Error("Wait for the current command to finish");
+      world.comment(issue, { author: person(author), body: act() });
+    },
     review: (review) => {
       world.review(runOf(repository, review.run), review.environment, person(review.person), review.state);
     },
@@ -57,7 +91,7 @@ function runOf({ runs }: Repository, id: number) {
   return run;
 }
 
-function readLog(id: number, { repository, runner }: Playground): string | undefined {
+function readLog(id: number, { repository, runner }: Scene): string | undefined {
   const run = repository.runs.get(id);
   if (run === undefined) return undefined;
   const jobs = runner.finished.filter(({ runId }) => runId === id);

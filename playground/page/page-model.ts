@@ -12,6 +12,23 @@ export interface PageModel {
   readonly checks: readonly PageCheck[];
   readonly runs: readonly PageRun[];
   readonly nodes: readonly PageNode[];
+  /** The stages of `bootstrap`, if the demo began with empty machines. */
+  readonly stages: readonly PageStep[];
+  readonly guide: PageGuide;
+  readonly accidents: readonly { readonly name: string; readonly title: string }[];
+}
+
+export interface PageGuide {
+  readonly title: string;
+  readonly text: string;
+  /** The label of the suggested action. */
+  readonly button?: string;
+}
+
+export interface PageStep {
+  readonly name: string;
+  readonly state: "waiting" | "running" | "done" | "failed";
+  readonly detail: string;
 }
 
 export interface PagePull {
@@ -20,6 +37,7 @@ export interface PagePull {
   readonly body: string;
   readonly author: string;
   readonly branch: string;
+  readonly isMerged: boolean;
   readonly headSha: string;
   readonly labels: readonly string[];
   readonly comments: readonly PageComment[];
@@ -43,7 +61,6 @@ export interface PageComment {
 export interface PageCheck {
   readonly id: number;
   readonly name: string;
-  readonly app: string;
   readonly status: string;
   readonly conclusion: string | null;
   readonly title: string;
@@ -73,6 +90,5 @@ export interface PageNode {
   readonly version: string;
   readonly state: string;
   readonly isCordoned: boolean;
-  /** Whether the live schematic matches the desired one. */
-  readonly schematic: string;
+  readonly steps: readonly PageStep[];
 }

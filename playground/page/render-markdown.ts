@@ -14,8 +14,11 @@ rules["html_block"] = rules["html_inline"] = (tokens, index) => keepKnownTags(to
 
 rules["fence"] = (tokens, index) => {
   const { content = "", info = "" } = tokens[index] ?? {};
-  return `<pre><code>${info.trim() === "diff" ? colourDiff(content) : escapeHtml(content)}</code></pre>\n`;
+  return `<pre tabindex="0"><code>${info.trim() === "diff" ? colourDiff(content) : escapeHtml(content)}</code></pre>\n`;
 };
+
+/** Wide content scrolls, so the keyboard must reach it. */
+rules["table_open"] = () => '<table tabindex="0">\n';
 
 /** The content security policy forbids style attributes. */
 markdown.core.ruler.push("alignment", ({ tokens }) => {

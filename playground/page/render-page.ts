@@ -1,6 +1,7 @@
 /** Renders the page: a shell that is sent once, and the content that the script polls. */
 import { escapeHtml } from "./escape-html.ts";
-import type { PageCheck, PageComment, PageJob, PageModel, PageNode, PageRun } from "./page-model.ts";
+import type { PageCheck, PageComment, PageJob, PageModel, PageRun } from "./page-model.ts";
+import { renderCluster } from "./render-cluster.ts";
 import { type MarkdownLinks, renderMarkdown } from "./render-markdown.ts";
 
 export interface Shell {
@@ -11,111 +12,128 @@ export interface Shell {
 }
 
 export function renderShell(model: PageModel, { style, script, nonce }: Shell): string {
-  const { people, labels, pull, repository } = model;
+  const { accidents, people, labels, pull, repository } = model;
+  const parts = renderParts(model);
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
 <link rel="icon" href="data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 8 8'%3E%3Ccircle cx='4' cy='4' r='3' fill='%231f883d'/%3E%3C/svg%3E">
 <title>${escapeHtml(pull.title)} · #${pull.number} · ${escapeHtml(repository)}</title>
 <style nonce="${nonce}">${style}</style></head>
 <body>
-<p id="gone" hidden>The playground has stopped. Start it again with <code>npm start</code>.</p>
-<header><b>${escapeHtml(repository)}</b><span>Playground: GitHub, Talos and Kubernetes are simulated. The bot and the action are real.</span></header>
+<header><b>${escapeHtml(repository)}</b><span class="quiet">The bot and the action are real. GitHub, Talos and Kubernetes are simulated.</span></header>
 <main>
-<section class="conversation">
-<div id="conversation">${renderConversation(model)}</div>
-<form id="say"><label>Comment as <select name="author">${people.map(renderPerson).join("")}</select></label>
-<textarea name="body" rows="3" aria-label="Comment" placeholder="/talos diff&#10;/talos upgrade talos-m03"></textarea>
-<div class="row"><button type="submit">Comment</button>
-<label>or add a label <select name="label"><option value="">Select a label</option>${options(labels)}</select></label></div></form>
+<section id="cluster" aria-label="Nodes">${parts.cluster}</section>
+<div class="side">
+<section class="controls" aria-label="Controls">
+<div id="guide" aria-live="polite" tabindex="-1">${parts.guide}</div>
+<form id="say"><textarea name="body" rows="1" aria-label="Comment" placeholder="/talos help"></textarea>
+<div class="row"><button type="submit">Comment</button><select name="author" aria-label="Act as">${people.map(renderPerson).join("")}</select></div></form>
+<details class="menu"><summary>Try an accident</summary>${accidents.map(({ name, title }) => button(title, "/restart", { scenario: name })).join("")}</details>
+<details class="menu"><summary>Add a label</summary>${labels.map((label) => button(label, "/labels", { label })).join("")}</details>
+<details class="menu"><summary>Start over</summary>${button("With a running cluster", "/restart", { scenario: "plan" })}${button("With three empty machines", "/restart", { scenario: "empty" })}</details>
 </section>
-<aside id="side">${renderSide(model)}</aside>
+<section id="checks" aria-label="Checks and runs" tabindex="-1">${parts.checks}</section>
+</div>
+<section id="conversation" aria-label="Conversation" tabindex="-1">${parts.conversation}</section>
+<a class="up" href="#guide">↑ Controls</a>
+<div class="floating"><p id="notice" role="alert"></p><button id="follow" hidden>Follow the live comment</button></div>
 </main>
 <script nonce="${nonce}">${script}</script>
 </body></html>`;
 }
 
-export function renderConversation({ pull, url }: PageModel): string {
-  const links = { repositoryUrl: url };
-  const { author, body, branch, comments, headSha, labels, number, title } = pull;
-  return `<h1>${escapeHtml(title)} <span class="quiet">#${number}</span></h1>
-<p class="quiet"><span class="state">Open</span> <b>${escapeHtml(author)}</b> wants to merge <code>${escapeHtml(branch)}</code> at <code>${headSha.slice(0, 7)}</code></p>
-<p class="labels">${labels.map((label) => `<span class="label">${escapeHtml(label)}</span>`).join("")}</p>
-<article><div class="body">${renderMarkdown(body, links)}</div></article>
-${comments.map((comment) => renderComment(comment, links)).join("\n")}`;
+/** The parts that change, by the id of their element. */
+export function renderParts(model: PageModel) {
+  return {
+    cluster: renderCluster(model),
+    guide: renderGuide(model),
+    checks: renderChecks(model),
+    conversation: renderConversation(model),
+  };
 }
 
-export function renderSide({ checks, nodes, people, runs, url }: PageModel): string {
-  const links = { repositoryUrl: url };
-  const waiting = runs.filter(isWaiting);
-  const others = runs.filter((run) => !isWaiting(run));
-  return `${waiting.length === 0 ? "" : `<h2>Waiting for review</h2>${waiting.map(renderRun).join("")}`}
-<h2>Nodes</h2>${renderNodes(nodes)}
-<h2>Checks</h2>${checks.length === 0 ? nothing : checks.map((check) => renderCheck(check, links)).join("")}
-<h2>${waiting.length === 0 ? "Workflow runs" : "Other workflow runs"}</h2>${others.length === 0 ? nothing : others.map(renderRun).join("")}
-<h2>People</h2><ul class="plain">${people.map(({ login, role }) => `<li><b>${escapeHtml(login)}</b> <span class="quiet">${escapeHtml(role)}</span></li>`).join("")}</ul>`;
+function renderGuide({ guide, pull }: PageModel): string {
+  const next = guide.button === undefined ? "" : button(guide.button, "/next", {}, "primary");
+  return `<h2>${escapeHtml(guide.title)}</h2><p>${escapeHtml(guide.text)}</p>
+<div class="row">${next}${pull.isMerged ? "" : button("Merge", "/merge", {})}</div>`;
 }
 
-function isWaiting({ jobs }: PageRun): boolean {
-  return jobs.some(({ waitsFor }) => waitsFor !== undefined);
+function renderChecks({ checks, runs, url }: PageModel): string {
+  return `<h2>Checks</h2>${checks.map((check) => renderCheck(check, { repositoryUrl: url })).join("") || nothing}
+<h2>Workflow runs</h2>${runs.map(renderRun).join("") || nothing}`;
+}
+
+function renderConversation({ pull, runs, url }: PageModel): string {
+  const links = { repositoryUrl: url };
+  const { author, body, branch, comments, headSha, isMerged, labels, number, title } = pull;
+  const waiting = Map.groupBy(runs.filter(gateOf), ({ id }) =>
+    comments.findLast((comment) => comment.isBot && new RegExp(`/actions/runs/${id}\\b`).test(comment.body)),
+  );
+  const state = isMerged ? '<span class="state merged">Merged</span>' : '<span class="state">Open</span>';
+  return `<div><h1>${escapeHtml(title)} <span class="quiet">#${number}</span></h1>
+<p class="quiet">${state} <code>${escapeHtml(branch)}</code> at <code>${headSha.slice(0, 7)}</code> by <b>${escapeHtml(author)}</b>: ${escapeHtml(body)}
+${labels.map((label) => `<span class="tag">${escapeHtml(label)}</span>`).join(" ")}</p></div>
+${comments.map((comment) => renderComment(comment, links, waiting.get(comment) ?? [])).join("\n")}
+${(waiting.get(undefined) ?? []).map(renderReview).join("")}`;
+}
+
+function gateOf({ jobs }: PageRun): PageJob["waitsFor"] {
+  return jobs.find(({ waitsFor }) => waitsFor)?.waitsFor;
 }
 
 const nothing = '<p class="quiet">None yet</p>';
 
 function renderPerson({ login, role }: PageModel["people"][number]): string {
-  return `<option value="${escapeHtml(login)}">${escapeHtml(`${login} (${role})`)}</option>`;
+  return `<option value="${escapeHtml(login)}">${escapeHtml(`as ${login} (${role})`)}</option>`;
 }
 
-function renderComment(comment: PageComment, links: MarkdownLinks): string {
+function renderComment(comment: PageComment, links: MarkdownLinks, waiting: readonly PageRun[]): string {
   const { author, at, body, id, isBot, isEdited, reactions } = comment;
   const bot = isBot ? ' <span class="tag">bot</span>' : "";
   const edited = isEdited ? " · edited" : "";
   const shown = reactions.map(
     ({ emoji, by }) =>
-      `<span class="reaction" title="${escapeHtml(by.join(", "))}">${escapeHtml(emoji)} ${by.length}</span>`,
+      `<span class="tag" title="${escapeHtml(by.join(", "))}">${escapeHtml(emoji)} ${by.length}</span>`,
   );
-  return `<article id="issuecomment-${id}"><div class="head"><b>${escapeHtml(author)}</b>${bot} <span class="quiet">${escapeHtml(at)}${edited}</span>${isBot ? "" : renderChanges(comment)}</div>
-<div class="body">${renderMarkdown(body, links)}</div>${shown.length > 0 ? `<div class="reactions">${shown.join("")}</div>` : ""}</article>`;
+  return `<article id="issuecomment-${id}" tabindex="-1"${isBot ? ' class="bot"' : ""}><div class="head"><b>${escapeHtml(author)}</b>${bot} <span class="quiet">${escapeHtml(at)}${edited}</span>${isBot ? "" : renderChanges(comment)}</div>
+<div class="body">${waiting.reduce(insertReview, renderMarkdown(body, links))}</div>${shown.length > 0 ? `<div class="reactions">${shown.join("")}</div>` : ""}</article>`;
+}
+
+/** The comment sends the approver to the workflow run. Here, that link leads to buttons right below it. */
+function insertReview(html: string, run: PageRun): string {
+  const target = `href="#review-${run.id}"`;
+  const linked = html.replace(`href="/runs/${run.id}" target="_blank"`, target);
+  const end = linked.indexOf("</p>", linked.indexOf(target)) + "</p>".length;
+  return `${linked.slice(0, end)}${renderReview(run)}${linked.slice(end)}`;
+}
+
+function renderReview(run: PageRun): string {
+  const { environment = "", reviewers = [] } = gateOf(run) ?? {};
+  const buttons = reviewers.flatMap((person) => [
+    button(`Approve as ${person}`, "/reviews", { run: run.id, environment, person, state: "approved" }, "primary"),
+    button(`Reject as ${person}`, "/reviews", { run: run.id, environment, person, state: "rejected" }),
+  ]);
+  return `<div class="review row" id="review-${run.id}" tabindex="-1"><span><b>Review deployments</b> to ${escapeHtml(environment)}</span>${buttons.join("")}</div>`;
 }
 
 /** Editing or deleting a comment withdraws its command. */
 function renderChanges({ body, id }: PageComment): string {
-  return `<span class="changes"><button class="edit" data-comment="${id}" data-body="${escapeHtml(body)}">Edit</button> <button class="delete" data-comment="${id}">Delete</button></span>`;
+  return `<span class="changes">${button("Edit", "/comments/edit", { comment: id, body })}${button("Delete", "/comments/delete", { comment: id })}</span>`;
 }
 
-function renderNodes(nodes: readonly PageNode[]): string {
-  const rows = nodes.map(
-    ({ isCordoned, name, role, schematic, state, version }) =>
-      `<tr><td><b>${escapeHtml(name)}</b><br><span class="quiet">${escapeHtml(role)}</span></td><td>${escapeHtml(version)}<br><span class="quiet">${escapeHtml(schematic)}</span></td><td>${light(state)} ${escapeHtml(state)}${isCordoned ? '<br><span class="tag">cordoned</span>' : ""}</td></tr>`,
-  );
-  return `<table class="nodes">${rows.join("")}</table>`;
-}
-
-function light(state: string): string {
-  return `<span class="light ${state === "running" ? "good" : "busy"}"></span>`;
-}
-
-function renderCheck({ app, conclusion, id, name, status, summary, title }: PageCheck, links: MarkdownLinks): string {
-  return `<details class="check" id="check-${id}"><summary>${icon(status, conclusion)} <b>${escapeHtml(name)}</b> <span class="quiet">${escapeHtml(app)}</span><br><span class="title">${escapeHtml(title)}</span></summary><div class="body">${renderMarkdown(summary, links)}</div></details>`;
+function renderCheck({ conclusion, id, name, status, summary, title }: PageCheck, links: MarkdownLinks): string {
+  return `<details class="check" id="check-${id}"><summary>${icon(status, conclusion)} <b>${escapeHtml(name)}</b><br><span class="title">${escapeHtml(title)}</span></summary><div class="body">${renderMarkdown(summary, links)}</div></details>`;
 }
 
 function renderRun({ conclusion, id, jobs, status, title }: PageRun): string {
-  return `<div class="run"><p>${icon(status, conclusion)} <a href="/runs/${id}" target="_blank">${escapeHtml(title)}</a></p><ul class="plain">${jobs.map((job) => renderJob(id, job)).join("")}</ul></div>`;
+  return `<div class="run"><p>${icon(status, conclusion)} <a href="/runs/${id}" target="_blank">${escapeHtml(title)}</a></p><ul class="plain">${jobs
+    .filter((job) => job.conclusion !== "skipped")
+    .map(renderJob)
+    .join("")}</ul></div>`;
 }
 
-function renderJob(run: number, { conclusion, name, status, waitsFor }: PageJob): string {
-  return `<li>${icon(status, conclusion)} ${escapeHtml(name)}${waitsFor ? renderWaiting(run, waitsFor) : ""}</li>`;
-}
-
-function renderWaiting(run: number, { environment, reviewers }: NonNullable<PageJob["waitsFor"]>): string {
-  const buttons = reviewers.map((login) =>
-    (["approved", "rejected"] as const)
-      .map(
-        (state) =>
-          `<button class="review ${state}" data-run="${run}" data-environment="${escapeHtml(environment)}" data-person="${escapeHtml(login)}" data-state="${state}">${state === "approved" ? "Approve" : "Reject"} as ${escapeHtml(login)}</button>`,
-      )
-      .join(" "),
-  );
-  return `<div class="waiting">Needs approval to deploy to <b>${escapeHtml(environment)}</b><br>${buttons.join("<br>")}</div>`;
+function renderJob({ conclusion, name, status }: PageJob): string {
+  return `<li>${icon(status, conclusion)} ${escapeHtml(name)}</li>`;
 }
 
 const icons: Readonly<Record<string, string>> = {
@@ -133,9 +151,10 @@ const icons: Readonly<Record<string, string>> = {
 
 function icon(status: string, conclusion: string | null): string {
   const word = conclusion ?? status;
-  return `<span title="${escapeHtml(word)}">${icons[word] ?? "•"}</span>`;
+  return `<span role="img" aria-label="${escapeHtml(word)}">${icons[word] ?? "•"}</span>`;
 }
 
-function options(texts: readonly string[]): string {
-  return texts.map((text) => `<option>${escapeHtml(text)}</option>`).join("");
+/** The script posts `form` to `path`. */
+function button(label: string, path: string, form: object, style = ""): string {
+  return `<button class="${style}" data-path="${path}" data-form="${escapeHtml(JSON.stringify(form))}">${escapeHtml(label)}</button>`;
 }

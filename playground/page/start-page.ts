@@ -5,7 +5,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import { join } from "node:path";
 import * as z from "zod/mini";
 import type { PageModel } from "./page-model.ts";
-import { renderConversation, renderShell, renderSide } from "./render-page.ts";
+import { renderParts, renderShell } from "./render-page.ts";
 
 const text = z.string().check(z.minLength(1), z.maxLength(65_536));
 
@@ -13,6 +13,8 @@ const commentForm = z.object({ author: text, body: text });
 const editForm = z.object({ comment: z.int(), body: text });
 const removeForm = z.object({ comment: z.int() });
 const labelForm = z.object({ author: text, label: text });
+const authorForm = z.object({ author: text });
+const restartForm = z.object({ scenario: text });
 const reviewForm = z.object({
   run: z.int(),
   environment: text,
@@ -27,13 +29,17 @@ export interface PageActions {
   remove(form: z.output<typeof removeForm>): void;
   label(form: z.output<typeof labelForm>): void;
   review(form: z.output<typeof reviewForm>): void;
+  merge(form: z.output<typeof authorForm>): void;
+  /** Executes the guide's suggestion. */
+  next(form: z.output<typeof authorForm>): void;
+  restart(form: z.output<typeof restartForm>): Promise<void>;
 }
 
 export interface PageParts {
   describe(): PageModel;
   /** The output of a run's jobs, or undefined if the run doesn't exist. */
   readLog(run: number): string | undefined;
-  readonly actions: PageActions;
+  actions(): PageActions;
 }
 
 export interface Page {
@@ -79,15 +85,14 @@ async function answer(request: IncomingMessage, response: ServerResponse, parts:
   refuseOtherNames(request);
   if (request.method === "POST") {
     refuseOtherSites(request);
-    act(path, await readForm(request), parts.actions);
+    await act(path, await readForm(request), parts.actions());
     send(response, 204, "text/plain", "");
     return;
   }
   const run = /^\/runs\/(\d+)$/.exec(path)?.[1];
   if (run !== undefined) sendLog(response, parts.readLog(Number(run)));
   else if (path === "/") sendShell(response, parts.describe(), assets);
-  else if (path === "/conversation") sendFragment(request, response, renderConversation(parts.describe()));
-  else if (path === "/side") sendFragment(request, response, renderSide(parts.describe()));
+  else if (path === "/parts") sendParts(request, response, parts.describe());
   else send(response, 404, "text/plain", "Page not found");
 }
 
@@ -102,12 +107,15 @@ function refuseOtherSites({ headers }: IncomingMessage): void {
   if (headers.origin !== `http://${headers.host}`) throw new Error("Cross-site requests aren't allowed");
 }
 
-function act(path: string, form: unknown, actions: PageActions): void {
+async function act(path: string, form: unknown, actions: PageActions): Promise<void> {
   if (path === "/comments") actions.comment(z.parse(commentForm, form));
   else if (path === "/comments/edit") actions.edit(z.parse(editForm, form));
   else if (path === "/comments/delete") actions.remove(z.parse(removeForm, form));
   else if (path === "/labels") actions.label(z.parse(labelForm, form));
   else if (path === "/reviews") actions.review(z.parse(reviewForm, form));
+  else if (path === "/merge") actions.merge(z.parse(authorForm, form));
+  else if (path === "/next") actions.next(z.parse(authorForm, form));
+  else if (path === "/restart") await actions.restart(z.parse(restartForm, form));
   else throw new Error("Unknown action");
 }
 
@@ -132,14 +140,14 @@ function sendShell(response: ServerResponse, model: PageModel, assets: Assets): 
   send(response, 200, "text/html", renderShell(model, { ...assets, nonce }));
 }
 
-function sendFragment(request: IncomingMessage, response: ServerResponse, html: string): void {
-  const tag = `"${createHash("sha256").update(html).digest("base64url")}"`;
+function sendParts(request: IncomingMessage, response: ServerResponse, model: PageModel): void {
+  const tag = `"${createHash("sha256").update(JSON.stringify(model)).digest("base64url")}"`;
   if (request.headers["if-none-match"] === tag) {
     response.writeHead(304).end();
     return;
   }
   response.setHeader("etag", tag);
-  send(response, 200, "text/html", html);
+  send(response, 200, "application/json", JSON.stringify(renderParts(model)));
 }
 
 function sendLog(response: ServerResponse, log: string | undefined): void {

@@ -4,12 +4,12 @@ import type { RunSite } from "../github/runs/run-site.ts";
 import type { Job } from "../github/runs/run-state.ts";
 import type { World } from "../github/world.ts";
 import type { ConcurrencyGroups } from "./concurrency-groups.ts";
-import type { ActionResult, CancelTimes } from "./run-action.ts";
+import type { ActionResult, ActionRun, CancelTimes } from "./run-action.ts";
 import type { RunnerPool } from "./runner-pool.ts";
 import type { Permissions, WorkflowText } from "./workflow-jobs.ts";
 
 /** The one action that steps use: its `main` and `post`, and its inputs' defaults. */
-export interface RunnableAction {
+export interface RunnableAction extends Pick<ActionRun, "onSpawn"> {
   readonly main: string;
   readonly post?: string;
   readonly defaults: Readonly<Record<string, string>>;

@@ -1,5 +1,6 @@
 /** Runs an action in a separate process, and passes inputs and the event like a real runner. */
 
+import type { ChildProcessWithoutNullStreams } from "node:child_process";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -24,6 +25,8 @@ export interface ActionRun {
   /** Cancels like the real runner: SIGINT, then SIGTERM, then SIGKILL. */
   readonly signal?: AbortSignal;
   readonly cancelTimes?: CancelTimes;
+  /** Called with the process of the main step, and with that of the post step. */
+  readonly onSpawn?: ((child: ChildProcessWithoutNullStreams, run: ActionRun) => void) | undefined;
 }
 
 /** Delays after cancellation. The real runner uses 7,500 and 10,000 ms. */
@@ -57,8 +60,8 @@ export async function runAction(run: ActionRun): Promise<ActionResult> {
     await writeFile(files.summary, "");
     await writeFile(files.state, "");
     const environment = environmentOf(run, folder, files);
-    const { exitCode, output } = await start(run.main, environment, run);
-    const post = run.post === undefined ? undefined : await runPost(run.post, environment, files.state);
+    const { exitCode, output } = await start(run.main, environment, run, run.signal);
+    const post = run.post === undefined ? undefined : await runPost(run.post, environment, files.state, run);
     const { log, annotations } = readStepOutput(output);
     return {
       ...(post && { post: { exitCode: post.exitCode, log: post.log } }),
@@ -103,10 +106,10 @@ function environmentOf(
 }
 
 /** Passes the main step's saved state as environment variables. */
-async function runPost(script: string, environment: Record<string, string>, stateFile: string) {
+async function runPost(script: string, environment: Record<string, string>, stateFile: string, run: ActionRun) {
   const state = Object.entries(readRunFile(await readFile(stateFile, "utf8")));
   const saved = Object.fromEntries(state.map(([name, value]) => [`STATE_${name}`, value]));
-  const { exitCode, output } = await start(script, { ...environment, ...saved }, {});
+  const { exitCode, output } = await start(script, { ...environment, ...saved }, run);
   return { exitCode, ...readStepOutput(output) };
 }
 
@@ -115,10 +118,13 @@ const runnerTimes: CancelTimes = { terminateMs: 7_500, killMs: 10_000 };
 function start(
   script: string,
   env: Record<string, string>,
-  { signal, cancelTimes = runnerTimes }: Pick<ActionRun, "signal" | "cancelTimes">,
+  run: ActionRun,
+  signal?: AbortSignal,
 ): Promise<{ readonly exitCode: number | null; readonly output: string }> {
+  const { cancelTimes = runnerTimes, onSpawn } = run;
   return new Promise((resolve, reject) => {
     const child = spawnNode([script], { environment: env });
+    onSpawn?.(child, run);
     const chunks: Buffer[] = [];
     const timers: NodeJS.Timeout[] = [];
     child.stdout.on("data", (chunk: Buffer) => chunks.push(chunk));

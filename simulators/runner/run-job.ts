@@ -114,6 +114,7 @@ function startAction(execution: Execution, work: JobWork, signal: AbortSignal): 
   return runAction({
     main: action.main,
     post: action.post,
+    onSpawn: action.onSpawn,
     event,
     repository: fullName(repository),
     apiUrl,

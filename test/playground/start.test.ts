@@ -2,7 +2,6 @@ import { once } from "node:events";
 import { readdir } from "node:fs/promises";
 import { createServer } from "node:http";
 import { join } from "node:path";
-import { setTimeout as pass } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { spawnNode } from "../../simulators/process/spawn-node.ts";
 import { bundles } from "../support/bundles.ts";
@@ -27,22 +26,11 @@ async function start({ port = "0", from = bundles }: { readonly port?: string; r
   return { child, ended, url, printed: () => printed, leftovers: () => readdir(temporary) };
 }
 
-async function until(page: string, words: string): Promise<string> {
-  for (;;) {
-    const html = await (await fetch(`${page}/conversation`)).text();
-    if (html.includes(words)) return html;
-    await pass(100);
-  }
-}
-
 describe("npm start", () => {
-  it("answers a comment with the plan, and cleans up when it is stopped", async () => {
+  it("opens with the plan, and cleans up when it is stopped", async () => {
     const run = await start();
     const page = await run.url;
-    const body = JSON.stringify({ author: "alice", body: "/talos diff" });
-    const sent = await fetch(`${page}/comments`, { method: "POST", headers: { origin: page }, body });
-    expect(sent.status).toBe(204);
-    expect(await until(page, "Talos plan for")).toContain("3 of 3 nodes change");
+    expect(await (await fetch(page)).text()).toContain("134217728");
     run.child.kill("SIGINT");
     expect(await run.ended).toBe(0);
     expect(await run.leftovers()).toEqual([]);

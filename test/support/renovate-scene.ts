@@ -1,6 +1,6 @@
 /** Renovate's pull request for a Talos update in the playground, and the example workflows that it starts. */
-import { readFileSync } from "node:fs";
-import { type Playground, playgroundStore, readShipped } from "../../playground/start-playground.ts";
+import { readExampleWorkflow, runExampleWorkflow } from "../../playground/example-workflow.ts";
+import type { Playground } from "../../playground/start-playground.ts";
 import {
   commentEvent,
   type EventPayload,
@@ -9,7 +9,7 @@ import {
   scheduleEvent,
 } from "../../simulators/github/event-payloads.ts";
 import type { MergeMethod } from "../../simulators/github/merges.ts";
-import { type RunnerOptions, runWorkflow } from "../../simulators/runner/run-workflow.ts";
+import type { RunnerOptions } from "../../simulators/runner/run-workflow.ts";
 
 const template = "talos/machineconfig.yaml.j2";
 const oldNode = { version: "v1.11.4", edits: [[":v1.11.5", ":v1.11.4"]] } as const;
@@ -17,31 +17,21 @@ const oldNode = { version: "v1.11.4", edits: [[":v1.11.5", ":v1.11.4"]] } as con
 /** The playground's drift for nodes that match the default branch before the update. */
 export const beforeUpdate = { "talos-m01": oldNode, "talos-m02": oldNode, "talos-m03": oldNode };
 
-const example = (name: string) => readFileSync(`examples/workflows/${name}.yaml`, "utf8");
-
-export async function openRenovatePull({ cluster, repository, server, world }: Playground, bundles: string) {
+export async function openRenovatePull(playground: Playground, bundles: string) {
+  const { repository, server, world } = playground;
   const head = () => repository.branches.get("main") ?? "";
   const updated = repository.objects.files(head())[template]?.content.toString() ?? "";
   world.push(repository, "main", {
     [template]: updated.replace(":v1.11.5", ":v1.11.4"),
-    ".github/workflows/sync.yaml": example("sync"),
+    ".github/workflows/sync.yaml": readExampleWorkflow("sync"),
   });
   const [author, branch] = ["renovate[bot]", "renovate/talos"];
   world.addUser(author, { type: "Bot" });
   world.push(repository, branch, { [template]: updated }, { author });
   const issue = world.openPullRequest({ base: repository, branch, author, title: "Update Talos to v1.11.5" });
   const origin = { repository, apiUrl: server.url, sender: world.addUser("alice") };
-  const { action, workflowText } = await readShipped(bundles);
-  const run = async (name: string, event: EventPayload, options?: Partial<RunnerOptions>) => {
-    const workflow = {
-      // The job `watch` only waits for a runner.
-      text: example(name).replace(/^ {2}watch:\n( {4}.*\n)+/m, ""),
-      called: workflowText("") ?? "",
-      path: `.github/workflows/${name}.yaml`,
-      secrets: { TALOSCONFIG: cluster.talosconfig, ...playgroundStore },
-    };
-    return runWorkflow(workflow, event, { ...origin, world, action, actor: origin.sender, ...options });
-  };
+  const run = (name: string, event: EventPayload, options?: Partial<RunnerOptions>) =>
+    runExampleWorkflow(name, event, { ...playground, bundles }, options);
   return {
     issue,
     plan: () => run("config-diff", pullRequestEvent(origin, { issue, action: "opened" })),

@@ -1,14 +1,17 @@
 import { describe, expect, it } from "vitest";
 import type { PageModel } from "../../../playground/page/page-model.ts";
-import { renderConversation, renderShell, renderSide } from "../../../playground/page/render-page.ts";
+import { renderParts, renderShell } from "../../../playground/page/render-page.ts";
 
 const hostile = `"><img src=x onerror="alert(1)"><script>alert(2)</script>`;
+
+const steps = [{ name: hostile, state: "running", detail: hostile }] as const;
 
 const model: PageModel = {
   repository: hostile,
   url: "http://127.0.0.1:1/acme/home-ops",
   pull: {
     ...{ number: 1, title: hostile, body: hostile, author: hostile, branch: hostile, headSha: "a".repeat(40) },
+    isMerged: false,
     labels: [hostile],
     comments: [
       {
@@ -21,7 +24,7 @@ const model: PageModel = {
   labels: [hostile],
   checks: [
     {
-      ...{ id: 8, name: hostile, app: hostile, status: hostile, conclusion: null },
+      ...{ id: 8, name: hostile, status: hostile, conclusion: null },
       ...{ title: hostile, summary: hostile },
     },
   ],
@@ -36,7 +39,10 @@ const model: PageModel = {
       ],
     },
   ],
-  nodes: [{ name: hostile, role: hostile, version: hostile, state: hostile, isCordoned: false, schematic: hostile }],
+  nodes: [{ name: hostile, role: hostile, version: hostile, state: hostile, isCordoned: false, steps }],
+  stages: steps,
+  guide: { title: hostile, text: hostile, button: hostile },
+  accidents: [{ name: hostile, title: hostile }],
 };
 
 const assets = { style: "", script: "", nonce: "n" };
@@ -44,17 +50,14 @@ const assets = { style: "", script: "", nonce: "n" };
 describe("the page", () => {
   it.each([
     ["renderShell()", () => renderShell(model, assets)],
-    ["renderConversation()", () => renderConversation(model)],
-    ["renderSide()", () => renderSide(model)],
+    ["renderParts()", () => Object.values(renderParts(model)).join()],
   ])("%s escapes hostile names, titles and texts", (_, render) => {
     const html = render().replaceAll('<script nonce="n"></script>', "");
     expect(html).toContain("&lt;script&gt;");
     expect(html).not.toMatch(/<script|<img/);
   });
 
-  it("renderSide() shows pending reviews above the nodes, with a button for each reviewer", () => {
-    const html = renderSide({ ...model, runs: model.runs, nodes: [] });
-    expect(html.indexOf("Waiting for review")).toBeLessThan(html.indexOf("<h2>Nodes"));
-    expect(html.match(/<button class="review/g)).toHaveLength(2);
+  it("renderParts() offers a review even if no comment links to the run", () => {
+    expect(renderParts(model).conversation.match(/data-path="\/reviews"/g)).toHaveLength(2);
   });
 });

@@ -5,8 +5,19 @@ import { startPage } from "../../../playground/page/start-page.ts";
 
 const model: PageModel = {
   ...{ repository: "acme/home-ops", url: "http://127.0.0.1:1/acme/home-ops" },
-  pull: { number: 1, title: "T", body: "", author: "alice", branch: "b", headSha: "a", labels: [], comments: [] },
-  ...{ people: [], labels: [], checks: [], runs: [], nodes: [] },
+  pull: {
+    number: 1,
+    title: "T",
+    body: "",
+    author: "alice",
+    branch: "b",
+    headSha: "a",
+    isMerged: false,
+    labels: [],
+    comments: [],
+  },
+  ...{ people: [], labels: [], checks: [], runs: [], nodes: [], stages: [], accidents: [] },
+  guide: { title: "T", text: "" },
 };
 
 const taken: unknown[] = [];
@@ -18,7 +29,10 @@ const page = await startPage(
   {
     describe: () => model,
     readLog: (run) => (run === 5 ? "log" : undefined),
-    actions: { comment: take, edit: take, remove: take, label: take, review: take },
+    actions: () => ({
+      ...{ comment: take, edit: take, remove: take, label: take, review: take, merge: take, next: take },
+      restart: async (form) => take(form),
+    }),
   },
   0,
 );
@@ -76,10 +90,10 @@ describe("startPage()", () => {
     expect(policy).not.toContain("unsafe-inline");
   });
 
-  it("sends a part only when it has changed", async () => {
-    const first = await fetch(`${page.url}/side`);
+  it("sends the parts only when they have changed", async () => {
+    const first = await fetch(`${page.url}/parts`);
     const etag = first.headers.get("etag") ?? "";
-    expect((await fetch(`${page.url}/side`, { headers: { "if-none-match": etag } })).status).toBe(304);
+    expect((await fetch(`${page.url}/parts`, { headers: { "if-none-match": etag } })).status).toBe(304);
   });
 
   it("sends the logs of runs as text", async () => {

@@ -1,0 +1,103 @@
+/** What can go wrong during the demo's upgrade, and how a person repairs it. */
+import { asObject } from "../../simulators/kubernetes/objects/json.ts";
+import type { Scene } from "./start-scene.ts";
+
+export interface Accident {
+  readonly title: string;
+  /** What to watch for. */
+  readonly story: string;
+  /** Called when the plan waits for approval. */
+  cause(scene: Scene): void;
+  readonly repairLabel: string;
+  /** @returns the command that finishes the upgrade */
+  repair(scene: Scene): string;
+}
+
+export const upgradeCommand = "/talos upgrade talos-m03";
+
+export const accidents = {
+  "node-down": {
+    title: "A node doesn't come back",
+    story: "talos-m03 stays down after its reboot. The operation stops at its time limit and leaves the node cordoned.",
+    cause({ node, shortenTimeouts }) {
+      shortenTimeouts("installTimeout", "rebootTimeout");
+      node.machine.faults.set({ kind: "never-returns" });
+    },
+    repairLabel: "Power it on and resume",
+    repair({ node, shortenTimeouts }) {
+      shortenTimeouts();
+      node.repair("never-returns");
+      return "/talos continue";
+    },
+  },
+  rollback: {
+    title: "An upgrade is rolled back",
+    story:
+      "The new version doesn't boot, so Talos starts the old one. The node is healthy, but the upgrade has failed.",
+    cause: ({ node }) => node.machine.faults.set({ kind: "rolled-back" }),
+    repairLabel: "Fix the node and try again",
+    repair({ node }) {
+      node.repair("rolled-back");
+      return upgradeCommand;
+    },
+  },
+  budget: {
+    title: "A disruption budget blocks the drain",
+    story: "The only postgres pod runs on talos-m03. The drain names its budget, waits, and stops without a reboot.",
+    cause({ cluster: { kubernetes }, node, shortenTimeouts }) {
+      shortenTimeouts("drainTimeout");
+      kubernetes.apply(databaseOn(node.name));
+      kubernetes.apply(budget(1));
+      kubernetes.settle();
+    },
+    repairLabel: "Relax the budget and resume",
+    repair({ cluster, shortenTimeouts }) {
+      shortenTimeouts();
+      cluster.kubernetes.apply(budget(0));
+      return "/talos continue";
+    },
+  },
+  "manual-change": {
+    title: "Someone changed the node by hand",
+    story: "carol edits talos-m03 after the plan is posted. The approval covers only that plan, so nothing runs.",
+    cause: ({ node }) => node.setConfig(new TextDecoder().decode(node.config).replace('"8192"', '"4096"')),
+    repairLabel: "Request the new plan",
+    repair: () => upgradeCommand,
+  },
+  "runner-killed": {
+    title: "The runner is killed",
+    story:
+      "The runner dies during the upgrade. Its comment freezes and the check fails. Another runner can resume from the journal in the cluster.",
+    cause: ({ node, jobs }) => node.beforeCall("Upgrade", 1, jobs.kill),
+    repairLabel: "Let the lock expire and resume",
+    repair({ cluster: { kubernetes } }) {
+      const { spec } = kubernetes.get("leases", lease.metadata.name, lease.metadata.namespace) ?? { spec: {} };
+      const renewTime = new Date(Date.now() - 120_000).toISOString().replace("Z", "000Z");
+      kubernetes.apply({ ...lease, spec: { ...asObject(spec), renewTime } });
+      return "/talos continue";
+    },
+  },
+} satisfies Readonly<Record<string, Accident>>;
+
+const lease = {
+  apiVersion: "coordination.k8s.io/v1",
+  kind: "Lease",
+  metadata: { name: "talos-chatops", namespace: "kube-system" },
+};
+
+const labels = { app: "postgres" };
+
+function databaseOn(node: string) {
+  const spec = { nodeSelector: { "kubernetes.io/hostname": node }, containers: [{ name: "db", image: "postgres:18" }] };
+  return {
+    apiVersion: "apps/v1",
+    kind: "Deployment",
+    metadata: { name: "postgres" },
+    spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },
+  };
+}
+
+function budget(minAvailable: number) {
+  const spec = { minAvailable, selector: { matchLabels: labels } };
+  return { apiVersion: "policy/v1", kind: "PodDisruptionBudget", metadata: { name: "postgres" }, spec };
+}

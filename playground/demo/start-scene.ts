@@ -1,0 +1,91 @@
+/** Starts a playground for one scenario of the demo. */
+import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
+import { waitUntil } from "../../simulators/github/runs/repository-changes.ts";
+import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
+import type { SimulatedNode } from "../../simulators/talos/simulated-node.ts";
+import { readExampleWorkflow, runExampleWorkflow } from "../example-workflow.ts";
+import { type Playground, type PlaygroundOptions, startPlayground } from "../start-playground.ts";
+import { type Accident, accidents, upgradeCommand } from "./accidents.ts";
+import { type Jobs, watchJobs } from "./watch-jobs.ts";
+
+export type SceneOptions = Pick<PlaygroundOptions, "bundles" | "speed">;
+
+export interface Scene extends Playground {
+  readonly isEmpty: boolean;
+  readonly accident: Accident | undefined;
+  /** The node that runs an older version. */
+  readonly node: SimulatedNode;
+  readonly jobs: Jobs;
+  /** Makes these time limits short enough to watch. The others get their defaults. */
+  shortenTimeouts(...names: readonly string[]): void;
+  merge(person: string): void;
+}
+
+const settingsFile = ".github/talos-chatops.yaml";
+const syncFile = ".github/workflows/sync.yaml";
+
+/** @param scenario `plan`, `empty`, or the name of an accident */
+export async function startScene(scenario: string, options: SceneOptions): Promise<Scene> {
+  const accident = new Map(Object.entries(accidents)).get(scenario);
+  const isEmpty = scenario === "empty";
+  const jobs = watchJobs();
+  const { signal } = new AbortController();
+  const playground = await startPlayground({
+    ...options,
+    ...(isEmpty && { empty: true, drift: {} }),
+    settings: (text) => `${text}    onMerge: sync\n    operations: {}\n`,
+    files: {
+      [syncFile]: readExampleWorkflow("sync"),
+      ".github/workflows/config-diff.yaml": readExampleWorkflow("config-diff"),
+    },
+    onSpawn: jobs.onSpawn,
+    cancelTimes: { terminateMs: 100, killMs: 200 },
+    signal,
+  });
+  const scene: Scene = {
+    ...{ ...playground, isEmpty, accident, jobs },
+    node: playground.cluster.node("talos-m03"),
+    shortenTimeouts: (...names) => setTimeouts(playground, names, Math.ceil(60 / options.speed)),
+    merge: (person) => merge(playground, person),
+  };
+  if (isEmpty) prepareBootstrap(scene);
+  else if (accident) prepareAccident(scene, accident, signal);
+  else await postPlan(scene, options.bundles);
+  return scene;
+}
+
+function prepareBootstrap({ issue, repository, world }: Scene): void {
+  world.setRole(repository, "alice", "admin");
+  Object.assign(issue, { title: "Build the cluster", body: "Three new machines have booted the Talos ISO." });
+}
+
+function prepareAccident(scene: Scene, accident: Accident, signal: AbortSignal): void {
+  const { issue, repository, world } = scene;
+  world.comment(issue, { author: "alice", body: upgradeCommand });
+  const isPlanned = () => [...repository.runs.values()].some(({ status }) => status === "waiting");
+  void waitUntil(repository, isPlanned, { signal }).then(() => accident.cause(scene));
+}
+
+async function postPlan(scene: Scene, bundles: string): Promise<void> {
+  const { issue, repository, server } = scene;
+  const event = pullRequestEvent({ repository, apiUrl: server.url, sender: issue.user }, { issue, action: "opened" });
+  await runExampleWorkflow("config-diff", event, { ...scene, bundles });
+}
+
+function setTimeouts({ repository, world }: Playground, names: readonly string[], seconds: number): void {
+  const text = repository.objects.files(repository.branches.get("main") ?? "")[settingsFile]?.content.toString() ?? "";
+  const changed = text.replace(
+    /operations: .*/,
+    `operations: { ${names.map((name) => `${name}: ${seconds}s`).join(", ")} }`,
+  );
+  world.push(repository, "main", { [settingsFile]: changed });
+}
+
+/** The simulated runners take only dispatched runs. The workflow does the same for a push. */
+function merge({ issue, repository, world }: Playground, person: string): void {
+  const actor = world.addUser(person);
+  if (issue.pull?.merge) throw new Error("The pull request is already merged");
+  if (repository.roles.get(actor.id) === "read") throw new Error(`${person} needs write access to merge`);
+  world.mergePullRequest(issue, person);
+  startRun(world.state, repository, { path: syncFile, event: "workflow_dispatch", actor, ref: "refs/heads/main" });
+}

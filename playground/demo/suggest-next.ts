@@ -1,0 +1,64 @@
+/** Tells a visitor what is happening, and what to try next. */
+import type { PageGuide } from "../page/page-model.ts";
+import { upgradeCommand } from "./accidents.ts";
+import type { Scene } from "./start-scene.ts";
+
+export interface Suggestion extends PageGuide {
+  /** What the button does. Returns the command to comment. */
+  readonly act?: () => string;
+}
+
+const upgrade = { button: "Upgrade talos-m03", act: () => upgradeCommand };
+
+export function suggestNext(scene: Scene): Suggestion {
+  const { accident, repository } = scene;
+  const runs = [...repository.runs.values()];
+  const open = [...runs, ...repository.checkRuns.values()].filter(({ status }) => status !== "completed");
+  const story = accident && { title: accident.title, text: accident.story };
+  if (open.some(({ status }) => status === "waiting")) {
+    return {
+      title: "Waiting for approval",
+      text: "Nothing changes until bob approves the plan in the comment.",
+      ...story,
+    };
+  }
+  if (open.length > 0 || (runs.length === 0 && accident)) {
+    return { title: "A runner is working", text: "Watch the nodes and the comment.", ...story };
+  }
+  if (scene.isEmpty) return suggestBootstrap(scene);
+  if (!accident || !story || isUpgraded(scene)) return suggestChange(scene);
+  const hasHappened = runs.some(({ reviews }) => reviews.some(({ state }) => state === "approved"));
+  return { ...story, ...(hasHappened ? { button: accident.repairLabel, act: () => accident.repair(scene) } : upgrade) };
+}
+
+function suggestBootstrap({ jobs }: Scene): Suggestion {
+  if (jobs.stage("flux").state === "done") {
+    const text = "Talos, etcd, Kubernetes and the first apps are running.";
+    return { title: "The cluster is built", text, button: "Show its status", act: () => "/talos status" };
+  }
+  return {
+    title: "Three empty machines",
+    text: "One command installs Talos, starts etcd and deploys the first apps.",
+    button: "Bootstrap the cluster",
+    act: () => "/talos bootstrap --confirm main",
+  };
+}
+
+function suggestChange(scene: Scene): Suggestion {
+  if (scene.issue.pull?.merge) {
+    const text = "A merge syncs the cluster with the default branch. A new diff shows if anything is left.";
+    return { title: "Merged", text, button: "Compare Git and the nodes", act: () => "/talos diff" };
+  }
+  if (isUpgraded(scene)) {
+    return { title: "talos-m03 is upgraded", text: "Merge to apply the config changes, or try an accident." };
+  }
+  return {
+    title: "Try it",
+    text: "The plan compares this pull request with the live nodes. talos-m03 is one version behind.",
+    ...upgrade,
+  };
+}
+
+function isUpgraded({ node: { machine }, jobs }: Scene): boolean {
+  return machine.version === "v1.11.5" && jobs.stepsOf(machine.name).every(({ state }) => state === "done");
+}

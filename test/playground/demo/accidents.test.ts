@@ -1,0 +1,40 @@
+import { describe, it } from "vitest";
+import { startDemo } from "../../../playground/demo/start-demo.ts";
+import { suggestNext } from "../../../playground/demo/suggest-next.ts";
+import { atEnd } from "../../support/at-end.ts";
+import { bundles } from "../../support/bundles.ts";
+
+describe.concurrent("the demo's accidents", () => {
+  it.for([
+    { scenario: "runner-killed", shows: /talos continue/, failed: ["upgrade"] },
+    { scenario: "budget", shows: /default\/postgres/, failed: ["drain"] },
+    { scenario: "node-down", shows: /cordoned.*node_timeout/, failed: ["wait"] },
+    { scenario: "rollback", shows: /node_rolled_back/, failed: ["wait"] },
+    { scenario: "manual-change", shows: /plan_changed/, failed: [] },
+  ])("$scenario stops the upgrade, and its repair finishes it", async ({ scenario, shows, failed }, { expect }) => {
+    const demo = await startDemo({ bundles, speed: 100, scenario, port: 0 });
+    atEnd(demo.close);
+    const scene = demo.scene();
+    const { issue, jobs, node, repository } = scene;
+    const post = async (path: string, form: object) => {
+      const request = { method: "POST", headers: { origin: demo.url }, body: JSON.stringify(form) };
+      expect(await (await fetch(`${demo.url}${path}`, request)).text()).toBe("");
+    };
+    const approve = async () => {
+      const waiting = () => [...repository.runs.values()].find(({ status }) => status === "waiting")?.id;
+      await expect.poll(waiting).toBeDefined();
+      await post("/reviews", { run: waiting(), environment: "talos-main", person: "bob", state: "approved" });
+    };
+
+    await approve();
+    await expect.poll(() => suggestNext(scene).button).toBe(scene.accident?.repairLabel);
+    const checks = [...repository.checkRuns.values()].map(({ output }) => output.summary);
+    expect([issue.comments.at(-1)?.body, ...checks].join()).toMatch(shows);
+    expect(jobs.stepsOf(node.name).flatMap(({ name, state }) => (state === "done" ? [] : [name]))).toEqual(failed);
+
+    await post("/next", { author: "alice" });
+    await approve();
+    await expect.poll(() => suggestNext(scene).title).toBe("talos-m03 is upgraded");
+    expect(node.machine).toMatchObject({ version: "v1.11.5", isUp: true, unschedulable: false });
+  });
+});

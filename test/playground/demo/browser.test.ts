@@ -1,0 +1,138 @@
+/** Uses the demo page in a real browser. */
+import { existsSync, readFileSync } from "node:fs";
+import { type Browser, type BrowserContextOptions, chromium, type Locator, type Page } from "playwright-core";
+import { afterAll, beforeEach, describe, expect, it } from "vitest";
+import { startDemo } from "../../../playground/demo/start-demo.ts";
+import { stageNames } from "../../../src/chatops/command.ts";
+import { atEnd } from "../../support/at-end.ts";
+import { bundles } from "../../support/bundles.ts";
+import { openCamera, takesPictures } from "../../support/readme-pictures.ts";
+
+const executablePath = process.env["CHROMIUM"] ?? "/usr/bin/chromium";
+const axe = readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")), "utf8");
+let browser: Browser | undefined;
+
+beforeEach(({ skip }) =>
+  skip(!existsSync(executablePath), `${executablePath} is missing. Install it or set CHROMIUM.`),
+);
+afterAll(() => browser?.close());
+
+describe("the demo page", () => {
+  it("opens with the plan, and upgrades a node by keyboard", async () => {
+    const desktop = { viewport: { width: 1200, height: 720 }, deviceScaleFactor: takesPictures ? 2 : 1 };
+    const { page, button, scene } = await open(desktop);
+    const camera = openCamera(page);
+    const node = page.getByRole("group", { name: "talos-m03" });
+    const comment = page.getByRole("article").last();
+    expect(await comment.textContent()).toContain("134217728");
+    expect(await page.locator(".check").count()).toBe(1);
+    expect(await node.innerText()).toContain("v1.11.4");
+    await camera.savePicture("plan.png", comment);
+
+    await tabTo(button("Upgrade talos-m03"));
+    await camera.frame(3000);
+    await page.keyboard.press("Enter");
+    const approve = comment.locator("blockquote").getByRole("button", { name: "Approve as bob" });
+    await expectInView(approve);
+    expect(await findViolations(page)).toEqual([]);
+    expect(scene().cluster.writes()).toEqual([]);
+
+    scene().node.machine.faults.set({ kind: "never-returns" });
+    await tabTo(approve);
+    await camera.frame(3000);
+    await page.keyboard.press("Enter");
+    await camera.filmUntil(node.getByText("down, cordoned"));
+    await expect.poll(() => node.innerText()).toMatch(/✓ drain.*● wait/s);
+    await expectInView(node);
+    await expectInView(comment.locator(".head"));
+
+    scene().node.repair("never-returns");
+    await camera.filmUntil(page.getByText("talos-m03 is upgraded"));
+    expect(await node.innerText()).toMatch(/v1\.11\.5.*✓ uncordon/s);
+    await camera.frame(4000);
+    await camera.saveFilm("demo.gif");
+    await page.emulateMedia({ colorScheme: "dark" });
+    expect(await page.evaluate("getComputedStyle(document.body).backgroundColor")).toBe("rgb(13, 17, 23)");
+    expect(await findViolations(page)).toEqual([]);
+  });
+
+  it("merges, and builds a cluster from empty machines, on a phone in dark mode", async () => {
+    const phone = { viewport: { width: 375, height: 667 }, isMobile: true, hasTouch: true };
+    const { page, button, scene } = await open({ ...phone, colorScheme: "dark" });
+    await expectInView(button("Upgrade talos-m03"));
+    await page.getByLabel("Act as").selectOption("mallory");
+    await button("Merge").tap();
+    await page.getByRole("alert").getByText("mallory needs write access").waitFor();
+
+    scene().runner.online = false;
+    await page.getByLabel("Act as").selectOption("alice");
+    await button("Merge").tap();
+    await page.locator("body").dispatchEvent("touchmove");
+    scene().runner.online = true;
+    await button("Compare Git and the nodes").waitFor();
+    for (const { config } of scene().cluster.nodes) expect(new TextDecoder().decode(config)).toContain("134217728");
+    const result = page.getByRole("article").last().locator(".head");
+    expect(await isInView(result)).toBe(false);
+    await button("Follow the live comment").tap();
+    await expectInView(result);
+    expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(375);
+
+    await page.getByText("Start over").tap();
+    await Promise.all([page.waitForEvent("load"), button("With three empty machines").tap()]);
+    expect(await page.getByText("maintenance", { exact: true }).count()).toBe(3);
+    await button("Bootstrap the cluster").tap();
+    await expectInView(button("Approve as bob"));
+    expect(await findViolations(page)).toEqual([]);
+
+    const first = scene().cluster.node("talos-m01");
+    first.machine.faults.set({ kind: "time-not-synced" });
+    await button("Approve as bob").tap();
+    const stages = page.getByRole("group", { name: "Stages" });
+    await expect.poll(() => stages.innerText()).toMatch(/✓ talos.*●.*○ flux/s);
+    first.repair("time-not-synced");
+    await page.getByText("The cluster is built").waitFor();
+    expect(await stages.getByRole("listitem").allInnerTexts()).toEqual(stageNames.map((name) => `✓ ${name}`));
+  });
+});
+
+async function open(options: BrowserContextOptions) {
+  const demo = await startDemo({ bundles, speed: takesPictures ? 3 : 100, scenario: "plan", port: 0 });
+  atEnd(demo.close);
+  const args = ["--disable-gpu", "--disable-lcd-text", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"];
+  browser ??= await chromium.launch({ executablePath, args });
+  const page = await browser.newPage(options);
+  page.setDefaultTimeout(200_000);
+  const errors: Error[] = [];
+  page.on("pageerror", (error) => errors.push(error));
+  atEnd(async () => {
+    await page.close();
+    expect(errors).toEqual([]);
+  });
+  await page.goto(demo.url);
+  return { page, scene: demo.scene, button: (name: string) => page.getByRole("button", { name, exact: true }) };
+}
+
+/** The next thing to do is always one Tab away. */
+async function tabTo(target: Locator): Promise<void> {
+  await target.page().keyboard.press("Tab");
+  expect(await target.and(target.page().locator(":focus-visible")).count()).toBe(1);
+}
+
+async function expectInView(target: Locator): Promise<void> {
+  await expect.poll(() => isInView(target)).toBe(true);
+}
+
+/** On the screen, and not covered by the nodes. */
+function isInView(target: Locator): Promise<boolean> {
+  return target.evaluate((element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return element.contains(element.ownerDocument.elementFromPoint(x + width / 2, y + height / 2));
+  });
+}
+
+/** Checks WCAG level AA, which includes contrast, labels and keyboard access. */
+async function findViolations(page: Page): Promise<readonly string[]> {
+  return page.evaluate(`if (!window.axe) { ${axe}\n}
+    axe.run({ runOnly: ["wcag2a", "wcag2aa", "wcag21aa"], resultTypes: ["violations"] }).then(({ violations }) =>
+      violations.flatMap(({ nodes }) => nodes.map(({ html, failureSummary }) => html + failureSummary)))`);
+}
