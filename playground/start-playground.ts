@@ -95,7 +95,7 @@ async function startIn(folder: string, options: PlaygroundOptions): Promise<Play
     action: { ...action, onSpawn: options.onSpawn },
     labels: ["talos"],
     atOnce: options.atOnce ?? 2,
-    environment: { PATH: [simulatedHelmPath, process.env["PATH"]].join(delimiter), ...environments.runner },
+    environment: environments.runner ?? { PATH: [simulatedHelmPath, process.env["PATH"]].join(delimiter) },
     ...(options.cancelTimes && { cancelTimes: options.cancelTimes }),
   });
   const bot = await startBotProcess({
