@@ -75,7 +75,7 @@ export default {
       name: "stages-import-no-adapter-journey-or-entry-point",
       severity: "error",
       from: { path: folder(stages) },
-      to: { path: ["^src/adapters/", "^src/(action|bot|cli|init|inspect|on-merge|plan|operate)(\\.ts$|/)"] },
+      to: { path: ["^src/adapters/", "^src/(action|bot|cli|init|inspect|migrate|on-merge|plan|operate)(\\.ts$|/)"] },
     },
     {
       name: "stages-touch-no-network-or-process",
@@ -107,7 +107,7 @@ export default {
     {
       name: "journeys-never-import-adapters",
       severity: "error",
-      from: { path: "^src/(init|inspect|on-merge|plan|operate)(\\.ts$|/)" },
+      from: { path: "^src/(init|inspect|migrate|on-merge|plan|operate)(\\.ts$|/)" },
       to: { path: "^src/adapters/" },
     },
     {

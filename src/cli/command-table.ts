@@ -60,6 +60,25 @@ export const commandTable: readonly CommandSpec[] = [
     load: () => import("./commands/setup.ts"),
   },
   {
+    name: "migrate",
+    summary: "convert talhelper or single-document configs for Talos 1.14",
+    description: "Converts the files, and proves that each node keeps its config. Writes nothing if the proof fails.",
+    args: [{ name: "[talconfig]", description: "path of talconfig.yaml (default: the only one in the repository)" }],
+    options: [
+      { flags: "--check", description: "run only the proof, and write nothing" },
+      { flags: "--offline", description: "don't compare with the live nodes" },
+      { flags: "--pull-request", description: "convert the default branch on GitHub, and open a pull request" },
+      { flags: "--env-file <file>", description: "talhelper's variables (default: talenv*.yaml)", repeatable: true },
+      { flags: "--secret-file <file>", description: "talhelper's secrets bundle (default: talsecret*.yaml)" },
+      ...githubOptions,
+    ],
+    examples: [
+      { line: "migrate --check", does: "see whether everything can be converted" },
+      { line: "migrate", does: "write the new files to the working tree" },
+    ],
+    load: () => import("./commands/migrate.ts"),
+  },
+  {
     name: "render",
     summary: "print a node's desired machine config",
     description: "Renders the node's templates, applies its patches and resolves its secrets. Secrets are redacted.",

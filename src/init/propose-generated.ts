@@ -27,7 +27,7 @@ export function proposeGenerated(texts: Texts, takenFolders: readonly string[]):
       ...(!name || text.includes("filenameTmpl") ? ["Check that base matches the names of the generated files."] : []),
     ];
     const remarks = [
-      `talos-chatops can't render ${file} yet. These settings use the generated configs.`,
+      `These settings use the configs generated from ${file}. To replace talhelper, run: talos-chatops migrate`,
       `After each change, run in ${folder}/: talhelper genconfig`,
       `Keep ${output}/ out of Git: it holds your keys. So the CLI works, but pull request plans don't.`,
       "For an offline diff, generate the configs in a second checkout too, then run: talos-chatops diff --base <folder>",

@@ -1,4 +1,4 @@
-/** The pull request with the files that `setup` writes. No local branch or file is touched. */
+/** The pull request with the files that `setup` or `migrate` writes. No local branch or file is touched. */
 import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 
@@ -10,13 +10,15 @@ export interface SetupBranch {
 }
 
 export interface ProposedFiles {
+  /** Part of the branch name. */
+  readonly command: "setup" | "migrate";
   readonly title: string;
   readonly body: string;
   /** A file without text is deleted. */
   readonly files: readonly { readonly path: string; readonly text: string | undefined }[];
 }
 
-const branchPrefix = "talos-chatops/setup-";
+const branchPrefix = (command: ProposedFiles["command"]) => `talos-chatops/${command}-`;
 
 /** Only the user's own pull request counts, because `setup` trusts its settings. */
 export async function findSetupBranch(
@@ -28,12 +30,12 @@ export async function findSetupBranch(
   const call = paginate(rest.pulls.list, { ...repo, state: "open", per_page: 100 });
   const pull = (await awaitApi(call, "list the pull requests", "pull-requests: read")).find(
     ({ head, base, user }) =>
-      head.ref.startsWith(branchPrefix) && head.repo?.id === base.repo.id && user?.login === login,
+      head.ref.startsWith(branchPrefix("setup")) && head.repo?.id === base.repo.id && user?.login === login,
   );
   return pull && { name: pull.head.ref, sha: pull.head.sha, pullRequest: pull.html_url };
 }
 
-/** Adds a commit to the open pull request, or opens one. */
+/** Adds a commit to the open pull request, or opens one. Returns its URL. */
 export async function proposeFiles(github: GitHub, base: SetupBranch, proposal: ProposedFiles, options: CallOptions) {
   const { rest, repo } = await openApi(github, options);
   const sha = await awaitApi(commitFiles(github, base.sha, proposal, options), "commit the files", "workflows: write");
@@ -43,17 +45,17 @@ export async function proposeFiles(github: GitHub, base: SetupBranch, proposal: 
       "push the commit",
       "workflows: write",
     );
-    return;
+    return base.pullRequest;
   }
   // The branch of an earlier pull request may still exist.
-  const head = `${branchPrefix}${sha.slice(0, 7)}`;
+  const head = `${branchPrefix(proposal.command)}${sha.slice(0, 7)}`;
   await awaitApi(
     rest.git.createRef({ ...repo, ref: `refs/heads/${head}`, sha }),
     "push the commit",
     "workflows: write",
   );
   const call = rest.pulls.create({ ...repo, head, base: base.name, title: proposal.title, body: proposal.body });
-  await awaitApi(call, `open a pull request for ${head}`, "pull-requests: write");
+  return (await awaitApi(call, `open a pull request for ${head}`, "pull-requests: write")).data.html_url;
 }
 
 async function commitFiles(github: GitHub, parent: string, { title, files }: ProposedFiles, options: CallOptions) {

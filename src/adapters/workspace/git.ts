@@ -100,3 +100,9 @@ export function parseRemote(address: string): Remote | undefined {
   if (host === undefined || owner === undefined || name === undefined) return undefined;
   return { host: host.toLowerCase(), repository: `${owner}/${name}` };
 }
+
+/** Those of `paths` that Git ignores. Outside a repository, there are none. */
+export async function findIgnored(folder: string, paths: readonly string[]): Promise<readonly string[]> {
+  const args = ["ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--", ...paths];
+  return (await runGit(folder, args).catch(() => undefined))?.split("\0").filter(Boolean) ?? [];
+}

@@ -37,7 +37,9 @@ export async function planFiles(
     ];
   }
   const { github, base } = remote;
-  const apply = () => proposeFiles(github, base, { title, body, files }, call);
+  const apply = async () => {
+    await proposeFiles(github, base, { command: "setup", title, body, files }, call);
+  };
   return [{ title: base.pullRequest ? `Update ${base.pullRequest}` : "Open a pull request", details, manual, apply }];
 }
 

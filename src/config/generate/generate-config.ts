@@ -128,12 +128,13 @@ function controlPlaneSections(input: GeneratorInput, minor: number): MapData {
 }
 
 function endpointHost(endpoint: ScalarNode): ScalarNode {
-  const [, ipv6, name] = /^https?:\/\/(?:\[([\da-f:.]+)\]|([\w.-]+))(?::\d+)?(?:\/|$)/i.exec(endpoint.text) ?? [];
+  const [, ipv6, name] =
+    /^https?:\/\/(?:\[([\da-f:.]+)\]|((?:ref\+\w+:\/\/[^+]*\+|[\w.-])+))(?::\d+)?(?:\/|$)/i.exec(endpoint.text) ?? [];
   const host = ipv6 ?? name;
   if (host !== undefined) return withText(endpoint, host);
   throw new UserError("Cannot read the host name of the cluster's endpoint", {
     code: "config_invalid",
-    hint: "Write it as https://HOST:6443. Before Talos 1.12, it can't be a secret.",
+    hint: "Write it as https://HOST:6443. Before Talos 1.12, only HOST can be a secret.",
     location: endpoint.origin,
   });
 }

@@ -6,8 +6,10 @@ import { readPatchDocument } from "./read-patch-document.ts";
 
 /** Maps are a strategic merge patch. A single list is an RFC 6902 patch. Empty text changes nothing. */
 export function parsePatch(text: string, options: ParseOptions): ConfigPatch {
-  const { file } = options;
-  const documents = parseYaml(text, options);
+  return readPatchDocuments(parseYaml(text, options), options.file);
+}
+
+export function readPatchDocuments(documents: readonly ConfigNode[], file: string): ConfigPatch {
   const [first] = documents;
   if (first?.kind === "list" && documents.length === 1)
     return { kind: "json6902", file, operations: first.items.map((item) => readOperation(item, file)) };

@@ -92,8 +92,12 @@ function optionsTree(options: MapNode): Tree {
 function option(node: ConfigNode | undefined): Tree | undefined {
   if (node?.kind === "map") return node.entries.size === 0 ? "{}" : optionsTree(node);
   if (node?.kind === "list") return node.items.length === 0 ? "[]" : node.items.map(optionItem);
-  return node && optionScalar(node);
+  if (node === undefined || !literalBlock.test(node.text)) return node && optionScalar(node);
+  return `${node.text.endsWith("\n") ? "|" : "|-"}\n${node.text.trimEnd()}`;
 }
+
+/** Several lines, none of them empty or with a space at either end, such as a Raspberry Pi's `configTxt`. */
+const literalBlock = /^(?=.*\n)([!-~]([ -~]*[!-~])?(\n|$))+$/;
 
 function optionItem(node: ConfigNode): Tree {
   if (node.kind === "scalar") return optionScalar(node);
@@ -125,7 +129,7 @@ function scalar(name: string, value: string): string {
 
 function mapLines(map: ReadonlyMap<string, Tree>, indent: string): readonly string[] {
   return [...map].flatMap(([key, value]) => {
-    if (typeof value === "string") return [`${indent}${key}: ${value}`];
+    if (typeof value === "string") return [`${indent}${key}: ${value.replaceAll("\n", `\n${indent}    `)}`];
     const lines = nestedLines(value, `${indent}    `);
     return lines.length === 0 ? [`${indent}${key}: {}`] : [`${indent}${key}:`, ...lines];
   });

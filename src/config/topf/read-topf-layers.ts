@@ -29,7 +29,7 @@ import {
   topfError,
 } from "./topf-file.ts";
 
-const emptySchematic = "376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba";
+export const emptySchematic = "376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba";
 
 export async function readTopfLayers(
   file: string,
@@ -56,7 +56,7 @@ export async function readTopfLayers(
   const base = generateConfig({
     role: requiredAt(entry, "role").text === "worker" ? "worker" : "controlplane",
     bundle: await readSecretsBundle(cluster.config.secretsBundle ?? bundlePath(topf), topf),
-    talosVersion: withText(version, talosVersion),
+    talosVersion: plainAt(topf.root, "versionContract") ?? withText(version, talosVersion),
     kubernetesVersion: requiredAt(topf.root, "kubernetesVersion"),
     clusterName: requiredAt(topf.root, "clusterName", scalarAt),
     endpoint: requiredAt(topf.root, "clusterEndpoint", scalarAt),

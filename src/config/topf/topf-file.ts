@@ -51,6 +51,7 @@ const clusterKeys = [
   "nodes",
   "patchesDir",
   "secretsPath",
+  "versionContract",
 ];
 
 /** topf ignores a misspelt key, and a newer topf may give it a meaning. Keys such as `x-disks` only hold anchors. */

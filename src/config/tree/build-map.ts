@@ -4,7 +4,7 @@ export interface MapData {
   readonly [key: string]: Data | undefined;
 }
 
-type Data = string | number | boolean | ScalarNode | readonly Data[] | MapData;
+type Data = string | number | boolean | ConfigNode | readonly Data[] | MapData;
 
 /** Builds a tree from an object in the code. Undefined entries are left out, and nodes keep their own origin. */
 export function buildMap(data: MapData, origin: Origin): MapNode {
@@ -25,4 +25,5 @@ function build(data: Data, origin: Origin): ConfigNode {
 }
 
 const isList = (data: Data): data is readonly Data[] => Array.isArray(data);
-const isNode = (data: ScalarNode | MapData): data is ScalarNode => data.kind === "scalar";
+const isNode = (data: ConfigNode | MapData): data is ConfigNode =>
+  data.kind === "scalar" || data.kind === "list" || data.kind === "map";

@@ -1,0 +1,182 @@
+/** Converts in memory, proves the result, and only then writes it. */
+import { randomBytes } from "node:crypto";
+import { rm, stat } from "node:fs/promises";
+import { join, relative, resolve, sep } from "node:path";
+import { readDefaultBranch } from "../../adapters/github/commits.ts";
+import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
+import { proposeFiles } from "../../adapters/github/setup-pull-request.ts";
+import { readAgeKeys } from "../../adapters/secret-stores/read-age-keys.ts";
+import { findIgnored } from "../../adapters/workspace/git.ts";
+import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
+import { readSettings } from "../../cluster/read-settings.ts";
+import { systemErrorCode, UserError } from "../../errors.ts";
+import { isCandidate } from "../../init/propose-settings.ts";
+import { convertToDocuments } from "../../migrate/documents/convert-to-documents.ts";
+import { type Conversion, type NodeProof, prove, withWrites } from "../../migrate/prove.ts";
+import { Remarks } from "../../migrate/remarks.ts";
+import { convertTalhelper } from "../../migrate/talhelper/convert-talhelper.ts";
+import { openFactory, openPlanAccess } from "../../open-cluster.ts";
+import { planChanges } from "../../plan.ts";
+import { renderTerminal } from "../../report/plan/render-terminal.ts";
+import { resultJson } from "../../report/plan/result-json.ts";
+import { logText } from "../../report/text/plain-text.ts";
+import { openGitHub } from "../doctor/open-github.ts";
+import type { CommandCall, ExitCode } from "../io/command.ts";
+import { clusterOptions, openRepository, type Repository, readCluster, settingsPath } from "../io/open-repository.ts";
+import { formatNote, showNotes } from "../io/show-error.ts";
+
+interface Destination extends Repository {
+  /** Returns the URL of the pull request, if it opens one. */
+  save(writes: Conversion["writes"], summary: string): Promise<string | undefined>;
+}
+
+export async function run(call: CommandCall): Promise<ExitCode> {
+  const { options, output, signal } = call;
+  const destination = await openDestination(call);
+  const remarks = new Remarks();
+  const conversion = await remarks.attempt({}, () => convert(call, destination, remarks));
+  const nodes = conversion ? await prove(conversion, destination.files, remarks, signal) : [];
+  const proven = remarks.hasErrors ? undefined : conversion;
+  const live = proven && !options.flag("offline") ? await compareLive(call, destination, proven, remarks) : undefined;
+  const [files, notes, nextSteps] = [[...(proven?.writes.keys() ?? [])].sort(), remarks.all, proven?.nextSteps ?? []];
+  const written = files.length > 0 && !options.flag("check");
+  const proof = nodes.flatMap(describeNode);
+  const summary = [
+    "```",
+    ...proof,
+    ...notes.filter(({ location }) => location).map((note) => formatNote(note, false)),
+    "```",
+    ...nextSteps.map((step) => `- ${step}`),
+  ];
+  const pullRequest = proven && written ? await destination.save(proven.writes, summary.join("\n")) : undefined;
+  if (output.json) {
+    output.writeJson({
+      version: 1,
+      kind: "migrate",
+      nodes,
+      notes,
+      files,
+      written,
+      pullRequest,
+      nextSteps,
+      live: live && resultJson(live),
+    });
+  } else {
+    showNotes(notes, output);
+    if (live) output.write(`${renderTerminal(live, output.terminal)}\n`);
+    const changes = pullRequest
+      ? [`opened ${pullRequest}`]
+      : files.map((file) => `${written ? "wrote" : "would write"} ${file}`);
+    const blocks = [changes, proof, written ? nextSteps : ["Nothing was written."]].filter(({ length }) => length > 0);
+    output.write(`${logText(blocks.map((lines) => lines.join("\n")).join("\n\n"))}\n`);
+  }
+  if (proven === undefined) return 1;
+  return live?.nodes.some(({ kind }) => kind === "changed") ? 2 : 0;
+}
+
+async function openDestination(call: CommandCall): Promise<Destination> {
+  const local = await openRepository(call);
+  if (!call.options.flag("pullRequest")) return { ...local, save: (writes) => writeAll(local, writes) };
+  const { github } = await openGitHub(call, local.root);
+  if (github === undefined) {
+    const hint = "Run gh auth login or set GITHUB_TOKEN. Outside a clone, pass --repository.";
+    throw new UserError("Cannot open a pull request: the token or the repository is unknown", {
+      code: "input_invalid",
+      hint,
+    });
+  }
+  const branch = await readDefaultBranch(github, call);
+  const save: Destination["save"] = (writes, summary) => {
+    const files = [...writes].map(([path, text]) => ({ path, text }));
+    const body = `Written by \`talos-chatops migrate\`.\n\n${summary}`;
+    return proposeFiles(github, branch, { command: "migrate", title: "Migrate the Talos configs", body, files }, call);
+  };
+  return { root: local.root, files: openRepositoryFiles(github, branch.sha), save };
+}
+
+async function convert(call: CommandCall, { root, files }: Repository, remarks: Remarks) {
+  const { args, options, environment } = call;
+  const fromRoot = (path: string) => relative(root, resolve(call.directory, path)).split(sep).join("/");
+  const found =
+    args.length > 0
+      ? args.map(fromRoot)
+      : (await files.list("", call)).filter((path) => /(^|\/)talconfig\.ya?ml$/.test(path) && isCandidate(path));
+  const [file, other] = found;
+  if (file === undefined || (args.length === 0 && options.text("cluster") !== undefined)) {
+    const cluster = await readCluster(call, { root, files }, []);
+    const { clusters } = await readSettings(files, { path: settingsPath(call, root) });
+    return convertToDocuments(
+      cluster,
+      clusters.filter(({ name }) => name !== cluster.name),
+      files,
+      remarks,
+      call.signal,
+    );
+  }
+  if (other !== undefined)
+    throw new UserError(`Cannot choose between ${found.join(", ")}`, {
+      code: "input_invalid",
+      hint: `Name one, such as: talos-chatops migrate ${file}`,
+    });
+  const secretFile = options.text("secretFile");
+  const paths = {
+    file,
+    envFiles: options.list("envFile").map(fromRoot),
+    secretFile: secretFile && fromRoot(secretFile),
+  };
+  return convertTalhelper(
+    {
+      ...paths,
+      settingsPath: settingsPath(call, root),
+      readAgeKeys: () => readAgeKeys(environment),
+      findIgnored: (copied) => findIgnored(root, copied),
+    },
+    files,
+    remarks,
+  );
+}
+
+async function compareLive(call: CommandCall, repository: Repository, conversion: Conversion, remarks: Remarks) {
+  const context = call.options.text("context");
+  const cluster = { ...conversion.cluster, ...(context !== undefined && { context }) };
+  const files = withWrites(repository.files, conversion.writes);
+  const openAccess = () => openPlanAccess(cluster, files, clusterOptions(call, repository));
+  const ports = { factory: await openFactory(cluster), redactionKey: randomBytes(32), openAccess };
+  try {
+    return (await planChanges({ cluster, files, selectors: ["all"], command: "diff all" }, ports, call)).safe;
+  } catch (error) {
+    if (!(error instanceof UserError) || call.signal.aborted) throw error;
+    remarks.warn("live_unchecked", {}, `Not compared with the live nodes: ${error.message}`, error.hint);
+    return undefined;
+  }
+}
+
+function describeNode({ name, result, explained, accepted }: NodeProof): readonly string[] {
+  if (result === "different" || result === "invalid") return [`${name}: ${result}`];
+  const upgrade = accepted ? "Talos 1.14 accepts it" : "see the warnings about Talos 1.14";
+  return [`${name}: ${result} before and after; ${upgrade}`, ...explained.map((line) => `  ${line}`)];
+}
+
+/** If one file fails, the earlier ones are restored. */
+async function writeAll({ root, files }: Repository, writes: Conversion["writes"]): Promise<undefined> {
+  const put = async (path: string, text: string | undefined) => {
+    const file = join(root, path);
+    const mode = (await stat(file).catch(() => undefined))?.mode ?? 0o644;
+    await (text === undefined ? rm(file) : writeFileAtomically(file, text, { replace: true, mode }));
+  };
+  const replaced = new Map<string, string | undefined>();
+  for (const [path, text] of writes) {
+    try {
+      const old = await files.read(path);
+      await put(path, text);
+      replaced.set(path, old);
+    } catch (cause) {
+      for (const entry of replaced) await put(...entry);
+      throw new UserError(`Cannot write ${path} (${systemErrorCode(cause)}). No file was changed`, {
+        code: "input_invalid",
+        hint: "Check that you can create its folder and write to it.",
+        cause,
+      });
+    }
+  }
+}

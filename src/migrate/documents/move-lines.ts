@@ -1,0 +1,153 @@
+/**
+ * Moves fields in a template's text, with their comments, expressions and conditions. A template isn't YAML yet, so this
+ * goes by indentation. It can be wrong, and the caller keeps only what renders as expected.
+ */
+import type { FieldMove, Move } from "./moves.ts";
+
+interface Line {
+  readonly text: string;
+  readonly kind: "content" | "comment" | "statement" | "blank";
+  readonly indent: number;
+  /** Of its key, or else of the key above it. */
+  readonly path: string;
+  readonly hasKey: boolean;
+  /** For each `if` around it: the statements up to its branch. */
+  readonly conditions: readonly string[];
+}
+
+interface Block {
+  readonly head: Line;
+  readonly lines: readonly Line[];
+}
+
+export function moveLines(source: string, move: Move): string {
+  const lines = readLines(source.replace(/\r?\n$/, ""));
+  const blocks = move.fields.flatMap((field) => findBlocks(lines, field.from).map((block) => ({ ...block, field })));
+  const [first] = blocks;
+  if (first === undefined) return source;
+  const { rest, comments } = withoutParents(
+    lines.filter((line) => !blocks.some((block) => block.lines.includes(line))),
+    blocks,
+  );
+  const existing = rest.findIndex(({ text }) => text === `kind: ${move.kind}`) + 1;
+  const shared = first.head.conditions.filter(
+    (one) => !existing && blocks.every(({ head }) => head.conditions.includes(one)),
+  );
+  const body = [...Map.groupBy(blocks, ({ field }) => ("to" in field ? field.to.replace(/\.?\w+$/, "") : ""))].flatMap(
+    ([parent, group]) => [
+      ...(parent ? [`${parent}:`] : []),
+      ...group.flatMap((block) =>
+        wrap(
+          rewrite(block, block.field, parent ? 2 : 0),
+          block.head.conditions.filter((one) => !shared.includes(one)),
+        ),
+      ),
+    ],
+  );
+  const texts = rest.map(({ text }) => text);
+  const header = ["---", ...comments, "apiVersion: v1alpha1", `kind: ${move.kind}`];
+  const all = existing
+    ? texts.toSpliced(existing, 0, ...comments, ...body)
+    : [...texts, ...wrap([...header, ...body], shared)];
+  const text = `${all.join("\n")}\n`
+    .replace(/^ *\{% if [^%]*%\}\n *\{% endif %\}\n/gm, "")
+    .replace(/^---\n+(?=---\n)/gm, "");
+  return source.includes("\r\n") ? text.replaceAll("\n", "\r\n") : text;
+}
+
+function readLines(source: string): readonly Line[] {
+  let parents: readonly { readonly indent: number; readonly key: string }[] = [];
+  let conditions: readonly string[] = [];
+  return source.split(/\r?\n/).map((text) => {
+    const [indent, bare] = [text.search(/\S/), text.trim()];
+    const word = /^\{%[-+]? *(\w+)[^%]*%\}$/.exec(bare)?.[1];
+    const kind = word ? "statement" : bare === "" ? "blank" : /^\{?#/.test(bare) ? "comment" : "content";
+    conditions = conditionsAfter(conditions, word, bare);
+    const key = /^(\w+):( |$)/.exec(bare)?.[1];
+    // A list can have the same indentation as its key.
+    const depth = indent + (bare.startsWith("- ") ? 1 : 0);
+    if (kind === "content")
+      parents = [...parents.filter((parent) => parent.indent < depth), { indent: depth, key: key ?? "-" }];
+    return {
+      text,
+      kind,
+      indent,
+      path: parents.map((parent) => parent.key).join("."),
+      hasKey: key !== undefined,
+      conditions,
+    };
+  });
+}
+
+function conditionsAfter(open: readonly string[], word: string | undefined, statement: string): readonly string[] {
+  if (word === "if") return [...open, statement];
+  if (word === "elif" || word === "else") return [...open.slice(0, -1), `${open.at(-1)}\n${statement}`];
+  return word === "endif" ? open.slice(0, -1) : open;
+}
+
+function findBlocks(lines: readonly Line[], path: string): readonly Block[] {
+  return lines.flatMap((head, index) => {
+    if (!head.hasKey || head.path !== path) return [];
+    const next = lines.findIndex(
+      (line, at) => at > index && line.kind === "content" && !line.path.startsWith(`${path}.`),
+    );
+    const inside = lines.slice(index, next < 0 ? undefined : next);
+    let end =
+      index +
+      1 +
+      inside.findLastIndex(({ kind, indent }) => kind === "content" || (kind === "comment" && indent > head.indent));
+    while (end < lines.length && isOpen(lines.slice(index, end))) end += 1;
+    const start =
+      lines
+        .slice(0, index)
+        .findLastIndex(
+          ({ kind, indent, text }) =>
+            kind !== "comment" || indent !== head.indent || text.includes("yaml-language-server"),
+        ) + 1;
+    return { head, lines: lines.slice(start, end) };
+  });
+}
+
+function isOpen(lines: readonly Line[]): boolean {
+  const count = (pattern: RegExp) => lines.flatMap(({ text }) => text.match(pattern) ?? []).length;
+  return count(/\{%[-+]? *(if|for)\b/g) > count(/\{%[-+]? *end(if|for)\b/g);
+}
+
+/** Removes the keys that have lost all their fields. */
+function withoutParents(lines: readonly Line[], blocks: readonly Block[]) {
+  const parents = blocks.flatMap(({ head }) =>
+    [...head.path.matchAll(/\./g)].map(({ index }) => head.path.slice(0, index)),
+  );
+  let rest = lines;
+  const comments: string[] = [];
+  for (const path of new Set(parents.sort((a, b) => b.length - a.length))) {
+    const isEmpty = ({ head, lines }: Block) =>
+      /^ *\w+: *(#|$)/.test(head.text) &&
+      lines.every((line) => line === head || ["comment", "blank"].includes(line.kind));
+    const empty = findBlocks(rest, path)
+      .filter(isEmpty)
+      .flatMap((block) => block.lines);
+    comments.unshift(...commentsOf(empty));
+    rest = rest.filter((line) => !empty.includes(line));
+  }
+  return { rest, comments };
+}
+
+const commentsOf = (lines: readonly Line[]) => lines.flatMap(({ text }) => /\{?#.*/.exec(text)?.[0] ?? []);
+
+function rewrite({ head, lines }: Block, field: FieldMove, indent: number): readonly string[] {
+  if (field.kind === "implied") return commentsOf(lines);
+  return lines.map((line) => {
+    const text = line.text && " ".repeat(indent) + line.text.replace(new RegExp(`^ {0,${head.indent}}`), "");
+    if (line !== head) return field.kind === "addresses" ? text.replace(/^ *- /, "$&address: ") : text;
+    const renamed = text.replace(/\w+/, field.to.replace(/.*\./, ""));
+    if (field.kind === "negated") return renamed.replace(/(?<=: +)(true|false)\b/, (flag) => String(flag !== "true"));
+    return field.kind === "same"
+      ? renamed
+      : renamed.replace(/\[.*?\]/, (list) => list.replace(/[^\s,[\]][^,\]]*/g, "{ address: $& }"));
+  });
+}
+
+function wrap(texts: readonly string[], conditions: readonly string[]): readonly string[] {
+  return texts.length === 0 ? [] : [...conditions, ...texts, ...conditions.map(() => "{% endif %}")];
+}

@@ -1,0 +1,112 @@
+/** Renders the converted files like any other command does, and compares each node with its config before. */
+import type { Cluster } from "../cluster/cluster.ts";
+import type { RepositoryFiles } from "../cluster/repository-files.ts";
+import { desireNodes } from "../config/desire-nodes.ts";
+import { identifyNodes } from "../config/identify-nodes.ts";
+import { openRenderContext } from "../config/open-render-context.ts";
+import { configuredSchemes } from "../config/secrets/find-references.ts";
+import { formatPath, mapScalars, withText } from "../config/tree/config-node.ts";
+import { documentId, formatDocumentId, type MachineConfig } from "../config/tree/machine-config.ts";
+import { validateConfig } from "../config/validation/validate-config.ts";
+import { compareConfigs } from "../diff/compare-configs.ts";
+import type { Note } from "../errors.ts";
+import { type Remarks, refusal } from "./remarks.ts";
+
+export interface Conversion {
+  /** The new text of each file. */
+  readonly writes: ReadonlyMap<string, string>;
+  readonly cluster: Cluster;
+  /** By node name. */
+  readonly expected: ReadonlyMap<string, Expectation>;
+  readonly nextSteps: readonly string[];
+}
+
+export interface Expectation {
+  readonly config: MachineConfig;
+  /** How this differs from the config before, and why that has no effect. */
+  readonly explained: readonly string[];
+}
+
+export interface NodeProof {
+  readonly name: string;
+  readonly result: "identical" | "equivalent" | "different" | "invalid";
+  readonly explained: readonly string[];
+  /** Talos 1.14 accepts the config. */
+  readonly accepted: boolean;
+}
+
+export function withWrites(files: RepositoryFiles, writes: Conversion["writes"]): RepositoryFiles {
+  const below = (folder: string) => [...writes.keys()].filter((path) => folder === "" || path.startsWith(`${folder}/`));
+  return {
+    revision: files.revision,
+    read: async (path, options) => writes.get(path) ?? files.read(path, options),
+    list: async (folder, options) => [...new Set([...(await files.list(folder, options)), ...below(folder)])].sort(),
+  };
+}
+
+export async function renderAll(cluster: Cluster, files: RepositoryFiles, signal: AbortSignal) {
+  const context = await openRenderContext(files, { signal });
+  return desireNodes(cluster, await identifyNodes(cluster, context), context, { concurrency: 4 });
+}
+
+export async function prove(
+  { writes, cluster, expected }: Conversion,
+  files: RepositoryFiles,
+  remarks: Remarks,
+  signal: AbortSignal,
+): Promise<readonly NodeProof[]> {
+  const rendered = await renderAll(cluster, withWrites(files, writes), signal);
+  const proofs: NodeProof[] = [];
+  for (const name of new Set([...expected.keys(), ...rendered.map((one) => one.name)])) {
+    const [before, after] = [expected.get(name), rendered.find((one) => one.name === name)];
+    if (before === undefined || after?.kind !== "built") {
+      const unmatched = refusal({}, `The node ${name} is in only one of the layouts`, "List the same nodes in both.");
+      remarks.refuse(after?.kind === "failed" ? after.error : unmatched, { origin: { file: cluster.config.base } });
+      proofs.push({ name, result: "invalid", explained: [], accepted: false });
+      continue;
+    }
+    const { config, notes } = after.desired;
+    const differences = describeDifferences(config, before.config);
+    const errors = notes.filter(isError);
+    const obstacles = errors.length > 0 ? errors : await checkUpgrade(config, cluster);
+    for (const note of [...differences, ...obstacles, ...notes.filter(({ code }) => code.endsWith("_secret"))])
+      remarks.add(note);
+    const same = before.explained.length > 0 ? "equivalent" : "identical";
+    const result = differences.length > 0 ? "different" : errors.length > 0 ? "invalid" : same;
+    proofs.push({ name, result, explained: before.explained, accepted: obstacles.length === 0 });
+  }
+  return proofs;
+}
+
+export const isError = ({ severity }: Note): boolean => severity === "error";
+
+/** Names only paths, because a value may be a secret. */
+function describeDifferences(after: MachineConfig, before: MachineConfig): readonly Note[] {
+  return compareConfigs(byCiphertext(after), byCiphertext(before)).flatMap(({ id, changes }) =>
+    changes.map(({ kind, path, live, origin }) => ({
+      code: "config_differs",
+      severity: "error",
+      message: `${`${formatDocumentId(id)} ${formatPath(path)}`.trim()} is ${kind} in the new layout`,
+      hint: "If the value is text that looks like a number, put it in quotes. Otherwise, set it in only one patch.",
+      location: live?.origin ?? origin,
+    })),
+  );
+}
+
+/** A reference has a hash of its encrypted value. So a copy of a SOPS file counts as the same secrets. */
+function byCiphertext({ documents }: MachineConfig): MachineConfig {
+  const file = /(?<=ref\+sops:\/\/)[^?+]*(?=\?version=)/g;
+  const roots = documents.map(({ root }) =>
+    mapScalars(root, (node) => (node.text.includes("ref+sops") ? withText(node, node.text.replace(file, "")) : node)),
+  );
+  return { documents: roots.flatMap((root) => (root.kind === "map" ? { id: documentId(root), root } : [])) };
+}
+
+async function checkUpgrade(config: MachineConfig, { secrets }: Cluster): Promise<readonly Note[]> {
+  const notes = await validateConfig(config, { talosVersion: "1.14", secretSchemes: configuredSchemes(secrets) });
+  return notes.filter(isError).map((note) => ({
+    ...note,
+    severity: "warning",
+    message: `Fix before the upgrade to Talos 1.14: ${note.message}`,
+  }));
+}

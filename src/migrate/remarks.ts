@@ -1,0 +1,44 @@
+import type { ConfigNode } from "../config/tree/config-node.ts";
+import { type Note, UserError } from "../errors.ts";
+
+export type Place = Pick<ConfigNode, "origin">;
+
+export function refusal({ origin }: Place, message: string, hint: string): UserError {
+  return new UserError(message, { code: "config_invalid", hint, location: origin });
+}
+
+/** Collects problems, so that one run lists them all. Nodes share files, so each is kept once. */
+export class Remarks {
+  private readonly notes = new Map<string, Note>();
+
+  get all(): readonly Note[] {
+    return [...this.notes.values()];
+  }
+
+  get hasErrors(): boolean {
+    return this.all.some(({ severity }) => severity === "error");
+  }
+
+  add(note: Note): void {
+    this.notes.set(JSON.stringify([note.message, note.location]), note);
+  }
+
+  warn(code: string, { origin }: Place, message: string, hint?: string): void {
+    this.add({ code, severity: "warning", message, hint, location: origin });
+  }
+
+  refuse({ code, message, hint, location }: UserError, place?: Place): void {
+    this.add({ code, severity: "error", message, hint, location: location ?? place?.origin });
+  }
+
+  /** @param place used if the error has no location */
+  async attempt<Result>(place: Place, step: () => Result | Promise<Result>): Promise<Result | undefined> {
+    try {
+      return await step();
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+      this.refuse(error, place);
+      return undefined;
+    }
+  }
+}

@@ -1,0 +1,86 @@
+import { CST, type Document, isMap, isNode, isScalar, isSeq, Lexer, parseDocument } from "yaml";
+import { type ConfigNode, childrenOf, type Origin } from "../../config/tree/config-node.ts";
+import { encodeYaml } from "../../config/tree/encode-yaml.ts";
+
+/** Splits YAML into comments and the text between them. A `#` inside a value isn't a comment. */
+export function splitComments(source: string) {
+  const parts: { text: string; readonly isComment: boolean; readonly line: number }[] = [];
+  let [line, previous] = [1, ""];
+  for (const text of new Lexer().lex(source)) {
+    const isComment = text.startsWith("#") && previous !== CST.SCALAR;
+    previous = text;
+    if ([CST.SCALAR, CST.DOCUMENT, CST.FLOW_END].includes(text)) continue;
+    const last = parts.at(-1);
+    if (last && !last.isComment && !isComment) last.text += text;
+    else parts.push({ text, isComment, line });
+    line += text.split("\n").length - 1;
+  }
+  return parts;
+}
+
+interface Comment {
+  /** Without the `#`. */
+  readonly text: string;
+  readonly file: string;
+  /** The line of the value that it describes. */
+  readonly line: number;
+  readonly isTrailing: boolean;
+}
+
+/** Carries the comments of the old files to wherever their values are written. */
+export class Comments {
+  private readonly comments: Comment[] = [];
+  private readonly written = new Set<Comment>();
+
+  read(file: string, source: string): void {
+    const lines = source.split("\n");
+    for (const part of splitComments(source)) {
+      if (!part.isComment || part.text.includes("yaml-language-server")) continue;
+      const line = lines.findIndex((text, index) => index + 1 >= part.line && !/^\s*(#|$|---)/.test(text)) + 1;
+      this.comments.push({ text: part.text.slice(1), file, line, isTrailing: line === part.line });
+    }
+  }
+
+  /** Comments of `sources` that belong to no written value go to the top. */
+  encode(documents: readonly ConfigNode[], sources: readonly ConfigNode[] = []): string {
+    const taken = new Set<Comment>();
+    const texts = documents.map((root) => {
+      const document: Document = parseDocument(encodeYaml(root, { secret: String }), { intAsBigInt: true });
+      this.attach(document.contents, root, taken);
+      return document.toString({ lineWidth: 0 });
+    });
+    return asLines(sources.flatMap(originsOf).flatMap((origin) => this.take(origin, taken))) + texts.join("---\n");
+  }
+
+  unwritten(): string {
+    return asLines(this.comments.filter((comment) => !this.written.has(comment)));
+  }
+
+  private attach(target: unknown, source: ConfigNode, taken: Set<Comment>): void {
+    for (const [index, [, child]] of [...childrenOf(source)].entries()) {
+      const pair = isMap(target) ? target.items[index] : undefined;
+      const value = isSeq(target) ? target.items[index] : pair?.value;
+      const start = pair?.key ?? value;
+      for (const { text, isTrailing } of this.take(startOf(child), taken)) {
+        if (isTrailing && isScalar(value)) value.comment = text;
+        else if (isNode(start)) start.commentBefore = start.commentBefore ? `${start.commentBefore}\n${text}` : text;
+      }
+      this.attach(value, child, taken);
+    }
+  }
+
+  private take(origin: Origin | undefined, taken: Set<Comment>): readonly Comment[] {
+    const found = this.comments.filter(
+      (one) => one.file === origin?.file && one.line === origin.line && !taken.has(one),
+    );
+    for (const comment of found) for (const set of [taken, this.written]) set.add(comment);
+    return found;
+  }
+}
+
+export const startOf = (node: ConfigNode) => (node.kind === "scalar" ? node.origin : (node.keyOrigin ?? node.origin));
+const asLines = (comments: readonly Comment[]) => comments.map(({ text }) => `#${text}\n`).join("");
+
+function originsOf(node: ConfigNode): readonly (Origin | undefined)[] {
+  return [startOf(node), ...[...childrenOf(node)].flatMap(([, child]) => originsOf(child))];
+}

@@ -1,0 +1,174 @@
+/** One node of talconfig.yaml comes in. Its patches and the config that talhelper generates for it go out. */
+import { findField } from "../../config/fields/find-field.ts";
+import { generateConfig } from "../../config/generate/generate-config.ts";
+import type { SecretsBundle } from "../../config/generate/secrets-bundle.ts";
+import { applyPatches } from "../../config/merge/apply-patches.ts";
+import { readPatchDocuments } from "../../config/merge/parse-patch.ts";
+import { adaptReferences } from "../../config/sops/adapt-references.ts";
+import { requiredAt } from "../../config/topf/topf-file.ts";
+import { buildMap, type MapData } from "../../config/tree/build-map.ts";
+import {
+  type ConfigNode,
+  childrenOf,
+  equalNodes,
+  mapScalars,
+  nodeAt,
+  scalarAt,
+  withText,
+} from "../../config/tree/config-node.ts";
+import { documentId, type MachineConfig } from "../../config/tree/machine-config.ts";
+import { refusal } from "../remarks.ts";
+import { splitComments, startOf } from "./comments.ts";
+import { fieldPatches } from "./field-patches.ts";
+import { type TalhelperNode, talosVersion, withNodeValues } from "./read-node.ts";
+import { type Patch, readPatch, type Scope, topicOf } from "./read-patch.ts";
+import { entriesOf, flagAt, itemsAt, plainAt, type Talconfig } from "./talconfig.ts";
+import { hasMark } from "./variables.ts";
+
+export interface ConvertedNode extends TalhelperNode {
+  /** In talhelper's order. */
+  readonly patches: readonly Patch[];
+  readonly config: MachineConfig;
+}
+
+/** talhelper merges with the Talos library that it was built with. */
+const mergeRules = { talosVersion: "v1.14.0" };
+
+export async function convertNode(
+  node: TalhelperNode,
+  bundle: SecretsBundle,
+  talconfig: Talconfig,
+): Promise<ConvertedNode> {
+  const { remarks } = talconfig;
+  const patches: Patch[] = [];
+  let config = generate(node, bundle, talconfig);
+  const apply = (patch: Patch) => {
+    patch.documents.forEach(refuseSecretKeys);
+    const parsed = readPatchDocuments(patch.documents, patch.documents[0]?.origin?.file ?? talconfig.file);
+    const others = parsed.kind === "strategic" ? [] : config.documents.slice(1);
+    if (others.length > 0)
+      remarks.warn(
+        "patch_outdated",
+        patch.documents[0] ?? {},
+        "The last talhelper refuses this JSON patch, because the config has several documents. It is applied to the first",
+        "Your nodes have a config from an older talhelper or talosVersion. Read the live diff before you apply.",
+      );
+    const target = { documents: config.documents.filter((document) => !others.includes(document)) };
+    const next = { documents: [...applyPatches(target, [parsed], mergeRules).config.documents, ...others] };
+    if (patch.text.trim() !== "")
+      patches.push(parsed.kind === "strategic" ? patch : toStrategic(patch, config, next, talconfig));
+    config = next;
+  };
+  await remarks.attempt(node.own, async () => (await fieldPatches(node, talconfig)).forEach(apply));
+  for (const one of patchEntries(node, talconfig.root))
+    await remarks.attempt(one.entry, async () => apply(await readPatch(one, node, talconfig)));
+  return { ...node, patches, config: await withoutMarks(config, node, talconfig) };
+}
+
+function refuseSecretKeys(node: ConfigNode): void {
+  for (const [key, child] of childrenOf(node)) {
+    if (hasMark(String(key)))
+      throw refusal(
+        { origin: startOf(child) },
+        "A key needs a variable that is encrypted or not set",
+        "Set the variable in talenv.yaml. Only values can be secrets.",
+      );
+    refuseSecretKeys(child);
+  }
+}
+
+function generate({ role, image }: TalhelperNode, bundle: SecretsBundle, talconfig: Talconfig): MachineConfig {
+  const { root, file, variables } = talconfig;
+  const [version, endpoint] = [talosVersion(talconfig), requiredAt(root, "endpoint", scalarAt)];
+  return generateConfig({
+    role,
+    bundle,
+    talosVersion: version,
+    kubernetesVersion: requiredAt(root, "kubernetesVersion", plainAt),
+    clusterName: requiredAt(root, "clusterName", scalarAt),
+    endpoint: withText(endpoint, variables.withReferences(endpoint.text)),
+    installImage: withText(version, image),
+    origin: { file },
+  });
+}
+
+function patchEntries({ own, section }: TalhelperNode, root: ConfigNode) {
+  const from = (map: ConfigNode | undefined, key: string, scope: Scope) =>
+    itemsAt(map, key).map((entry) => ({ entry, scope, isManifest: key !== "patches" }));
+  const inherited = (key: string, override: string) =>
+    flagAt(own, override) && nodeAt(own, key) ? [] : from(section, key, "role");
+  return [
+    ...inherited("patches", "overridePatches"),
+    ...from(own, "patches", "node"),
+    ...from(root, "patches", "all"),
+    ...from(own, "extraManifests", "node"),
+    ...inherited("extraManifests", "overrideExtraManifests"),
+  ];
+}
+
+/** JSON patches don't work with several documents. Their effect is written as deletions, then additions. */
+function toStrategic(patch: Patch, before: MachineConfig, after: MachineConfig, { comments, file }: Talconfig): Patch {
+  const operations = patch.documents.flatMap((list) => (list.kind === "list" ? list.items : []));
+  // These could copy a key of a plain secrets bundle into a patch.
+  const copy = operations.find((operation) => nodeAt(operation, "from"));
+  if (copy) throw refusal(copy, "Cannot convert copy or move in a JSON patch", "Use add and remove.");
+  const documents = effectOf(before.documents[0]?.root, after.documents[0]?.root, []).flatMap((data) =>
+    data ? buildMap(data, { file }) : [],
+  );
+  const heading = splitComments(patch.text).flatMap(({ isComment, text }) => (isComment ? `${text}\n` : []));
+  return {
+    ...patch,
+    name: patch.name || topicOf(documents[0]),
+    documents,
+    text: heading.join("") + comments.encode(documents),
+  };
+}
+
+function effectOf(
+  before: ConfigNode | undefined,
+  after: ConfigNode | undefined,
+  path: readonly string[],
+): readonly (MapData | undefined)[] {
+  const [old, now] = [entriesOf(before), entriesOf(after)];
+  const effects = Object.keys({ ...old, ...now }).map((key) => ({
+    key,
+    parts: changeOf(old[key], now[key], [...path, key]),
+  }));
+  return [0, 1].map((index) => {
+    const entries = effects.flatMap(({ key, parts }) => (parts[index] ? [[key, parts[index]] as const] : []));
+    return entries.length > 0 ? Object.fromEntries(entries) : undefined;
+  });
+}
+
+function changeOf(
+  old: ConfigNode | undefined,
+  now: ConfigNode | undefined,
+  path: readonly string[],
+): readonly MapData[string][] {
+  if (equalNodes(old, now)) return [];
+  const rule = findField(undefined, path)?.merge;
+  if (old === undefined || (now && rule === "replace") || (now?.kind === "scalar" && now.value))
+    return [undefined, now];
+  if (old.kind === "map" && now?.kind === "map") return effectOf(old, now, path);
+  if (
+    old.kind === "list" &&
+    now?.kind === "list" &&
+    !rule &&
+    old.items.every((item, index) => equalNodes(item, now.items[index]))
+  )
+    return [undefined, now.items.slice(old.items.length)];
+  return [{ $patch: "delete" }, now];
+}
+
+async function withoutMarks(
+  { documents }: MachineConfig,
+  node: TalhelperNode,
+  talconfig: Talconfig,
+): Promise<MachineConfig> {
+  const expand = (text: string) => talconfig.variables.withReferences(withNodeValues(text, node, talconfig));
+  const roots = documents.map(({ root }) =>
+    mapScalars(root, (value) => (hasMark(value.text) ? withText(value, expand(value.text)) : value)),
+  );
+  const adapted = await adaptReferences(roots, talconfig);
+  return { documents: adapted.flatMap((root) => (root.kind === "map" ? { id: documentId(root), root } : [])) };
+}

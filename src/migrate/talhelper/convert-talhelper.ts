@@ -1,0 +1,130 @@
+/** A talhelper folder comes in. The files of a topf layout go out, with the configs that they have to produce. */
+import { posix } from "node:path";
+import { parseDocument } from "yaml";
+import { readSettings } from "../../cluster/read-settings.ts";
+import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import { usableName } from "../../cluster/settings-schema.ts";
+import { nodeAt } from "../../config/tree/config-node.ts";
+import { validateConfig } from "../../config/validation/validate-config.ts";
+import { formatSettings } from "../../init/proposal.ts";
+import { proposeTopf } from "../../init/propose-topf.ts";
+import { type Conversion, isError, withWrites } from "../prove.ts";
+import { type Remarks, refusal } from "../remarks.ts";
+import { type ConvertedNode, convertNode } from "./convert-node.ts";
+import { readNode, talosVersion } from "./read-node.ts";
+import { checkEncrypted, convertBundle } from "./secrets.ts";
+import { itemsAt, readTalconfig, readText, type Talconfig, type TalhelperPaths } from "./talconfig.ts";
+import { dnsAddress, writeTopf } from "./write-topf.ts";
+
+export interface TalhelperRequest extends TalhelperPaths {
+  readonly settingsPath: string;
+  readAgeKeys(): Promise<string>;
+  findIgnored(paths: readonly string[]): Promise<readonly string[]>;
+}
+
+/** If topf.yaml exists, nothing is written, and the proof covers the existing files. */
+export async function convertTalhelper(
+  request: TalhelperRequest,
+  files: RepositoryFiles,
+  remarks: Remarks,
+): Promise<Conversion | undefined> {
+  const talconfig = await readTalconfig(request, files, remarks);
+  const secrets = await convertBundle(talconfig);
+  const nodes: ConvertedNode[] = [];
+  for (const entry of itemsAt(talconfig.root, "nodes"))
+    await remarks.attempt(entry, async () =>
+      nodes.push(await convertNode(readNode(entry, talconfig), secrets.bundle, talconfig)),
+    );
+  await checkEncrypted(talconfig, request.readAgeKeys);
+  for (const file of await request.findIgnored([...talconfig.copied]))
+    remarks.refuse(
+      refusal(
+        { origin: { file } },
+        `Git ignores ${file}, so it may hold secrets that must not be copied`,
+        "Encrypt it with SOPS, or add it to Git.",
+      ),
+    );
+  if (!remarks.hasErrors) await checkNodes(nodes, talconfig);
+  if (remarks.hasErrors) return undefined;
+  const topf = posix.join(talconfig.folder, "topf.yaml");
+  const isNew = (await files.read(topf)) === undefined;
+  const writes = await writeTopf(nodes, secrets.file, talconfig);
+  if (secrets.text !== undefined) writes.set(secrets.file, secrets.text);
+  for (const file of isNew ? writes.keys() : [])
+    if ((await files.read(file)) !== undefined)
+      throw refusal({ origin: { file } }, `Cannot write ${file}: it exists`, "Rename it.");
+  const settings = new Map([
+    [request.settingsPath, await writeSettings(request.settingsPath, writes, nodes, talconfig)],
+  ]);
+  const all = new Map(isNew ? [...writes, ...settings] : []);
+  const { clusters } = await readSettings(withWrites(files, isNew ? all : settings), { path: request.settingsPath });
+  const cluster = clusters.find(({ config }) => config.topf === topf);
+  if (cluster === undefined) throw new Error("the settings lack the converted cluster");
+  const expected = new Map(nodes.map(({ host, config }) => [usableName(host), { config, explained: [] }]));
+  return { writes: all, cluster, expected, nextSteps: nextSteps(topf, talconfig) };
+}
+
+/** Validates the old config too, so that an error names a file that exists. */
+async function checkNodes(nodes: readonly ConvertedNode[], talconfig: Talconfig): Promise<void> {
+  const { root, remarks } = talconfig;
+  if (nodes.length === 0) throw refusal(root, "There are no nodes", "List them under nodes.");
+  for (const [, second] of Map.groupBy(nodes, ({ host }) => usableName(host)).values())
+    if (second) remarks.refuse(refusal(second.own, `Two nodes are named ${second.host}`, "Rename one of them."));
+  for (const { config } of nodes)
+    for (const note of (await validateConfig(config, { talosVersion: talosVersion(talconfig).text })).filter(isError))
+      remarks.add(note);
+  const worker = nodeAt(root, "worker");
+  if (worker && nodes.every(({ role }) => role !== "worker"))
+    remarks.warn("key_ignored", worker, "There are no workers, so their section isn't converted");
+}
+
+function shellVariables({ variables }: Talconfig): readonly string[] {
+  return [...variables.known].filter(([, { kind }]) => kind === "shell").map(([name]) => name);
+}
+
+/** A cluster that uses talhelper's output keeps its name and its other settings. */
+async function writeSettings(
+  path: string,
+  writes: ReadonlyMap<string, string>,
+  nodes: readonly ConvertedNode[],
+  talconfig: Talconfig,
+): Promise<string> {
+  const { files, folder, bundleFile } = talconfig;
+  const [topf, environment] = [posix.join(folder, "topf.yaml"), shellVariables(talconfig)];
+  const proposal = proposeTopf(topf, new Map([...writes, [bundleFile, await readText(bundleFile, files)]]));
+  const secrets = { ...proposal.secrets, ...(environment.length > 0 && { environment }) };
+  const needsAddresses = nodes.some((node) => (dnsAddress(node) ?? node.host) !== node.host);
+  const listed = needsAddresses
+    ? nodes.map((node) => ({ name: node.host, role: undefined, address: dnsAddress(node) }))
+    : [];
+  const fresh = formatSettings([{ ...proposal, secrets, nodes: listed }]).replace(
+    "talos-chatops init",
+    "talos-chatops migrate",
+  );
+  const existing = await files.read(path);
+  if (existing === undefined) return fresh;
+  const { clusters } = await readSettings(files, { path });
+  if (clusters.some(({ config }) => config.topf === topf)) return existing;
+  const name = clusters.find(({ config }) => config.base.startsWith(posix.join(folder, "clusterconfig/")))?.name;
+  const document = parseDocument(existing);
+  if (name === undefined) {
+    const free = clusters.some((one) => one.name === proposal.name)
+      ? `${proposal.name}-${clusters.length + 1}`
+      : proposal.name;
+    document.setIn(["clusters", free], parseDocument(fresh).getIn(["clusters", proposal.name]));
+    document.setIn(["clusters", free, "environment"], `talos-${free}`);
+  } else {
+    document.setIn(["clusters", name, "config"], { topf });
+    for (const [key, value] of Object.entries(secrets))
+      if (!document.hasIn(["clusters", name, "secrets", key]))
+        document.setIn(["clusters", name, "secrets", key], value);
+  }
+  return document.toString({ lineWidth: 0, nullStr: "" });
+}
+
+function nextSteps(topf: string, talconfig: Talconfig): readonly string[] {
+  return [
+    `When talos-chatops diff shows no changes, delete ${talconfig.file} and its patches. Keep the secrets bundle and encrypted env files.`,
+    `To upgrade, raise talosVersion in ${topf}. Leave versionContract as it is.`,
+  ];
+}

@@ -1,0 +1,190 @@
+/** The fields of talconfig.yaml come in. Patches that do the same for one node go out. */
+import { atLeast } from "../../config/images/talos-version.ts";
+import { readRequired } from "../../config/sops/read-with-references.ts";
+import { buildMap, type MapData } from "../../config/tree/build-map.ts";
+import {
+  type ConfigNode,
+  isEmpty,
+  mapChildren,
+  mapScalars,
+  nodeAt,
+  scalarAt,
+  withText,
+} from "../../config/tree/config-node.ts";
+import { refusal } from "../remarks.ts";
+import { linkDocuments } from "./link-documents.ts";
+import { imageSettings, type TalhelperNode, talosVersion } from "./read-node.ts";
+import { type Patch, pathOf, renderActions, type Scope } from "./read-patch.ts";
+import { entriesOf, flagAt, isEncrypted, itemsAt, type Talconfig } from "./talconfig.ts";
+import { mark } from "./variables.ts";
+
+/** @param keys the fields that it comes from */
+type Draft = readonly [name: string, keys: string, ...documents: MapData[]];
+
+export const aescbcVariable = "aescbcencryptionsecret";
+
+export async function fieldPatches(node: TalhelperNode, talconfig: Talconfig): Promise<readonly Patch[]> {
+  const { root, file, comments } = talconfig;
+  const toPatch = ([name, keys, ...data]: Draft, from: ConfigNode, scope: Scope): Patch => {
+    const sources = keys.split(" ").flatMap((key) => nodeAt(from, key) ?? []);
+    const documents = data.flatMap((one) =>
+      one["kind"]
+        ? buildMap({ apiVersion: "v1alpha1", ...one }, { file })
+        : (withoutEmpty(buildMap(one, { file })) ?? []),
+    );
+    return { name, scope, documents, text: documents.length > 0 ? comments.encode(documents, sources) : "" };
+  };
+  const scopeOf = ([, keys]: Draft) => (keys.split(" ").some((key) => nodeAt(node.own, key)) ? "node" : "role");
+  return [
+    ...(await clusterDrafts(node, talconfig)).map((draft) => toPatch(draft, root, "all")),
+    ...(node.role === "controlplane" ? [toPatch(controlPlaneDraft(root), root, "role")] : []),
+    ...(await nodeDrafts(node, talconfig)).map((draft) => toPatch(draft, node.fields, scopeOf(draft))),
+  ].filter(({ documents }) => documents.length > 0);
+}
+
+function withoutEmpty(node: ConfigNode): ConfigNode | undefined {
+  if (node.kind === "scalar") return node;
+  const isWritten = node.kind === "map" && node.origin?.line !== undefined;
+  const rest = node.kind === "map" && !isWritten ? mapChildren(node, withoutEmpty) : node;
+  return isEmpty(rest) && !isWritten ? undefined : rest;
+}
+
+const hasLinkDocuments = (talconfig: Talconfig) => atLeast(talosVersion(talconfig).text, "1.12");
+
+async function clusterDrafts(node: TalhelperNode, talconfig: Talconfig): Promise<readonly Draft[]> {
+  const { root, variables } = talconfig;
+  const { domain, clusterPodNets, clusterSvcNets, cniConfig, additionalMachineCertSans } = entriesOf(root);
+  const network = { dnsDomain: domain, podSubnets: clusterPodNets, serviceSubnets: clusterSvcNets, cni: cniConfig };
+  const inlineManifests = await withContents(itemsAt(root, "inlineManifests"), "contents", talconfig);
+  const aescbcEncryptionSecret = variables.known.has(aescbcVariable) ? mark(aescbcVariable) : undefined;
+  const written = scalarAt(node.own, "hostname")?.text ?? "";
+  const hostname = mark(".Node.Host") + written.slice(node.host.length);
+  const naming = hasLinkDocuments(talconfig)
+    ? { kind: "HostnameConfig", auto: "off", hostname }
+    : { machine: { network: { hostname } } };
+  return [
+    ["cluster-network", "", { cluster: { network } }],
+    ["cert-sans", "", { machine: { certSANs: additionalMachineCertSans } }],
+    ["inline-manifests", "inlineManifests", { cluster: { inlineManifests } }],
+    ["etcd-encryption", "", { cluster: { aescbcEncryptionSecret } }],
+    ["hostname", "", flagAt(node.own, "ignoreHostname") ? {} : naming],
+    [
+      "install-image",
+      "",
+      imageSettings(node)
+        ? {}
+        : { machine: { install: { image: node.image.replace(node.schematic.id, mark(".SchematicID")) } } },
+    ],
+  ];
+}
+
+function controlPlaneDraft(root: ConfigNode): Draft {
+  const keys = ["allowSchedulingOnControlPlanes", "allowSchedulingOnMasters"];
+  const allowSchedulingOnControlPlanes = keys.some((key) => flagAt(root, key)) || undefined;
+  const apiServer = { certSANs: nodeAt(root, "additionalApiServerCertSans") };
+  return ["control-plane", keys.join(" "), { cluster: { allowSchedulingOnControlPlanes, apiServer } }];
+}
+
+async function nodeDrafts(node: TalhelperNode, talconfig: Talconfig): Promise<readonly Draft[]> {
+  const { fields, own, section } = node;
+  const { installDisk, installDiskSelector, machineDisks, kernelModules, nodeTaints, ingressFirewall } =
+    entriesOf(fields);
+  const each = (key: string, kind: string) => itemsAt(fields, key).map((item) => ({ kind, ...entriesOf(item) }));
+  const usesImageArguments = hasLinkDocuments(talconfig) || flagAt(fields, "machineSpec.useUKI");
+  const kernelArguments = "schematic.customization.extraKernelArgs";
+  const extraKernelArgs = usesImageArguments ? [] : itemsAt(fields, kernelArguments);
+  const certSANs = [
+    own,
+    flagAt(own, "overrideMachineCertSANs") && nodeAt(own, "certSANs") ? undefined : section,
+  ].flatMap((map) => itemsAt(map, "certSANs"));
+  const defaultAction = {
+    kind: "NetworkDefaultActionConfig",
+    ingress: scalarAt(ingressFirewall, "defaultAction") ?? "accept",
+  };
+  return [
+    [
+      "install-disk",
+      "installDisk installDiskSelector",
+      { machine: { install: { disk: installDisk, diskSelector: installDiskSelector } } },
+    ],
+    ["kernel-arguments", kernelArguments, { machine: { install: { extraKernelArgs } } }],
+    ["disks", "machineDisks", { machine: { disks: machineDisks } }],
+    ["kernel-modules", "kernelModules", { machine: { kernel: { modules: kernelModules } } }],
+    ["labels", "nodeLabels", { machine: { nodeLabels: labels(node, talconfig) } }],
+    ["annotations", "nodeAnnotations", { machine: { nodeAnnotations: rendered("nodeAnnotations", node, talconfig) } }],
+    ["taints", "nodeTaints", { machine: { nodeTaints: entriesOf(nodeTaints) } }],
+    [
+      "files",
+      "machineFiles",
+      { machine: { files: await withContents(itemsAt(fields, "machineFiles"), "content", talconfig) } },
+    ],
+    ["cert-sans", "certSANs", { machine: { certSANs } }],
+    ["nameservers", "nameservers disableSearchDomain", resolver(fields, talconfig)],
+    [
+      "firewall",
+      "ingressFirewall",
+      ingressFirewall ? defaultAction : {},
+      ...each("ingressFirewall.rules", "NetworkRuleConfig"),
+    ],
+    ["extension-services", "extensionServices", ...each("extensionServices", "ExtensionServiceConfig")],
+    ["volumes", "volumes", ...each("volumes", "VolumeConfig")],
+    ["user-volumes", "userVolumes", ...each("userVolumes", "UserVolumeConfig")],
+    ["network", "networkInterfaces", ...links(itemsAt(fields, "networkInterfaces"), talconfig)],
+  ];
+}
+
+/** `nodeLabels` replaces the generated label of a control plane node. */
+function labels(node: TalhelperNode, talconfig: Talconfig): MapData {
+  const isReplaced = node.role === "controlplane" && nodeAt(node.fields, "nodeLabels") !== undefined;
+  const deletion = { "node.kubernetes.io/exclude-from-external-load-balancers": { $patch: "delete" } };
+  return { ...(isReplaced && deletion), ...rendered("nodeLabels", node, talconfig) };
+}
+
+function rendered(key: string, node: TalhelperNode, talconfig: Talconfig): MapData {
+  const map = nodeAt(node.fields, key);
+  return entriesOf(
+    map &&
+      mapScalars(map, (value) =>
+        value.text.includes("{{")
+          ? withText(value, renderActions(value.text, value.origin ?? talconfig, node, talconfig))
+          : value,
+      ),
+  );
+}
+
+function resolver(fields: ConfigNode, talconfig: Talconfig): MapData {
+  const [nameservers, disableDefault] = [itemsAt(fields, "nameservers"), flagAt(fields, "disableSearchDomain")];
+  if (nameservers.length === 0 && !disableDefault) return {};
+  return hasLinkDocuments(talconfig)
+    ? {
+        kind: "ResolverConfig",
+        nameservers: nameservers.map((address) => ({ address })),
+        searchDomains: { disableDefault },
+      }
+    : { machine: { network: { nameservers, disableSearchDomain: disableDefault || undefined } } };
+}
+
+function links(interfaces: readonly ConfigNode[], talconfig: Talconfig): readonly MapData[] {
+  return hasLinkDocuments(talconfig)
+    ? linkDocuments(interfaces, talconfig.remarks)
+    : [{ machine: { network: { interfaces } } }];
+}
+
+/** Replaces `@FILE` by the file's text. */
+function withContents(items: readonly ConfigNode[], key: string, talconfig: Talconfig): Promise<readonly MapData[]> {
+  const read = async (item: ConfigNode): Promise<MapData> => {
+    const [entry, rest] = [scalarAt(item, key), { ...entriesOf(item), skipEnvsubst: undefined }];
+    if (!entry?.text.startsWith("@")) return rest;
+    const path = pathOf(entry, talconfig);
+    talconfig.copied.add(path);
+    const text = await readRequired(path, talconfig.files);
+    if (isEncrypted(text)) throw refusal(entry, "Cannot include an encrypted file", "Move it into an encrypted patch.");
+    if (flagAt(item, "skipEnvsubst")) return { ...rest, [key]: text };
+    throw refusal(
+      entry,
+      "talhelper reformats this file as YAML, so its exact text is unknown",
+      "Set skipEnvsubst: true to use the file as it is. If it has variables, write its text here instead.",
+    );
+  };
+  return Promise.all(items.map(read));
+}

@@ -1,0 +1,119 @@
+import type { Role } from "../../cluster/cluster.ts";
+import { atLeast } from "../../config/images/talos-version.ts";
+import { schematicId } from "../../config/schematic/schematic-id.ts";
+import { emptySchematic } from "../../config/topf/read-topf-layers.ts";
+import { requiredAt } from "../../config/topf/topf-file.ts";
+import { type ConfigNode, nodeAt, type ScalarNode, scalarAt, withText } from "../../config/tree/config-node.ts";
+import { renderGoTemplate } from "../../go-template/render-go-template.ts";
+import { Struct } from "../../go-template/values.ts";
+import { refusal } from "../remarks.ts";
+import { entriesOf, flagAt, plainAt, type Talconfig } from "./talconfig.ts";
+import { hasMark, mark, replaceMarks } from "./variables.ts";
+
+export interface TalhelperNode {
+  readonly host: string;
+  readonly role: Role;
+  readonly own: ConfigNode;
+  /** The `controlPlane` or `worker` section. */
+  readonly section: ConfigNode | undefined;
+  /** Its own fields, and those of the section that it doesn't have. */
+  readonly fields: ConfigNode;
+  /** The version and a computed schematic id are marks. */
+  readonly image: string;
+  readonly schematic: { readonly id: string; readonly text?: string };
+}
+
+export function readNode(own: ConfigNode, talconfig: Talconfig): TalhelperNode {
+  const isControlPlane = flagAt(own, "controlPlane");
+  const section = nodeAt(talconfig.root, isControlPlane ? "controlPlane" : "worker");
+  const given = Object.entries(entriesOf(own)).filter(([key, node]) =>
+    key === "machineSpec" ? !Object.values(entriesOf(node)).every(isZero) : !isZero(node),
+  );
+  const fields = { kind: "map", entries: new Map([...Object.entries(entriesOf(section)), ...given]) } as const;
+  const url = plainAt(fields, "talosImageURL")?.text;
+  return {
+    host: readHost(own),
+    role: isControlPlane ? "controlplane" : "worker",
+    own,
+    section,
+    fields,
+    image: url ? `${url}:${mark(".TalosVersion")}` : factoryImage(fields, talconfig),
+    schematic: url ? { id: /[\da-f]{64}$/.exec(url)?.[0] ?? emptySchematic } : readSchematic(fields, talconfig),
+  };
+}
+
+/** Go can't tell these from an absent field. */
+const isZero = (node: ConfigNode) => node.kind === "scalar" && (node.text === "" || node.value === false);
+
+function readHost(own: ConfigNode): string {
+  const address = requiredAt(own, "ipAddress", scalarAt);
+  if (address.text.includes(","))
+    throw refusal(address, "A node has several addresses", "Write one node for each machine.");
+  const hostname = requiredAt(own, "hostname", scalarAt);
+  // A secret domain stays out of the node's name.
+  const host = hasMark(hostname.text) ? hostname.text.replace(/\..*/, "") : hostname.text;
+  if (/^\w[\w.-]*$/.test(host)) return host;
+  throw refusal(
+    hostname,
+    "Cannot name a folder after this hostname",
+    "Write the part before the first dot as plain text.",
+  );
+}
+
+function factoryImage(fields: ConfigNode, { root, file }: Talconfig): string {
+  const values = {
+    RegistryURL: plainAt(root, "imageFactory.registryURL")?.text ?? "factory.talos.dev",
+    Mode: plainAt(fields, "machineSpec.mode")?.text ?? "metal",
+    Secureboot: flagAt(fields, "machineSpec.secureboot"),
+    ID: mark(".SchematicID"),
+    Version: mark(".TalosVersion"),
+  };
+  const template = plainAt(root, "imageFactory.installerURLTmpl");
+  if (template) return renderGoTemplate(template.text, { file, data: new Struct(values), environment: new Map() }).text;
+  return `${values.RegistryURL}/${values.Mode}-installer${values.Secureboot ? "-secureboot" : ""}/${values.ID}:${values.Version}`;
+}
+
+/** topf's settings for an install image, if it has topf's form. */
+export function imageSettings({ image, schematic }: TalhelperNode) {
+  const [, factory, platform, secureboot, end] = /^(.+)\/([\w-]+)-installer(-secureboot)?\/([^/]+)$/.exec(image) ?? [];
+  if (![schematic.id, mark(".SchematicID")].some((id) => end === `${id}:${mark(".TalosVersion")}`)) return undefined;
+  return {
+    ...(factory !== "factory.talos.dev" && { factory }),
+    ...(platform !== "metal" && { platform }),
+    ...(secureboot && { secureboot: true }),
+  };
+}
+
+function readSchematic(fields: ConfigNode, { comments, file }: Talconfig): TalhelperNode["schematic"] {
+  const node = nodeAt(fields, "schematic");
+  if (node === undefined) return { id: emptySchematic };
+  const text = comments.encode([node], [node]);
+  const computed = schematicId(text, { file, origins: text.split("\n").map(() => node.origin) });
+  if (computed.kind === "computed" && !hasMark(text)) return { id: computed.id, text };
+  const reason = computed.kind === "computed" ? "it needs a variable that is encrypted or not set" : computed.reason;
+  throw refusal(
+    node,
+    `Cannot compute the schematic's id: ${reason}`,
+    "Set talosImageURL to the image without its tag.",
+  );
+}
+
+export function withNodeValues(text: string, { host, schematic }: TalhelperNode, talconfig: Talconfig): string {
+  const values: Readonly<Record<string, string>> = {
+    ".Node.Host": host,
+    ".SchematicID": schematic.id,
+    ".TalosVersion": talosVersion(talconfig).text,
+  };
+  return replaceMarks(text, (name) => values[name]);
+}
+
+/** With a leading `v`. */
+export function talosVersion({ root }: Talconfig): ScalarNode {
+  const node = requiredAt(root, "talosVersion", plainAt);
+  if (!atLeast(node.text, "1.14")) return withText(node, node.text.replace(/^v?/, "v"));
+  throw refusal(
+    node,
+    "talhelper has no released form of the config for Talos 1.14",
+    "Set talosVersion to the version that you last generated the configs for. Raise it again after the migration.",
+  );
+}

@@ -1,0 +1,131 @@
+import { posix } from "node:path";
+import { readWithReferences } from "../../config/sops/read-with-references.ts";
+import { parseSopsFile } from "../../config/sops/sops-file.ts";
+import { type ConfigNode, meaning, type Origin, type ScalarNode, scalarAt } from "../../config/tree/config-node.ts";
+import { parseYaml } from "../../config/tree/parse-yaml.ts";
+import { UserError } from "../../errors.ts";
+import { renderGoTemplate } from "../../go-template/render-go-template.ts";
+import { Struct } from "../../go-template/values.ts";
+import { refusal } from "../remarks.ts";
+import { splitComments } from "./comments.ts";
+import { type TalhelperNode, withNodeValues } from "./read-node.ts";
+import { entriesOf, isEncrypted, readText, type Talconfig } from "./talconfig.ts";
+import { hasMark } from "./variables.ts";
+
+/** The widest folder of topf that a patch may go to. */
+export type Scope = "all" | "role" | "node";
+
+export interface Patch {
+  /** The file's name, without a number and `.yaml`. */
+  readonly name: string;
+  readonly scope: Scope;
+  /** For the new file. Variables are marks. */
+  readonly text: string;
+  /** For the proof, with the lines of the old files. */
+  readonly documents: readonly ConfigNode[];
+}
+
+interface PatchEntry {
+  readonly entry: ConfigNode;
+  readonly scope: Scope;
+  /** An entry of `extraManifests` is always a path, and its file has no variables. */
+  readonly isManifest?: boolean;
+}
+
+export async function readPatch(
+  { entry, scope, isManifest }: PatchEntry,
+  node: TalhelperNode,
+  talconfig: Talconfig,
+): Promise<Patch> {
+  if (entry.kind !== "scalar") throw refusal(entry, "A patch isn't text", "Start it with |- or write @FILE.");
+  const { variables, comments } = talconfig;
+  // Talos itself reads a path without @, so that file has no variables.
+  const isVerbatim = isManifest || /^[\w./-]+$/.test(entry.text);
+  const path = isVerbatim || entry.text.startsWith("@") ? pathOf(entry, talconfig) : undefined;
+  const name = path && posix.basename(path).replace(/^\d+[-_]|\.(ya?ml|json|tpl)\b/g, "");
+  const source = path ? await readText(path, talconfig.files) : entry.text;
+  if (path && isEncrypted(source))
+    return { name: name ?? "", scope, text: source, documents: await readEncrypted(path, source, talconfig) };
+  if (path) talconfig.copied.add(path);
+  const start = path ? { file: path, line: 1 } : { file: talconfig.file, line: (entry.origin?.line ?? 0) + 1 };
+  const mark = (text: string) => (isVerbatim ? text : variables.markYaml(text, start));
+  const render = (text: string) =>
+    (isManifest || !isVerbatim) && splitComments(text).some((part) => !part.isComment && part.text.includes("{{"))
+      ? renderActions(text, start, node, talconfig)
+      : text;
+  const text = path ? mark(render(source)) : render(mark(source));
+  const origins = text.split("\n").map((_, index) => ({ ...start, line: start.line + index }));
+  const documents = parseYaml(variables.withPlainValues(text), { file: start.file, origins });
+  return {
+    name: name ?? topicOf(documents[0]),
+    scope,
+    text: comments.encode([], [entry]) + withFinalNewline(text),
+    documents,
+  };
+}
+
+export function pathOf(entry: ScalarNode, { folder, file, variables }: Talconfig): string {
+  const written = variables
+    .withPlainValues(variables.markText(entry.text, entry.origin ?? { file }))
+    .replace(/^@/, "")
+    .trim();
+  const path = posix.join(folder, written);
+  if (!written.startsWith("/") && !path.startsWith("../")) return path;
+  throw refusal(entry, `${written} is outside the repository`, "Move it into the repository, and use a relative path.");
+}
+
+/** The file is copied as it is, because a change would break its MAC. */
+function readEncrypted(file: string, source: string, talconfig: Talconfig) {
+  const line = source.split("\n").findIndex((text) => /^[^#]*(\$[\w{$]|\{\{)/.test(text)) + 1;
+  if (line > 0)
+    throw refusal(
+      { origin: { file, line } },
+      "An encrypted patch has a variable or a template",
+      "Move that part to a plain patch.",
+    );
+  talconfig.encrypted.set(file, parseSopsFile(source, file));
+  return readWithReferences(file, talconfig);
+}
+
+/** An action that only prints a field or a text. */
+const simpleAction = /\{\{-?\s*(\.[.\w]+|"[^"]*"|`[^`]*`)\s*-?\}\}/g;
+
+/** talhelper's templates can read the whole config. Only what topf also knows can be converted. */
+export function renderActions(
+  text: string,
+  { file, line = 1 }: Origin,
+  node: TalhelperNode,
+  talconfig: Talconfig,
+): string {
+  const place = { origin: { file, line: line + text.slice(0, text.indexOf("{{")).split("\n").length - 1 } };
+  const unsupported = refusal(place, "Cannot convert this template", "Write its result instead.");
+  // A function has to compute with values instead of marks.
+  const computes = text.replace(simpleAction, "").includes("{{");
+  const ClusterName = scalarAt(talconfig.root, "clusterName")?.text ?? "";
+  if (computes && (hasMark(text + ClusterName) || /\benv\s+"/.test(text))) throw unsupported;
+  const InstallImage = computes ? withNodeValues(node.image, node, talconfig) : node.image;
+  const data = new Struct({
+    MachineConfig: new Struct({ MachineType: node.role, MachineInstall: new Struct({ InstallImage }) }),
+    ClusterConfig: new Struct({ ClusterName }),
+  });
+  try {
+    const rendered = renderGoTemplate(text, { file, data, environment: new Map() }).text;
+    if (computes) talconfig.remarks.warn("template_replaced", place, "This template is replaced by its current result");
+    return rendered;
+  } catch (error) {
+    throw error instanceof UserError ? unsupported : error;
+  }
+}
+
+/** A newline after a block of text would become part of it. Its header gets a `-`, which drops the newline again. */
+function withFinalNewline(text: string): string {
+  const meaningOf = (one: string) => parseYaml(one, { file: "" }).map(meaning).join();
+  const candidates = [`${text}\n`, `${text.replace(/^(.*[:-] [|>])\n/s, "$1-\n")}\n`];
+  return text.endsWith("\n") ? text : (candidates.find((one) => meaningOf(one) === meaningOf(text)) ?? text);
+}
+
+export function topicOf(root: ConfigNode | undefined): string {
+  const [section] = Object.values(entriesOf(root));
+  const name = scalarAt(root, "kind")?.text.replace(/Config$/, "") ?? Object.keys(entriesOf(section))[0] ?? "";
+  return name.replace(/(?<=[a-z])(?=[A-Z])|\W+/g, "-").toLowerCase();
+}

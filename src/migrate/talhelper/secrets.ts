@@ -1,0 +1,83 @@
+import { posix } from "node:path";
+import { parseSecretsBundle, readSecretsBundle } from "../../config/generate/secrets-bundle.ts";
+import { isReference } from "../../config/secrets/find-references.ts";
+import { decryptSops } from "../../config/sops/decrypt-sops.ts";
+import { parseSopsFile } from "../../config/sops/sops-file.ts";
+import { meaning, type ScalarNode, scalarsOf } from "../../config/tree/config-node.ts";
+import { parseYaml } from "../../config/tree/parse-yaml.ts";
+import { UserError } from "../../errors.ts";
+import { refusal } from "../remarks.ts";
+import { aescbcVariable } from "./field-patches.ts";
+import { isEncrypted, readText, type Talconfig } from "./talconfig.ts";
+import { hasMark, replaceMarks, type Variable, type Variables } from "./variables.ts";
+
+/** The bundle stays where it is. Only one with variables needs a new file, which has references instead. */
+export async function convertBundle(talconfig: Talconfig) {
+  const { bundleFile: file, variables } = talconfig;
+  const source = await readText(file, talconfig.files);
+  const marked = isEncrypted(source) ? "" : variables.markYaml(source, { file });
+  const bundle = hasMark(marked)
+    ? parseSecretsBundle(parseYaml(marked, { file })[0], file)
+    : await readSecretsBundle(file, talconfig);
+  const { aescbc } = bundle;
+  if (isEncrypted(source)) talconfig.encrypted.set(file, parseSopsFile(source, file));
+  if (aescbc && isEncrypted(source)) variables.addEncrypted(aescbcVariable, file, `secrets/${aescbcVariable}`, aescbc);
+  else if (aescbc)
+    variables.known.set(aescbcVariable, {
+      kind: "plain",
+      text: variables.withReferences(aescbc.text),
+      origin: aescbc.origin,
+    });
+  // A plain secret may be in a file that Git ignores, so it is never copied.
+  const copied = hasMark(marked) ? parseYaml(marked, { file }).flatMap(scalarsOf) : aescbc ? [aescbc] : [];
+  const plain = copied.find(({ text }) => text !== "" && !isReference(variables.withReferences(text)));
+  if (plain)
+    throw refusal(plain, "A secret of the bundle would be copied in plain text", "Encrypt its file with SOPS.");
+  if (!hasMark(marked)) return { bundle, file };
+  const text = replaceMarks(marked, (name) =>
+    variables.known.get(name)?.kind === "shell" ? `ref+envsubst://$${name}` : variables.known.get(name)?.text,
+  );
+  return { bundle, file: posix.join(talconfig.folder, "secret-references.yaml"), text };
+}
+
+/** talhelper interprets some characters in a decrypted value. The new layout inserts the value as it is. */
+export async function checkEncrypted(
+  { encrypted, variables, remarks, bundleFile }: Talconfig,
+  readKeys: () => Promise<string>,
+): Promise<void> {
+  for (const [file, source] of encrypted) {
+    const place = { origin: { file } };
+    if (!meaning(source.metadata).includes("AGE ENCRYPTED FILE")) {
+      remarks.refuse(
+        refusal(
+          source.metadata ?? place,
+          `${file} has no age recipient`,
+          "Add one to .sops.yaml, and run sops updatekeys.",
+        ),
+      );
+      continue;
+    }
+    if (file === bundleFile) continue;
+    try {
+      const values = (await decryptSops(source, await readKeys())).flatMap(scalarsOf);
+      const hint = "Change the secret first. See docs/migrate.md#secrets.";
+      for (const node of values.filter((value) => isInterpreted(value, variables)))
+        remarks.refuse(refusal(node, "talhelper may change this secret, because it has special characters", hint));
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+      remarks.warn(
+        "secrets_unchecked",
+        place,
+        `Secrets were compared only by name: ${error.message}`,
+        "With the age key, migrate also finds values that talhelper changes, such as those with a $.",
+      );
+    }
+  }
+}
+
+function isInterpreted({ text, origin }: ScalarNode, { known, used }: Variables): boolean {
+  const isInFile = (variable: Variable) => variable.origin?.file === origin?.file;
+  if (![...known.values()].some(isInFile)) return /\$[\w{$]|\{\{/.test(text);
+  const isUsed = [...used].some((variable) => isInFile(variable) && variable.origin?.line === origin?.line);
+  return isUsed && /\$[A-Z\d_{]|[\\\n']|^[[{"&*!#\s]|\s#|\s$/.test(text);
+}

@@ -1,0 +1,119 @@
+/** Converted nodes come in. The texts of topf.yaml, its patches and its schematics go out. */
+import { posix } from "node:path";
+import { isIpAddress } from "../../config/fields/parse-scalar.ts";
+import { emptySchematic } from "../../config/topf/read-topf-layers.ts";
+import { buildMap, buildScalar, type MapData } from "../../config/tree/build-map.ts";
+import { mapScalars, type ScalarNode, scalarAt, withText } from "../../config/tree/config-node.ts";
+import type { ConvertedNode } from "./convert-node.ts";
+import { placePatches, topfRole } from "./place-patches.ts";
+import { imageSettings, talosVersion } from "./read-node.ts";
+import type { Talconfig } from "./talconfig.ts";
+import { hasMark, replaceMarks } from "./variables.ts";
+
+const contractComment = `# talos-chatops generates the config in the form of this version, which the patches are written for.
+# Keep it when you raise talosVersion: newer versions of Talos accept this form. topf itself ignores it.
+`;
+
+/** Paths start at the repository root. */
+export async function writeTopf(
+  nodes: readonly ConvertedNode[],
+  bundleFile: string,
+  talconfig: Talconfig,
+): Promise<Map<string, string>> {
+  const { folder, root, file, comments, variables } = talconfig;
+  const patchesDir = await choosePatchesDir(talconfig);
+  const writes = new Map<string, string>();
+  const write = (path: string, text: string) => writes.set(posix.join(folder, patchesDir ?? "", path), text);
+  const data: Record<string, ScalarNode> = {};
+  for (const [{ text }, path] of placePatches(nodes)) {
+    if (hasMark(text)) write(`${path}.yaml.tpl`, toTemplate(text, data, talconfig));
+    else write(`${path}.yaml`, text);
+  }
+  const images = nodes.map((node) => {
+    const { id, text } = node.schematic;
+    const path = `schematics/${schematicName(node, nodes)}.yaml`;
+    if (text !== undefined) write(path, text);
+    const schematicId = text === undefined ? id : `@${posix.join(patchesDir ?? "", path)}`;
+    return { ...imageSettings(node), ...(schematicId !== emptySchematic && { schematicId }) };
+  });
+  const isShared = new Set(images.map((image) => JSON.stringify(image))).size === 1;
+  const encode = (map: MapData) =>
+    comments.encode([
+      mapScalars(buildMap(map, { file }), (node) =>
+        hasMark(node.text) ? withText(node, variables.withReferences(node.text)) : node,
+      ),
+    ]);
+  const version = talosVersion(talconfig);
+  const sections = [
+    encode({
+      clusterName: scalarAt(root, "clusterName"),
+      clusterEndpoint: scalarAt(root, "endpoint"),
+      talosVersion: atDefinition(version, "talosVersion", talconfig),
+      kubernetesVersion: atDefinition(scalarAt(root, "kubernetesVersion"), "kubernetesVersion", talconfig),
+      ...(isShared && images[0]),
+      secretsPath: posix.relative(folder, bundleFile),
+      patchesDir,
+    }),
+    contractComment + encode({ versionContract: version.text.split(".", 2).join(".") }),
+    Object.keys(data).length > 0 ? encode({ data }) : "",
+    encode({
+      nodes: nodes.map((node, index) =>
+        buildMap({ ...nodeEntry(node), ...(!isShared && images[index]) }, node.own.origin ?? { file }),
+      ),
+    }),
+    comments.unwritten().replace(/^#/, "# Other comments from talhelper's files:\n#"),
+  ];
+  return writes.set(posix.join(folder, "topf.yaml"), sections.filter(Boolean).join("\n"));
+}
+
+/** topf reads every file in its folders, so they have to be new. */
+async function choosePatchesDir({ files, folder }: Talconfig): Promise<string | undefined> {
+  const lists = ["all", "control-plane", "worker", "node", "schematics"].map((name) =>
+    files.list(posix.join(folder, name)),
+  );
+  return (await Promise.all(lists)).flat().length > 0 ? "topf" : undefined;
+}
+
+/** Adds the variables that it uses to `data`. */
+function toTemplate(text: string, data: Record<string, ScalarNode>, talconfig: Talconfig): string {
+  const expression = (name: string) => {
+    const variable = talconfig.variables.known.get(name);
+    if (variable === undefined) return name;
+    if (variable.kind === "shell") return `env "${name}"`;
+    if (name === variableAt("kubernetesVersion", talconfig)) return ".KubernetesVersion";
+    if (name === variableAt("talosVersion", talconfig))
+      return variable.text.startsWith("v") ? ".TalosVersion" : 'trimPrefix "v" .TalosVersion';
+    data[name] = buildScalar(variable.kind === "plain" ? variable.text : variable.text.slice(0, -1), variable.origin);
+    return `.Data.${name}`;
+  };
+  return replaceMarks(text.replace(/\{\{+|\{(?=\uE000)/g, '{{ "$&" }}'), (name) => `{{ ${expression(name)} }}`);
+}
+
+function variableAt(key: string, { written }: Talconfig): string | undefined {
+  return /^\$\{?(\w+)\}?$/.exec(scalarAt(written, key)?.text ?? "")?.[1];
+}
+
+/** Renovate's comment is where the version is defined. */
+function atDefinition(node: ScalarNode | undefined, key: string, talconfig: Talconfig): ScalarNode | undefined {
+  return (
+    node && { ...node, origin: talconfig.variables.known.get(variableAt(key, talconfig) ?? "")?.origin ?? node.origin }
+  );
+}
+
+function schematicName(node: ConvertedNode, nodes: readonly ConvertedNode[]): string {
+  const isSame = ({ schematic }: ConvertedNode) => schematic.text === node.schematic.text;
+  if (nodes.every(isSame)) return "all";
+  return nodes.every((other) => isSame(other) === (other.role === node.role))
+    ? topfRole(node)
+    : (nodes.find(isSame) ?? node).host;
+}
+
+function nodeEntry(node: ConvertedNode): MapData {
+  return { host: node.host, ip: dnsAddress(node) ? undefined : scalarAt(node.own, "ipAddress"), role: topfRole(node) };
+}
+
+/** talhelper's `ipAddress` can be a DNS name, but topf's `ip` can't. */
+export function dnsAddress({ own }: ConvertedNode): string | undefined {
+  const address = scalarAt(own, "ipAddress")?.text ?? "";
+  return isIpAddress(address) || hasMark(address) ? undefined : address;
+}
