@@ -24,3 +24,19 @@ jobs:
         with:
           node-version: 24
       - run: bash .ci/run
+
+  cli-on-older-node:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    strategy:
+      matrix:
+        node: ["20.19.0", "20", "22.12.0", "22"]
+    steps:
+      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: ${{ matrix.node }}
+      # This test runs the CLI with each Node.js on the PATH.
+      - run: npm ci && npm test -- test/release/package.test.ts

@@ -1,0 +1,116 @@
+/** The npm package, installed in an empty folder and used with each Node.js on the PATH. */
+import { spawnSync } from "node:child_process";
+import { cp, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { build } from "esbuild";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import packageJson from "../../package.json" with { type: "json" };
+import { startExampleCluster } from "../../playground/example-cluster.ts";
+import { buildOptions } from "../../scripts/bundles.ts";
+import { loopbackFlag } from "../../simulators/process/spawn-node.ts";
+import { bundles } from "../support/bundles.ts";
+import { exampleRepository } from "../support/example-repository.ts";
+import { calm, startTestGitHub } from "../support/github.ts";
+import { findPrograms, runScript } from "../support/installed-programs.ts";
+import { readFolder } from "../support/render-repository.ts";
+import { cloneForSetup } from "../support/setup-scene.ts";
+import { temporaryFolder } from "../support/temporary-folder.ts";
+import { watchCluster } from "../support/watch-cluster.ts";
+
+const folder = await mkdtemp(join(tmpdir(), "talos-chatops-"));
+const modules = join(folder, "empty/node_modules");
+const nodes = findPrograms("node")
+  .map((node) => ({ node, version: String(spawnSync(node, ["--version"]).stdout).trim() }))
+  .filter(({ version }) => /^v(20\.(19|2\d)|22\.(1[2-9]|[2-9]\d)|(2[4-9]|[3-9]\d)\.\d+)\./.test(version));
+const quiet = (code: number, text: string) => ({ code, stdout: expect.stringContaining(text), stderr: "" });
+
+beforeAll(async () => {
+  for (const path of ["package.json", "README.md", "LICENSE", ".gitignore", "examples", "scripts"]) {
+    await cp(path, join(folder, "clone", path), { recursive: true });
+  }
+  await cp(bundles, join(folder, "clone/dist"), { recursive: true });
+  const script = "npm pack ./clone; rm -r clone; npm install --prefix empty ./*.tgz";
+  const offline = { npm_config_offline: "true", npm_config_update_notifier: "false", npm_config_loglevel: "warn" };
+  expect(await runScript(script, folder, offline)).toEqual(quiet(0, "added 1 package"));
+});
+
+afterAll(() => rm(folder, { recursive: true, force: true }));
+
+describe("the npm package", () => {
+  test("has only the files that a user needs, and no dependencies", async () => {
+    const paths = Object.keys(readFolder(join(modules, "talos-chatops")));
+    expect(new Set(paths.map((path) => path.split("/", 2).join("/")))).toEqual(
+      new Set(["LICENSE", "README.md", "package.json", "dist/bot", "dist/cli", "examples/workflows"]),
+    );
+    expect(await readdir(modules)).toEqual([".bin", ".package-lock.json", "talos-chatops"]);
+  });
+
+  test.each(Object.keys(packageJson.bin))("installs the command %s", async (name) => {
+    expect(await runScript(`.bin/${name} --version`, modules, { HOME: folder })).toEqual(quiet(0, packageJson.version));
+  });
+
+  // The compiler refuses language features after ES2024, but it knows all of Node.js 24.
+  test("has a CLI that calls nothing that is known to be missing in Node.js 20", () => {
+    const missing =
+      /Array\.fromAsync|Promise\.try|RegExp\.escape|Error\.isError|\bnew (\w*DisposableStack|URLPattern|WebSocket)\b|\.(glob|globSync|getCACertificates|findPackageJSON|zstd\w+|isSubsetOf|isDisjointFrom)\)?\(|import\.meta\.main/g;
+    const sources = Object.values(readFolder(join(modules, "talos-chatops/dist/cli")));
+    expect(sources.flatMap((source) => source.match(missing) ?? [])).toEqual([]);
+  });
+});
+
+describe.each(nodes)("the installed CLI on Node.js $version", ({ node }) => {
+  const cli = (line: string, root: string, variables = {}) =>
+    runScript(`"${node}" "${loopbackFlag}" "${modules}/.bin/talos-chatops" ${line}`, root, variables);
+
+  test("renders Jinja templates", async () => {
+    const { root } = await exampleRepository("talos-v1.11");
+    expect(await cli("render talos-m01", root)).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining("talos-m01"),
+    });
+  });
+
+  test("decrypts SOPS files, then renders, compares and applies a change", async () => {
+    const root = await temporaryFolder({
+      ...readFolder("examples/topf"),
+      ".github/talos-chatops.yaml": "clusters: { main: { config: { topf: talos/topf.yaml } } }",
+    });
+    const secrets = resolve("examples/secrets");
+    const { simulated } = await startExampleCluster({ root, secrets, speed: 1000, ...calm });
+    onTestFinished(watchCluster(simulated));
+    const variables = { TALOSCONFIG: join(root, "talosconfig"), SOPS_AGE_KEY_FILE: join(secrets, "age.txt") };
+    await writeFile(variables.TALOSCONFIG, simulated.talosconfig);
+    await writeFile(
+      join(root, "talos/all/90.yaml"),
+      "apiVersion: v1alpha1\nkind: KubeNodeConfig\nlabels: { rack: r7 }",
+    );
+    expect(await cli("render worker-1", root, variables)).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining("rack: r7"),
+    });
+    expect(await cli("diff worker-1", root, variables)).toEqual(quiet(2, "rack: r7"));
+    expect(await cli("apply worker-1 --yes", root, variables)).toMatchObject({ code: 0 });
+    expect(await cli("diff worker-1", root, variables)).toMatchObject({ code: 0 });
+  });
+
+  test("sets up a repository with the packaged workflows", async () => {
+    const github = await startTestGitHub({ files: readFolder("examples/topf") });
+    const { root, environment, merge } = await cloneForSetup(github);
+    const { GITHUB_API_URL, GITHUB_TOKEN } = environment;
+    const line = "setup --mode diff --yes --action tools/talos-chatops@main";
+    expect(await cli(line, root, { GITHUB_API_URL, GITHUB_TOKEN })).toMatchObject({ code: 0 });
+    expect(merge()[".github/workflows/talos-diff.yaml"]).toContain("uses: tools/talos-chatops@");
+  });
+
+  test("keeps a combined timeout through a garbage collection", async () => {
+    const contents = `import { supportOlderNode } from "./src/cli/older-node.ts";
+      supportOlderNode();
+      AbortSignal.any([AbortSignal.any([AbortSignal.timeout(50)])]).onabort = () => console.log("aborted");
+      setImmediate(gc);
+      setTimeout(() => {}, 50);`;
+    const outdir = await temporaryFolder();
+    await build({ ...buildOptions, stdin: { contents, resolveDir: "." }, outdir });
+    expect(await runScript(`"${node}" --expose-gc stdin.mjs`, outdir)).toEqual(quiet(0, "aborted"));
+  });
+});
