@@ -1,9 +1,9 @@
 import { canonicalSpelling, zeroSpelling } from "../fields/canonical-spelling.ts";
+import { mergeUrls } from "../fields/merge-url.ts";
 import { anyScheme, findReferences } from "../secrets/find-references.ts";
 import { type ConfigNode, isNull, type MapNode, type ScalarNode } from "../tree/config-node.ts";
 import { isKeyed, mergeLists } from "./merge-lists.ts";
 import type { MergePlace } from "./merge-place.ts";
-import { mergeUrls } from "./merge-url.ts";
 
 /** Talos' strategic merge. Each value keeps the origin of the layer that wrote it. Throws `patch_failed`. */
 export function mergeNodes(left: ConfigNode, right: ConfigNode, place: MergePlace): ConfigNode {

@@ -1,6 +1,6 @@
 import type { SecretSettings } from "../../cluster/cluster.ts";
 import { formatLocation, type Note, type SourceLocation, UserError } from "../../errors.ts";
-import { mergeUrls } from "../merge/merge-url.ts";
+import { mergeUrls } from "../fields/merge-url.ts";
 import type { ConfigNode, ConfigPath, ScalarNode } from "../tree/config-node.ts";
 import { childrenOf, mapChildren } from "../tree/config-node.ts";
 import type { ConfigDocument, MachineConfig } from "../tree/machine-config.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { mergeUrls } from "../../../src/config/merge/merge-url.ts";
+import { mergeUrls } from "../../../src/config/fields/merge-url.ts";
 
 describe("mergeUrls()", () => {
   test.each([
