@@ -50,7 +50,10 @@ export function decideEach(
   rules: readonly ResolvedRule[],
   nodeRoles: readonly (NodeRole | undefined)[],
 ): readonly RoleDecision[] {
-  return expand(nodeRoles).map((nodes) => ({ nodes, decision: decideFor(subject, person, rules, nodes) }));
+  return rolesToCheck(subject.name, nodeRoles).map((nodes) => ({
+    nodes,
+    decision: decideFor(subject, person, rules, nodes),
+  }));
 }
 
 function needsRequest(name: CommandName): PermissionDecision {
@@ -60,7 +63,15 @@ function needsRequest(name: CommandName): PermissionDecision {
 
 const bothRoles: readonly NodeRole[] = ["controlplane", "worker"];
 
-function expand(nodeRoles: readonly (NodeRole | undefined)[]): readonly (NodeRole | undefined)[] {
+/** These select no nodes, but change all of them. */
+const clusterWide: readonly CommandName[] = ["bootstrap", "reset-cluster", "restore", "upgrade-k8s"];
+
+/** In the result, undefined stands for the rules without `nodes`. */
+export function rolesToCheck(
+  name: CommandName,
+  nodeRoles: readonly (NodeRole | undefined)[],
+): readonly (NodeRole | undefined)[] {
+  if (clusterWide.includes(name)) return [undefined, ...bothRoles];
   if (nodeRoles.length === 0) return [undefined];
   return [...new Set(nodeRoles.flatMap((role) => (role === undefined ? bothRoles : [role])))];
 }

@@ -1,5 +1,6 @@
 import { commandTable } from "../chatops/command-table.ts";
-import { isRuled, type NodeRole, ruleMatches } from "../chatops/permission.ts";
+import { rolesToCheck } from "../chatops/decide-permission.ts";
+import { isRuled, ruleMatches } from "../chatops/permission.ts";
 import type { RawCluster } from "./settings-schema.ts";
 
 type RawRule = NonNullable<RawCluster["permissions"]>[number];
@@ -27,7 +28,7 @@ function reachedRules(rules: readonly RawRule[]): ReadonlySet<number> {
   return new Set(
     asked.flatMap((command) => {
       const isForNodes = command.args.some(({ kind }) => kind === "node" || kind === "nodes");
-      const roles: readonly (NodeRole | undefined)[] = isForNodes ? ["controlplane", "worker"] : [undefined];
+      const roles = rolesToCheck(command.name, isForNodes ? ["controlplane", "worker"] : []);
       return roles.map((role) => rules.findIndex((rule) => ruleMatches(rule, command, role)));
     }),
   );

@@ -45,6 +45,14 @@ describe("decidePermission()", () => {
     expect(decidePermission({ name: "sync" }, person("write"), rules, [nodes]).kind).toBe(kind);
   });
 
+  describe.each(["bootstrap", "reset-cluster", "restore", "upgrade-k8s"] as const)("for %s", (name) => {
+    it.each(["controlplane", "worker"] as const)("applies a rule for the role %s, but not only that rule", (nodes) => {
+      const decide = (who: Person) => decidePermission({ name }, who, [{ nodes, ...team }, ...usual], []).kind;
+      const people = [person("admin"), person("read", team), person("admin", team)];
+      expect(people.map(decide)).toEqual(["denied", "denied", "allowed"]);
+    });
+  });
+
   it.each([
     { flags: {}, who: person("write"), kind: "allowed" },
     { flags: { confirm: "w1" }, who: person("write"), kind: "denied" },
