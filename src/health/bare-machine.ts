@@ -57,5 +57,6 @@ export interface DiskVolume {
   readonly label: string;
   readonly format: string;
   readonly uuid: string;
+  /** 0 if unknown. */
   readonly bytes: number;
 }

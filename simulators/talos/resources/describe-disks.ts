@@ -19,8 +19,18 @@ export const diskDescribers = {
     ),
   "DiscoveredVolumes.block.talos.dev": (machine: Machine) =>
     machine.disks
-      .flatMap((disk) => volumesOf(disk, labelsOf(machine, disk)))
+      .flatMap((disk) => volumesOf(disk, disk.isMbr && !machine.disk.installed ? [] : labelsOf(machine, disk)))
       .map((volume) => describeResource("DiscoveredVolumes.block.talos.dev", basename(volume.dev_path), volume)),
+  "BlockDevices.block.talos.dev": (machine: Machine) =>
+    machine.disks.flatMap((disk) =>
+      volumesOf(disk, labelsOf(machine, disk)).map(({ dev_path, type }) =>
+        describeResource("BlockDevices.block.talos.dev", basename(dev_path), {
+          type,
+          devicePath: `/sys/devices/block/${basename(dev_path)}`,
+          ...(type === "partition" && { parent: basename(disk.device) }),
+        }),
+      ),
+    ),
 } as const;
 
 function labelsOf({ disk }: Machine, { device, partitions = [] }: BlockDevice): readonly string[] {

@@ -265,6 +265,12 @@ export const filledTypes = {
     owner: "k8s.ControlPlaneStaticPodController",
     shape: { pod: [1, "struct"] },
   },
+  "BlockDevices.block.talos.dev": {
+    namespace: "runtime",
+    owner: "block.DevicesController",
+    shape: { type: [1, "string"], devicePath: [7, "string"], parent: [8, "string"] },
+    columns: { Type: "{.type}" },
+  },
   "Disks.block.talos.dev": {
     namespace: "runtime",
     owner: "block.DisksController",

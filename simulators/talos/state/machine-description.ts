@@ -27,6 +27,8 @@ export interface BlockDevice {
   readonly readOnly?: boolean;
   /** Labels of the partitions that another system left on it. */
   readonly partitions?: readonly string[];
+  /** Talos discovers volumes only in a GPT. */
+  readonly isMbr?: boolean;
 }
 
 export interface MachineDescription {

@@ -48,6 +48,13 @@ test.each(["v1.11.5", "v1.13.8"])("an empty machine with Talos %s becomes a clus
   expect(cluster.kubernetes.get("deployments", "coredns", "kube-system")).toBeDefined();
 });
 
+test("inspect() finds the partitions of an MBR disk, which Talos doesn't discover", async () => {
+  const { cluster, pass, inspect } = await start();
+  cluster.node("m1").swapMachine({ partitions: ["windows"], isMbr: true });
+  await pass(60_000);
+  expect(await inspect()).toMatchObject({ machine: { disks: [{ volumes: [{ device: "/dev/nvme0n1p1" }] }] } });
+});
+
 test("applyFirstConfig() sends nothing to a machine with another key", async () => {
   const { cluster, pass, apply } = await start();
   cluster.node("m1").swapMachine();

@@ -1,4 +1,5 @@
 /** Reads the disks of a machine in maintenance mode. */
+import { basename } from "node:path";
 import * as z from "zod/mini";
 import type { DiskVolume } from "../../../health/bare-machine.ts";
 import { versionCall } from "./node-calls.ts";
@@ -8,16 +9,18 @@ import { type ApiCall, type CallApi, ifPresent, listResources, parseSpec } from 
 /** Undefined if the machine doesn't wait for a config. */
 export async function readMachine(callApi: CallApi) {
   if ((await callApi(statusCall)).stage !== "maintenance") return undefined;
-  const [version, disks, volumes, [system]] = await Promise.all([
+  const [version, disks, volumes, devices, [system]] = await Promise.all([
     // Before Talos 1.13, maintenance mode doesn't answer this call.
     ifPresent(callApi(versionCall)),
     callApi(listCall("Disks", diskSchema)),
     callApi(listCall("DiscoveredVolumes", volumeSchema)),
+    callApi(listCall("BlockDevices", deviceSchema)),
     callApi(listCall("SystemDisks", z.object({ devPath: z.string() }))),
   ]);
+  const all = [...volumes, ...undiscovered(devices, volumes)];
   return {
     isContainer: version?.platform === "container",
-    disks: disks.map((spec) => ({ spec, volumes: volumesOn(spec.dev_path, volumes) })),
+    disks: disks.map((spec) => ({ spec, volumes: volumesOn(spec.dev_path, all) })),
     systemDisk: system?.devPath,
   };
 }
@@ -52,6 +55,10 @@ const volumeSchema = z.object({
   partition_uuid: text,
 });
 
+type Volume = z.infer<typeof volumeSchema>;
+
+const deviceSchema = z.object({ devicePath: z.string(), parent: text });
+
 const listCall = <Value>(type: string, schema: z.ZodMiniType<Value>): ApiCall<readonly Value[]> => ({
   action: "read the disks",
   run: async (transport, options) => {
@@ -64,7 +71,16 @@ const listCall = <Value>(type: string, schema: z.ZodMiniType<Value>): ApiCall<re
   },
 });
 
-function volumesOn(device: string, all: readonly z.infer<typeof volumeSchema>[]): readonly DiskVolume[] | undefined {
+/** Talos reads only GPT, so a disk with an MBR looks empty. The kernel has a device for each of its partitions. */
+function undiscovered(devices: readonly z.infer<typeof deviceSchema>[], volumes: readonly Volume[]): readonly Volume[] {
+  return devices.flatMap(({ devicePath, parent }) => {
+    const path = `/dev/${basename(devicePath)}`;
+    if (parent === "" || volumes.some(({ dev_path }) => dev_path === path)) return [];
+    return [volumeSchema.parse({ dev_path: path, parent_dev_path: `/dev/${parent}`, size: 0 })];
+  });
+}
+
+function volumesOn(device: string, all: readonly Volume[]): readonly DiskVolume[] | undefined {
   const whole = all.find(({ dev_path }) => dev_path === device);
   if (whole === undefined) return undefined;
   // Ceph, LVM and ZFS can use a disk without a partition table.
