@@ -61,6 +61,7 @@ export async function openCluster(
       nodes: talos.nodes,
       machines: talos.machines,
       kubernetes: kubernetes.probe,
+      lock: kubernetes.lock,
       registry,
       helmVersions: async (program, waiting) => (await openHelmfile()).version(program, waiting),
       storedSnapshots: snapshots,
@@ -115,10 +116,10 @@ export async function openStores(
     }));
 }
 
-export function openSopsStore(files: RepositoryFiles, environment: ClusterOptions["environment"]): SecretStore {
+export function openSopsStore(planned: RepositoryFiles, environment: ClusterOptions["environment"]): SecretStore {
   return {
     scheme: "ref+sops",
-    async read(references, { signal }) {
+    async read(references, { signal, files = planned }) {
       const { readAgeKeys } = await import("./adapters/secret-stores/read-age-keys.ts");
       const { lookUpSops } = await import("./config/sops/look-up-sops.ts");
       return lookUpSops(references, { files, keys: await readAgeKeys(environment), signal });

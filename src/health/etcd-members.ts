@@ -29,6 +29,12 @@ export function etcdSources(nodes: readonly ObservedNode[]): readonly EtcdSource
   });
 }
 
+/** Never decreases within one etcd cluster. A restore starts a new log. Undefined unless the leader answers. */
+export function leaderIndex(nodes: readonly ObservedNode[]): number | undefined {
+  const leaders = etcdSources(nodes).filter(({ facts }) => facts.leaderId === facts.memberId);
+  return leaders.length === 1 ? Number(leaders[0]?.facts.raftIndex) : undefined;
+}
+
 /** In the order of the nodes. Members without a node come last. */
 export function etcdMembers(nodes: readonly ObservedNode[]): readonly EtcdMemberView[] {
   const controlPlanes = nodes.filter(({ node }) => node.role === "controlplane");

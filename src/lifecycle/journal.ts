@@ -12,8 +12,11 @@ import { retry, retryKubernetes } from "./poll.ts";
 export interface Journal {
   /** Stores the initial record. */
   open(waiting: Waiting): Promise<void>;
-  /** For an operation that started without a Kubernetes API. Does nothing if it has the lock. @throws UserError */
-  acquire(waiting: Waiting): Promise<void>;
+  /**
+   * For an operation that started without a Kubernetes API. Does nothing if it has the lock.
+   * @throws UserError `gate_refused` if it finds an unfinished operation, unless it `takesOver`
+   */
+  acquire(options: Waiting & { readonly takesOver?: boolean }): Promise<void>;
   /** For an operation that takes the Kubernetes API away. Nothing is stored afterwards. */
   release(): Promise<void>;
   /** The node's entry as the interrupted operation left it. */
@@ -104,9 +107,14 @@ export function openJournal(
       interrupted = undefined;
     },
     open: save,
-    acquire: async (waiting) => {
+    acquire: async ({ takesOver, ...waiting }) => {
       if (held !== undefined) return;
-      held = await retry(() => lock.acquire(holder, waiting), { pace, ...waiting }, lateLockSeconds);
+      const late = await retry(() => lock.acquire(holder, waiting), { pace, ...waiting }, lateLockSeconds);
+      if (late.previous?.nodes.length && !takesOver) {
+        await releaseUnused(late);
+        throw unfinished(late.previous);
+      }
+      held = late;
       await save(waiting);
     },
     release: async () => {
@@ -161,6 +169,13 @@ function whoAborted(held: HeldLock | undefined): string | undefined {
   if (held === undefined || !held.abortRequested.aborted) return undefined;
   const by: unknown = held.abortRequested.reason;
   return typeof by === "string" ? by : "A user";
+}
+
+function unfinished({ id, command }: OperationRecord): UserError {
+  return new UserError(`Kubernetes answers again, and the operation ${id} (${command}) is unfinished`, {
+    code: "gate_refused",
+    hint: "Run `continue` to finish it, or run this command again to take over.",
+  });
 }
 
 function lostLock(): UserError {

@@ -15,6 +15,8 @@ export interface OperationRecord {
   /** The approved plan's digest and its parts, see `digestPlan`. */
   readonly digest: string;
   readonly digestParts: Readonly<Record<string, string>>;
+  /** The position in etcd's log at the start. A lower one later means that the journal came back with a snapshot. */
+  readonly raftIndex?: number | undefined;
   /** In execution order. */
   readonly nodes: readonly NodeRecord[];
   /** What is left of a sync. The steps in `nodes` belong to the first round. */

@@ -1,6 +1,9 @@
 /** The ports that store etcd snapshots and read them back. */
 import type { Waiting } from "../health/probes.ts";
 
+/** Ends the name of the snapshot that `restore` takes. It is never `latest`, or a second run would restore it. */
+export const beforeRestore = "-before-restore";
+
 export interface SnapshotRequest {
   /** `main-20261123T084026Z`, without extension. */
   readonly name: string;
@@ -42,7 +45,12 @@ export interface StoredSnapshot {
   readonly encrypted: boolean;
 }
 
-export interface VerifiedSnapshot extends StoredSnapshot {
+export interface HashedSnapshot extends StoredSnapshot {
+  /** SHA-256 of the stored file. Anyone can encrypt another database to the public key. */
+  readonly fileHash: string;
+}
+
+export interface VerifiedSnapshot extends HashedSnapshot {
   readonly sha256: string;
   /** Reads the plaintext again. Throws instead of ending if it is no longer the verified one. */
   chunks(waiting: Waiting): AsyncIterable<Uint8Array>;
@@ -52,8 +60,8 @@ export interface VerifiedSnapshot extends StoredSnapshot {
 export interface SnapshotSource {
   /** This cluster's snapshots, newest first. */
   list(waiting: Waiting): Promise<readonly StoredSnapshot[]>;
-  /** Needs no private key. @throws UserError `snapshot_unknown` */
-  find(name: string, waiting: Waiting): Promise<StoredSnapshot>;
+  /** Reads the whole file, but needs no private key. @throws UserError `snapshot_unknown` */
+  find(name: string, waiting: Waiting): Promise<HashedSnapshot>;
   /** Decrypts the snapshot and verifies its hash. @throws UserError `snapshot_unknown`, `snapshot_key_invalid`, `snapshot_invalid` */
   fetch(name: string, waiting: Waiting): Promise<VerifiedSnapshot>;
 }

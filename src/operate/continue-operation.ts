@@ -6,6 +6,7 @@ import { clusterAt } from "../cluster/discover-nodes.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import type { IdentifiedNode } from "../config/identify-nodes.ts";
 import { UserError } from "../errors.ts";
+import { leaderIndex } from "../health/etcd-members.ts";
 import type { HeldLock } from "../lifecycle/cluster-lock.ts";
 import { releaseUnused } from "../lifecycle/journal.ts";
 import { bootSecondsLeft, settled } from "../lifecycle/observe-settled.ts";
@@ -43,7 +44,17 @@ export async function continueOperation(
     await releaseUnused(held);
     throw error;
   });
-  return executePlan(context, held, refusal);
+  if (!isFromSnapshot(context)) return executePlan(context, held, refusal);
+  await held.release({});
+  throw new UserError(`Cannot resume ${found.id}: etcd was restored from a snapshot since it started`, {
+    code: "nothing_to_continue",
+    hint: "Check the cluster with `status`. Run the original command again if you still need it.",
+  });
+}
+
+/** An operation's own snapshot has its journal, even if the operation has finished long ago. */
+function isFromSnapshot({ previous, plan }: OperationContext): boolean {
+  return (leaderIndex(plan.prepared.observation.nodes) ?? Infinity) < (previous?.raftIndex ?? 0);
 }
 
 async function findRecord({ cluster, id }: ContinueRequest, { write, holder }: OperatePorts, signal: AbortSignal) {

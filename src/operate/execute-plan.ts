@@ -1,6 +1,7 @@
 /** Executes a plan under the lock, and always releases the lock. */
 
 import { UserError } from "../errors.ts";
+import { leaderIndex } from "../health/etcd-members.ts";
 import { errorsOf } from "../health/gate.ts";
 import { transientCodes } from "../lifecycle/await-gates.ts";
 import type { HeldLock } from "../lifecycle/cluster-lock.ts";
@@ -129,6 +130,7 @@ function recordOf(context: OperationContext): OperationRecord {
     ...(plan.rounds && { rounds: previous?.rounds ?? plan.rounds }),
     digest: previous?.digest ?? digest.value,
     digestParts: previous?.digestParts ?? digest.parts,
+    raftIndex: previous?.raftIndex ?? leaderIndex(plan.prepared.observation.nodes),
     nodes: plan.intent.nodes.map(({ node: { name } }) => left.get(name) ?? { name, state: "waiting" }),
   };
 }

@@ -22,7 +22,7 @@ export function matchInstallDisks(config: MachineConfig, disks: readonly Machine
   });
 }
 
-function textAt(root: ConfigNode | undefined, path: string): string | undefined {
+export function textAt(root: ConfigNode | undefined, path: string): string | undefined {
   const scalar = scalarAt(root, path);
   return scalar?.value instanceof Secret ? scalar.value.reveal() : scalar?.text;
 }

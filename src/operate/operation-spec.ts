@@ -53,6 +53,7 @@ export interface ReadAccess {
   readonly nodes: NodeProbe & ComponentProbe;
   readonly machines: MachineProbe;
   readonly kubernetes: KubernetesProbe;
+  readonly lock: Pick<ClusterLock, "read">;
   readonly registry: ImageRegistry;
   readonly helmVersions: HelmVersions;
   readonly storedSnapshots: SnapshotSource;

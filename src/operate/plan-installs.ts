@@ -10,10 +10,11 @@ import type { BareMachine, DiskVolume, MachineDisk, MachineReading } from "../he
 import type { GateCode, GateFinding } from "../health/gate.ts";
 import { gateImages } from "../health/gates/gate-images.ts";
 import { desiredTarget } from "../health/intent.ts";
-import type { ObservedNode } from "../health/observation.ts";
+import type { ClusterObservation, ObservedNode } from "../health/observation.ts";
 import { type Install, identityOf } from "../lifecycle/send-first-config.ts";
 import type { Revision } from "../plan/open-revision.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
+import { gateHostnames } from "./gate-hostnames.ts";
 import { unplannable } from "./gate-plan.ts";
 import { matchInstallDisks } from "./match-install-disks.ts";
 import type { ReadAccess } from "./operation-spec.ts";
@@ -31,6 +32,7 @@ export interface InstallSource {
   readonly revision: Revision;
   readonly access: ReadAccess;
   readonly redactor: Redactor;
+  readonly observation: ClusterObservation;
 }
 
 /** Skips the nodes that already accept the cluster's credentials. */
@@ -65,10 +67,15 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
       }
     }),
   );
+  const configs = desired.flatMap((one) => (one.kind === "built" ? [one.desired] : []));
   const installs = plans.flatMap((plan) => plan.installs ?? []);
   return {
     installs,
-    findings: [...plans.flatMap((plan) => plan.findings ?? []), ...gateFingerprints(installs)],
+    findings: [
+      ...plans.flatMap((plan) => plan.findings ?? []),
+      ...gateHostnames(configs, source.observation),
+      ...gateFingerprints(installs),
+    ],
     missing: inspected.flatMap((one) => gateMissing(one, one.found)),
     pending: Object.assign({}, ...plans.map(({ pending }) => pending)),
   };
@@ -192,7 +199,7 @@ function describeDisk({ spec: { dev_path, model, serial, size } }: MachineDisk):
 }
 
 function describeVolume({ device, label, format, bytes }: DiskVolume): string {
-  return `${label || device} (${[format, sizeText(bytes)].filter(Boolean).join(", ")})`;
+  return `${label || device} (${[format, bytes === 0 ? "unknown content" : sizeText(bytes)].filter(Boolean).join(", ")})`;
 }
 
 /** In decimal units, as on a disk's label. */

@@ -42,7 +42,11 @@ export async function prepareBootstrap(
   const source: StageSource = { cluster, context: revision.context, stores, helmVersions: access.helmVersions };
   const planners: Record<StageName, () => Stage | Promise<Stage>> = {
     talos: async () =>
-      planTalos(source, await planInstalls(observation.nodes, { revision, access, redactor: bound.redactor })),
+      planTalos(
+        source,
+        observation,
+        await planInstalls(observation.nodes, { revision, access, redactor: bound.redactor, observation }),
+      ),
     kubernetes: async () =>
       planEtcd(source, observation, await findEtcdStart(observation.nodes, access.machines, { signal })),
     kubeconfig: () => planKubeconfig(source, ports.kubeconfigFile),
@@ -66,13 +70,28 @@ export async function prepareBootstrap(
   ];
   for (const token of publicTokens(observation)) bound.redactor.allow(token);
   const prepared = toPrepared(command, bindParts(bound, stages.flatMap(partsOf)), { observation, works: [], findings });
+  const described = stages.map(describeStage);
+  const closes =
+    pending.length === 0 && observation.kubernetes.kind === "read" && (await wasInterrupted(spec, ports, { signal }));
   return {
-    prepared: { ...prepared, stages: stages.map(describeStage) },
+    prepared: { ...prepared, stages: closes ? withClosing(described) : described },
     intent,
     nodes,
     own: undefined,
     changeNodes: (execution) => runStages(stages, execution),
   };
+}
+
+async function wasInterrupted({ command, commandText }: BootstrapSpec, { access }: PreparePorts, waiting: Waiting) {
+  const state = await access.lock.read(waiting);
+  const recorded = (state.kind !== "person" && state.record?.command) || "";
+  return command.stages.length === 0 ? recorded.startsWith(command.name) : recorded === commandText;
+}
+
+/** A plan without work isn't executed, so the journal would stay. */
+function withClosing(stages: readonly PlannedStage[]): readonly PlannedStage[] {
+  const closing = { unchanged: false, details: ["mark the interrupted bootstrap as finished"] };
+  return stages.map((stage) => (stage === stages.at(-1) ? { ...stage, ...closing } : stage));
 }
 
 function withRedaction(store: SecretStore, redactor: Redactor): SecretStore {

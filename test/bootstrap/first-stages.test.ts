@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { describe, expect, test, vi } from "vitest";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
 import { UserError } from "../../src/errors.ts";
+import { hasWork } from "../../src/report/operation/operation-plan.ts";
 import { terminalProgress } from "../../src/report/operation/terminal-progress.ts";
 // Loaded ahead: the virtual clock would jump while the operation waits for this import.
 import "../../src/operate/prepare-bootstrap.ts";
@@ -57,8 +58,28 @@ describe("bootstrap", () => {
     expect(await endOf(scene.continue())).toBe("succeeded");
   });
 
-  test("lets an empty first node join the existing members", async () => {
+  test("has work until the journal of an interrupted run is closed", async () => {
+    const scene = await withEmpty();
+    await scene.operate(command, { process: scene.world.process("killed", { at: 7, after: true }) });
+    await scene.world.time.elapse(300_000);
+    const isPending = async (line: string) => hasWork(await scene.prepare(line));
+    expect([await isPending(command), await isPending("bootstrap talos")]).toEqual([true, false]);
+    await scene.operate(command);
+    expect([await isPending(command), scene.world.record]).toEqual([false, undefined]);
+  });
+
+  test("keeps an unfinished journal that it finds only when the API comes back", async () => {
+    const scene = await withEmpty([]);
+    await scene.operate("reboot m3", { process: scene.world.process("killed", { at: 2, after: true }) });
+    scene.world.cutOff("kubernetes", 30_000);
+    expect(await endOf(scene.operate(command))).toBe("gate_refused");
+    expect(scene.world.record?.command).toBe("reboot m3");
+  });
+
+  test("lets an empty first node join the existing members, once the old machine is no longer Ready", async () => {
     const scene = await withEmpty(["m1"]);
+    expect((await scene.prepare(command)).findings[0]?.code).toBe("node_still_running");
+    await scene.world.time.elapse(60_000);
     expect(await endOf(scene.operate(command))).toBe("succeeded");
     expect(callsOf(scene)).toEqual(["apply-first m1"]);
   });
@@ -82,6 +103,7 @@ describe("bootstrap", () => {
 
   test("starts no etcd while machines outside the repository serve the Kubernetes API", async () => {
     const scene = await withEmpty();
+    await scene.world.time.elapse(60_000);
     vi.spyOn(scene.world, "hasApi", "get").mockReturnValue(true);
     expect(await endOf(scene.operate(command))).toBe("gate_refused");
     expect(callsOf(scene)).toEqual(build.slice(0, 3));

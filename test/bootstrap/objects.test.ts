@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { documents, secrets, startApps } from "../support/apps-scene.ts";
 
@@ -99,6 +100,16 @@ describe("bootstrap flux", () => {
     });
     expect((await run("flux")).reason?.message).toContain("GitRepository home isn't ready: authentication required");
     kubernetes.apply(kustomization("root", "True"));
+    expect((await run("flux")).steps).toMatchObject([{ state: "skipped" }]);
     expect((await plan("flux")).stages).toMatchObject([{ unchanged: true }]);
   });
+});
+
+test("the default branch's resources get their SOPS values from the default branch", async () => {
+  const encrypted = readFileSync("test/config/sops/whole.sops.yaml", "utf8");
+  const { plan } = await startApps({ "new.yaml": encrypted });
+  const planWith = (name: string) =>
+    plan("resources", { [file]: secret(`ref+sops://${name}#/text`), "old.yaml": encrypted });
+  await expect(planWith("new.yaml")).rejects.toMatchObject({ code: "secret_missing" });
+  expect((await planWith("old.yaml")).stages).toMatchObject([{ unchanged: false }]);
 });

@@ -59,6 +59,19 @@ test.each<RecoveryOptions & { line: string; code: string; arrange?: (world: Worl
     haveLeft: true,
     desired: installConfig.replace(/{{.*}}/, "init"),
   },
+  { line: "replace m2", code: "node_identity", lost: ["m2"], desired: `${installConfig}  network: { hostname: m1 }\n` },
+  {
+    line: restore,
+    code: "node_identity",
+    lost: ["m2", "m3"],
+    desired: `${installConfig}---\napiVersion: v1alpha1\nkind: HostnameConfig\nhostname: talos\n`,
+  },
+  {
+    line: restore,
+    code: "node_role",
+    lost: ["m2", "m3"],
+    arrange: (world) => Object.assign(world.at("w1"), { node: { ...world.at("w1").node, role: "controlplane" } }),
+  },
   { line: "join m2", code: "etcd_old_member", lost: ["m2"] },
   { line: "replace m2", code: "node_still_running" },
   { line: "replace m2", code: "node_still_running", arrange: cutOff("m2") },
@@ -117,6 +130,36 @@ describe("restore", () => {
     expect((await operate(restore, { approval: { digest } }))?.progress.reason?.code).toBe("plan_changed");
   });
 
+  test.each(["approval", "plan"])("refuses other content of the same name and size after the %s", async (moment) => {
+    const { world, prepare, operate } = await recoveryScene({ lost: ["m2", "m3"] });
+    const approval = { digest: (await prepare(restore)).digest.value };
+    const swap = () => void world.snapshotFiles.set(`${snapshotName}.db`, makeSnapshot(4, 9));
+    if (moment === "approval") swap();
+    const result = await operate(restore, { approval, onOperation: swap });
+    expect([result?.progress.reason?.code, changes(world)]).toEqual(["plan_changed", ""]);
+  });
+
+  test("takes its own snapshot of the survivor by name, but not for latest", async () => {
+    const { prepare, operate } = await recoveryScene({ lost: ["m2", "m3"], faults: { m3: "never-returns" } });
+    const { snapshot, progress } = (await operate(restore)) ?? {};
+    expect(progress?.steps.at(-1)?.detail).toContain(snapshot?.name);
+    expect((await prepare(restore)).consequences?.[0]).toContain(snapshotName);
+    expect((await prepare(`restore ${snapshot?.name}`)).consequences?.[0]).toContain(snapshot?.name);
+  });
+
+  test("leaves no operation from the snapshot to continue, even if it is killed before it has the lock", async () => {
+    const { world, operate, continue: resume } = await recoveryScene();
+    await operate("reset w1", { process: world.process("old", { at: 2, after: true }) });
+    const { record } = world;
+    expect(record?.command).toBe("reset w1");
+    for (const name of ["m1", "m2", "m3"]) world.swapMachine(world.at(name));
+    await operate(restore, { process: world.process("killed", { at: 6, after: true }) });
+    world.record = record;
+    await world.time.elapse(300_000);
+    await expect(resume()).rejects.toMatchObject({ code: "nothing_to_continue" });
+    expect([changes(world), world.record]).toEqual([expect.stringMatching(/recover m1$/), undefined]);
+  });
+
   test("keeps the survivor's data while a new machine doesn't boot", async () => {
     const { world, operate } = await recoveryScene({ lost: ["m2", "m3"], faults: { m3: "never-returns" } });
     expect([(await operate(restore))?.progress.reason?.code, world.at("m1").etcdData]).toEqual(["node_timeout", 1]);
@@ -161,6 +204,25 @@ describe("reset-cluster", () => {
     await operate("reset-cluster", { process: world.process("killed", { at: 3, after: true }) });
     await expect(resume()).rejects.toMatchObject({ code: "nothing_to_continue" });
     expect([world.record?.command, changes(world)]).toEqual(["reset-cluster", "keep"]);
+  });
+
+  test("fails if a node goes silent, and keeps the control plane that leads to it", async () => {
+    const { world, operate } = await recoveryScene({ violations });
+    const afterWrite = (what: string) => what === "reset w1" && cutOff("w1")(world);
+    const result = await operate("reset-cluster", { process: { ...world.process("laptop"), afterWrite } });
+    expect([result?.progress.reason?.code, changes(world)]).toEqual(["node_timeout", "keep, reset w1"]);
+  });
+
+  test("lists the PersistentVolumes, or says that it can't", async () => {
+    const { world, prepare } = await recoveryScene();
+    const spec = { capacity: { storage: "50Gi" }, claimRef: { namespace: "media", name: "photos" } };
+    world.resources = () => [
+      { metadata: { name: "pvc-1" }, spec },
+      { metadata: { name: "spare" }, spec: {} },
+    ];
+    expect((await prepare("reset-cluster")).consequences?.join()).toContain("media/photos (50Gi), spare");
+    cutOff("kubernetes")(world);
+    expect((await prepare("reset-cluster")).consequences?.join()).toContain("can't be listed");
   });
 
   test("is refused on a runner in the cluster", async () => {

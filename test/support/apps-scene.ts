@@ -7,6 +7,7 @@ import { startSimulatedCluster } from "../../simulators/talos/start-simulated-cl
 import { createHelmfile } from "../../src/adapters/helmfile/create-helmfile.ts";
 import { createSecretStores } from "../../src/adapters/secret-stores/create-secret-stores.ts";
 import type { BootstrapSettings } from "../../src/cluster/cluster.ts";
+import { openSopsStore } from "../../src/open-cluster.ts";
 import { type ApprovedPlan, type OperatePorts, operate, prepareOperation } from "../../src/operate.ts";
 import { realPace } from "../../src/real-pace.ts";
 import { memoryFiles } from "./memory-files.ts";
@@ -42,11 +43,12 @@ export async function startApps(files: Record<string, string>, options: SceneOpt
   const environment = { ...secrets, PATH: path, HOME: home, RUNNER_TEMP: temporary, GITHUB_TOKEN: "of-the-job" };
   const helmfile = createHelmfile(environment);
   const stores = createSecretStores({ environment: Object.keys(secrets), commands: {} }, { environment, root: home });
+  const sops = openSopsStore(memoryFiles(files), { SOPS_AGE_KEY_FILE: "examples/secrets/age.txt" });
   const log: string[] = [];
   const deadline = Promise.withResolvers<void>();
   const ports: OperatePorts = {
     ...operator.ports,
-    access: { ...operator.ports.access, stores, helmVersions: helmfile.version },
+    access: { ...operator.ports.access, stores: [...stores, sops], helmVersions: helmfile.version },
     write: { ...operator.ports.write, openHelmfile: async () => helmfile },
     pace: { ...realPace, sleep: (ms, signal) => (ms >= 300_000 ? deadline.promise : realPace.sleep(ms, signal)) },
     onOperation({ steps }) {
@@ -66,7 +68,10 @@ export async function startApps(files: Record<string, string>, options: SceneOpt
     home,
     temporary,
     log,
-    plan: (stages: string) => prepareOperation(specOf(stages), ports, { signal }),
+    plan: (stages: string, defaultBranch?: Record<string, string>) =>
+      prepareOperation({ ...specOf(stages), ...(defaultBranch && { earlier: memoryFiles(defaultBranch) }) }, ports, {
+        signal,
+      }),
     run: async (stages: string, approval?: ApprovedPlan) =>
       (await operate(specOf(stages), ports, approval, { signal, stop: signal })).progress,
   };

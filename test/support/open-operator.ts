@@ -63,6 +63,7 @@ export async function openOperator(
       nodes: talos.nodes,
       machines: talos.machines,
       kubernetes: kubernetes.probe,
+      lock: kubernetes.lock,
       stores: [],
       helmVersions: async () => undefined,
       registry: { hasImage: async () => true },

@@ -140,6 +140,7 @@ export class Etcd {
   /** A separate cluster on the same nodes. A first member's id depends only on the node, so it can be in both. */
   createAnother(places: readonly MemberNode[]): Etcd {
     const other = new Etcd(this.#options);
+    other.#written = 0n;
     other.#listeners = this.#listeners;
     other.#generations = this.#generations;
     other.members = places.map((place) => createMember(place, 0, false));

@@ -6,7 +6,7 @@ export interface SnapshotFile {
   readonly file: StoredFile;
 }
 
-const fileName = /^((.+)-(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z)\.db(\.age)?$/;
+const fileName = /^((.+)-(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z(?:-before-restore)?)\.db(\.age)?$/;
 
 /** Newest first. Ignores all other files, so that clusters can share a destination. */
 export async function listSnapshots(

@@ -1,8 +1,14 @@
 /** Finds stored snapshots and verifies them. Decrypted data never reaches the disk. */
+import { createHash, type Hash } from "node:crypto";
 import { resolve } from "node:path";
 import { UserError } from "../../errors.ts";
 import type { Waiting } from "../../health/probes.ts";
-import type { Destination, SnapshotSource, VerifiedSnapshot } from "../../lifecycle/snapshot-store.ts";
+import {
+  beforeRestore,
+  type Destination,
+  type SnapshotSource,
+  type VerifiedSnapshot,
+} from "../../lifecycle/snapshot-store.ts";
 import { decryptAge, type Environment, readIdentities } from "./decrypt-age.ts";
 import { findFile } from "./folder.ts";
 import { listSnapshots, type SnapshotFile } from "./list-snapshots.ts";
@@ -20,7 +26,12 @@ export function createSnapshotSource(options: SnapshotSourceOptions): SnapshotSo
   const { cluster, destination, environment } = options;
   return {
     list: async (waiting) => (await listSnapshots(destination, cluster, waiting)).map(({ snapshot }) => snapshot),
-    find: async (name, waiting) => (await find(name, options, waiting)).snapshot,
+    async find(name, waiting) {
+      const { snapshot, file } = await find(name, options, waiting);
+      const hash = createHash("sha256");
+      for await (const chunk of file.read(waiting)) hash.update(chunk);
+      return { ...snapshot, fileHash: hash.digest("hex") };
+    },
     fetch: async (name, waiting) => verify(await find(name, options, waiting), environment, waiting),
   };
 }
@@ -35,7 +46,9 @@ async function find(name: string, options: SnapshotSourceOptions, waiting: Waiti
     return { file: local, snapshot: { name: location, location, bytes, encrypted, takenAt: modified.toISOString() } };
   }
   const stored = await listSnapshots(destination, cluster, waiting);
-  const found = stored.find(({ snapshot, file }) => ["latest", snapshot.name, file.name].includes(name));
+  const found = stored.find(({ snapshot, file }) =>
+    name === "latest" ? !snapshot.name.endsWith(beforeRestore) : [snapshot.name, file.name].includes(name),
+  );
   if (found !== undefined) return found;
   throw new UserError(`Cannot find the snapshot ${name} in ${destination.location}`, {
     code: "snapshot_unknown",
@@ -51,9 +64,8 @@ async function verify(
   const { name, encrypted } = snapshot;
   const identities = encrypted ? await readIdentities(name, environment) : [];
   let sha256 = "";
-  async function* chunks({ signal }: Waiting) {
+  async function* plaintextOf(stored: AsyncIterable<Uint8Array>, { signal }: Waiting) {
     const check = createSnapshotCheck();
-    const stored = file.read({ signal });
     try {
       for await (const chunk of encrypted ? decryptAge(name, stored, identities) : stored) {
         check.update(chunk);
@@ -68,8 +80,17 @@ async function verify(
     sha256 ||= checked.sha256;
     if (checked.sha256 !== sha256) throw invalid(name, "it was replaced after it was verified");
   }
-  for await (const _ of chunks(waiting));
-  return { ...snapshot, sha256, chunks };
+  const hash = createHash("sha256");
+  for await (const _ of plaintextOf(hashed(file.read(waiting), hash), waiting));
+  const chunks = (reading: Waiting) => plaintextOf(file.read(reading), reading);
+  return { ...snapshot, fileHash: hash.digest("hex"), sha256, chunks };
+}
+
+async function* hashed(chunks: AsyncIterable<Uint8Array>, hash: Hash) {
+  for await (const chunk of chunks) {
+    hash.update(chunk);
+    yield chunk;
+  }
 }
 
 function invalid(name: string, reason: string): UserError {

@@ -34,7 +34,7 @@ async function planAndExecute(call: CommandCall, given: GivenCommand, session: C
   const ports = { ...session.ports, ...(await kubeconfigPort(call, command, session)) };
   const requester = requesterOf(call);
   const spec = { cluster, files: repository.files, command, commandText: formatCommand(command), requester };
-  if (isChanged && ["apply", "bootstrap", "sync", "upgrade"].includes(command.name)) {
+  if (isChanged && ["apply", "bootstrap", "join", "replace", "restore", "sync", "upgrade"].includes(command.name)) {
     output.say("note: the plan includes changes that are not committed");
   }
   const prepared = await prepareOperation(spec, ports, { signal });

@@ -1,3 +1,5 @@
+import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+
 /** For example `ak://talos/MACHINE_TOKEN`. */
 export interface SecretReference {
   readonly scheme: string;
@@ -17,6 +19,7 @@ export interface SecretStore {
   readonly scheme: string;
   read(
     references: readonly SecretReference[],
-    options: { readonly signal: AbortSignal },
+    /** `files`: where to read SOPS files (default: the planned revision). */
+    options: { readonly signal: AbortSignal; readonly files?: RepositoryFiles },
   ): Promise<readonly SecretLookup[]>;
 }

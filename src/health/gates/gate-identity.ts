@@ -47,7 +47,7 @@ function describeMismatch(node: Node, facts: NodeFacts, known: KubernetesNode | 
 export const firstLabel = (name: string | undefined): string | undefined => name?.split(".")[0]?.toLowerCase();
 
 /** A short name matches its fully qualified form. */
-function matchesName(hostname: string, name: string): boolean {
+export function matchesName(hostname: string, name: string): boolean {
   const [called, named] = [hostname.toLowerCase(), name.toLowerCase()];
   return called === named || called.startsWith(`${named}.`) || named.startsWith(`${called}.`);
 }

@@ -1,6 +1,7 @@
 /** The stage `talos` sends the planned machines their configs, and waits until all nodes have booted. */
 import { asWarning, type GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
+import { gateOldMachine } from "../recovery/gate-join.ts";
 import { type Install, sendFirstConfig } from "../send-first-config.ts";
 import { awaitCluster, type Condition, describeNodes, whyMet } from "./await-cluster.ts";
 import type { Stage, StageSource } from "./stage.ts";
@@ -14,6 +15,7 @@ interface Machines {
 
 export function planTalos(
   { cluster: { operations } }: StageSource,
+  observation: ClusterObservation,
   { installs, findings, missing, pending }: Machines,
 ): Stage {
   const names = installs.map(({ node }) => node.name).join(", ");
@@ -24,7 +26,11 @@ export function planTalos(
     pending,
     consequences: installs.flatMap(({ consequences }) => consequences),
     // After a kill, a missing machine may be installing. etcd isn't bootstrapped without it.
-    findings: [...findings, ...missing.map(asWarning)],
+    findings: [
+      ...findings,
+      ...installs.flatMap(({ node }) => gateOldMachine(observation, node)),
+      ...missing.map(asWarning),
+    ],
     timeoutSeconds: operations.installSeconds + operations.rebootSeconds,
     whyDone: whyMet(haveBooted),
     async run(turn) {

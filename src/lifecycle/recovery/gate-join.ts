@@ -30,7 +30,7 @@ export function oldNodeObject({ kubernetes }: ClusterObservation, node: Node): K
 }
 
 /** Kubernetes is a second witness, in case the machine is only cut off from us. */
-function gateOldMachine(observation: ClusterObservation, node: Node): readonly GateFinding[] {
+export function gateOldMachine(observation: ClusterObservation, node: Node): readonly GateFinding[] {
   const { name, address } = node;
   const finding = { code: "node_still_running", severity: "error", evidence: [], node: name } as const;
   if (factsIn(observation, name) !== undefined) {

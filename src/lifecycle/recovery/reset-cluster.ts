@@ -48,27 +48,21 @@ function ignoreUserError(error: unknown): void {
   if (!(error instanceof UserError)) throw error;
 }
 
-/** Without its config, a machine can get another address from DHCP. */
-const silentSeconds = 240;
-
 async function waitUntilWiped(turns: readonly BasicTurn[], execution: Execution): Promise<void> {
-  const { ports, pace, cluster } = execution;
+  const { ports, cluster } = execution;
   const wait = async ({ node, step }: BasicTurn) => {
-    let seenAt = pace.now();
     await step("verify", async (detail) => {
       const findProblem = async () => {
         const { kind } = await ports.machines.inspect(node, execution);
         if (kind === "maintenance") return void detail("in maintenance mode");
-        if (kind === "configured" || (await ports.probes.nodes.observe(node, execution)).kind === "read") {
-          seenAt = pace.now();
-          return "it still has its config";
-        }
-        if (pace.now() - seenAt < silentSeconds * 1000) return "it does not answer";
-        return void detail("started the reset, but isn't back at its address: check its console");
+        return kind === "configured" ? "it still has its config" : "it does not answer";
       };
-      const problem = await waitWhile(findProblem, execution, cluster.operations.rebootSeconds + silentSeconds, detail);
-      const hint = "Check the node's console, then run the command again.";
-      if (problem) throw new UserError(`${node.name} was not wiped: ${problem}`, { code: "node_timeout", hint });
+      const problem = await waitWhile(findProblem, execution, cluster.operations.rebootSeconds, detail);
+      if (problem === undefined) return;
+      throw new UserError(`Cannot confirm that ${node.name} was wiped: ${problem}`, {
+        code: "node_timeout",
+        hint: "Check its console. If it shows another address, add that to `maintenanceAddresses`. Then run the command again.",
+      });
     });
     setState(node, "done", execution);
   };

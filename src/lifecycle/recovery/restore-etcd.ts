@@ -186,11 +186,11 @@ function waitFor(
   });
 }
 
-/** This replaces the journal in the snapshot, which `continue` would otherwise resume. */
+/** This replaces the journal in the snapshot. */
 async function takeLock({ journal, signal }: Execution, detail: Detail): Promise<void> {
   detail("a lock in the snapshot has to expire first");
   try {
-    await journal.acquire({ signal });
+    await journal.acquire({ signal, takesOver: true });
     detail("acquired");
   } catch (error) {
     // The snapshot can have a person's lock. Only waiting is left, which needs none.

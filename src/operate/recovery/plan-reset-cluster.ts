@@ -1,5 +1,6 @@
 /** Plans `reset-cluster`, and lists what will be lost. */
 
+import * as z from "zod/mini";
 import type { Node } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import type { GateFinding } from "../../health/gate.ts";
@@ -9,12 +10,8 @@ import { resetCluster } from "../../lifecycle/recovery/reset-cluster.ts";
 import { plural, shortList } from "../../report/text/plain-text.ts";
 import { plannedWork, type RecoveryPlan, type RecoverySource } from "./recovery-plan.ts";
 
-export async function planResetCluster({
-  observation,
-  access,
-  revision,
-  previous,
-}: RecoverySource): Promise<RecoveryPlan> {
+export async function planResetCluster(source: RecoverySource): Promise<RecoveryPlan> {
+  const { observation, access, revision, previous } = source;
   // Its own snapshot has its journal, so a restore brings that back.
   if (previous !== undefined) {
     const hint = "Run `reset-cluster` again if you still want to wipe the cluster.";
@@ -41,7 +38,7 @@ export async function planResetCluster({
       ...nodesOf("maintenance").map((node) => plannedWork(node, ["is in maintenance mode"], { unchanged: true })),
     ],
     findings: unread.map((node) => gateUnread(node, wiped.length === 0 ? "error" : "warning")),
-    consequences: wiped.length === 0 ? [] : describeLosses(wiped, observation),
+    consequences: wiped.length === 0 ? [] : await describeLosses(wiped, source),
     pending: Object.fromEntries(wiped.map(({ name }) => [`wipe/${name}`, "STATE EPHEMERAL"])),
     run: (execution) => resetCluster(wiped, observation, execution),
   };
@@ -60,16 +57,39 @@ function gateUnread({ name }: Node, severity: GateFinding["severity"]): GateFind
   return { code: "node_unreachable", severity, message, evidence: [], hint, node: name };
 }
 
-function describeLosses(nodes: readonly Node[], { kubernetes }: ClusterObservation): readonly string[] {
+async function describeLosses(nodes: readonly Node[], source: RecoverySource): Promise<readonly string[]> {
+  const { kubernetes } = source.observation;
   const pods = kubernetes.kind === "read" ? kubernetes.facts.pods : [];
   const namespaces = [...new Set(pods.map(({ namespace }) => namespace))].sort();
   return [
     `Wipes STATE and EPHEMERAL on ${nodes.map(({ name }) => name).join(", ")}. They lose their configs and keys.`,
-    "Deletes etcd with all Kubernetes objects, including Secrets and the records of persistent volumes.",
+    "Deletes etcd with all Kubernetes objects, including Secrets.",
+    ...(await describeVolumes(source)),
     pods.length === 0
       ? "Stops all pods without a drain."
       : `Stops ${plural(pods.length, "pod")} without a drain, in ${shortList(namespaces, 30)}.`,
     "Deletes the pods' local data: host paths, local volumes and container images.",
     "User volumes and other disks aren't wiped. But storage such as Ceph or Longhorn may be unusable without the rest.",
   ];
+}
+
+const volumeSchema = z.object({
+  metadata: z.object({ name: z.string() }),
+  spec: z.object({
+    capacity: z.optional(z.object({ storage: z.string() })),
+    claimRef: z.catch(z.optional(z.object({ namespace: z.string(), name: z.string() })), undefined),
+  }),
+});
+
+async function describeVolumes({ observation, access, revision }: RecoverySource): Promise<readonly string[]> {
+  if (observation.kubernetes.kind !== "read")
+    return ["Deletes all PersistentVolumes. They can't be listed, because Kubernetes doesn't answer."];
+  const found = await access.kubernetes.resources({ apiVersion: "v1", kind: "PersistentVolume" }, revision.context);
+  const volumes = found.map((object) => {
+    const { metadata, spec } = volumeSchema.parse(object);
+    const name = spec.claimRef ? `${spec.claimRef.namespace}/${spec.claimRef.name}` : metadata.name;
+    return spec.capacity ? `${name} (${spec.capacity.storage})` : name;
+  });
+  if (volumes.length === 0) return [];
+  return [`Deletes ${plural(volumes.length, "PersistentVolume")}: ${shortList(volumes.sort(), 100)}.`];
 }

@@ -1,11 +1,13 @@
 /** Plans `restore`: which machines get a config, and which nodes lose their old etcd data. */
 import type { Node } from "../../cluster/cluster.ts";
+import { UserError } from "../../errors.ts";
 import { etcdSources } from "../../health/etcd-members.ts";
 import type { GateFinding } from "../../health/gate.ts";
+import type { Waiting } from "../../health/probes.ts";
 import { findEtcdStart, firstControlPlane } from "../../lifecycle/bootstrap/bootstrap-etcd.ts";
 import { hasStarted, type OperationRecord } from "../../lifecycle/operation-record.ts";
 import { gateRestore, restoreEtcd, waitForNodes } from "../../lifecycle/recovery/restore-etcd.ts";
-import type { StoredSnapshot } from "../../lifecycle/snapshot-store.ts";
+import type { HashedSnapshot, SnapshotSource, StoredSnapshot } from "../../lifecycle/snapshot-store.ts";
 import { planInstalls } from "../plan-installs.ts";
 import { plannedWork, type RecoveryPlan, type RecoverySource } from "./recovery-plan.ts";
 
@@ -41,13 +43,20 @@ export async function planRestore(name: string, source: RecoverySource): Promise
     pending: {
       ...pending,
       ...Object.fromEntries(survivors.map((node) => [`wipe/${node.name}`, "EPHEMERAL"])),
-      snapshot: `${snapshot.name} ${snapshot.takenAt} ${snapshot.bytes}`,
+      snapshot: `${snapshot.name} ${snapshot.fileHash}`,
     },
     run: (execution) => {
-      const fetchSnapshot = () => access.storedSnapshots.fetch(snapshot.name, execution);
+      const fetchSnapshot = () => fetchPlanned(snapshot, access.storedSnapshots, execution);
       return restoreEtcd({ observation, installs, survivors, fetchSnapshot }, execution);
     },
   };
+}
+
+async function fetchPlanned({ name, fileHash }: HashedSnapshot, snapshots: SnapshotSource, waiting: Waiting) {
+  const verified = await snapshots.fetch(name, waiting);
+  if (verified.fileHash === fileHash) return verified;
+  const hint = "Find out who replaced it before you restore it.";
+  throw new UserError(`The snapshot ${name} has changed since the plan`, { code: "plan_changed", hint });
 }
 
 async function refused(): Promise<never> {

@@ -31,12 +31,17 @@ export async function prepareRecovery(
   const plan = await planRecovery(command, { revision, access, redactor: bound.redactor, observation, previous });
   const { works, consequences } = plan;
   const intent = intentOf(command, works);
-  const planned = observation.nodes.filter(({ node }) => intent.nodes.some((one) => one.node === node));
+  // A control plane node that the repository calls a worker would keep its etcd data through a restore.
+  const involved = observation.nodes.filter(
+    ({ node, reading }) =>
+      intent.nodes.some((one) => one.node === node) ||
+      (reading.kind === "read" && reading.facts.role === "controlplane" && node.role === "worker"),
+  );
   const findings = [
     ...gateUnidentified(revision.nodes),
     ...gateRole(observation.access, command.name),
     ...plan.findings,
-    ...planned.flatMap((one) => [...gateIdentity(observation, one, intent), ...gateNodeRole(one)]),
+    ...involved.flatMap((one) => [...gateIdentity(observation, one, intent), ...gateNodeRole(one)]),
     ...gateTalosLimits(spec, intent.nodes, observation),
     ...gateRunner(intent, findRunnerNode(ports.runner, observation)),
     ...gateAccess(observation.access, observation.nodes),

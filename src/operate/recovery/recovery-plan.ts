@@ -1,14 +1,12 @@
 /** The input and the output of the planners for join, replace, restore and reset-cluster. */
 import type { Node } from "../../cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
-import type { ClusterObservation } from "../../health/observation.ts";
 import type { Execution } from "../../lifecycle/execution.ts";
 import type { PlannedWork } from "../../lifecycle/node-work.ts";
 import type { OperationRecord } from "../../lifecycle/operation-record.ts";
 import type { InstallSource } from "../plan-installs.ts";
 
 export interface RecoverySource extends InstallSource {
-  readonly observation: ClusterObservation;
   /** Set for `continue`. */
   readonly previous: OperationRecord | undefined;
 }

@@ -14,6 +14,7 @@ import type { KubernetesControl } from "../../../src/lifecycle/kubernetes-contro
 import type { NodeControl } from "../../../src/lifecycle/node-control.ts";
 import type { Pace } from "../../../src/lifecycle/pace.ts";
 import type { SnapshotStore } from "../../../src/lifecycle/snapshot-store.ts";
+import { makeSnapshot } from "../snapshot.ts";
 import { configured, inspectMachine, machineControl } from "./machine-ports.ts";
 import {
   imagesIn,
@@ -102,6 +103,7 @@ export function openPorts(world: World, process: Process): WorldPorts {
         for await (const _ of chunks);
         return write(`keep ${name}`, () => {
           world.snapshots++;
+          world.snapshotFiles.set(`${name}.db`, makeSnapshot(1));
           return { name, location: `/snapshots/${name}`, bytes: 32, sha256: "0".repeat(64), encrypted: true };
         });
       },
@@ -136,8 +138,8 @@ function factsOf(world: World, one: WorldNode): NodeFacts {
     memberId: one.memberId ?? "",
     leaderId: world.leaderId ?? "0",
     isLearner: false,
-    raftIndex: 100n,
-    raftAppliedIndex: 100n,
+    raftIndex: world.raftIndex,
+    raftAppliedIndex: world.raftIndex,
     databaseBytes: 1000,
     errors: [],
   };

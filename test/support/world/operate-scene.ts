@@ -126,6 +126,7 @@ export function portsOf(world: World, process: Process, options: RunOptions): Op
       nodes,
       machines,
       kubernetes,
+      lock,
       stores: [],
       helmVersions: async () => undefined,
       registry: { hasImage: async () => true },

@@ -128,6 +128,7 @@ export class World {
   readonly objects = new Map<string, ManifestObject>();
   /** The image of the kube-proxy pods, which follow their DaemonSet. */
   proxyImage: string | undefined;
+  raftIndex = 100n;
   /** The objects that the checks of the settings find. */
   resources: () => readonly unknown[] = () => [];
   /** Called when a node tries a config. */
@@ -274,6 +275,7 @@ export class World {
   bootstrap(one: WorldNode): void {
     if (this.nodes.some(({ etcdData }) => etcdData)) this.violate("etcd-split", `${one.node.name} was bootstrapped`);
     one.etcdData = ++this.etcdCluster;
+    this.raftIndex = 4n;
     this.members = new Map([[one.memberId ?? "", one.node.name]]);
     this.lease?.lost.abort();
     this.lease = undefined;

@@ -69,6 +69,7 @@ const recordSchema = z.looseObject({
   state: z.string(),
   digest: z.string(),
   digestParts: z.record(z.string(), z.string()),
+  raftIndex: z.optional(z.number()),
   // The other fields count only if the signature matches.
   approval: z.optional(
     z.looseObject({ pullRequest: z.optional(z.int()), requester: z.object({ login: z.string(), id: z.int() }) }),

@@ -24,7 +24,11 @@ export function appPlanners(source: StageSource, defaultBranch: RepositoryFiles 
 
 /** A hook is code on the runner, and a Pod is code in the cluster. Neither may come from a pull request. */
 async function planAt(defaultBranch: RepositoryFiles, plan: Planner, source: StageSource): Promise<Stage> {
-  const stage = await plan({ ...source, context: await openRenderContext(defaultBranch, source.context) });
+  const stores: StageSource["stores"] = source.stores.map((store) => ({
+    ...store,
+    read: (references, waiting) => store.read(references, { ...waiting, files: defaultBranch }),
+  }));
+  const stage = await plan({ ...source, stores, context: await openRenderContext(defaultBranch, source.context) });
   const warning: GateFinding = {
     code: "default_branch_used",
     severity: "warning",

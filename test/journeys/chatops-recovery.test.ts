@@ -1,0 +1,39 @@
+/** End to end, without the bot: recovery commands by comment and by dispatch. */
+import { expect, test } from "vitest";
+import { parseDocument } from "yaml";
+import { startChatops } from "../support/chatops-scene.ts";
+import { settings } from "../support/drive-action.ts";
+
+test("a comment replaces a node, and a dispatch wipes the cluster unless a rule for its nodes denies that", async () => {
+  const { cluster, world, repository, say, answer, dispatch } = await startChatops({
+    speed: 200,
+    violations: ["control-planes-down", "quorum-lost", "write-before-gate"],
+  });
+  const text = repository.objects.files(repository.branches.get("main") ?? "")[settings]?.content.toString();
+  const permissions = [{ commands: ["reset-cluster"], nodes: "controlplane", role: "admin" }, { role: "write" }];
+  const document = parseDocument(text ?? "");
+  document.setIn(["clusters", "main", "permissions"], permissions);
+  document.setIn(["clusters", "main", "maintenanceAddresses"], cluster.maintenanceAddresses);
+  world.push(repository, "main", { [settings]: document.toString() });
+  const node = cluster.node("talos-m02");
+  node.swapMachine({ partitions: ["windows"], isMbr: true });
+  const readNode = () => (node.machine.apiUp ? JSON.stringify(cluster.kubernetes.get("nodes", node.name)) : "");
+  await expect.poll(readNode, { timeout: 60_000 }).toContain("NodeStatusUnknown");
+
+  const { comments } = await answer(say("/talos replace talos-m02 --confirm talos-m02"), {
+    meanwhile: () => expect(cluster.writes()).toEqual([]),
+  });
+  expect(comments.join()).toMatch(/loses all data on .*nvme0n1p1 .*unknown content/);
+  expect([node.machine.isUp, cluster.etcd.voters.length, cluster.invariants.violations], comments.join()).toEqual([
+    true,
+    3,
+    [],
+  ]);
+
+  const reset = async () =>
+    (await dispatch({ command: "reset-cluster --confirm main" })).jobs.map(({ step }) => step?.summary).join();
+  expect(await reset()).toContain("on control plane nodes and requires the role admin");
+  world.setRole(repository, "alice", "admin");
+  expect(await reset()).toContain("Deletes etcd");
+  expect(cluster.nodes.map(({ machine }) => machine.stage)).toEqual(Array(3).fill("maintenance"));
+}, 600_000);
