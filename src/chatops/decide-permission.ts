@@ -117,7 +117,8 @@ function decideFor(
 
 /** A sync of workers leaves Kubernetes as it is. */
 function partsOfSync(role: NodeRole | undefined): readonly (readonly [CommandName, NodeRole | undefined])[] {
-  return [["apply", role], ["upgrade", role], ...(role === "worker" ? [] : [["upgrade-k8s", undefined] as const])];
+  const kubernetes = role === "worker" ? [] : rolesToCheck("upgrade-k8s", []);
+  return [["apply", role], ["upgrade", role], ...kubernetes.map((one) => ["upgrade-k8s", one] as const)];
 }
 
 const nodeNames = { controlplane: "control plane nodes", worker: "workers" };

@@ -35,6 +35,7 @@ describe("decidePermission()", () => {
     [[only("admin", "apply"), ...usual], "worker", "denied"],
     [[only("admin", "upgrade-k8s"), ...usual], "controlplane", "denied"],
     [[only("admin", "upgrade-k8s"), ...usual], "worker", "allowed"],
+    [[{ ...only("admin", "upgrade-k8s"), nodes: "controlplane" }, ...usual], "controlplane", "denied"],
     [byPeople, "controlplane", "denied"],
     [byPeople, "worker", "allowed"],
     [[{ nodes: "controlplane", role: "write" }, only("admin", "change")], "controlplane", "denied"],

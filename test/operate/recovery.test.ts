@@ -186,18 +186,21 @@ describe("reset-cluster", () => {
     expect(changes(world).replaceAll("keep, ", "")).toBe("reset w1, reset m2, reset m3, reset m1");
   });
 
-  test("survives a lost answer, and a node that is cut off for a moment", async () => {
-    const { world, operate } = await recoveryScene({ violations });
-    const process = world.process("laptop");
-    process.afterWrite = (what) => {
-      if (what !== "reset m2") return;
-      world.cutOff("m3", 5_000);
-      throw new UserError("The answer was lost", { code: "unreachable" });
-    };
-    expect((await operate("reset-cluster", { process }))?.progress.state).toBe("succeeded");
-    expect(world.log.filter((line) => line === "reset m2")).toHaveLength(1);
-    expect(world.nodes.filter(({ phase }) => phase !== "maintenance")).toEqual([]);
-  });
+  test.each(["unreachable", "credential_invalid"] as const)(
+    "survives a lost answer (%s) and a cut-off",
+    async (code) => {
+      const { world, operate } = await recoveryScene({ violations });
+      const process = world.process("laptop");
+      process.afterWrite = (what) => {
+        if (what !== "reset m2") return;
+        world.cutOff("m3", 5_000);
+        throw new UserError("The answer was lost", { code });
+      };
+      expect((await operate("reset-cluster", { process }))?.progress.state).toBe("succeeded");
+      expect(world.log.filter((line) => line === "reset m2")).toHaveLength(1);
+      expect(world.nodes.filter(({ phase }) => phase !== "maintenance")).toEqual([]);
+    },
+  );
 
   test("isn't resumed from the journal in its own snapshot", async () => {
     const { world, operate, continue: resume } = await recoveryScene();

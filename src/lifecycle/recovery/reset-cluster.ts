@@ -25,23 +25,32 @@ export async function resetCluster(
   await waitUntilWiped(workers.map(turnOf), execution);
   stopIfAsked(execution);
   await execution.journal.hold(execution);
-  const turns = controlPlanes.map(turnOf);
   // The lock is held until it goes down with etcd, so the journal can't record these steps.
-  for (const turn of turns) await turn.step("reset", () => startWipe(turn));
+  for (const node of controlPlanes) {
+    const turn = turnOf(node);
+    await turn.step("reset", () => startWipe(turn));
+  }
+  const turns = controlPlanes.map(turnOf);
   await Promise.all([execution.journal.release().catch(ignoreUserError), waitUntilWiped(turns, execution)]);
 }
 
 const retrySeconds = 120;
 
-/** The endpoint that forwards the call may be going down itself, if the talosconfig has it by another name. */
+/**
+ * The endpoint that forwards the call may be going down itself, if the talosconfig has it by another name. Then any
+ * error, and even "maintenance mode", can be about the endpoint.
+ */
 function startWipe(turn: BasicTurn): Promise<void> {
+  const { node, ports } = turn;
   const attempt = async () => {
-    const reading = await turn.ports.probes.nodes.observe(turn.node, turn);
+    const reading = await ports.probes.nodes.observe(node, turn);
     const isStarted =
-      reading.kind === "maintenance" || (reading.kind === "read" && reading.facts.stage === "resetting");
+      reading.kind === "read"
+        ? reading.facts.stage === "resetting"
+        : (await ports.machines.inspect(node, turn)).kind === "maintenance";
     if (!isStarted) await wipe(turn, ["STATE", "EPHEMERAL"]);
   };
-  return retry(attempt, turn, retrySeconds, ({ code }) => code === "unreachable" || code === "timeout");
+  return retry(attempt, turn, retrySeconds);
 }
 
 function ignoreUserError(error: unknown): void {
