@@ -1,11 +1,8 @@
 /** The ports that store etcd snapshots and read them back. */
 import type { Waiting } from "../health/probes.ts";
 
-/** Ends the name of the snapshot that `restore` takes. It is never `latest`, or a second run would restore it. */
-export const beforeRestore = "-before-restore";
-
 export interface SnapshotRequest {
-  /** `main-20261123T084026Z`, without extension. */
+  /** `main-20261123T084026Z`, without extension. If it ends in `-before-restore`, it is never `latest`. */
   readonly name: string;
   readonly chunks: AsyncIterable<Uint8Array>;
   /** Skips the retention, which could delete the snapshot that is about to be restored. */

@@ -5,7 +5,6 @@ import type { ClusterObservation, EtcdFacts } from "../health/observation.ts";
 import type { Execution } from "./execution.ts";
 import { withTimeout } from "./poll.ts";
 import type { Detail } from "./record-progress.ts";
-import { beforeRestore } from "./snapshot-store.ts";
 
 /** Takes the snapshot that is due before the first control plane node changes. */
 export async function snapshotOnce(observation: ClusterObservation, execution: Execution): Promise<void> {
@@ -32,7 +31,7 @@ async function saveFromFirst(
     hint: "Run `etcd status`.",
   });
   for (const node of nodes) {
-    const name = `${cluster.name}-${compactTime(pace.now())}${intent.kind === "restore" ? beforeRestore : ""}`;
+    const name = `${cluster.name}-${compactTime(pace.now())}${intent.kind === "restore" ? "-before-restore" : ""}`;
     detail(`from ${node.name}`);
     try {
       const chunks = ports.nodeControl.snapshot(node, { signal });

@@ -3,12 +3,7 @@ import { createHash, type Hash } from "node:crypto";
 import { resolve } from "node:path";
 import { UserError } from "../../errors.ts";
 import type { Waiting } from "../../health/probes.ts";
-import {
-  beforeRestore,
-  type Destination,
-  type SnapshotSource,
-  type VerifiedSnapshot,
-} from "../../lifecycle/snapshot-store.ts";
+import type { Destination, SnapshotSource, VerifiedSnapshot } from "../../lifecycle/snapshot-store.ts";
 import { decryptAge, type Environment, readIdentities } from "./decrypt-age.ts";
 import { findFile } from "./folder.ts";
 import { listSnapshots, type SnapshotFile } from "./list-snapshots.ts";
@@ -46,8 +41,9 @@ async function find(name: string, options: SnapshotSourceOptions, waiting: Waiti
     return { file: local, snapshot: { name: location, location, bytes, encrypted, takenAt: modified.toISOString() } };
   }
   const stored = await listSnapshots(destination, cluster, waiting);
+  // A second `restore latest` must choose the same snapshot as the first.
   const found = stored.find(({ snapshot, file }) =>
-    name === "latest" ? !snapshot.name.endsWith(beforeRestore) : [snapshot.name, file.name].includes(name),
+    name === "latest" ? !snapshot.name.endsWith("-before-restore") : [snapshot.name, file.name].includes(name),
   );
   if (found !== undefined) return found;
   throw new UserError(`Cannot find the snapshot ${name} in ${destination.location}`, {
