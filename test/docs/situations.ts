@@ -1,0 +1,124 @@
+/** What must be true before a documented command can work. Add a row if a new command needs more than a running cluster. */
+import { appendFile, readdir, readFile, rename, rm } from "node:fs/promises";
+import { expect } from "vitest";
+import { startTestGitHub } from "../support/github.ts";
+import { adminPermissions } from "../support/setup-scene.ts";
+import { nodeNames, settingsPath } from "./reader-files.ts";
+import type { Reader } from "./reader-scene.ts";
+
+interface Situation {
+  /** Matches the line without the leading `talos-chatops`. The first matching row is used. */
+  readonly when: RegExp;
+  readonly given?: (reader: Reader, line: string) => unknown;
+  /** Default: 0, or 2 with `--dry-run`. */
+  readonly exitCode?: number;
+}
+
+export const placeholders: Readonly<Record<string, string>> = {
+  NODE: "talos-w01",
+  FILE: "base.yaml.j2",
+  BASE: "base.yaml",
+  "@PATCH": "@node.yaml",
+  TALOS_VERSION: "v1.13.9",
+  KUBERNETES_VERSION: "v1.34.1",
+  "<name>": "main-20261123T031500Z",
+  "<digest>": "3f9a1c2e77b04d58a6e1c90b52d7f843",
+};
+
+export const situations: readonly Situation[] = [
+  { when: /^(alias|cd|node) |examples\//, given: ({ terminal, clone }) => Object.assign(terminal, { directory: clone }) },
+  { when: /completion /, given: bashrc("fpath=(. .); mkdir -p ~/.config/fish/completions") },
+  { when: /dmesg \| talos-chatops/, given: bashrc("talosctl() { echo 'a log line'; }") },
+  { when: /\| gh secret set/, given: (reader) => bashrc("gh() { grep crt:; }")(reader) && reader.startCluster() },
+  { when: /^template /, given: ({ terminal }) => Object.assign(terminal.environment, { SCHEMATIC: "0" }) },
+  { when: /^(export|render|validate|schematic|patch|redact|download-image|etcd snapshots)\b/ },
+  { when: /^init\b/, given: ({ path }) => rm(path(settingsPath)), exitCode: 0 },
+  { when: /^setup\b/, given: onGitHub, exitCode: 0 },
+  { when: /^doctor\b/, given: afterSetup },
+  { when: /^diff --(base|offline)/, given: (reader) => reader.run(commitAll) },
+  { when: /^diff\b/, given: behindGit, exitCode: 2 },
+  { when: /^upgrade-k8s\b/, given: (reader) => reader.startCluster({ drift: { "talos-w01": { edits: [["v1.34.1", "v1.34.0"]] } } }) },
+  { when: /^(apply|upgrade|sync)\b/, given: behindGit },
+  { when: /^rollback\b/, given: after("upgrade talos-m02 --version v1.13.9") },
+  { when: /^unlock\b/, given: after("lock") },
+  { when: /^abort\b/, given: pausedSync },
+  { when: /^continue\b/, given: failedUpgrade },
+  { when: /^bootstrap( talos| --|$)/, given: (reader) => reader.startCluster({ empty: true }) },
+  { when: /^bootstrap kubernetes/, given: after("bootstrap talos", { empty: true }) },
+  { when: /^(join|replace) /, given: newMachine },
+  { when: /^restore /, given: lostQuorum },
+  { when: /./, given: (reader) => reader.startCluster() },
+];
+
+const commitAll = "git init -qb main && git add . && git -c user.name=ann -c user.email=ann@example.com commit -qm first";
+
+function bashrc(text: string) {
+  return ({ terminal }: Reader) => Object.assign(terminal, { bashrc: text });
+}
+
+async function runFirst(reader: Reader, command: string, exitCode = 0): Promise<void> {
+  const { code, text } = await reader.run(`talos-chatops ${command}`);
+  expect(code, text).toBe(exitCode);
+}
+
+function after(command: string, options = {}) {
+  return (reader: Reader) => reader.startCluster(options).then(() => runFirst(reader, command));
+}
+
+const namedNode = (line: string) => nodeNames.find((name) => line.includes(name)) ?? "talos-w01";
+
+function behindGit(reader: Reader, line = "") {
+  return reader.startCluster({ drift: { [namedNode(line)]: { version: "v1.13.7", edits: [["new-rack", "old-rack"]] } } });
+}
+
+async function failedUpgrade(reader: Reader): Promise<void> {
+  const node = (await behindGit(reader)).node("talos-w01");
+  node.setFault({ kind: "pull-fails" });
+  await runFirst(reader, "upgrade talos-w01", 1);
+  node.repair("pull-fails");
+}
+
+async function pausedSync(reader: Reader): Promise<void> {
+  await behindGit(reader);
+  const [from, to] = [11, 12].map((hours) => new Date(Date.now() + hours * 3_600_000).toISOString().slice(11, 16));
+  await appendFile(reader.path(settingsPath), `    windows: ${JSON.stringify([{ from, to, timezone: "UTC" }])}\n`);
+  await runFirst(reader, "sync", 2);
+}
+
+async function newMachine(reader: Reader, line: string): Promise<void> {
+  const cluster = await reader.startCluster();
+  const node = cluster.node(namedNode(line));
+  node.swapMachine();
+  await expect.poll(() => node.machine.apiUp).toBe(true);
+  await expect.poll(() => JSON.stringify(cluster.kubernetes.get("nodes", node.name))).toContain("NodeStatusUnknown");
+}
+
+async function lostQuorum(reader: Reader, line: string): Promise<void> {
+  const { nodes } = await reader.startCluster();
+  for (const node of nodes.slice(1, 3)) node.swapMachine();
+  await expect.poll(() => nodes.every(({ machine }) => machine.apiUp)).toBe(true);
+  await runFirst(reader, "etcd snapshot");
+  const [saved] = await readdir(reader.path("snapshots"));
+  const [name] = /main-\w+/.exec(line) ?? [placeholders["<name>"]];
+  await rename(reader.path(`snapshots/${saved}`), reader.path(`snapshots/${name}.db`));
+}
+
+/** The reader has copied diff-only.yaml, as in the README. So `setup` doesn't depend on the origin of this checkout. */
+async function onGitHub(reader: Reader) {
+  const example = await readFile("examples/workflows/diff-only.yaml", "utf8");
+  const workflow = example.replace(/uses: .*/, "uses: tools/talos-chatops@main");
+  const { world, server, repository } = await startTestGitHub({ files: { ...reader.files, ".github/workflows/diff-only.yaml": workflow } });
+  world.addRepository("tools/talos-chatops");
+  for (const login of ["ann", "bob"]) world.setRole(repository, world.addUser(login).login, "admin");
+  const token = world.addToken({ actor: world.addUser("ann"), permissions: adminPermissions, repositories: [repository] });
+  Object.assign(reader.terminal.environment, { GITHUB_API_URL: server.url, GITHUB_TOKEN: token.value });
+  await reader.run(`${commitAll} && git remote add origin git@github.com:acme/home-ops.git`);
+  await reader.startCluster();
+  return { world, repository };
+}
+
+async function afterSetup(reader: Reader): Promise<void> {
+  const { world, repository } = await onGitHub(reader);
+  await runFirst(reader, "setup");
+  for (const pull of repository.issues.values()) world.mergePullRequest(pull, "ann");
+}
