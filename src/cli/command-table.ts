@@ -91,7 +91,7 @@ export const commandTable: readonly CommandSpec[] = [
     examples: [
       { line: "render talos-m01", does: "the config, with secrets redacted" },
       { line: "render talos-m01 --keep-references", does: "the same without reading a secret store" },
-      { line: "a file for talosctl apply-config", does: "a file fit for talosctl apply-config" },
+      { line: "render talos-m01 --show-secrets -o talos-m01.yaml", does: "a file for talosctl apply-config" },
     ],
     load: () => import("./commands/render.ts"),
   },

@@ -1,15 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";
-
-const pages = [
-  ...readdirSync(".").filter((name) => name.endsWith(".md")),
-  ...["docs", "examples"].flatMap((folder) =>
-    readdirSync(folder, { recursive: true, encoding: "utf8" })
-      .filter((name) => name.endsWith(".md"))
-      .map((name) => join(folder, name)),
-  ),
-];
+import { docPages } from "../support/doc-pages.ts";
 
 /** The anchors that GitHub generates for headings. */
 function anchorsOf(page: string): readonly string[] {
@@ -21,13 +13,28 @@ function anchorsOf(page: string): readonly string[] {
   );
 }
 
-const links = pages.flatMap((page) =>
+const links = docPages.flatMap((page) =>
   [...readFileSync(page, "utf8").matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)\s]*))?\)/g)].map(
     ([link, path = "", anchor]) => ({ page, link, target: path === "" ? page : join(dirname(page), path), anchor }),
   ),
 );
 
 describe("documentation", () => {
+  test("the index links every page", () => {
+    const linked = links.filter(({ page }) => page === "docs/README.md").map(({ target }) => target);
+    expect(docPages.filter((page) => dirname(page) === "docs" && !linked.includes(page))).toEqual(["docs/README.md"]);
+  });
+
+  test("the README has at most 110 lines", () => {
+    expect(readFileSync("README.md", "utf8").trimEnd().split("\n").length).toBeLessThanOrEqual(110);
+  });
+
+  test("the architecture names only files and folders that exist", () => {
+    const paths = globSync(["*", "{scripts,simulators,playground,src,test}/**"]).map((path) => `/${path}`);
+    const named = readFileSync("docs/architecture.md", "utf8").match(/(?<=`)[\w/.-]+(\.ts(?=`)|(?=\/`))/g) ?? [];
+    expect(named.filter((name) => !paths.some((path) => path.endsWith(`/${name}`)))).toEqual([]);
+  });
+
   test.each(links)("$page: the target of $link exists", ({ target, anchor }) => {
     expect(existsSync(target)).toBe(true);
     expect(anchor === undefined ? [] : [anchor]).toSatisfy((wanted: string[]) =>

@@ -17,7 +17,7 @@ import { tableText } from "../text/markdown.ts";
 const titles: Readonly<Record<Risk, string>> = {
   read: "Read-only commands",
   change: "Commands that change the cluster",
-  destroy: "Destructive commands (repeat the node's name with `--confirm`)",
+  destroy: "Destructive commands (repeat the node's or the cluster's name with `--confirm`)",
   approval: "Approval by comment (needs the bot)",
   none: "Help",
 };
