@@ -44,8 +44,9 @@ export async function openReader() {
 }
 
 async function startCluster(root: string, options: Pick<ExampleOptions, "drift" | "empty">) {
-  const { simulated } = await startExampleCluster({ root, secrets: root, speed: 2000, ...calm, ...options });
+  const { simulated } = await startExampleCluster({ root, secrets: root, speed: 5000, ...calm, ...options });
   onTestFinished(() => simulated.stop());
+  simulated.etcd.dbSize = 262_144n;
   await writeFile(join(root, "../talosconfig"), simulated.talosconfig);
   await appendFile(join(root, settingsPath), `    maintenanceAddresses: ${JSON.stringify(simulated.maintenanceAddresses)}\n`);
   return simulated;
