@@ -48,11 +48,12 @@ export async function examine(
       : await tryCheck("workflow", async () =>
           showsOnlyDiffs(await readWorkflows(repository.files, call)) ? [diffsOnly] : [],
         );
+  const isDiffsOnly = setUp.includes(diffsOnly);
   const found = await Promise.all([
-    remote?.findings ?? local.findings,
+    (remote?.findings ?? local.findings).filter(({ code }) => !(isDiffsOnly && code === "environment_unnamed")),
     setUp,
     settings && !settings.bot && !clients.app ? [] : app.findings(settings?.bot?.appId),
-    ...(settings && !setUp.includes(diffsOnly) ? chooseClusters(call, settings) : []).map((cluster) =>
+    ...(settings && !isDiffsOnly ? chooseClusters(call, settings) : []).map((cluster) =>
       tryCheck("talosconfig", () => examineTalos(call, cluster, repository)),
     ),
     github ? [] : [githubSkipped(clients)],
