@@ -30,7 +30,9 @@ describe("documentation", () => {
   });
 
   test("the architecture names only files and folders that exist", () => {
-    const paths = globSync(["*", "{scripts,simulators,playground,src,test}/**"]).map((path) => `/${path}`);
+    const paths = globSync(["*", "{deploy,examples,scripts,simulators,playground,src,test}/**"]).map(
+      (path) => `/${path}`,
+    );
     const named = readFileSync("docs/architecture.md", "utf8").match(/(?<=`)[\w/.-]+(\.ts(?=`)|(?=\/`))/g) ?? [];
     expect(named.filter((name) => !paths.some((path) => path.endsWith(`/${name}`)))).toEqual([]);
   });

@@ -13,16 +13,17 @@ import { notRun } from "./not-run.ts";
 import { openReader, splitWords } from "./reader-scene.ts";
 import { placeholders, situations } from "./situations.ts";
 
-const documented = [...new Set(docPages.flatMap((page) => findCommands(readFileSync(page, "utf8"))))];
-const runnable = documented
-  .filter((line) => !notRun.some(([lines]) => lines.test(line)))
-  .map((line) => line.replace(/\S+/g, (word) => placeholders[word] ?? word));
+const commandsOf = (page: string) => findCommands(readFileSync(page, "utf8"));
+const runbook = commandsOf("docs/recovery.md").map(fillIn);
+const documented = [...new Set(docPages.flatMap(commandsOf))];
+const runnable = documented.filter((line) => !notRun.some(([lines]) => lines.test(line))).map(fillIn);
 
-test.each([...new Set(runnable.flatMap(inTerminal))])("%s", async (line) => {
+test.each([...new Set(runnable.flatMap(inTerminal).map(stopAtPlan))])("%s", async (line) => {
   // A new line for another program could reach the network or change this machine.
   expect(line, "list it in not-run.ts").toMatch(/^(alias|cd|export|node) |(^|\| |\(|^\w+=\S+ )talos-chatops /);
   const command = line.replace(/^talos-chatops /, "");
-  const { given, exitCode = line.includes("--dry-run") ? 2 : 0 } = situations.find(({ when }) => when.test(command)) ?? {};
+  const { given, exitCode = line.includes("--dry-run") ? 2 : 0 } =
+    situations.find(({ when }) => when.test(command)) ?? {};
   shortenPauses();
   const reader = await openReader();
   await given?.(reader, command);
@@ -49,11 +50,22 @@ test.each(commandTable)("the examples in the help of $name are valid", ({ name, 
   }
 });
 
+function fillIn(line: string): string {
+  return line.replace(/\S+/g, (word) => placeholders[word] ?? word);
+}
+
 /** A comment runs as the same CLI command. One that exists only on GitHub is only parsed: test/journeys/ runs those. */
 function inTerminal(line: string): readonly string[] {
   if (!line.startsWith("/talos ")) return [line];
   const spec = commentTable.find(({ name }) => `${line} `.startsWith(`/talos ${name} `));
   return spec?.sources.includes("cli") ? [line.replace("/talos", "talos-chatops").replace(/ @\w+$/, "")] : [];
+}
+
+/** Executing every operation takes minutes, so only the runbook's go past their plan. `EXECUTE_DOCS=1` executes all. */
+function stopAtPlan(line: string): string {
+  const spec = commentTable.find(({ name }) => `${line} `.startsWith(`talos-chatops ${name} `));
+  const isOperation = spec?.flags.some(({ name }) => name === "dry-run") && !line.includes("--dry-run");
+  return isOperation && !runbook.includes(line) && !process.env["EXECUTE_DOCS"] ? `${line} --dry-run` : line;
 }
 
 /** Polls and the canary's minute pass quickly. Deadlines are longer, and keep their length. */

@@ -2,12 +2,17 @@
 export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   [/^npm (ci|test|run check(:\w+)?)$/, ".ci/run runs them, and they can't run inside the tests"],
   [/^npm (start|run playground)$/, "they run until you stop them; test/playground/ starts them"],
-  [/^npm run (build|format|generate:\w+)$/, "they rewrite the checkout; checks compare their results with the committed files"],
+  [
+    /^npm run (build|format|generate:\w+)$/,
+    "they rewrite the checkout; checks compare their results with the committed files",
+  ],
   [/^npm run (fuzz|bench)\b/, "they take minutes; test/fuzz/ runs fewer cases"],
   [/^node .*dist\/bot\/index\.mjs( setup .*)?$/, "they wait for a browser or for webhooks; test/bot/ starts both"],
   [/^(docker|helm|kubectl) |^charts=/, "they need a registry or a real cluster"],
   [/^(sudo )?\.\/(config|svc)\.sh /, "they register a runner with the real GitHub"],
   [/^age(-keygen)? /, "npm ci doesn't install age"],
   [/ rescued\b/, "they need talosctl and the files of a real etcd"],
+  [/^npm (run|exec -- node script\.ts)$/, "they describe npm, and name no real script"],
+  [/,u-local /, "the simulated nodes have no user volumes"],
   [/^\/talos (upgrde all|approve)$/, "a deliberate typo, and a command's name in a sentence"],
 ];

@@ -23,7 +23,9 @@ export function readerFiles(factory: string): Readonly<Record<string, string>> {
     "talos/schematic.yaml.j2": "customization: {}\n",
     "talos/cluster.yaml.j2": "schematic: {{ schematic }}\n",
     ...Object.fromEntries(nodeNames.map((name, index) => [`talos/nodes/${name}.yaml.j2`, nodePatch(name, index)])),
-    ...Object.fromEntries(["base.yaml", "base.yaml.j2", "controlplane.yaml"].map((name) => [name, minimalConfig("controlplane")])),
+    ...Object.fromEntries(
+      ["base.yaml", "base.yaml.j2", "controlplane.yaml"].map((name) => [name, minimalConfig("controlplane")]),
+    ),
     "node.yaml": nodePatch("talos-m01", 0),
   };
 }

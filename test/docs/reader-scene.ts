@@ -4,7 +4,7 @@ import { appendFile, symlink, writeFile } from "node:fs/promises";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { PassThrough, Writable } from "node:stream";
 import { promisify } from "node:util";
-import { onTestFinished } from "vitest";
+import { onTestFinished, vi } from "vitest";
 import { type ExampleOptions, startExampleCluster } from "../../playground/example-cluster.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { createOutput } from "../../src/cli/io/output.ts";
@@ -47,8 +47,13 @@ async function startCluster(root: string, options: Pick<ExampleOptions, "drift" 
   const { simulated } = await startExampleCluster({ root, secrets: root, speed: 5000, ...calm, ...options });
   onTestFinished(() => simulated.stop());
   simulated.etcd.dbSize = 262_144n;
+  // At this speed, the index would grow between two answers, which looks like a lagging member.
+  vi.spyOn(Object.getPrototypeOf(simulated.etcd), "index", "get").mockReturnValue(1000n);
   await writeFile(join(root, "../talosconfig"), simulated.talosconfig);
-  await appendFile(join(root, settingsPath), `    maintenanceAddresses: ${JSON.stringify(simulated.maintenanceAddresses)}\n`);
+  await appendFile(
+    join(root, settingsPath),
+    `    maintenanceAddresses: ${JSON.stringify(simulated.maintenanceAddresses)}\n`,
+  );
   return simulated;
 }
 
@@ -66,7 +71,10 @@ interface Result {
 async function runInBash(line: string, { directory, environment, bashrc }: Terminal): Promise<Result> {
   const script = ["shopt -s expand_aliases", `talos-chatops() { node '${cliBundle}' "$@"; }`, bashrc, line].join("\n");
   const env = { ...environment, PATH: [dirname(process.execPath), process.env["PATH"]].join(delimiter) };
-  const { stdout } = await promisify(execFile)("bash", ["--norc", "-eo", "pipefail", "-c", script], { cwd: directory, env });
+  const { stdout } = await promisify(execFile)("bash", ["--norc", "-eo", "pipefail", "-c", script], {
+    cwd: directory,
+    env,
+  });
   return { code: 0, text: stdout };
 }
 
@@ -87,7 +95,15 @@ async function runInProcess(line: string, { directory, environment }: Terminal):
   const output = createOutput({ stdout, stderr: stdout, environment, color: false, json, verbose: false });
   const { run } = await invocation.command.load();
   try {
-    const code = await run({ ...invocation, output, environment, directory, stdin, ...calm, deferInterrupt: () => calm.signal });
+    const code = await run({
+      ...invocation,
+      output,
+      environment,
+      directory,
+      stdin,
+      ...calm,
+      deferInterrupt: () => calm.signal,
+    });
     return { code, text };
   } catch (error) {
     showError(error, output);

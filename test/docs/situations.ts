@@ -1,6 +1,6 @@
 /** What must be true before a documented command can work. Add a row if a new command needs more than a running cluster. */
-import { appendFile, readdir, readFile, rename, rm } from "node:fs/promises";
-import { expect } from "vitest";
+import { readdir, readFile, rename, rm } from "node:fs/promises";
+import { expect, onTestFinished } from "vitest";
 import { startTestGitHub } from "../support/github.ts";
 import { adminPermissions } from "../support/setup-scene.ts";
 import { nodeNames, settingsPath } from "./reader-files.ts";
@@ -26,7 +26,10 @@ export const placeholders: Readonly<Record<string, string>> = {
 };
 
 export const situations: readonly Situation[] = [
-  { when: /^(alias|cd|node) |examples\//, given: ({ terminal, clone }) => Object.assign(terminal, { directory: clone }) },
+  {
+    when: /^(alias|cd|node) |examples\//,
+    given: ({ terminal, clone }) => Object.assign(terminal, { directory: clone }),
+  },
   { when: /completion /, given: bashrc("fpath=(. .); mkdir -p ~/.config/fish/completions") },
   { when: /dmesg \| talos-chatops/, given: bashrc("talosctl() { echo 'a log line'; }") },
   { when: /\| gh secret set/, given: (reader) => bashrc("gh() { grep crt:; }")(reader) && reader.startCluster() },
@@ -37,20 +40,26 @@ export const situations: readonly Situation[] = [
   { when: /^doctor\b/, given: afterSetup },
   { when: /^diff --(base|offline)/, given: (reader) => reader.run(commitAll) },
   { when: /^diff\b/, given: behindGit, exitCode: 2 },
-  { when: /^upgrade-k8s\b/, given: (reader) => reader.startCluster({ drift: { "talos-w01": { edits: [["v1.34.1", "v1.34.0"]] } } }) },
+  {
+    when: /^upgrade-k8s\b/,
+    given: (reader) => reader.startCluster({ drift: { "talos-w01": { edits: [["v1.34.1", "v1.34.0"]] } } }),
+  },
   { when: /^(apply|upgrade|sync)\b/, given: behindGit },
   { when: /^rollback\b/, given: after("upgrade talos-m02 --version v1.13.9") },
   { when: /^unlock\b/, given: after("lock") },
-  { when: /^abort\b/, given: pausedSync },
+  { when: /^abort\b/, given: runningOperation },
   { when: /^continue\b/, given: failedUpgrade },
   { when: /^bootstrap( talos| --|$)/, given: (reader) => reader.startCluster({ empty: true }) },
+  { when: /^bootstrap kubeconfig/, given: (reader) => reader.startCluster() },
   { when: /^bootstrap kubernetes/, given: after("bootstrap talos", { empty: true }) },
+  { when: /^bootstrap /, given: (reader) => reader.startCluster(), exitCode: 0 },
   { when: /^(join|replace) /, given: newMachine },
   { when: /^restore /, given: lostQuorum },
   { when: /./, given: (reader) => reader.startCluster() },
 ];
 
-const commitAll = "git init -qb main && git add . && git -c user.name=ann -c user.email=ann@example.com commit -qm first";
+const commitAll =
+  "git init -qb main && git add . && git -c user.name=ann -c user.email=ann@example.com commit -qm first";
 
 function bashrc(text: string) {
   return ({ terminal }: Reader) => Object.assign(terminal, { bashrc: text });
@@ -68,7 +77,9 @@ function after(command: string, options = {}) {
 const namedNode = (line: string) => nodeNames.find((name) => line.includes(name)) ?? "talos-w01";
 
 function behindGit(reader: Reader, line = "") {
-  return reader.startCluster({ drift: { [namedNode(line)]: { version: "v1.13.7", edits: [["new-rack", "old-rack"]] } } });
+  return reader.startCluster({
+    drift: { [namedNode(line)]: { version: "v1.13.7", edits: [["new-rack", "old-rack"]] } },
+  });
 }
 
 async function failedUpgrade(reader: Reader): Promise<void> {
@@ -78,11 +89,20 @@ async function failedUpgrade(reader: Reader): Promise<void> {
   node.repair("pull-fails");
 }
 
-async function pausedSync(reader: Reader): Promise<void> {
-  await behindGit(reader);
-  const [from, to] = [11, 12].map((hours) => new Date(Date.now() + hours * 3_600_000).toISOString().slice(11, 16));
-  await appendFile(reader.path(settingsPath), `    windows: ${JSON.stringify([{ from, to, timezone: "UTC" }])}\n`);
-  await runFirst(reader, "sync", 2);
+/** The node holds the call until the abort is in the Lease. */
+async function runningOperation(reader: Reader): Promise<void> {
+  const cluster = await reader.startCluster();
+  const reached = Promise.withResolvers<void>();
+  const lease = () => JSON.stringify(cluster.kubernetes.get("leases", "talos-chatops", "kube-system"));
+  cluster.node("talos-w01").beforeCall("Shutdown", 1, () => {
+    reached.resolve();
+    return new Promise<void>((resolve) =>
+      cluster.kubernetes.api.store.onChange(() => lease()?.includes("abort") && resolve()),
+    );
+  });
+  const running = reader.run("talos-chatops shutdown talos-w01");
+  onTestFinished(async () => void (await running));
+  await Promise.race([reached.promise, running]);
 }
 
 async function newMachine(reader: Reader, line: string): Promise<void> {
@@ -107,10 +127,16 @@ async function lostQuorum(reader: Reader, line: string): Promise<void> {
 async function onGitHub(reader: Reader) {
   const example = await readFile("examples/workflows/diff-only.yaml", "utf8");
   const workflow = example.replace(/uses: .*/, "uses: tools/talos-chatops@main");
-  const { world, server, repository } = await startTestGitHub({ files: { ...reader.files, ".github/workflows/diff-only.yaml": workflow } });
+  const { world, server, repository } = await startTestGitHub({
+    files: { ...reader.files, ".github/workflows/diff-only.yaml": workflow },
+  });
   world.addRepository("tools/talos-chatops");
   for (const login of ["ann", "bob"]) world.setRole(repository, world.addUser(login).login, "admin");
-  const token = world.addToken({ actor: world.addUser("ann"), permissions: adminPermissions, repositories: [repository] });
+  const token = world.addToken({
+    actor: world.addUser("ann"),
+    permissions: adminPermissions,
+    repositories: [repository],
+  });
   Object.assign(reader.terminal.environment, { GITHUB_API_URL: server.url, GITHUB_TOKEN: token.value });
   await reader.run(`${commitAll} && git remote add origin git@github.com:acme/home-ops.git`);
   await reader.startCluster();
