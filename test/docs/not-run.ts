@@ -2,10 +2,7 @@
 export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   [/^npm (ci|test|run check(:\w+)?)$/, ".ci/run runs them, and they can't run inside the tests"],
   [/^npm (start|run playground)$/, "they run until you stop them; test/playground/ starts them"],
-  [
-    /^npm run (build|format|generate:\w+)$/,
-    "they rewrite the checkout; checks compare their results with the committed files",
-  ],
+  [/^npm run (build|format|generate:\w+)$/, "they rewrite the checkout"],
   [/^npm run (fuzz|bench)\b/, "they take minutes; test/fuzz/ runs fewer cases"],
   [/^node .*dist\/bot\/index\.mjs( setup .*)?$/, "they wait for a browser or for webhooks; test/bot/ starts both"],
   [/^(docker|helm|kubectl) |^charts=/, "they need a registry or a real cluster"],

@@ -1,8 +1,11 @@
 /** What must be true before a documented command can work. Add a row if a new command needs more than a running cluster. */
 import { readdir, readFile, rename, rm } from "node:fs/promises";
+import { resolve } from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { startTestGitHub } from "../support/github.ts";
+import { readFolder } from "../support/render-repository.ts";
 import { adminPermissions } from "../support/setup-scene.ts";
+import { temporaryFolder } from "../support/temporary-folder.ts";
 import { nodeNames, settingsPath } from "./reader-files.ts";
 import type { Reader } from "./reader-scene.ts";
 
@@ -36,7 +39,8 @@ export const situations: readonly Situation[] = [
   { when: /^template /, given: ({ terminal }) => Object.assign(terminal.environment, { SCHEMATIC: "0" }) },
   { when: /^(export|render|validate|schematic|patch|redact|download-image|etcd snapshots)\b/ },
   { when: /^init\b/, given: ({ path }) => rm(path(settingsPath)), exitCode: 0 },
-  { when: /^setup\b/, given: onGitHub, exitCode: 0 },
+  { when: /^setup\b/, given: (reader) => onGitHub(reader).then(() => reader.startCluster()), exitCode: 0 },
+  { when: /^migrate\b/, given: withTalhelper },
   { when: /^doctor\b/, given: afterSetup },
   { when: /^diff --(base|offline)/, given: (reader) => reader.run(commitAll) },
   { when: /^diff\b/, given: behindGit, exitCode: 2 },
@@ -54,6 +58,8 @@ export const situations: readonly Situation[] = [
   { when: /^bootstrap kubernetes/, given: after("bootstrap talos", { empty: true }) },
   { when: /^bootstrap /, given: (reader) => reader.startCluster(), exitCode: 0 },
   { when: /^(join|replace) /, given: newMachine },
+  // Any faster, and a wiped endpoint is back before the simulator has closed its old connections.
+  { when: /^reset-cluster\b/, given: (reader) => reader.startCluster({ speed: 50 }) },
   { when: /^restore /, given: lostQuorum },
   { when: /./, given: (reader) => reader.startCluster() },
 ];
@@ -124,11 +130,11 @@ async function lostQuorum(reader: Reader, line: string): Promise<void> {
 }
 
 /** The reader has copied diff-only.yaml, as in the README. So `setup` doesn't depend on the origin of this checkout. */
-async function onGitHub(reader: Reader) {
+async function onGitHub(reader: Reader, files = reader.files) {
   const example = await readFile("examples/workflows/diff-only.yaml", "utf8");
   const workflow = example.replace(/uses: .*/, "uses: tools/talos-chatops@main");
   const { world, server, repository } = await startTestGitHub({
-    files: { ...reader.files, ".github/workflows/diff-only.yaml": workflow },
+    files: { ...files, ".github/workflows/diff-only.yaml": workflow },
   });
   world.addRepository("tools/talos-chatops");
   for (const login of ["ann", "bob"]) world.setRole(repository, world.addUser(login).login, "admin");
@@ -139,8 +145,15 @@ async function onGitHub(reader: Reader) {
   });
   Object.assign(reader.terminal.environment, { GITHUB_API_URL: server.url, GITHUB_TOKEN: token.value });
   await reader.run(`${commitAll} && git remote add origin git@github.com:acme/home-ops.git`);
-  await reader.startCluster();
   return { world, repository };
+}
+
+async function withTalhelper(reader: Reader): Promise<void> {
+  const secrets = await readFile("examples/topf/talos/secrets.sops.yaml", "utf8");
+  const files = { ...readFolder("test/fixtures/talhelper"), "talos/talsecret.sops.yaml": secrets };
+  reader.terminal.directory = await temporaryFolder(files);
+  reader.terminal.environment = { HOME: reader.clone, SOPS_AGE_KEY_FILE: resolve("examples/secrets/age.txt") };
+  await onGitHub(reader, files);
 }
 
 async function afterSetup(reader: Reader): Promise<void> {
