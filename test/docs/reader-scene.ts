@@ -37,14 +37,13 @@ export async function openReader() {
     clone,
     terminal,
     path: (name: string) => join(terminal.directory, name),
-    startCluster: (options: Pick<ExampleOptions, "drift" | "empty" | "speed"> = {}) =>
-      startCluster(terminal.directory, options),
+    startCluster: (options: Pick<ExampleOptions, "drift" | "empty"> = {}) => startCluster(terminal.directory, options),
     /** A process for each command would take minutes, so bash gets only the lines that need it. */
     run: (line: string) => (/^talos-chatops [^|<>$~&;]*$/.test(line) ? runInProcess : runInBash)(line, terminal),
   };
 }
 
-async function startCluster(root: string, options: Pick<ExampleOptions, "drift" | "empty" | "speed">) {
+async function startCluster(root: string, options: Pick<ExampleOptions, "drift" | "empty">) {
   const { simulated } = await startExampleCluster({ root, secrets: root, speed: 5000, ...calm, ...options });
   onTestFinished(() => simulated.stop());
   simulated.etcd.dbSize = 262_144n;

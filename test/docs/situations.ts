@@ -1,5 +1,5 @@
 /** What must be true before a documented command can work. Add a row if a new command needs more than a running cluster. */
-import { readdir, readFile, rename, rm } from "node:fs/promises";
+import { readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { startTestGitHub } from "../support/github.ts";
@@ -58,8 +58,7 @@ export const situations: readonly Situation[] = [
   { when: /^bootstrap kubernetes/, given: after("bootstrap talos", { empty: true }) },
   { when: /^bootstrap /, given: (reader) => reader.startCluster(), exitCode: 0 },
   { when: /^(join|replace) /, given: newMachine },
-  // Any faster, and a wiped endpoint is back before the simulator has closed its old connections.
-  { when: /^reset-cluster\b/, given: (reader) => reader.startCluster({ speed: 50 }) },
+  { when: /^reset-cluster\b/, given: throughLastNode },
   { when: /^restore /, given: lostQuorum },
   { when: /./, given: (reader) => reader.startCluster() },
 ];
@@ -109,6 +108,15 @@ async function runningOperation(reader: Reader): Promise<void> {
   const running = reader.run("talos-chatops shutdown talos-w01");
   onTestFinished(async () => void (await running));
   await Promise.race([reached.promise, running]);
+}
+
+/** At this speed, a wiped endpoint would be back before the simulator has closed its old connections. */
+async function throughLastNode(reader: Reader): Promise<void> {
+  const cluster = await reader.startCluster();
+  await writeFile(
+    reader.path("../talosconfig"),
+    cluster.createTalosconfig({ endpoints: [cluster.node("talos-m03").endpoint] }),
+  );
 }
 
 async function newMachine(reader: Reader, line: string): Promise<void> {
