@@ -23,6 +23,8 @@ export interface Scene extends Playground {
 
 const settingsFile = ".github/talos-chatops.yaml";
 const syncFile = ".github/workflows/sync.yaml";
+/** A snapshot could exceed the shortened `installTimeout`. */
+const accidentSettings = "    operations: {}\n    snapshots: { beforeControlPlanes: false }\n";
 
 /** @param scenario `plan`, `empty`, or the name of an accident */
 export async function startScene(scenario: string, options: SceneOptions): Promise<Scene> {
@@ -33,7 +35,7 @@ export async function startScene(scenario: string, options: SceneOptions): Promi
   const playground = await startPlayground({
     ...options,
     ...(isEmpty && { empty: true, drift: {} }),
-    settings: (text) => `${text}    onMerge: sync\n    operations: {}\n`,
+    settings: (text) => `${text}    onMerge: sync\n${accident ? accidentSettings : ""}`,
     files: {
       [syncFile]: readExampleWorkflow("sync"),
       ".github/workflows/config-diff.yaml": readExampleWorkflow("config-diff"),
