@@ -178,6 +178,9 @@ describe("talos-chatops migrate, from talhelper", () => {
     ],
     ["a secret that talhelper changes", small("domain: $ODD"), /special characters .*talenv.sops.yaml:3/],
     ["a secret as a key", small("patches:\n- |\n  machine: { sysctls: { $DOMAIN: a } }"), /key.*talconfig.yaml:8/],
+    ["folded text with indentation", small("domain: >\n  a\n    b"), /adds empty lines.*talconfig.yaml:6/],
+    ["a leading empty line", small('controlPlane: { nodeAnnotations: { a: "\\nb" } }'), /drop the empty line.*:6/],
+    ["a number as a key", small("controlPlane: { nodeLabels: { 1.0: a } }"), /respell this key.*:6/],
     ["a file that Git ignores", { ...small(), ".gitignore": "talenv.yaml" }, /Git ignores talos\/talenv.yaml/],
   ])("refuses %s, and writes nothing", async (_, files, message) => {
     const root = await temporaryFolder(files);

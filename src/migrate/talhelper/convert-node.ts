@@ -18,6 +18,7 @@ import {
 } from "../../config/tree/config-node.ts";
 import { documentId, type MachineConfig } from "../../config/tree/machine-config.ts";
 import { refusal } from "../remarks.ts";
+import { checkResult } from "./check-reencoding.ts";
 import { splitComments, startOf } from "./comments.ts";
 import { fieldPatches } from "./field-patches.ts";
 import { type TalhelperNode, talosVersion, withNodeValues } from "./read-node.ts";
@@ -62,6 +63,7 @@ export async function convertNode(
   await remarks.attempt(node.own, async () => (await fieldPatches(node, talconfig)).forEach(apply));
   for (const one of patchEntries(node, talconfig.root))
     await remarks.attempt(one.entry, async () => apply(await readPatch(one, node, talconfig)));
+  checkResult(config, remarks);
   return { ...node, patches, config: await withoutMarks(config, node, talconfig) };
 }
 

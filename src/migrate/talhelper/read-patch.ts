@@ -7,6 +7,7 @@ import { UserError } from "../../errors.ts";
 import { renderGoTemplate } from "../../go-template/render-go-template.ts";
 import { Struct } from "../../go-template/values.ts";
 import { refusal } from "../remarks.ts";
+import { checkSource } from "./check-reencoding.ts";
 import { splitComments } from "./comments.ts";
 import { type TalhelperNode, withNodeValues } from "./read-node.ts";
 import { entriesOf, isEncrypted, readText, type Talconfig } from "./talconfig.ts";
@@ -54,6 +55,7 @@ export async function readPatch(
       ? renderActions(text, start, node, talconfig)
       : text;
   const text = path ? mark(render(source)) : render(mark(source));
+  if (path) checkSource(text, path, talconfig.remarks);
   const origins = text.split("\n").map((_, index) => ({ ...start, line: start.line + index }));
   const documents = parseYaml(variables.withPlainValues(text), { file: start.file, origins });
   return {

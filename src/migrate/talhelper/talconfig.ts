@@ -16,6 +16,7 @@ import { goScalar } from "../../config/tree/go-scalar.ts";
 import { parseYaml } from "../../config/tree/parse-yaml.ts";
 import { print } from "../../go-template/values.ts";
 import { type Remarks, refusal } from "../remarks.ts";
+import { checkSource } from "./check-reencoding.ts";
 import { Comments } from "./comments.ts";
 import { dropIgnored } from "./drop-ignored.ts";
 import { hasMark, Variables } from "./variables.ts";
@@ -59,6 +60,7 @@ export async function readTalconfig(
   if (written?.kind !== "map" || isEncrypted(source))
     throw refusal({ origin: { file } }, `${file} isn't a plain YAML map`, "Keep secrets in talenv.sops.yaml.");
   comments.read(file, source);
+  checkSource(source, file, remarks);
   const copied = new Set([file]);
   for (const path of envFiles.length > 0 ? envFiles : await findDefaults(folder, "talenv", files)) {
     const text = await readText(path, files);

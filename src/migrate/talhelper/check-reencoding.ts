@@ -1,0 +1,28 @@
+/** talhelper encodes its YAML several times, and its library changes some text on the way. Such text is refused. */
+import { visit } from "yaml";
+import { scalarsOf } from "../../config/tree/config-node.ts";
+import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import { parseDocuments } from "../../config/tree/parse-yaml.ts";
+import { type Remarks, refusal } from "../remarks.ts";
+
+export function checkSource(source: string, file: string, remarks: Remarks): void {
+  const { documents, lineCounter } = parseDocuments(source);
+  for (const document of documents) {
+    visit(document, {
+      Scalar(position, { type, value, source: written, range }) {
+        const place = { origin: { file, line: lineCounter.linePos(range?.[0] ?? 0).line } };
+        if (type === "BLOCK_FOLDED" && /^[ \t]|\n\n(?![^\n])/m.test(String(value)))
+          remarks.refuse(
+            refusal(place, "talhelper adds empty lines to this folded text", "Start it with | instead of >."),
+          );
+        if (position === "key" && typeof value !== "string" && String(value) !== written)
+          remarks.refuse(refusal(place, "talhelper may respell this key", "Put it in quotes."));
+      },
+    });
+  }
+}
+
+export function checkResult({ documents }: MachineConfig, remarks: Remarks): void {
+  for (const node of documents.flatMap(({ root }) => scalarsOf(root)).filter(({ text }) => text.startsWith("\n")))
+    remarks.refuse(refusal(node, "talhelper may drop the empty line at the start of this text", "Remove that line."));
+}
