@@ -126,6 +126,8 @@ export class NodeServer {
     // grpc-go measures the bandwidth with a ping when data arrives. So clients write while they read responses.
     server.on("stream", ({ session }) => session?.ping(() => undefined));
     server.on("request", (request, response) => {
+      // With a fast clock, the machine can boot again before its old connections have closed.
+      if (this.#down) return;
       if (this.#options.isUnary(request.url)) trackUntilClosed(response.stream, this.#unaryCalls);
       this.#options.onCall({ request, response, roles });
     });
