@@ -32,7 +32,9 @@ Open the pull request:
 
   ${page.url}
 
-Click the green button, approve as bob, and watch the nodes. Press Ctrl-C to stop.`);
+Click the green button, approve as bob, and watch the nodes.
+To begin with three empty machines: npm start -- --empty
+Press Ctrl-C to stop.`);
 
 await asked;
 console.log("\nStopping …");
