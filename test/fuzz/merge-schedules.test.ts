@@ -9,6 +9,9 @@ const pastFailures = [1674];
 // An unapproved commit arrives in the middle of an operation.
 const rareCases = [76, 147];
 
-it.each([...seeds, ...pastFailures, ...rareCases])("the merge schedule with seed %i breaks no invariant", async (seed) => {
-  expect((await runMergeSchedule(seed)).failure).toBeUndefined();
-});
+it.each([...seeds, ...pastFailures, ...rareCases])(
+  "the merge schedule with seed %i breaks no invariant",
+  async (seed) => {
+    expect((await runMergeSchedule(seed)).failure).toBeUndefined();
+  },
+);

@@ -4,8 +4,8 @@ import { whyUnhealthy } from "../../health/etcd-members.ts";
 import { findEtcdOutage } from "../../health/etcd-outage.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
+import { bootstrapEtcd, type EtcdStart, firstControlPlane } from "../bootstrap-etcd.ts";
 import { awaitCluster, type Condition, describeNodes, whyMet } from "./await-cluster.ts";
-import { bootstrapEtcd, type EtcdStart, firstControlPlane } from "./bootstrap-etcd.ts";
 import type { Stage, StageSource } from "./stage.ts";
 
 export function planEtcd({ cluster }: StageSource, { nodes }: ClusterObservation, start: EtcdStart): Stage {

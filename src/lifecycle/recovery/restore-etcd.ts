@@ -10,7 +10,7 @@ import type { GateFinding } from "../../health/gate.ts";
 import { hasRebooted } from "../../health/node-state.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
 import { factsIn } from "../../health/observe-cluster.ts";
-import { bootstrapEtcd, findEtcdStart, firstControlPlane } from "../bootstrap/bootstrap-etcd.ts";
+import { bootstrapEtcd, findEtcdStart, firstControlPlane } from "../bootstrap-etcd.ts";
 import { type Execution, setState } from "../execution.ts";
 import type { BasicTurn } from "../node-work.ts";
 import { retry, waitWhile } from "../poll.ts";

@@ -4,7 +4,7 @@ import { UserError } from "../../errors.ts";
 import { etcdSources } from "../../health/etcd-members.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { Waiting } from "../../health/probes.ts";
-import { findEtcdStart, firstControlPlane } from "../../lifecycle/bootstrap/bootstrap-etcd.ts";
+import { findEtcdStart, firstControlPlane } from "../../lifecycle/bootstrap-etcd.ts";
 import { hasStarted, type OperationRecord } from "../../lifecycle/operation-record.ts";
 import { gateRestore, restoreEtcd, waitForNodes } from "../../lifecycle/recovery/restore-etcd.ts";
 import type { HashedSnapshot, SnapshotSource, StoredSnapshot } from "../../lifecycle/snapshot-store.ts";

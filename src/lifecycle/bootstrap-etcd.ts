@@ -2,15 +2,15 @@
  * Starts etcd exactly once, without a lock or a journal. Talos doesn't protect the cluster: a repeated call restarts
  * etcd, and a call to another node makes a second cluster.
  */
-import type { Node } from "../../cluster/cluster.ts";
-import { UserError } from "../../errors.ts";
-import type { MachineProbe } from "../../health/bare-machine.ts";
-import { etcdService, whyUnhealthy } from "../../health/etcd-members.ts";
-import type { ObservedNode } from "../../health/observation.ts";
-import type { Waiting } from "../../health/probes.ts";
-import type { Execution } from "../execution.ts";
-import { poll, waitWhile } from "../poll.ts";
-import type { Detail } from "../record-progress.ts";
+import type { Node } from "../cluster/cluster.ts";
+import { UserError } from "../errors.ts";
+import type { MachineProbe } from "../health/bare-machine.ts";
+import { etcdService, whyUnhealthy } from "../health/etcd-members.ts";
+import type { ObservedNode } from "../health/observation.ts";
+import type { Waiting } from "../health/probes.ts";
+import type { Execution } from "./execution.ts";
+import { poll, waitWhile } from "./poll.ts";
+import type { Detail } from "./record-progress.ts";
 
 export type EtcdStart =
   /** A node runs etcd, has its data, or has accepted a bootstrap. */
