@@ -337,7 +337,7 @@ jobs:
     const scene = await startRunnerScene({
       files: { ".github/workflows/bot.yaml": read("examples/workflows/bot.yaml") },
       workflowText: read,
-      scaleSet: "talos-plan",
+      scaleSet: "talos",
     });
     const id = await scene.dispatch({ "request-id": "4711", command: "diff" }, "bot.yaml");
     await scene.runner.settled();
