@@ -91,9 +91,9 @@ async function send(path, fields) {
   return answer?.ok;
 }
 
-document.addEventListener("click", async ({ target, detail: clicks }) => {
+document.addEventListener("click", async ({ target, pointerType, detail: clicks }) => {
   const { path, form: json } = target.dataset;
-  if (path === undefined || clicks > 1) return;
+  if (path === undefined || (pointerType === "mouse" && clicks > 1)) return;
   const fields = JSON.parse(json);
   if (path === "/comments/edit") {
     fields.body = prompt("Edit the comment:", fields.body);
