@@ -17,7 +17,7 @@ jobs:
   # The only job that runs our dependencies. It can't publish anything.
   verify:
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 45
     permissions:
       contents: read
     outputs:

@@ -245,7 +245,7 @@ const operations = z.strictObject({
     z.enum(rebootModes),
     "How nodes reboot: default uses kexec, powercycle goes through the firmware (default: default).",
   ),
-  installTimeout: optional(duration, "Time limit for pulling an image, and for installing it (default: 15m)."),
+  installTimeout: optional(duration, "Time limit for an image pull, an install or an etcd snapshot (default: 15m)."),
 });
 
 const time = matching(/^([01]\d|2[0-3]):[0-5]\d$/, 'must be a time such as "02:00"');

@@ -71,7 +71,7 @@ test("etcd snapshot tries the next member when one sends a damaged snapshot", as
 test("a new cluster is not bootstrapped, then joining", async () => {
   const simulation = await start();
   await wipeEtcd(simulation, m1, m2, m3);
-  expect(await simulation.run("status")).toMatch(/^exit 2: .*etcd is not bootstrapped.*talosctl bootstrap/);
+  expect(await simulation.run("status")).toMatch(/^exit 2: .*etcd is not bootstrapped.*run `bootstrap`/);
   expect(simulation.etcdCalls()).toEqual([]);
   await simulation.bootstrap(m1);
   simulation.clock.advance(10_000);
