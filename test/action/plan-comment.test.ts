@@ -55,7 +55,7 @@ describe.concurrent("the check run of a Kubernetes update on Talos 1.11", () => 
       version: "v1.34.4",
       hasTalosconfig: true,
       conclusion: "success",
-      line: /no reboot, in the order.*Nothing blocks/,
+      line: /no reboot, 3 nodes in the order.*Nothing blocks/,
     },
     { version: "v1.35.0", hasTalosconfig: true, conclusion: "failure", line: /Blocked now.*1\.35/ },
     { version: "v1.35.0", hasTalosconfig: false, conclusion: "failure", line: /^\| Node/ },

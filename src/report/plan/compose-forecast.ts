@@ -46,7 +46,7 @@ export function composeForecast(forecast: Safe<SyncForecast>, { hasPending }: { 
 function workText(work: SyncForecast["work"]): string {
   if (work === undefined || work.nodes.length === 0) return "";
   const { nodes, reboots, minutes } = work;
-  const order = `${nodes.length === 1 ? "only" : "in the order"} ${shortList(nodes.map(codeSpan), 6, " → ")}`;
+  const order = `${nodes.length === 1 ? "only" : `${nodes.length} nodes in the order`} ${shortList(nodes.map(codeSpan), 6, " → ")}`;
   const time = minutes === undefined ? "" : `, about ${plural(minutes, "minute")}`;
   return `: ${reboots === 0 ? "no reboot" : plural(reboots, "reboot")}, ${order}${time}`;
 }
