@@ -48,7 +48,7 @@ async function choosePullRequest(payload) {
   if (typeof number !== "number" || !isSha(head["sha"]) || !isSha(base["sha"])) {
     return ignored("the event has no pull request");
   }
-  const { isFork } = await import("./chunks/pull-request-CQDVCGGX.mjs");
+  const { isFork } = await import("./chunks/pull-request-UOWLI3KL.mjs");
   const fork = isFork(fieldsOf(head["repo"])["id"], fieldsOf(base["repo"])["id"]);
   return { kind: "pull-request", number, headSha: head["sha"], baseSha: base["sha"], fork };
 }
@@ -58,7 +58,7 @@ async function chooseComment(payload) {
   if (typeof body !== "string" || !body.includes("/talos")) return ignored("the comment has no command");
   if (payload["action"] !== "created") return ignored("only new comments are read");
   if (pull_request === void 0) return ignored("the comment is not on a pull request");
-  if (state !== "open") return ignored("the pull request is closed");
+  if (state !== "open" && !fieldsOf(pull_request)["merged_at"]) return ignored("the pull request is closed");
   if (app || isBot(user) || isBot(payload["sender"])) return ignored("a bot or an app wrote the comment");
   const { findCommandLines } = await import("./chunks/find-command-lines-IGWAUEOG.mjs");
   const lines = findCommandLines(body).map(({ text }) => text);
@@ -133,6 +133,6 @@ if (task.kind === "ignored") {
   process.stdout.write(`Nothing to do: ${task.reason}
 `);
 } else {
-  const { runTask } = await import("./chunks/run-task-D4DEDY6R.mjs");
+  const { runTask } = await import("./chunks/run-task-5UJYGIIE.mjs");
   await runTask(task, process.env);
 }

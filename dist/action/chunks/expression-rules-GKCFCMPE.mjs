@@ -1,0 +1,151 @@
+import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);
+import {
+  requireVersion
+} from "./chunk-RI7MY43D.mjs";
+import {
+  Environment
+} from "./chunk-OHXPG3OW.mjs";
+import "./chunk-I7QBXICL.mjs";
+import "./chunk-EDCMZW7G.mjs";
+import {
+  nearestName
+} from "./chunk-GPGF2YYJ.mjs";
+import "./chunk-NTXQJOUO.mjs";
+
+// src/config/validation/expression-rules.ts
+var types = {
+  Disk: {
+    uint: "size io_size sector_size",
+    bool: "readonly rotational cdrom",
+    string: "model serial modalias wwid bus_path sub_system transport dev_path pretty_size uuid firmware_version",
+    "list<string>": "secondary_disks symlinks"
+  },
+  Volume: {
+    uint: "size sector_size io_size block_size filesystem_block_size probed_size partition_index offset",
+    string: `name uuid label partition_uuid partition_type partition_label type device_path parent dev_path
+      parent_dev_path pretty_size`
+  },
+  Link: {
+    bytes: "hardware_addr permanent_addr broadcast_addr",
+    uint: "index link_index flags mtu master_index",
+    int: "type speed_megabits port duplex operational_state",
+    bool: "link_state",
+    string: `kind slave_kind bus_path pciid driver driver_version firmware_version product_id vendor_id product vendor
+      alias queue_disc`,
+    "list<string>": "alt_names",
+    dyn: "vlan bridge_master bond_master vrf_master wireguard veth"
+  }
+};
+var laterFields = /* @__PURE__ */ new Map([
+  ["disk.symlinks", "1.10"],
+  ["volume.offset", "1.12"],
+  ["disk.firmware_version", "1.14"]
+]);
+var units = "kB MB GB TB PB EB KiB MiB GiB TiB PiB EiB";
+var classes = "Besteffort Burstable Guaranteed Podruntime System";
+var glob = "glob(string, string): bool";
+var missingFunctions = ["int(uint): int", "matches(string, string): bool"];
+var pressures = ["avg10", "avg60", "avg300", "total"].flatMap((span) => [`some_${span}`, `full_${span}`]);
+var metrics = (prefix, names) => names.map((name) => `${prefix}_${name} d_${prefix}_${name}`).join(" ");
+var scopes = {
+  diskSelector: {
+    variables: { Disk: "disk", bool: "system_disk", uint: units },
+    functions: [glob]
+  },
+  volumeSelector: { variables: { Disk: "disk", Volume: "volume", uint: units } },
+  linkSelector: { variables: { Link: "link" }, functions: [glob, "mac(bytes): string"] },
+  oomTrigger: {
+    variables: {
+      double: metrics("memory", pressures),
+      "map<int, double>": metrics("qos_memory", [...pressures, "current", "peak", "max"]),
+      "google.protobuf.Duration": "time_since_trigger",
+      int: classes,
+      uint: units
+    },
+    functions: ["multiply_qos_vectors(map<int, double>, map<int, double>): double"]
+  },
+  oomRanking: {
+    variables: {
+      "optional<uint>": "memory_max memory_current memory_peak",
+      string: "path",
+      int: `class ${classes}`,
+      uint: units
+    },
+    result: "double"
+  }
+};
+var environments = {};
+function checkExpressions(expressions) {
+  for (const [value, scope] of expressions) {
+    environments[scope] ??= createEnvironment(scopes[scope]);
+    checkExpression(value, environments[scope], scopes[scope]);
+  }
+}
+function createEnvironment({ variables, functions = [] }) {
+  const environment = new Environment({
+    homogeneousAggregateLiterals: false,
+    enableOptionalTypes: true,
+    limits: { maxAstNodes: 2e3 }
+  });
+  for (const [name, fields] of Object.entries(types)) environment.registerType(name, { fields: typesByName(fields) });
+  for (const [name, type] of Object.entries(typesByName(variables))) environment.registerVariable(name, type);
+  for (const signature of [...missingFunctions, ...functions]) environment.registerFunction(signature, () => void 0);
+  return environment;
+}
+function typesByName(declarations) {
+  return Object.fromEntries(
+    Object.entries(declarations).flatMap(([type, names]) => names.split(/\s+/).map((name) => [name, type]))
+  );
+}
+function checkExpression(value, environment, scope) {
+  const { type, error } = environment.check(value.text);
+  const result = scope.result ?? "bool";
+  if (error === void 0) {
+    if (type !== result && type !== "dyn") value.error("expression_invalid", `must return a ${result}`);
+    const parsed = environment.parse(value.text);
+    parsed.check();
+    for (const node of descendants(parsed.ast)) checkNode(value, node);
+    return;
+  }
+  const start = error.range?.start ?? 0;
+  if (error.name === "ParseError") report(value, "a syntax error", start);
+  else if (/unknown_variable|no_such_key/.test(error.code))
+    report(value, "an unknown name", start, suggestName(value.text.slice(start).replace(/\W.*/s, ""), scope));
+  else report(value, "an unknown function or mismatched types", start, numberHint);
+}
+var numberHint = "Use the same type on both sides. Sizes are unsigned: write 10u * GB.";
+function report(value, problem, offset, hint) {
+  value.error("expression_invalid", `has ${problem} at character ${offset + 1}`, hint);
+}
+function suggestName(name, { variables }) {
+  const names = Object.entries(typesByName(variables)).flatMap(([variable, type]) => [
+    variable,
+    ...Object.keys(typesByName(types[type] ?? {}))
+  ]);
+  const nearest = nearestName(name, names);
+  return nearest && `Did you mean ${nearest}?`;
+}
+function descendants(part) {
+  if (Array.isArray(part)) return part.flatMap(descendants);
+  return isNode(part) ? [part, ...descendants(part.args)] : [];
+}
+var isNode = (part) => typeof part === "object" && part !== null && "op" in part;
+var extraMethods = /^(lowerAscii|upperAscii|trim|split|join|substring|indexOf|lastIndexOf|hex|base64|json|string|at|bind)$/;
+function checkNode(value, node) {
+  if (node.op === ".") {
+    const name = value.text.slice(node.start, node.end);
+    requireVersion(value, laterFields.get(name), `with ${name}`);
+  }
+  if (node.op === "rcall" && extraMethods.test(node.args[0])) report(value, "an unknown function", node.start);
+  if (node.op === "<" || node.op === "<=" || node.op === ">" || node.op === ">=") {
+    const [left, right] = node.args.map(operandType);
+    if (left && right && left !== right) report(value, "mismatched types", node.start, numberHint);
+  }
+}
+function operandType(operand) {
+  const type = "checkedType" in operand ? String(operand.checkedType) : "";
+  return /^(u?int|double)$/.test(type) ? type : void 0;
+}
+export {
+  checkExpressions
+};

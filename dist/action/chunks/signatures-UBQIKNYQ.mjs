@@ -1,0 +1,36 @@
+import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);
+import {
+  openSigner,
+  signComment,
+  signJournal,
+  verifyComment,
+  verifyJournal
+} from "./chunk-MSG6LP7Y.mjs";
+import "./chunk-OLBFWWYD.mjs";
+import "./chunk-Z2NULEUA.mjs";
+import "./chunk-MQBWVVYT.mjs";
+import "./chunk-KDAP6XAQ.mjs";
+import "./chunk-HFAGS32A.mjs";
+import "./chunk-GNHVIQSY.mjs";
+import "./chunk-I6W44MQ5.mjs";
+import "./chunk-AEJDJBQO.mjs";
+import "./chunk-JV3HATGO.mjs";
+import "./chunk-WZLZ75XA.mjs";
+import "./chunk-BH5TGQ4F.mjs";
+import "./chunk-ZM5X5IIR.mjs";
+import "./chunk-XBFSCTQ6.mjs";
+import "./chunk-WN6776VT.mjs";
+import "./chunk-AAERJ74F.mjs";
+import "./chunk-BYAHRG6R.mjs";
+import "./chunk-2GYGV5KD.mjs";
+import "./chunk-I7QBXICL.mjs";
+import "./chunk-EDCMZW7G.mjs";
+import "./chunk-GPGF2YYJ.mjs";
+import "./chunk-NTXQJOUO.mjs";
+export {
+  openSigner,
+  signComment,
+  signJournal,
+  verifyComment,
+  verifyJournal
+};

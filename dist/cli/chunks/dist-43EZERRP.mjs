@@ -1,0 +1,25 @@
+import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);
+import {
+  Decrypter,
+  Encrypter,
+  Stanza,
+  armor_exports,
+  generateHybridIdentity,
+  generateIdentity,
+  generateX25519Identity,
+  identityToRecipient,
+  webauthn_exports
+} from "./chunk-QR3WH4G5.mjs";
+import "./chunk-KXC3JVE5.mjs";
+import "./chunk-NTXQJOUO.mjs";
+export {
+  Decrypter,
+  Encrypter,
+  Stanza,
+  armor_exports as armor,
+  generateHybridIdentity,
+  generateIdentity,
+  generateX25519Identity,
+  identityToRecipient,
+  webauthn_exports as webauthn
+};
