@@ -133,6 +133,6 @@ if (task.kind === "ignored") {
   process.stdout.write(`Nothing to do: ${task.reason}
 `);
 } else {
-  const { runTask } = await import("./chunks/run-task-5UJYGIIE.mjs");
+  const { runTask } = await import("./chunks/run-task-RGV6PH75.mjs");
   await runTask(task, process.env);
 }

@@ -1,5 +1,5 @@
 import { isInPrefix } from "./fields/parse-scalar.ts";
-import { type ConfigNode, nodeAt, scalarAt } from "./tree/config-node.ts";
+import { type ConfigNode, itemsAt, nodeAt, scalarAt } from "./tree/config-node.ts";
 
 export type AddressFinding =
   | { readonly kind: "found"; readonly address: string }
@@ -124,11 +124,6 @@ function selectorName(selector: ConfigNode | undefined): string | undefined {
 }
 
 const textAt = (node: ConfigNode, path: string) => scalarAt(node, path)?.text;
-
-function itemsAt(node: ConfigNode, path: string): readonly ConfigNode[] {
-  const list = nodeAt(node, path);
-  return list?.kind === "list" ? list.items : [];
-}
 
 function textsAt(node: ConfigNode, path: string): readonly string[] {
   return itemsAt(node, path).flatMap((item) => (item.kind === "scalar" && item.value ? item.text : []));

@@ -61,6 +61,11 @@ export function nodeAt(root: ConfigNode | undefined, path: string): ConfigNode |
   return found && !isNull(found) ? found : undefined;
 }
 
+export function itemsAt(root: ConfigNode | undefined, path: string): readonly ConfigNode[] {
+  const list = nodeAt(root, path);
+  return list?.kind === "list" ? list.items : [];
+}
+
 /** An empty string counts as absent too. */
 export function scalarAt(root: ConfigNode | undefined, path: string): ScalarNode | undefined {
   const found = nodeAt(root, path);

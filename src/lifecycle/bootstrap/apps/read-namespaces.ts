@@ -1,12 +1,12 @@
 /** Finds the Namespace objects that `kustomize build` gives for each folder of `kubernetes/apps`. */
 import { posix } from "node:path";
 import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
-import { type ConfigNode, nodeAt, type ScalarNode } from "../../../config/tree/config-node.ts";
+import { type ConfigNode, itemsAt, nodeAt, type ScalarNode } from "../../../config/tree/config-node.ts";
 import { parseYaml } from "../../../config/tree/parse-yaml.ts";
 import { UserError } from "../../../errors.ts";
 import type { ManifestObject } from "../../../health/probes.ts";
 import { resolveFrom } from "./find-layout.ts";
-import { itemsAt, scalarsAt, textAt, toObject, toPlain, unwrapList } from "./to-object.ts";
+import { scalarsAt, textAt, toObject, toPlain, unwrapList } from "./to-object.ts";
 
 interface Search {
   readonly files: RepositoryFiles;

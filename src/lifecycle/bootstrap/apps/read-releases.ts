@@ -1,12 +1,12 @@
 /** Reads the releases of helmfiles as data, and orders them by `needs`. No template is evaluated. */
 import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
-import { type ConfigNode, nodeAt } from "../../../config/tree/config-node.ts";
+import { type ConfigNode, itemsAt, nodeAt } from "../../../config/tree/config-node.ts";
 import { parseYaml } from "../../../config/tree/parse-yaml.ts";
 import { type SourceLocation, UserError } from "../../../errors.ts";
 import { nearestName } from "../../../nearest-name.ts";
 import type { HelmRelease } from "../../helmfile.ts";
 import { missingPath, resolveFrom } from "./find-layout.ts";
-import { itemsAt, scalarsAt, textAt } from "./to-object.ts";
+import { scalarsAt, textAt } from "./to-object.ts";
 
 export interface Release extends HelmRelease {
   readonly id: string;

@@ -1,5 +1,5 @@
 import * as z from "zod/mini";
-import { type ConfigNode, nodeAt, type ScalarNode, scalarAt } from "../../../config/tree/config-node.ts";
+import { type ConfigNode, itemsAt, nodeAt, type ScalarNode, scalarAt } from "../../../config/tree/config-node.ts";
 import { Secret } from "../../../config/tree/secret.ts";
 import { UserError } from "../../../errors.ts";
 import type { ManifestObject } from "../../../health/probes.ts";
@@ -24,11 +24,6 @@ export function toObject(document: ConfigNode): ManifestObject {
     location: (nodeAt(document, field) ?? document).origin,
     hint: "Set apiVersion, kind and metadata.name. Put quotes around text that looks like a number or a boolean.",
   });
-}
-
-export function itemsAt(node: ConfigNode | undefined, path: string): readonly ConfigNode[] {
-  const list = nodeAt(node, path);
-  return list?.kind === "list" ? list.items : [];
 }
 
 export const scalarsAt = (node: ConfigNode | undefined, path: string): readonly ScalarNode[] =>

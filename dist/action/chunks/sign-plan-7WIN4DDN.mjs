@@ -1,0 +1,47 @@
+import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);
+import {
+  findUncompared,
+  signPlan
+} from "./chunk-4O2OEPY6.mjs";
+import "./chunk-EEYSR2QJ.mjs";
+import "./chunk-NXK2SKNF.mjs";
+import "./chunk-JNLGE3O2.mjs";
+import "./chunk-5OHMMLHD.mjs";
+import "./chunk-VJADHFKF.mjs";
+import "./chunk-YK3MDV67.mjs";
+import "./chunk-PO7WIOW2.mjs";
+import "./chunk-PHGQARF4.mjs";
+import "./chunk-D7QI4OMT.mjs";
+import "./chunk-Z2NULEUA.mjs";
+import "./chunk-QFKU2AF2.mjs";
+import "./chunk-V6OGMSWT.mjs";
+import "./chunk-OPPG5E4O.mjs";
+import "./chunk-3A5EYTHE.mjs";
+import "./chunk-OKPUAPBQ.mjs";
+import "./chunk-53EUKHB5.mjs";
+import "./chunk-7X62TLF2.mjs";
+import "./chunk-FFUMUOPK.mjs";
+import "./chunk-A7HESRIH.mjs";
+import "./chunk-BB7ZNWSR.mjs";
+import "./chunk-LMDZFEGK.mjs";
+import "./chunk-GNHVIQSY.mjs";
+import "./chunk-FU67CD5M.mjs";
+import "./chunk-DZNSPNPI.mjs";
+import "./chunk-JV3HATGO.mjs";
+import "./chunk-WZLZ75XA.mjs";
+import "./chunk-GXZPFVKY.mjs";
+import "./chunk-ZM5X5IIR.mjs";
+import "./chunk-XBFSCTQ6.mjs";
+import "./chunk-WN6776VT.mjs";
+import "./chunk-AAERJ74F.mjs";
+import "./chunk-AJEPGMKD.mjs";
+import "./chunk-BYAHRG6R.mjs";
+import "./chunk-2GYGV5KD.mjs";
+import "./chunk-I7QBXICL.mjs";
+import "./chunk-EDCMZW7G.mjs";
+import "./chunk-GPGF2YYJ.mjs";
+import "./chunk-NTXQJOUO.mjs";
+export {
+  findUncompared,
+  signPlan
+};
