@@ -2,6 +2,7 @@ import { availableParallelism } from "node:os";
 import { resolve } from "node:path";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { journeyFiles } from "./test/support/journey-files.ts";
 
 // Workers, and the hundreds of processes that they start, compile each file only once.
 process.env["NODE_COMPILE_CACHE"] = resolve(".cache/compile");
@@ -12,14 +13,21 @@ const limitMs = 300_000;
 /** Without earlier results, Vitest starts small files last. Journeys are small, but take longest. */
 class JourneysFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]) {
-    const rank = ({ moduleId }: TestSpecification) => (moduleId.includes("/test/journeys/") ? 0 : 1);
+    const rank = ({ moduleId }: TestSpecification) => (/\/test\/(journeys|main-path)/.test(moduleId) ? 0 : 1);
     return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b));
   }
 }
 
-export default defineConfig({
+/** The files of each `--mode`. Without a mode, Vitest runs all of them. */
+const suites: Record<string, { include?: string[]; exclude?: string[] }> = {
+  fast: { exclude: journeyFiles },
+  journeys: { include: journeyFiles },
+};
+
+export default defineConfig(({ mode }) => ({
   test: {
     include: ["test/**/*.test.ts"],
+    ...suites[mode],
     globalSetup: "test/support/build-bundles.ts",
     setupFiles: ["test/support/set-up-file.ts", "test/support/github-api/check-all-exchanges.ts"],
     testTimeout: limitMs,
@@ -37,4 +45,4 @@ export default defineConfig({
     // Tests must not depend on the machine: no ambient talosconfig, no GitHub context.
     env: { TALOSCONFIG: "", GITHUB_ACTIONS: "", GITHUB_EVENT_PATH: "" },
   },
-});
+}));

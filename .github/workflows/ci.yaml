@@ -39,4 +39,4 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
       # This test runs the CLI with each Node.js on the PATH.
-      - run: npm ci && npm test -- test/release/package.test.ts
+      - run: npm ci && npm run test:journeys -- test/release/package.test.ts

@@ -1,0 +1,25 @@
+/**
+ * The test files that start servers or child processes. `npm run test:journeys` runs them.
+ *
+ * `npm test` runs every other file, so a new file is never left out of both.
+ */
+export const journeyFiles = [
+  "{docs,fuzz,journeys,playground,release,simulators}/**/*",
+  "action/{action-*,plan-comment,watch-runner}",
+  "action/command/{require-approval,verify-*}",
+  "action/plan-phase/read-commands",
+  "adapters/github/!(app-credentials)",
+  "adapters/{image-factory,kubernetes,talos}/*",
+  "adapters/secret-stores/{akeyless,create-secret-stores,onepassword}",
+  "adapters/{snapshots/open-snapshots,workspace/open-revision}",
+  "bootstrap/{helmfile,objects}",
+  "bot/{start-bot,http/*,deliveries/sweep-deliveries,setup/run-setup}",
+  "bot/commands/{on-comment,on-label,on-rerequest,record-approval}",
+  "bot/requests/{any-order,dispatching,follow-request,poll}",
+  "cli/!(confirm|interrupts|output|propose-settings)",
+  "cli/doctor/doctor",
+  "config/topf/read-topf-layers",
+  "contract/app-yml",
+  "on-merge/on-merge",
+  "operate/{early-refusals,reset}",
+].map((pattern) => `test/${pattern}.test.ts`);
