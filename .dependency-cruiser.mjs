@@ -25,7 +25,7 @@ const allowed = {
   report: ["chatops", "cluster", "config", "diff", "health", "lifecycle", "redaction"],
 };
 
-const shared = "^src/(errors|memoize|nearest-name)\\.ts$";
+const shared = "^src/(consents|errors|memoize|nearest-name)\\.ts$";
 
 const folder = (names) => `^src/(${names.join("|")})/`;
 

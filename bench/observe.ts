@@ -74,7 +74,7 @@ function runGates(observation: ClusterObservation): void {
   gateOperation(observation, {
     kind: "reboot",
     nodes: observation.nodes.map(({ node }) => ({ node, disrupts: true, drains: true, leavesEtcd: false })),
-    consents: { acceptDowntime: false, allowExtensionChange: false, withoutLock: false },
+    consents: { acceptDowntime: false, withoutLock: false },
   });
 }
 

@@ -20,7 +20,7 @@ export type FlagValue =
   | { readonly kind: "choice"; readonly choices: readonly string[]; readonly fallback?: string }
   /** A comma-separated list. */
   | { readonly kind: "partitions"; readonly fallback: readonly string[] }
-  | { readonly kind: "cluster" | "hours" | "image" | "node" | "roles" | "seconds" | "text" | "version" };
+  | { readonly kind: "cluster" | "hours" | "image" | "node" | "risks" | "roles" | "seconds" | "text" | "version" };
 
 export interface FlagSpec<Field extends PropertyKey = string> {
   /** Without the dashes. */

@@ -1,4 +1,5 @@
 /** Parsed commands. They are the same for comments, labels, dispatches and the CLI. */
+import type { ConsentName } from "../consents.ts";
 
 /** `approval` changes nothing itself, and needs permission for the command that it decides. */
 export type Risk = "none" | "approval" | "read" | "change" | "destroy";
@@ -24,6 +25,9 @@ export type StageName = (typeof stageNames)[number];
 export interface WriteFlags {
   readonly dryRun: boolean;
   readonly acceptDowntime: boolean;
+  /** Sorted, without duplicates. */
+  readonly allow?: readonly ConsentName[];
+  /** Another spelling of `--allow extensions`. */
   readonly allowExtensionChange: boolean;
   readonly withoutLock: boolean;
 }
@@ -66,7 +70,6 @@ export type OperationCommand = WriteFlags &
         readonly mode: "auto" | "powercycle" | "no-reboot" | "staged" | "try";
         /** `--for 90s`, for mode try. */
         readonly revertAfterSeconds?: number;
-        readonly allowKubernetesChange: boolean;
       }
     | { readonly name: "reboot"; readonly nodes: readonly string[]; readonly mode?: RebootMode }
     | {

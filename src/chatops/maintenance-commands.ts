@@ -30,11 +30,18 @@ const acceptDowntime = {
   description: "proceed even if the Kubernetes API goes down with the only control plane node",
 } as const satisfies FlagSpec;
 
+const allow = {
+  name: "allow",
+  field: "allow",
+  value: { kind: "risks" },
+  description: "accept the risks that the plan names, separated by commas",
+} as const satisfies FlagSpec;
+
 const allowExtensionChange = {
   name: "allow-extension-change",
   field: "allowExtensionChange",
   value: { kind: "switch", sets: true },
-  description: "proceed even if the new image lacks extensions that the node has now",
+  description: "the same as --allow extensions",
 } as const satisfies FlagSpec;
 
 const withoutLock = {
@@ -91,6 +98,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
       rebootMode,
       dryRun,
       acceptDowntime,
+      allow,
       allowExtensionChange,
     ],
     summary: "make nodes match the repository: Talos, config, Kubernetes",
@@ -123,14 +131,9 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
         description: "time until a try reverts, such as 90s or 5m",
         onlyWith: { flag: "mode", value: "try" },
       },
-      {
-        name: "allow-kubernetes-change",
-        field: "allowKubernetesChange",
-        value: { kind: "switch", sets: true },
-        description: "proceed even if the config changes Kubernetes versions; for repairs that upgrade-k8s refuses",
-      },
       dryRun,
       acceptDowntime,
+      allow,
       withoutLock,
     ],
     summary: "apply the desired config to nodes",
@@ -149,7 +152,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     usesCommit: true,
     sources: everywhere,
     args: [nodes],
-    flags: [rebootMode, dryRun, acceptDowntime, withoutLock],
+    flags: [rebootMode, dryRun, acceptDowntime, allow, withoutLock],
     summary: "drain and reboot nodes",
     description: "Reboots one node at a time. The next node waits until the previous one is healthy.",
     examples: [{ line: "reboot talos-w01 talos-w02", does: "two nodes, one after the other" }],
@@ -184,6 +187,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
       rebootMode,
       dryRun,
       acceptDowntime,
+      allow,
       allowExtensionChange,
       withoutLock,
     ],
@@ -209,7 +213,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
         description: "Kubernetes version (default: the version in the repository)",
       },
     ],
-    flags: [dryRun, acceptDowntime, withoutLock],
+    flags: [dryRun, acceptDowntime, allow, withoutLock],
     summary: "upgrade Kubernetes",
     description:
       "Upgrades the control plane components, then the kubelets, one node at a time. If it is interrupted, run it again.",
@@ -225,7 +229,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     usesCommit: true,
     sources: everywhere,
     args: [node],
-    flags: [dryRun, acceptDowntime, withoutLock],
+    flags: [dryRun, acceptDowntime, allow, withoutLock],
     summary: "roll a node back to its previous Talos version",
     description: "Drains the node, switches to the other boot entry, reboots and waits for it.",
     examples: [{ line: "rollback talos-m02", does: "undo the last upgrade" }],
@@ -344,6 +348,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
       confirm,
       dryRun,
       acceptDowntime,
+      allow,
       withoutLock,
     ],
     summary: "wipe a node's state and data",
@@ -387,6 +392,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
       confirm,
       dryRun,
       acceptDowntime,
+      allow,
       withoutLock,
     ],
     summary: "power a node off",

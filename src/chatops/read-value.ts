@@ -1,5 +1,6 @@
 /** Validates one word as a version, image, duration, partition list or name. */
 
+import { type ConsentName, consentReasons, isConsentName } from "../consents.ts";
 import { nearestName } from "../nearest-name.ts";
 import type { FlagValue } from "./command-spec.ts";
 import { ParseError } from "./parsed-command.ts";
@@ -13,6 +14,7 @@ export const valueReaders = {
   nodes: readSelector,
   partitions: readPartitions,
   plan: readPlan,
+  risks: readRisks,
   roles: readRoles,
   seconds: readSeconds,
   snapshot: readSnapshot,
@@ -121,6 +123,19 @@ function readRoles(word: Word): readonly string[] {
   throw new ParseError("value_invalid", "This isn't a Talos role", word, {
     nearest,
     hint: `Use ${talosRoles.join(", ")}.`,
+  });
+}
+
+/** Sorts the names, so that their order doesn't change the plan's digest. */
+function readRisks(word: Word): readonly ConsentName[] {
+  const given = [...new Set(word.text.split(","))].sort();
+  const wrong = given.find((risk) => !isConsentName(risk));
+  if (wrong === undefined) return given.filter(isConsentName);
+
+  const known = Object.keys(consentReasons);
+  throw new ParseError("value_invalid", "This isn't a risk that you can allow", word, {
+    nearest: nearestName(wrong, known),
+    hint: `Use ${known.join(", ")}.`,
   });
 }
 

@@ -4,6 +4,7 @@
  * To add a gate, add its code here and to the docs, and write the function in `gates/`. Call it from `gateNode` (before
  * each node), `gateOperation` (once) or `gateCluster` (`health`). Gates that need the diff are in `operate/gate-plan.ts`.
  */
+import type { ConsentName } from "../consents.ts";
 
 /** Part of the result JSON. Don't rename a code. */
 export type GateCode =
@@ -79,6 +80,8 @@ export interface GateFinding {
   readonly evidence: readonly string[];
   readonly hint?: string;
   readonly node?: string;
+  /** The name for `--allow` that makes this finding a warning. Set by `requireConsent`. */
+  readonly consent?: ConsentName;
 }
 
 export const errorsOf = (findings: readonly GateFinding[]) => findings.filter(({ severity }) => severity === "error");

@@ -1,7 +1,9 @@
 /** What the gates need to know about an operation. */
+
 import type { Node } from "../cluster/cluster.ts";
 import type { DesiredNode } from "../config/desired-node.ts";
 import { readInstallImage } from "../config/images/image-reference.ts";
+import type { ConsentName } from "../consents.ts";
 import { UserError } from "../errors.ts";
 
 export interface OperationIntent {
@@ -55,8 +57,8 @@ export interface NodeTarget {
 export interface Consents {
   /** The Kubernetes API goes down with the only control plane node. */
   readonly acceptDowntime: boolean;
-  /** The new image lacks extensions that the node runs now. */
-  readonly allowExtensionChange: boolean;
+  /** The risks that the command accepts by name. */
+  readonly allow?: readonly ConsentName[] | undefined;
   /** The lock can't be acquired, because the Kubernetes API is down. */
   readonly withoutLock: boolean;
 }

@@ -46,11 +46,11 @@ export function isNode(node: IdentifiedNode): node is Node {
 }
 
 export function intentOf(command: OperationCommand, works: readonly PlannedWork[]): OperationIntent {
-  const { acceptDowntime, allowExtensionChange, withoutLock } = command;
+  const { acceptDowntime, allow = [], allowExtensionChange, withoutLock } = command;
   return {
     kind: command.name === "etcd snapshot" ? "etcd-snapshot" : command.name,
     nodes: works.map(({ intent }) => intent),
-    consents: { acceptDowntime, allowExtensionChange, withoutLock },
+    consents: { acceptDowntime, allow: allowExtensionChange ? [...allow, "extensions"] : allow, withoutLock },
   };
 }
 

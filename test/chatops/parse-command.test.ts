@@ -39,14 +39,23 @@ describe("parseCommand()", () => {
     { line: "/talos render main/talos-m01", command: { name: "render", node: "main/talos-m01" } },
     { line: "/talos etcd status", command: { name: "etcd status" } },
     {
+      line: "apply all --allow kubernetes-version,extensions,extensions",
+      command: {
+        name: "apply",
+        nodes: ["all"],
+        mode: "auto",
+        ...consents,
+        allow: ["extensions", "kubernetes-version"],
+      },
+    },
+    {
       line: "apply all",
-      command: { name: "apply", allowKubernetesChange: false, nodes: ["all"], mode: "auto", ...consents },
+      command: { name: "apply", nodes: ["all"], mode: "auto", ...consents },
     },
     {
       line: "apply a a,b --mode=try --for 1m30s",
       command: {
         name: "apply",
-        allowKubernetesChange: false,
         nodes: ["a", "b"],
         mode: "try",
         revertAfterSeconds: 90,

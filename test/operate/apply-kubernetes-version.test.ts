@@ -55,7 +55,7 @@ describe("operate() apply and Kubernetes versions", () => {
     { name: "a disabled kube-proxy", desired: `${newer("proxy")}    disabled: true\n` },
     { name: "an image that a worker doesn't use", desired: newer("apiserver"), line: "apply w1" },
     { name: "pinning the running version", config: unpinned, desired: live, line: "apply w1" },
-    { name: "an allowed change", desired: configOf("v1.34.0"), line: "apply m2 --allow-kubernetes-change" },
+    { name: "an allowed change", desired: configOf("v1.34.0"), line: "apply m2 --allow kubernetes-version" },
   ])("accepts $name", async ({ config = live, desired, line = "apply m2" }) => {
     const scene = await operateScene({ config, desired });
     expect((await scene.operate(line))?.progress).toMatchObject({ state: "succeeded", nodes: [{ state: "done" }] });

@@ -1,8 +1,10 @@
 /** Generates valid commands for property tests. */
+
 import fc from "fast-check";
 import { type Command, stageNames } from "../../src/chatops/command.ts";
 import { commandNames, commandTable } from "../../src/chatops/command-table.ts";
 import { formatCommand } from "../../src/chatops/format-command.ts";
+import { consentReasons } from "../../src/consents.ts";
 
 const name = fc.stringMatching(/^[a-z][a-z0-9]{0,6}(-[a-z0-9]{1,4})?$/).filter((text) => !groups.includes(text));
 const groups = ["all", "controlplane", "workers"];
@@ -76,12 +78,12 @@ const arbitraryPlain: fc.Arbitrary<Command> = fc.oneof(
   command("apply", {
     ...downtime,
     nodes: selectors,
-    allowKubernetesChange: fc.boolean(),
+    allow: fc.subarray(Object.keys(consentReasons).sort(), { minLength: 1 }),
     mode: fc.constantFrom("auto", "no-reboot", "staged"),
   }),
   command(
     "apply",
-    { ...downtime, nodes: selectors, allowKubernetesChange: fc.boolean(), mode: fc.constant("try") },
+    { ...downtime, nodes: selectors, mode: fc.constant("try") },
     some(fc.integer({ min: 1, max: 86_400 }), "revertAfterSeconds"),
   ),
   command("reboot", { ...downtime, nodes: selectors, mode: fc.constantFrom("default", "powercycle") }),

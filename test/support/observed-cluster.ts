@@ -136,6 +136,6 @@ export function intent(
   return {
     kind,
     nodes: nodes.map((one) => (typeof one === "string" ? nodeIntent(one) : one)),
-    consents: { acceptDowntime: false, allowExtensionChange: false, withoutLock: false, ...changes },
+    consents: { acceptDowntime: false, withoutLock: false, ...changes },
   };
 }

@@ -6,6 +6,7 @@ import type { GateFinding } from "../gate.ts";
 import type { Consents, NodeIntent, NodeTarget } from "../intent.ts";
 import type { NodeFacts } from "../observation.ts";
 import type { ImageRegistry, Waiting } from "../probes.ts";
+import { requireConsent } from "../require-consent.ts";
 
 /** Queries the registry once for each installer image. */
 export async function gateImages(
@@ -38,13 +39,13 @@ async function gateImageExists(
 export function gateImageChange(
   facts: NodeFacts,
   { node, target }: NodeIntent,
-  { allowExtensionChange }: Consents,
+  consents: Consents,
 ): readonly GateFinding[] {
   if (target === undefined) return [];
   const { image } = target;
   return [
     ...(image === undefined ? [] : gateSecureBoot(node.name, facts, image)),
-    ...gateExtensions(node.name, facts, target, allowExtensionChange),
+    ...gateExtensions(node.name, facts, target, consents),
   ];
 }
 
@@ -59,25 +60,29 @@ function gateSecureBoot(name: string, { secureBoot }: NodeFacts, image: string):
   return [{ code: "secure_boot_installer", severity: "error", message, evidence, hint, node: name }];
 }
 
-function gateExtensions(name: string, facts: NodeFacts, target: NodeTarget, allowed: boolean): readonly GateFinding[] {
+function gateExtensions(
+  name: string,
+  facts: NodeFacts,
+  target: NodeTarget,
+  consents: Consents,
+): readonly GateFinding[] {
   const changes = target.image !== undefined || target.schematicId !== undefined;
   if (!changes || facts.extensions.length === 0) return [];
   if (target.schematicId !== undefined && target.schematicId === facts.schematicId) return [];
-  const severity = allowed ? "warning" : "error";
-  const hint = allowed ? undefined : "Add them to the schematic. To drop them, use --allow-extension-change.";
-  const base = { code: "schematic_drops_extensions", node: name, ...(hint !== undefined && { hint }) } as const;
+  const base = { code: "schematic_drops_extensions", node: name, hint: "Add them to the schematic." } as const;
   const runs = `${name} runs ${facts.extensions.map((extension) => extension.name).join(", ")}`;
   if (target.schematic === undefined) {
     // Without the schematic's text, the image's extensions are unknown.
     const what = target.schematicId === undefined ? (target.image ?? "") : `schematic ${target.schematicId}`;
     const message = `Cannot verify that ${what} keeps the extensions of ${name}`;
-    return [{ ...base, severity, message, evidence: [runs] }];
+    return [requireConsent("extensions", { ...base, message, evidence: [runs] }, consents)];
   }
   const desired = officialExtensions(target.schematic);
   const lost = lostExtensions(facts, desired);
   if (lost.length === 0) return [];
   const message = `The new image of ${name} lacks extensions that it runs: ${lost.join(", ")}`;
-  return [{ ...base, severity, message, evidence: [runs, `the new schematic has ${desired?.join(", ") || "none"}`] }];
+  const evidence = [runs, `the new schematic has ${desired?.join(", ") || "none"}`];
+  return [requireConsent("extensions", { ...base, message, evidence }, consents)];
 }
 
 /** Prefers the names in the booted schematic, because extensions can report other names. */

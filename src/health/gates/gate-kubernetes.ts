@@ -1,8 +1,10 @@
 import { changeText, describeKubernetesChanges } from "../../diff/compare-kubernetes.ts";
 import type { NodeDiff } from "../../diff/node-diff.ts";
 import type { GateFinding } from "../gate.ts";
+import type { Consents } from "../intent.ts";
 import { findKubernetesNode, type RunningComponent, runningComponents } from "../kubernetes-objects.ts";
 import type { ClusterObservation } from "../observation.ts";
+import { requireConsent } from "../require-consent.ts";
 import { minorsBetween } from "./gate-versions.ts";
 
 export function gateKubernetesApi(
@@ -26,7 +28,7 @@ export function gateSkew({ nodes, kubernetes }: ClusterObservation): readonly Ga
     const node = nodes.find((one) => findKubernetesNode(one, kubernetes)?.name === nodeName)?.node.name ?? nodeName;
     const message = `${node} has a version skew that Kubernetes doesn't support`;
     const hint =
-      "Run `upgrade-k8s`. If it refuses, commit the right version and run `apply --allow-kubernetes-change`.";
+      "Run `upgrade-k8s`. If it refuses, commit the right version and run `apply all --allow kubernetes-version`.";
     return [{ code: "kubernetes_skew", severity: "error", message, evidence: [...new Set(skews)], hint, node }];
   });
 }
@@ -43,7 +45,7 @@ function describeSkew({ name, version }: RunningComponent, server: RunningCompon
 export function gateKubernetesChange(
   observation: ClusterObservation,
   diffs: ReadonlyMap<string, NodeDiff>,
-  { allowKubernetesChange }: { readonly allowKubernetesChange: boolean },
+  consents: Pick<Consents, "allow">,
 ): readonly GateFinding[] {
   const changes = findChanges(observation, diffs);
   return describeKubernetesChanges(changes).map(({ message, hint }) => {
@@ -51,13 +53,13 @@ export function gateKubernetesChange(
       changes.filter((change) => changeText(change) === message),
       ({ node }) => node,
     );
-    return {
-      code: "kubernetes_change",
-      severity: allowKubernetesChange ? "warning" : "error",
+    const finding = {
+      code: "kubernetes_change" as const,
       message: `This config changes ${message}`,
       evidence: [...byNode].map(([node, found]) => `${node}: ${found.map(({ component }) => component).join(", ")}`),
       ...(hint && { hint }),
     };
+    return requireConsent("kubernetes-version", finding, consents);
   });
 }
 

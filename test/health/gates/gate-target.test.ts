@@ -16,7 +16,7 @@ const installer = (id: string, secure = "") => `factory.talos.dev/metal-installe
 const keeps = schematic("siderolabs/iscsi-tools", "siderolabs/util-linux-tools");
 const three = ["talos-m01", "talos-m02", "talos-m03"];
 
-function judge(target: NodeTarget, facts: FactChanges = {}, allowExtensionChange = false, kubelet = "v1.34.1") {
+function judge(target: NodeTarget, facts: FactChanges = {}, isAllowed = false, kubelet = "v1.34.1") {
   const apiServer = pod("kube-apiserver-talos-m01", {
     ...{ namespace: "kube-system", node: "talos-m01", mirror: true },
     images: { "kube-apiserver": `registry.k8s.io/kube-apiserver:${kubelet}` },
@@ -27,7 +27,11 @@ function judge(target: NodeTarget, facts: FactChanges = {}, allowExtensionChange
     kubernetes: { pods: [apiServer] },
   });
   const planned = nodeIntent("talos-m01", { target });
-  const findings = gateNode(observation, node("talos-m01"), intent("upgrade", [planned], { allowExtensionChange }));
+  const findings = gateNode(
+    observation,
+    node("talos-m01"),
+    intent("upgrade", [planned], { allow: isAllowed ? ["extensions"] : [] }),
+  );
   return findings.map(({ code, severity }) => `${severity} ${code}`);
 }
 
@@ -83,7 +87,7 @@ describe("gateNode() with a target", () => {
     expect(judge(target, facts)).toEqual(expected);
   });
 
-  test("only warns about a lost extension with --allow-extension-change", () => {
+  test("only warns about a lost extension with --allow extensions", () => {
     expect(judge({ schematicId: other, schematic: schematic() }, {}, true)).toEqual([
       "warning schematic_drops_extensions",
     ]);

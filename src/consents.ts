@@ -1,0 +1,16 @@
+/**
+ * The names that `--allow` takes, each with the risk that it accepts.
+ *
+ * Only a command gives consent, so the approver sees it and the digest covers it. A merge or a setting never does.
+ * To add a name, add a row here, call `requireConsent` in the gate, and run `npm run generate:docs`.
+ */
+export const consentReasons = {
+  extensions: "The new image lacks extensions that the node runs. Storage, network or GPU drivers can stop working.",
+  "kubernetes-version": "Kubernetes changes its version without the order and the checks of `upgrade-k8s`.",
+} as const;
+
+export type ConsentName = keyof typeof consentReasons;
+
+export function isConsentName(text: string): text is ConsentName {
+  return Object.hasOwn(consentReasons, text);
+}
