@@ -17,6 +17,11 @@ export interface Journal {
    * @throws UserError `gate_refused` if it finds an unfinished operation, unless it `takesOver`
    */
   acquire(options: Waiting & { readonly takesOver?: boolean }): Promise<void>;
+  /**
+   * Lets the rest of the operation write while the Kubernetes API is down for everyone. Only a repair may do that.
+   * Each write tries the lock first, so the lock and the stored journal return with the API.
+   */
+  beginRepair(): void;
   /** For an operation that takes the Kubernetes API away. Nothing is stored afterwards. */
   release(): Promise<void>;
   /** The node's entry as the interrupted operation left it. */
@@ -49,32 +54,59 @@ export interface JournalOptions {
   readonly lock: ClusterLock;
   readonly pace: Pace;
   readonly holder: LockHolder;
+  /** Asks the nodes whether no process at all can reach the lock. */
+  readonly isApiDown: (waiting: Waiting) => Promise<boolean>;
   /** Set when an operation is resumed. */
   readonly previous?: OperationRecord | undefined;
 }
 
 /** A new API server has no namespaces at first, and a restored etcd can contain a Lease that has yet to expire. */
 const lateLockSeconds = 120;
+/** How long a confirmed outage stands in for the lock. */
+const outageValidMs = 20_000;
 
 export function openJournal(
   initial: OperationRecord,
-  { held: first, lock, holder, pace, previous }: JournalOptions,
+  { held: first, lock, holder, pace, previous, isApiDown }: JournalOptions,
 ): Journal {
   let record = initial;
   let held = first;
   let interrupted = previous;
-  /** The stored record. After a lost answer, it can be either of two. */
+  /** The stored record. After a lost answer, it can be one of several. */
   let written: readonly unknown[] = [];
   let abortedBy: string | undefined;
+  let isRepair = false;
+  /** When the nodes last confirmed that the API is down. Undefined once the Lease has answered again. */
+  let outageSeenAt: number | undefined;
 
   const note = (node: string, change: Omit<NodeRecord, "name">) => {
     record = { ...record, nodes: record.nodes.map((one) => (one.name === node ? updated(one, change) : one)) };
   };
+  /** Retries a call to the Lease. A repair does without it, and gets undefined, if the API is down for everyone. */
+  const callLease = <T>(call: () => Promise<T>, waiting: Waiting) => {
+    const attempt = async () => {
+      outageSeenAt = undefined;
+      try {
+        return await call();
+      } catch (error) {
+        const mayDoWithout = isRepair && error instanceof UserError && (await isApiDown(waiting));
+        if (!mayDoWithout) throw error;
+        outageSeenAt = pace.now();
+        return undefined;
+      }
+    };
+    return retryKubernetes(attempt, { pace, ...waiting });
+  };
+  const check = () => {
+    if (outageSeenAt === undefined) return held?.check();
+    if (pace.now() - outageSeenAt > outageValidMs) throw lostLock();
+  };
   /** The lock expires while the only control plane node reboots, because the API is down. */
   const reacquire = async (waiting: Waiting) => {
-    if (held === undefined || !held.lost.aborted) return;
+    if (held === undefined || (!held.lost.aborted && outageSeenAt === undefined)) return;
     abortedBy ??= whoAborted(held);
-    const again = await retryKubernetes(() => lock.acquire(holder, waiting), { pace, ...waiting });
+    const again = await callLease(() => lock.acquire(holder, waiting), waiting);
+    if (again === undefined) return;
     // A different record means that another process has held the lock since.
     if (!written.some((stored) => isDeepStrictEqual(stored, again.previous))) {
       await releaseUnused(again);
@@ -89,14 +121,14 @@ export function openJournal(
       reacquiring = undefined;
     });
     await reacquiring;
-    held?.check();
+    check();
   };
   const save = async (waiting: Waiting) => {
-    if (held === undefined) return;
+    if (held === undefined || outageSeenAt !== undefined) return;
     const stored: unknown = JSON.parse(JSON.stringify(record));
-    written = [...written.slice(-1), stored];
-    await retryKubernetes(async () => held?.save(record, waiting), { pace, ...waiting });
-    written = [stored];
+    written = [...written, stored];
+    await callLease(async () => held?.save(record, waiting), waiting);
+    if (outageSeenAt === undefined) written = [stored];
   };
   return {
     previous: (name) => interrupted?.nodes.find((node) => node.name === name),
@@ -106,7 +138,13 @@ export function openJournal(
       record = { ...record, rounds, nodes: record.nodes.map(forNextRound) };
       interrupted = undefined;
     },
-    open: save,
+    open: async (waiting) => {
+      await hold(waiting);
+      await save(waiting);
+    },
+    beginRepair: () => {
+      isRepair = true;
+    },
     acquire: async ({ takesOver, ...waiting }) => {
       if (held !== undefined) return;
       const late = await retry(() => lock.acquire(holder, waiting), { pace, ...waiting }, lateLockSeconds);
@@ -129,10 +167,12 @@ export function openJournal(
       note(node, change);
       await save(waiting);
     },
-    check: () => held?.check(),
+    check,
     abortedBy: () => abortedBy ?? whoAborted(held),
     close: async (state, keepsRecord, reasonCode, durations) => {
       record = { ...record, state, ...(state === "paused" && { pausedFor: reasonCode }) };
+      if (isRepair) await reacquire({ signal: new AbortController().signal });
+      if (outageSeenAt !== undefined) return;
       await held?.release(keepsRecord ? { keep: record } : { ...(durations && { durations }) });
     },
   };

@@ -1,7 +1,9 @@
 /** Changes nodes one at a time, and stops at the first failure. */
+
 import { UserError } from "../errors.ts";
 import { findKubernetesNode } from "../health/kubernetes-objects.ts";
 import { checkStop, type Execution, type ExecutionResult, fail, setState } from "./execution.ts";
+import { guardedWrite } from "./guarded-write.ts";
 import type { NodeWork } from "./node-work.ts";
 import { observeSettled } from "./observe-settled.ts";
 import type { NodeState } from "./operation.ts";
@@ -73,12 +75,12 @@ async function prepareHandover({ intent }: NodeWork, execution: Execution): Prom
   const kubernetesName = findKubernetesNode({ node: intent.node, reading }, observation.kubernetes)?.name;
   if (kubernetesName === undefined || execution.nodes.length === 1) throw stuck(name);
   if (left.step === "cordon") {
-    await progress.step(name, "uncordon", () => ports.kubernetesControl.uncordon(kubernetesName, { signal }));
+    const uncordon = () => ports.kubernetesControl.uncordon(kubernetesName, { signal });
+    await progress.step(name, "uncordon", () => guardedWrite(execution, undefined, uncordon));
     throw stuck(name);
   }
-  await journal.write(name, { state: "handed-over", step: "cordon" }, { signal });
   const at = new Date(execution.pace.now()).toISOString();
-  await progress.step(name, "cordon", () =>
+  await guardedWrite(execution, { name, state: "handed-over", step: "cordon" }, () =>
     ports.kubernetesControl.cordon(kubernetesName, { operation: id, at }, { signal }),
   );
 }

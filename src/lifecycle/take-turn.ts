@@ -1,8 +1,10 @@
 /** One node's turn: observe it, skip it if it is done, pass the gates, do the work. */
+
 import { findKubernetesNode } from "../health/kubernetes-objects.ts";
 import { awaitGates } from "./await-gates.ts";
 import { uncordon } from "./disrupt-node.ts";
 import { type Execution, setState } from "./execution.ts";
+import { guardedWrite } from "./guarded-write.ts";
 import {
   bootedSystem,
   type NodeTurn,
@@ -104,13 +106,10 @@ function createTurn(work: NodeWork, view: NodeView, start: Start, execution: Exe
     ownPod,
     signal,
     step: (step, run) => progress.step(name, step, run),
-    write: async (step, run) => {
+    write: (step, run) => {
       const time = disruptive.has(step) && { disruptedAt: pace.now() };
-      await journal.write(name, { ...unwritten, ...time, state: "running", step }, { signal });
-      unwritten = {};
-      return progress.step(name, step, async (detail) => {
-        // The process may have been suspended since it wrote the journal.
-        journal.check();
+      return guardedWrite(execution, { ...unwritten, ...time, name, step }, (detail) => {
+        unwritten = {};
         return run(detail);
       });
     },

@@ -1,4 +1,5 @@
 /** A plan, together with the function that executes it. */
+
 import type { OperationCommand } from "../chatops/command.ts";
 import type { Node } from "../cluster/cluster.ts";
 import type { IdentifiedNode } from "../config/identify-nodes.ts";
@@ -9,6 +10,7 @@ import type { Execution, ExecutionResult } from "../lifecycle/execution.ts";
 import type { PlannedWork } from "../lifecycle/node-work.ts";
 import type { Reason, SuggestedChange } from "../lifecycle/operation.ts";
 import type { Round } from "../lifecycle/operation-record.ts";
+import type { Revision } from "../plan/open-revision.ts";
 import type { BoundPlan } from "./bind-plan.ts";
 import type { OperationPlan } from "./operation-spec.ts";
 import type { RunnerNode } from "./order-nodes.ts";
@@ -20,6 +22,8 @@ export interface ExecutablePlan {
   readonly nodes: readonly Node[];
   /** The runner's node. */
   readonly own: string | undefined;
+  /** Whether the user's checks have to pass first. */
+  readonly needsChecks: boolean;
   readonly suggestedChange?: SuggestedChange;
   /** Only for `sync`. */
   readonly rounds?: readonly Round[];
@@ -30,14 +34,13 @@ export interface ExecutablePlan {
 
 /** What was read from the repository and the cluster. */
 export interface PlanInputs {
-  readonly identified: readonly IdentifiedNode[];
+  readonly revision: Revision;
   /** All nodes of the cluster. */
   readonly nodes: readonly Node[];
   /** The selected nodes, in execution order. */
   readonly ordered: readonly Node[];
   readonly bound: BoundPlan;
   readonly observation: ClusterObservation;
-  readonly checks: readonly GateFinding[];
   readonly place: RunnerNode;
 }
 
@@ -78,9 +81,14 @@ export function toPrepared(
     evidence: [...evidence.values()],
     observation,
     nodes,
-    findings: withoutDuplicates(findings),
+    findings,
     redactor,
   };
+}
+
+/** Replaces the findings of a plan. Errors come first. */
+export function withFindings(plan: ExecutablePlan, findings: readonly GateFinding[]): ExecutablePlan {
+  return { ...plan, prepared: { ...plan.prepared, findings: withoutDuplicates(findings) } };
 }
 
 /** Both the plan and a gate report an unreachable node. */

@@ -1,8 +1,10 @@
 /** Executes a plan under the lock, and always releases the lock. */
 
 import { UserError } from "../errors.ts";
+import { isApiDown } from "../health/api-outage.ts";
 import { leaderIndex } from "../health/etcd-members.ts";
 import { errorsOf } from "../health/gate.ts";
+import { observeCluster } from "../health/observe-cluster.ts";
 import { transientCodes } from "../lifecycle/await-gates.ts";
 import type { HeldLock } from "../lifecycle/cluster-lock.ts";
 import { measureDurations } from "../lifecycle/durations.ts";
@@ -76,6 +78,7 @@ export async function executePlan(
     holder,
     pace,
     previous,
+    isApiDown: async (waiting) => isApiDown(await observeCluster(plan.nodes, access, waiting)),
   });
   return executeAndClose(context, {
     id,

@@ -4,10 +4,8 @@ import { type StageName, stageNames } from "../chatops/command.ts";
 import type { SecretStore } from "../config/secrets/secret-store.ts";
 import { UserError } from "../errors.ts";
 import type { GateFinding } from "../health/gate.ts";
-import { gateRole } from "../health/gates/gate-access.ts";
 import { gateIdentity } from "../health/gates/gate-identity.ts";
 import type { ClusterObservation } from "../health/observation.ts";
-import { observeCluster, publicTokens } from "../health/observe-cluster.ts";
 import type { Waiting } from "../health/probes.ts";
 import { appPlanners } from "../lifecycle/bootstrap/apps/app-planners.ts";
 import { planEtcd } from "../lifecycle/bootstrap/plan-etcd.ts";
@@ -17,11 +15,9 @@ import { planWait } from "../lifecycle/bootstrap/plan-wait.ts";
 import { needsApi, runStages, type SelectedStage } from "../lifecycle/bootstrap/run-stages.ts";
 import type { PlannedStage, Stage, StageSource } from "../lifecycle/bootstrap/stage.ts";
 import { findEtcdStart } from "../lifecycle/bootstrap-etcd.ts";
-import type { Revision } from "../plan/open-revision.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
-import { bind, bindParts } from "./bind-plan.ts";
-import { type ExecutablePlan, intentOf, isNode, toPrepared } from "./executable-plan.ts";
-import { gateUnidentified } from "./gate-plan.ts";
+import { bindParts } from "./bind-plan.ts";
+import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "./executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
 import { planInstalls } from "./plan-installs.ts";
 
@@ -29,15 +25,12 @@ type BootstrapSpec = OperationSpec & { readonly command: { readonly name: "boots
 
 export async function prepareBootstrap(
   spec: BootstrapSpec,
-  revision: Revision,
+  { revision, nodes, bound, observation }: PlanInputs,
   ports: PreparePorts,
   { signal }: Waiting,
 ): Promise<ExecutablePlan> {
   const { command, cluster } = spec;
   const { access } = ports;
-  const nodes = revision.nodes.filter(isNode);
-  const bound = bind(spec, nodes, ports);
-  const observation = await observeCluster(nodes, access, { signal, concurrency: ports.concurrency });
   const stores = access.stores.map((store) => withRedaction(store, bound.redactor));
   const source: StageSource = { cluster, context: revision.context, stores, helmVersions: access.helmVersions };
   const planners: Record<StageName, () => Stage | Promise<Stage>> = {
@@ -62,13 +55,10 @@ export async function prepareBootstrap(
   const pending = stages.filter(({ done }) => done === undefined);
   const intent = intentOf(command, []);
   const findings = [
-    ...gateUnidentified(revision.nodes),
-    ...gateRole(observation.access, "bootstrap"),
     ...observation.nodes.flatMap((node) => gateIdentity(observation, node, intent)),
     ...gateFirstStage(pending[0]?.name, observation),
     ...pending.flatMap(({ stage }) => stage.findings ?? []),
   ];
-  for (const token of publicTokens(observation)) bound.redactor.allow(token);
   const prepared = toPrepared(command, bindParts(bound, stages.flatMap(partsOf)), { observation, works: [], findings });
   const described = stages.map(describeStage);
   const closes =
@@ -78,6 +68,7 @@ export async function prepareBootstrap(
     intent,
     nodes,
     own: undefined,
+    needsChecks: false,
     changeNodes: (execution) => runStages(stages, execution),
   };
 }

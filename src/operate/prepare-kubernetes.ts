@@ -7,11 +7,10 @@ import { UserError } from "../errors.ts";
 import { errorsOf, type GateFinding } from "../health/gate.ts";
 import { gateKubernetesApi } from "../health/gates/gate-kubernetes.ts";
 import { gateOperation } from "../health/gates/gate-operation.ts";
-import { runChecks } from "../health/gates/run-checks.ts";
 import type { Consents } from "../health/intent.ts";
 import { findKubernetesNode } from "../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../health/observation.ts";
-import { observeCluster, publicTokens } from "../health/observe-cluster.ts";
+import { observeCluster } from "../health/observe-cluster.ts";
 import { refuse, transientCodes } from "../lifecycle/await-gates.ts";
 import type { Execution } from "../lifecycle/execution.ts";
 import { poll } from "../lifecycle/poll.ts";
@@ -29,11 +28,11 @@ import {
 import { outdatedImages, type Repository, suggestChange } from "../lifecycle/upgrade-kubernetes/suggest-change.ts";
 import { upgradeKubernetes } from "../lifecycle/upgrade-kubernetes/upgrade-kubernetes.ts";
 import { openRevision, type Revision } from "../plan/open-revision.ts";
-import { bind, bindParts } from "./bind-plan.ts";
-import { type ExecutablePlan, intentOf, isNode, toPrepared } from "./executable-plan.ts";
-import { gateUnidentified, unplannable } from "./gate-plan.ts";
+import { bindParts } from "./bind-plan.ts";
+import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "./executable-plan.ts";
+import { unplannable } from "./gate-plan.ts";
 import type { OperationSpec, PreparePorts, ReadAccess } from "./operation-spec.ts";
-import { findRunnerNode, orderNodes, type RunnerNode } from "./order-nodes.ts";
+import { orderNodes, type RunnerNode } from "./order-nodes.ts";
 
 type KubernetesRequest = OperationSpec & { readonly command: { readonly name: "upgrade-k8s" } };
 
@@ -41,19 +40,13 @@ const readConcurrency = 16;
 
 export async function prepareKubernetes(
   request: KubernetesRequest,
-  revision: Revision,
+  inputs: PlanInputs,
   ports: PreparePorts,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<ExecutablePlan> {
-  const { command, cluster } = request;
+  const { command } = request;
   const { access } = ports;
-  const nodes = revision.nodes.filter(isNode);
-  const [observation, checks] = await Promise.all([
-    observeCluster(nodes, access, { signal, concurrency: ports.concurrency }),
-    runChecks(cluster.checks, access.kubernetes, { signal }),
-  ]);
-  const place = findRunnerNode(ports.runner, observation);
-  const ordered = orderNodes(nodes, observation, place);
+  const { revision, nodes, ordered, observation, place } = inputs;
   const desired = await desire(revision);
   const version = command.version ?? desiredKubernetesVersion(desired.map(requireBuilt));
   const { consents } = intentOf(command, []);
@@ -61,18 +54,18 @@ export async function prepareKubernetes(
   const { suggestion, notes, repositoryNote } = await compareWithRepository(plan, request, desired, ports, signal);
   const works = plan.nodes;
   const hasWork = works.some(({ unchanged }) => !unchanged);
-  const findings = [...gateUnidentified(revision.nodes), ...gates, ...(hasWork ? checks : []), ...notes];
+  const findings = [...gates, ...notes];
   const images = plan.nodes.map(({ intent: { node }, targets }): [string, string] => [
     `kubernetes/${node.name}`,
     JSON.stringify(targets.map(({ component, current }) => [component, current])),
   ]);
-  const bound = bindParts(bind(request, nodes, ports), [...images, ["version", version]]);
-  for (const token of publicTokens(observation, [])) bound.redactor.allow(token);
+  const bound = bindParts(inputs.bound, [...images, ["version", version]]);
   return {
     prepared: toPrepared(command, bound, { observation, works, findings }),
     intent,
     nodes,
     own: place.name,
+    needsChecks: hasWork,
     ...(suggestion && { suggestedChange: suggestion }),
     changeNodes: (execution) => upgradeKubernetes(plan, observation, execution, repositoryNote),
   };

@@ -21,7 +21,7 @@ import type { DesiredImage } from "../lifecycle/upgrade-kubernetes/plan-kubernet
 import { bindParts } from "./bind-plan.ts";
 import { blockedNode, type ChosenWork, chooseRebootMode, desiredUpgrade, extraParts, unread } from "./choose-works.ts";
 import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "./executable-plan.ts";
-import { gateRunnerNode, gateTalosLimits, gateUnidentified, unplannable } from "./gate-plan.ts";
+import { gateRunnerNode, gateTalosLimits, unplannable } from "./gate-plan.ts";
 import { gateCanary, gateKubernetesRounds, gateTalosRounds, gateWindow } from "./gate-sync.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
 import { orderNodes } from "./order-nodes.ts";
@@ -55,7 +55,6 @@ export async function prepareSync(
   const isDisruptive = kubernetes.target !== undefined || steps.some(({ disrupts }) => disrupts);
   const closed = isDisruptive && !command.now && pace && gateWindow(cluster, pace.now());
   const findings: readonly GateFinding[] = [
-    ...gateUnidentified(inputs.identified),
     ...blocked.flatMap((work) => (work.blocked ? [unplannable(work.intent.node.name, work.blocked)] : [])),
     ...kubernetes.findings,
     ...route.findings,
@@ -65,7 +64,6 @@ export async function prepareSync(
     ...(await gateKubernetesRounds(forecasts, observation, { access, consents: intent.consents, signal })),
     ...(canary ? gateCanary(canary, forecastsOf(canary), place.name) : []),
     ...gateRunnerNode(intent, place),
-    ...(isDisruptive || canary ? inputs.checks : []),
     ...(await gateImages({ ...intent, nodes: steps }, access.registry, { signal })),
     ...(closed ? [{ ...closed, severity: "warning" as const, evidence: [] }] : []),
   ];
@@ -91,6 +89,7 @@ export async function prepareSync(
     intent,
     nodes,
     own: place.name,
+    needsChecks: isDisruptive || canary !== undefined,
     rounds: canaryGap ? withCanary(route.rounds, canaryGap, planned[0]?.intent.disrupts === true) : route.rounds,
     ...(!command.now && { closedWindow: (now: number) => gateWindow(cluster, now) }),
     changeNodes: (execution) => runRounds(sync, execution),

@@ -4,11 +4,9 @@ import type { OperationCommand } from "../chatops/command.ts";
 import { isRecovery } from "../chatops/command-table.ts";
 import { selectNodes } from "../chatops/select-nodes.ts";
 import { UserError } from "../errors.ts";
-import { unlessEtcdIsDown } from "../health/etcd-outage.ts";
 import { gateImages } from "../health/gates/gate-images.ts";
 import { gateKubernetesChange } from "../health/gates/gate-kubernetes.ts";
 import { gateOperation } from "../health/gates/gate-operation.ts";
-import { runChecks, skippedChecks } from "../health/gates/run-checks.ts";
 import { observeCluster, publicTokens } from "../health/observe-cluster.ts";
 import type { Waiting } from "../health/probes.ts";
 import { rollNodes } from "../lifecycle/roll-nodes.ts";
@@ -16,49 +14,68 @@ import { takeSnapshot } from "../lifecycle/take-snapshot.ts";
 import { openRevision } from "../plan/open-revision.ts";
 import { bind, bindParts, planFromRepository, usesDesiredConfig } from "./bind-plan.ts";
 import { chooseWorks, extraParts } from "./choose-works.ts";
-import { type ExecutablePlan, intentOf, isNode, toPrepared } from "./executable-plan.ts";
-import { gateApplyMode, gateRunnerNode, gateTalosLimits, gateUnidentified, unplannable } from "./gate-plan.ts";
+import { withCommonGates } from "./common-gates.ts";
+import { type ExecutablePlan, intentOf, isNode, type PlanInputs, toPrepared } from "./executable-plan.ts";
+import { gateApplyMode, gateRunnerNode, gateTalosLimits, unplannable } from "./gate-plan.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
 import { findRunnerNode, orderNodes } from "./order-nodes.ts";
 
-export async function prepare(
-  request: OperationSpec,
-  ports: PreparePorts,
-  { signal }: Waiting,
-): Promise<ExecutablePlan> {
-  const { command, cluster } = request;
-  const { access, runner: _, ...planPorts } = ports;
+/** Reads the repository and the cluster, asks the command's planner, and runs the gates that all plans share. */
+export async function prepare(request: OperationSpec, ports: PreparePorts, waiting: Waiting): Promise<ExecutablePlan> {
   requireClusterName(request);
+
+  const inputs = await readInputs(request, ports, waiting);
+  const plan = await runPlanner(request, inputs, ports, waiting);
+  return withCommonGates(plan, request, inputs, ports);
+}
+
+async function readInputs(request: OperationSpec, ports: PreparePorts, { signal }: Waiting): Promise<PlanInputs> {
+  const { command, cluster } = request;
+  const { access, runner, ...planPorts } = ports;
   const revision = await openRevision(cluster, request.files, planPorts, signal);
+  const nodes = revision.nodes.filter(isNode);
+  const selectors = selectorsOf(command);
+  const chosen = selectors.length === 0 ? nodes : selectNodes(cluster.name, revision.nodes, selectors);
+
+  const [bound, observation] = await Promise.all([
+    usesDesiredConfig(command) ? planFromRepository(request, selectors, ports, signal) : bind(request, chosen, ports),
+    observeCluster(nodes, access, { signal, concurrency: ports.concurrency }),
+  ]);
+  for (const token of publicTokens(observation)) bound.redactor.allow(token);
+
+  const place = findRunnerNode(runner, observation);
+  const ordered = orderNodes(chosen.filter(isNode), observation, place);
+  return { revision, nodes, ordered, bound, observation, place };
+}
+
+async function runPlanner(request: OperationSpec, inputs: PlanInputs, ports: PreparePorts, waiting: Waiting) {
+  const { command } = request;
   if (command.name === "upgrade-k8s") {
     const { prepareKubernetes } = await import("./prepare-kubernetes.ts");
-    return prepareKubernetes({ ...request, command }, revision, ports, { signal });
+    return prepareKubernetes({ ...request, command }, inputs, ports, waiting);
   }
   if (command.name === "bootstrap") {
     const { prepareBootstrap } = await import("./prepare-bootstrap.ts");
-    return prepareBootstrap({ ...request, command }, revision, ports, { signal });
+    return prepareBootstrap({ ...request, command }, inputs, ports, waiting);
   }
   if (isRecovery(command)) {
     const { prepareRecovery } = await import("./recovery/prepare-recovery.ts");
-    return prepareRecovery({ ...request, command }, revision, ports);
+    return prepareRecovery({ ...request, command }, inputs, ports);
   }
-  const identified = revision.nodes;
-  const nodes = identified.filter(isNode);
-  const selectors = selectorsOf(command);
-  const chosen = selectors.length === 0 ? [] : selectNodes(cluster.name, identified, selectors);
-  const observing = observeCluster(nodes, access, { signal, concurrency: ports.concurrency });
-  const [bound, observation, checks = skippedChecks(cluster.checks)] = await Promise.all([
-    usesDesiredConfig(command) ? planFromRepository(request, selectors, ports, signal) : bind(request, chosen, ports),
-    observing,
-    unlessEtcdIsDown(observing, (waiting) => runChecks(cluster.checks, access.kubernetes, waiting), { signal }),
-  ]);
-  const place = findRunnerNode(ports.runner, observation);
-  const ordered = orderNodes(chosen.filter(isNode), observation, place);
   if (command.name === "sync") {
     const { prepareSync } = await import("./prepare-sync.ts");
-    const inputs = { identified, nodes, ordered, bound, observation, checks, place };
-    return prepareSync({ ...request, command }, inputs, ports, { signal });
+    return prepareSync({ ...request, command }, inputs, ports, waiting);
   }
+  return prepareNodes(request, inputs, ports, waiting);
+}
+
+async function prepareNodes(
+  request: OperationSpec,
+  { nodes, ordered, bound, observation, place }: PlanInputs,
+  { access }: PreparePorts,
+  { signal }: Waiting,
+): Promise<ExecutablePlan> {
+  const { command } = request;
   const works = chooseWorks(request, ordered, bound, observation);
   const intent = intentOf(command, works);
   const targets = intent.nodes.flatMap(({ target }) => target ?? []);
@@ -73,11 +90,9 @@ export async function prepare(
     ...gateTalosLimits(request, others, observation),
     ...gateOperation(observation, intent),
     ...(command.name === "apply" ? gateKubernetesChange(observation, bound.diffs, command) : []),
-    ...gateUnidentified(identified),
     ...works.flatMap((work) => (work.blocked ? [unplannable(work.intent.node.name, work.blocked)] : [])),
     ...(command.name === "apply" ? gateApplyMode(command.mode, bound.diffs) : []),
     ...gateRunnerNode(intent, place),
-    ...(intent.nodes.some(({ disrupts }) => disrupts) ? checks : []),
     ...(await gateImages({ ...intent, nodes: changing }, access.registry, { signal })),
   ];
   const parts = extraParts(request, intent, saving);
@@ -86,6 +101,7 @@ export async function prepare(
     intent,
     nodes,
     own: place.name,
+    needsChecks: intent.nodes.some(({ disrupts }) => disrupts),
     changeNodes: async (execution) => {
       if (command.name !== "etcd snapshot") return rollNodes(works, execution);
       await takeSnapshot(observation, execution);
@@ -102,7 +118,9 @@ function requireClusterName({ command, cluster }: OperationSpec): void {
   });
 }
 
+/** Empty if the approval is for the whole cluster. */
 function selectorsOf(command: OperationCommand): readonly string[] {
+  if (isRecovery(command)) return [];
   if ("nodes" in command) return command.nodes.length === 0 ? ["all"] : command.nodes;
   return "node" in command ? [command.node] : [];
 }

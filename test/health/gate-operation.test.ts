@@ -18,13 +18,11 @@ describe("gateOperation()", () => {
   test("reports each finding once, errors first", () => {
     const changes: ClusterChanges = {
       readings: { "talos-w01": silent },
-      access: { daysLeft: 3 },
       kubernetesNodes: { "talos-m03": { unschedulable: true } },
     };
     expect(codes(changes, intent("reboot", three), [...three, "talos-w01"])).toEqual([
       "error node_unreachable",
       "warning cordoned_by_other",
-      "warning credential_expiring",
     ]);
   });
 
@@ -46,19 +44,6 @@ describe("gateOperation()", () => {
   test("accounts for nodes that stay down", () => {
     const nodes = three.slice(0, 2).map((name) => nodeIntent(name, { staysAway: true }));
     expect(codes({}, intent("shutdown", nodes))).toEqual(["error etcd_quorum", "error node_unreachable"]);
-  });
-
-  test.each<[OperationIntent["kind"], readonly string[], readonly string[]]>([
-    ["reboot", ["os:operator"], []],
-    ["reboot", ["os:reader"], ["error credential_role"]],
-    ["upgrade", ["os:operator"], ["error credential_role"]],
-    ["apply", ["os:reader", "os:admin"], []],
-    ["etcd-snapshot", ["os:reader", "os:etcd:backup"], []],
-    ["etcd-snapshot", ["os:etcd:backup"], ["error credential_role"]],
-    ["etcd-snapshot", ["os:reader"], ["error credential_role"]],
-    ["shutdown", [], ["error credential_role"]],
-  ])("%s with %j", (kind, roles, expected) => {
-    expect(codes({ access: { roles } }, intent(kind, []))).toEqual(expected);
   });
 
   test("allows a snapshot of an unhealthy etcd that still answers", () => {

@@ -51,7 +51,13 @@ function scene() {
   };
   const pace = { now: () => 0, sleep: async () => undefined };
   const holder = { name: "laptop", identity: "laptop-1" };
-  const journal = openJournal(record, { held: hold(), lock: lock as ClusterLock, pace, holder });
+  const journal = openJournal(record, {
+    held: hold(),
+    lock: lock as ClusterLock,
+    pace,
+    holder,
+    isApiDown: async () => false,
+  });
   return { cluster, abort, journal };
 }
 

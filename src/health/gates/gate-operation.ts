@@ -4,7 +4,6 @@ import { findEtcdOutage } from "../etcd-outage.ts";
 import { errorsFirst, type GateFinding } from "../gate.ts";
 import type { NodeIntent, OperationIntent } from "../intent.ts";
 import type { ClusterObservation, ObservedNode } from "../observation.ts";
-import { gateAccess, gateRole } from "./gate-access.ts";
 import { gateEtcdHealth } from "./gate-etcd-health.ts";
 import { gateNode } from "./gate-node.ts";
 import { gateNodeHealth } from "./gate-node-health.ts";
@@ -13,12 +12,11 @@ import { gateKubernetesVersion } from "./gate-versions.ts";
 /** Checks each node in order, against the cluster as the nodes before it will leave it. */
 export function gateOperation(observation: ClusterObservation, intent: OperationIntent): readonly GateFinding[] {
   let now = observation;
-  const findings: GateFinding[] = [...gateRole(observation.access, intent.kind), ...gateKind(observation, intent)];
+  const findings: GateFinding[] = [...gateKind(observation, intent)];
   for (const planned of intent.nodes) {
     findings.push(...gateNode(now, planned.node, intent));
     now = without(now, planned);
   }
-  findings.push(...gateAccess(observation.access, observation.nodes));
   return errorsFirst([...new Map(findings.map((one) => [`${one.severity} ${one.code} ${one.message}`, one])).values()]);
 }
 

@@ -1,10 +1,12 @@
 /** What join, replace, restore and reset-cluster share. They can't use `rollNodes`, which needs healthy nodes. */
+
 import type { Node } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import { checkStop, type Execution, type ExecutionResult, fail, setState } from "../execution.ts";
+import { guardedWrite } from "../guarded-write.ts";
 import type { BasicTurn } from "../node-work.ts";
 import { retry } from "../poll.ts";
 import { waitUntilBack } from "../wait-for-node.ts";
@@ -39,11 +41,7 @@ export function startTurn(node: Node, observation: ClusterObservation, execution
     step: (step, run) => progress.step(name, step, run),
     skip: (step, detail) => progress.skip(name, step, detail),
     holdLock: () => journal.hold({ signal }),
-    write: async (step, run) => {
-      await journal.write(name, { state: "running", step }, { signal });
-      journal.check();
-      return progress.step(name, step, run);
-    },
+    write: (step, run) => guardedWrite(execution, { name, step }, run),
   };
 }
 

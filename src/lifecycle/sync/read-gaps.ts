@@ -1,10 +1,12 @@
 /** Reads the nodes again at the start of a round, and makes sure that only this operation has changed their configs. */
+
 import pMap from "p-map";
 import { sha256 } from "../../diff/digest-plan.ts";
 import { UserError } from "../../errors.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import type { Execution } from "../execution.ts";
+import { guardedWrite } from "../guarded-write.ts";
 import type { NodeControl } from "../node-control.ts";
 import { apiSeconds, poll } from "../poll.ts";
 import { findGap, type NodeGap, type NodeGoal } from "./node-goal.ts";
@@ -56,14 +58,13 @@ export function isOriginalConfig(name: string, config: Uint8Array, { journal }: 
 
 /** Records each config's hash before it is sent. A sync can be resumed days later, by another process. */
 export function recordConfigs(execution: Execution): NodeControl {
-  const { journal, ports } = execution;
+  const { ports } = execution;
   return {
     ...ports.nodeControl,
     apply: async (node, request, waiting) => {
       const sent = [...new Set([...sentTo(node.name, execution), sha256(request.config)])];
-      if (!request.dryRun) await journal.write(node.name, { state: "running", sent }, waiting);
-      journal.check();
-      return ports.nodeControl.apply(node, request, waiting);
+      const entry = request.dryRun ? undefined : { name: node.name, sent };
+      return guardedWrite(execution, entry, () => ports.nodeControl.apply(node, request, waiting));
     },
   };
 }

@@ -1,4 +1,5 @@
 /** Updates one component on one node: pass the gates, patch the image, wait until it runs. */
+
 import type { Node } from "../../cluster/cluster.ts";
 import { type Component, imagePlace, versionOf } from "../../config/images/kubernetes-images.ts";
 import { parseMachineConfig } from "../../config/tree/machine-config.ts";
@@ -7,8 +8,10 @@ import { componentOf, findKubernetesNode } from "../../health/kubernetes-objects
 import type { ClusterObservation } from "../../health/observation.ts";
 import { awaitGates } from "../await-gates.ts";
 import type { Execution } from "../execution.ts";
+import { guardedWrite } from "../guarded-write.ts";
 import type { StepName } from "../operation.ts";
 import { retryKubernetes, waitWhile, withTimeout } from "../poll.ts";
+import type { Detail } from "../record-progress.ts";
 import { snapshotOnce } from "../take-snapshot.ts";
 import { patchImage } from "./patch-image.ts";
 import type { ComponentTarget, KubernetesNodePlan } from "./plan-kubernetes.ts";
@@ -28,7 +31,7 @@ export interface ComponentUpdate {
 /** @throws UserError `plan_changed`, `gate_refused`, `node_timeout` */
 export async function updateComponent(plan: KubernetesNodePlan, target: ComponentTarget, update: ComponentUpdate) {
   const { node } = plan.intent;
-  const { progress, ports, signal } = update.execution;
+  const { ports, signal } = update.execution;
   const config = await readConfig(node, update);
   const isConfigured = (await configuredImage(node, target.component, config, update)) === target.image;
   if (isConfigured && (await whyNotRunning(plan, target, update.execution)) === undefined) return;
@@ -37,17 +40,15 @@ export async function updateComponent(plan: KubernetesNodePlan, target: Componen
     await checkGates(node, update);
     await snapshotOnce(update.observation, update.execution);
   }
-  await beginStep(node, step, update);
-  await progress.step(node.name, step, async (detail) => {
+  await writeStep(node, step, update, async (detail) => {
     const title = `${target.component} ${versionOf(target.image) ?? ""}`;
     detail(title);
     if (!isConfigured) {
       // Read again: the config may have changed while the gates waited.
       const text = Buffer.from(await readConfig(node, update)).toString();
       const patched = Buffer.from(patchImage(text, target.component, target.image, node.name));
-      // The process may have been suspended since it wrote the journal.
-      update.execution.journal.check();
-      await ports.nodeControl.apply(node, { config: patched, mode: "no-reboot" }, { signal });
+      const apply = () => ports.nodeControl.apply(node, { config: patched, mode: "no-reboot" }, { signal });
+      await guardedWrite(update.execution, undefined, apply);
       update.configs.set(node.name, patched);
     }
     const report = (problem: string) => detail(`${title}: ${problem}`);
@@ -70,10 +71,12 @@ const steps: Readonly<Record<Component, StepName>> = {
   kubelet: "kubelet",
 };
 
-async function beginStep({ name }: Node, step: StepName, { execution, started }: ComponentUpdate): Promise<void> {
-  await execution.journal.write(name, { state: "running", step }, { signal: execution.signal });
-  started.add(name);
-  execution.progress.node(name, "running");
+function writeStep({ name }: Node, step: StepName, update: ComponentUpdate, run: (detail: Detail) => Promise<void>) {
+  return guardedWrite(update.execution, { name, step }, (detail) => {
+    update.started.add(name);
+    update.execution.progress.node(name, "running");
+    return run(detail);
+  });
 }
 
 async function readConfig(node: Node, { execution, configs }: ComponentUpdate): Promise<Uint8Array> {
@@ -146,10 +149,9 @@ export async function pullImages(plan: KubernetesNodePlan, update: ComponentUpda
     ({ component, current, image }) => component !== "kube-proxy" && current !== image,
   );
   if (desired.length === 0) return;
-  const { ports, cluster, progress } = update.execution;
+  const { ports, cluster } = update.execution;
   const seconds = cluster.operations.installSeconds;
-  await beginStep(node, "pull", update);
-  await progress.step(node.name, "pull", async (detail) => {
+  await writeStep(node, "pull", update, async (detail) => {
     for (const { component, image } of desired) {
       detail(component);
       const store = component === "kubelet" ? "system" : "cri";

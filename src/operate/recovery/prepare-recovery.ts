@@ -1,17 +1,14 @@
 /** Plans the commands that bring nodes or a cluster back, or wipe it for a new start. Read-only. */
 import type { RecoveryCommand } from "../../chatops/command.ts";
 import type { GateFinding } from "../../health/gate.ts";
-import { gateAccess, gateRole } from "../../health/gates/gate-access.ts";
 import { gateIdentity, gateNodeRole } from "../../health/gates/gate-identity.ts";
 import type { OperationIntent } from "../../health/intent.ts";
-import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
 import { runRecovery } from "../../lifecycle/recovery/recovery-steps.ts";
-import type { Revision } from "../../plan/open-revision.ts";
-import { bind, bindParts } from "../bind-plan.ts";
-import { type ExecutablePlan, intentOf, isNode, toPrepared } from "../executable-plan.ts";
-import { gateRunnerNode, gateTalosLimits, gateUnidentified } from "../gate-plan.ts";
+import { bindParts } from "../bind-plan.ts";
+import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "../executable-plan.ts";
+import { gateRunnerNode, gateTalosLimits } from "../gate-plan.ts";
 import type { OperationSpec, PreparePorts } from "../operation-spec.ts";
-import { findRunnerNode, type RunnerNode } from "../order-nodes.ts";
+import type { RunnerNode } from "../order-nodes.ts";
 import { planJoin } from "./plan-join.ts";
 import { planResetCluster } from "./plan-reset-cluster.ts";
 import { planRestore } from "./plan-restore.ts";
@@ -19,15 +16,10 @@ import type { RecoveryPlan, RecoverySource } from "./recovery-plan.ts";
 
 export async function prepareRecovery(
   spec: OperationSpec & { readonly command: RecoveryCommand },
-  revision: Revision,
-  ports: PreparePorts,
+  { revision, nodes, bound, observation, place }: PlanInputs,
+  { access }: PreparePorts,
 ): Promise<ExecutablePlan> {
   const { command, previous } = spec;
-  const { access, concurrency } = ports;
-  const nodes = revision.nodes.filter(isNode);
-  const bound = bind(spec, nodes, ports);
-  const observation = await observeCluster(nodes, access, { signal: revision.context.signal, concurrency });
-  for (const token of publicTokens(observation)) bound.redactor.allow(token);
   const plan = await planRecovery(command, { revision, access, redactor: bound.redactor, observation, previous });
   const { works, consequences } = plan;
   const intent = intentOf(command, works);
@@ -38,13 +30,10 @@ export async function prepareRecovery(
       (reading.kind === "read" && reading.facts.role === "controlplane" && node.role === "worker"),
   );
   const findings = [
-    ...gateUnidentified(revision.nodes),
-    ...gateRole(observation.access, command.name),
     ...plan.findings,
     ...involved.flatMap((one) => [...gateIdentity(observation, one, intent), ...gateNodeRole(one)]),
     ...gateTalosLimits(spec, intent.nodes, observation),
-    ...gateRunner(intent, findRunnerNode(ports.runner, observation)),
-    ...gateAccess(observation.access, observation.nodes),
+    ...gateRunner(intent, place),
   ];
   const parts = Object.entries(plan.pending).map(([name, text]) => [`pending/${name}`, text] as const);
   return {
@@ -52,6 +41,7 @@ export async function prepareRecovery(
     intent,
     nodes,
     own: undefined,
+    needsChecks: false,
     changeNodes: (execution) => runRecovery(execution, () => plan.run(execution)),
   };
 }

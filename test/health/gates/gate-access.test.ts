@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { gateAccess } from "../../../src/health/gates/gate-access.ts";
+import { gateAccess, gateRole } from "../../../src/health/gates/gate-access.ts";
+import type { OperationIntent } from "../../../src/health/intent.ts";
 import { observedCluster } from "../../support/observed-cluster.ts";
 
 const { nodes } = observedCluster(["talos-m01", "talos-m02"], {
@@ -31,5 +32,21 @@ describe("gateAccess()", () => {
 
   test("doesn't warn about a certificate that Talos renews", () => {
     expect(gateAccess({ endpoints: [], daysLeft: 0, shortLived: true, roles: ["os:reader"] }, nodes)).toEqual([]);
+  });
+});
+
+describe("gateRole()", () => {
+  test.each<[OperationIntent["kind"], readonly string[], readonly string[]]>([
+    ["reboot", ["os:operator"], []],
+    ["reboot", ["os:reader"], ["error credential_role"]],
+    ["upgrade", ["os:operator"], ["error credential_role"]],
+    ["apply", ["os:reader", "os:admin"], []],
+    ["etcd-snapshot", ["os:reader", "os:etcd:backup"], []],
+    ["etcd-snapshot", ["os:etcd:backup"], ["error credential_role"]],
+    ["etcd-snapshot", ["os:reader"], ["error credential_role"]],
+    ["shutdown", [], ["error credential_role"]],
+  ])("%s with %j", (kind, roles, expected) => {
+    const findings = gateRole({ endpoints: [], daysLeft: 300, roles }, kind);
+    expect(findings.map(({ code, severity }) => `${severity} ${code}`)).toEqual(expected);
   });
 });

@@ -1,0 +1,16 @@
+/** Tells a Kubernetes API that is down from one that only this runner can't reach. */
+import type { ClusterObservation, ObservedNode } from "./observation.ts";
+
+/**
+ * Checks that no client can reach the Kubernetes API, so that no other process can renew or acquire the lock.
+ *
+ * Each control plane node has to confirm it through Talos. A silent node may run an API server.
+ */
+export function isApiDown({ nodes, kubernetes }: ClusterObservation): boolean {
+  const controlPlanes = nodes.filter(({ node }) => node.role === "controlplane");
+  return kubernetes.kind === "problem" && controlPlanes.length > 0 && controlPlanes.every(lacksApiServer);
+}
+
+function lacksApiServer({ reading }: ObservedNode): boolean {
+  return reading.kind === "read" && !reading.facts.ready;
+}

@@ -1,0 +1,38 @@
+/** The gates that every plan passes, whichever planner made it. */
+import { unlessEtcdIsDown } from "../health/etcd-outage.ts";
+import type { GateFinding } from "../health/gate.ts";
+import { gateAccess, gateRole } from "../health/gates/gate-access.ts";
+import { runChecks, skippedChecks } from "../health/gates/run-checks.ts";
+import type { Waiting } from "../health/probes.ts";
+import { type ExecutablePlan, type PlanInputs, withFindings } from "./executable-plan.ts";
+import { gateUnidentified } from "./gate-plan.ts";
+import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
+
+/** Adds the findings of the common gates to those of the planner. */
+export async function withCommonGates(
+  plan: ExecutablePlan,
+  request: OperationSpec,
+  inputs: PlanInputs,
+  ports: PreparePorts,
+): Promise<ExecutablePlan> {
+  const { intent, prepared } = plan;
+  const { revision, observation } = inputs;
+  const checks = plan.needsChecks ? await runUserChecks(request, inputs, ports) : [];
+
+  return withFindings(plan, [
+    ...gateUnidentified(revision.nodes),
+    ...gateRole(observation.access, intent.kind),
+    ...prepared.findings,
+    ...gateAccess(observation.access, observation.nodes),
+    ...checks,
+  ]);
+}
+
+async function runUserChecks(
+  { cluster }: OperationSpec,
+  { observation, revision }: PlanInputs,
+  { access }: PreparePorts,
+): Promise<readonly GateFinding[]> {
+  const run = (waiting: Waiting) => runChecks(cluster.checks, access.kubernetes, waiting);
+  return (await unlessEtcdIsDown(Promise.resolve(observation), run, revision.context)) ?? skippedChecks(cluster.checks);
+}
