@@ -6,7 +6,7 @@ import { newClusterMark } from "../kubernetes/controllers/pod-network.ts";
 import { seedCluster } from "../kubernetes/seed-cluster.ts";
 import type { SimulatedKubernetes } from "../kubernetes/simulated-kubernetes.ts";
 import { type KubernetesOptions, startSimulatedKubernetes } from "../kubernetes/start-simulated-kubernetes.ts";
-import { followKubeletImage } from "./lifecycle/kubelet-service.ts";
+import { followKubelet } from "./lifecycle/kubelet-service.ts";
 import type { SimulatedNode } from "./simulated-node.ts";
 import type { Etcd } from "./state/etcd.ts";
 import type { ClusterView } from "./state/machine.ts";
@@ -35,11 +35,12 @@ export async function attachKubernetes(
       if (machine === undefined) return;
       machine.nodeReady = state.ready;
       machine.podsReady = state.staticPodsReady;
+      machine.podStatuses = state.staticPods;
       machine.unschedulable = state.unschedulable;
       machine.changed();
     },
   });
-  for (const machine of view.machines) followKubeletImage(machine);
+  for (const machine of view.machines) followKubelet(machine);
   if (kubernetes.endpoint !== undefined) view.kubernetesEndpoint = kubernetes.endpoint;
   view.hasKubernetes = view.machines.some((machine) => machine.role === "controlplane");
   view.objects = {

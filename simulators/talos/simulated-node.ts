@@ -192,7 +192,8 @@ export class SimulatedNode {
 
   /** Opens and closes the port with apid. The first config also replaces the certificates. */
   #follow(): void {
-    const { apiUp, inMaintenance } = this.machine;
+    const { inMaintenance, broken } = this.machine;
+    const apiUp = this.machine.apiUp && !broken.has("network");
     const isOtherMode = inMaintenance !== this.#wasMaintenance;
     this.#wasMaintenance = inMaintenance;
     const isOtherPort = apiUp !== this.#wasUp;

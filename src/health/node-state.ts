@@ -30,6 +30,18 @@ export function hasRebooted(before: number, now: number): boolean {
   return Math.abs(now - before) > bootTimeTolerance;
 }
 
+/** If one of these fails, the node is unhealthy even while Kubernetes reports it as Ready. */
+export const essentialServices: ReadonlySet<string> = new Set([
+  "apid",
+  "containerd",
+  "cri",
+  "etcd",
+  "kubelet",
+  "machined",
+  "trustd",
+  "udevd",
+]);
+
 /** Finished and skipped services don't have to run. */
 export function unhealthyServices({ services }: NodeFacts): readonly ServiceFacts[] {
   return services.filter(({ healthy, state }) => !healthy && state !== "Finished" && state !== "Skipped");
@@ -50,7 +62,8 @@ export function nodeState(
   const reached = target && reachedState(facts, target);
   // A new boot keeps its fallback until it is ready. Without a target, only a ready node is surely the old boot.
   const isInstalled = facts.fallbackPending && (reached === undefined ? facts.ready : reached !== "running-target");
-  const isReady = facts.ready && kubernetesNode?.ready !== false;
+  const runsPods = facts.staticPods?.every(({ state }) => state === "ready") ?? true;
+  const isReady = facts.ready && runsPods && kubernetesNode?.ready !== false;
   const isDone = isReady && cordon.length === 0 && (reached ?? "running-target") === "running-target";
   const [first, ...others]: readonly LiveState[] = [
     ...(isInstalled ? ["installed-not-rebooted" as const] : []),

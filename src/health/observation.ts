@@ -1,5 +1,7 @@
 /** The state of a cluster at one moment, as the nodes, etcd and Kubernetes report it. */
+
 import type { Node, Role } from "../cluster/cluster.ts";
+import type { StaticPod } from "../config/images/kubernetes-images.ts";
 import type { LiveExtension, NodeProblem } from "../diff/live-nodes.ts";
 
 export interface ClusterObservation {
@@ -62,6 +64,8 @@ export interface NodeFacts {
   /** Unix seconds. Compare it with `hasRebooted`. */
   readonly bootTime: number;
   readonly services: readonly ServiceFacts[];
+  /** The enabled pods of the control plane. Undefined on workers. */
+  readonly staticPods?: readonly StaticPodFacts[] | undefined;
   /** An installer wrote a boot entry that isn't confirmed yet (META tag 6). */
   readonly fallbackPending: boolean;
   /** The config on disk isn't the active one: a config is staged, or a try is running. */
@@ -70,6 +74,15 @@ export interface NodeFacts {
   readonly virtualAddresses: readonly string[];
   /** Undefined on workers, and if etcd doesn't answer. */
   readonly etcd?: EtcdFacts;
+}
+
+/** Talos asks the kubelet every 15 seconds, so `state` and `restarts` can be that old. */
+export interface StaticPodFacts {
+  readonly name: StaticPod;
+  readonly state: "ready" | "not ready" | "absent";
+  readonly restarts: number;
+  /** The `talos.dev/*-version` annotations of the manifest for the active config: `config/config-file/secrets`. */
+  readonly manifestVersion?: string | undefined;
 }
 
 export interface ServiceFacts {
@@ -155,6 +168,8 @@ export interface KubernetesPod {
   readonly owner?: string;
   /** A static pod's mirror. */
   readonly mirror: boolean;
+  /** For a mirror: the manifest that runs, as in `StaticPodFacts`. */
+  readonly manifestVersion?: string | undefined;
   readonly deleting: boolean;
   /** By container name. */
   readonly images: Readonly<Record<string, string>>;

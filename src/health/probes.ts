@@ -18,6 +18,15 @@ export interface ComponentProbe {
   components(node: Node, waiting: Waiting): Promise<ComponentFacts>;
   /** The bootstrap manifests that a control plane node generates from its config. */
   manifests(node: Node, waiting: Waiting): Promise<readonly ManifestObject[]>;
+  /** The last lines of a log. They are untrusted and can contain secrets. */
+  logTail(node: Node, source: LogSource, waiting: Waiting): Promise<readonly string[]>;
+}
+
+export interface LogSource {
+  /** A Talos service, or a container of `pod`. */
+  readonly name: string;
+  /** `namespace/name` */
+  readonly pod?: string | undefined;
 }
 
 export interface KubernetesProbe {

@@ -11,6 +11,7 @@ import { Kubelet } from "./kubelet.ts";
 import type { MachineView } from "./machine-view.ts";
 import { runWorkloads } from "./run-workloads.ts";
 import { schedulePods } from "./schedule-pods.ts";
+import type { PodStatus } from "./static-pods.ts";
 import type { KubernetesTiming } from "./timing.ts";
 import { watchNodes } from "./watch-nodes.ts";
 
@@ -30,6 +31,7 @@ export interface NodeState {
   readonly ready: boolean;
   readonly unschedulable: boolean;
   readonly staticPodsReady: boolean;
+  readonly staticPods: readonly PodStatus[];
 }
 
 /** Stops controllers that never converge. */
@@ -40,7 +42,7 @@ export class ClusterLife {
   readonly heldPods = new Set<string>();
   readonly #options: ClusterLifeOptions;
   /** The last state reported to each machine since its kubelet started, by node name. */
-  readonly #told = new Map<string, string>();
+  readonly #told = new Map<string, NodeState>();
   readonly #silentSince = new Map<string, number>();
   readonly #cleanups: (() => void)[] = [];
   readonly #wakes = new Map<number, () => void>();
@@ -122,8 +124,12 @@ export class ClusterLife {
   #react(): void {
     for (const kubelet of this.kubelets) this.#follow(kubelet);
     this.#options.onMachines();
-    const { api, canWrite } = this.#options;
-    if (!canWrite()) return;
+    if (this.#options.canWrite()) this.#runControllers();
+    for (const kubelet of this.kubelets) if (kubelet.isUp) this.#tell(kubelet);
+  }
+
+  #runControllers(): void {
+    const { api } = this.#options;
     for (const kubelet of this.kubelets) kubelet.sync();
     for (const change of this.#removed.splice(0)) collectGarbage(api, change);
     watchNodes(api, {
@@ -135,7 +141,6 @@ export class ClusterLife {
     runWorkloads(api, (replicaSet) => this.#isDue(replicaSet, this.#options.timing.replicaSetMs));
     schedulePods(api);
     countBudgets(api);
-    for (const kubelet of this.kubelets) if (kubelet.isUp) this.#tell(kubelet);
   }
 
   #emptyNamespaces(): void {
@@ -155,14 +160,16 @@ export class ClusterLife {
   #tell({ machine: { nodeName }, static: pods }: Kubelet): void {
     const object = this.#options.api.store.get(nodeKind, { namespace: "", name: nodeName });
     const node = object && viewAs(nodeSchema, object);
+    // Without the API, a machine keeps what it has seen since its kubelet started.
+    const hasSeenNode = this.#options.canWrite() || this.#told.get(nodeName)?.ready === true;
     const state = {
-      ready: node !== undefined && isReady(node),
+      ready: hasSeenNode && node !== undefined && isReady(node),
       unschedulable: node?.spec.unschedulable ?? false,
-      staticPodsReady: pods.areReady,
+      staticPodsReady: pods.reported.areReady,
+      staticPods: pods.reported.pods,
     };
-    const text = JSON.stringify(state);
-    if (this.#told.get(nodeName) === text) return;
-    this.#told.set(nodeName, text);
+    if (JSON.stringify(this.#told.get(nodeName)) === JSON.stringify(state)) return;
+    this.#told.set(nodeName, state);
     this.#options.onNode?.(nodeName, state);
   }
 

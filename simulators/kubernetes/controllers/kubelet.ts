@@ -129,7 +129,7 @@ export class Kubelet {
     const node = this.machine.stage === "running" ? uncordonSelf(api, current) : current;
     const facts = {
       kubeletVersion: versionOfImage(this.#image),
-      ready: this.#nodeReady && !this.neverReady && this.#hasNetwork(),
+      ready: this.#nodeReady && !this.neverReady && !this.machine.broken?.has("node") && this.#hasNetwork(),
     };
     setStatus(api, nodeKind, node, nodeStatus(api, this.machine, node, facts), "kubelet");
   }

@@ -1,3 +1,5 @@
+import type { BrokenParts } from "../../defects.ts";
+
 /** What Kubernetes sees of a machine. */
 export interface MachineView {
   readonly name: string;
@@ -17,6 +19,7 @@ export interface MachineView {
   /** Provides the default Kubernetes version. */
   readonly profile: { readonly kubernetes: string };
   readonly activeConfig: Uint8Array | undefined;
+  readonly broken?: BrokenParts;
   /** Version of the Talos resource behind a static pod's manifest, if the machine has resources. */
   manifestVersion?(pod: string): number | undefined;
   /** Returns a function that unsubscribes. */

@@ -1,5 +1,7 @@
-/** Runs a control plane node's static pods. It restarts them when images change and recreates deleted mirror pods. */
+/** Runs a control plane node's static pods. It restarts them when their settings change and recreates deleted mirror pods. */
+
 import { createHash } from "node:crypto";
+import { settingsOf } from "../../defects.ts";
 import { type ApiState, nowText } from "../api/api-state.ts";
 import { createObject } from "../api/create-object.ts";
 import { nodeKind, podKind } from "../objects/built-in-kinds.ts";
@@ -20,16 +22,33 @@ export interface StaticPodsOptions {
   readonly onChange: () => void;
 }
 
+export interface PodStatus {
+  readonly name: StaticComponent;
+  readonly ready: boolean;
+  readonly restarts: number;
+}
+
+interface PodReport {
+  readonly areReady: boolean;
+  readonly pods: readonly PodStatus[];
+}
+
 interface StaticPod {
+  readonly settings: string;
   readonly image: string;
   /** The manifest's `talos.dev/config-version`. */
   readonly version: number;
   readonly restarts: number;
+  /** Its manifest has changed, even if it has changed back since. */
+  isOutdated?: boolean;
   ready: boolean;
   cancel: () => void;
 }
 
 export class StaticPods {
+  /** What Talos knows. It lags behind. */
+  reported: PodReport = { areReady: false, pods: [] };
+  #cancelReport: (() => void) | undefined;
   readonly #options: StaticPodsOptions;
   readonly #pods = new Map<StaticComponent, StaticPod>();
 
@@ -40,12 +59,14 @@ export class StaticPods {
     for (const name of staticComponents) {
       this.#pods.set(name, {
         image: images[name],
+        settings: settingsOf(options.machine.activeConfig, name),
         version: this.#manifestVersion(name) ?? 1,
         restarts: 0,
         ready: options.isUp(),
         cancel: () => undefined,
       });
     }
+    this.reported = this.#report();
   }
 
   /** The image of the running or starting pod. */
@@ -53,12 +74,13 @@ export class StaticPods {
     return this.#pods.get(name)?.image;
   }
 
+  /** As in Talos, only pods that exist count. */
   get areReady(): boolean {
-    return this.#pods.size > 0 && [...this.#pods.values()].every(({ ready }) => ready);
+    return this.#pods.size > 0 && this.#existing().every(([name]) => this.isRunning(name));
   }
 
   isRunning(name: StaticComponent): boolean {
-    return this.#pods.get(name)?.ready ?? false;
+    return this.#pods.get(name)?.ready === true && !this.#options.machine.broken?.has(name);
   }
 
   /** Starts and stops pods to match the machine and its config. Works without the API. */
@@ -68,6 +90,7 @@ export class StaticPods {
     else {
       const { images } = readComponents(this.#options.machine);
       for (const name of staticComponents) this.#followOne(name, images[name]);
+      this.#reportLater();
     }
   }
 
@@ -84,17 +107,38 @@ export class StaticPods {
     return this.#options.machine.role === "controlplane" && this.#options.machine.activeConfig !== undefined;
   }
 
+  #existing(): readonly (readonly [StaticComponent, StaticPod])[] {
+    return [...this.#pods].filter(([name]) => !this.#options.machine.broken?.isAbsent(name));
+  }
+
+  #report(): PodReport {
+    const pods = this.#existing().map(([name, { restarts }]) => ({ name, ready: this.isRunning(name), restarts }));
+    return { areReady: this.areReady, pods };
+  }
+
+  #reportLater(): void {
+    if (JSON.stringify(this.reported) === JSON.stringify(this.#report())) return;
+    this.#cancelReport ??= this.#options.api.clock.after(this.#options.timing.podStatusMs, () => {
+      this.#cancelReport = undefined;
+      this.reported = this.#report();
+      this.#options.onChange();
+    });
+  }
+
   #followOne(name: StaticComponent, image: string): void {
     const current = this.#pods.get(name);
     const waits = current !== undefined && !current.ready && current.cancel === stopped;
-    if (current !== undefined && !waits && current.image === image) return;
+    const settings = settingsOf(this.#options.machine.activeConfig, name);
+    const isNew = current?.image !== image || current.settings !== settings;
+    if (current !== undefined && isNew) current.isOutdated = true;
+    if (current !== undefined && !current.isOutdated && !waits) return;
     // Only a running kubelet picks up a new manifest.
     if (current !== undefined && !this.#options.machine.kubeletRunning) return;
     current?.cancel();
-    const isNew = current?.image !== image;
     const version = this.#manifestVersion(name) ?? (current?.version ?? 0) + (isNew ? 1 : 0);
     const pod: StaticPod = {
       image,
+      settings,
       version,
       restarts: isNew ? 0 : (current?.restarts ?? 0) + 1,
       ready: false,
@@ -118,6 +162,9 @@ export class StaticPods {
       pod.cancel = stopped;
       pod.ready = false;
     }
+    this.#cancelReport?.();
+    this.#cancelReport = undefined;
+    this.reported = this.#report();
   }
 
   #mirror(name: StaticComponent, pod: StaticPod): void {
@@ -125,6 +172,11 @@ export class StaticPods {
     const place = { namespace: "kube-system", name: `${name}-${machine.nodeName}` };
     const hash = createHash("md5").update(`${pod.image} ${pod.version}`).digest("hex");
     const found = api.store.get(podKind, place);
+    if (machine.broken?.isAbsent(name)) {
+      if (found !== undefined) api.store.remove(podKind, place);
+      return;
+    }
+
     const isOld = found?.metadata.annotations?.["kubernetes.io/config.hash"] !== hash;
     if (found !== undefined && (isOld || found.metadata.deletionTimestamp !== undefined))
       api.store.remove(podKind, place);
@@ -135,7 +187,7 @@ export class StaticPods {
       api,
       podKind,
       object,
-      podStatus(api, object, { machine, ready: pod.ready, restarts: pod.restarts }),
+      podStatus(api, object, { machine, ready: this.isRunning(name), restarts: pod.restarts }),
       "kubelet",
     );
   }

@@ -14,6 +14,8 @@ export interface KubernetesTiming {
   readonly nodeLostMs: number;
   /** From a new manifest, or the kubelet's start, until a static pod is ready. */
   readonly staticPodMs: number;
+  /** From a change of a static pod until Talos asks the kubelet about it. */
+  readonly podStatusMs: number;
   /** How long a request waits while etcd has no leader. */
   readonly etcdTimeoutMs: number;
 }
@@ -26,5 +28,6 @@ export const usualTiming: KubernetesTiming = {
   nodeReadyMs: 3000,
   nodeLostMs: 40_000,
   staticPodMs: 8000,
+  podStatusMs: 15_000,
   etcdTimeoutMs: 7000,
 };

@@ -20,7 +20,7 @@ export const learnerRefusal = "etcdserver: rpc not supported for learner";
 /** Call it after the machine or etcd has changed. */
 export function syncEtcd(machine: Machine): void {
   const { etcd, etcdProcess, name } = machine;
-  etcd.setUnhealthy(name, machine.faults.has("member-unhealthy"));
+  etcd.setUnhealthy(name, machine.faults.has("member-unhealthy") || machine.broken.has("etcd"));
   if (!machine.etcdEnabled || etcdProcess.cancelStart !== undefined || etcdProcess.failed) return;
   if (etcd.isRunning(name)) checkHealth(machine);
   else if (machine.disk.etcdData) startMember(machine);

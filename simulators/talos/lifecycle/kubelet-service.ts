@@ -1,22 +1,31 @@
-import { readComponents } from "../../kubernetes/controllers/read-components.ts";
+import { settingsOf } from "../../defects.ts";
 import type { Machine } from "../state/machine.ts";
 
 const stopMs = 1000;
 const startMs = 3000;
 const healthyMs = 1000;
 
-/** Restarts the kubelet when its image changes in the config. */
-export function followKubeletImage(machine: Machine): () => void {
-  let running: string | undefined = machine.kubeletRunning ? readComponents(machine).images.kubelet : undefined;
+/** Restarts the kubelet when its settings change, and keeps it down while it is broken. */
+export function followKubelet(machine: Machine): () => void {
+  let running = machine.kubeletRunning ? settingsOf(machine.activeConfig, "kubelet") : undefined;
   return machine.onChange(() => {
-    const wanted = readComponents(machine).images.kubelet;
-    if (!machine.kubeletRunning) running = undefined;
-    else if (running === undefined) running = wanted;
-    else if (running !== wanted && machine.stage === "running") {
-      running = undefined;
-      restart(machine);
-    }
+    const wanted = settingsOf(machine.activeConfig, "kubelet");
+    running = machine.kubeletRunning ? (running ?? wanted) : undefined;
+    if (machine.stage !== "running") return;
+
+    const isBroken = machine.broken.has("kubelet");
+    const hasCrashed = machine.services.some(
+      ({ id, state, healthy }) => id === "kubelet" && state === "Waiting" && healthy === false,
+    );
+    const isOutdated = running !== undefined && running !== wanted;
+    if (isBroken && machine.kubeletRunning) crash(machine);
+    else if (!isBroken && (hasCrashed || isOutdated)) restart(machine);
   });
+}
+
+function crash(machine: Machine): void {
+  machine.setService("kubelet", "Waiting", false, "exit code 1");
+  machine.changed();
 }
 
 function restart(machine: Machine): void {

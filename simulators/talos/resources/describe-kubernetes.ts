@@ -1,4 +1,5 @@
 /** The resources for the kubelet, static pods and bootstrap manifests. */
+import { settingsOf } from "../../defects.ts";
 import { bootstrapManifests } from "../../kubernetes/bootstrap-manifests.ts";
 import {
   readComponents,
@@ -48,8 +49,9 @@ export const kubernetesDescribers = {
     }),
   ),
   "StaticPods.kubernetes.talos.dev": controlPlane((machine) =>
-    staticComponents.map((pod) => describeStaticPod(machine, pod)),
+    staticComponents.filter((pod) => !machine.broken.isAbsent(pod)).map((pod) => describeStaticPod(machine, pod)),
   ),
+  "StaticPodStatuses.kubernetes.talos.dev": controlPlane(describePodStatuses),
 } as const;
 
 /** Talos 1.14 adds a second resource that includes other controllers' additions. The pod is built from that one. */
@@ -61,7 +63,7 @@ function describeConfig(
 ): readonly ResourceDescription[] {
   const spec = { ...data, image: readComponents(machine).images[name] };
   const ids = isAtLeast(machine.profile, "1.14") ? [name, `final-${name}`] : [name];
-  return ids.map((id) => describeResource(type, id, spec));
+  return ids.map((id) => ({ ...describeResource(type, id, spec), source: settingsOf(machine.activeConfig, name) }));
 }
 
 function describeKubelet(machine: Machine): ResourceDescription {
@@ -87,4 +89,22 @@ function describeStaticPod(machine: Machine, name: StaticComponent): ResourceDes
     },
     spec: { containers: [{ name, image: images[name], command }], hostNetwork: true },
   });
+}
+
+/** Talos drops the statuses while the kubelet is down. */
+function describePodStatuses({
+  kubeletRunning,
+  podStatuses,
+  podsReady,
+  nodeName,
+}: Machine): readonly ResourceDescription[] {
+  if (!kubeletRunning) return [];
+  const pods = podStatuses ?? staticComponents.map((name) => ({ name, ready: podsReady, restarts: 0 }));
+  return pods.map(({ name, ready, restarts }) =>
+    describeValue("StaticPodStatuses.kubernetes.talos.dev", `kube-system/${name}-${nodeName}`, {
+      phase: "Running",
+      conditions: [{ type: "Ready", status: ready ? "True" : "False" }],
+      containerStatuses: [{ name, ready, restartCount: restarts }],
+    }),
+  );
 }

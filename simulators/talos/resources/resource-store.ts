@@ -11,6 +11,8 @@ export interface ResourceDescription {
   readonly yamlSpec: string;
   /** Default: one more than when it was last read. */
   readonly version?: number;
+  /** Stands for the fields that aren't simulated. A change raises the version. */
+  readonly source?: string;
   readonly annotations?: Readonly<Record<string, string>>;
 }
 
@@ -102,5 +104,5 @@ export class ResourceStore {
 const key = ({ namespace, id }: Pick<ResourceDescription, "namespace" | "id">): string => `${namespace} ${id}`;
 
 function isSame(a: ResourceDescription, b: ResourceDescription): boolean {
-  return a.yamlSpec === b.yamlSpec && Buffer.from(a.protoSpec).equals(b.protoSpec);
+  return a.source === b.source && a.yamlSpec === b.yamlSpec && Buffer.from(a.protoSpec).equals(b.protoSpec);
 }

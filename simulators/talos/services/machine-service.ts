@@ -1,4 +1,5 @@
 /** machine.MachineService: the machine's version, state and config. */
+
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import { durationMs, timestampFromDate } from "@bufbuild/protobuf/wkt";
 import { Code, ConnectError, type HandlerContext, type ServiceImpl } from "@connectrpc/connect";
@@ -10,10 +11,12 @@ import type {
 } from "../../../src/adapters/talos/proto/machine/events_pb.ts";
 import {
   type ApplyConfigurationRequest,
+  type LogsRequest,
   type MachineService,
   ApplyConfigurationRequest_Mode as Mode,
 } from "../../../src/adapters/talos/proto/machine/machine_pb.ts";
 import type { Authority } from "../../certificates/authority.ts";
+import { crashLog } from "../../defects.ts";
 import { reboot } from "../lifecycle/power.ts";
 import { applyConfiguration } from "../state/apply-configuration.ts";
 import type { ApplyMode } from "../state/apply-request.ts";
@@ -74,9 +77,7 @@ export function createMachineService(
       yield data(kernelLog(machine));
     },
     logs: async function* (request) {
-      const service = machine.services.find(({ id }) => id === request.id);
-      if (service === undefined) throw new ConnectError(`log "${request.id}" was not registered`, Code.Unknown);
-      yield data(`${service.id}: ${service.state}: ${service.message}\n`);
+      yield data(`${readLog(machine, request).join("\n")}\n`);
     },
   };
 }
@@ -175,6 +176,19 @@ const describeEvent = ({ id, actorId, data }: LoggedEvent): MessageInitShape<typ
 function readFile(machine: Machine, path: string): MessageInitShape<typeof DataSchema> {
   if (path === "/proc/sys/kernel/random/boot_id") return data(`${machine.bootId}\n`);
   throw new ConnectError(`stat ${path}: no such file or directory`, Code.Unknown);
+}
+
+function readLog(machine: Machine, { namespace, id }: LogsRequest): readonly string[] {
+  const { broken, activeConfig, nodeName } = machine;
+  if (namespace === "k8s.io") {
+    const pod = machine.podStatuses?.find(({ name }) => id === `kube-system/${name}-${nodeName}:${name}`);
+    if (pod === undefined) throw new ConnectError(`container "${id}" not found`, Code.Unknown);
+    return broken.has(pod.name) ? crashLog(activeConfig, pod.name) : [`Starting ${pod.name}`];
+  }
+
+  const service = machine.services.find((one) => one.id === id);
+  if (service === undefined) throw new ConnectError(`log "${id}" was not registered`, Code.Unknown);
+  return broken.has(id) ? crashLog(activeConfig, id) : [`${id}: ${service.state}: ${service.message}`];
 }
 
 function kernelLog(machine: Machine): string {

@@ -1,6 +1,9 @@
 /** Faults that tests can inject into a machine. Each lasts until it is repaired. */
+import type { Defect } from "../../defects.ts";
 
 export type MachineFault =
+  /** A part of the machine breaks. With `version`, only while it runs that Talos version. */
+  | ({ readonly kind: "defect"; readonly version?: string } & Defect)
   /** A newly installed system fails to boot. The rollback takes two more boots. */
   | { readonly kind: "rolled-back" }
   /** Once down, the machine stays down until this is repaired. */
@@ -25,6 +28,7 @@ export type MachineFault =
 export type MachineFaultKind = MachineFault["kind"];
 
 const kinds: Readonly<Record<MachineFaultKind, true>> = {
+  defect: true,
   "installer-interrupted": true,
   "installer-exit": true,
   "member-unhealthy": true,

@@ -1,7 +1,10 @@
 /** The state of one simulated machine. Its sequences are in lifecycle/, and its network code is in server/. */
+
 import { randomUUID } from "node:crypto";
 import type { Authority } from "../../certificates/authority.ts";
 import type { Clock } from "../../clock.ts";
+import { BrokenParts, type Defect, defectsIn } from "../../defects.ts";
+import type { PodStatus } from "../../kubernetes/controllers/static-pods.ts";
 import { Sequencer } from "../lifecycle/sequencer.ts";
 import { stageAtPhase, stageAtStart } from "../lifecycle/stages.ts";
 import type { Timing } from "../lifecycle/timing.ts";
@@ -96,6 +99,12 @@ export class Machine {
   services: readonly ServiceState[];
   /** Whether the static pods are ready. */
   podsReady: boolean;
+  /** The static pods when Talos last asked the kubelet. Undefined: all exist, and `podsReady` applies to each. */
+  podStatuses: readonly PodStatus[] | undefined;
+  readonly broken = new BrokenParts(
+    (delayMs, action) => this.later(delayMs, action),
+    () => this.changed(),
+  );
   /** What the machine sees of its Node: Ready, cordoned. */
   nodeReady: boolean;
   unschedulable = false;
@@ -231,6 +240,7 @@ export class Machine {
 
   /** Call this after every change, to notify watchers and listeners. */
   changed(): void {
+    this.broken.follow(this.#defects());
     const status = this.#status();
     if (status !== this.#toldStatus && this.power === "on") publishStatus(this.events, this);
     this.#toldStatus = status;
@@ -329,6 +339,7 @@ export class Machine {
     this.#cancelRevert = undefined;
     this.services = [];
     this.podsReady = false;
+    this.podStatuses = undefined;
     this.nodeReady = false;
     this.installing = false;
     this.etcdEnabled = false;
@@ -351,6 +362,13 @@ export class Machine {
     this.resources.clear();
     this.#toldStatus = "";
     this.stage = "booting";
+  }
+
+  #defects(): readonly Defect[] {
+    if (this.power !== "on" || this.inMaintenance) return [];
+    const fault = this.faults.get("defect");
+    const applies = fault !== undefined && (fault.version ?? this.version) === this.version;
+    return [...defectsIn(this.#active), ...(applies ? [fault] : [])];
   }
 
   #createSequencer(): Sequencer {

@@ -97,6 +97,7 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
       observe: async (node, waiting) => (await nodes()).observe(node, waiting),
       components: async (node, waiting) => (await nodes()).components(node, waiting),
       manifests: async (node, waiting) => (await nodes()).manifests(node, waiting),
+      logTail: async (node, source, waiting) => (await nodes()).logTail(node, source, waiting),
     },
     machines: {
       hasEtcdData: async (...args) => (await control()).hasEtcdData(...args),

@@ -5,7 +5,7 @@ import { type Caller, createCallNode } from "./connection/call-node.ts";
 import { type ChannelOptions, createChannel } from "./connection/channel.ts";
 import type { OpenControl } from "./open-control.ts";
 import { observeNode } from "./reading/observe-node.ts";
-import { readComponents, readManifests } from "./reading/read-components.ts";
+import { readComponents, readLogTail, readManifests } from "./reading/read-components.ts";
 import { readLiveNode } from "./reading/read-live-node.ts";
 import type { Endpoint } from "./talosconfig/parse-talosconfig.ts";
 
@@ -28,6 +28,7 @@ export function openNodes({ endpoints, ahead, limits, secureContext, roles, head
     observe: (node, { signal }) => observeNode(node, { call, nodeMs: limits.nodeMs, signal, roles: roles() }),
     components: (node, { signal }) => readComponents(node, { call, nodeMs: limits.nodeMs, signal }),
     manifests: (node, { signal }) => readManifests(node, { call, nodeMs: limits.nodeMs, signal }),
+    logTail: (node, source, { signal }) => readLogTail(node, source, { call, nodeMs: limits.nodeMs, signal }),
     control: async () => {
       const { openControl } = await import("./open-control.ts");
       return openControl(call, roles, limits);

@@ -1,10 +1,8 @@
 import type { GateFinding } from "../gate.ts";
 import { findKubernetesNode } from "../kubernetes-objects.ts";
-import { unhealthyServices } from "../node-state.ts";
+import { essentialServices, unhealthyServices } from "../node-state.ts";
+import { staticPodSymptoms } from "../node-symptoms.ts";
 import type { ClusterObservation, KubernetesNode, NodeFacts, ObservedNode } from "../observation.ts";
-
-/** If one of these fails, the node is unhealthy even while Kubernetes reports it as Ready. */
-const essential = new Set(["apid", "containerd", "cri", "etcd", "kubelet", "machined", "trustd", "udevd"]);
 
 export function gateNodeHealth(nodes: readonly ObservedNode[], cluster: ClusterObservation): readonly GateFinding[] {
   return nodes.flatMap((observed) => findProblems(observed, cluster.kubernetes));
@@ -61,6 +59,7 @@ function gateReadiness(
   const reasons = [
     ...(facts.stage === "running" ? [] : [`${name}: stage ${facts.stage}`]),
     ...(facts.stage === "running" && !facts.ready ? [`${name}: Talos is not ready`, ...unmet] : []),
+    ...(facts.ready ? staticPodSymptoms(facts).map(({ text }) => `${name}: ${text}`) : []),
     ...(known?.ready === false ? [`${name}: Kubernetes node ${known.name} is not Ready`] : []),
     ...(kubernetesRead && known === undefined && facts.kubernetesName !== undefined
       ? [`${name}: Kubernetes has no node ${facts.kubernetesName}`]
@@ -74,7 +73,7 @@ function gateReadiness(
 function gateServices(name: string, facts: NodeFacts): readonly GateFinding[] {
   const unhealthy = unhealthyServices(facts);
   if (unhealthy.length === 0) return [];
-  const severity = unhealthy.some(({ id }) => essential.has(id)) ? "error" : "warning";
+  const severity = unhealthy.some(({ id }) => essentialServices.has(id)) ? "error" : "warning";
   const message = `${name} has unhealthy services: ${unhealthy.map(({ id }) => id).join(", ")}`;
   const evidence = unhealthy.map(({ id, state }) => `${name}: ${id} is ${state}`);
   return [{ code: "services_unhealthy", severity, message, evidence, node: name }];

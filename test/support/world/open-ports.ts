@@ -1,6 +1,7 @@
 /** The ports to a world. Every write is checked against the safety rules. */
 
 import { createHash } from "node:crypto";
+import { crashLog, settingsOf } from "../../../simulators/defects.ts";
 import type { ChangeKind } from "../../../simulators/invariants/gate-watch.ts";
 import type { Node } from "../../../src/cluster/cluster.ts";
 import { parseImageReference } from "../../../src/config/images/image-reference.ts";
@@ -19,6 +20,7 @@ import { configured, inspectMachine, machineControl } from "./machine-ports.ts";
 import {
   imagesIn,
   type Process,
+  podStatusOf,
   type RunningComponent,
   type System,
   seenBy,
@@ -72,13 +74,14 @@ export function openPorts(world: World, process: Process): WorldPorts {
       access: { endpoints: ["10.0.0.1"], roles: ["os:admin"], daysLeft: 300 },
       observe: (node) =>
         read(() => {
-          const isLost = world.unreachable.has(node.name) || process.failsRead?.(node.name);
+          const isLost = world.isCutOff(node.name) || process.failsRead?.(node.name);
           const reading = isLost ? noAnswer : observe(world, node);
           if (isLost || (reading.kind === "read" && reading.facts.etcd))
             world.watch.lookedAt(seenBy(process, node.name));
           return reading;
         }),
       components: (node) => read(() => ({ images: configuredImages(world.at(node.name)), commands: world.commands })),
+      logTail: (node, { name }) => read(() => crashLog(world.at(node.name).config, name)),
       manifests: (node) => read(() => world.manifestsOf(world.at(node.name))),
     },
     machines: {
@@ -133,7 +136,9 @@ function observe(world: World, node: Node): NodeReading {
 
 function factsOf(world: World, one: WorldNode): NodeFacts {
   const isRunning = one.phase === "running";
-  const isMember = one.memberId !== undefined && world.members.has(one.memberId) && isRunning && world.hasQuorum;
+  const isMember = world.healthy.includes(one.memberId ?? "") && isRunning && world.hasQuorum;
+  const pods = one.staleStatus ?? podStatusOf(one);
+  const hasKubelet = !one.broken.has("kubelet");
   const status = {
     memberId: one.memberId ?? "",
     leaderId: world.leaderId ?? "0",
@@ -144,9 +149,9 @@ function factsOf(world: World, one: WorldNode): NodeFacts {
     errors: [],
   };
   return {
-    hostname: one.node.name,
+    hostname: one.hostname ?? one.node.name,
     role: one.node.role,
-    kubernetesName: one.node.name,
+    kubernetesName: one.hostname ?? one.node.name,
     version: one.runs.version,
     platform: "metal",
     secureBoot: false,
@@ -154,11 +159,12 @@ function factsOf(world: World, one: WorldNode): NodeFacts {
     schematic: "customization: {}\n",
     extensions: [],
     stage: isRunning ? "running" : "booting",
-    ready: isRunning,
+    ready: isRunning && hasKubelet && !one.broken.has("etcd") && pods.every(({ state }) => state !== "not ready"),
+    staticPods: pods.map((pod) => ({ ...pod, manifestVersion: settingsOf(one.config, pod.name) })),
     unmetConditions: [],
     bootTime: one.bootTime,
     services: [
-      { id: "kubelet", state: "Running", healthy: true },
+      { id: "kubelet", state: hasKubelet ? "Running" : "Waiting", healthy: hasKubelet },
       ...(one.memberId ? [{ id: "etcd", state: one.etcdData ? "Running" : "Preparing", healthy: isMember }] : []),
     ],
     fallbackPending: one.isPending,
@@ -188,11 +194,12 @@ function observeKubernetes(world: World): KubernetesReading {
       version: runningVersion(world.nodes[0]?.components.get("kube-apiserver")) ?? "v1.34.1",
       nodes: world.nodes
         .filter(({ registered }) => registered)
-        .map(({ node, kubeletReady, cordon, components }) => ({
-          name: node.name,
+        .map(({ node, kubeletReady, cordon, components, broken, hostname }) => ({
+          name: hostname ?? node.name,
           internalAddress: node.address,
           controlPlane: node.role === "controlplane",
-          ready: kubeletReady && components.get("kubelet")?.ready !== false,
+          ready:
+            kubeletReady && components.get("kubelet")?.ready !== false && !broken.has("node") && !broken.has("kubelet"),
           unschedulable: cordon !== undefined,
           ...(cordon !== undefined && cordon !== "other" && { cordon }),
           kubeletVersion: runningVersion(components.get("kubelet")) ?? "v1.34.1",
@@ -210,19 +217,29 @@ function configuredImages({ config, node }: WorldNode): Readonly<Record<string, 
 const runningVersion = (component: RunningComponent | undefined): string | undefined =>
   component?.image.split(/[:@]/)[1];
 
-function componentPods({ node, components }: WorldNode, proxyImage: string | undefined): readonly KubernetesPod[] {
-  const pods = [...components].filter(([component]) => component !== "kubelet");
+function componentPods(
+  { node, components, broken, config }: WorldNode,
+  proxyImage: string | undefined,
+): readonly KubernetesPod[] {
+  const pods = [...components].filter(([component]) => component !== "kubelet" && !broken.isAbsent(component));
   const proxy = proxyImage === undefined ? [] : [["kube-proxy", { image: proxyImage, ready: true }] as const];
   return [...pods, ...proxy].map(([component, { image, ready }]) => ({
     ...{ namespace: "kube-system", name: `${component}-${node.name}`, uid: `${component} ${image}`, node: node.name },
-    ...{ phase: "Running", ready, labels: { "k8s-app": component }, mirror: true, deleting: false },
+    ...{
+      phase: "Running",
+      ready: ready && !broken.has(component),
+      labels: { "k8s-app": component },
+      mirror: true,
+      deleting: false,
+    },
     ...{ owner: "DaemonSet", images: { [component]: image } },
+    manifestVersion: components.get(component)?.settings ?? settingsOf(config, component),
   }));
 }
 
 function readLive(world: World, node: Node): Awaited<ReturnType<LiveNodes["read"]>> {
   const one = world.at(node.name);
-  if (world.unreachable.has(node.name) || (one.phase !== "running" && one.phase !== "booting")) {
+  if (world.isCutOff(node.name) || (one.phase !== "running" && one.phase !== "booting")) {
     return { kind: "problem", problem: { kind: "unreachable", message: `${node.name} does not answer` } };
   }
   return {
@@ -250,7 +267,7 @@ interface Writes {
 function nodeControl(world: World, process: Process, { changing, underLock }: Writes): NodeControl {
   const running = ({ name }: Node): WorldNode => {
     const one = world.at(name);
-    if (one.phase !== "running" || world.unreachable.has(name)) throw failure("unreachable", `${name} does not answer`);
+    if (one.phase !== "running" || world.isCutOff(name)) throw failure("unreachable", `${name} does not answer`);
     return one;
   };
   const act = <T>(node: Node, what: string, change: (one: WorldNode) => T): Promise<T> =>
@@ -356,10 +373,12 @@ function tryOut(world: World, one: WorldNode, config: Uint8Array, seconds: numbe
   const before = one.config;
   one.config = config;
   one.staged = before;
+  world.follow(one);
   world.onTry(one);
   one.endTry = world.time.after(seconds * 1000, () => {
     one.config = before;
     one.staged = undefined;
+    world.follow(one);
   });
 }
 

@@ -1,9 +1,11 @@
 /** An in-memory cluster on a virtual clock: nodes, etcd, Kubernetes and the lock. */
 
+import { BrokenParts, type Defect, defectsIn, settingsOf } from "../../../simulators/defects.ts";
 import type { InvariantRule } from "../../../simulators/invariants/cluster-invariants.ts";
 import { type ChangeKind, GateWatch } from "../../../simulators/invariants/gate-watch.ts";
 import type { Node, Role } from "../../../src/cluster/cluster.ts";
-import type { CordonMark, KubernetesPod } from "../../../src/health/observation.ts";
+import { staticPods } from "../../../src/config/images/kubernetes-images.ts";
+import type { CordonMark, KubernetesPod, StaticPodFacts } from "../../../src/health/observation.ts";
 import type { ComponentFacts, ManifestObject } from "../../../src/health/probes.ts";
 import type { LockHolder } from "../../../src/lifecycle/cluster-lock.ts";
 import type { OperationRecord } from "../../../src/lifecycle/operation-record.ts";
@@ -57,12 +59,19 @@ export interface WorldNode {
   pods: readonly KubernetesPod[];
   /** The kubelet and the static pods, by component. */
   components: ReadonlyMap<string, RunningComponent>;
+  /** The static pods when Talos last asked the kubelet. Undefined if nothing has changed since. */
+  staleStatus?: readonly StaticPodFacts[] | undefined;
+  readonly broken: BrokenParts;
+  /** Default: its name in the settings. */
+  hostname?: string | undefined;
   fault: Fault | undefined;
 }
 
 export interface RunningComponent {
   readonly image: string;
   readonly ready: boolean;
+  /** Its part of the config with which it was started. */
+  readonly settings?: string;
 }
 
 export interface WorldOptions {
@@ -93,6 +102,7 @@ export interface Process {
 
 const bootMs = 30_000;
 const componentMs = 12_000;
+const podStatusMs = 15_000;
 const lateMs = 300_000;
 const leaseMs = 15_000;
 export const threeAndOne = [
@@ -131,6 +141,8 @@ export class World {
   raftIndex = 100n;
   /** The objects that the checks of the settings find. */
   resources: () => readonly unknown[] = () => [];
+  /** What breaks on a node, such as with one Talos version. The defects of its config are added: see `defectsIn`. */
+  defects: (one: WorldNode) => readonly Defect[] = () => [];
   /** Called when a node tries a config. */
   onTry: (one: WorldNode) => void = () => undefined;
 
@@ -155,7 +167,14 @@ export class World {
       cordon: undefined,
       pods: [pod(name, "app"), pod(name, "agent", "DaemonSet")],
       components: new Map(
-        imagesIn(options.config ?? "", role).map(([component, image]) => [component, { image, ready: true }]),
+        imagesIn(options.config ?? "", role).map(([component, image]) => [
+          component,
+          { image, ready: true, settings: settingsOf(Buffer.from(options.config ?? ""), component) },
+        ]),
+      ),
+      broken: new BrokenParts(
+        (ms, action) => this.time.after(ms, () => this.#changePods(this.at(name), action)),
+        () => this.#elect(),
       ),
       fault: options.faults?.[name],
     }));
@@ -175,7 +194,7 @@ export class World {
   /** Ids of the running members. */
   get healthy(): readonly string[] {
     return [...this.members.keys()].filter((id) =>
-      this.nodes.some((one) => one.memberId === id && one.phase === "running"),
+      this.nodes.some((one) => one.memberId === id && one.phase === "running" && !one.broken.has("etcd")),
     );
   }
 
@@ -185,7 +204,11 @@ export class World {
 
   get hasApi(): boolean {
     if (this.unreachable.has("kubernetes")) return false;
-    return this.hasQuorum && this.nodes.some(({ node, phase }) => node.role === "controlplane" && phase === "running");
+    return this.hasQuorum && this.nodes.some(servesApi);
+  }
+
+  isCutOff(name: string): boolean {
+    return this.unreachable.has(name) || this.at(name).broken.has("network");
   }
 
   /** Makes an API unreachable for a while. */
@@ -292,21 +315,45 @@ export class World {
     if (hasQuorum || one.etcdData) this.#check(one);
   }
 
-  /** Restarts the components whose image changed. */
+  /** Restarts the components whose settings changed, and breaks or repairs what the node's defects name. */
   follow(one: WorldNode): void {
+    const applies = ({ part }: Defect) =>
+      one.node.role === "controlplane" || ["kubelet", "network", "node"].includes(part);
+    this.#changePods(one, () => one.broken.follow([...defectsIn(one.config), ...this.defects(one)].filter(applies)));
+    if (this.leaderId === undefined) this.#elect();
+
     for (const [component, image] of imagesIn(Buffer.from(one.config).toString(), one.node.role)) {
-      if (one.components.get(component)?.image === image) continue;
-      this.#setComponent(one, component, { image, ready: false });
+      const starting = { image, settings: settingsOf(one.config, component), ready: false };
+      const running = one.components.get(component);
+      if (running?.image === image && (running.settings ?? starting.settings) === starting.settings) continue;
+      this.#setComponent(one, component, starting);
       this.#checkApi();
       if (takeFault(one, "never-ready") !== undefined) continue;
       this.time.after(componentMs, () => {
-        if (one.components.get(component)?.image === image) this.#setComponent(one, component, { image, ready: true });
+        if (one.components.get(component) === starting)
+          this.#setComponent(one, component, { ...starting, ready: true });
       });
     }
   }
 
   #setComponent(one: WorldNode, component: string, running: RunningComponent): void {
-    one.components = new Map([...one.components, [component, running]]);
+    this.#changePods(one, () => {
+      one.components = new Map([...one.components, [component, running]]);
+    });
+  }
+
+  /** Talos notices a change of the static pods only when it next asks the kubelet. */
+  #changePods(one: WorldNode, change: () => void): void {
+    const before = podStatusOf(one);
+    change();
+    if (JSON.stringify(before) === JSON.stringify(podStatusOf(one))) return;
+
+    this.#expireLease();
+    if (one.staleStatus !== undefined) return;
+    one.staleStatus = before;
+    this.time.after(podStatusMs, () => {
+      one.staleStatus = undefined;
+    });
   }
 
   /** At most one API server may be down. */
@@ -323,6 +370,7 @@ export class World {
   goDown(one: WorldNode, phase: "down" | "maintenance" | "off"): void {
     this.watch.change();
     one.phase = phase;
+    one.broken.follow([]);
     one.endTry?.();
     one.endTry = undefined;
     this.time.after(8_000, () => {
@@ -389,6 +437,25 @@ export class World {
   private hasApiBut(one: WorldNode): boolean {
     return this.hasApi || this.members.size === 1 ? one.kubeletReady : false;
   }
+}
+
+export function isRunning({ components, broken }: WorldNode, component: string): boolean {
+  return components.get(component)?.ready !== false && !broken.has(component);
+}
+
+function servesApi(one: WorldNode): boolean {
+  const isUp = one.node.role === "controlplane" && one.phase === "running";
+  return isUp && ["etcd", "kube-apiserver", "network"].every((part) => isRunning(one, part));
+}
+
+/** A node has the static pods whose images its config names. */
+export function podStatusOf(one: WorldNode): readonly StaticPodFacts[] {
+  return staticPods
+    .filter((name) => one.components.has(name))
+    .map((name) => {
+      const state = isRunning(one, name) ? "ready" : "not ready";
+      return { name, state: one.broken.isAbsent(name) ? "absent" : state, restarts: 0 };
+    });
 }
 
 export const seenBy = ({ holder }: Process, what: string): string => `${what} by ${holder.identity}`;

@@ -97,6 +97,11 @@ function readCordonMark(text: string | undefined): CordonMark | undefined {
 /** The kubelet sets this on the mirror pod of a static pod. */
 const mirrorAnnotation = "kubernetes.io/config.mirror";
 
+function readManifestVersion(annotations: Readonly<Record<string, string>>): string | undefined {
+  const versions = ["config", "config-file", "secrets"].map((part) => annotations[`talos.dev/${part}-version`]);
+  return versions.some(Boolean) ? versions.join("/") : undefined;
+}
+
 export function readPod({ metadata = {}, spec, status }: V1Pod): KubernetesPod {
   const owner = metadata.ownerReferences?.find(({ controller }) => controller === true)?.kind;
   return {
@@ -108,6 +113,7 @@ export function readPod({ metadata = {}, spec, status }: V1Pod): KubernetesPod {
     ready: status?.conditions?.some(({ type, status: is }) => type === "Ready" && is === "True") ?? false,
     labels: metadata.labels ?? {},
     ...(owner === undefined ? {} : { owner }),
+    manifestVersion: readManifestVersion(metadata.annotations ?? {}),
     mirror: metadata.annotations?.[mirrorAnnotation] !== undefined,
     deleting: metadata.deletionTimestamp !== undefined,
     images: Object.fromEntries(spec?.containers?.map(({ name, image = "" }) => [name, image]) ?? []),

@@ -1,4 +1,5 @@
 /** Reads the state of a node for the gates. The role os:reader is enough. */
+
 import { createClient } from "@connectrpc/connect";
 import * as z from "zod/mini";
 import type { Node, Role } from "../../../cluster/cluster.ts";
@@ -17,6 +18,7 @@ import {
   resourceCall,
 } from "./query-node.ts";
 import { readEtcd } from "./read-etcd.ts";
+import { readStaticPods } from "./read-static-pods.ts";
 
 export interface ObserveOptions extends Omit<QueryOptions, "neededRole"> {
   /** The roles in the client certificate. Only admins can see whether a config is staged. */
@@ -36,23 +38,38 @@ export async function observeNode(node: Node, { roles, ...options }: ObserveOpti
 async function readFacts(node: Node, callApi: CallApi, mayReadConfig: boolean): Promise<NodeFacts> {
   const isControlPlane = node.role === "controlplane";
   const readingServices = callApi(servicesCall);
-  const [versions, hostname, role, bootTime, services, status, name, image, security, fallback, staged, virtual, etcd] =
-    await Promise.all([
-      callApi(versionCall),
-      callApi(hostnameCall),
-      ifPresent(callApi(roleCall)),
-      callApi(bootTimeCall),
-      readingServices,
-      ifPresent(callApi(statusCall)),
-      ifPresent(callApi(nodenameCall)),
-      ifPresent(callApi(extensionsCall)),
-      ifPresent(callApi(securityCall)),
-      ifPresent(callApi(fallbackCall)),
-      mayReadConfig && ifPresent(callApi(stagedConfigCall)),
-      // The holder of the virtual IP is elected in etcd, so it is always a control plane node.
-      isControlPlane && ifPresent(callApi(virtualAddressesCall)),
-      isControlPlane && readingServices.then((list) => readEtcd(callApi, list)),
-    ]);
+  const [
+    versions,
+    hostname,
+    role,
+    bootTime,
+    services,
+    status,
+    name,
+    image,
+    security,
+    fallback,
+    staged,
+    virtual,
+    etcd,
+    staticPods,
+  ] = await Promise.all([
+    callApi(versionCall),
+    callApi(hostnameCall),
+    ifPresent(callApi(roleCall)),
+    callApi(bootTimeCall),
+    readingServices,
+    ifPresent(callApi(statusCall)),
+    ifPresent(callApi(nodenameCall)),
+    ifPresent(callApi(extensionsCall)),
+    ifPresent(callApi(securityCall)),
+    ifPresent(callApi(fallbackCall)),
+    mayReadConfig && ifPresent(callApi(stagedConfigCall)),
+    // The holder of the virtual IP is elected in etcd, so it is always a control plane node.
+    isControlPlane && ifPresent(callApi(virtualAddressesCall)),
+    isControlPlane && readingServices.then((list) => readEtcd(callApi, list)),
+    isControlPlane ? readStaticPods(callApi) : undefined,
+  ]);
   return {
     hostname,
     role,
@@ -63,6 +80,7 @@ async function readFacts(node: Node, callApi: CallApi, mayReadConfig: boolean): 
     ...(status ?? unknownStatus),
     bootTime,
     services,
+    staticPods,
     fallbackPending: fallback ?? false,
     stagedConfig: staged ?? false,
     virtualAddresses: virtual || [],

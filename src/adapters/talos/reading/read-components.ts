@@ -1,9 +1,12 @@
 /** Reads a node's Kubernetes components and bootstrap manifests. */
+import { createClient } from "@connectrpc/connect";
 import * as z from "zod/mini";
 import type { Node } from "../../../cluster/cluster.ts";
 import type { StaticPod } from "../../../config/images/kubernetes-images.ts";
 import { UserError } from "../../../errors.ts";
-import type { ComponentFacts, ManifestObject } from "../../../health/probes.ts";
+import type { ComponentFacts, LogSource, ManifestObject } from "../../../health/probes.ts";
+import { ContainerDriver } from "../proto/common/common_pb.ts";
+import { MachineService } from "../proto/machine/machine_pb.ts";
 import {
   type ApiCall,
   type CallApi,
@@ -28,6 +31,10 @@ export function readManifests(node: Node, options: Options): Promise<readonly Ma
   return queryOrThrow(node, (callApi) => callApi(manifestsCall), options);
 }
 
+export function readLogTail(node: Node, source: LogSource, options: Options): Promise<readonly string[]> {
+  return queryOrThrow(node, (callApi) => callApi(logCall(source)), options);
+}
+
 async function queryOrThrow<Value>(
   node: Node,
   read: (callApi: CallApi) => Promise<Value>,
@@ -40,17 +47,17 @@ async function queryOrThrow<Value>(
   throw new UserError(message, { code, hint });
 }
 
-const sources: Readonly<Record<StaticPod, string>> = {
-  "kube-apiserver": "APIServerConfigs.kubernetes.talos.dev",
-  "kube-controller-manager": "ControllerManagerConfigs.kubernetes.talos.dev",
-  "kube-scheduler": "SchedulerConfigs.kubernetes.talos.dev",
-};
+/** The resource type from which Talos builds each static pod. */
+export const podSources: readonly (readonly [StaticPod, string])[] = [
+  ["kube-apiserver", "APIServerConfigs.kubernetes.talos.dev"],
+  ["kube-controller-manager", "ControllerManagerConfigs.kubernetes.talos.dev"],
+  ["kube-scheduler", "SchedulerConfigs.kubernetes.talos.dev"],
+];
 
 async function readAll(callApi: CallApi): Promise<ComponentFacts> {
-  const pods = Object.entries(sources) as [StaticPod, string][]; // Object.entries loses the key type
   const [kubelet, ...found] = await Promise.all([
     ifPresent(callApi(kubeletCall)),
-    ...pods.map(async ([pod, type]) => ({
+    ...podSources.map(async ([pod, type]) => ({
       pod,
       config: await ifPresent(callApi(configCall(pod, type))),
       container: (await ifPresent(callApi(podCall(pod))))?.spec.containers[0],
@@ -79,7 +86,7 @@ const podSchema = z.object({
   }),
 });
 
-const configCall = (pod: StaticPod, type: string) =>
+export const configCall = (pod: StaticPod, type: string) =>
   resourceCall("read the Kubernetes config", { namespace: "controlplane", type, id: pod }, configSchema);
 
 const podCall = (id: StaticPod) =>
@@ -114,3 +121,24 @@ const manifestsCall: ApiCall<readonly ManifestObject[]> = {
       .flatMap((resource) => parseSpec(resource, z.array(objectSchema), maxManifestLength));
   },
 };
+
+const tailLines = 10;
+const maxLogBytes = 256 * 1024;
+
+function logCall({ name, pod }: LogSource): ApiCall<readonly string[]> {
+  const source =
+    pod === undefined
+      ? { namespace: "system", driver: ContainerDriver.CONTAINERD, id: name }
+      : { namespace: "k8s.io", driver: ContainerDriver.CRI, id: `${pod}:${name}` };
+  return {
+    action: `read the log of ${name}`,
+    run: async (transport, options) => {
+      let log = Buffer.alloc(0);
+      for await (const { bytes } of createClient(MachineService, transport).logs({ ...source, tailLines }, options)) {
+        log = Buffer.concat([log, bytes]);
+        if (log.length > maxLogBytes) throw new RangeError(`a log of more than ${maxLogBytes} bytes`);
+      }
+      return log.toString().split("\n").filter(Boolean).slice(-tailLines);
+    },
+  };
+}

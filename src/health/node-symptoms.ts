@@ -1,0 +1,108 @@
+/** The definition of a healthy node: Talos, etcd and Kubernetes agree that everything runs, with the active config. */
+import { hasLeader } from "./etcd-members.ts";
+import { componentOf, findKubernetesNode } from "./kubernetes-objects.ts";
+import { essentialServices, unhealthyServices } from "./node-state.ts";
+import type { KubernetesPod, KubernetesReading, NodeFacts, ObservedNode, StaticPodFacts } from "./observation.ts";
+
+/** One thing that is wrong with a node. */
+export interface Symptom {
+  /** `silent` and `kubernetes-silent` are missing answers. They don't prove that the node is broken. */
+  readonly kind:
+    | "check"
+    | "identity"
+    | "kubernetes-silent"
+    | "machine"
+    | "node"
+    | "service"
+    | "silent"
+    | "static-pod"
+    | "system";
+  /** The service or static pod. */
+  readonly name?: string | undefined;
+  /** Completes "The node is unhealthy: …". */
+  readonly text: string;
+}
+
+/**
+ * Lists what is wrong with a node, causes before their effects.
+ * @param kubernetes undefined to judge the node without Kubernetes
+ */
+export function findSymptoms(observed: ObservedNode, kubernetes: KubernetesReading | undefined): readonly Symptom[] {
+  const { node, reading } = observed;
+  if (reading.kind === "maintenance") return [{ kind: "silent", text: "it is in maintenance mode" }];
+  if (reading.kind === "problem") {
+    return [{ kind: "silent", text: reading.problem.kind === "rebooting" ? "it is rebooting" : "it does not answer" }];
+  }
+
+  const { facts } = reading;
+  return [
+    ...stageSymptoms(facts),
+    ...serviceSymptoms(facts),
+    ...(node.role === "controlplane" ? etcdSymptoms(facts) : []),
+    ...staticPodSymptoms(facts),
+    ...(kubernetes ? kubernetesSymptoms(observed, facts, kubernetes) : []),
+    ...conditionSymptoms(facts),
+  ];
+}
+
+function stageSymptoms({ stage }: NodeFacts): readonly Symptom[] {
+  return stage === "running" ? [] : [{ kind: "machine", text: `stage ${stage}` }];
+}
+
+/** Talos' ready flag decides whether the other services, such as those of extensions, have to run. */
+function serviceSymptoms(facts: NodeFacts): readonly Symptom[] {
+  return unhealthyServices(facts)
+    .filter(({ id }) => essentialServices.has(id) || !facts.ready)
+    .map(({ id }) => ({ kind: "service", name: id, text: `${id} is not healthy` }));
+}
+
+function etcdSymptoms(facts: NodeFacts): readonly Symptom[] {
+  const text = whyNotMember(facts);
+  return text === undefined ? [] : [{ kind: "service", name: "etcd", text }];
+}
+
+function whyNotMember({ etcd }: NodeFacts): string | undefined {
+  if (etcd === undefined) return "etcd does not answer";
+  if (!hasLeader(etcd)) return "etcd has no leader";
+  if (etcd.isLearner) return "its etcd member is still a learner";
+  if (etcd.errors.length > 0) return "its etcd member reports errors";
+  if (etcd.members === undefined || etcd.alarms === undefined) return "etcd doesn't list its members and alarms";
+  return etcd.members.some(({ id }) => id === etcd.memberId) ? undefined : "it isn't an etcd member";
+}
+
+/** Lists the static pods that are absent or not ready. Talos' ready flag covers only pods that exist. */
+export function staticPodSymptoms({ staticPods = [] }: NodeFacts): readonly Symptom[] {
+  return staticPods
+    .filter(({ state }) => state !== "ready")
+    .map(({ name, state }) => ({ kind: "static-pod", name, text: `${name} is ${state}` }));
+}
+
+function kubernetesSymptoms(
+  observed: ObservedNode,
+  facts: NodeFacts,
+  kubernetes: KubernetesReading,
+): readonly Symptom[] {
+  if (kubernetes.kind === "problem") return [{ kind: "kubernetes-silent", text: "the Kubernetes API does not answer" }];
+
+  const known = findKubernetesNode(observed, kubernetes);
+  if (known?.ready !== true) return [{ kind: "node", text: "its Kubernetes node is not Ready" }];
+
+  return (facts.staticPods ?? []).flatMap((pod): readonly Symptom[] => {
+    const mirror = kubernetes.facts.pods.find((one) => one.node === known.name && componentOf(one) === pod.name);
+    const problem = whyNotCurrent(pod, mirror);
+    return problem === undefined ? [] : [{ kind: "static-pod", name: pod.name, text: `${pod.name} ${problem}` }];
+  });
+}
+
+/** Only the mirror pod shows which manifest the kubelet runs. */
+function whyNotCurrent({ manifestVersion }: StaticPodFacts, mirror: KubernetesPod | undefined): string | undefined {
+  if (mirror === undefined) return "is absent";
+  if (manifestVersion !== undefined && mirror.manifestVersion !== manifestVersion) return "still has its old config";
+  return mirror.ready ? undefined : "is not ready";
+}
+
+function conditionSymptoms({ ready, unmetConditions }: NodeFacts): readonly Symptom[] {
+  if (ready) return [];
+  const names = unmetConditions.map(({ name }) => name).join(", ");
+  return [{ kind: "machine", text: `waiting for ${names || "its services"}` }];
+}
