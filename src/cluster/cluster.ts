@@ -149,6 +149,8 @@ export interface OperationSettings {
   readonly rebootSeconds: number;
   readonly rebootMode: RebootMode;
   readonly installSeconds: number;
+  readonly stabilizationSeconds: number;
+  readonly autoRevert: boolean;
 }
 
 /** Credentials aren't settings. They come from the environment. */

@@ -10,6 +10,8 @@ export function toOperations(raw: RawCluster["operations"]): OperationSettings {
     rebootSeconds: seconds(raw?.rebootTimeout, 900),
     rebootMode: raw?.rebootMode ?? "default",
     installSeconds: seconds(raw?.installTimeout, 900),
+    stabilizationSeconds: seconds(raw?.stabilization, 30),
+    autoRevert: raw?.autoRevert ?? true,
   };
 }
 

@@ -246,6 +246,8 @@ const operations = z.strictObject({
     "How nodes reboot: default uses kexec, powercycle goes through the firmware (default: default).",
   ),
   installTimeout: optional(duration, "Time limit for an image pull, an install or an etcd snapshot (default: 15m)."),
+  stabilization: optional(duration, "How long a changed node has to stay healthy before it is done (default: 30s)."),
+  autoRevert: optional(z.boolean(), "Undo a change on the node that fails with it (default: true)."),
 });
 
 const time = matching(/^([01]\d|2[0-3]):[0-5]\d$/, 'must be a time such as "02:00"');

@@ -45,6 +45,8 @@ describe("readSettings()", () => {
             lockNamespace: "kube-system",
             drainSeconds: 600,
             rebootSeconds: 900,
+            stabilizationSeconds: 30,
+            autoRevert: true,
             rebootMode: "default",
             installSeconds: 900,
           },

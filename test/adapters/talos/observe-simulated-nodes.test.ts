@@ -58,6 +58,12 @@ describe.each(versions)("a node of Talos %s", (version) => {
       ready: true,
       unmetConditions: [],
       bootTime: Math.floor(cluster.node("talos-m01").machine.bootTime.getTime() / 1000),
+      staticPods: ["kube-apiserver", "kube-controller-manager", "kube-scheduler"].map((name) => ({
+        name,
+        state: "ready",
+        restarts: 0,
+        manifestVersion: name === "kube-apiserver" ? "1/1/1" : "1//1",
+      })),
       services: expect.arrayContaining([
         { id: "etcd", state: "Running", healthy: true },
         { id: "dashboard", state: "Running", healthy: true },
