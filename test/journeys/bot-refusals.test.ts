@@ -33,6 +33,7 @@ describe.concurrent("the bot refuses", () => {
     const run = await scene.inReview(first);
     world.editComment(edited, "/talos reboot all");
     expect(await scene.concluded(first)).toBe("cancelled");
+    await scene.settled();
     expect(first.check.output.summary).toContain("comment_changed");
     await scene.until(() => run.status === "completed");
 
@@ -41,6 +42,7 @@ describe.concurrent("the bot refuses", () => {
     await scene.inReview(second);
     world.deleteComment(deleted);
     expect(await scene.concluded(second)).toBe("cancelled");
+    await scene.settled();
     expect(second.check.output.summary).toContain("comment_changed");
 
     const other = scene.openPull("other", { "other.yaml": "1" });

@@ -3,7 +3,7 @@
  * lost, repeated and reordered events all lead to the same state.
  */
 
-import type { Reaction } from "../../adapters/github/comments.ts";
+import { type Reaction, readComment } from "../../adapters/github/comments.ts";
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import { readRequest } from "../../adapters/github/request-store.ts";
 import { sameText } from "../../adapters/github/sticky-comment.ts";
@@ -13,6 +13,7 @@ import type { BotRequest } from "../../chatops/request-record.ts";
 import type { RequestSnapshot } from "../../chatops/request-snapshot.ts";
 import type { Pace } from "../../lifecycle/pace.ts";
 import { type RequestView, viewRequest } from "../../report/request/view-request.ts";
+import { viewUnstarted } from "../../report/request/view-unstarted.ts";
 import { type Repository, react, type SettingsCache } from "../github/repository.ts";
 import type { RequestMetrics } from "../telemetry/create-metrics.ts";
 import { bindApprovedRun, bindHandoverRun } from "./bind-next-run.ts";
@@ -97,7 +98,7 @@ export class Follower {
       return { ...rounds, pauses: rounds.pauses + 1 };
     }
     if (run && (await bindNextRun(repo, request, run, progress))) return rounds;
-    const view = viewRequest(request.record, snapshot);
+    const view = (await viewWithdrawal(repo, request, progress)) ?? viewRequest(request.record, snapshot);
     const rewrites = isSameView(rounds.lastView, view) ? rounds.rewrites + 1 : 0;
     if (isShown(request, view) || rewrites > maxRewrites) return "settled";
     if (run && mustCancel(run, progress)) await cancelRun(repo.github, run.id, repo);
@@ -138,6 +139,21 @@ async function bindNextRun(repo: Repository, request: BotRequest, run: WorkflowR
   if (request.status === "completed") return false;
   if (kind === "approved") return bindApprovedRun(repo, request, run);
   return kind === "handed-over" && bindHandoverRun(repo, request, run);
+}
+
+/**
+ * Returns the view of a request that was cancelled because its comment changed.
+ *
+ * A withdrawal doesn't wait for the follower, and its run doesn't show it. So an update may just have overwritten it.
+ */
+async function viewWithdrawal(repo: Repository, { conclusion, record }: BotRequest, progress: RequestProgress) {
+  const origin = commentOf(record.origin);
+  const hasBegun = progress.kind === "ended" && progress.begun;
+  if (conclusion !== "cancelled" || hasBegun || origin === undefined) return undefined;
+
+  const comment = await readComment(repo.github, origin.commentId, repo);
+  const hasChanged = comment === undefined || comment.edited;
+  return hasChanged ? viewUnstarted(record, "comment_changed") : undefined;
 }
 
 function isShown({ status, conclusion, shown }: BotRequest, view: RequestView): boolean {

@@ -232,6 +232,23 @@ describe("Follower.follow()", () => {
     expect(scene.server.requests).toHaveLength(before);
   });
 
+  it("shows a withdrawal again after a slower update has overwritten it", async () => {
+    const scene = await startFollowScene();
+    const { request, checkRun, comment } = await scene.ask();
+    const play = await scene.dispatch(request);
+    play.plan(forEnvironment);
+    const withdraw = () => {
+      scene.world.deleteComment(comment);
+      Object.assign(checkRun.shown, { status: "completed", conclusion: "cancelled" });
+    };
+    const update = { method: "PATCH", path: /check-runs/ };
+    scene.server.faults.add({ ...update, fault: { kind: "slow", delayMs: 0 }, onHit: withdraw });
+
+    await scene.addReplica().follow(request.id);
+
+    expect(checkRun.shown.output.summary).toContain("comment_changed");
+  });
+
   it("ignores another App's request", async () => {
     const scene = await startFollowScene();
     const { request, checkRun } = await scene.ask();
