@@ -4,7 +4,13 @@ import { type Fleet, type PostedComment, startFleet } from "../support/bot-fleet
 import { callsNamed, nameOfCall } from "../support/call-names.ts";
 import { executedOnce, type RequestOutcome, requestsOf, waitForOutcome } from "../support/request-end.ts";
 
-const writes = { method: /^(POST|PATCH|PUT|DELETE)$/, path: /^\/repos\// };
+const writeNames = [
+  "POST /repos/acme/home-ops/issues/comments/…/reactions",
+  "POST /repos/acme/home-ops/check-runs",
+  "POST /repos/acme/home-ops/actions/workflows/talos-chatops.yaml/dispatches",
+  "PATCH /repos/acme/home-ops/check-runs/…",
+  "POST /repos/acme/home-ops/issues/…/comments",
+];
 
 /** Comments a command. A second person approves it as soon as there is a plan. */
 function ask(fleet: Fleet): PostedComment {
@@ -16,52 +22,52 @@ function ask(fleet: Fleet): PostedComment {
   return said;
 }
 
-interface KillPoint {
-  readonly name: string;
-  /** The number of earlier writes of this kind. */
-  readonly after: number;
-}
-
-/** Picks the first, second and last write of each kind, because the order between kinds varies. */
-function chooseKillPoints(names: readonly string[]): readonly KillPoint[] {
-  return [...Map.groupBy(names, (name) => name)].flatMap(([name, all]) =>
-    [...new Set([0, 1, all.length - 1])].filter((after) => after < all.length).map((after) => ({ name, after })),
-  );
-}
+const expected = (outcome: RequestOutcome) => ({ ...executedOnce(outcome), answers: 1 });
 
 describe("the bot", () => {
-  it("resumes after being killed at any write", async () => {
-    const fleet = await startFleet({ approvals: "comment" });
-    const { server, app } = fleet;
-    const isWrite = ({ method, path, actor }: (typeof server.requests)[number]) =>
-      actor === app.bot.login && writes.method.test(method) && writes.path.test(path);
-    const expected = (ending: RequestOutcome) => ({ ...executedOnce(ending), answers: 1 });
-    const first = await waitForOutcome(fleet, ask(fleet));
-    expect(first).toEqual(expected(first));
-    const names = server.requests.filter(isWrite).map(nameOfCall);
-    const killedAfter: string[] = [];
-    for (const { name, after } of chooseKillPoints(names)) {
-      const gone = Promise.withResolvers<void>();
-      server.faults.add({
-        ...{ ...callsNamed(name), actor: app.bot.login, after },
-        // GitHub executes the write, but the bot dies before the response.
-        fault: { kind: "drop-answer" },
-        onHit: () => {
-          killedAfter.push(name);
-          const [bot] = fleet.bots;
-          if (bot !== undefined) void fleet.end(bot, "kill").then(() => gone.resolve());
-        },
-      });
-      const said = ask(fleet);
-      const end = waitForOutcome(fleet, said);
-      await Promise.race([gone.promise, end]);
-      server.faults.clear();
-      // By then, every run that waited for the bot has timed out.
-      if (fleet.bots.length === 0) await fleet.runner.settled().then(() => fleet.start());
-      await end;
-      const ending = await waitForOutcome(fleet, said);
-      expect(ending, `killed after ${killedAfter.at(-1)}`).toEqual(expected(ending));
+  it.for(writeNames)("resumes after being killed at %s", async (name) => {
+    // A comment expires after 15 minutes on this clock. That must outlast a restart on a busy machine.
+    const fleet = await startFleet({ approvals: "comment", speed: 20 });
+    const undisturbed = await waitForOutcome(fleet, ask(fleet));
+    const names = writesOf(fleet);
+    expect(undisturbed).toEqual(expected(undisturbed));
+    expect(new Set(names)).toEqual(new Set(writeNames));
+
+    const last = names.filter((one) => one === name).length - 1;
+    const [firstBot] = fleet.bots;
+    for (const after of new Set([0, Math.min(1, last), last])) {
+      const outcome = await askAndKill(fleet, name, after);
+      expect(outcome, `killed at write ${after + 1}`).toEqual(expected(outcome));
     }
-    expect(new Set(killedAfter)).toEqual(new Set(names));
+    expect(fleet.bots).not.toContain(firstBot);
   });
 });
+
+function writesOf({ server, app }: Fleet): readonly string[] {
+  return server.requests
+    .filter(({ method, path, actor }) => actor === app.bot.login && method !== "GET" && path.startsWith("/repos/"))
+    .map(nameOfCall);
+}
+
+/** Comments a command, and kills the bot at the write that follows `after` others of the same name. */
+async function askAndKill(fleet: Fleet, name: string, after: number): Promise<RequestOutcome> {
+  const gone = Promise.withResolvers<unknown>();
+  fleet.server.faults.add({
+    ...callsNamed(name),
+    actor: fleet.app.bot.login,
+    after,
+    // GitHub executes the write, but the bot dies before the response.
+    fault: { kind: "drop-answer" },
+    onHit: () => gone.resolve(Promise.all(fleet.bots.map((bot) => fleet.end(bot, "kill")))),
+  });
+
+  const said = ask(fleet);
+  const end = waitForOutcome(fleet, said);
+  await Promise.race([gone.promise, end]);
+  fleet.server.faults.clear();
+
+  // By then, every run that waited for the bot has timed out.
+  if (fleet.bots.length === 0) await fleet.runner.settled().then(() => fleet.start());
+  await end;
+  return waitForOutcome(fleet, said);
+}

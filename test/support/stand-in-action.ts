@@ -29,16 +29,21 @@ async function ask(path: string): Promise<unknown> {
   return json(response);
 }
 
-/** Waits as long as the real action, on the bot's clock. */
+/**
+ * Waits at least as long as the real action, on the bot's clock.
+ *
+ * It counts attempts, not time: a busy machine that slows the bot down must slow this limit down too.
+ */
 async function isBound(): Promise<boolean> {
-  const until = Date.now() + 60_000 / Number(env["CLOCK_SPEED"]);
-  for (;;) {
+  const pauseMs = 20;
+  const attempts = 60_000 / Number(env["CLOCK_SPEED"]) / pauseMs;
+  for (let attempt = 0; attempt < attempts; attempt++) {
     const check = (await ask(`/check-runs/${request}`)) as Check;
     if (check.status === "completed") return false;
     if (check.details_url.endsWith(`/runs/${env["GITHUB_RUN_ID"]}`)) return true;
-    if (Date.now() > until) return false;
-    await pause(20);
+    await pause(pauseMs);
   }
+  return false;
 }
 
 function tell(note: Pick<RunNote, "outcome"> & Partial<RunNote>): void {
