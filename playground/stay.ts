@@ -44,8 +44,8 @@ In another terminal:
   talos-chatops status
   talos-chatops diff
   talos-chatops apply talos-m01 --mode try --for 20s
-  talos-chatops upgrade talos-m03 --dry-run
-  talos-chatops upgrade talos-m03
+  talos-chatops upgrade talos-m02 --dry-run
+  talos-chatops upgrade talos-m02
   talos-chatops apply all`);
 
 await new Promise<void>((resolve) => {

@@ -13,12 +13,12 @@ export interface Accident {
   repair(scene: Scene): string;
 }
 
-export const upgradeCommand = "/talos upgrade talos-m03";
+export const upgradeCommand = "/talos upgrade talos-m02";
 
 export const accidents = {
   "node-down": {
     title: "A node doesn't come back",
-    story: "talos-m03 stays down after its reboot. The operation stops at its time limit and leaves the node cordoned.",
+    story: "talos-m02 stays down after its reboot. The operation stops at its time limit and leaves the node cordoned.",
     cause({ node, shortenTimeouts }) {
       shortenTimeouts("installTimeout", "rebootTimeout");
       node.machine.faults.set({ kind: "never-returns" });
@@ -43,7 +43,7 @@ export const accidents = {
   },
   budget: {
     title: "A disruption budget blocks the drain",
-    story: "The only postgres pod runs on talos-m03. The drain names its budget, waits, and stops without a reboot.",
+    story: "The only postgres pod runs on talos-m02. The drain names its budget, waits, and stops without a reboot.",
     cause({ cluster: { kubernetes }, node, shortenTimeouts }) {
       shortenTimeouts("drainTimeout");
       kubernetes.apply(databaseOn(node.name));
@@ -59,7 +59,7 @@ export const accidents = {
   },
   "manual-change": {
     title: "Someone changed the node by hand",
-    story: "carol edits talos-m03 after the plan is posted. The approval covers only that plan, so nothing runs.",
+    story: "carol edits talos-m02 after the plan is posted. The approval covers only that plan, so nothing runs.",
     cause: ({ node }) => node.setConfig(new TextDecoder().decode(node.config).replace('"8192"', '"4096"')),
     repairLabel: "Request the new plan",
     repair: () => upgradeCommand,

@@ -15,7 +15,7 @@ export interface DemoOptions extends SceneOptions {
 }
 
 /** Commands that you can try as labels. */
-const labels = ["diff", "status", "apply talos-m02", "upgrade talos-m03"].flatMap((line) => {
+const labels = ["diff", "status", "apply talos-m03", "upgrade talos-m02"].flatMap((line) => {
   const parsed = parseCommand(line);
   const label = parsed.kind === "command" ? formatLabel(parsed.command) : undefined;
   return label === undefined ? [] : [label];

@@ -46,7 +46,7 @@ export async function startScene(scenario: string, options: SceneOptions): Promi
   });
   const scene: Scene = {
     ...{ ...playground, isEmpty, accident, jobs },
-    node: playground.cluster.node("talos-m03"),
+    node: playground.cluster.node("talos-m02"),
     shortenTimeouts: (...names) => setTimeouts(playground, names, Math.ceil(60 / options.speed)),
     merge: (person) => merge(playground, person),
   };

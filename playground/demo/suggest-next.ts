@@ -8,7 +8,7 @@ export interface Suggestion extends PageGuide {
   readonly act?: () => string;
 }
 
-const upgrade = { button: "Upgrade talos-m03", act: () => upgradeCommand };
+const upgrade = { button: "Upgrade talos-m02", act: () => upgradeCommand };
 
 export function suggestNext(scene: Scene): Suggestion {
   const { accident, repository } = scene;
@@ -50,11 +50,11 @@ function suggestChange(scene: Scene): Suggestion {
     return { title: "Merged", text, button: "Compare Git and the nodes", act: () => "/talos diff" };
   }
   if (isUpgraded(scene)) {
-    return { title: "talos-m03 is upgraded", text: "Merge to apply the config changes, or try an accident." };
+    return { title: "talos-m02 is upgraded", text: "Merge to apply the config changes, or try an accident." };
   }
   return {
     title: "Try it",
-    text: "The plan compares this pull request with the live nodes. talos-m03 is one version behind.",
+    text: "The plan compares this pull request with the live nodes. talos-m02 is one version behind.",
     ...upgrade,
   };
 }

@@ -20,7 +20,7 @@ describe.concurrent("approvals", () => {
     const answer = (body: string, author?: string) => scene.answered(say(body, { ...(author && { author }) }));
     world.setRole(repository, "dave", "triage");
     expect(await answer("/talos approve 00000000000000000000000000000000", "bob")).toContain("nothing_to_decide");
-    const comment = say("/talos apply talos-m02");
+    const comment = say("/talos apply talos-m03");
     const request = await scene.requestOf(comment);
     await scene.until(() => request.check.output.title?.includes("/talos approve"));
     const digest = (await scene.notesOf(request)).at(-1)?.digest?.slice(0, 32) ?? "";
@@ -40,7 +40,7 @@ describe.concurrent("approvals", () => {
     expect(request.check.output.summary).toContain("**carol**");
     expect(runsOf(request)).toHaveLength(2);
     expect((await scene.notesOf(request)).at(-1)).toMatchObject({ phase: "operate", outcome: "succeeded" });
-    const { activeConfig } = scene.cluster.node("talos-m02").machine;
+    const { activeConfig } = scene.cluster.node("talos-m03").machine;
     expect(Buffer.from(activeConfig ?? []).toString("utf8")).toMatch(/mtu: "?9000/);
     expect(await answer(`/talos approve ${digest}`, "bob")).toContain("already_decided");
     scene.expectNoSecrets();
@@ -63,8 +63,8 @@ describe.concurrent("approvals", () => {
     scene.say(`/talos reject ${second.digest}`);
     expect(await scene.concluded(second)).not.toBe("success");
 
-    const third = await ask(scene, "/talos apply talos-m02");
-    const node = scene.cluster.node("talos-m02");
+    const third = await ask(scene, "/talos apply talos-m03");
+    const node = scene.cluster.node("talos-m03");
     const live = Buffer.from(node.machine.activeConfig ?? []).toString("utf8");
     node.setConfig(live.replace("mtu: 1500", "mtu: 1492"));
     const word = scene.say(`/talos approve ${third.digest}`, { author: "bob" });

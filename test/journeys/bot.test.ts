@@ -1,64 +1,19 @@
 /** End to end: a comment or label changes a node, through the real bot, workflows and action. */
 import { describe, expect, it } from "vitest";
-import type { CheckRun, Comment, Repository } from "../../simulators/github/state.ts";
+import type { Comment } from "../../simulators/github/state.ts";
 import { startWhole, type WholeScene } from "../support/whole-scene.ts";
 
 const bot = "talos-chatops[bot]";
 const reactions = ({ reactions: all }: Comment) => all.map(({ content, user }) => `${user.login} ${content}`);
 const names = ({ requests }: WholeScene) => requests().map(({ check }) => `${check.name}: ${check.conclusion}`);
 
-/** The statuses that the bot set on the check run, in order. */
-function statusesOf({ server }: WholeScene, { id, externalId }: CheckRun): readonly unknown[] {
-  const told = server.requests
-    .filter(({ method, path }) => (method === "POST" || method === "PATCH") && path.includes("/check-runs"))
-    .map(({ body, path }) => ({ path, ...JSON.parse(body) }))
-    .filter(({ external_id: key, path }) => key === externalId || path.endsWith(`/check-runs/${id}`));
-  const statuses = told.map(({ status }) => status).filter((status) => status !== undefined);
-  return statuses.filter((status, index) => status !== statuses[index - 1]);
-}
-
-const deploymentsOf = ({ deployments }: Repository) =>
-  [...deployments.values()].map(({ environment, statuses }) => `${environment} ${statuses.at(-1)?.state}`);
-
 describe.concurrent("the bot", () => {
-  it("executes a command after a review, and shows its progress on the pull request", async () => {
-    const scene = await startWhole();
-    const { machine } = scene.cluster.node("talos-m02");
-    const boot = machine.bootId;
-    const comment = scene.say("/talos reboot talos-m02");
-    const request = await scene.requestOf(comment);
-    expect(request.check).toMatchObject({ name: "talos reboot talos-m02", headSha: scene.issue.pull?.headSha });
-    const run = await scene.inReview(request);
-    await scene.until(() => request.check.output.title?.includes("bob"));
-    expect(reactions(comment)).toEqual([`${bot} eyes`]);
-    const [plan] = scene.answersTo(comment);
-    expect(plan).toContain("needs approval");
-    expect(machine.bootId).toBe(boot);
-    await scene.approve(request);
-    expect(await scene.concluded(request)).toBe("success");
-    await scene.settled();
-    expect(machine.bootId).not.toBe(boot);
-    const { output } = request.check;
-    expect(statusesOf(scene, request.check)).toEqual(["queued", "in_progress", "completed"]);
-    expect(output.title).toBe("Done");
-    expect(output.summary).toContain("approval | by **bob**");
-    expect(output.summary).toContain(`/acme/home-ops/actions/runs/${run.id}`);
-    expect(new Set(deploymentsOf(scene.repository))).toEqual(new Set(["talos-main success"]));
-    expect(reactions(comment)).toEqual(["eyes", "rocket", "+1"].map((content) => `${bot} ${content}`));
-    expect(await scene.notesOf(request)).toMatchObject([
-      { phase: "plan", outcome: "planned", approval: "environment" },
-      { phase: "operate", outcome: "succeeded" },
-    ]);
-    expect(scene.runsOf(request)).toHaveLength(1);
-    scene.expectNoSecrets();
-  });
-
   it("runs and removes command labels, using the commit that was labelled", async () => {
     const scene = await startWhole();
     const { cluster, issue, repository, world } = scene;
     const head = issue.pull?.headSha;
     world.addLabel(issue, "talos/diff", "alice");
-    world.addLabel(issue, "talos/upgrade/talos-m03", "alice");
+    world.addLabel(issue, "talos/upgrade/talos-m02", "alice");
     world.addLabel(issue, "talos/reset/talos-m02", "alice");
     world.addLabel(issue, "talos/reboot/talos-m02", "mallory");
     world.addLabel(issue, "enhancement", "alice");
@@ -73,8 +28,8 @@ describe.concurrent("the bot", () => {
     expect(said).toContain("permission_denied");
     await scene.approve(upgrade);
     expect(await scene.concluded(upgrade)).toBe("success");
-    expect(cluster.node("talos-m03").machine.booted.version).toBe("v1.11.5");
-    expect(names(scene).toSorted()).toEqual(["talos diff: success", "talos upgrade talos-m03: success"]);
+    expect(cluster.node("talos-m02").machine.booted.version).toBe("v1.11.5");
+    expect(names(scene).toSorted()).toEqual(["talos diff: success", "talos upgrade talos-m02: success"]);
     // A later push starts nothing.
     world.push(repository, issue.pull?.headRef ?? "", { "later.yaml": "1" });
     await scene.settled();

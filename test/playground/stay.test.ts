@@ -40,7 +40,7 @@ describe("npm run playground", () => {
 
   it("doesn't contact a registry that a command names", async () => {
     const image = "registry.invalid/installer:v1.11.5";
-    const { output } = await paste(`talos-chatops upgrade talos-m03 --image ${image} --dry-run`);
+    const { output } = await paste(`talos-chatops upgrade talos-m02 --image ${image} --dry-run`);
     expect(output).toContain("The playground blocked a connection to registry.invalid");
   });
 });

@@ -34,7 +34,7 @@ describe.concurrent("the demo's accidents", () => {
 
     await post("/next", { author: "alice" });
     await approve();
-    await expect.poll(() => suggestNext(scene).title).toBe("talos-m03 is upgraded");
+    await expect.poll(() => suggestNext(scene).title).toBe("talos-m02 is upgraded");
     expect(node.machine).toMatchObject({ version: "v1.11.5", isUp: true, unschedulable: false });
   });
 });

@@ -22,14 +22,14 @@ describe("the demo page", () => {
     const desktop = { viewport: { width: 1200, height: 720 }, deviceScaleFactor: takesPictures ? 2 : 1 };
     const { page, button, scene } = await open(desktop);
     const camera = openCamera(page);
-    const node = page.getByRole("group", { name: "talos-m03" });
+    const node = page.getByRole("group", { name: "talos-m02" });
     const comment = page.getByRole("article").last();
     expect(await comment.textContent()).toContain("134217728");
     expect(await page.locator(".check").count()).toBe(1);
     expect(await node.innerText()).toContain("v1.11.4");
     await camera.savePicture("plan.png", comment);
 
-    await tabTo(button("Upgrade talos-m03"));
+    await tabTo(button("Upgrade talos-m02"));
     await camera.frame(3000);
     await page.keyboard.press("Enter");
     const approve = comment.locator("blockquote").getByRole("button", { name: "Approve as bob" });
@@ -47,7 +47,7 @@ describe("the demo page", () => {
     await expectInView(comment.locator(".head"));
 
     scene().node.repair("never-returns");
-    await camera.filmUntil(page.getByText("talos-m03 is upgraded"));
+    await camera.filmUntil(page.getByText("talos-m02 is upgraded"));
     expect(await node.innerText()).toMatch(/v1\.11\.5.*✓ uncordon/s);
     await camera.frame(4000);
     await camera.saveFilm("demo.gif");
@@ -59,7 +59,7 @@ describe("the demo page", () => {
   it("merges, and builds a cluster from empty machines, on a phone in dark mode", async () => {
     const phone = { viewport: { width: 375, height: 667 }, isMobile: true, hasTouch: true };
     const { page, button, scene } = await open({ ...phone, colorScheme: "dark" });
-    await expectInView(button("Upgrade talos-m03"));
+    await expectInView(button("Upgrade talos-m02"));
     await page.getByLabel("Act as").selectOption("mallory");
     await button("Merge").tap();
     await page.getByRole("alert").getByText("mallory needs write access").waitFor();
