@@ -7,6 +7,8 @@
 export const consentReasons = {
   extensions: "The new image lacks extensions that the node runs. Storage, network or GPU drivers can stop working.",
   "kubernetes-version": "Kubernetes changes its version without the order and the checks of `upgrade-k8s`.",
+  "unhealthy-nodes":
+    "Healthy nodes get a config while another node is unhealthy. If the config is the cause, they fail too.",
 } as const;
 
 export type ConsentName = keyof typeof consentReasons;

@@ -1,12 +1,12 @@
 /** The operate journey: acquires the lock, plans again, compares with the approved plan, and executes it. */
+
 import { createHash } from "node:crypto";
 import { reasonOf } from "./lifecycle/execution.ts";
 import { releaseUnused } from "./lifecycle/journal.ts";
 import { compactTime } from "./lifecycle/take-snapshot.ts";
-import { acquireLock } from "./operate/acquire-lock.ts";
+import { acquireLock, awaitLock } from "./operate/acquire-lock.ts";
 import { changedParts, planChanged } from "./operate/compare-digests.ts";
 import { executePlan, openOperation, refuse } from "./operate/execute-plan.ts";
-import { gateUnfinished } from "./operate/gate-unfinished.ts";
 import type {
   ApprovedPlan,
   OperateOptions,
@@ -16,6 +16,7 @@ import type {
   OperationSpec,
   PreparePorts,
 } from "./operate/operation-spec.ts";
+import { repairsApi } from "./operate/plan-repair.ts";
 import { prepare } from "./operate/prepare.ts";
 
 export { type ContinueRequest, continueOperation } from "./operate/continue-operation.ts";
@@ -37,19 +38,35 @@ export async function operate(
   approval: ApprovedPlan | undefined,
   options: OperateOptions,
 ): Promise<OperationResult> {
-  // The lock comes first: a plan made while another operation runs is out of date when that one ends.
-  const lock = await acquireLock(request, ports, options);
-  const held = lock.kind === "held" ? lock.held : undefined;
-  const plan = await prepare(request, ports, options).catch(async (error: unknown) => {
-    await releaseUnused(held);
-    throw error;
-  });
+  let { lock, plan } = await lockAndPlan(request, ports, options);
+  if (lock.kind === "unreachable" && repairsApi(plan)) {
+    await awaitLock(request, plan.prepared.observation, ports, options);
+    ({ lock, plan } = await lockAndPlan(request, ports, options));
+  }
+
   const startedAt = ports.pace.now();
   const id = operationId(request.command.name, startedAt, ports.holder.identity);
-  const context = openOperation({ id, request, plan: gateUnfinished(plan, held?.previous), ports, options, startedAt });
-  if (lock.kind === "refused") return refuse(context, reasonOf(lock.error, options.signal));
+  const context = openOperation({ id, request, plan, ports, options, startedAt });
+  if (lock.kind === "refused" || (lock.kind === "unreachable" && !repairsApi(plan))) {
+    return refuse(context, reasonOf(lock.error, options.signal));
+  }
+
   const changed = approval === undefined ? [] : changedParts(approval, plan.prepared.digest);
-  return executePlan(context, held, planChanged(changed));
+  return executePlan(context, lock.kind === "held" ? lock.held : undefined, planChanged(changed));
+}
+
+/** The lock comes first: a plan made while another operation runs is out of date when that one ends. */
+async function lockAndPlan(request: OperationSpec, ports: OperatePorts, options: OperateOptions) {
+  const lock = await acquireLock(request, ports, options);
+  if (lock.kind !== "held") return { lock, plan: await prepare(request, ports, options) };
+
+  try {
+    const found = { kind: "free", record: lock.held.previous } as const;
+    return { lock, plan: await prepare(request, ports, { signal: options.signal, lock: found }) };
+  } catch (error) {
+    await releaseUnused(lock.held);
+    throw error;
+  }
 }
 
 /** `20261123-084026-upgrade-1f3c`: sorts by time and differs between processes. */

@@ -48,7 +48,9 @@ export function requireLock({ invariants, kubernetes, view }: LockedCluster, opt
   view.writes.onWrite(({ node, method }) => {
     const isEmpty = view.machines.some(({ name, inMaintenance }) => name === node && inMaintenance);
     const rebuildsEtcd = !kubernetes.canWrite && (isEmpty || method === "Reset");
-    if (!freeMethods.includes(method) && !rebuildsEtcd) check(`${node} received ${method}`);
+    const repairsApi =
+      !kubernetes.canWrite && view.machines.some(({ name, role }) => name === node && role === "controlplane");
+    if (!freeMethods.includes(method) && !rebuildsEtcd && !repairsApi) check(`${node} received ${method}`);
   });
   kubernetes.api.store.onChange((change) => {
     if (!isReleased(change, namespace)) return;

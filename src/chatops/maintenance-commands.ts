@@ -100,6 +100,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
       acceptDowntime,
       allow,
       allowExtensionChange,
+      withoutLock,
     ],
     summary: "make nodes match the repository: Talos, config, Kubernetes",
     description:

@@ -11,6 +11,12 @@ export function isApiDown({ nodes, kubernetes }: ClusterObservation): boolean {
   return kubernetes.kind === "problem" && controlPlanes.length > 0 && controlPlanes.every(lacksApiServer);
 }
 
-function lacksApiServer({ reading }: ObservedNode): boolean {
-  return reading.kind === "read" && !reading.facts.ready;
+/** Checks that Talos itself reports no working API server on the node. */
+export function lacksApiServer({ reading }: ObservedNode): boolean {
+  if (reading.kind !== "read") return false;
+
+  const { staticPods = [], services } = reading.facts;
+  // An API server uses only the etcd member on its own node.
+  const lacksEtcd = services.some(({ id, healthy }) => id === "etcd" && !healthy);
+  return lacksEtcd || staticPods.some(({ name, state }) => name === "kube-apiserver" && state !== "ready");
 }

@@ -25,6 +25,8 @@ export interface OperationIntent {
   /** In execution order. */
   readonly nodes: readonly NodeIntent[];
   readonly consents: Consents;
+  /** The damaged nodes that it changes first. Undefined if it doesn't apply the repository's config. */
+  readonly repairs?: readonly string[] | undefined;
   /** The node whose etcd member this operation may have removed already. */
   readonly removedMember?: string;
   /** Target of `upgrade-k8s`, `v1.34.1`. */
@@ -37,6 +39,8 @@ export interface NodeIntent {
   readonly disrupts: boolean;
   readonly drains: boolean;
   readonly leavesEtcd: boolean;
+  /** The work undoes a failed change, so no damage in the cluster blocks it. */
+  readonly repairs?: boolean;
   /** The node doesn't return by itself. */
   readonly staysAway?: boolean;
   readonly target?: NodeTarget;

@@ -3,8 +3,10 @@ import { UserError } from "../errors.ts";
 import { errorsOf, type GateCode, type GateFinding } from "../health/gate.ts";
 import { gateNode } from "../health/gates/gate-node.ts";
 import { runChecks } from "../health/gates/run-checks.ts";
+import type { OperationIntent } from "../health/intent.ts";
 import type { ClusterObservation } from "../health/observation.ts";
 import { observeCluster } from "../health/observe-cluster.ts";
+import { excuseDamage, gateSpread, isRepair } from "../health/repair.ts";
 import type { Execution } from "./execution.ts";
 import { hasStarted } from "./operation-record.ts";
 import { poll } from "./poll.ts";
@@ -29,6 +31,7 @@ export const transientCodes: ReadonlySet<GateCode> = new Set([
   "etcd_quorum_lost",
   "etcd_unreadable",
   "kubernetes_unreadable",
+  "node_damaged",
   "node_not_ready",
   "node_unreachable",
   "services_unhealthy",
@@ -38,7 +41,7 @@ export const transientCodes: ReadonlySet<GateCode> = new Set([
 export async function awaitGates(execution: Execution, node: Node, options: GateOptions): Promise<ClusterObservation> {
   const { ports, journal, signal } = execution;
   // The checks come first: they can take minutes, and the gates need a fresh observation.
-  const hasWaited = await awaitChecks(execution, node, options);
+  const hasWaited = !execution.intent.repairs?.includes(node.name) && (await awaitChecks(execution, node, options));
   let observation = hasWaited ? undefined : options.first;
   const records = [journal.previous(node.name), journal.nodes().find(({ name }) => name === node.name)];
   const isRemoved = records.some((record) => hasStarted(record, "leave-etcd"));
@@ -47,7 +50,7 @@ export async function awaitGates(execution: Execution, node: Node, options: Gate
   const attempt = async () => {
     observation ??= await observeCluster(execution.nodes, ports.probes, { signal });
     const checked = observation;
-    refusals = errorsOf(gateNode(checked, node, intent));
+    refusals = errorsOf(gateTurn(checked, node, intent));
     if (refusals.length === 0 || !refusals.every(({ code }) => transientCodes.has(code))) return checked;
     options.detail(`waiting: ${refusals[0]?.message ?? ""}`);
     observation = undefined;
@@ -57,6 +60,15 @@ export async function awaitGates(execution: Execution, node: Node, options: Gate
   refuse(refusals);
   if (checked === undefined) throw new Error("the gates timed out without an error");
   return checked;
+}
+
+function gateTurn(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
+  const findings = gateNode(observation, node, intent);
+  if (isRepair(observation, node.name, intent)) return excuseDamage(findings, observation, [node.name]);
+  if (intent.repairs === undefined || errorsOf(findings).length > 0) return findings;
+
+  const others = observation.nodes.filter((one) => one.node.name !== node.name);
+  return gateSpread({ ...observation, nodes: others }, intent);
 }
 
 /** @returns whether it may have waited */

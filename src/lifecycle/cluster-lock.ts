@@ -13,7 +13,7 @@ export interface LockHolder {
 }
 
 export type LockState =
-  | { readonly kind: "free"; readonly record?: OperationRecord }
+  | { readonly kind: "free"; readonly record?: OperationRecord | undefined }
   /** `expired`: the operation has stopped renewing the lock. */
   | {
       readonly kind: "operation";

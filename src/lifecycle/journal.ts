@@ -54,6 +54,8 @@ export interface JournalOptions {
   readonly lock: ClusterLock;
   readonly pace: Pace;
   readonly holder: LockHolder;
+  /** For a repair that starts during an outage. It acquires the lock when the Kubernetes API is back. */
+  readonly awaitsLock?: boolean;
   /** Asks the nodes whether no process at all can reach the lock. */
   readonly isApiDown: (waiting: Waiting) => Promise<boolean>;
   /** Set when an operation is resumed. */
@@ -67,7 +69,7 @@ const outageValidMs = 20_000;
 
 export function openJournal(
   initial: OperationRecord,
-  { held: first, lock, holder, pace, previous, isApiDown }: JournalOptions,
+  { held: first, lock, holder, pace, previous, awaitsLock = false, isApiDown }: JournalOptions,
 ): Journal {
   let record = initial;
   let held = first;
@@ -98,11 +100,20 @@ export function openJournal(
     return retryKubernetes(attempt, { pace, ...waiting });
   };
   const check = () => {
-    if (outageSeenAt === undefined) return held?.check();
-    if (pace.now() - outageSeenAt > outageValidMs) throw lostLock();
+    const isInOutage = outageSeenAt !== undefined && pace.now() - outageSeenAt <= outageValidMs;
+    if (isInOutage) return;
+    if (held === undefined && awaitsLock) throw lostLock();
+    held?.check();
+  };
+  /** The operation that broke the API may have left a Lease that has yet to expire. Its journal is replaced. */
+  const acquireAfterOutage = async (waiting: Waiting) => {
+    const acquire = () => callLease(() => lock.acquire(holder, waiting), waiting);
+    held = await retry(acquire, { pace, ...waiting }, lateLockSeconds);
+    written = [held?.previous];
   };
   /** The lock expires while the only control plane node reboots, because the API is down. */
   const reacquire = async (waiting: Waiting) => {
+    if (held === undefined && awaitsLock) return acquireAfterOutage(waiting);
     if (held === undefined || (!held.lost.aborted && outageSeenAt === undefined)) return;
     abortedBy ??= whoAborted(held);
     const again = await callLease(() => lock.acquire(holder, waiting), waiting);

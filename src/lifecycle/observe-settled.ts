@@ -1,10 +1,13 @@
 /** Observes the cluster at the start of a node's turn. A missing answer tells nothing, so it waits for one. */
+
 import type { OperationSettings } from "../cluster/cluster.ts";
 import { UserError } from "../errors.ts";
+import { isApiDown } from "../health/api-outage.ts";
 import type { NodeIntent } from "../health/intent.ts";
 import { findKubernetesNode } from "../health/kubernetes-objects.ts";
 import type { NodeReading } from "../health/observation.ts";
 import { observeCluster } from "../health/observe-cluster.ts";
+import { isRepair } from "../health/repair.ts";
 import type { Execution } from "./execution.ts";
 import { type NodeView, viewOf } from "./node-work.ts";
 import { hasStarted, type NodeRecord } from "./operation-record.ts";
@@ -21,7 +24,10 @@ export async function observeSettled(
   const { nodes, ports, cluster, signal } = execution;
   const { name } = intent.node;
   const needsKubernetes = started !== undefined || !execution.intent.consents.withoutLock;
-  const lacksKubernetes = (view: NodeView) => needsKubernetes && view.observation.kubernetes.kind !== "read";
+  const repairsApi = ({ observation }: NodeView) =>
+    isApiDown(observation) && isRepair(observation, name, execution.intent);
+  const lacksKubernetes = (view: NodeView) =>
+    needsKubernetes && view.observation.kubernetes.kind !== "read" && !repairsApi(view);
   const lacksNode = (view: NodeView) => started !== undefined && !settled(view.reading) && !isGone(intent, view);
   const observe = async () => viewOf(name, await observeCluster(nodes, ports.probes, { signal }), started);
   const attempt = async () => {

@@ -53,7 +53,8 @@ async function rollOn(works: readonly NodeWork[], execution: Execution): Promise
 /** A node that was interrupted while it was cordoned is finished first. */
 async function reasonToPause({ intent, unchanged }: NodeWork, execution: Execution) {
   const left = execution.journal.previous(intent.node.name);
-  const reason = unchanged ? undefined : await execution.reasonToPause?.(intent);
+  const needsWindow = intent.disrupts && !execution.intent.repairs?.includes(intent.node.name);
+  const reason = unchanged ? undefined : await execution.reasonToPause?.({ disrupts: needsWindow });
   if (reason === undefined || left?.state === "failed" || !hasStarted(left, "cordon")) return reason;
   // The journal records a step before it starts, so the cordon may not have happened.
   const kubernetes = await execution.ports.probes.kubernetes.observe(execution);

@@ -1,6 +1,7 @@
 /** One node's turn: observe it, skip it if it is done, pass the gates, do the work. */
 
 import { findKubernetesNode } from "../health/kubernetes-objects.ts";
+import { canDrain, isOnlyEtcdDown, isRepair } from "../health/repair.ts";
 import { awaitGates } from "./await-gates.ts";
 import { uncordon } from "./disrupt-node.ts";
 import { type Execution, setState } from "./execution.ts";
@@ -46,9 +47,9 @@ export async function takeTurn(
   const turn = createTurn(work, view, startOf(work, view, status), execution);
   if (status !== "done") await work.run(turn);
   const lastStep = journal.nodes().find(({ name }) => name === node.name)?.step;
-  if (status === "done" || lastStep !== "uncordon") await returnToService(turn);
+  if (status === "done" || lastStep !== "uncordon") await returnToService(await afterOutage(turn, execution));
   const state = status === "done" && started === undefined ? "unchanged" : "done";
-  if (disrupts && state === "done") execution.hasDisrupted = true;
+  if ((disrupts || execution.intent.repairs?.includes(node.name)) && state === "done") execution.hasDisrupted = true;
   setState(node, state, execution);
   return undefined;
 }
@@ -93,11 +94,12 @@ function createTurn(work: NodeWork, view: NodeView, start: Start, execution: Exe
   const { node } = work.intent;
   const { name } = node;
   const { observation, reading } = view;
+  const repairs = isRepair(observation, name, execution.intent);
   let unwritten = start;
   return {
     ...view,
     node,
-    work,
+    work: repairs && !canDrain(observation, name) ? { ...work, intent: { ...work.intent, drains: false } } : work,
     pace,
     ports,
     limits: cluster.operations,
@@ -118,9 +120,19 @@ function createTurn(work: NodeWork, view: NodeView, start: Start, execution: Exe
     gate: () =>
       progress.step(name, "check", (detail) => awaitGates(execution, node, { waitSeconds: lastGateSeconds, detail })),
     snapshot: async () => {
+      if (repairs && isOnlyEtcdDown(observation)) return progress.skip(undefined, "snapshot", "etcd is down");
       if (node.role === "controlplane") await snapshotOnce(observation, execution);
     },
   };
+}
+
+/** A repair that has brought the Kubernetes API back acquires the lock, and can now see the node's cordon. */
+async function afterOutage(turn: NodeTurn, execution: Execution): Promise<NodeTurn> {
+  const { node, observation, work } = turn;
+  if (observation.kubernetes.kind === "read" || !isRepair(observation, node.name, execution.intent)) return turn;
+
+  await execution.journal.open(execution);
+  return createTurn(work, await observeSettled(work.intent, undefined, execution, () => undefined), {}, execution);
 }
 
 /** An interrupted operation, this one or an earlier one, may have left the node cordoned or booting. */

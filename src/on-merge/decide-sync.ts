@@ -1,5 +1,7 @@
 /** Decides what a run does for one cluster. It reads everything anew and no event, so a lost run loses no merge. */
+
 import { isWindowOpen } from "../cluster/windows.ts";
+import { UserError } from "../errors.ts";
 import { errorsOf } from "../health/gate.ts";
 import { hasStarted, isStopped, type OperationRecord, type StoredApproval } from "../lifecycle/operation-record.ts";
 import { changedSince } from "../operate/compare-digests.ts";
@@ -33,7 +35,8 @@ export interface ApprovedSync {
 
 /** @param merge the latest merge, unless it has an outcome */
 export async function decideSync(merge: Merge | undefined, context: MergeContext): Promise<SyncDecision> {
-  const state = await context.lock.read(context);
+  const state = await context.lock.read(context).catch(keepUnreachable);
+  if (state instanceof UserError) return decideRepair(merge, state, context);
   if (state.kind === "person") return wait(merge, `${state.holder.name} has locked the cluster`);
   if (state.kind === "operation" && !state.expired)
     return wait(undefined, `${state.holder.name} is running an operation`);
@@ -47,6 +50,26 @@ export async function decideSync(merge: Merge | undefined, context: MergeContext
   return (
     unfinished ?? (merge ? decideMerge(merge, plan, journal, context) : wait(undefined, "No approved sync is waiting"))
   );
+}
+
+function keepUnreachable(error: unknown): UserError {
+  if (error instanceof UserError && error.code === "kubernetes_unreachable") return error;
+  throw error;
+}
+
+/** An older merge may be waiting for a person's lock, which can't be read during an outage. */
+const maxRepairAgeMs = 3_600_000;
+
+/** Without the lock and the journal, only a new merge that repairs the Kubernetes API can start. */
+async function decideRepair(merge: Merge | undefined, unreachable: UserError, context: MergeContext) {
+  if (merge === undefined || context.ports.pace.now() - merge.at > maxRepairAgeMs) throw unreachable;
+
+  const plan = await planSync(context);
+  const startsWithoutLock = plan.findings.some(
+    ({ code, severity }) => code === "lock_unavailable" && severity === "warning",
+  );
+  if (!startsWithoutLock) throw unreachable;
+  return decideMerge(merge, plan, undefined, context);
 }
 
 type SignedJournal = OperationRecord & { readonly approval: StoredApproval };

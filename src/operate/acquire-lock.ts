@@ -1,23 +1,23 @@
 import { UserError } from "../errors.ts";
+import type { ClusterObservation } from "../health/observation.ts";
 import type { HeldLock } from "../lifecycle/cluster-lock.ts";
 import { poll } from "../lifecycle/poll.ts";
+import { lockUse, unavailableHint } from "./gate-lock.ts";
 import type { OperateOptions, OperatePorts, OperationSpec } from "./operation-spec.ts";
 
 export type LockResult =
   | { readonly kind: "held"; readonly held: HeldLock }
   /** The command needs no lock, or may start without it while the Kubernetes API is down. */
   | { readonly kind: "without" }
+  /** The Kubernetes API doesn't answer. Only a repair of that API may start. */
+  | { readonly kind: "unreachable"; readonly error: UserError }
   | { readonly kind: "refused"; readonly error: UserError };
 
 /** Half of the reusable workflow's job timeout. The other half is left for the operation. */
 const maxQueueSeconds = 3 * 3600;
 
-/** These commands are for a cluster without a Kubernetes API. They acquire the lock as soon as it has one. */
-const worksWithoutApi: ReadonlySet<OperationSpec["command"]["name"]> = new Set([
-  "bootstrap",
-  "reset-cluster",
-  "restore",
-]);
+/** By then, a holder that can't renew the lock has stopped, and an API server that only restarts is back. */
+const outageSeconds = 60;
 
 /** Queues behind other operations, but not behind a person's lock. @throws UserError `cancelled`, or as `onDequeued` */
 export async function acquireLock(
@@ -25,16 +25,42 @@ export async function acquireLock(
   ports: OperatePorts,
   options: OperateOptions,
 ): Promise<LockResult> {
-  // A snapshot changes nothing. It is needed most when etcd, which stores the lock, has no quorum.
-  if (request.command.name === "etcd snapshot") return { kind: "without" };
+  const use = lockUse[request.command.name];
+  if (use === "none") return { kind: "without" };
   const lock = await tryLock(ports, options.signal);
   if (lock.kind !== "refused") return lock;
   const { error } = lock;
   if (error.code === "lock_held") return (await queueForLock(request, ports, options)) ?? lock;
   if (error.code !== "kubernetes_unreachable") return lock;
-  if (request.command.withoutLock || worksWithoutApi.has(request.command.name)) return { kind: "without" };
-  const hint = "The lock needs the Kubernetes API. Add --without-lock if no one else is changing the cluster.";
-  return { kind: "refused", error: new UserError(error.message, { code: error.code, hint, cause: error }) };
+  if (request.command.withoutLock || use === "late") return { kind: "without" };
+  const hint = unavailableHint(request.command);
+  return { kind: "unreachable", error: new UserError(error.message, { code: error.code, hint, cause: error }) };
+}
+
+/**
+ * Waits until the lock can be read, or until it is clear that the Kubernetes API won't return by itself.
+ *
+ * A node that has just booted gets the rest of its time to boot: another operation may be waiting for it.
+ */
+export async function awaitLock(
+  { cluster }: OperationSpec,
+  { nodes }: ClusterObservation,
+  ports: OperatePorts,
+  { signal }: OperateOptions,
+): Promise<void> {
+  const { write, pace } = ports;
+  const uptimes = nodes.flatMap(({ node, reading }) =>
+    node.role === "controlplane" && reading.kind === "read" ? [pace.now() / 1000 - reading.facts.bootTime] : [],
+  );
+  const bootSecondsLeft = cluster.operations.rebootSeconds - Math.max(0, Math.min(...uptimes));
+
+  const attempt = async () => {
+    const state = await write.lock.read({ signal }).catch(toRefusal);
+    return state.kind === "refused" ? undefined : state;
+  };
+  const state = await poll(attempt, { pace, signal }, Math.max(outageSeconds, bootSecondsLeft));
+  // Its holder couldn't renew it, and gets the first chance to acquire it again.
+  if (state?.kind === "operation") await pace.sleep(outageSeconds * 1000, signal);
 }
 
 async function tryLock({ write, holder }: OperatePorts, signal: AbortSignal): Promise<LockResult> {

@@ -186,12 +186,13 @@ function targetOf(image: string, what: string, text: string | undefined, textId:
 /** What the approver sees, but neither the command nor the diff contains. Sorted, because the etcd leader can move. */
 export function extraParts(
   { command, cluster }: OperationSpec,
-  { nodes }: OperationIntent,
+  { nodes, repairs = [] }: OperationIntent,
   saving: readonly { readonly node: Node }[],
 ) {
   const cycled = nodes.filter(({ node }) => chooseRebootMode(command, node, cluster) === "powercycle");
   return [
     ...cycled.map(({ node }) => [`reboot/${node.name}`, "powercycle"] as const),
+    ...repairs.map((name) => [`repair/${name}`, "damaged"] as const),
     ...saving.map(({ node }) => [`disk/${node.name}`, "replaced"] as const),
   ].sort();
 }

@@ -1,18 +1,21 @@
 /** The gates that every plan passes, whichever planner made it. */
+
 import { unlessEtcdIsDown } from "../health/etcd-outage.ts";
-import type { GateFinding } from "../health/gate.ts";
+import { asWarning, type GateFinding } from "../health/gate.ts";
 import { gateAccess, gateRole } from "../health/gates/gate-access.ts";
 import { runChecks, skippedChecks } from "../health/gates/run-checks.ts";
 import type { Waiting } from "../health/probes.ts";
 import { type ExecutablePlan, type PlanInputs, withFindings } from "./executable-plan.ts";
+import { gateLock, type LockReading } from "./gate-lock.ts";
 import { gateUnidentified } from "./gate-plan.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
+import { gateDamage } from "./plan-repair.ts";
 
 /** Adds the findings of the common gates to those of the planner. */
 export async function withCommonGates(
   plan: ExecutablePlan,
   request: OperationSpec,
-  inputs: PlanInputs,
+  inputs: PlanInputs & { readonly lock: LockReading },
   ports: PreparePorts,
 ): Promise<ExecutablePlan> {
   const { intent, prepared } = plan;
@@ -22,9 +25,10 @@ export async function withCommonGates(
   return withFindings(plan, [
     ...gateUnidentified(revision.nodes),
     ...gateRole(observation.access, intent.kind),
-    ...prepared.findings,
+    ...gateDamage(plan, prepared.findings),
+    ...gateLock(plan, inputs.lock),
     ...gateAccess(observation.access, observation.nodes),
-    ...checks,
+    ...(intent.repairs?.length ? checks.map(asWarning) : checks),
   ]);
 }
 

@@ -27,6 +27,8 @@ export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanD
   return differing(digestParts, now.parts).filter((part) => {
     const slash = part.indexOf("/");
     const [kind, node] = [part.slice(0, slash), part.slice(slash + 1)];
+    // A resumed operation takes its repairs from the journal.
+    if (kind === "repair") return false;
     if (kind === "pending") return part in now.parts;
     // Secrets are hashed with the live config, so they can be compared only while that is the same.
     if (kind === "secrets" && digestParts[`live/${node}`] === now.parts[`live/${node}`]) return true;
@@ -72,6 +74,7 @@ const partTitles = new Map([
   ["wipe", "the wipe"],
   ["version", "the Kubernetes version"],
   ["place", "the role or the address"],
+  ["repair", "the health"],
   ["reboot", "the reboot mode"],
 ]);
 

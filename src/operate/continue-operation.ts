@@ -90,7 +90,8 @@ async function reopen(
     previous: record,
   };
   await waitForBoots(record, spec, ports, options);
-  const plan = await prepare(spec, ports, options);
+  // The lock and the journal are this operation's own.
+  const plan = await prepare(spec, ports, { signal: options.signal, lock: { kind: "free" } });
   const { id, startedAt } = record;
   const context = openOperation({ id, request: spec, plan, ports, options, startedAt, previous: record });
   // `upgrade-k8s` plans nothing for a node that it can't read.

@@ -39,6 +39,8 @@ export interface PlanInputs {
   readonly nodes: readonly Node[];
   /** The selected nodes, in execution order. */
   readonly ordered: readonly Node[];
+  /** The damaged nodes. Undefined if the command repairs none. */
+  readonly repairable: readonly string[] | undefined;
   readonly bound: BoundPlan;
   readonly observation: ClusterObservation;
   readonly place: RunnerNode;

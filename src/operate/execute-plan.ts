@@ -15,6 +15,7 @@ import { hasStarted, type OperationRecord } from "../lifecycle/operation-record.
 import { type ProgressRecorder, recordProgress } from "../lifecycle/record-progress.ts";
 import type { ExecutablePlan } from "./executable-plan.ts";
 import type { OperateOptions, OperatePorts, OperationResult, OperationSpec } from "./operation-spec.ts";
+import { repairsApi } from "./plan-repair.ts";
 
 export interface OperationContext {
   readonly id: string;
@@ -78,8 +79,10 @@ export async function executePlan(
     holder,
     pace,
     previous,
+    awaitsLock: held === undefined && repairsApi(plan) && !plan.intent.consents.withoutLock,
     isApiDown: async (waiting) => isApiDown(await observeCluster(plan.nodes, access, waiting)),
   });
+  if (plan.intent.repairs?.length) journal.beginRepair();
   return executeAndClose(context, {
     id,
     cluster: context.request.cluster,

@@ -13,12 +13,13 @@ interface Leftover {
   readonly needsOwner: boolean;
 }
 
-/** Adds a finding about the journal that came with the lock. */
-export function gateUnfinished(plan: ExecutablePlan, found: OperationRecord | undefined): ExecutablePlan {
-  const { prepared, intent } = plan;
-  if (found === undefined || found.nodes.length === 0) return plan;
-  const findings = [gateLeftovers(found, prepared.observation, intent), ...prepared.findings];
-  return { ...plan, prepared: { ...prepared, findings } };
+/** Reports the journal that comes with the lock. It never blocks the repair of a damaged node. */
+export function gateUnfinished(
+  { prepared, intent }: ExecutablePlan,
+  found: OperationRecord | undefined,
+): readonly GateFinding[] {
+  if (found === undefined || found.nodes.length === 0) return [];
+  return [gateLeftovers(found, prepared.observation, intent)];
 }
 
 /** Doesn't always refuse, because the new operation is often the repair: a rollback, or a fixed config. */
@@ -29,7 +30,8 @@ function gateLeftovers(
 ): GateFinding {
   const title = `${id} (${command}, requested by ${requester})`;
   const finding = { code: "operation_unfinished", evidence: [] } as const;
-  if (observation.kubernetes.kind !== "read") {
+  const isRepair = (intent.repairs ?? []).length > 0;
+  if (observation.kubernetes.kind !== "read" && !isRepair) {
     const message = `Cannot check what the unfinished operation ${title} left: the Kubernetes API doesn't answer`;
     return { ...finding, severity: "error", message, hint: "Try again when it answers." };
   }
@@ -37,7 +39,7 @@ function gateLeftovers(
   // `upgrade-k8s` includes every node, but uncordons none.
   const included = intent.kind === "upgrade-k8s" ? [] : intent.nodes.map(({ node }) => node.name);
   const orphans = leftovers.filter(({ node, needsOwner }) => needsOwner && !included.includes(node));
-  if (orphans.length > 0) {
+  if (orphans.length > 0 && !isRepair) {
     const names = [...new Set(orphans.map(({ node }) => node))].join(", ");
     const hint = `Run \`continue\`, or a command that includes ${names}. To give up on a broken node, use \`kubectl uncordon\`.`;
     return { ...finding, severity: "error", message: describe(`Operation ${title} is unfinished`, orphans), hint };

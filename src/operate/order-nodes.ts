@@ -1,4 +1,5 @@
 import type { Node } from "../cluster/cluster.ts";
+import { etcdMembers } from "../health/etcd-members.ts";
 import { findKubernetesNode } from "../health/kubernetes-objects.ts";
 import type { ClusterObservation, ObservedNode } from "../health/observation.ts";
 import { factsIn } from "../health/observe-cluster.ts";
@@ -27,17 +28,27 @@ function namesOf(observed: ObservedNode, { kubernetes }: ClusterObservation): Re
   return new Set([node.name, node.address, ...facts, known?.name, known?.internalAddress]);
 }
 
-/** Workers first, then control plane nodes, then the etcd leader, then the runner's node. Ties keep their order. */
+/**
+ * Orders nodes: damaged ones, workers, control plane nodes, the etcd leader, the runner's node. Ties keep their order.
+ */
 export function orderNodes(
   nodes: readonly Node[],
   observation: ClusterObservation,
   place: RunnerNode,
+  damaged: readonly string[] = [],
 ): readonly Node[] {
   const rank = (node: Node) => {
+    if (damaged.includes(node.name)) return rankDamaged(node, observation);
     if (node.name === place.name) return 3;
     if (node.role === "worker") return 0;
     const etcd = factsIn(observation, node.name)?.etcd;
     return etcd !== undefined && etcd.memberId === etcd.leaderId ? 2 : 1;
   };
   return nodes.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** A failed etcd member is first, because no other member may reboot without it. Workers need the control plane. */
+function rankDamaged(node: Node, { nodes }: ClusterObservation): number {
+  if (node.role === "worker") return -1;
+  return etcdMembers(nodes).some((member) => member.problem && member.node?.name === node.name) ? -3 : -2;
 }

@@ -3,6 +3,7 @@
 import { selectNodes } from "../chatops/select-nodes.ts";
 import type { Node } from "../cluster/cluster.ts";
 import { atLeast } from "../config/images/talos-version.ts";
+import { compareKubernetes } from "../diff/compare-kubernetes.ts";
 import { UserError } from "../errors.ts";
 import type { GateFinding } from "../health/gate.ts";
 import { gateImages } from "../health/gates/gate-images.ts";
@@ -14,7 +15,7 @@ import type { WorkKind } from "../lifecycle/durations.ts";
 import type { PlannedWork } from "../lifecycle/node-work.ts";
 import { withCanary } from "../lifecycle/sync/canary.ts";
 import { findGap, imageIn, type NodeGap, type NodeGoal } from "../lifecycle/sync/node-goal.ts";
-import { type Forecast, forecastWorks, planRounds } from "../lifecycle/sync/plan-rounds.ts";
+import { type Forecast, forecastWorks, planRounds, repairsFirst } from "../lifecycle/sync/plan-rounds.ts";
 import { runRounds, type SyncPlan } from "../lifecycle/sync/run-rounds.ts";
 import { desiredKubernetesVersion } from "../lifecycle/upgrade-kubernetes/desired-version.ts";
 import type { DesiredImage } from "../lifecycle/upgrade-kubernetes/plan-kubernetes.ts";
@@ -25,6 +26,7 @@ import { gateRunnerNode, gateTalosLimits, unplannable } from "./gate-plan.ts";
 import { gateCanary, gateKubernetesRounds, gateTalosRounds, gateWindow } from "./gate-sync.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
 import { orderNodes } from "./order-nodes.ts";
+import { withRepairs } from "./plan-repair.ts";
 import { planKubernetesRound } from "./prepare-kubernetes.ts";
 
 type SyncRequest = OperationSpec & { readonly command: { readonly name: "sync" } };
@@ -48,8 +50,9 @@ export async function prepareSync(
     combine(node, forecastsOf(node.name), kubernetes.running[0], canary),
   );
   const works = [...planned, ...blocked];
-  const intent = intentOf(cluster.acceptDowntime ? { ...command, acceptDowntime: true } : command, works);
   const steps = forecasts.flatMap(({ work }) => (work?.unchanged === false ? [work.intent] : []));
+  const accepted = cluster.acceptDowntime ? { ...command, acceptDowntime: true } : command;
+  const intent = withRepairs(intentOf(accepted, works), steps, inputs.repairable);
   const targets = steps.flatMap(({ target }) => target ?? []);
   for (const token of publicTokens(observation, targets)) bound.redactor.allow(token);
   const isDisruptive = kubernetes.target !== undefined || steps.some(({ disrupts }) => disrupts);
@@ -77,7 +80,8 @@ export async function prepareSync(
   const sync: SyncPlan = {
     goals,
     canary: canaryGap?.live,
-    order: (some, observed) => orderNodes(some, observed, place),
+    repairs: intent.repairs,
+    order: (some, observed) => orderNodes(some, observed, place, intent.repairs),
     planKubernetes: (version, execution) =>
       planKubernetesRound({ version, desiredImage: imagesOf(goals) }, { access, place }, execution),
   };
@@ -90,14 +94,21 @@ export async function prepareSync(
     nodes,
     own: place.name,
     needsChecks: isDisruptive || canary !== undefined,
-    rounds: canaryGap ? withCanary(route.rounds, canaryGap, planned[0]?.intent.disrupts === true) : route.rounds,
+    rounds: repairsFirst(
+      canaryGap ? withCanary(route.rounds, canaryGap, planned[0]?.intent.disrupts === true) : route.rounds,
+      intent.repairs,
+    ),
     ...(!command.now && { closedWindow: (now: number) => gateWindow(cluster, now) }),
     changeNodes: (execution) => runRounds(sync, execution),
   };
 }
 
 /** A node that doesn't answer still has a goal, because a resumed sync waits for it. */
-function findGaps({ command, cluster }: SyncRequest, nodes: readonly Node[], { bound, observation }: PlanInputs) {
+function findGaps(
+  { command, cluster }: SyncRequest,
+  nodes: readonly Node[],
+  { bound, observation, repairable = [] }: PlanInputs,
+) {
   const goals: NodeGoal[] = [];
   const gaps: NodeGap[] = [];
   const blocked: ChosenWork[] = [];
@@ -106,7 +117,12 @@ function findGaps({ command, cluster }: SyncRequest, nodes: readonly Node[], { b
     const { desired, live } = bound.evidence.get(node.name) ?? {};
     try {
       if (desired === undefined) throw diff?.kind === "invalid" ? diff.error : unread(node);
-      const goal = { desired, target: desiredUpgrade(desired), rebootMode: chooseRebootMode(command, node, cluster) };
+      const goal = {
+        desired,
+        target: desiredUpgrade(desired),
+        rebootMode: chooseRebootMode(command, node, cluster),
+        isDamaged: repairable.includes(node.name),
+      };
       goals.push(goal);
       if (live === undefined) throw unread(node);
       gaps.push(findGap(goal, live, observation));
@@ -123,14 +139,21 @@ function findKubernetesGap(
   gaps: readonly NodeGap[],
   { bound, observation: { kubernetes }, nodes, ordered }: PlanInputs,
 ) {
-  const names = new Set(gaps.map(({ facts, desired }) => facts.kubernetesName ?? desired.node.name));
+  // A repair can put a damaged node's images back by itself.
+  const isRestored = (gap: NodeGap) =>
+    gap.isDamaged && gap.documents.length > 0 && compareKubernetes(gap.desired, gap.config).length === 0;
+  const others = gaps.filter((gap) => !isRestored(gap));
+  const names = new Set(others.map(({ facts, desired }) => facts.kubernetesName ?? desired.node.name));
   const components = kubernetes.kind === "read" ? runningComponents(kubernetes.facts) : [];
   const versions = new Set(components.filter(({ node }) => names.has(node)).map(({ version }) => version));
   const running = [...versions].sort((a, b) => Number(atLeast(a, b)) - Number(atLeast(b, a)));
-  const changes = [...bound.diffs.values()].flatMap((diff) => (diff.kind === "changed" ? (diff.kubernetes ?? []) : []));
+  const diffs = others.flatMap(({ desired }) => bound.diffs.get(desired.node.name) ?? []);
+  const changes = diffs.flatMap((diff) => (diff.kind === "changed" ? (diff.kubernetes ?? []) : []));
   const differs = changes.some(({ live, desired = "" }) => live !== undefined || !versions.has(desired));
   const unchanged = (...findings: readonly GateFinding[]) => ({ running, target: undefined, findings });
-  if (ordered.length < nodes.length && differs) return unchanged(kubernetesLeft);
+  const repairsApi =
+    kubernetes.kind !== "read" && gaps.some(({ isDamaged, documents }) => isDamaged && documents.length > 0);
+  if ((ordered.length < nodes.length || repairsApi) && differs) return unchanged(kubernetesLeft);
   if (gaps.length < nodes.length) return unchanged();
   try {
     const target = desiredKubernetesVersion(gaps.map(({ desired }) => desired));
@@ -149,7 +172,7 @@ const kubernetesLeft: GateFinding = {
   severity: "warning",
   message: "The repository has another Kubernetes version, but these nodes keep theirs",
   evidence: [],
-  hint: "Run `sync` without nodes to upgrade Kubernetes.",
+  hint: "Run `sync` without nodes afterwards to upgrade Kubernetes.",
 };
 
 /** One line and one intent for all rounds of a node. */

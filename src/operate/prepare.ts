@@ -16,17 +16,29 @@ import { bind, bindParts, planFromRepository, usesDesiredConfig } from "./bind-p
 import { chooseWorks, extraParts } from "./choose-works.ts";
 import { withCommonGates } from "./common-gates.ts";
 import { type ExecutablePlan, intentOf, isNode, type PlanInputs, toPrepared } from "./executable-plan.ts";
+import { type LockReading, readLock } from "./gate-lock.ts";
 import { gateApplyMode, gateRunnerNode, gateTalosLimits, unplannable } from "./gate-plan.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
 import { findRunnerNode, orderNodes } from "./order-nodes.ts";
+import { findRepairable, withRepairs } from "./plan-repair.ts";
 
-/** Reads the repository and the cluster, asks the command's planner, and runs the gates that all plans share. */
-export async function prepare(request: OperationSpec, ports: PreparePorts, waiting: Waiting): Promise<ExecutablePlan> {
+/**
+ * Reads the repository and the cluster, asks the command's planner, and runs the gates that all plans share.
+ *
+ * @param options.lock the lock as it was before this process acquired it. Default: it is read.
+ */
+export async function prepare(
+  request: OperationSpec,
+  ports: PreparePorts,
+  options: Waiting & { readonly lock?: LockReading },
+): Promise<ExecutablePlan> {
+  const waiting = { signal: options.signal };
   requireClusterName(request);
 
   const inputs = await readInputs(request, ports, waiting);
   const plan = await runPlanner(request, inputs, ports, waiting);
-  return withCommonGates(plan, request, inputs, ports);
+  const lock = options.lock ?? (await readLock(inputs.observation, ports.access, waiting));
+  return withCommonGates(plan, request, { ...inputs, lock }, ports);
 }
 
 async function readInputs(request: OperationSpec, ports: PreparePorts, { signal }: Waiting): Promise<PlanInputs> {
@@ -44,8 +56,9 @@ async function readInputs(request: OperationSpec, ports: PreparePorts, { signal 
   for (const token of publicTokens(observation)) bound.redactor.allow(token);
 
   const place = findRunnerNode(runner, observation);
-  const ordered = orderNodes(chosen.filter(isNode), observation, place);
-  return { revision, nodes, ordered, bound, observation, place };
+  const repairable = findRepairable(request, observation);
+  const ordered = orderNodes(chosen.filter(isNode), observation, place, repairable);
+  return { revision, nodes, ordered, repairable, bound, observation, place };
 }
 
 async function runPlanner(request: OperationSpec, inputs: PlanInputs, ports: PreparePorts, waiting: Waiting) {
@@ -71,16 +84,16 @@ async function runPlanner(request: OperationSpec, inputs: PlanInputs, ports: Pre
 
 async function prepareNodes(
   request: OperationSpec,
-  { nodes, ordered, bound, observation, place }: PlanInputs,
+  { nodes, ordered, repairable, bound, observation, place }: PlanInputs,
   { access }: PreparePorts,
   { signal }: Waiting,
 ): Promise<ExecutablePlan> {
   const { command } = request;
   const works = chooseWorks(request, ordered, bound, observation);
-  const intent = intentOf(command, works);
+  const changing = works.flatMap((work) => (work.unchanged ? [] : [work.intent]));
+  const intent = withRepairs(intentOf(command, works), changing, repairable);
   const targets = intent.nodes.flatMap(({ target }) => target ?? []);
   for (const token of publicTokens(observation, targets)) bound.redactor.allow(token);
-  const changing = works.flatMap((work) => (work.unchanged ? [] : [work.intent]));
   // These nodes only save a config that is already active.
   const saving = changing.filter(
     ({ node }) => command.name === "apply" && bound.diffs.get(node.name)?.kind === "unchanged",

@@ -68,14 +68,10 @@ function describePlan(
       reboots: works.filter((kind) => kind === "reboot" || kind === "upgrade").length,
       ...(minutes && { minutes }),
     },
-    blockers: [
-      ...findings.filter(isBlocking).map(({ message }) => message),
-      ...(lock?.kind === "person" ? [`${lock.holder.name} has locked the cluster`] : []),
-    ],
+    blockers: findings.filter(isBlocking).map(({ message }) => message),
     delays: [
       ...waits.filter((finding) => !isBlocking(finding)).map(({ message }) => message),
       ...(lock?.kind === "operation" && !lock.expired ? [`${lock.holder.name} is running an operation`] : []),
     ],
-    ...(lock === undefined && { unknown: "the Kubernetes API doesn't answer" }),
   });
 }

@@ -1,4 +1,5 @@
 /** Compares a node with the repository, and decides when its config can be applied. */
+
 import type { RebootMode } from "../../cluster/cluster.ts";
 import type { DesiredNode } from "../../config/desired-node.ts";
 import { type Component, imageOf, imagePlace } from "../../config/images/kubernetes-images.ts";
@@ -7,11 +8,12 @@ import { encodeMachineConfig, type MachineConfig, parseMachineConfig } from "../
 import { Secret } from "../../config/tree/secret.ts";
 import { validateConfig } from "../../config/validation/validate-config.ts";
 import { compareConfigs, forecastReboot } from "../../diff/compare-configs.ts";
-import { compareKubernetes } from "../../diff/compare-kubernetes.ts";
+import { compareKubernetes, readVersion } from "../../diff/compare-kubernetes.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import type { LiveNode } from "../../diff/live-nodes.ts";
 import type { DocumentDiff } from "../../diff/node-diff.ts";
 import { UserError } from "../../errors.ts";
+import { lacksApiServer } from "../../health/api-outage.ts";
 import { minorsBetween } from "../../health/gates/gate-versions.ts";
 import { findKubernetesNode, runningComponents } from "../../health/kubernetes-objects.ts";
 import { runsTarget } from "../../health/node-state.ts";
@@ -27,6 +29,8 @@ export interface NodeGoal {
   /** Undefined if the config has no install image. */
   readonly target: UpgradeTarget | undefined;
   readonly rebootMode: RebootMode;
+  /** The node was unhealthy when the sync was planned. */
+  readonly isDamaged: boolean;
 }
 
 /** What a node lacks, apart from the Kubernetes version. */
@@ -43,8 +47,25 @@ export function findGap(goal: NodeGoal, live: LiveNode, observation: ClusterObse
   const { node } = goal.desired;
   const facts = factsOf(node, viewOf(node.name, observation, undefined).reading);
   const liveConfig = parseLiveConfig(node, live).config;
-  const config = keepKubernetes(goal.desired, liveConfig, observation);
+  const restoresImages = goal.isDamaged && canRestoreImages(goal.desired, liveConfig, observation);
+  const config = restoresImages ? goal.desired.config : keepKubernetes(goal.desired, liveConfig, observation);
   return { ...goal, facts, live, config, documents: compareConfigs(config, liveConfig) };
+}
+
+/**
+ * Checks that a damaged node can get its Kubernetes images without an upgrade, which would need a healthy cluster.
+ *
+ * That is safe within a minor version. It is also safe for the version of the node's kubelet if only the API server
+ * has another one and has failed with it, because an upgrade starts there.
+ */
+function canRestoreImages(node: DesiredNode, config: MachineConfig, observation: ClusterObservation): boolean {
+  const kubelet = readVersion(imagePlace(config, "kubelet").node);
+  const serverFailed = observation.nodes.some((one) => one.node.name === node.node.name && lacksApiServer(one));
+
+  return compareKubernetes(node, config).every(({ component, live = "", desired = "" }) => {
+    if (minorsBetween(live, desired) === 0) return true;
+    return component === "kube-apiserver" && serverFailed && desired === kubelet;
+  });
 }
 
 function keepKubernetes(desired: DesiredNode, live: MachineConfig, observation: ClusterObservation): MachineConfig {
@@ -64,7 +85,10 @@ function keepKubernetes(desired: DesiredNode, live: MachineConfig, observation: 
   return parseMachineConfig(text, { file: `the config of ${name}` });
 }
 
-const unanswered = { code: "unreachable", hint: "Run `health` to check Kubernetes." } as const;
+const unanswered = {
+  code: "unreachable",
+  hint: "Run `health` to check Kubernetes. To set the version anyway, run `apply all --allow kubernetes-version`.",
+} as const;
 
 function runningVersion({ node }: DesiredNode, component: Component, observation: ClusterObservation) {
   const { kubernetes } = observation;

@@ -52,6 +52,24 @@ export async function planRounds(gaps: readonly NodeGap[], kubernetes: Kubernete
   }
 }
 
+/** Gives the damaged nodes their own rounds, before all others. No work moves ahead of a Kubernetes upgrade. */
+export function repairsFirst(rounds: readonly Round[], repairs: readonly string[] = []): readonly Round[] {
+  if (repairs.length === 0) return rounds;
+
+  const upgradeAt = rounds.findIndex(({ kind }) => kind === "kubernetes");
+  const movable = upgradeAt === -1 ? rounds : rounds.slice(0, upgradeAt);
+  const roundsFor = (isIncluded: (name: string) => boolean) =>
+    movable
+      .map((round) => ({ ...round, nodes: round.nodes.filter(isIncluded) }))
+      .filter(({ nodes }) => nodes.length > 0);
+
+  return [
+    ...roundsFor((name) => repairs.includes(name)),
+    ...roundsFor((name) => !repairs.includes(name)),
+    ...rounds.slice(movable.length),
+  ];
+}
+
 async function talosRounds(gaps: readonly NodeGap[]): Promise<Round[]> {
   const skipped = ({ facts, target }: NodeGap) => minorsInBetween(facts.version, target?.version ?? facts.version);
   const steps = [...new Set(gaps.flatMap(skipped))]

@@ -20,6 +20,8 @@ export interface SyncPlan {
   readonly goals: readonly NodeGoal[];
   /** The canary as this process first read it. */
   readonly canary: LiveNode | undefined;
+  /** The damaged nodes that it changes first. */
+  readonly repairs: OperationIntent["repairs"];
   order(nodes: readonly Node[], observation: ClusterObservation): readonly Node[];
   /** @throws UserError `gate_refused` */
   planKubernetes(version: string, execution: Execution): Promise<KubernetesRound>;
@@ -68,7 +70,12 @@ async function runRound(round: Round, sync: SyncPlan, execution: Execution): Pro
   }
   if (round.kind === "revert") await execution.journal.open(execution);
   const works = await planWorks(round, sync, execution);
-  execution.intent = { kind: "sync", consents: execution.intent.consents, nodes: works.map(({ intent }) => intent) };
+  execution.intent = {
+    kind: "sync",
+    consents: execution.intent.consents,
+    repairs: sync.repairs,
+    nodes: works.map(({ intent }) => intent),
+  };
   if (round.kind !== "revert" && round.kind !== "watch") return rollNodes(works, execution);
   // The canary is still the current node. Neither a window nor its own failed checks may keep it from going back.
   const cluster = { ...execution.cluster, checks: [] };

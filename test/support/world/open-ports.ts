@@ -60,7 +60,9 @@ export function openPorts(world: World, process: Process): WorldPorts {
   const underLock = <T>(what: string, change: () => T): Promise<T> =>
     write(what, () => {
       const rebuildsEtcd = !world.hasApi && /^(apply-first|bootstrap|upload|recover|reset) /.test(what);
-      if (world.lease?.process !== process && !rebuildsEtcd) world.violate("write-without-lock", what);
+      const target = world.nodes.find(({ node }) => what.endsWith(` ${node.name}`));
+      const repairsApi = !world.runsApi && target?.node.role === "controlplane";
+      if (world.lease?.process !== process && !rebuildsEtcd && !repairsApi) world.violate("write-without-lock", what);
       return change();
     });
   const changing = <T>(what: string, change: () => T): Promise<T> =>
@@ -170,7 +172,10 @@ function factsOf(world: World, one: WorldNode): NodeFacts {
     fallbackPending: one.isPending,
     stagedConfig: one.staged !== undefined,
     virtualAddresses: [],
-    ...(isRunning && one.etcdData && !world.hasQuorum && { etcd: { ...status, leaderId: "0" } }),
+    ...(isRunning &&
+      one.etcdData &&
+      !one.broken.has("etcd") &&
+      !world.hasQuorum && { etcd: { ...status, leaderId: "0" } }),
     ...(isMember && {
       etcd: {
         ...status,

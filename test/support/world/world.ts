@@ -203,7 +203,11 @@ export class World {
   }
 
   get hasApi(): boolean {
-    if (this.unreachable.has("kubernetes")) return false;
+    return !this.unreachable.has("kubernetes") && this.runsApi;
+  }
+
+  /** Whether any client could reach the API. */
+  get runsApi(): boolean {
     return this.hasQuorum && this.nodes.some(servesApi);
   }
 
@@ -309,10 +313,11 @@ export class World {
   /** Caused by an operation, so the safety rules apply. */
   takeDown(one: WorldNode, phase: "down" | "maintenance" | "off"): void {
     const { hasQuorum } = this;
+    const couldDrain = this.hasApi && one.kubeletReady && !one.broken.has("kubelet") && !one.broken.has("node");
     this.watch.takeDown();
     this.goDown(one, phase);
     // A restore wipes the survivors of a lost quorum.
-    if (hasQuorum || one.etcdData) this.#check(one);
+    if (hasQuorum || one.etcdData) this.#check(one, couldDrain);
   }
 
   /** Restarts the components whose settings changed, and breaks or repairs what the node's defects name. */
@@ -422,7 +427,7 @@ export class World {
     });
   }
 
-  #check(one: WorldNode): void {
+  #check(one: WorldNode, couldDrain: boolean): void {
     const down = this.nodes.filter(({ node, phase, memberId }) => {
       const isMember = memberId !== undefined && this.members.has(memberId);
       return node.role === "controlplane" && isMember && phase !== "running";
@@ -430,12 +435,7 @@ export class World {
     if (down.length > 1) this.violate("control-planes-down", down.map(({ node }) => node.name).join(", "));
     if (this.members.size > 1 && !this.hasQuorum) this.violate("quorum-lost", `${one.node.name} went down`);
     const isLeft = one.pods.some(({ owner }) => owner !== "DaemonSet");
-    if (this.hasApiBut(one) && isLeft) this.violate("went-undrained", `${one.node.name} had pods on it`);
-  }
-
-  /** Whether Kubernetes was reachable before the node went down. */
-  private hasApiBut(one: WorldNode): boolean {
-    return this.hasApi || this.members.size === 1 ? one.kubeletReady : false;
+    if (couldDrain && isLeft) this.violate("went-undrained", `${one.node.name} had pods on it`);
   }
 }
 

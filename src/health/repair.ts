@@ -1,0 +1,89 @@
+/** A repair is a change to a damaged node. It goes first, and the damage doesn't block it. */
+import { isApiDown } from "./api-outage.ts";
+import { etcdSources } from "./etcd-members.ts";
+import { asWarning, errorsOf, type GateCode, type GateFinding } from "./gate.ts";
+import { gateNodeHealth } from "./gates/gate-node-health.ts";
+import type { OperationIntent } from "./intent.ts";
+import { findKubernetesNode } from "./kubernetes-objects.ts";
+import type { ClusterObservation } from "./observation.ts";
+import { factsIn } from "./observe-cluster.ts";
+import { requireConsent } from "./require-consent.ts";
+
+/** Names the nodes that answer, but are unhealthy. A silent node can't be repaired, and may only be switched off. */
+export function findDamaged(observation: ClusterObservation): readonly string[] {
+  return [...new Set(findDamage(observation).flatMap(({ node }) => node ?? []))];
+}
+
+function findDamage(observation: ClusterObservation): readonly GateFinding[] {
+  const idle = observation.nodes.filter(
+    ({ reading }) => reading.kind === "read" && ["booting", "running"].includes(reading.facts.stage),
+  );
+  return errorsOf(gateNodeHealth(idle, observation));
+}
+
+/** Checks whether the node's work is a repair. A node that has recovered since the plan passes all gates again. */
+export function isRepair(observation: ClusterObservation, name: string, intent: OperationIntent): boolean {
+  if (intent.nodes.some(({ node, repairs }) => repairs && node.name === name)) return true;
+  return intent.repairs?.includes(name) === true && findDamaged(observation).includes(name);
+}
+
+/** Checks that evicted pods would end. That needs the Kubernetes API and the node's kubelet. */
+export function canDrain({ nodes, kubernetes }: ClusterObservation, name: string): boolean {
+  const observed = nodes.find(({ node }) => node.name === name);
+  if (observed?.reading.kind !== "read") return false;
+
+  const hasKubelet = observed.reading.facts.services.some(({ id, healthy }) => id === "kubelet" && healthy);
+  return hasKubelet && findKubernetesNode(observed, kubernetes)?.ready === true;
+}
+
+const damageCodes: ReadonlySet<GateCode> = new Set([
+  "kubernetes_unreadable",
+  "node_not_ready",
+  "node_unreachable",
+  "services_unhealthy",
+]);
+
+const etcdOutageCodes: ReadonlySet<GateCode> = new Set(["etcd_quorum_lost", "etcd_unreadable"]);
+
+/**
+ * Turns the errors that only report damage into warnings. The gates that protect etcd's quorum stay errors.
+ *
+ * @param changing the nodes that have to answer and be idle nevertheless
+ */
+export function excuseDamage(
+  findings: readonly GateFinding[],
+  observation: ClusterObservation,
+  changing: readonly string[],
+): readonly GateFinding[] {
+  const damaged = findDamaged(observation);
+  const isExcused = ({ code, node = "" }: GateFinding) => {
+    if (code === "downtime_not_accepted") return isApiDown(observation);
+    if (code === "budget_blocks_drain") return !canDrain(observation, node);
+    if (etcdOutageCodes.has(code)) return isOnlyEtcdDown(observation);
+    return damageCodes.has(code) && (damaged.includes(node) || !changing.includes(node));
+  };
+  return findings.map((finding) => (isExcused(finding) ? asWarning(finding) : finding));
+}
+
+/** Checks that etcd has failed on the only control plane node. There is no quorum to lose then, and no snapshot to take. */
+export function isOnlyEtcdDown(observation: ClusterObservation): boolean {
+  const [only, ...others] = observation.nodes.filter(({ node }) => node.role === "controlplane");
+  if (only === undefined || others.length > 0 || etcdSources([only]).length > 0) return false;
+
+  const etcd = factsIn(observation, only.node.name)?.services.find(({ id }) => id === "etcd");
+  return etcd?.healthy === false && observation.kubernetes.kind === "problem";
+}
+
+/** Keeps a config from healthy nodes while another node is damaged, because that config may be the cause. */
+export function gateSpread(observation: ClusterObservation, { consents }: OperationIntent): readonly GateFinding[] {
+  const damaged = findDamaged(observation);
+  if (damaged.length === 0) return [];
+
+  const finding = {
+    code: "node_damaged" as const,
+    message: `Healthy nodes keep their config while ${damaged.join(", ")} ${damaged.length === 1 ? "is" : "are"} unhealthy`,
+    evidence: findDamage(observation).flatMap(({ evidence }) => evidence),
+    hint: "If a change has caused this, revert its commit and run `sync`.",
+  };
+  return [requireConsent("unhealthy-nodes", finding, consents)];
+}
