@@ -9,6 +9,8 @@ export const consentReasons = {
   "kubernetes-version": "Kubernetes changes its version without the order and the checks of `upgrade-k8s`.",
   "unhealthy-nodes":
     "Healthy nodes get a config while another node is unhealthy. If the config is the cause, they fail too.",
+  "lose-fallback":
+    "The install deletes the last Talos that worked on the node. If the new one fails, you need its console.",
 } as const;
 
 export type ConsentName = keyof typeof consentReasons;

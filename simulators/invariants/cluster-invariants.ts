@@ -1,7 +1,10 @@
 /** Watches a simulated cluster and records each violated invariant with the events that led to it. */
+import { imageKey, metaTags } from "../talos/state/disk.ts";
 import type { ClusterView, Machine } from "../talos/state/machine.ts";
 
 export type InvariantRule =
+  /** A machine has no boot entry that is known to work, or selects another one without a fallback. */
+  | "boot-entry-lost"
   /** More than one etcd member was down or not ready at the same time. */
   | "control-planes-down"
   /** Two separate etcd clusters had a quorum at the same time. */
@@ -82,10 +85,12 @@ export function watchInvariants(view: ClusterView, now: () => Date): Invariants 
   check();
   for (const machine of view.machines) {
     const checkDisk = onceWhile(() => (wasWiped(machine) ? `${machine.name} was wiped completely` : undefined));
+    const checkBoot = onceWhile(() => whyUnbootable(machine));
     const describe = onChangeOf(() => describeMachine(machine));
     machine.onChange(() => {
       noteAll(invariants, describe());
       report(invariants, "machine-wiped", checkDisk());
+      report(invariants, "boot-entry-lost", checkBoot());
       check();
     });
   }
@@ -114,6 +119,17 @@ function createControlPlaneCheck(view: ClusterView): () => string | undefined {
 }
 
 const wasWiped = ({ disk, medium }: Machine): boolean => !disk.installed && medium === undefined;
+
+/** A first install has only one entry, and nothing to lose. */
+function whyUnbootable({ name, disk, boots }: Machine): string | undefined {
+  if (disk.entries.length < 2 || boots.size === 0) return undefined;
+
+  const working = disk.entries.filter((entry) => boots.get(imageKey(entry)) === "worked");
+  if (working.length === 0) return `${name} has no boot entry that is known to work`;
+
+  const isSafe = working.some(({ label }) => label === disk.next) || disk.meta.get(metaTags.upgradeFallback);
+  return isSafe ? undefined : `${name} boots ${disk.next} without a fallback`;
+}
 
 /** Reports a problem only when it begins. */
 function onceWhile(find: () => string | undefined): () => string | undefined {

@@ -3,6 +3,7 @@ import { readInstallImage } from "../config/images/image-reference.ts";
 import { checkVersionPath } from "../config/images/talos-version.ts";
 import { compareSchematics } from "../config/schematic/compare-schematics.ts";
 import type { Note } from "../errors.ts";
+import { pendingInstall } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";
 import type { ImageComparison } from "./node-diff.ts";
 
@@ -18,9 +19,19 @@ export function compareImages(desired: DesiredNode, live: LiveNode): ImageCompar
     ...(live.schematicId !== undefined && { liveSchematic: live.schematicId }),
     ...(desiredSchematic !== undefined && { desiredSchematic }),
     ...(image !== undefined && { desiredImage: image.reference }),
-    upgrade: version ? (schematic ? "version-and-schematic" : "version") : schematic ? "schematic" : "none",
+    upgrade: nameUpgrade({ version, schematic, isPending: image !== undefined && pendingInstall(live) !== undefined }),
     reasons: schematic ? explainSchematics(desired, desiredSchematic, live) : [],
   };
+}
+
+function nameUpgrade({
+  version,
+  schematic,
+  isPending,
+}: Readonly<Record<"version" | "schematic" | "isPending", boolean>>): ImageComparison["upgrade"] {
+  if (version) return schematic ? "version-and-schematic" : "version";
+  if (schematic) return "schematic";
+  return isPending ? "discard" : "none";
 }
 
 /** This needs the text of the desired schematic, not only its id. */

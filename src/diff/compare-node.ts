@@ -8,6 +8,7 @@ import type { Note } from "../errors.ts";
 import { compareConfigs, forecastReboot } from "./compare-configs.ts";
 import { checkImageChange, compareImages } from "./compare-images.ts";
 import { compareKubernetes, describeKubernetesChanges } from "./compare-kubernetes.ts";
+import { describePending, pendingInstall } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";
 import type { NodeDiff } from "./node-diff.ts";
 
@@ -24,11 +25,20 @@ export function compareNode(desired: DesiredNode, live: LiveNode, liveConfig: Li
       ...checkIdentity(desired, live),
       ...checkImageChange(desired, live),
       ...versionNotes,
+      ...pendingNote(desired, live),
       ...stagedNote(desired, liveConfig),
     ],
   };
   if (documents.length === 0) return { kind: "unchanged", ...common };
   return { kind: "changed", documents, kubernetes, reboot: forecastReboot(documents, live.version), ...common };
+}
+
+function pendingNote({ node }: DesiredNode, live: LiveNode): readonly Note[] {
+  const pending = pendingInstall(live);
+  if (pending === undefined) return [];
+
+  const hint = "Run `sync`. It verifies that version, or discards it if the repository has another.";
+  return [{ code: "staged_upgrade", severity: "warning", message: describePending(node.name, pending), hint }];
 }
 
 function stagedNote({ node }: DesiredNode, { config, persistent }: LiveConfig): readonly Note[] {

@@ -3,6 +3,7 @@ import type { DesiredNode } from "../config/desired-node.ts";
 import type { ConfigNode } from "../config/tree/config-node.ts";
 import { documentKey } from "../config/tree/machine-config.ts";
 import { canonicalText } from "./compare-trees.ts";
+import { pendingInstall } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";
 import type { PlanDigest } from "./plan.ts";
 
@@ -44,6 +45,8 @@ export function extendDigest(base: PlanDigest["parts"], more: Readonly<Record<st
 function nodeParts({ name, desired, live }: NodeEvidence): readonly (readonly [string, string])[] {
   const documents = desired?.config.documents.map(({ root }) => canonicalText(root, "names")) ?? [];
   const image = [desired?.image, desired?.schematic?.id, live?.version, live?.schematicId];
+  const pending = live && pendingInstall(live);
+  if (pending !== undefined) image.push(pending.imageHash, pending.state);
   return [
     [`desired/${name}`, sha256(documents.join("\n"))],
     [`live/${name}`, sha256(live === undefined ? "" : live.config)],

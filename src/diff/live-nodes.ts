@@ -1,12 +1,14 @@
 /** Read-only access to the nodes. */
+
 import type { Node } from "../cluster/cluster.ts";
+import type { BootFacts } from "./install-record.ts";
 
 export interface LiveExtension {
   readonly name: string;
   readonly version: string;
 }
 
-export interface LiveNode {
+export interface LiveNode extends BootFacts {
   readonly hostname: string;
   /** Booted Talos version, `v1.13.8`. */
   readonly version: string;

@@ -39,7 +39,8 @@ export interface ImageComparison {
   readonly liveSchematic?: string;
   readonly desiredSchematic?: string;
   readonly desiredImage?: string;
-  readonly upgrade: "none" | "version" | "schematic" | "version-and-schematic";
+  /** `discard`: the node runs the desired image, but its next reboot starts another. */
+  readonly upgrade: "none" | "discard" | "version" | "schematic" | "version-and-schematic";
   /** Why the schematics differ: "same content in another order", "siderolabs/i915 added". */
   readonly reasons: readonly string[];
 }

@@ -71,6 +71,8 @@ export type GateCode =
   | "services_unhealthy"
   | "staged_config"
   | "staged_upgrade"
+  | "rollback_unsafe"
+  | "fallback_lost"
   | "virtual_ip_endpoint"
   | "version_path";
 

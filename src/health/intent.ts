@@ -52,7 +52,7 @@ export interface NodeTarget {
   readonly version?: string;
   /** Installer image. */
   readonly image?: string;
-  readonly schematicId?: string;
+  readonly schematicId?: string | undefined;
   /** The schematic's YAML. */
   readonly schematic?: string;
 }

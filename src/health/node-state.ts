@@ -1,3 +1,4 @@
+import { pendingInstall } from "../diff/install-record.ts";
 import type { NodeTarget } from "./intent.ts";
 import type { KubernetesNode, NodeFacts, ObservedNode, ServiceFacts } from "./observation.ts";
 
@@ -60,8 +61,7 @@ export function nodeState(
   if (facts.stage === "maintenance") return stateOf("maintenance", ...cordon);
   if (facts.stage !== "running") return stateOf("booting", ...cordon);
   const reached = target && reachedState(facts, target);
-  // A new boot keeps its fallback until it is ready. Without a target, only a ready node is surely the old boot.
-  const isInstalled = facts.fallbackPending && (reached === undefined ? facts.ready : reached !== "running-target");
+  const isInstalled = pendingInstall(facts) !== undefined;
   const runsPods = facts.staticPods?.every(({ state }) => state === "ready") ?? true;
   const isReady = facts.ready && runsPods && kubernetesNode?.ready !== false;
   const isDone = isReady && cordon.length === 0 && (reached ?? "running-target") === "running-target";

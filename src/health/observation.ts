@@ -2,6 +2,7 @@
 
 import type { Node, Role } from "../cluster/cluster.ts";
 import type { StaticPod } from "../config/images/kubernetes-images.ts";
+import type { BootFacts } from "../diff/install-record.ts";
 import type { LiveExtension, NodeProblem } from "../diff/live-nodes.ts";
 
 export interface ClusterObservation {
@@ -42,7 +43,7 @@ export type MachineStage =
   | "upgrading";
 
 /** The role os:reader can read all of this except `stagedConfig`. */
-export interface NodeFacts {
+export interface NodeFacts extends BootFacts {
   readonly hostname: string;
   /** Undefined until the node has loaded its config. */
   readonly role: Role | undefined;
@@ -66,7 +67,7 @@ export interface NodeFacts {
   readonly services: readonly ServiceFacts[];
   /** The enabled pods of the control plane. Undefined on workers. */
   readonly staticPods?: readonly StaticPodFacts[] | undefined;
-  /** An installer wrote a boot entry that isn't confirmed yet (META tag 6). */
+  /** A failed boot switches to the other entry (META tag 6). Talos drops the tag when a boot first gets ready. */
   readonly fallbackPending: boolean;
   /** The config on disk isn't the active one: a config is staged, or a try is running. */
   readonly stagedConfig: boolean;

@@ -27,15 +27,19 @@ export async function disruptNode(turn: NodeTurn, { prepare, act, wait }: Disrup
   try {
     await cordonAndDrain(turn);
     await prepare?.();
-    // A drain can take minutes, and another node may have failed since.
-    await turn.gate();
-    await moveLeader(turn);
-    await act();
+    await takeDown(turn, act);
     await wait();
     await uncordon(turn);
   } catch (error) {
     throw await afterFailure(turn, error);
   }
+}
+
+/** Takes a drained node down. A drain can take minutes, and another node may have failed since. */
+export async function takeDown(turn: NodeTurn, act: Disruption["act"]): Promise<void> {
+  await turn.gate();
+  await moveLeader(turn);
+  await act();
 }
 
 /** Neither the approver nor the gates have agreed that this node goes down. */

@@ -1,5 +1,7 @@
 /** The only port that can write to a node. Search for `nodeControl.` to find every call. */
+
 import type { Node, RebootMode } from "../cluster/cluster.ts";
+import type { InstallRecord } from "../diff/install-record.ts";
 import type { Waiting } from "../health/probes.ts";
 
 export interface ApplyRequest {
@@ -55,10 +57,15 @@ export interface NodeControl {
   reboot(node: Node, mode: RebootMode, waiting: Waiting): Promise<void>;
   shutdown(node: Node, options: { readonly force: boolean }, waiting: Waiting): Promise<void>;
   reset(node: Node, request: ResetRequest, waiting: Waiting): Promise<void>;
+  /** Makes the entry that isn't the default one the default, and reboots. It sets no fallback. */
   rollback(node: Node, waiting: Waiting): Promise<void>;
+  /** Stores the record in META. That erases the fallback of an installer in this boot, unless `setFallback` came first. */
+  recordInstall(node: Node, record: InstallRecord, waiting: Waiting): Promise<void>;
+  /** Decides whether Talos switches to the other boot entry if the next boot fails. */
+  setFallback(node: Node, isOn: boolean, waiting: Waiting): Promise<void>;
   /** @returns the image reference, pinned by digest if the node reports one */
   pullImage(node: Node, image: string, options: PullOptions): Promise<string>;
-  /** Talos 1.13 and later: writes the other boot entry while the node keeps running. */
+  /** Talos 1.13 and later: adds a default boot entry while the node runs. Only the previous default stays. */
   installImage(node: Node, image: string, options: Waiting & { onMessage?(line: string): void }): Promise<void>;
   /** Before Talos 1.13: installs and reboots in one call. */
   upgradeAtOnce(

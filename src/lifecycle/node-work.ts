@@ -1,6 +1,7 @@
 /** What an operation does to one node, and what that work can use during the node's turn. */
 
 import type { Node, OperationSettings } from "../cluster/cluster.ts";
+import type { TalosSystem } from "../diff/install-record.ts";
 import type { LiveNodes } from "../diff/live-nodes.ts";
 import { UserError } from "../errors.ts";
 import type { MachineProbe } from "../health/bare-machine.ts";
@@ -108,6 +109,6 @@ export function rebootedSince({ reading, started }: NodeView): boolean {
 }
 
 /** Version and schematic for the journal: `v1.13.8 3765…`. */
-export function bootedSystem({ version, schematicId }: NodeFacts): string {
+export function bootedSystem({ version, schematicId }: TalosSystem): string {
   return schematicId === undefined ? version : `${version} ${schematicId}`;
 }

@@ -1,20 +1,27 @@
 /** Upgrades one node to another Talos version or schematic. */
+
 import type { Node, RebootMode } from "../cluster/cluster.ts";
 import { atLeast } from "../config/images/talos-version.ts";
+import { type InstallRecord, isInstallOf, isSameSystem, isStaged, pendingInstall } from "../diff/install-record.ts";
 import type { NodeTarget } from "../health/intent.ts";
 import { hasRebooted, runsTarget } from "../health/node-state.ts";
 import type { NodeFacts } from "../health/observation.ts";
-import { afterFailure, disruptNode, uncordon } from "./disrupt-node.ts";
+import {
+  installOnce,
+  readSameBoot,
+  recordStart,
+  securePending,
+  switchEntry,
+  type UpgradeTarget,
+} from "./boot-entries.ts";
+import { afterFailure, disruptNode, takeDown, uncordon } from "./disrupt-node.ts";
 import { factsOf, type NodeTurn, type NodeWork } from "./node-work.ts";
 import { hasStarted, type NodeRecord } from "./operation-record.ts";
 import { withTimeout } from "./poll.ts";
 import { describeReboot } from "./reboot-or-shutdown.ts";
 import { waitUntilBack } from "./wait-for-node.ts";
 
-export interface UpgradeTarget extends NodeTarget {
-  readonly version: string;
-  readonly image: string;
-}
+export type { UpgradeTarget };
 
 export interface UpgradeOptions {
   /** Install now, boot into it at the next reboot. */
@@ -30,24 +37,29 @@ export function upgradeNode(node: Node, target: UpgradeTarget, options: UpgradeO
   const { stage, mode, facts } = options;
   // Before Talos 1.13, even a staged upgrade reboots.
   const staysUp = stage && facts !== undefined && hasInstallApi(facts);
-  const unchanged = facts !== undefined && runsTarget(facts, target);
+  const isDone = (now: NodeFacts) =>
+    pendingInstall(now) === undefined ? runsTarget(now, target) : staysUp && isStaged(now, target);
+  const unchanged = facts !== undefined && isDone(facts);
   const disrupts = !staysUp && !unchanged;
   return {
     intent: { node, disrupts, drains: disrupts, leavesEtcd: false, target },
     unchanged,
     image: target.image,
-    summary: summarize(facts, target, { unchanged, staysUp, mode }),
+    summary: summarize(facts, target, { staysUp, mode }),
     status: async ({ reading, started }) => {
       if (reading.kind !== "read") return "pending";
-      const isDone = runsTarget(reading.facts, target) || (staysUp && isInstalled(reading.facts, started, target));
-      if (isDone) return "done";
+      if (isDone(reading.facts)) return "done";
       return wasRolledBack(reading.facts, started, target) ? "started" : "pending";
     },
     run: async (turn) => {
       const running = factsOf(node, turn.reading);
       if (wasRolledBack(running, turn.started, target)) return reportRollback(turn, target);
       if (!hasInstallApi(running)) return upgradeAtOnce(turn, running, target, options);
-      return stage ? installOnly(turn, target) : installAndReboot(turn, running, target, options);
+      if (stage) return installOnly(turn, running, target);
+
+      const obstacle = isStaged(running, target) ? undefined : pendingInstall(running);
+      if (obstacle !== undefined) return rebootFirst(turn, obstacle, target, options);
+      return installAndReboot(turn, running, target, options);
     },
   };
 }
@@ -57,24 +69,39 @@ const hasInstallApi = ({ version }: NodeFacts): boolean => atLeast(version, "1.1
 function summarize(
   facts: NodeFacts | undefined,
   target: UpgradeTarget,
-  { unchanged, staysUp, mode }: { readonly unchanged: boolean; readonly staysUp: boolean; readonly mode: RebootMode },
+  { staysUp, mode }: { readonly staysUp: boolean; readonly mode: RebootMode },
 ): string {
   const schematic = target.schematicId === undefined ? "" : ` with schematic ${target.schematicId.slice(0, 8)}`;
-  if (unchanged) return `already runs ${target.version}`;
   const isSame = facts?.version === target.version;
   const change = isSame ? `${target.version}${schematic}` : `${facts?.version ?? "?"} → ${target.version}`;
-  return staysUp ? `installs ${change}, boots into it at the next reboot` : `${change}, ${describeReboot(mode)}`;
-}
+  const start = staysUp ? "boots into it at the next reboot" : describeReboot(mode);
+  if (facts !== undefined && isStaged(facts, target)) return `${change} is installed already, ${start}`;
 
-/** The install finished if a later step started, the node hasn't rebooted, and a new boot entry is waiting. */
-function isInstalled(facts: NodeFacts, started: NodeRecord | undefined, { image }: UpgradeTarget): boolean {
-  if (started?.image !== image || started.bootTime === undefined || !facts.fallbackPending) return false;
-  return hasStarted(started, "verify", "move-leader", "reboot") && !hasRebooted(started.bootTime, facts.bootTime);
+  const isRunning = facts !== undefined && runsTarget(facts, target);
+  const pending = facts && pendingInstall(facts);
+  if (pending === undefined) {
+    if (isRunning) return `already runs ${target.version}`;
+    return staysUp ? `installs ${change}, ${start}` : `${change}, ${start}`;
+  }
+
+  const clearing =
+    pending.state === "installed"
+      ? `to discard the staged ${pending.version}`
+      : `to settle an unfinished install, which may start ${pending.version}`;
+  return isRunning
+    ? `stays at ${target.version}, reboots ${clearing}`
+    : `${change}, ${start}, after a reboot ${clearing}`;
 }
 
 /** The interrupted operation rebooted the node, and it came back with the old version. */
-function wasRolledBack(running: NodeFacts, started: NodeRecord | undefined, { image }: UpgradeTarget): boolean {
-  if (started?.image !== image || started.state === "failed" || started.bootTime === undefined) return false;
+function wasRolledBack(running: NodeFacts, started: NodeRecord | undefined, target: UpgradeTarget): boolean {
+  if (started?.image !== target.image || started.state === "failed" || started.bootTime === undefined) return false;
+
+  // A reboot may also have settled another install.
+  const { install } = running;
+  const wasInstalled = install !== undefined && install.state !== "started" && isInstallOf(install, target);
+  if (!wasInstalled || pendingInstall(running) !== undefined) return false;
+
   return hasStarted(started, "reboot", "upgrade") && hasRebooted(started.bootTime, running.bootTime);
 }
 
@@ -93,22 +120,61 @@ async function installAndReboot(
   target: UpgradeTarget,
   { mode, beforeReboot }: UpgradeOptions,
 ) {
-  const { node, ports, signal } = turn;
-  const isReady = isInstalled(running, turn.started, target);
-  if (isReady) turn.skip("install", `${target.version} is installed already`);
-  const pinned = isReady ? undefined : await pull(turn, target.image);
+  const staged = pendingInstall(running);
+  const pinned = staged ? target.image : await pull(turn, target.image);
   await disruptNode(turn, {
     prepare: async () => {
-      if (pinned !== undefined) await install(turn, pinned);
+      await (staged ? securePending(turn, running, staged) : installOnce(turn, running, target, pinned));
       await beforeReboot?.(turn);
     },
-    act: () => turn.write("reboot", () => ports.nodeControl.reboot(node, mode, { signal })),
+    act: () => reboot(turn, mode),
     wait: () => wait(turn, running, target),
   });
 }
 
-async function installOnly(turn: NodeTurn, target: UpgradeTarget): Promise<void> {
-  await install(turn, await pull(turn, target.image));
+/**
+ * Ends the boot of an earlier install, because a second one would delete the running system. The node is drained once.
+ *
+ * After a finished install, a rollback selects the running system again. Otherwise only a reboot shows the default entry.
+ */
+async function rebootFirst(turn: NodeTurn, pending: InstallRecord, target: UpgradeTarget, options: UpgradeOptions) {
+  const { mode, beforeReboot } = options;
+  const before = factsOf(turn.node, turn.reading);
+  const pinned = runsTarget(before, target) ? target.image : await pull(turn, target.image);
+  const isInstalled = pending.state === "installed";
+
+  await disruptNode(turn, {
+    prepare: async () => {
+      await (isInstalled ? readSameBoot(turn, before) : securePending(turn, before, pending));
+      await beforeReboot?.(turn);
+    },
+    act: () => (isInstalled ? switchEntry(turn, before) : reboot(turn, mode)),
+    wait: async () => {
+      const settled = await leaveUnwanted(turn, await wait(turn, before), before, target);
+      if (runsTarget(settled, target)) return;
+
+      await turn.gate();
+      await installOnce(turn, settled, target, pinned);
+      await takeDown(turn, () => reboot(turn, mode));
+      await wait(turn, settled, target);
+    },
+  });
+}
+
+/** Goes back if the node has started an image that is no longer the target. The gates checked the step from `before`. */
+async function leaveUnwanted(turn: NodeTurn, now: NodeFacts, before: NodeFacts, target: UpgradeTarget) {
+  if (runsTarget(now, target) || isSameSystem(now, before)) return now;
+
+  await takeDown(turn, () => switchEntry(turn, now));
+  return wait(turn, now, { version: before.version, schematicId: before.schematicId });
+}
+
+function reboot({ node, ports, signal, write }: NodeTurn, mode: RebootMode): Promise<void> {
+  return write("reboot", () => ports.nodeControl.reboot(node, mode, { signal }));
+}
+
+async function installOnly(turn: NodeTurn, running: NodeFacts, target: UpgradeTarget): Promise<void> {
+  await installOnce(turn, running, target, await pull(turn, target.image));
   await turn.write("verify", async (detail) => detail(`${target.version} starts at the next reboot`));
 }
 
@@ -118,15 +184,6 @@ async function pull(turn: NodeTurn, image: string): Promise<string> {
   return turn.write("pull", (detail) =>
     withTimeout(`Pulling the image on ${node.name}`, turn, limits.installSeconds, (signal) =>
       ports.nodeControl.pullImage(node, image, { signal, onProgress: (percent) => detail(`${Math.floor(percent)} %`) }),
-    ),
-  );
-}
-
-async function install(turn: NodeTurn, image: string): Promise<void> {
-  const { node, ports, limits } = turn;
-  await turn.write("install", () =>
-    withTimeout(`Installing on ${node.name}`, turn, limits.installSeconds, (signal) =>
-      ports.nodeControl.installImage(node, image, { signal }),
     ),
   );
 }
@@ -141,14 +198,18 @@ async function upgradeAtOnce(
   await disruptNode(turn, {
     prepare: async () => beforeReboot?.(turn),
     act: () =>
-      turn.write("upgrade", () => ports.nodeControl.upgradeAtOnce(node, target.image, { stage, mode, signal })),
+      turn.write("upgrade", async () => {
+        await recordStart(turn, running, target, "at-once");
+        await ports.nodeControl.upgradeAtOnce(node, target.image, { stage, mode, signal });
+      }),
     wait: () => wait(turn, running, target, limits.installSeconds + limits.rebootSeconds),
   });
 }
 
-async function wait(turn: NodeTurn, before: NodeFacts, target: UpgradeTarget, seconds?: number): Promise<void> {
-  await turn.step("wait", async (detail) => {
+function wait(turn: NodeTurn, before: NodeFacts, target: NodeTarget = {}, seconds?: number): Promise<NodeFacts> {
+  return turn.step("wait", async (detail) => {
     const back = await waitUntilBack(turn, { bootTimeBefore: before.bootTime, target, detail, seconds });
     detail(back.version);
+    return back;
   });
 }

@@ -64,7 +64,13 @@ export function bind(
 }
 
 /** These notes assume a single step. The gates of `sync` check each of its steps instead. */
-const plannedBySync = ["kubernetes_change", "version_downgrade", "version_path_refused", "version_skips_minor"];
+const plannedBySync = [
+  "kubernetes_change",
+  "staged_upgrade",
+  "version_downgrade",
+  "version_path_refused",
+  "version_skips_minor",
+];
 
 /** Shows only what the command does. A note names what it leaves undone. */
 function limitTo({ name }: OperationCommand, node: SafeNodeDiff, { text }: Redactor): SafeNodeDiff {

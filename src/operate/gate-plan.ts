@@ -1,6 +1,8 @@
 /** The gates that need the command, the diff or the runner's node. All others are in `health/gates/`. */
+
 import type { OperationCommand } from "../chatops/command.ts";
 import type { IdentifiedNode } from "../config/identify-nodes.ts";
+import { isStaged, pendingInstall } from "../diff/install-record.ts";
 import type { UserError } from "../errors.ts";
 import type { GateFinding } from "../health/gate.ts";
 import type { NodeIntent, OperationIntent } from "../health/intent.ts";
@@ -58,7 +60,9 @@ export function gateTalosLimits(
     return [
       ...gateContainer(intent, facts),
       ...(command.name === "apply" && command.mode === "try" ? gateTry(intent, facts) : []),
-      ...(chooseRebootMode(command, intent.node, cluster) === "powercycle" ? gatePowerCycle(intent, command) : []),
+      ...(chooseRebootMode(command, intent.node, cluster) === "powercycle"
+        ? gatePowerCycle(intent, command, facts)
+        : []),
     ];
   });
 }
@@ -79,8 +83,14 @@ function gateTry({ node }: NodeIntent, { stagedConfig }: NodeFacts): readonly Ga
 }
 
 /** Rollback and reset calls have no reboot mode. Nor has the second reboot of a staged upgrade before Talos 1.13. */
-function gatePowerCycle({ node, disrupts }: NodeIntent, command: OperationCommand): readonly GateFinding[] {
+function gatePowerCycle(
+  { node, disrupts, target }: NodeIntent,
+  command: OperationCommand,
+  facts: NodeFacts,
+): readonly GateFinding[] {
+  const discards = target !== undefined && pendingInstall(facts) !== undefined && !isStaged(facts, target);
   const usesKexec =
+    discards ||
     command.name === "rollback" ||
     (command.name === "reset" && command.reboot) ||
     (command.name === "upgrade" && command.stage && disrupts);

@@ -1,4 +1,5 @@
 /** The Lease keeps one journal. Decides whether a new operation may replace the journal of an unfinished one. */
+import { pendingInstall } from "../diff/install-record.ts";
 import type { GateFinding } from "../health/gate.ts";
 import type { OperationIntent } from "../health/intent.ts";
 import { findKubernetesNode } from "../health/kubernetes-objects.ts";
@@ -63,7 +64,7 @@ function leftoversOf(record: NodeRecord, { nodes, kubernetes }: ClusterObservati
   return [
     ...(isCordoned ? leftover("was left cordoned", true) : []),
     ...(facts && record.state === "handed-over" ? leftover("was handed over to another run", true) : []),
-    ...(facts?.fallbackPending && hasStarted(record, "install")
+    ...(facts && pendingInstall(facts) && hasStarted(record, "install")
       ? leftover("was left with a staged upgrade", false)
       : []),
     ...(facts?.stagedConfig && hasStarted(record, "apply")

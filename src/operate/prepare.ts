@@ -18,6 +18,7 @@ import { withCommonGates } from "./common-gates.ts";
 import { type ExecutablePlan, intentOf, isNode, type PlanInputs, toPrepared } from "./executable-plan.ts";
 import { type LockReading, readLock } from "./gate-lock.ts";
 import { gateApplyMode, gateRunnerNode, gateTalosLimits, unplannable } from "./gate-plan.ts";
+import { gateRollbacks } from "./gate-rollbacks.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
 import { findRunnerNode, orderNodes } from "./order-nodes.ts";
 import { findRepairable, withRepairs } from "./plan-repair.ts";
@@ -105,6 +106,9 @@ async function prepareNodes(
     ...(command.name === "apply" ? gateKubernetesChange(observation, bound.diffs, command) : []),
     ...works.flatMap((work) => (work.blocked ? [unplannable(work.intent.node.name, work.blocked)] : [])),
     ...(command.name === "apply" ? gateApplyMode(command.mode, bound.diffs) : []),
+    ...(command.name === "rollback"
+      ? await gateRollbacks({ ordered, observation, bound }, access.liveNodes, { signal })
+      : []),
     ...gateRunnerNode(intent, place),
     ...(await gateImages({ ...intent, nodes: changing }, access.registry, { signal })),
   ];

@@ -1,12 +1,15 @@
 /**
  * Runs one fault schedule in memory, on a virtual clock, and checks the invariants after each process.
- * The world checks its own at each write: quorum, never two control plane nodes down, drained first, lock held.
+ * The world checks its own at each write: quorum, never two control plane nodes down, drained first, lock held,
+ * and a boot entry that works.
  */
+
 import assert from "node:assert/strict";
+import { pendingInstall } from "../../src/diff/install-record.ts";
 import { UserError } from "../../src/errors.ts";
 import type { OperationProgress } from "../../src/lifecycle/operation.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
-import type { World } from "../support/world/world.ts";
+import type { World, WorldNode } from "../support/world/world.ts";
 import { createSchedule, type ProcessFaults, type Schedule } from "./create-schedule.ts";
 import { injectFaults } from "./inject-faults.ts";
 import type { Scenario } from "./scenarios.ts";
@@ -69,6 +72,11 @@ async function repairAndFinish(trial: Trial): Promise<void> {
   // The first one may have to report that Talos rolled a node back.
   await runProcess(trial, "repaired-1", {});
   await runProcess(trial, "repaired-2", {});
+  // `--stage` may neither reboot nor install twice. Its refusal names this way on.
+  if (world.record?.command.includes("--stage") && world.nodes.some(hasUnknownInstall)) {
+    const command = trial.scenario.command.replace(" --stage", "");
+    await runProcess(trial, "unstaged", {}, { command, isDone: ({ runs }) => runs.version === "v1.13.9" });
+  }
   assert(world.record === undefined, "stuck: continue can't finish on a repaired cluster");
 }
 
@@ -80,7 +88,7 @@ async function runProcess(trial: Trial, name: string, faults: ProcessFaults, sce
   const options = injectFaults(world, name, faults, (what) => {
     const id = world.record?.id;
     const node = /^(?:reboot|rollback|reset|shutdown|upgrade) (.+)/.exec(what)?.[1];
-    if (node !== undefined) disruptions.push({ id, node });
+    if (node !== undefined && !settlesInstall(trial, node)) disruptions.push({ id, node });
     if (what === "acquire") found = id;
     if (what === "save" && id !== found) replaced = found;
   });
@@ -103,6 +111,16 @@ async function runProcess(trial: Trial, name: string, faults: ProcessFaults, sce
   if (options.process) options.process.dead = true;
   checkNothingTwice(trial);
   checkCordonsRecorded(world);
+}
+
+function hasUnknownInstall({ install, bootTime }: WorldNode): boolean {
+  return pendingInstall({ install, bootId: String(bootTime) })?.state === "started";
+}
+
+/** An install that was recorded, but wrote nothing, costs its upgrade one more reboot. */
+function settlesInstall({ world }: Trial, name: string): boolean {
+  const one = world.at(name);
+  return hasUnknownInstall(one) && !one.isPending && !world.record?.command.startsWith("reboot");
 }
 
 function countDisruptions({ disruptions }: Trial, id: string | undefined, node: string): number {

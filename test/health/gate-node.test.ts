@@ -13,6 +13,7 @@ import {
   observedCluster,
   silent,
 } from "../support/observed-cluster.ts";
+import { stagedUpgrade } from "../support/staged-upgrade.ts";
 
 const three = ["talos-m01", "talos-m02", "talos-m03"];
 const five = [...three, "talos-m04", "talos-m05"];
@@ -275,7 +276,7 @@ const cases: readonly Case[] = [
   },
   {
     name: "an upgrade is staged",
-    changes: { facts: { "talos-m01": { fallbackPending: true } } },
+    changes: { facts: { "talos-m01": stagedUpgrade } },
     findings: ["warning staged_upgrade"],
   },
   {

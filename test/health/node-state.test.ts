@@ -3,6 +3,7 @@ import type { NodeTarget } from "../../src/health/intent.ts";
 import { hasRebooted, nodeState } from "../../src/health/node-state.ts";
 import type { KubernetesNode, NodeFacts, ObservedNode } from "../../src/health/observation.ts";
 import { kubernetesNode, node, nodeFacts, silent } from "../support/observed-cluster.ts";
+import { stagedUpgrade } from "../support/staged-upgrade.ts";
 
 const newSchematic = "b".repeat(64);
 const target = { version: "v1.13.9", schematicId: newSchematic };
@@ -66,18 +67,18 @@ const cases: readonly Case[] = [
   },
   {
     name: "installed, not rebooted, cordoned",
-    facts: { fallbackPending: true },
+    facts: stagedUpgrade,
     kubernetes: { unschedulable: true, cordon: mark },
     target,
     states: ["installed-not-rebooted", "cordoned-by-us", "running-old"],
   },
   {
     name: "installed, not ready",
-    facts: { fallbackPending: true, ready: false },
+    facts: { ...stagedUpgrade, ready: false },
     target,
     states: ["installed-not-rebooted", "not-ready", "running-old"],
   },
-  { name: "installed, no target known", facts: { fallbackPending: true }, states: ["installed-not-rebooted"] },
+  { name: "installed, no target known", facts: stagedUpgrade, states: ["installed-not-rebooted"] },
   { name: "coming up, no target known", facts: { fallbackPending: true, ready: false }, states: ["not-ready"] },
   {
     name: "target without schematic",

@@ -1,5 +1,5 @@
 /** Boots a machine: initializes, installs if needed, and starts the services. */
-import { metaTags } from "../state/disk.ts";
+import { imageKey, metaTags } from "../state/disk.ts";
 import type { Machine } from "../state/machine.ts";
 import { earlyServices, lateServices, runningService } from "../state/services.ts";
 import { whyUndecodable } from "../state/validate-config.ts";
@@ -9,8 +9,10 @@ import type { Phase } from "./sequencer.ts";
 import { brief, phase } from "./stop-phases.ts";
 
 /** Stops the kernel immediately and starts the next one after a delay. */
-export function restart(machine: Machine, downMs: number): void {
+export function restart(machine: Machine, by: Machine["bootedBy"]): void {
+  machine.bootedBy = by;
   machine.goDown("restarting");
+  const downMs = by === "kexec" ? machine.timing.kexecMs : machine.timing.firmwareMs;
   const extraMs = machine.faults.get("slow-boot")?.extraMs ?? 0;
   machine.clock.after(downMs + extraMs, () => comeBack(machine));
 }
@@ -20,14 +22,11 @@ export function restart(machine: Machine, downMs: number): void {
  * yet.
  */
 export function fail(machine: Machine): void {
+  // An empty tag names no fallback.
+  if (machine.disk.meta.get(metaTags.upgradeFallback)) machine.disk.revert();
+  machine.disk.setMeta(metaTags.upgradeFallback, undefined);
   machine.enter("rebooting");
-  machine.later(machine.timing.fatalMs, () => {
-    if (machine.disk.meta.has(metaTags.upgradeFallback)) {
-      machine.disk.revert();
-      machine.disk.setMeta(metaTags.upgradeFallback, undefined);
-    }
-    restart(machine, machine.timing.firmwareMs);
-  });
+  machine.later(machine.timing.fatalMs, () => restart(machine, "firmware"));
 }
 
 /** Puts the machine in maintenance mode until it gets a config. */
@@ -60,11 +59,16 @@ function initialize(machine: Machine, phases: readonly Phase[]): void {
     phases,
     whenDone: () => {
       const isStaged = machine.disk.meta.has(metaTags.stagedImage);
-      if (machine.disk.installed && !isStaged) boot(machine);
+      if (machine.disk.installed && !isStaged) skipInstall(machine);
       else install(machine);
     },
     whenFailed: () => fail(machine),
   });
+}
+
+/** The sequence runs at every boot, but has no phases on an installed machine. */
+function skipInstall(machine: Machine): void {
+  machine.sequencer.start({ name: "install", phases: [], whenDone: () => boot(machine) });
 }
 
 function install(machine: Machine): void {
@@ -73,7 +77,7 @@ function install(machine: Machine): void {
 }
 
 function restartPhase(machine: Machine): Phase {
-  return phase("reboot", { name: "reboot", ms: 0, begin: () => restart(machine, machine.timing.kexecMs) });
+  return phase("reboot", { name: "reboot", ms: 0, begin: () => restart(machine, "kexec") });
 }
 
 function initializePhases(machine: Machine): readonly Phase[] {
@@ -105,9 +109,9 @@ function startApi(machine: Machine): void {
   machine.setService("apid", "Running", true);
 }
 
-/** After the first config, the port refuses connections for a moment. Then it serves the secured API. */
-function restartApi(machine: Machine): void {
-  machine.later(500, () => {
+/** After the config is loaded, the port refuses connections for a while. Then it serves the secured API. */
+function startApiAfter(machine: Machine, ms: number): void {
+  machine.later(ms, () => {
     startApi(machine);
     machine.changed();
   });
@@ -132,8 +136,8 @@ function configPhase(machine: Machine, ms: number): Phase {
     end: () => {
       const isFirstConfig = machine.stage === "maintenance";
       if (isFirstConfig) machine.apiUp = false;
-      if (isFirstConfig && !hasOldServer()) restartApi(machine);
-      else if (!hasOldServer()) startApi(machine);
+      if (!hasOldServer()) startApiAfter(machine, isFirstConfig ? 500 : machine.timing.apiMs);
+      if (machine.disk.installed) machine.writeMeta(metaTags.stateEncryption, "null");
       machine.stage = "booting";
       machine.activate(machine.activeConfig ?? machine.disk.config);
       return undefined;
@@ -166,8 +170,11 @@ function boot(machine: Machine): void {
 
 /** The first point at which an upgraded system can fail. */
 function verifyUpgrade(machine: Machine): string | undefined {
-  const isNew = machine.disk.meta.has(metaTags.upgradeFallback);
-  return isNew && machine.faults.has("rolled-back") ? "error mounting EPHEMERAL: input/output error" : undefined;
+  const image = imageKey(machine.booted);
+  if (!machine.faults.has("rolled-back") || machine.boots.get(image) === "worked") return undefined;
+
+  machine.boots.set(image, "failed");
+  return "error mounting EPHEMERAL: input/output error";
 }
 
 function startPhase(machine: Machine): Phase {
@@ -195,7 +202,8 @@ function startPhase(machine: Machine): Phase {
 function becomeReady(machine: Machine): void {
   const confirm = () => {
     if (!machine.isUp) return;
-    machine.disk.setMeta(metaTags.upgradeFallback, undefined);
+    machine.boots.set(imageKey(machine.booted), "worked");
+    if (machine.meta.has(metaTags.upgradeFallback)) machine.writeMeta(metaTags.upgradeFallback, undefined);
     stop();
   };
   // Once per boot: after the machine is up, it no longer rolls back automatically.

@@ -32,15 +32,37 @@ export function planInstaller(machine: Machine, contents: ImageContents): Instal
   const fault = machine.faults.get("installer-exit");
   const checked = [...begin, "all pre-flight checks successful", "installing boot assets"];
   if (fault !== undefined) return { lines: [...checked, "Error: failed to install bootloader"], exitCode: fault.code };
-  const written = [`writing Talos-${contents.version}.efi`, `installation of ${contents.version} complete`];
-  return { lines: [...checked, ...written], exitCode: 0 };
+  return { lines: [...checked, ...describeWrites(machine, contents)], exitCode: 0 };
+}
+
+function describeWrites({ disk }: Machine, { version }: ImageContents): readonly string[] {
+  const labels = disk.entries.map(({ label }) => label);
+  const probe = ["probing the boot loader", `found entries: ${labels.join(" ")}`, `default entry: ${disk.next}`];
+  const onPartition = (lines: readonly string[]) => ["mounting EFI", ...lines, "unmounting EFI"];
+  return [
+    ...onPartition(probe),
+    ...onPartition([
+      ...labels.filter((label) => label !== disk.next).map((label) => `removing old UKI: ${label}`),
+      `writing Talos-${version}.efi`,
+      "writing loader.conf",
+      "writing the boot loader",
+      "updating EFI variables",
+      "reading the boot order",
+      "listing the firmware's entries",
+      "writing the firmware's entry",
+    ]),
+    ...["loading", "loaded", "saving", "saved"].map((step) => `META: ${step}`),
+    `installation of ${version} complete`,
+  ];
 }
 
 export function writeEntry(machine: Machine, contents: ImageContents, { upgrade }: { upgrade: boolean }): void {
   const { disk } = machine;
-  const running = disk.entries.find(({ label }) => label === machine.booted.label);
-  disk.install(contents, upgrade ? running : undefined);
-  if (upgrade && running !== undefined) disk.setMeta(metaTags.upgradeFallback, running.label);
+  // The installer keeps the default entry. After an earlier install in this boot, that isn't the running one.
+  const kept = upgrade ? disk.nextEntry : undefined;
+  disk.install(contents, kept);
+  if (kept !== undefined) disk.setMeta(metaTags.upgradeFallback, kept.label);
+  machine.changed();
 }
 
 /** The installer allows two minor versions up or one down (pkg/machinery/compatibility). */

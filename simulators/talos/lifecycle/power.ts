@@ -33,13 +33,12 @@ export function shutdown(machine: Machine, { force }: { readonly force: boolean 
 export const stopBusPhase: Phase = { name: "dbus", tasks: [{ name: "stopDBus", ms: 0 }] };
 
 export function rebootPhase(machine: Machine, { kexec }: { readonly kexec: boolean }): Phase {
-  const { kexecMs, firmwareMs } = machine.timing;
   return phase("reboot", {
     name: "reboot",
     ms: 0,
     begin: () => {
       machine.events.publish(RestartEventSchema, { cmd: kexec ? commands.kexec : commands.restart });
-      restart(machine, kexec ? kexecMs : firmwareMs);
+      restart(machine, kexec ? "kexec" : "firmware");
     },
   });
 }
@@ -56,5 +55,5 @@ export function haltPhase(machine: Machine): Phase {
 }
 
 export function powerOn(machine: Machine): void {
-  if (machine.power === "off") restart(machine, machine.timing.firmwareMs);
+  if (machine.power === "off") restart(machine, "firmware");
 }

@@ -11,5 +11,5 @@ export function imageFor(machine: Machine, reference: string): FoundImage {
   const image = machine.cluster.images.find(reference);
   if (image !== undefined) return image;
   const reason = `failed to resolve reference ${JSON.stringify(reference)}: ${reference}: not found`;
-  throw new ConnectError(`error pulling image: ${reason}`, Code.NotFound);
+  throw new ConnectError(`error pulling image: 1 error(s) occurred:\n\t${reason}`, Code.NotFound);
 }

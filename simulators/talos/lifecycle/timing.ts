@@ -12,6 +12,8 @@ export interface Timing {
   readonly firmwareMs: number;
   /** From the start of the kernel to a loaded configuration. */
   readonly initializeMs: number;
+  /** From a stored configuration being loaded until apid listens, since Talos 1.13. */
+  readonly apiMs: number;
   /** Starting all services, until the boot sequence is over. */
   readonly startMs: number;
   /** From running until the static pods and the Node are ready. */
@@ -36,6 +38,7 @@ export const usualTiming: Timing = {
   kexecMs: 6000,
   firmwareMs: 25_000,
   initializeMs: 3000,
+  apiMs: 2000,
   startMs: 8000,
   readyMs: 5000,
   pullMs: 6000,

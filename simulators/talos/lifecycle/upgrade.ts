@@ -32,8 +32,8 @@ export function upgrade(machine: Machine, request: UpgradeRequest): void {
     const phases = [...installAndReboot(machine, request)];
     machine.sequencer.start({ name: "maintenanceUpgrade", phases, actorId, whenFailed });
   } else if (request.stage) {
-    machine.disk.setMeta(metaTags.stagedImage, request.reference);
-    machine.disk.setMeta(metaTags.stagedOptions, JSON.stringify({ Pull: true, Upgrade: true }));
+    machine.writeMeta(metaTags.stagedImage, request.reference);
+    machine.writeMeta(metaTags.stagedOptions, JSON.stringify({ Pull: true, Upgrade: true }));
     machine.sequencer.start({ name: "stageUpgrade", phases: stagePhases(machine, request), actorId, whenFailed });
   } else machine.sequencer.start({ name: "upgrade", phases: upgradePhases(machine, request), actorId, whenFailed });
 }
@@ -79,5 +79,7 @@ function installAndReboot(machine: Machine, { contents, powercycle }: UpgradeReq
 
 function install(machine: Machine, contents: ImageContents): string | undefined {
   const { exitCode } = runInstaller(machine, contents, { upgrade: true });
+  // Unlike LifecycleService, this sequence reads META again.
+  machine.meta = machine.disk.meta;
   return exitCode === 0 ? undefined : `task 1/1: failed, task "upgrade" failed: exit code ${exitCode}`;
 }

@@ -18,14 +18,16 @@ export const systemDescribers = {
       cmdline: `talos.platform=${platform} console=tty0 init_on_alloc=1 slab_nomerge= pti=on`,
     }),
   ],
-  "BootedEntries.talos.dev": ({ booted }: Machine) => [
-    describeResource("BootedEntries.talos.dev", "bootedentry", { bootedEntry: booted.label }),
+  "BootedEntries.talos.dev": ({ booted, bootedBy }: Machine) => [
+    describeResource("BootedEntries.talos.dev", "bootedentry", {
+      bootedEntry: bootedBy === "firmware" ? booted.label.toLowerCase() : booted.label,
+    }),
   ],
   "BootIDs.runtime.talos.dev": ({ bootId }: Machine) => [
     describeResource("BootIDs.runtime.talos.dev", "boot-id", { bootID: bootId }),
   ],
-  "MetaKeys.runtime.talos.dev": ({ disk }: Machine) =>
-    Array.from(disk.meta, ([tag, value]) =>
+  "MetaKeys.runtime.talos.dev": ({ meta }: Machine) =>
+    Array.from(meta, ([tag, value]) =>
       describeResource("MetaKeys.runtime.talos.dev", `0x${tag.toString(16).padStart(2, "0")}`, { value }),
     ),
   // A service that isn't running has no resource.

@@ -282,6 +282,7 @@ export const filledTypes = {
       model: [5, "string"],
       serial: [6, "string"],
       transport: [11, "string"],
+      rotational: [12, "bool"],
     },
     columns: { Model: "{.model}", Serial: "{.serial}" },
   },

@@ -71,10 +71,14 @@ async function* runInContainer(
 ) {
   const contents = installerIn(machine, request, options);
   const { lines, exitCode } = planInstaller(machine, contents);
-  const interruption = machine.faults.get("installer-interrupted")?.messages ?? lines.length;
-  for (const line of lines.slice(0, interruption)) {
-    yield { progress: { response: { case: "message" as const, value: `${line}\n` } } };
-    await pause(machine, machine.timing.installMs / lines.length, signal);
+  // A message has whatever was printed since the last one, so it can hold several lines.
+  const messages = [lines.slice(0, 2), ...lines.slice(2).map((line) => [line])];
+  const interruption = machine.faults.get("installer-interrupted")?.messages ?? messages.length;
+  for (const message of messages.slice(0, interruption)) {
+    const time = machine.clock.now().toISOString().slice(0, 19).replaceAll("-", "/").replace("T", " ");
+    const value = message.map((line) => `${time} ${line}\n`).join("");
+    yield { progress: { response: { case: "message" as const, value } } };
+    await pause(machine, machine.timing.installMs / messages.length, signal);
   }
   if (machine.faults.has("installer-interrupted"))
     throw new ConnectError("error reading from server: EOF", Code.Unavailable);

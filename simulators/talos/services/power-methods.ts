@@ -1,4 +1,4 @@
-/** The part of machine.MachineService that stops and restarts the machine. */
+/** The part of machine.MachineService that stops the machine and decides how it restarts. */
 
 import { randomUUID } from "node:crypto";
 import { Code, ConnectError, type ServiceImpl } from "@connectrpc/connect";
@@ -13,7 +13,10 @@ import { recordWrite } from "./record-write.ts";
 import { refuseInContainer } from "./refuse-in-container.ts";
 import { answerReset } from "./reset-method.ts";
 
-type PowerMethods = Pick<ServiceImpl<typeof MachineService>, "reboot" | "reset" | "rollback" | "shutdown">;
+type PowerMethods = Pick<
+  ServiceImpl<typeof MachineService>,
+  "metaWrite" | "reboot" | "reset" | "rollback" | "shutdown"
+>;
 
 /** The sequence starts in the background. Only events show whether it did. */
 export function createPowerMethods(machine: Machine): PowerMethods {
@@ -33,6 +36,13 @@ export function createPowerMethods(machine: Machine): PowerMethods {
       recordWrite(machine, "Shutdown", { force });
       machine.later(0, () => shutdown(machine, { force }, { actorId, takeover: true }));
       return { messages: [{ actorId }] };
+    },
+    metaWrite: ({ key, value }) => {
+      refuseInContainer(machine);
+      recordWrite(machine, "MetaWrite", { key });
+      machine.writeMeta(key, Buffer.from(value).toString());
+      machine.changed();
+      return { messages: [{}] };
     },
     rollback: () => {
       refuseInContainer(machine);

@@ -15,11 +15,16 @@ export interface BootEntry extends ImageContents {
   readonly label: string;
 }
 
+/** Equal for two entries from the same image. */
+export function imageKey({ version, schematic }: ImageContents): string {
+  return `${version} ${schematic?.id}`;
+}
+
 /** Numbers of META tags. */
-export const metaTags = { upgradeFallback: 6, stagedImage: 7, stagedOptions: 8 } as const;
+export const metaTags = { upgradeFallback: 6, stagedImage: 7, stagedOptions: 8, stateEncryption: 9 } as const;
 
 export class Disk {
-  /** At most two: the running one and the alternative. */
+  /** At most two: the default and the alternative. */
   entries: readonly BootEntry[] = [];
   /** Label of the entry for the next boot. */
   next: string | undefined;
@@ -35,9 +40,9 @@ export class Disk {
     return this.entries.length > 0;
   }
 
-  /** Writes the entry for the next boot. Of the old entries, only the running one stays. */
-  install(contents: ImageContents, running: BootEntry | undefined): BootEntry {
-    const kept = this.entries.filter((entry) => entry.label === running?.label);
+  /** Writes the entry for the next boot. Of the old entries, only `keep` stays. */
+  install(contents: ImageContents, keep: BootEntry | undefined): BootEntry {
+    const kept = this.entries.filter((entry) => entry.label === keep?.label);
     const entry = { ...contents, label: nextLabel(contents.version, this.entries) };
     this.entries = [...kept, entry];
     this.next = entry.label;
@@ -74,6 +79,7 @@ export class Disk {
 
   wipeState(): void {
     this.config = undefined;
+    this.setMeta(metaTags.stateEncryption, undefined);
   }
 
   wipeEphemeral(): void {

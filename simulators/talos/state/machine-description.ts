@@ -25,6 +25,8 @@ export interface BlockDevice {
   readonly serial: string;
   readonly bytes: bigint;
   readonly readOnly?: boolean;
+  /** A virtio disk reports no model, and counts as rotational. */
+  readonly isVirtio?: boolean;
   /** Labels of the partitions that another system left on it. */
   readonly partitions?: readonly string[];
   /** Talos discovers volumes only in a GPT. */

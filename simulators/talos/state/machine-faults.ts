@@ -4,7 +4,7 @@ import type { Defect } from "../../defects.ts";
 export type MachineFault =
   /** A part of the machine breaks. With `version`, only while it runs that Talos version. */
   | ({ readonly kind: "defect"; readonly version?: string } & Defect)
-  /** A newly installed system fails to boot. The rollback takes two more boots. */
+  /** An image that hasn't run on this machine yet fails at every boot. Talos reverts once, if it has a fallback. */
   | { readonly kind: "rolled-back" }
   /** Once down, the machine stays down until this is repaired. */
   | { readonly kind: "never-returns" }

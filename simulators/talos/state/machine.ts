@@ -11,7 +11,7 @@ import type { Timing } from "../lifecycle/timing.ts";
 import { type ResourceDescription, ResourceStore } from "../resources/resource-store.ts";
 import { type VersionProfile, versionProfile } from "../version-profile.ts";
 import { type UnmetCondition, unmetConditions } from "./conditions.ts";
-import { type BootEntry, Disk } from "./disk.ts";
+import { type BootEntry, Disk, imageKey, metaTags } from "./disk.ts";
 import type { Etcd, EtcdProcess } from "./etcd.ts";
 import { EventLog } from "./event-log.ts";
 import type { ImageSource } from "./image-source.ts";
@@ -95,6 +95,11 @@ export class Machine {
   apiUp = true;
   /** The running system. */
   booted: BootEntry;
+  bootedBy: "firmware" | "kexec" = "kexec";
+  /** machined's copy of META. It doesn't see what an installer writes to the disk. */
+  meta: ReadonlyMap<number, string> = new Map();
+  /** How the last boot of each image ended, by `imageKey`. */
+  readonly boots = new Map<string, "failed" | "worked">();
   stage: MachineStage;
   services: readonly ServiceState[];
   /** Whether the static pods are ready. */
@@ -150,6 +155,8 @@ export class Machine {
     // A machine in maintenance mode starts from a boot medium, with an empty disk.
     this.medium = configured ? undefined : this.booted;
     if (configured) this.booted = this.disk.install(this.booted, undefined);
+    if (configured) this.boots.set(imageKey(this.booted), "worked");
+    if (configured) this.writeMeta(metaTags.stateEncryption, "null");
     this.etcdEnabled = configured && this.role === "controlplane";
     this.disk.config = config;
     this.disk.etcdData = configured && this.role === "controlplane";
@@ -276,6 +283,13 @@ export class Machine {
     publishService(this.events, { id, state, healthy, message });
   }
 
+  /** Sets or deletes a tag. Like machined, it overwrites all of META with its own copy. */
+  writeMeta(tag: number, value: string | undefined): void {
+    this.disk.meta = this.meta;
+    this.disk.setMeta(tag, value);
+    this.meta = this.disk.meta;
+  }
+
   /** Stores and activates. */
   setConfig(config: Uint8Array): void {
     this.disk.config = config;
@@ -352,6 +366,7 @@ export class Machine {
   startKernel(entry: BootEntry): void {
     this.power = "on";
     this.booted = entry;
+    this.meta = this.disk.meta;
     this.bootId = randomUUID();
     this.bootTime = this.clock.now();
     this.rebootPending = false;

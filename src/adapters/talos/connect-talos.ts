@@ -112,6 +112,8 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
       reboot: async (...args) => (await control()).reboot(...args),
       shutdown: async (...args) => (await control()).shutdown(...args),
       reset: async (...args) => (await control()).reset(...args),
+      recordInstall: async (...args) => (await control()).recordInstall(...args),
+      setFallback: async (...args) => (await control()).setFallback(...args),
       rollback: async (...args) => (await control()).rollback(...args),
       pullImage: async (...args) => (await control()).pullImage(...args),
       installImage: async (...args) => (await control()).installImage(...args),

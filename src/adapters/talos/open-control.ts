@@ -1,4 +1,5 @@
 /** Everything that can write to a node. Loaded on first use. */
+
 import type { Node } from "../../cluster/cluster.ts";
 import type { Waiting } from "../../health/probes.ts";
 import type { NodeControl } from "../../lifecycle/node-control.ts";
@@ -10,6 +11,7 @@ import { createExecute } from "./writing/execute.ts";
 import { createImages } from "./writing/images.ts";
 import type { ContextRequest, IssuedTalosconfig } from "./writing/issue-talosconfig.ts";
 import { fetchKubeconfig } from "./writing/kubeconfig.ts";
+import { createMeta } from "./writing/meta.ts";
 import { createSequences } from "./writing/sequences.ts";
 
 export interface OpenControl extends Omit<NodeControl, "applyFirstConfig"> {
@@ -24,6 +26,7 @@ export function openControl(call: CallNode, roles: () => readonly string[], limi
   return {
     ...createSequences({ execute, readyMs, startMs, workMs }),
     ...createImages({ execute, workMs }),
+    ...createMeta(execute),
     ...createEtcd(execute, workMs),
     apply: (node, request, { signal }) => apply(node, request, { execute, signal }),
     snapshot: (node, { signal }) => streamSnapshot(node, { execute, limitMs: workMs, signal }),

@@ -1,10 +1,12 @@
 /** The gates for one node. They run for the plan, at the start of the node's turn, and right before it goes down. */
+
 import type { Node } from "../../cluster/cluster.ts";
 import { etcdMembers } from "../etcd-members.ts";
 import { asWarning, type GateFinding } from "../gate.ts";
 import type { NodeIntent, OperationIntent } from "../intent.ts";
 import type { ClusterObservation, MachineStage, ObservedNode } from "../observation.ts";
 import { factsIn } from "../observe-cluster.ts";
+import { gateBootEntries } from "./gate-boot-entries.ts";
 import { gateBudgets } from "./gate-budgets.ts";
 import { gateEtcdHealth } from "./gate-etcd-health.ts";
 import { gateEtcdLoss } from "./gate-etcd-loss.ts";
@@ -26,6 +28,7 @@ export function gateNode(observation: ClusterObservation, node: Node, intent: Op
     ...gateNodeRole(observed),
     ...gatePlannedNode(observation, observed, planned, intent),
     ...(facts && planned.target ? gateTalosVersion(observation, observed, facts, planned.target) : []),
+    ...(facts ? gateBootEntries(facts, planned, intent) : []),
     ...(facts ? gateImageChange(facts, planned, intent.consents) : []),
     ...(planned.disrupts
       ? gateDisruption(observation, observed, planned, intent)
@@ -85,7 +88,6 @@ function gatePlannedNode(
     ),
     ...(kind === "upgrade" || (kind === "sync" && planned.target) ? gateOwnEtcd(observation, observed) : []),
     ...(planned.disrupts && kind !== "apply" && kind !== "sync" ? gateStaged(observed) : []),
-    ...(planned.disrupts && planned.target === undefined ? gateInstalled(observed) : []),
   ];
 }
 
@@ -104,12 +106,4 @@ function gateStaged({ node, reading }: ObservedNode): readonly GateFinding[] {
   const evidence = [`${node.name}: the config on disk isn't the active one`];
   const hint = "Run `diff` first to compare them.";
   return [{ code: "staged_config", severity: "warning", message, evidence, hint, node: node.name }];
-}
-
-function gateInstalled({ node, reading }: ObservedNode): readonly GateFinding[] {
-  if (reading.kind !== "read" || !reading.facts.fallbackPending) return [];
-  const message = `${node.name} has a staged upgrade, which starts at the next reboot`;
-  const evidence = [`${node.name}: a new boot entry isn't confirmed yet`];
-  const hint = `Run \`upgrade ${node.name}\` instead. It verifies the new version.`;
-  return [{ code: "staged_upgrade", severity: "warning", message, evidence, hint, node: node.name }];
 }

@@ -1,5 +1,7 @@
 /** What one round of a sync does to one node. */
+
 import { parseImageReference } from "../../config/images/image-reference.ts";
+import { pendingInstall } from "../../diff/install-record.ts";
 import { runsTarget } from "../../health/node-state.ts";
 import { applyConfig, applyWith, checkLive } from "../apply-config.ts";
 import { factsOf, type NodeTurn, type NodeWork } from "../node-work.ts";
@@ -12,12 +14,23 @@ export async function chooseWork(round: Round, gap: NodeGap): Promise<NodeWork> 
   const { desired, target, facts, rebootMode } = gap;
   const change = configChangeOf(gap);
   const noChange = { ...change, config: change.live, unchanged: true, unsaved: facts.stagedConfig };
+  const isPending = pendingInstall(facts) !== undefined;
   if (round.kind === "talos" && target !== undefined)
     return upgradeWith(gap, atVersion(target, round.version), noChange);
-  if (round.kind === "nodes" && target !== undefined && !runsTarget(facts, target)) {
+  if (round.kind === "nodes" && target !== undefined && (isPending || !runsTarget(facts, target))) {
     return upgradeWith(gap, target, (await timeConfig(gap)) === "after" ? noChange : change);
   }
-  return applyConfig(desired.node, change, { mode: "auto", rebootMode, revertAfterSeconds: 0 });
+
+  const apply = applyConfig(desired.node, change, { mode: "auto", rebootMode, revertAfterSeconds: 0 });
+  const startsPending = isPending && apply.intent.disrupts && target !== undefined;
+  return startsPending ? discardWith(gap, change) : apply;
+}
+
+/** Reboots for a config, but into the running Talos. Nothing is installed, so there is no image to check. */
+function discardWith(gap: NodeGap, change: ConfigChange): NodeWork {
+  const running = { version: gap.facts.version, schematicId: gap.facts.schematicId };
+  const work = upgradeWith(gap, { ...running, image: "" }, change);
+  return { ...work, intent: { ...work.intent, target: running } };
 }
 
 function atVersion(target: UpgradeTarget, version: string): UpgradeTarget {

@@ -6,7 +6,7 @@ import { type Component, imageOf, imagePlace } from "../../config/images/kuberne
 import { formatPath } from "../../config/tree/config-node.ts";
 import { encodeMachineConfig, type MachineConfig, parseMachineConfig } from "../../config/tree/machine-config.ts";
 import { Secret } from "../../config/tree/secret.ts";
-import { validateConfig } from "../../config/validation/validate-config.ts";
+import { findNewErrors } from "../../config/validation/find-new-errors.ts";
 import { compareConfigs, forecastReboot } from "../../diff/compare-configs.ts";
 import { compareKubernetes, readVersion } from "../../diff/compare-kubernetes.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
@@ -135,13 +135,8 @@ export async function isAlsoValid(
   versions: { readonly on: string; readonly writtenFor: string },
 ) {
   if (minorsBetween(versions.on, versions.writtenFor) === 0) return true;
-  const errorsOn = async (talosVersion: string) =>
-    (await validateConfig(config, { talosVersion }))
-      // The rounds of a sync keep Kubernetes within the support matrix.
-      .filter(({ severity, code }) => severity === "error" && code !== "kubernetes_unsupported")
-      .map(({ message }) => message);
-  const known = await errorsOn(versions.writtenFor);
-  return (await errorsOn(versions.on)).every((message) => known.includes(message));
+  // The rounds of a sync keep Kubernetes within the support matrix.
+  return (await findNewErrors(config, versions)).every(({ code }) => code === "kubernetes_unsupported");
 }
 
 const installerPaths = /^machine\.(registries|install($|\.(extraKernelArgs|grubUseUKICmdline|legacyBIOSSupport)))/;

@@ -145,7 +145,8 @@ export async function forecastWorks(rounds: readonly Round[], start: NodeGap): P
     forecasts.push({ round, gap, ...(round.kind !== "kubernetes" && { work: await chooseWork(round, gap) }) });
     if (round.kind === "kubernetes") continue;
     const isApplied = round.kind === "config" || (round.kind === "nodes" && (await timeConfig(gap)) !== "after");
-    const facts = { ...withVersionAfter(round, gap).facts, stagedConfig: false };
+    const install = forecasts.at(-1)?.work?.intent.disrupts ? undefined : gap.facts.install;
+    const facts = { ...withVersionAfter(round, gap).facts, stagedConfig: false, install };
     gap = { ...gap, facts, ...(isApplied && { documents: [] }) };
   }
   return forecasts;

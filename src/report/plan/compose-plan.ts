@@ -126,6 +126,9 @@ function rebootText(node: Extract<SafeNodeDiff, { kind: "changed" }>): string {
 }
 
 function upgradeText({ image }: { readonly image: SafeImage }): string {
+  if (image.upgrade === "discard")
+    return `**needs a reboot** to discard a staged upgrade and keep Talos ${codeSpan(image.liveVersion)}`;
+
   const steps = [versionStep(image), schematicStep(image)].filter((step) => step !== "");
   const reasons = escapeMarkdown(image.reasons.join("; "));
   const target = image.desiredImage === undefined ? "" : `<br>to ${codeSpan(image.desiredImage)}`;

@@ -104,6 +104,8 @@ function rebootText({ reboot }: Extract<SafeNodeDiff, { kind: "changed" }>): str
 
 function upgradeText(node: { readonly image: SafeImage }): string {
   const { reasons, desiredImage, liveSchematic, desiredSchematic, upgrade } = node.image;
+  if (upgrade === "discard") return "needs a reboot to discard a staged upgrade";
+
   const short = (id: SafeText | undefined) => logText(id?.slice(0, 8) ?? "none");
   const schematic = upgrade === "version" ? "" : `, schematic ${short(liveSchematic)} → ${short(desiredSchematic)}`;
   const why = reasons.length === 0 ? "" : ` (${logLine(reasons.join("; "))})`;

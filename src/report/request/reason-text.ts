@@ -148,6 +148,8 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   secure_boot_installer: "the installer doesn't match a node's Secure Boot state",
   services_unhealthy: "a node has unhealthy services",
   staged_config: "a node has a staged config",
+  rollback_unsafe: "a node's other boot entry isn't safe to start",
+  fallback_lost: "an install would delete the last Talos that worked",
   staged_upgrade: "a node has a staged upgrade",
   version_path: "unsupported Talos upgrade path",
   virtual_ip_endpoint: "the talosconfig's endpoint moves between nodes",

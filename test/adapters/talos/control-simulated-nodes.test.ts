@@ -1,4 +1,5 @@
 /** Changing simulated nodes of every Talos version. */
+
 import { readdir } from "node:fs/promises";
 import { describe, expect, test, vi } from "vitest";
 import { parse } from "yaml";
@@ -6,9 +7,12 @@ import type { NodeOptions, SimulatedCluster } from "../../../simulators/talos/st
 import { minimalConfig } from "../../../simulators/talos/state/minimal-config.ts";
 import { createFolderStore } from "../../../src/adapters/snapshots/folder-store.ts";
 import type { TalosConnection } from "../../../src/adapters/talos/connect-talos.ts";
+import { pendingInstall } from "../../../src/diff/install-record.ts";
 import type { ApplyRequest } from "../../../src/lifecycle/node-control.ts";
+import { factsOf } from "../../../src/lifecycle/node-work.ts";
 import { connectNodes, nodeOf } from "../../support/connect-nodes.ts";
 import { ManualClock } from "../../support/manual-clock.ts";
+import { stagedUpgrade } from "../../support/staged-upgrade.ts";
 import { startFreeCluster } from "../../support/start-cluster.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
@@ -209,6 +213,26 @@ describe("images", () => {
     },
   );
 
+  test("recordInstall() takes a free key, and is pending until a reboot, even after a clock step", async () => {
+    const cluster = await startFreeCluster();
+    const talos = await connectNodes(cluster);
+    const [node, simulated] = [nodeOf(cluster, "talos-m02"), cluster.node("talos-m02")];
+    const read = async () => factsOf(node, await talos.nodes.observe(node, { signal }));
+    simulated.machine.writeMeta(0x0e, "another tool");
+    const install = { ...stagedUpgrade.install, bootId: (await read()).bootId ?? "" };
+
+    await talos.control.recordInstall(node, install, { signal });
+    simulated.machine.bootTime = new Date(0);
+
+    expect(pendingInstall(await read())).toEqual(install);
+    expect(simulated.machine.disk.meta.get(0x0e)).toBe("another tool");
+
+    await simulated.reboot();
+    await simulated.until(({ isUp }) => isUp);
+    const rebooted = await vi.waitFor(read, 30_000);
+    expect([rebooted.install, pendingInstall(rebooted)]).toEqual([install, undefined]);
+  });
+
   test("installImage() writes the other boot entry and nothing else", async () => {
     const cluster = await startFreeCluster();
     const talos = await connectNodes(cluster);
@@ -219,7 +243,7 @@ describe("images", () => {
     const { machine } = cluster.node("talos-m02");
     expect(machine).toMatchObject({ version: "v1.13.8", stage: "running" });
     expect(machine.disk.nextEntry).toMatchObject({ version: "v1.13.9" });
-    expect(lines).toContain("host Talos version: v1.13.8");
+    expect(lines).toContainEqual(expect.stringMatching(/^[\d/]+ [\d:]+ host Talos version: v1.13.8$/));
   });
 
   test.each([

@@ -68,6 +68,7 @@ describe.each(versions)("a node of Talos %s", (version) => {
         { id: "etcd", state: "Running", healthy: true },
         { id: "dashboard", state: "Running", healthy: true },
       ]),
+      bootId: expect.any(String),
       fallbackPending: false,
       stagedConfig: false,
       virtualAddresses: [],
@@ -141,7 +142,7 @@ describe("unusual node states", () => {
 
   test("observe() reports a fallback boot entry", async () => {
     const cluster = await startCluster();
-    cluster.node("talos-m01").machine.disk.setMeta(6, "Talos-v1.13.8");
+    cluster.node("talos-m01").machine.writeMeta(6, "Talos-v1.13.8");
     expect(await factsOf(cluster, "talos-m01")).toMatchObject({ fallbackPending: true });
   });
 

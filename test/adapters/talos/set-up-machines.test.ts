@@ -30,7 +30,10 @@ async function start(version = "v1.13.8") {
 
 test.each(["v1.11.5", "v1.13.8"])("an empty machine with Talos %s becomes a cluster", async (version) => {
   const { cluster, machines, control, node, pass, inspect, apply, machine } = await start(version);
-  expect(machine.disks).toMatchObject([{ spec: { dev_path: "/dev/nvme0n1" }, volumes: [{ label: "photos" }] }]);
+  expect(machine.disks).toMatchObject([
+    { spec: { readonly: true } },
+    { spec: { dev_path: "/dev/nvme0n1" }, volumes: [{ label: "photos" }] },
+  ]);
   await apply();
   await pass(100);
   expect((await inspect()).kind).toBe("unreachable");
@@ -52,7 +55,9 @@ test("inspect() finds the partitions of an MBR disk, which Talos doesn't discove
   const { cluster, pass, inspect } = await start();
   cluster.node("m1").swapMachine({ partitions: ["windows"], isMbr: true });
   await pass(60_000);
-  expect(await inspect()).toMatchObject({ machine: { disks: [{ volumes: [{ device: "/dev/nvme0n1p1" }] }] } });
+  expect(await inspect()).toMatchObject({
+    machine: { disks: [{ spec: { readonly: true } }, { volumes: [{ device: "/dev/nvme0n1p1" }] }] },
+  });
 });
 
 test("applyFirstConfig() sends nothing to a machine with another key", async () => {

@@ -6,6 +6,7 @@ import { publicTokens } from "../../../src/health/observe-cluster.ts";
 import { createRedactor } from "../../../src/redaction/create-redactor.ts";
 import { pod } from "../../support/fake-kubernetes.ts";
 import { etcdFacts, observedCluster, silent } from "../../support/observed-cluster.ts";
+import { stagedUpgrade } from "../../support/staged-upgrade.ts";
 
 const names = ["talos-m01", "talos-m02", "talos-m03", "talos-w01", "talos-w02", "talos-w03"];
 const controlPlanes = names.slice(0, 3);
@@ -33,7 +34,7 @@ export const ailing: ClusterObservation = observedCluster(names, {
       stagedConfig: true,
     },
     "talos-w01": { ready: false, unmetConditions: [{ name: "nodeReady", reason: "node is not ready" }] },
-    "talos-w02": { fallbackPending: true },
+    "talos-w02": stagedUpgrade,
   },
   readings: { "talos-w03": silent },
   kubernetesNodes: {

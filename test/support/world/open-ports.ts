@@ -169,7 +169,9 @@ function factsOf(world: World, one: WorldNode): NodeFacts {
       { id: "kubelet", state: hasKubelet ? "Running" : "Waiting", healthy: hasKubelet },
       ...(one.memberId ? [{ id: "etcd", state: one.etcdData ? "Running" : "Preparing", healthy: isMember }] : []),
     ],
-    fallbackPending: one.isPending,
+    bootId: String(one.bootTime),
+    install: one.install,
+    fallbackPending: one.fallback === "loaded",
     stagedConfig: one.staged !== undefined,
     virtualAddresses: [],
     ...(isRunning &&
@@ -259,6 +261,8 @@ function readLive(world: World, node: Node): Awaited<ReturnType<LiveNodes["read"
       extensions: [],
       secureBoot: false,
       bootTime: one.bootTime,
+      bootId: String(one.bootTime),
+      install: one.install,
     },
   };
 }
@@ -327,7 +331,17 @@ function nodeControl(world: World, process: Process, { changing, underLock }: Wr
     rollback: (node) =>
       actBehindGate(node, "rollback", (one) => {
         if (one.other === undefined) throw failure("operation_refused", "there is no other boot entry");
-        world.reboot(one, one.other);
+        world.reboot(one, one.isPending ? one.runs : one.other);
+      }),
+    recordInstall: (node, record) =>
+      underLock(`meta ${node.name}`, () => {
+        const one = running(node);
+        one.install = record;
+        if (one.fallback === "on-disk") one.fallback = undefined;
+      }),
+    setFallback: (node, isOn) =>
+      underLock(`meta ${node.name}`, () => {
+        running(node).fallback = isOn ? "loaded" : undefined;
       }),
     pullImage: (node, image) =>
       act(node, "pull", (one) => {
@@ -340,16 +354,14 @@ function nodeControl(world: World, process: Process, { changing, underLock }: Wr
         "install",
         (one) => {
           if (takeFault(one, "install-fails")) throw failure("node_failed", "the installer ended with 4");
-          one.other = systemOf(image);
-          one.isPending = true;
+          world.install(one, systemOf(image));
         },
         { since: "taken-down" },
       ),
     upgradeAtOnce: (node, image, { mode }) =>
       actBehindGate(node, "upgrade", (one) => {
         world.rebootModes.push(mode);
-        one.other = systemOf(image);
-        one.isPending = true;
+        world.install(one, systemOf(image));
         world.reboot(one);
       }),
     forfeitLeadership: (node) =>

@@ -5,6 +5,7 @@ import type { InvariantRule } from "../../../simulators/invariants/cluster-invar
 import { type ChangeKind, GateWatch } from "../../../simulators/invariants/gate-watch.ts";
 import type { Node, Role } from "../../../src/cluster/cluster.ts";
 import { staticPods } from "../../../src/config/images/kubernetes-images.ts";
+import type { InstallRecord } from "../../../src/diff/install-record.ts";
 import type { CordonMark, KubernetesPod, StaticPodFacts } from "../../../src/health/observation.ts";
 import type { ComponentFacts, ManifestObject } from "../../../src/health/probes.ts";
 import type { LockHolder } from "../../../src/lifecycle/cluster-lock.ts";
@@ -23,6 +24,7 @@ export type Fault =
   | "never-returns"
   | "pull-fails"
   | "reboot-refused"
+  /** The entry that the node switches to fails, at this boot and every later one. */
   | "rolls-back";
 
 export type WorldRule = Exclude<InvariantRule, "machine-wiped"> | "booted-invalid-config" | "went-undrained";
@@ -42,6 +44,11 @@ export interface WorldNode {
   other: System | undefined;
   /** An installer wrote the other entry, which hasn't been booted yet. */
   isPending: boolean;
+  /** The entry that fails at every boot. */
+  badEntry: System | undefined;
+  /** META's fallback tag. An installer sets it only on the disk, where the next META write erases it. */
+  fallback: "loaded" | "on-disk" | undefined;
+  install: InstallRecord | undefined;
   config: Uint8Array;
   /** The config on disk, if it isn't the active one. */
   staged: Uint8Array | undefined;
@@ -155,6 +162,9 @@ export class World {
       runs,
       other: { ...runs, version: "v1.13.7" },
       isPending: false,
+      badEntry: undefined,
+      fallback: undefined,
+      install: undefined,
       config: Buffer.from(options.config ?? "machine: {}\n"),
       staged: undefined,
       endTry: undefined,
@@ -275,26 +285,39 @@ export class World {
   }
 
   /** Reboots a node, unless a fault prevents it from returning. */
-  reboot(one: WorldNode, boots: System = one.isPending && one.other ? one.other : one.runs): void {
+  reboot(one: WorldNode, boots: System = defaultEntry(one)): void {
     this.takeDown(one, "down");
     this.boot(one, boots);
   }
 
-  boot(one: WorldNode, boots: System = one.runs): void {
+  boot(one: WorldNode, boots: System = defaultEntry(one)): void {
     const fault = takeFault(one, "never-returns", "rolls-back", "comes-back-late", "kubelet-down");
+    if (fault === "rolls-back" && boots !== one.runs) one.badEntry = boots;
+    const needsFallback = boots === one.badEntry || (one.isPending && boots !== one.runs);
+    if (needsFallback && !one.fallback)
+      this.violate("boot-entry-lost", `${one.node.name} boots ${boots.version} without a fallback`);
     if (fault === "never-returns") return;
     this.time.after(fault === "comes-back-late" ? lateMs : bootMs, () => {
       one.phase = "booting";
       one.bootTime = Math.floor(this.time.now() / 1000) - 5;
       this.time.after(5_000, () =>
-        this.#comeUp(one, fault === "rolls-back" ? one.runs : boots, fault !== "kubelet-down"),
+        this.#comeUp(one, boots === one.badEntry ? one.runs : boots, fault !== "kubelet-down"),
       );
     });
   }
 
+  /** Runs an installer, which keeps only the default entry. */
+  install(one: WorldNode, system: System): void {
+    if (one.isPending)
+      this.violate("boot-entry-lost", `a second install deleted the system that ${one.node.name} runs`);
+    one.other = system;
+    one.isPending = true;
+    one.fallback ??= "on-disk";
+  }
+
   /** Swaps the hardware for a new machine in maintenance mode. */
   swapMachine(one: WorldNode, partitions: readonly string[] = []): void {
-    Object.assign(one, { partitions, etcdData: undefined, pods: [], bootTime: one.bootTime + 1 });
+    Object.assign(one, { partitions, install: undefined, etcdData: undefined, pods: [], bootTime: one.bootTime + 1 });
     this.goDown(one, "maintenance");
   }
 
@@ -389,6 +412,7 @@ export class World {
     if (boots !== one.runs) one.other = one.runs;
     one.runs = boots;
     one.isPending = false;
+    one.fallback = undefined;
     if (one.staged !== undefined) one.config = one.staged;
     one.staged = undefined;
     const problem = whyRejected(one.config, one.node.role, boots.version);
@@ -457,6 +481,8 @@ export function podStatusOf(one: WorldNode): readonly StaticPodFacts[] {
       return { name, state: one.broken.isAbsent(name) ? "absent" : state, restarts: 0 };
     });
 }
+
+const defaultEntry = ({ isPending, other, runs }: WorldNode): System => (isPending && other ? other : runs);
 
 export const seenBy = ({ holder }: Process, what: string): string => `${what} by ${holder.identity}`;
 

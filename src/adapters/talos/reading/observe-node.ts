@@ -18,6 +18,7 @@ import {
   resourceCall,
 } from "./query-node.ts";
 import { readEtcd } from "./read-etcd.ts";
+import { metaCall } from "./read-meta.ts";
 import { readStaticPods } from "./read-static-pods.ts";
 
 export interface ObserveOptions extends Omit<QueryOptions, "neededRole"> {
@@ -48,7 +49,7 @@ async function readFacts(node: Node, callApi: CallApi, mayReadConfig: boolean): 
     name,
     image,
     security,
-    fallback,
+    meta,
     staged,
     virtual,
     etcd,
@@ -63,7 +64,7 @@ async function readFacts(node: Node, callApi: CallApi, mayReadConfig: boolean): 
     ifPresent(callApi(nodenameCall)),
     ifPresent(callApi(extensionsCall)),
     ifPresent(callApi(securityCall)),
-    ifPresent(callApi(fallbackCall)),
+    ifPresent(callApi(metaCall)),
     mayReadConfig && ifPresent(callApi(stagedConfigCall)),
     // The holder of the virtual IP is elected in etcd, so it is always a control plane node.
     isControlPlane && ifPresent(callApi(virtualAddressesCall)),
@@ -81,7 +82,8 @@ async function readFacts(node: Node, callApi: CallApi, mayReadConfig: boolean): 
     bootTime,
     services,
     staticPods,
-    fallbackPending: fallback ?? false,
+    fallbackPending: meta?.hasFallback ?? false,
+    install: meta?.install,
     stagedConfig: staged ?? false,
     virtualAddresses: virtual || [],
     ...(etcd ? { etcd } : {}),
@@ -110,7 +112,7 @@ const servicesCall: ApiCall<readonly ServiceFacts[]> = {
   },
 };
 
-type Status = Pick<NodeFacts, "stage" | "ready" | "unmetConditions">;
+type Status = Pick<NodeFacts, "stage" | "ready" | "unmetConditions" | "bootId">;
 
 /** Early in its boot a machine has no status yet. */
 const unknownStatus: Status = { stage: "unknown", ready: false, unmetConditions: [] };
@@ -140,8 +142,12 @@ export const statusCall: ApiCall<Status> = {
   action: "read the machine status",
   run: async (transport, options) => {
     const kind = { namespace: "runtime", type: "MachineStatuses.runtime.talos.dev", id: "machine" };
-    const { stage, status } = parseSpec(await getResource(transport, kind, options), statusSchema);
+    const resource = await getResource(transport, kind, options);
+    const { stage, status } = parseSpec(resource, statusSchema);
+    const created = resource.metadata?.created;
     return {
+      // Talos creates this resource once per boot. It has no resource with a boot id before 1.14.
+      bootId: created && `${created.seconds}:${created.nanos}`,
       stage: isStage(stage) ? stage : "unknown",
       ready: status.ready,
       unmetConditions: status.unmetConditions ?? [],
@@ -154,16 +160,6 @@ const nodenameCall = resourceCall(
   { namespace: "k8s", type: "Nodenames.kubernetes.talos.dev", id: "nodename" },
   z.object({ nodename: z.string(), skipNodeRegistration: z.optional(z.boolean()) }),
 );
-
-/** META tag 6 names the fallback boot entry. Talos removes it after a successful boot. */
-const fallbackCall: ApiCall<boolean> = {
-  action: "read the fallback boot entry",
-  run: async (transport, options) => {
-    const kind = { namespace: "runtime", type: "MetaKeys.runtime.talos.dev", id: "0x06" };
-    await getResource(transport, kind, options);
-    return true;
-  },
-};
 
 /** Detects a staged config or a running try. */
 const stagedConfigCall: ApiCall<boolean> = {

@@ -1,10 +1,14 @@
 /** Reads a node's live config, version and image. */
+
 import { fromBinary } from "@bufbuild/protobuf";
 import type { Node } from "../../../cluster/cluster.ts";
+import type { BootFacts } from "../../../diff/install-record.ts";
 import type { LiveNode, LiveReading } from "../../../diff/live-nodes.ts";
 import { MachineConfigSpecSchema } from "../proto/resource/config/config_pb.ts";
 import { bootTimeCall, describeImage, extensionsCall, hostnameCall, securityCall, versionCall } from "./node-calls.ts";
+import { statusCall } from "./observe-node.ts";
 import { type ApiCall, type CallApi, getResource, ifPresent, type QueryOptions, queryNode } from "./query-node.ts";
+import { metaCall } from "./read-meta.ts";
 
 /** Only admins can read the machine config. */
 const neededRole = "os:admin";
@@ -15,15 +19,17 @@ export async function readLiveNode(node: Node, options: Omit<QueryOptions, "need
 }
 
 async function readAll(callApi: CallApi): Promise<LiveNode> {
-  const [{ version, platform }, hostname, config, persistentConfig, image, security, bootTime] = await Promise.all([
-    callApi(versionCall),
-    callApi(hostnameCall),
-    callApi(configCall("v1alpha1")),
-    ifPresent(callApi(configCall("persistent"))),
-    ifPresent(callApi(extensionsCall)),
-    ifPresent(callApi(securityCall)),
-    ifPresent(callApi(bootTimeCall)),
-  ]);
+  const [{ version, platform }, hostname, config, persistentConfig, image, security, bootTime, boot] =
+    await Promise.all([
+      callApi(versionCall),
+      callApi(hostnameCall),
+      callApi(configCall("v1alpha1")),
+      ifPresent(callApi(configCall("persistent"))),
+      ifPresent(callApi(extensionsCall)),
+      ifPresent(callApi(securityCall)),
+      ifPresent(callApi(bootTimeCall)),
+      readBoot(callApi),
+    ]);
   const staged = persistentConfig !== undefined && Buffer.compare(config, persistentConfig) !== 0;
   return {
     hostname,
@@ -31,10 +37,18 @@ async function readAll(callApi: CallApi): Promise<LiveNode> {
     platform,
     config,
     ...(staged ? { persistentConfig } : {}),
+    ...boot,
     ...describeImage(image ?? []),
     secureBoot: security?.secureBoot ?? false,
     ...(bootTime === undefined ? {} : { bootTime }),
   };
+}
+
+async function readBoot(callApi: CallApi): Promise<BootFacts> {
+  const install = (await ifPresent(callApi(metaCall)))?.install;
+  if (install === undefined) return {};
+
+  return { install, bootId: (await ifPresent(callApi(statusCall)))?.bootId };
 }
 
 /** `v1alpha1` is the active config, `persistent` the one on disk. */

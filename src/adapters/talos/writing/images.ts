@@ -165,6 +165,6 @@ function installerFailed({ name }: Node, exitCode: number): UserError {
   const [code, meaning] = exitCodes[exitCode] ?? ["node_failed", "unknown error"];
   return new UserError(`Cannot install the image on ${name}: the installer exited with ${exitCode} (${meaning})`, {
     code,
-    hint: `The running system is unchanged. ${readNodeLog}`,
+    hint: `The running system is unchanged. The next attempt reboots the node first. ${readNodeLog}`,
   });
 }

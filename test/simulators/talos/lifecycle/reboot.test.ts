@@ -46,9 +46,11 @@ describe("a reboot", () => {
       "rebooting reachable",
       "rebooting unreachable",
       "booting unreachable services",
+      "booting unreachable services nodeReady",
       "booting reachable services nodeReady",
       "booting reachable staticPods nodeReady",
       "running reachable staticPods nodeReady",
+      "running reachable staticPods",
       "running reachable",
     ]);
     expect(machine.bootId).not.toBe(before.bootId);

@@ -55,6 +55,31 @@ describe("LifecycleService.Upgrade", () => {
     expect(cluster.writes().map(({ method }) => method)).toEqual(["ImageService.Pull", "LifecycleService.Upgrade"]);
   });
 
+  test("deletes the running system when it runs twice in one boot", async () => {
+    const cluster = await startFreeCluster({ nodes: worker("v1.13.8"), images, violations: ["boot-entry-lost"] });
+    const api = openTalosApi(cluster);
+    const pinned = await pullImage(api, installerImage("v1.13.9"));
+
+    await runInstaller(api, pinned);
+    await runInstaller(api, pinned);
+
+    const { entries } = cluster.node("talos-w01").machine.disk;
+    expect(entries.map(({ label }) => label)).toEqual(["Talos-v1.13.9.efi", "Talos-v1.13.9~1.efi"]);
+    expect(cluster.invariants.violations).toMatchObject([{ rule: "boot-entry-lost" }]);
+  });
+
+  test("sets a fallback that machined doesn't see, and erases with its next META write", async () => {
+    const cluster = await startFreeCluster({ nodes: worker("v1.13.8"), images, violations: ["boot-entry-lost"] });
+    const { machine } = cluster.node("talos-w01");
+    const api = openTalosApi(cluster);
+    await runInstaller(api, await pullImage(api, installerImage("v1.13.9")));
+    expect([...machine.meta]).toEqual([[9, "null"]]);
+
+    await api.machine.metaWrite({ key: 12, value: Buffer.from("note") });
+
+    expect(cluster.invariants.violations).toMatchObject([{ rule: "boot-entry-lost" }]);
+  });
+
   test("gives the installer the active config, not the staged one", async () => {
     const cluster = await startFreeCluster({ nodes: worker("v1.13.8"), images });
     const { machine } = cluster.node("talos-w01");
@@ -186,7 +211,7 @@ describe("Upgrade before Talos 1.13", () => {
     await node.until(({ isUp, version }) => isUp && version === "v1.12.6");
     expect(ids.size - 1).toBe(boots);
     expect(systemOf(node)).toMatchObject({ schematic: twoExtensions.id });
-    expect([...node.machine.disk.meta.keys()]).toEqual([]);
+    expect([...node.machine.disk.meta.keys()]).toEqual([9]);
   });
 
   test("comes back with the old version when the installer fails", async () => {

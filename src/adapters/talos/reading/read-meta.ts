@@ -1,0 +1,61 @@
+/** Reads machined's copy of the META partition. The role os:reader is enough. */
+import * as z from "zod/mini";
+import type { InstallRecord } from "../../../diff/install-record.ts";
+import { type ApiCall, listResources, parseSpec } from "./query-node.ts";
+
+export interface Meta {
+  readonly hasFallback: boolean;
+  readonly install: InstallRecord | undefined;
+  /** The key for the next record. Undefined if other tools use all user keys. */
+  readonly recordKey: number | undefined;
+}
+
+export const fallbackKey = 0x06;
+/** Talos reserves these for users. Other tools tend to start with the lowest. */
+const userKeys = [0x0e, 0x0d, 0x0c];
+export const recordPrefix = "talos-chatops ";
+
+export const metaCall: ApiCall<Meta> = {
+  action: "read the META keys",
+  run: async (transport, options) => {
+    const resources = await listResources(
+      transport,
+      { namespace: "runtime", type: "MetaKeys.runtime.talos.dev" },
+      options,
+    );
+    const valueAt = (key: number | undefined) => {
+      const resource = resources.find(({ metadata }) => Number(metadata?.id) === key);
+      return resource ? parseSpec(resource, keySchema).value : "";
+    };
+
+    const ownKey = userKeys.find((key) => valueAt(key).startsWith(recordPrefix));
+    return {
+      hasFallback: valueAt(fallbackKey) !== "",
+      install: ownKey === undefined ? undefined : parseRecord(valueAt(ownKey)),
+      recordKey: ownKey ?? userKeys.find((key) => valueAt(key) === ""),
+    };
+  },
+};
+
+/** Another tool's value can be binary. */
+const keySchema = z.object({ value: z.coerce.string() });
+
+/** Strict, because plans show these values. */
+const system = {
+  version: z.string().check(z.regex(/^v\d+\.\d+\.\d+[\w.+-]{0,128}$/)),
+  schematicId: z.optional(z.string().check(z.regex(/^[\w-]{1,64}$/))),
+};
+
+const recordSchema = z.object({
+  ...system,
+  imageHash: z.string(),
+  previous: z.object(system),
+  bootId: z.string(),
+  startedAt: z.number(),
+  state: z.enum(["started", "installed", "at-once"]),
+});
+
+/** Throws for a damaged record, which must not pass for "nothing is installed". */
+function parseRecord(value: string): InstallRecord {
+  return recordSchema.parse(JSON.parse(value.slice(recordPrefix.length)));
+}

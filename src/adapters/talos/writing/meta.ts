@@ -1,0 +1,40 @@
+/** Writes to a node's META partition. Each write replaces all of it with machined's copy. */
+import { createClient } from "@connectrpc/connect";
+import type { Node } from "../../../cluster/cluster.ts";
+import { UserError } from "../../../errors.ts";
+import type { NodeControl } from "../../../lifecycle/node-control.ts";
+import { MachineService } from "../proto/machine/machine_pb.ts";
+import { fallbackKey, metaCall, recordPrefix } from "../reading/read-meta.ts";
+import { type ControlCall, type Execute, notInstalled } from "./execute.ts";
+
+export function createMeta(execute: Execute): Pick<NodeControl, "recordInstall" | "setFallback"> {
+  return {
+    recordInstall: async (node, record, waiting) => {
+      const { recordKey } = await execute(node, { ...metaCall, roles: ["os:admin"] }, waiting);
+      if (recordKey === undefined) throw noFreeKey(node);
+
+      await execute(node, writeKey("record the install", recordKey, recordPrefix + JSON.stringify(record)), waiting);
+    },
+    // Talos only logs the value. It switches to the other entry for any that isn't empty (machined's revert.go).
+    setFallback: (node, isOn, waiting) =>
+      execute(node, writeKey("set the boot fallback", fallbackKey, isOn ? "previous" : ""), waiting),
+  };
+}
+
+function writeKey(action: string, key: number, value: string): ControlCall<void> {
+  return {
+    action,
+    roles: ["os:admin"],
+    refusals: [notInstalled],
+    run: async (transport, options) => {
+      await createClient(MachineService, transport).metaWrite({ key, value: Buffer.from(value) }, options);
+    },
+  };
+}
+
+function noFreeKey({ name }: Node): UserError {
+  return new UserError(`Cannot record the install on ${name}: the META keys 0x0c to 0x0e are all in use`, {
+    code: "operation_refused",
+    hint: "Free one with `talosctl meta delete`.",
+  });
+}

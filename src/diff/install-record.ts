@@ -1,0 +1,61 @@
+/** Talos doesn't show its boot entries, so each install leaves a record in the node's META partition. */
+import { createHash } from "node:crypto";
+
+export interface TalosSystem {
+  /** `v1.13.8` */
+  readonly version: string;
+  readonly schematicId?: string | undefined;
+}
+
+export interface InstallRecord extends TalosSystem {
+  /** SHA-256 of the installer's reference, which can come from a secret. */
+  readonly imageHash: string;
+  /** The system that ran the installer. It becomes the other boot entry. */
+  readonly previous: TalosSystem;
+  /** The boot in which the installer ran. */
+  readonly bootId: string;
+  /** Unix milliseconds. */
+  readonly startedAt: number;
+  /**
+   * `started`: the result is unknown. Even a failed installer may have changed the default entry.
+   * `at-once`: before Talos 1.13, the node installs only on its way down.
+   */
+  readonly state: "started" | "installed" | "at-once";
+}
+
+export interface BootFacts {
+  /** Differs for each boot. Unlike the boot time, it doesn't move with the clock. Undefined early in a boot. */
+  readonly bootId?: string | undefined;
+  /** The last install by talos-chatops. */
+  readonly install?: InstallRecord | undefined;
+}
+
+/** Returns the install that ran in the current boot. Another one would delete the running system. */
+export function pendingInstall({ install, bootId }: BootFacts): InstallRecord | undefined {
+  return install?.bootId === bootId && install?.state !== "at-once" ? install : undefined;
+}
+
+/** Whether the node has installed this image, and starts it at its next reboot. */
+export function isStaged(facts: BootFacts, target: { readonly image?: string | undefined }): boolean {
+  const pending = pendingInstall(facts);
+  return pending?.state === "installed" && isInstallOf(pending, target);
+}
+
+export function isInstallOf({ imageHash }: InstallRecord, { image }: { readonly image?: string | undefined }): boolean {
+  return image !== undefined && imageHash === hashImage(image);
+}
+
+export function hashImage(reference: string): string {
+  return createHash("sha256").update(reference).digest("hex");
+}
+
+/** Says what a pending install does at the node's next reboot. */
+export function describePending(node: string, { state, version }: InstallRecord): string {
+  return state === "installed"
+    ? `${node} has a staged upgrade: its next reboot starts ${version}`
+    : `${node} has an install with an unknown result: its next reboot may start ${version}`;
+}
+
+export function isSameSystem(a: TalosSystem, b: TalosSystem): boolean {
+  return a.version === b.version && a.schematicId === b.schematicId;
+}

@@ -1,0 +1,48 @@
+/** The gates that keep a working Talos on a node's disk. An installer deletes all boot entries but the default one. */
+import { parseImageReference } from "../../config/images/image-reference.ts";
+import { describePending, isSameSystem, isStaged, pendingInstall } from "../../diff/install-record.ts";
+import type { GateFinding } from "../gate.ts";
+import type { NodeIntent, OperationIntent } from "../intent.ts";
+import type { NodeFacts } from "../observation.ts";
+import { requireConsent } from "../require-consent.ts";
+
+export function gateBootEntries(
+  facts: NodeFacts,
+  planned: NodeIntent,
+  intent: OperationIntent,
+): readonly GateFinding[] {
+  const { node, disrupts, target } = planned;
+  const pending = pendingInstall(facts);
+  if (pending === undefined) return gateUnconfirmed(facts, planned, intent);
+
+  const message = describePending(node.name, pending);
+  const finding = { code: "staged_upgrade", message, evidence: [], node: node.name } as const;
+  if (target !== undefined && !disrupts && !isStaged(facts, target)) {
+    const hint = "Run the command without --stage. It reboots the node before it installs again.";
+    const loss = `A second install would delete the running ${facts.version}`;
+    return [{ ...finding, severity: "error", message: `${message}. ${loss}`, hint }];
+  }
+
+  if (target !== undefined || !disrupts || intent.kind === "rollback") return [];
+  const hint = `Run \`sync ${node.name}\` first. It verifies that version, or discards it if the repository has another.`;
+  return [{ ...finding, severity: "warning", hint }];
+}
+
+/** Until a new Talos has been ready once, only the other entry is known to work. */
+function gateUnconfirmed(facts: NodeFacts, { node, target }: NodeIntent, { consents }: OperationIntent) {
+  if (target?.image === undefined || !facts.fallbackPending || facts.ready) return [];
+
+  const previous = facts.install?.previous;
+  const next = { version: parseImageReference(target.image)?.tag ?? "", schematicId: target.schematicId };
+  const keepsPrevious = previous !== undefined && (isSameSystem(previous, next) || isSameSystem(previous, facts));
+  if (keepsPrevious || isSameSystem(next, facts)) return [];
+
+  const finding = {
+    code: "fallback_lost",
+    message: `An install on ${node.name} deletes ${previous?.version ?? "its other boot entry"}, the last Talos that worked there`,
+    evidence: [`${node.name}: ${facts.version} hasn't been ready since it was installed`],
+    hint: `Run \`rollback ${node.name}\` first.`,
+    node: node.name,
+  } as const;
+  return [requireConsent("lose-fallback", finding, consents)];
+}
