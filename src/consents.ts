@@ -11,6 +11,8 @@ export const consentReasons = {
     "Healthy nodes get a config while another node is unhealthy. If the config is the cause, they fail too.",
   "lose-fallback":
     "The install deletes the last Talos that worked on the node. If the new one fails, you need its console.",
+  "manifest-delete": "Kubernetes objects that no bootstrap manifest has any more are deleted, with all that they hold.",
+  "manifest-overwrite": "A bootstrap manifest replaces what another manager, such as Flux, Helm or kubectl, has set.",
 } as const;
 
 export type ConsentName = keyof typeof consentReasons;

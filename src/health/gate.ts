@@ -53,6 +53,7 @@ export type GateCode =
   | "machine_not_found"
   | "machine_unverified"
   | "node_damaged"
+  | "manifest_kept"
   | "node_identity"
   | "node_role"
   | "node_not_ready"

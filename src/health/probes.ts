@@ -17,7 +17,7 @@ export interface NodeProbe {
 export interface ComponentProbe {
   components(node: Node, waiting: Waiting): Promise<ComponentFacts>;
   /** The bootstrap manifests that a control plane node generates from its config. */
-  manifests(node: Node, waiting: Waiting): Promise<readonly ManifestObject[]>;
+  manifests(node: Node, waiting: Waiting): Promise<readonly Manifest[]>;
   /** The last lines of a log. They are untrusted and can contain secrets. */
   logTail(node: Node, source: LogSource, waiting: Waiting): Promise<readonly string[]>;
 }
@@ -46,6 +46,17 @@ export interface KubernetesProbe {
   ): Promise<readonly unknown[]>;
 }
 
+/** Reads single Kubernetes objects. Both methods throw UserError `kubernetes_failed` or `kubernetes_unreachable`. */
+export interface ObjectProbe {
+  /** @returns undefined when there is no such object, or no such kind */
+  readObject(name: ObjectName, waiting: Waiting): Promise<ManifestObject | undefined>;
+  /** Shows what an object would be after a forced server-side apply, or else after it is replaced. It is a dry run. */
+  previewObject(
+    object: ManifestObject,
+    options: Waiting & { readonly applies: boolean },
+  ): Promise<ManifestObject | "rejected">;
+}
+
 export interface ImageRegistry {
   /** @returns undefined if the registry doesn't answer */
   hasImage(reference: string, waiting: Waiting): Promise<boolean | undefined>;
@@ -55,6 +66,22 @@ export interface ComponentFacts {
   /** The enabled components, as Talos is configured to run them. */
   readonly images: Readonly<Partial<Record<StaticPod | "kubelet", string>>>;
   readonly commands: Readonly<Partial<Record<StaticPod | "kubelet", readonly string[]>>>;
+}
+
+export interface ObjectName {
+  /** Empty for the core group. */
+  readonly group: string;
+  /** Default: the server's preferred version. */
+  readonly version?: string;
+  readonly kind: string;
+  readonly namespace?: string;
+  readonly name: string;
+}
+
+export interface Manifest {
+  /** Priority and name: `10-kube-proxy`. */
+  readonly id: string;
+  readonly objects: readonly ManifestObject[];
 }
 
 export interface ManifestObject {

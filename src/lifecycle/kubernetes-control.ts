@@ -1,21 +1,11 @@
 /** The port that writes to Kubernetes. Search for `kubernetesControl` to find its callers. */
 import type { CordonMark, KubernetesPod } from "../health/observation.ts";
-import type { ManifestObject, Waiting } from "../health/probes.ts";
+import type { ManifestObject, ObjectName, ObjectProbe, Waiting } from "../health/probes.ts";
 
 export type Eviction =
   | { readonly kind: "evicted" }
   | { readonly kind: "gone" }
   | { readonly kind: "blocked"; readonly budget?: string; readonly retryAfterSeconds?: number };
-
-export interface ObjectName {
-  /** Empty for the core group. */
-  readonly group: string;
-  /** Default: the server's preferred version. */
-  readonly version?: string;
-  readonly kind: string;
-  readonly namespace?: string;
-  readonly name: string;
-}
 
 export interface AdminKubeconfig {
   /** Contains a private key. */
@@ -26,9 +16,7 @@ export interface AdminKubeconfig {
 }
 
 /** Changes the objects of the bootstrap manifests. It throws the same errors as `KubernetesControl`. */
-export interface ManifestControl {
-  /** @returns undefined when there is no such object, or no such kind */
-  readObject(name: ObjectName, waiting: Waiting): Promise<ManifestObject | undefined>;
+export interface ManifestControl extends ObjectProbe {
   /** Forced server-side apply. The default field manager is `talos`, the one that Talos uses. */
   applyObject(
     object: ManifestObject,

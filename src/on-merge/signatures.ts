@@ -53,32 +53,51 @@ interface CommentSubject {
   readonly pullRequest: number;
 }
 
-const signatureLine = /\n<!-- talos-chatops signed ([0-9a-f]{64}) ([0-9a-f,]+) ([0-9a-f]{64}) -->\s*$/;
+interface ShownState extends PlanState {
+  /** The writes to Kubernetes objects that the comment lists. */
+  readonly writeIds?: readonly string[] | undefined;
+}
+
+const signatureLine =
+  /\n<!-- talos-chatops signed ([0-9a-f]{64}) ([0-9a-f,]+) ([0-9a-f]{64})(?: ([0-9a-f,]+))? -->\s*$/;
 
 /** Adds a hidden line that binds the comment's text to the state that it shows. */
-export function signComment(parts: readonly string[], subject: CommentSubject, signer: Signer): readonly string[] {
-  const { state } = signer;
-  const fields = `${state.desired} ${state.live.join()} ${commentSignature(parts, subject, state, signer)}`;
-  return parts.with(-1, `${parts.at(-1)}\n<!-- talos-chatops signed ${fields} -->`);
+export function signComment(
+  parts: readonly string[],
+  subject: CommentSubject,
+  signer: Signer,
+  writeIds: readonly string[] = [],
+): readonly string[] {
+  const state = { ...signer.state, writeIds };
+  const fields = [state.desired, state.live.join(), commentSignature(parts, subject, state, signer), writeIds.join()];
+  return parts.with(-1, `${parts.at(-1)}\n<!-- talos-chatops signed ${fields.join(" ").trim()} -->`);
 }
 
 export function verifyComment(
   parts: readonly string[],
   subject: CommentSubject,
   signer: Signer,
-): PlanState | "unsigned" | "edited" {
+): ShownState | "unsigned" | "edited" {
   const last = parts.at(-1) ?? "";
-  const [line, desired = "", live = "", signature] = signatureLine.exec(last) ?? [];
+  const [line, desired = "", live = "", signature, writeIds] = signatureLine.exec(last) ?? [];
   if (line === undefined) return "unsigned";
-  const state = { desired, live: live.split(",") };
+  const state = { desired, live: live.split(","), writeIds: writeIds?.split(",") };
   const shown = parts.with(-1, last.slice(0, -line.length));
   return signature === commentSignature(shown, subject, state, signer) ? state : "edited";
 }
 
-function commentSignature(parts: readonly string[], subject: CommentSubject, state: PlanState, { sign }: Signer) {
+function commentSignature(parts: readonly string[], subject: CommentSubject, state: ShownState, { sign }: Signer) {
   // GitHub may change line endings and surrounding white space.
   const texts = parts.map((part) => part.replaceAll("\r\n", "\n").trim());
-  return sign("comment", subject.cluster, subject.pullRequest, state.desired, state.live, texts);
+  return sign(
+    "comment",
+    subject.cluster,
+    subject.pullRequest,
+    state.desired,
+    state.live,
+    texts,
+    ...(state.writeIds ?? []),
+  );
 }
 
 export type SyncOrigin = Omit<StoredApproval, keyof PlanState | "signature">;

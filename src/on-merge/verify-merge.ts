@@ -1,5 +1,7 @@
 /** Decides whether a merge approves a sync: it does if the sync is what the pull request's plan showed. */
+
 import { isStopped, type OperationRecord, type PlanState } from "../lifecycle/operation-record.ts";
+import { writeIds } from "../lifecycle/upgrade-kubernetes/object-change.ts";
 import { changedNodes } from "../operate/compare-digests.ts";
 import type { OperationPlan } from "../operate/operation-spec.ts";
 import type { Merge, MergeContext } from "./merge-ports.ts";
@@ -26,6 +28,8 @@ export async function verifyMerge(
     return `Operation ${journal.id} has stopped since the plan was posted`;
   const drifted = await findDrifted(plan, shown, journal, signer, context);
   if (drifted.length > 0) return `The live config or image of ${drifted.join(", ")} has changed since the plan`;
+  if (writeIds(plan.objects).some((id) => !shown.writeIds?.includes(id)))
+    return "The sync would write Kubernetes objects that the plan didn't list";
   return undefined;
 }
 

@@ -29,6 +29,8 @@ export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanD
     const [kind, node] = [part.slice(0, slash), part.slice(slash + 1)];
     // A resumed operation takes its repairs from the journal.
     if (kind === "repair") return false;
+    // Objects change as the operation goes on. It writes only those that the approved parts name.
+    if (kind === "manifest") return false;
     if (kind === "pending") return part in now.parts;
     // Secrets are hashed with the live config, so they can be compared only while that is the same.
     if (kind === "secrets" && digestParts[`live/${node}`] === now.parts[`live/${node}`]) return true;
@@ -68,6 +70,7 @@ const partTitles = new Map([
   ["stage", "the content"],
   ["etcd", "the state of etcd"],
   ["machine", "the machine or the disks"],
+  ["manifest", "the Kubernetes objects"],
   ["member", "the etcd member"],
   ["object", "the Node object"],
   ["snapshot", "the snapshot"],
@@ -82,5 +85,6 @@ const partTitles = new Map([
 export function describeParts(parts: readonly string[]): string {
   const describe = ([kind = "", ...node]: readonly string[]) =>
     partTitles.has(kind) ? [partTitles.get(kind), ...node].join(" of ") : "its digest";
-  return parts.map((part) => describe(part.replace(/^pending\//, "").split("/"))).join(", ");
+  const names = parts.map((part) => part.replace(/^pending\//, "").replace(/^manifest\/.*/, "manifest"));
+  return [...new Set(names)].map((name) => describe(name.split("/"))).join(", ");
 }

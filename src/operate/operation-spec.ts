@@ -11,7 +11,7 @@ import type { PlanDigest } from "../diff/plan.ts";
 import type { MachineProbe } from "../health/bare-machine.ts";
 import type { GateFinding } from "../health/gate.ts";
 import type { ClusterObservation } from "../health/observation.ts";
-import type { ComponentProbe, ImageRegistry, KubernetesProbe, NodeProbe } from "../health/probes.ts";
+import type { ComponentProbe, ImageRegistry, KubernetesProbe, NodeProbe, ObjectProbe } from "../health/probes.ts";
 import type { KubeconfigFile } from "../lifecycle/bootstrap/plan-kubeconfig.ts";
 import type { PlannedStage } from "../lifecycle/bootstrap/stage.ts";
 import type { ClusterLock, LockHolder } from "../lifecycle/cluster-lock.ts";
@@ -23,6 +23,7 @@ import type { OperationProgress, Reason, SuggestedChange } from "../lifecycle/op
 import type { OperationRecord, StoredApproval } from "../lifecycle/operation-record.ts";
 import type { Pace } from "../lifecycle/pace.ts";
 import type { KeptSnapshot, SnapshotSource, SnapshotStore } from "../lifecycle/snapshot-store.ts";
+import type { ObjectChange } from "../lifecycle/upgrade-kubernetes/object-change.ts";
 import type { PlanProgress, PlanResult } from "../plan.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
 import type { Safe } from "../redaction/redact-data.ts";
@@ -52,7 +53,7 @@ export interface ReadAccess {
   readonly stores: readonly SecretStore[];
   readonly nodes: NodeProbe & ComponentProbe;
   readonly machines: MachineProbe;
-  readonly kubernetes: KubernetesProbe;
+  readonly kubernetes: KubernetesProbe & ObjectProbe;
   readonly lock: Pick<ClusterLock, "read">;
   readonly registry: ImageRegistry;
   readonly helmVersions: HelmVersions;
@@ -97,6 +98,8 @@ export interface OperationPlan {
   readonly works?: readonly WorkKind[];
   /** `bootstrap` has these instead of nodes. */
   readonly stages?: readonly PlannedStage[];
+  /** The objects of the bootstrap manifests that differ from the cluster. */
+  readonly objects?: readonly ObjectChange[] | undefined;
   /** What is lost, if the command and the observation don't show it. */
   readonly consequences?: readonly string[];
   /** Any error blocks the operation. */

@@ -1,4 +1,5 @@
 /** Plans `upgrade-k8s` and runs its gates. */
+
 import pMap from "p-map";
 import type { Node } from "../cluster/cluster.ts";
 import { type Desired, desireNodes } from "../config/desire-nodes.ts";
@@ -17,6 +18,7 @@ import { poll } from "../lifecycle/poll.ts";
 import type { KubernetesRound } from "../lifecycle/sync/run-rounds.ts";
 import { desiredKubernetesVersion } from "../lifecycle/upgrade-kubernetes/desired-version.ts";
 import { checkRemoved, gateUpgrade } from "../lifecycle/upgrade-kubernetes/gate-upgrade.ts";
+import { isWritten } from "../lifecycle/upgrade-kubernetes/object-change.ts";
 import {
   type KubernetesNodePlan,
   type KubernetesPlan,
@@ -31,6 +33,7 @@ import { openRevision, type Revision } from "../plan/open-revision.ts";
 import { bindParts } from "./bind-plan.ts";
 import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "./executable-plan.ts";
 import { unplannable } from "./gate-plan.ts";
+import { listObjects, sourceOfUpgrade } from "./list-objects.ts";
 import type { OperationSpec, PreparePorts, ReadAccess } from "./operation-spec.ts";
 import { orderNodes, type RunnerNode } from "./order-nodes.ts";
 
@@ -52,22 +55,25 @@ export async function prepareKubernetes(
   const { consents } = intentOf(command, []);
   const { plan, intent, gates } = await planAndGate({ version }, ordered, observation, { access, consents, signal });
   const { suggestion, notes, repositoryNote } = await compareWithRepository(plan, request, desired, ports, signal);
-  const works = plan.nodes;
+  const listed = await listObjects(sourceOfUpgrade(plan, observation), request, { access, observation, signal });
+  const works = listed.objects.some(isWritten)
+    ? withManifests(plan.nodes, "applies the bootstrap manifests")
+    : plan.nodes;
   const hasWork = works.some(({ unchanged }) => !unchanged);
-  const findings = [...gates, ...notes];
+  const findings = [...gates, ...listed.findings, ...notes];
   const images = plan.nodes.map(({ intent: { node }, targets }): [string, string] => [
     `kubernetes/${node.name}`,
     JSON.stringify(targets.map(({ component, current }) => [component, current])),
   ]);
-  const bound = bindParts(inputs.bound, [...images, ["version", version]]);
+  const bound = bindParts(inputs.bound, [...images, ["version", version], ...listed.parts]);
   return {
-    prepared: toPrepared(command, bound, { observation, works, findings }),
+    prepared: { ...toPrepared(command, bound, { observation, works, findings }), objects: listed.objects },
     intent,
     nodes,
     own: place.name,
     needsChecks: hasWork,
     ...(suggestion && { suggestedChange: suggestion }),
-    changeNodes: (execution) => upgradeKubernetes(plan, observation, execution, repositoryNote),
+    changeNodes: (execution) => upgradeKubernetes({ ...plan, nodes: works }, observation, execution, repositoryNote),
   };
 }
 
@@ -154,7 +160,7 @@ async function planCluster(
   const results = await pMap(inOrder, planOne, { concurrency: readConcurrency });
   const plans = results.flatMap(({ plan }) => plan ?? []);
   return {
-    plan: { from, to, nodes: withManifests(plans, from, to) },
+    plan: { from, to, nodes: from === to ? plans : withManifests(plans, `bootstrap manifests: ${from} → ${to}`) },
     known: results.flatMap(({ known }) => known ?? []),
     failed: results.flatMap(({ finding }) => finding ?? []),
   };
@@ -193,11 +199,11 @@ function staged({ name }: Node): GateFinding {
   return { code: "staged_config", severity: "error", message, evidence, hint, node: name };
 }
 
-/** If all configs are up to date, the remaining old pods belong to kube-proxy, whose manifest isn't applied yet. */
-function withManifests(plans: readonly KubernetesNodePlan[], from: string, to: string): readonly KubernetesNodePlan[] {
+/** If all configs are up to date, the first node stands for the manifests, such as that of an old kube-proxy. */
+function withManifests(plans: readonly KubernetesNodePlan[], summary: string): readonly KubernetesNodePlan[] {
   const [first, ...others] = plans;
-  if (first === undefined || from === to || plans.some(({ unchanged }) => !unchanged)) return plans;
-  return [{ ...first, unchanged: false, summary: `bootstrap manifests: ${from} → ${to}` }, ...others];
+  if (first === undefined || plans.some(({ unchanged }) => !unchanged)) return plans;
+  return [{ ...first, unchanged: false, summary }, ...others];
 }
 
 async function compareWithRepository(

@@ -24,6 +24,7 @@ import { blockedNode, type ChosenWork, chooseRebootMode, desiredUpgrade, extraPa
 import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "./executable-plan.ts";
 import { gateRunnerNode, gateTalosLimits, unplannable } from "./gate-plan.ts";
 import { gateCanary, gateKubernetesRounds, gateTalosRounds, gateWindow } from "./gate-sync.ts";
+import { listObjects, sourceOfSync } from "./list-objects.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
 import { orderNodes } from "./order-nodes.ts";
 import { withRepairs } from "./plan-repair.ts";
@@ -57,10 +58,12 @@ export async function prepareSync(
   for (const token of publicTokens(observation, targets)) bound.redactor.allow(token);
   const isDisruptive = kubernetes.target !== undefined || steps.some(({ disrupts }) => disrupts);
   const closed = isDisruptive && !command.now && pace && gateWindow(cluster, pace.now());
+  const listed = await listObjects(sourceOfSync(forecasts), request, { access, observation, signal });
   const findings: readonly GateFinding[] = [
     ...blocked.flatMap((work) => (work.blocked ? [unplannable(work.intent.node.name, work.blocked)] : [])),
     ...kubernetes.findings,
     ...route.findings,
+    ...listed.findings,
     ...gateTalosRounds(forecasts),
     ...gateTalosLimits(request, steps, observation),
     ...gateOperation(observation, intent),
@@ -87,8 +90,9 @@ export async function prepareSync(
   };
   return {
     prepared: {
-      ...toPrepared(command, bindParts(bound, parts), { observation, works, findings }),
+      ...toPrepared(command, bindParts(bound, [...parts, ...listed.parts]), { observation, works, findings }),
       works: forecasts.flatMap(kindOf),
+      objects: listed.objects,
     },
     intent,
     nodes,

@@ -234,3 +234,20 @@ describe("several merges", () => {
     expect([first.outcome, second.outcome, reboots(scene)]).toEqual(["failed", "failed", 1]);
   });
 });
+
+describe("followMerges() with bootstrap manifests", () => {
+  it("syncs the objects that the plan listed", async () => {
+    const scene = await mergeScene();
+    scene.merge(await scene.open({ kubernetes: "v1.34.2" }));
+    await scene.run();
+    expect(scene.world.proxyImage).toContain("v1.34.2");
+  });
+
+  it("asks if the sync would write another object", async () => {
+    const scene = await mergeScene();
+    const pull = scene.merge(await scene.open({ kubernetes: "v1.34.2" }));
+    scene.world.objects.delete("ConfigMap coredns");
+    await scene.run();
+    expect(pull).toMatchObject(asked("Kubernetes objects"));
+  });
+});

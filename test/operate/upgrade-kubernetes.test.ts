@@ -65,7 +65,7 @@ describe("operate() upgrade-k8s", () => {
     const { world, operate } = await scene();
     const lease = { process: world.process("other"), lost: new AbortController(), abort: new AbortController() };
     const onOperation = () => {
-      if (world.objects.size > 0) world.lease = lease;
+      if (world.log.includes("put ConfigMap")) world.lease = lease;
     };
     expect((await operate(line, { onOperation }))?.progress.reason?.code).toBe("lock_held");
     expect(world.log).not.toContain("apply DaemonSet");

@@ -7,6 +7,7 @@ import {
   staticComponents,
 } from "../../kubernetes/controllers/read-components.ts";
 import { staticPodMetadata } from "../../kubernetes/controllers/static-pod-metadata.ts";
+import { inlineManifests } from "../../kubernetes/inline-manifests.ts";
 import type { Machine } from "../state/machine.ts";
 import { isAtLeast } from "../version-profile.ts";
 import { describeResource, describeValue } from "./describe-resource.ts";
@@ -42,11 +43,13 @@ export const kubernetesDescribers = {
   ),
   "KubeletSpecs.kubernetes.talos.dev": configured((machine) => [describeKubelet(machine)]),
   "Manifests.kubernetes.talos.dev": controlPlane((machine) =>
-    bootstrapManifests(readComponents(machine)).map(({ name, objects }) => {
-      const items = objects.map((object) => ({ object: object as SpecData })); // manifests hold no null
-      const described = describeResource("Manifests.kubernetes.talos.dev", name, { items });
-      return { ...described, yamlSpec: encodeYamlSpec(items.map(({ object }) => object)) };
-    }),
+    [...bootstrapManifests(readComponents(machine)), ...inlineManifests(machine.activeConfig)].map(
+      ({ name, objects }) => {
+        const items = objects.map((object) => ({ object: object as SpecData })); // manifests hold no null
+        const described = describeResource("Manifests.kubernetes.talos.dev", name, { items });
+        return { ...described, yamlSpec: encodeYamlSpec(items.map(({ object }) => object)) };
+      },
+    ),
   ),
   "StaticPods.kubernetes.talos.dev": controlPlane((machine) =>
     staticComponents.filter((pod) => !machine.broken.isAbsent(pod)).map((pod) => describeStaticPod(machine, pod)),

@@ -107,7 +107,7 @@ async function diffClusters(selection: Selection, placesOf: (cluster: string) =>
         const review = places.comment?.key === `plan ${cluster.name}` ? await prepareReview(result, request, job) : {};
         const shown = presentDiff({ ...result, safe, review }, inputs, publisher);
         if (cluster.onMerge !== "sync" || places.comment?.key !== `plan ${cluster.name}`) return shown;
-        return (await import("./sign-plan.ts")).signPlan(shown, places.comment.number);
+        return (await import("./sign-plan.ts")).signPlan(shown, places.comment.number, review.forecast?.writeIds);
       } catch (error) {
         repository.signal.throwIfAborted();
         return presentFailure(error, publisher, cluster.name);

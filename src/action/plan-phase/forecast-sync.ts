@@ -1,9 +1,11 @@
 /** Plans the sync of a pull request's diff, to tell reviewers what it would do. Read-only. */
+
 import { formatCommand } from "../../chatops/format-command.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import type { LockState } from "../../lifecycle/cluster-lock.ts";
 import { type Durations, estimateMinutes } from "../../lifecycle/durations.ts";
+import { writeIds } from "../../lifecycle/upgrade-kubernetes/object-change.ts";
 import { recordedCommand } from "../../operate/continue-operation.ts";
 import { type OperationPlan, type OperationSpec, prepareOperation } from "../../operate.ts";
 import { followsRunningVersion } from "../../plan/desire-for-running.ts";
@@ -33,7 +35,9 @@ export async function forecastSync(
   if (blockers.length > 0) return diff.redactor.data(known);
   const isSame = !followsRunningVersion({ cluster, files, selectors, command: diff.plan.command });
   const spec = { cluster, files, command, commandText, requester: "", ...(isSame && { diff }) };
-  return diff.redactor.data({ ...known, ...(await planSync(spec, job)) });
+  const planned = await planSync(spec, job);
+  for (const id of planned.writeIds ?? []) diff.redactor.allow(id);
+  return diff.redactor.data({ ...known, ...planned });
 }
 
 async function planSync(spec: OperationSpec, { connector, repository }: Job): Promise<Partial<SyncForecast>> {
@@ -54,7 +58,7 @@ async function planSync(spec: OperationSpec, { connector, repository }: Job): Pr
 }
 
 function describePlan(
-  { nodes, works = [], findings, redactor }: OperationPlan,
+  { nodes, works = [], objects, findings, redactor }: OperationPlan,
   lock: LockState | undefined,
   durations: Durations,
 ) {
@@ -62,12 +66,15 @@ function describePlan(
   const waits = ["outside_window", "budget_blocks_drain"].flatMap((code) =>
     findings.filter((one) => one.code === code),
   );
+  for (const id of writeIds(objects)) redactor.allow(id);
   return redactor.data({
     work: {
       nodes: nodes.filter(({ unchanged }) => !unchanged).map(({ node }) => node.name),
       reboots: works.filter((kind) => kind === "reboot" || kind === "upgrade").length,
       ...(minutes && { minutes }),
     },
+    objects,
+    writeIds: writeIds(objects),
     blockers: findings.filter(isBlocking).map(({ message }) => message),
     delays: [
       ...waits.filter((finding) => !isBlocking(finding)).map(({ message }) => message),

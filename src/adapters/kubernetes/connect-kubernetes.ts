@@ -1,6 +1,6 @@
 /** Turns a kubeconfig into the probe, control and lock of a cluster. */
 
-import type { KubernetesProbe } from "../../health/probes.ts";
+import type { KubernetesProbe, ObjectProbe } from "../../health/probes.ts";
 import type { ClusterLock } from "../../lifecycle/cluster-lock.ts";
 import type { KubernetesControl } from "../../lifecycle/kubernetes-control.ts";
 import { createCallApi } from "./connection/call-api.ts";
@@ -24,7 +24,7 @@ export interface KubernetesOptions {
 }
 
 export interface KubernetesConnection {
-  readonly probe: KubernetesProbe;
+  readonly probe: KubernetesProbe & ObjectProbe;
   readonly control: KubernetesControl;
   readonly lock: ClusterLock;
   close(): void;
@@ -36,9 +36,10 @@ export function connectKubernetes(options: KubernetesOptions): KubernetesConnect
   const credentials = createCredentials(options.kubeconfig, options.servers);
   const limits = { ...defaultLimits, ...options.limits };
   const call = createCallApi(credentials, limits);
+  const control = createControl(call);
   return {
-    probe: createProbe(call),
-    control: { ...createControl(call), kubeconfig: (waiting) => workingKubeconfig(credentials, limits, waiting) },
+    probe: { ...createProbe(call), readObject: control.readObject, previewObject: control.previewObject },
+    control: { ...control, kubeconfig: (waiting) => workingKubeconfig(credentials, limits, waiting) },
     lock: createClusterLock(call, { namespace: lockNamespace, now, timers }),
     close: credentials.close,
   };

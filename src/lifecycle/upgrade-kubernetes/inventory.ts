@@ -2,8 +2,9 @@
  * Since 1.13, Talos lists its bootstrap manifests in a ConfigMap, in the format of kubernetes-sigs/cli-utils.
  * Each key is `namespace_name_group_kind`. Two underscores stand for a colon in the name.
  */
-import type { ManifestObject } from "../../health/probes.ts";
-import type { ObjectName } from "../kubernetes-control.ts";
+import { atLeast } from "../../config/images/talos-version.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import type { ManifestObject, ObjectName } from "../../health/probes.ts";
 
 export const inventoryName = {
   group: "",
@@ -15,6 +16,17 @@ export const inventoryName = {
 
 /** Holds the name of the inventory that owns an object. */
 export const ownerAnnotation = "config.k8s.io/owning-inventory";
+
+export const inventorySince = "1.13";
+
+export function usesInventory({ nodes }: ClusterObservation): boolean {
+  return nodes.every(({ reading }) => reading.kind !== "read" || atLeast(reading.facts.version, inventorySince));
+}
+
+export function withOwner(object: ManifestObject): ManifestObject {
+  const annotations = { ...object.metadata.annotations, [ownerAnnotation]: inventoryName.name };
+  return { ...object, metadata: { ...object.metadata, annotations } };
+}
 
 export function readInventory(object: ManifestObject | undefined): readonly string[] {
   const data = object?.["data"];
@@ -43,7 +55,6 @@ export function parseObjectKey(key: string): ObjectName | undefined {
 /** A manifest can set a namespace on a cluster-scoped object. The inventory has none for it. */
 export function sameObject({ group, kind, name, namespace }: ObjectName, object: ManifestObject): boolean {
   const own = objectName(object);
-  return (
-    group === own.group && kind === own.kind && name === own.name && (namespace ?? own.namespace) === own.namespace
-  );
+  const isSameNamespace = namespace === undefined || namespace === (own.namespace ?? "default");
+  return group === own.group && kind === own.kind && name === own.name && isSameNamespace;
 }

@@ -1,102 +1,87 @@
 /** Applies the bootstrap manifests, such as kube-proxy and CoreDNS, and waits for their rollouts. */
+
+import type { PlanDigest } from "../../diff/plan.ts";
 import { UserError } from "../../errors.ts";
-import type { ManifestObject } from "../../health/probes.ts";
-import type { ManifestControl, ObjectName } from "../kubernetes-control.ts";
+import type { Manifest, ManifestObject, ObjectName } from "../../health/probes.ts";
+import type { ManifestControl } from "../kubernetes-control.ts";
 import { poll, retryKubernetes, type Timing, waitWhile } from "../poll.ts";
 import type { Detail } from "../record-progress.ts";
-import {
-  inventoryName,
-  objectKey,
-  objectName,
-  ownerAnnotation,
-  parseObjectKey,
-  readInventory,
-  sameObject,
-} from "./inventory.ts";
+import { inventoryName, objectKey, objectName, parseObjectKey, readInventory, withOwner } from "./inventory.ts";
+import { isWritten, objectTitle } from "./object-change.ts";
+import { type ManifestOptions, type PlannedObject, planManifests } from "./plan-manifests.ts";
 import { rolloutStatus } from "./rollout-status.ts";
 
 /** The API server needs a moment to serve a new CRD. */
 const kindSeconds = 60;
 const rolloutSeconds = 300;
 
-export interface SyncOptions extends Timing {
+export interface SyncOptions extends Timing, ManifestOptions {
   readonly detail: Detail;
   /** Called right before each write. @throws UserError `lock_held` */
   readonly holdLock: () => Promise<void>;
-  /** Talos 1.13 and later use server-side apply and prune by an inventory. Older ones only create or replace. */
-  readonly applies: boolean;
-}
-
-/** @throws UserError `operation_refused` for an object that belongs to another inventory, `node_timeout`, `kubernetes_failed` */
-export async function syncManifests(
-  objects: readonly ManifestObject[],
-  control: ManifestControl,
-  options: SyncOptions,
-): Promise<void> {
-  const sync = { ...options, control };
-  const summary = options.applies ? await applyAndPrune(objects, sync) : await writeAll(objects, sync);
-  for (const object of objects.filter(isWorkload)) await waitForRollout(object, sync);
-  options.detail(summary);
+  readonly approved: PlanDigest["parts"];
 }
 
 type Sync = SyncOptions & { readonly control: ManifestControl };
 
-/** The inventory lists an object before it is created and until it is deleted, so an interruption loses none. */
-async function applyAndPrune(objects: readonly ManifestObject[], sync: Sync): Promise<string> {
-  const known = readInventory(await read(inventoryName, sync));
-  const desired = objects.map(objectKey);
-  const all = [...new Set([...known, ...desired])];
-  await writeInventory(known, all, sync);
-  const summary = await writeAll(
-    objects.toSorted((a, b) => stageOf(a) - stageOf(b)),
-    sync,
-  );
-  let removed = 0;
-  for (const name of known.flatMap((key) => parseObjectKey(key) ?? [])) {
-    if (objects.some((object) => sameObject(name, object)) || !(await readOwned(name, sync))) continue;
-    await underLock(() => sync.control.removeObject(name, sync), sync);
-    removed += 1;
-  }
-  await writeInventory(all, [...desired, ...known.filter((key) => parseObjectKey(key) === undefined)], sync);
-  return removed === 0 ? summary : `${summary}, ${removed} removed`;
+/**
+ * Compares the manifests with the cluster again, and writes the objects that the approved plan has listed.
+ * @throws UserError `node_timeout`, `kubernetes_failed`
+ */
+export async function syncManifests(
+  manifests: readonly Manifest[],
+  control: ManifestControl,
+  options: SyncOptions,
+): Promise<void> {
+  const sync = { ...options, control };
+  const { objects, inventory } = await retryKubernetes(() => planManifests(manifests, control, options), sync);
+  const kept = objects.filter(({ change }) => !isWritten(change));
+  const updated = objects.filter(({ change }) => isWritten(change)).flatMap(({ desired }) => desired ?? []);
+  const deleted = objects.map(({ change }) => change).filter(({ action }) => action === "delete");
+
+  // The inventory lists an object before it is created and until it is deleted, so an interruption loses none.
+  if (inventory) await editInventory((keys) => [...keys, ...updated.map(objectKey)], sync);
+  for (const object of updated.toSorted((a, b) => stageOf(a) - stageOf(b))) await write(object, sync);
+  for (const name of deleted) await underLock(() => control.removeObject(name, sync), sync);
+  if (inventory) await editInventory((keys) => keys.filter((key) => !isAmong(key, deleted)), sync);
+
+  // An interrupted run may have written a workload that is still rolling out.
+  const all = manifests.flatMap((manifest) => manifest.objects);
+  const ours = all.filter((object) => !kept.some(({ desired }) => desired === object));
+  for (const object of ours.filter(isWorkload)) await waitForRollout(object, sync);
+
+  const removed = deleted.length === 0 ? "" : `, ${deleted.length} deleted`;
+  options.detail(`${updated.length} of ${all.length} objects changed${removed}${describeKept(kept)}`);
 }
 
-async function writeAll(objects: readonly ManifestObject[], sync: Sync): Promise<string> {
-  let changed = 0;
-  for (const object of objects) if ((await write(object, sync)) === "changed") changed += 1;
-  return `${changed} of ${objects.length} objects changed`;
-}
+async function editInventory(edit: (keys: readonly string[]) => readonly string[], sync: Sync): Promise<void> {
+  const before = readInventory(await read(inventoryName, sync));
+  const after = [...new Set(edit(before))];
+  if (after.length === before.length) return;
 
-async function write(object: ManifestObject, sync: Sync): Promise<"changed" | "unchanged"> {
-  const { control, applies } = sync;
-  if (applies) await readOwned(objectName(object), sync);
-  const annotations = { ...object.metadata.annotations, [ownerAnnotation]: inventoryName.name };
-  const owned = { ...object, metadata: { ...object.metadata, annotations } };
-  const send = () => (applies ? control.applyObject(owned, sync) : control.putObject(object, sync));
-  const attempt = () => underLock(send, sync).then((outcome) => (outcome === "unknown-kind" ? undefined : outcome));
-  sync.detail(titleOf(object));
-  const written = await poll(attempt, sync, kindSeconds);
-  if (written !== undefined) return written;
-  throw new UserError(`Cannot apply ${titleOf(object)}: unknown kind`, { code: "kubernetes_failed" });
-}
-
-/** Refuses an object of another inventory. An object without an owner is adopted, as Talos does it. */
-async function readOwned(name: ObjectName, sync: Sync): Promise<ManifestObject | undefined> {
-  const found = await read(name, sync);
-  const owner = found?.metadata.annotations?.[ownerAnnotation];
-  if (owner === undefined || owner === inventoryName.name) return found;
-  throw new UserError(`Cannot apply ${name.kind} ${name.name}: it belongs to another inventory`, {
-    code: "operation_refused",
-    hint: `Remove its annotation ${ownerAnnotation}, or remove the object from the machine config.`,
-  });
-}
-
-async function writeInventory(before: readonly string[], after: readonly string[], sync: Sync): Promise<void> {
-  if (before.length === after.length && after.every((key) => before.includes(key))) return;
   const { name, namespace } = inventoryName;
   const data = Object.fromEntries(after.map((key) => [key, ""]));
   const object = { apiVersion: "v1", kind: "ConfigMap", metadata: { name, namespace }, data };
   await underLock(() => sync.control.putObject(object, sync), sync);
+}
+
+function isAmong(key: string, names: readonly ObjectName[]): boolean {
+  const listed = parseObjectKey(key);
+  return names.some((name) => name.group === listed?.group && objectTitle(name) === objectTitle(listed));
+}
+
+async function write(object: ManifestObject, sync: Sync): Promise<void> {
+  const { control, applies } = sync;
+  const send = () => (applies ? control.applyObject(withOwner(object), sync) : control.putObject(object, sync));
+  const attempt = () => underLock(send, sync).then((outcome) => (outcome === "unknown-kind" ? undefined : outcome));
+
+  sync.detail(titleOf(object));
+  if ((await poll(attempt, sync, kindSeconds)) !== undefined) return;
+  throw new UserError(`Cannot apply ${titleOf(object)}: unknown kind`, { code: "kubernetes_failed" });
+}
+
+function describeKept(kept: readonly PlannedObject[]): string {
+  return kept.length === 0 ? "" : `; kept ${kept.map(({ change }) => objectTitle(change)).join(", ")}`;
 }
 
 async function waitForRollout(object: ManifestObject, sync: Sync): Promise<void> {

@@ -2,13 +2,15 @@
  * Upgrades Kubernetes: pulls the images, updates each component on one node at a time, then applies the bootstrap
  * manifests. Each step skips work that is done, so the upgrade can be resumed at any point.
  */
+
 import type { Node } from "../../cluster/cluster.ts";
 import { type Component, components } from "../../config/images/kubernetes-images.ts";
-import { atLeast } from "../../config/images/talos-version.ts";
 import { UserError } from "../../errors.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { checkStop, type Execution, type ExecutionResult, fail, setState } from "../execution.ts";
 import { poll, waitWhile } from "../poll.ts";
+import { manifestSource } from "./forecast-manifests.ts";
+import { usesInventory } from "./inventory.ts";
 import { type KubernetesNodePlan, type KubernetesPlan, lowestVersion } from "./plan-kubernetes.ts";
 import { syncManifests } from "./sync-manifests.ts";
 import { type ComponentUpdate, pullImages, updateComponent } from "./update-component.ts";
@@ -75,23 +77,24 @@ async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<Exec
 async function updateOn(node: KubernetesNodePlan, component: Component, upgrade: Upgrade): Promise<void> {
   const target = node.targets.find((one) => one.component === component);
   if (target !== undefined) await updateComponent(node, target, upgrade);
-  // The first node finishes last, because the manifests come from its config.
+  // The first node finishes last, because its journal entry records the manifests.
   if (component === components.at(-1) && node !== upgrade.plan.nodes[0]) finish(node, upgrade);
 }
 
-async function applyManifests(source: KubernetesNodePlan, upgrade: Upgrade): Promise<void> {
+async function applyManifests(first: KubernetesNodePlan, upgrade: Upgrade): Promise<void> {
   const { progress, journal, ports, pace, signal } = upgrade.execution;
-  const { node } = source.intent;
+  const { node } = first.intent;
   upgrade.current = node;
   await journal.write(node.name, { state: "running", step: "manifests" }, { signal });
   await progress.step(undefined, "manifests", async (detail) => {
-    detail(`from ${node.name}`);
-    const objects = await readManifests(source, upgrade.execution);
-    const applies = upgrade.observation.nodes.every(
-      ({ reading }) => reading.kind !== "read" || atLeast(reading.facts.version, "1.13"),
-    );
+    const source = manifestSource(upgrade.plan.nodes, (one) => one.intent.node) ?? first;
+    detail(`from ${source.intent.node.name}`);
+    const manifests = await readManifests(source, upgrade.execution);
+
+    const applies = usesInventory(upgrade.observation);
+    const limits = { allow: upgrade.execution.intent.consents.allow, approved: journal.current().digestParts };
     const holdLock = () => journal.hold({ signal });
-    await syncManifests(objects, ports.kubernetesControl, { pace, signal, detail, holdLock, applies });
+    await syncManifests(manifests, ports.kubernetesControl, { pace, signal, detail, holdLock, applies, ...limits });
   });
 }
 

@@ -3,6 +3,7 @@ import type { GateFinding } from "../../health/gate.ts";
 import type { PlannedStage } from "../../lifecycle/bootstrap/stage.ts";
 import type { OperationProgress, OperationState, Reason, StepProgress } from "../../lifecycle/operation.ts";
 import type { KeptSnapshot } from "../../lifecycle/snapshot-store.ts";
+import type { ObjectChange } from "../../lifecycle/upgrade-kubernetes/object-change.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { type PlanResult, resultJson } from "../plan/result-json.ts";
 import { isBlocking } from "../render-findings.ts";
@@ -33,6 +34,8 @@ export interface OperationResultJson extends OperationExtras {
   readonly nodes: readonly OperationNodeJson[];
   /** The plan of `bootstrap`. `steps` has the outcome of each stage. */
   readonly stages?: readonly Safe<PlannedStage>[];
+  /** For `sync` and `upgrade-k8s`: the objects of the bootstrap manifests that differ from the cluster. */
+  readonly objects?: readonly Safe<ObjectChange>[] | undefined;
   /** Steps that run once for the whole cluster. */
   readonly steps: readonly StepJson[];
   readonly findings: readonly Safe<GateFinding>[];
@@ -119,9 +122,9 @@ export function operationJson(
   };
 }
 
-function baseOf({ command, requester, risk, plan, stages }: OperationPlanView) {
+function baseOf({ command, requester, risk, plan, stages, objects }: OperationPlanView) {
   const { cluster, revision, digest } = plan;
-  const facts = { cluster, revision, command, risk, requester, digest, ...(stages && { stages }) };
+  const facts = { cluster, revision, command, risk, requester, digest, objects, ...(stages && { stages }) };
   return { version: 1, kind: "operation", ...facts, plan: resultJson(plan) } as const;
 }
 

@@ -3,6 +3,7 @@ import type { Node, Role } from "../../cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { PlannedStage } from "../../lifecycle/bootstrap/stage.ts";
+import type { ObjectChange } from "../../lifecycle/upgrade-kubernetes/object-change.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import type { SafePlan, SafeText } from "../../redaction/redacted.ts";
@@ -18,6 +19,7 @@ export interface OperationPlanView {
   /** In execution order. */
   readonly nodes: readonly Safe<PlannedNode>[];
   readonly stages?: readonly Safe<PlannedStage>[];
+  readonly objects?: readonly Safe<ObjectChange>[] | undefined;
   readonly findings: readonly Safe<GateFinding>[];
   /** What a destructive operation deletes or takes down. */
   readonly consequences: readonly SafeText[];
@@ -61,6 +63,7 @@ interface UnredactedPlan {
   readonly observation: ClusterObservation;
   readonly nodes: readonly (Omit<PlannedNode, "name" | "role"> & { readonly node: Node })[];
   readonly stages?: readonly PlannedStage[];
+  readonly objects?: readonly ObjectChange[] | undefined;
   readonly consequences?: readonly string[];
   readonly findings: readonly GateFinding[];
   readonly redactor: Redactor;
@@ -75,7 +78,7 @@ export interface CommandDetails {
 }
 
 export function describePreparation(
-  { redactor, safe, nodes, stages, findings, consequences, command, observation }: UnredactedPlan,
+  { redactor, safe, nodes, stages, objects, findings, consequences, command, observation }: UnredactedPlan,
   { commandText, requester, risk, next }: CommandDetails,
 ): OperationPlanView {
   const planned = nodes.map(({ node: { name, role }, summary, disruptive, unchanged }) => {
@@ -87,6 +90,7 @@ export function describePreparation(
     risk,
     nodes: redactor.data(planned),
     ...(stages && { stages: redactor.data(stages) }),
+    objects: redactor.data(objects),
     findings: redactor.data(findings),
     consequences: (
       consequences ??

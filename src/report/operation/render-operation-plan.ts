@@ -3,6 +3,7 @@
 import { composeDiffs } from "../plan/compose-diffs.ts";
 import { composeRemarks } from "../plan/compose-plan.ts";
 import { composeFindings } from "../render-findings.ts";
+import { composeObjects } from "../render-objects.ts";
 import { bold, codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
 import {
   alertBlock,
@@ -39,6 +40,7 @@ function render(operation: OperationPlanView, context: ReportContext, limits: Pa
     paragraph(introduction.join("\n\n"), "the introduction"),
     ...composeFindings(operation.findings),
     ...composeOrder(operation),
+    ...composeObjects(operation.objects),
     ...composeStagePlan(operation.stages ?? []),
     ...composeRemarks(plan, context),
     ...composeDiffs(plan, context),

@@ -5,6 +5,7 @@ import { isFinal } from "../../lifecycle/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { footerText, terminalChanges } from "../plan/render-terminal.ts";
 import { isBlocking, terminalFindings } from "../render-findings.ts";
+import { terminalObjects } from "../render-objects.ts";
 import { durationText, logText, roleText } from "../text/plain-text.ts";
 import {
   alignColumns,
@@ -27,6 +28,7 @@ export function renderTerminalOperation(operation: OperationPlanView, options: T
     paint(`${logText(command)} on ${logText(plan.cluster)}${scope}`, "bold", options),
     stages ? terminalStagePlan(stages, options) : orderTable(operation, options),
     ...terminalChanges(plan, options),
+    terminalObjects(operation.objects ?? [], options),
     ...terminalFindings(findings, options),
     consequenceText(operation, options),
     paint(footerText(plan), "dim", options),

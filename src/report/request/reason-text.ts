@@ -131,6 +131,7 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   machine_not_found: "a machine isn't in maintenance mode",
   machine_unverified: "a machine can't prove who it is",
   node_damaged: "another node is unhealthy",
+  manifest_kept: "kube-proxy can't be updated",
   node_identity: "a different node answers at a configured address",
   node_role: "a live node doesn't have the role that the repository gives it",
   node_not_ready: "a node is not ready",

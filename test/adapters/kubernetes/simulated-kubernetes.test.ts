@@ -1,6 +1,8 @@
 import { describe, expect, onTestFinished, test } from "vitest";
 import { connectKubernetes, type KubernetesOptions } from "../../../src/adapters/kubernetes/connect-kubernetes.ts";
 import { drainNode } from "../../../src/lifecycle/drain-node.ts";
+import { partName } from "../../../src/lifecycle/upgrade-kubernetes/object-change.ts";
+import { planManifests } from "../../../src/lifecycle/upgrade-kubernetes/plan-manifests.ts";
 import { syncManifests } from "../../../src/lifecycle/upgrade-kubernetes/sync-manifests.ts";
 import { budget, deployment } from "../../simulators/kubernetes/manifests.ts";
 import { connectClient } from "../../support/kubernetes-client.ts";
@@ -552,9 +554,35 @@ describe("syncManifests()", () => {
     const options = { ...waiting, holdLock, detail: (text: string) => void details.push(text) };
     // Longer pauses mean fewer requests.
     const sleep = (ms: number) => pace.sleep(Math.max(1000, ms * 20));
-    const sync = (applies: boolean) => syncManifests([web], control, { ...options, pace: { ...pace, sleep }, applies });
-    return { kubernetes, details, sync };
+    const wanted = [{ id: "99-web", objects: [web] }];
+    const plan = async (applies: boolean) => {
+      const { objects } = await planManifests(wanted, control, { ...waiting, applies, allow: [] });
+      return objects.map(({ change }) => change);
+    };
+    const sync = async (applies: boolean) => {
+      const approved = Object.fromEntries((await plan(applies)).map((change) => [partName(change), ""]));
+      await syncManifests(wanted, control, { ...options, pace: { ...pace, sleep }, applies, allow: [], approved });
+    };
+    return { kubernetes, details, plan, sync };
   }
+
+  test.each([true, false])("keeps the fields of another manager (server-side apply: %s)", async (applies) => {
+    const { plan, sync, kubernetes } = await syncScene();
+    kubernetes.apply(deployment("web", 3), "helm-controller");
+    expect(await plan(applies)).toMatchObject([
+      { action: "keep", detail: "spec.replicas; managed by helm-controller" },
+    ]);
+
+    await sync(applies);
+    expect(kubernetes.log.writes).toEqual([]);
+  });
+
+  test.each([true, false])("plans a change of Talos' own fields (server-side apply: %s)", async (applies) => {
+    const { plan, kubernetes } = await syncScene();
+    kubernetes.apply(deployment("web", 3), "talos");
+    expect(await plan(applies)).toMatchObject([{ action: "change", detail: "spec.replicas" }]);
+    expect(kubernetes.get("deployments", "web", "default")).toMatchObject({ spec: { replicas: 3 } });
+  });
 
   test.each([true, false])("waits for the pods of a new Deployment (server-side apply: %s)", async (applies) => {
     const { sync, kubernetes } = await syncScene();

@@ -67,7 +67,9 @@ describe("reading a node", () => {
     const text = talosconfigFor([server.endpoint], { authority });
     const talos = await connectTalos({ talosconfig: { text }, now: () => new Date() });
     open.push(talos);
-    expect(await talos.nodes.manifests(node, { signal })).toMatchObject([{ metadata: { name: "large" } }]);
+    expect(await talos.nodes.manifests(node, { signal })).toMatchObject([
+      { objects: [{ metadata: { name: "large" } }] },
+    ]);
   });
 
   test("read() sends the node and runtime headers with every call", async () => {

@@ -1,6 +1,8 @@
 /** The on-merge journey and the engine on an in-memory world, with a default branch and its pull requests. */
+
 import type { Cluster } from "../../../src/cluster/cluster.ts";
 import { UserError } from "../../../src/errors.ts";
+import { writeIds } from "../../../src/lifecycle/upgrade-kubernetes/object-change.ts";
 import type { ApprovedSync } from "../../../src/on-merge/decide-sync.ts";
 import type {
   Merge,
@@ -12,7 +14,7 @@ import type {
 import { openSigner, signComment } from "../../../src/on-merge/signatures.ts";
 import { concludeSync, followMerges, syncPorts } from "../../../src/on-merge.ts";
 import { recordedCommand } from "../../../src/operate/continue-operation.ts";
-import { continueOperation, operate } from "../../../src/operate.ts";
+import { continueOperation, operate, prepareOperation } from "../../../src/operate.ts";
 import { planChanges } from "../../../src/plan.ts";
 import type { MergeNotice } from "../../../src/report/operation/render-merge-notice.ts";
 import { memoryFiles } from "../memory-files.ts";
@@ -93,10 +95,19 @@ export class MergeScene {
       selectors: ["all"],
       command: "diff all",
     };
-    const { evidence } = await planChanges(request, { redactionKey, openAccess: async () => access }, { signal });
+    const diff = await planChanges(request, { redactionKey, openAccess: async () => access }, { signal });
+    const { evidence } = diff;
+    const sync = {
+      ...request,
+      command: recordedCommand({ command: "sync" }),
+      commandText: "sync",
+      requester: "",
+      diff,
+    };
+    const { objects } = await prepareOperation(sync, portsOf(world, this.process(), {}), { signal });
     const signer = evidence.every(({ live }) => live) && openSigner(evidence);
     const parts = signer
-      ? signComment(["The plan"], { cluster: "main", pullRequest: pull.number }, signer)
+      ? signComment(["The plan"], { cluster: "main", pullRequest: pull.number }, signer, writeIds(objects))
       : ["Incomplete"];
     pull.comment = { parts, updatedAt: world.time.now() };
     return pull;

@@ -9,7 +9,7 @@ import type { LiveNodes } from "../../../src/diff/live-nodes.ts";
 import { UserError } from "../../../src/errors.ts";
 import type { MachineProbe } from "../../../src/health/bare-machine.ts";
 import type { KubernetesPod, KubernetesReading, NodeFacts, NodeReading } from "../../../src/health/observation.ts";
-import type { ComponentProbe, KubernetesProbe, NodeProbe } from "../../../src/health/probes.ts";
+import type { ComponentProbe, KubernetesProbe, NodeProbe, ObjectProbe } from "../../../src/health/probes.ts";
 import type { ClusterLock, HeldLock } from "../../../src/lifecycle/cluster-lock.ts";
 import type { KubernetesControl } from "../../../src/lifecycle/kubernetes-control.ts";
 import type { NodeControl } from "../../../src/lifecycle/node-control.ts";
@@ -33,7 +33,7 @@ import {
 export interface WorldPorts {
   readonly nodes: NodeProbe & ComponentProbe;
   readonly machines: MachineProbe;
-  readonly kubernetes: KubernetesProbe;
+  readonly kubernetes: KubernetesProbe & ObjectProbe;
   readonly liveNodes: LiveNodes;
   readonly control: NodeControl;
   readonly kubernetesControl: KubernetesControl;
@@ -98,6 +98,7 @@ export function openPorts(world: World, process: Process): WorldPorts {
           return reading;
         }),
       resources: () => read(world.resources),
+      ...objectProbe(world, read),
     },
     liveNodes: { read: (node) => read(() => readLive(world, node)) },
     control: nodeControl(world, process, { changing, underLock }),
@@ -410,6 +411,15 @@ function systemOf(image: string): System {
   return { version: parsed?.tag ?? "", schematicId: parsed?.installer?.schematic ?? "" };
 }
 
+function objectProbe(world: World, read: Read): ObjectProbe {
+  const ask = <T>(answer: T) =>
+    read(() => {
+      if (!world.hasApi) throw failure("kubernetes_unreachable", "no API server answers");
+      return answer;
+    });
+  return { readObject: ({ kind, name }) => ask(world.objects.get(`${kind} ${name}`)), previewObject: ask };
+}
+
 function kubernetesControl(world: World, write: Write, read: Read): KubernetesControl {
   const ask = <T>(change: () => T): T => {
     if (!world.hasApi) throw failure("kubernetes_unreachable", "no API server answers");
@@ -435,7 +445,7 @@ function kubernetesControl(world: World, write: Write, read: Read): KubernetesCo
     kubeconfig: () => read(() => ask(() => ({ text: "", server: "https://vip", endpoint: "https://vip" }))),
     podsOn: (name) =>
       read(() => ask(() => [...world.at(name).pods, ...componentPods(world.at(name), world.proxyImage)])),
-    readObject: (name) => read(() => ask(() => world.objects.get(`${name.kind} ${name.name}`))),
+    ...objectProbe(world, read),
     applyObject: (object) => write(`apply ${object.kind}`, () => ask(() => world.keep(object))),
     putObject: (object) => write(`put ${object.kind}`, () => ask(() => world.keep(object))),
     removeObject: (name) =>

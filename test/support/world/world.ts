@@ -3,11 +3,12 @@
 import { BrokenParts, type Defect, defectsIn, settingsOf } from "../../../simulators/defects.ts";
 import type { InvariantRule } from "../../../simulators/invariants/cluster-invariants.ts";
 import { type ChangeKind, GateWatch } from "../../../simulators/invariants/gate-watch.ts";
+import { inlineManifests } from "../../../simulators/kubernetes/inline-manifests.ts";
 import type { Node, Role } from "../../../src/cluster/cluster.ts";
 import { staticPods } from "../../../src/config/images/kubernetes-images.ts";
 import type { InstallRecord } from "../../../src/diff/install-record.ts";
 import type { CordonMark, KubernetesPod, StaticPodFacts } from "../../../src/health/observation.ts";
-import type { ComponentFacts, ManifestObject } from "../../../src/health/probes.ts";
+import type { ComponentFacts, Manifest, ManifestObject } from "../../../src/health/probes.ts";
 import type { LockHolder } from "../../../src/lifecycle/cluster-lock.ts";
 import type { OperationRecord } from "../../../src/lifecycle/operation-record.ts";
 import { VirtualTime } from "./virtual-time.ts";
@@ -192,6 +193,10 @@ export class World {
       this.nodes.flatMap(({ memberId, node }) => (memberId === undefined ? [] : [[memberId, node.name] as const])),
     );
     this.proxyImage = /image: (\S+\/kube-proxy:\S+)/.exec(options.config ?? "")?.[1];
+    const manifests = this.nodes.slice(0, 1).flatMap((one) => this.manifestsOf(one));
+    for (const object of manifests.flatMap(({ objects }) => objects)) {
+      this.objects.set(`${object.kind} ${object.metadata.name}`, object);
+    }
     this.leaderId = options.leader === undefined ? [...this.members.keys()][0] : this.at(options.leader).memberId;
   }
 
@@ -250,7 +255,7 @@ export class World {
       this.violate("write-before-gate", `${what} without a fresh observation of ${unseen.join(", ")}`);
   }
 
-  manifestsOf({ config }: WorldNode): readonly ManifestObject[] {
+  manifestsOf({ config, runs }: WorldNode): readonly Manifest[] {
     const image = /image: (\S+\/kube-proxy:\S+)/.exec(Buffer.from(config).toString())?.[1];
     const proxy = {
       apiVersion: "apps/v1",
@@ -258,14 +263,20 @@ export class World {
       metadata: { name: "kube-proxy", namespace: "kube-system" },
     };
     const dns = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "coredns", namespace: "kube-system" } };
-    return image === undefined ? [] : [{ ...proxy, spec: { image } }, dns];
+    const generated = [
+      { id: "10-kube-proxy", objects: [{ ...proxy, spec: { image } }] },
+      { id: "11-core-dns", objects: [{ ...dns, data: { talos: runs.version.replace(/\.\d+$/, "") } }] },
+    ];
+    // `inlineManifests` has checked their kind and name.
+    const inline = inlineManifests(config).map(({ name, objects }) => ({ id: name, objects }) as unknown as Manifest);
+    return [...(image === undefined ? [] : generated), ...inline];
   }
 
   keep(object: ManifestObject): "changed" | "unchanged" {
     const key = `${object.kind} ${object.metadata.name}`;
     const isSame = JSON.stringify(this.objects.get(key)) === JSON.stringify(object);
     this.objects.set(key, object);
-    if (object.kind === "DaemonSet") {
+    if (key === "DaemonSet kube-proxy") {
       const { image } = object["spec"] as { readonly image: string }; // as `manifestsOf` makes it
       this.time.after(componentMs, () => {
         this.proxyImage = image;

@@ -1,7 +1,7 @@
 /** Reads and writes objects of any kind. */
 import type { KubernetesObject, V1APIGroupList, V1ObjectMeta } from "@kubernetes/client-node";
-import type { ManifestObject, Waiting } from "../../../health/probes.ts";
-import type { ManifestControl, ObjectName } from "../../../lifecycle/kubernetes-control.ts";
+import type { ManifestObject, ObjectName, Waiting } from "../../../health/probes.ts";
+import type { ManifestControl } from "../../../lifecycle/kubernetes-control.ts";
 import { attempt, expectPresent, ignoreNotFound, onRefusal, refused } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { fieldManager, findCollection, requestJson } from "../connection/rest.ts";
@@ -20,11 +20,16 @@ export function createManifestControl(call: CallApi): ManifestControl {
     });
   return {
     readObject: (name, waiting) => withObject("read", name, readObject, waiting),
+    previewObject: async (object, { applies, signal }) =>
+      (await withObject("compare", nameOf(object), (api) => previewObject(api, object, applies), { signal })) ??
+      "rejected",
     applyObject: async (object, { manager = talos, signal }) =>
-      (await withObject("apply", nameOf(object), (api) => applyObject(api, object, manager), { signal })) ??
-      "unknown-kind",
+      (await withObject("apply", nameOf(object), (api) => applyObject(api, object, manager).then(describeChange), {
+        signal,
+      })) ?? "unknown-kind",
     putObject: async (object, waiting) =>
-      (await withObject("put", nameOf(object), (api) => putObject(api, object), waiting)) ?? "unknown-kind",
+      (await withObject("put", nameOf(object), (api) => putObject(api, object).then(describeChange), waiting)) ??
+      "unknown-kind",
     removeObject: (name, waiting) => withObject("remove", name, removeObject, waiting),
   };
 }
@@ -38,7 +43,10 @@ function nameOf({ apiVersion, kind, metadata }: ManifestObject): ObjectName {
   return { group, version, kind, name, ...(namespace !== undefined && { namespace }) };
 }
 
-type Change = "changed" | "unchanged";
+interface Change {
+  readonly before: ManifestObject | undefined;
+  readonly after: KubernetesObject;
+}
 
 interface ObjectApi {
   readonly apiVersion: string;
@@ -67,11 +75,23 @@ async function preferredVersion(call: CallApi, group: string, waiting: Waiting):
   return expectPresent(groups).find(({ name }) => name === group)?.preferredVersion?.version;
 }
 
-async function readObject({ apiVersion, kind, send }: ObjectApi): Promise<ManifestObject | undefined> {
-  const found = await send({ method: "GET" }).catch(ignoreNotFound);
-  return (
-    found && { ...found, apiVersion, kind, metadata: { ...found.metadata, name: expectPresent(found.metadata?.name) } }
-  );
+async function readObject(api: ObjectApi): Promise<ManifestObject | undefined> {
+  const found = await api.send({ method: "GET" }).catch(ignoreNotFound);
+  return found && toManifestObject(found, api);
+}
+
+function toManifestObject(found: KubernetesObject, { apiVersion, kind }: ObjectApi): ManifestObject {
+  return { ...found, apiVersion, kind, metadata: { ...found.metadata, name: expectPresent(found.metadata?.name) } };
+}
+
+/** Sends the requests of the real write as a dry run. Undefined if validation or an admission webhook refuses it. */
+async function previewObject(api: ObjectApi, object: ManifestObject, applies: boolean) {
+  const send: ObjectApi["send"] = (request) =>
+    api.send(request.method === "GET" ? request : { ...request, query: { ...request.query, dryRun: "All" } });
+
+  const writing = applies ? applyObject({ ...api, send }, object, talos) : putObject({ ...api, send }, object);
+  const change = await writing.catch(onRefusal([400, 403, 422], () => undefined));
+  return change && toManifestObject(change.after, api);
 }
 
 /** Server-side apply. It takes the fields over from any other manager. */
@@ -79,7 +99,7 @@ async function applyObject(api: ObjectApi, body: ManifestObject, manager: string
   const before = await readObject(api);
   const query = { fieldManager: manager, force: "true" };
   const after = await api.send({ method: "PATCH", query, contentType: "application/apply-patch+yaml", body });
-  return describeChange(before, after);
+  return { before, after };
 }
 
 async function putObject(api: ObjectApi, object: ManifestObject): Promise<Change> {
@@ -90,7 +110,7 @@ async function putObject(api: ObjectApi, object: ManifestObject): Promise<Change
         ? api.send({ method: "POST", path: api.collection, query: { fieldManager }, body: object })
         : api.send({ method: "PUT", query: { fieldManager }, body: basedOn(object, before) });
     const after = await putting.catch(onRefusal([409], () => undefined));
-    if (after !== undefined) return describeChange(before, after);
+    if (after !== undefined) return { before, after };
   }
   throw refused(`another client changed it during all ${maxTries} attempts`, "Find out what keeps updating it.");
 }
@@ -110,7 +130,7 @@ function isFromManifest(annotation: string, { managedFields = [] }: V1ObjectMeta
     .some(({ fieldsV1 }) => fieldsV1?.["f:metadata"]?.["f:annotations"]?.[`f:${annotation}`] !== undefined);
 }
 
-function describeChange(before: ManifestObject | undefined, after: KubernetesObject): Change {
+function describeChange({ before, after }: Change): "changed" | "unchanged" {
   const version = expectPresent(after.metadata?.resourceVersion);
   return before?.metadata["resourceVersion"] === version ? "unchanged" : "changed";
 }

@@ -4,7 +4,7 @@ import * as z from "zod/mini";
 import type { Node } from "../../../cluster/cluster.ts";
 import type { StaticPod } from "../../../config/images/kubernetes-images.ts";
 import { UserError } from "../../../errors.ts";
-import type { ComponentFacts, LogSource, ManifestObject } from "../../../health/probes.ts";
+import type { ComponentFacts, LogSource, Manifest } from "../../../health/probes.ts";
 import { ContainerDriver } from "../proto/common/common_pb.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import {
@@ -27,7 +27,7 @@ export function readComponents(node: Node, options: Options): Promise<ComponentF
   return queryOrThrow(node, readAll, options);
 }
 
-export function readManifests(node: Node, options: Options): Promise<readonly ManifestObject[]> {
+export function readManifests(node: Node, options: Options): Promise<readonly Manifest[]> {
   return queryOrThrow(node, (callApi) => callApi(manifestsCall), options);
 }
 
@@ -111,14 +111,17 @@ const objectSchema = z.looseObject({
 /** Each extra or inline manifest is one resource. A bundle of CRDs can have several megabytes. */
 const maxManifestLength = 16 * 1024 * 1024;
 
-const manifestsCall: ApiCall<readonly ManifestObject[]> = {
+const manifestsCall: ApiCall<readonly Manifest[]> = {
   action: "read the bootstrap manifests",
   run: async (transport, options) => {
     const kind = { namespace: "controlplane", type: "Manifests.kubernetes.talos.dev" };
     const resources = await listResources(transport, kind, options);
     return resources
-      .toSorted((a, b) => ((a.metadata?.id ?? "") < (b.metadata?.id ?? "") ? -1 : 1))
-      .flatMap((resource) => parseSpec(resource, z.array(objectSchema), maxManifestLength));
+      .map((resource) => ({
+        id: resource.metadata?.id ?? "",
+        objects: parseSpec(resource, z.array(objectSchema), maxManifestLength),
+      }))
+      .sort((a, b) => (a.id < b.id ? -1 : 1));
   },
 };
 

@@ -1,0 +1,82 @@
+/** Compares two versions of a Kubernetes object: which fields differ, and who else manages them. */
+import { isDeepStrictEqual } from "node:util";
+import * as z from "zod/mini";
+import type { ManifestObject } from "../../health/probes.ts";
+import { inventoryName, ownerAnnotation } from "./inventory.ts";
+
+/** Lists the paths of the fields that differ. It never returns a value, because manifests can hold secrets. */
+export function changedFields(before: ManifestObject, after: ManifestObject): readonly string[] {
+  return changedPaths(contentOf(before), contentOf(after), []);
+}
+
+function contentOf({ status: _status, metadata, ...content }: ManifestObject) {
+  const { [ownerAnnotation]: _owner, ...annotations } = metadata.annotations ?? {};
+  return { ...content, metadata: { annotations, labels: metadata["labels"] ?? {} } };
+}
+
+function changedPaths(before: unknown, after: unknown, path: readonly string[]): readonly string[] {
+  if (isDeepStrictEqual(before, after)) return [];
+  if (!isCollection(before) || !isCollection(after)) return [path.join(".")];
+
+  const keys = Object.keys({ ...before, ...after });
+  return keys.flatMap((key) => changedPaths(before[key], after[key], [...path, key]));
+}
+
+function isCollection(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === "object" && value !== null;
+}
+
+interface Write {
+  readonly desired?: ManifestObject | undefined;
+  /** The result of a dry run. Without it, any field may be overwritten. */
+  readonly preview?: ManifestObject | undefined;
+}
+
+/** Names the tools that have adopted the object, and the field managers that would lose a field to the write. */
+export function otherManagers(live: ManifestObject, { desired, preview }: Write = {}): readonly string[] {
+  const remaining = managedFields(preview);
+  const losing = managedFields(live)
+    .filter(({ manager, subresource }) => !ownManagers.has(manager) && subresource !== "status")
+    .filter((entry) => !remaining.some((other) => isDeepStrictEqual(entry, other)));
+
+  // A manifest that was rendered from a chart can have these marks itself.
+  const adopters = [...adoptionMarks].filter(([mark]) => hasMark(live, mark) && !hasMark(desired, mark));
+
+  const names = [...adopters.map(([, tool]) => tool), ...losing.map(({ manager }) => manager)];
+  if (hasOtherInventory(live)) names.push("another inventory");
+  return [...new Set(names)].sort();
+}
+
+export function hasOtherInventory({ metadata }: ManifestObject): boolean {
+  return (metadata.annotations?.[ownerAnnotation] ?? inventoryName.name) !== inventoryName.name;
+}
+
+/** The programs that apply bootstrap manifests, and those that only keep records on an object. */
+const ownManagers = new Set([
+  ...["talos", "machined", "talosctl", "omni", "talos-chatops"],
+  ...["before-first-apply", "clusterrole-aggregation-controller", "kube-controller-manager", "kubectl-rollout"],
+]);
+
+const adoptionMarks = new Map([
+  ["meta.helm.sh/release-name", "Helm"],
+  ["kustomize.toolkit.fluxcd.io/name", "Flux"],
+  ["helm.toolkit.fluxcd.io/name", "Flux"],
+  ["argocd.argoproj.io/tracking-id", "Argo CD"],
+  ["argocd.argoproj.io/instance", "Argo CD"],
+]);
+
+function hasMark(object: ManifestObject | undefined, mark: string): boolean {
+  return [object?.metadata.annotations, object?.metadata["labels"]].some((map) => isCollection(map) && mark in map);
+}
+
+const managedFieldsSchema = z.array(
+  z.object({
+    manager: z._default(z.string(), "unknown"),
+    subresource: z.optional(z.string()),
+    fieldsV1: z.optional(z.unknown()),
+  }),
+);
+
+function managedFields(object: ManifestObject | undefined) {
+  return managedFieldsSchema.parse(object?.metadata["managedFields"] ?? []);
+}

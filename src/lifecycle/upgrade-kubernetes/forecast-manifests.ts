@@ -1,0 +1,149 @@
+/** Predicts the bootstrap manifests that a node will have once its Talos version, config or kube-proxy has changed. */
+import { isDeepStrictEqual } from "node:util";
+import { parseAllDocuments } from "yaml";
+import * as z from "zod/mini";
+import type { Node } from "../../cluster/cluster.ts";
+import { isProxyDisabled } from "../../config/images/kubernetes-images.ts";
+import { itemsAt, nodeAt, type ScalarNode, scalarAt } from "../../config/tree/config-node.ts";
+import { type MachineConfig, rootDocument } from "../../config/tree/machine-config.ts";
+import { Secret } from "../../config/tree/secret.ts";
+import { canonicalText } from "../../diff/compare-trees.ts";
+import type { Manifest, ManifestObject, ObjectName } from "../../health/probes.ts";
+import { objectKey, objectName } from "./inventory.ts";
+
+export interface ExpectedManifest extends Manifest {
+  /** The objects that come from the desired config. Their secrets are placeholders. */
+  readonly edited?: readonly ManifestObject[] | undefined;
+  /** The event that may change the objects in a way that only the node can tell. */
+  readonly unknownUntil?: string | undefined;
+}
+
+/** What changes on the node before its manifests are applied. */
+export interface ChangesBefore {
+  readonly proxyImage: string | undefined;
+  readonly upgradesTalos?: boolean;
+  readonly configs?: { readonly live: MachineConfig; readonly desired: MachineConfig } | undefined;
+}
+
+const proxyManifest = "10-kube-proxy";
+const newConfig = "the config is applied";
+
+export function forecastManifests(
+  current: readonly Manifest[],
+  { proxyImage, upgradesTalos, configs }: ChangesBefore,
+): readonly ExpectedManifest[] {
+  const manifests = configs ? withConfig(current, configs.live, configs.desired) : current;
+
+  return manifests.map((manifest) => {
+    if (!isGenerated(manifest)) return manifest;
+    const objects = manifest.objects.map((object) => withProxyImage(object, proxyImage));
+    return upgradesTalos ? { ...manifest, objects, unknownUntil: "the Talos upgrade" } : { ...manifest, objects };
+  });
+}
+
+/** Chooses the node whose manifests count. The order of an operation won't do, because the etcd leader can move. */
+export function manifestSource<Item>(items: readonly Item[], nodeOf: (item: Item) => Node): Item | undefined {
+  const controlPlanes = items.filter((item) => nodeOf(item).role === "controlplane");
+  const [first] = controlPlanes.map((item) => nodeOf(item).name).sort();
+  return controlPlanes.find((item) => nodeOf(item).name === first);
+}
+
+/** Tells Talos' own manifests from the user's, which are named `99-<name>` or `<priority>-<URL>`. */
+export const isGenerated = ({ id }: Manifest): boolean => /^[01]\d-[a-z0-9-]+$/.test(id);
+
+export function isProxy({ kind, namespace, name }: ObjectName): boolean {
+  return kind === "DaemonSet" && namespace === "kube-system" && name === "kube-proxy";
+}
+
+function withProxyImage(object: ManifestObject, image: string | undefined): ManifestObject {
+  if (image === undefined || !isProxy(objectName(object))) return object;
+  return JSON.parse(JSON.stringify(object), (key, value) => (key === "image" ? image : value));
+}
+
+/** The paths and document kinds that Talos generates its own manifests from. kube-proxy changes anyway. */
+const generatorSettings = [
+  ...["cluster.controlPlane", "cluster.coreDNS", "cluster.network", "cluster.token", "machine.features"],
+  ...["KubeClusterConfig", "KubeCoreDNSConfig", "KubeFlannelCNIConfig", "KubeNetworkConfig"],
+];
+
+/** Those that name manifests for Talos to download. */
+const downloadSettings = [
+  ...["cluster.externalCloudProvider", "cluster.extraManifests", "cluster.network.cni"],
+  "KubeExternalManifestConfig",
+];
+
+function withConfig(current: readonly Manifest[], live: MachineConfig, desired: MachineConfig) {
+  const [before, after] = [inlineManifests(live), inlineManifests(desired)];
+  const differs = (setting: string) => settingText(live, setting) !== settingText(desired, setting);
+
+  const others = current
+    .filter(({ id }) => !before.has(id) && !(id === proxyManifest && isProxyDisabled(desired)))
+    .map((manifest): ExpectedManifest => {
+      const settings = isGenerated(manifest) ? generatorSettings : downloadSettings;
+      return settings.some(differs) ? { ...manifest, unknownUntil: newConfig } : manifest;
+    });
+
+  const inline = [...after].map(([id, contents]) => {
+    const manifest = current.find((one) => one.id === id) ?? { id, objects: [] };
+    return revealed(before.get(id)) === revealed(contents) ? manifest : withContents(manifest, contents);
+  });
+  return [...others, ...inline];
+}
+
+function settingText(config: MachineConfig, setting: string): string {
+  const documents = config.documents.filter(({ id }) => id.kind === setting).map(({ root }) => root);
+  const values = [nodeAt(rootDocument(config)?.root, setting), ...documents];
+  return values.map((value) => value && canonicalText(value)).join();
+}
+
+/** The contents, by the id that Talos gives the manifest. */
+function inlineManifests(config: MachineConfig): ReadonlyMap<string, ScalarNode | undefined> {
+  const entries = [
+    ...itemsAt(rootDocument(config)?.root, "cluster.inlineManifests"),
+    ...config.documents.filter(({ id }) => id.kind === "KubeInlineManifestConfig").map(({ root }) => root),
+  ];
+  return new Map(
+    entries.map((entry) => [
+      `99-${revealed(scalarAt(entry, "name"))}`,
+      scalarAt(entry, "contents") ?? scalarAt(entry, "manifest"),
+    ]),
+  );
+}
+
+function revealed(node: ScalarNode | undefined): string | undefined {
+  return (node?.value instanceof Secret ? node.value.reveal() : node?.text)?.trim();
+}
+
+const placeholder = "TALOS-CHATOPS-SECRET";
+
+/** The plan shows the names of objects, so they are read from the text without its secrets. */
+function withContents(manifest: Manifest, contents: ScalarNode | undefined): ExpectedManifest {
+  const pieces = contents?.value instanceof Secret ? contents.value.revealPieces() : [{ text: contents?.text ?? "" }];
+  const objects = parseObjects(pieces.map(({ text, reference }) => (reference ? placeholder : text)).join(""));
+  if (objects === undefined || objects.some((object) => objectKey(object).includes(placeholder))) {
+    return { ...manifest, unknownUntil: newConfig };
+  }
+
+  const edited = objects.filter((object) => !manifest.objects.some((old) => isDeepStrictEqual(old, object)));
+  return { ...manifest, objects, edited };
+}
+
+const objectSchema = z.looseObject({
+  apiVersion: z.string(),
+  kind: z.string(),
+  metadata: z.looseObject({ name: z.string(), namespace: z.optional(z.string()) }),
+});
+
+/** Undefined if the text isn't a valid manifest. */
+function parseObjects(text: string): readonly ManifestObject[] | undefined {
+  const documents = parseAllDocuments(text, { merge: true, uniqueKeys: false, logLevel: "error" });
+  if (documents.some(({ errors }) => errors.length > 0)) return undefined;
+
+  try {
+    const values = documents.map((document) => document.toJS()).filter((value) => value !== null);
+    return z.array(objectSchema).parse(values.flatMap((value) => value.items ?? value));
+  } catch {
+    // The error could quote the manifest.
+    return undefined;
+  }
+}

@@ -1,0 +1,37 @@
+/** What a plan says about one Kubernetes object, and how an approval covers it. */
+import { sha256 } from "../../diff/digest-plan.ts";
+import type { PlanDigest } from "../../diff/plan.ts";
+import type { ObjectName } from "../../health/probes.ts";
+
+/** Part of the result JSON. It has no value of the object. */
+export interface ObjectChange extends Omit<ObjectName, "version"> {
+  /** `may-change`: its content isn't known yet. `overwrite`: another manager owns it. `keep`: it isn't written. */
+  readonly action: "create" | "change" | "may-change" | "overwrite" | "delete" | "keep";
+  /** The changed fields, or the reason for the action. */
+  readonly detail: string;
+}
+
+export const isWritten = ({ action }: Pick<ObjectChange, "action">): boolean => action !== "keep";
+
+/** `DaemonSet kube-system/kube-proxy` */
+export function objectTitle({ kind, namespace, name }: ObjectName): string {
+  return `${kind} ${namespace === undefined ? name : `${namespace}/${name}`}`;
+}
+
+type Write = Omit<ObjectChange, "detail">;
+
+/** Identifies a write in a digest. Creating and changing are the same, because Talos creates missing objects too. */
+function writeId({ action, group, kind, namespace, name }: Write): string {
+  const risk = action === "overwrite" || action === "delete" ? action : "write";
+  return sha256(JSON.stringify([risk, group, kind, namespace, name])).slice(0, 16);
+}
+
+export const writeIds = (objects: readonly Write[] = []): readonly string[] => objects.filter(isWritten).map(writeId);
+
+export const partName = (write: Write): string => `manifest/${writeId(write)}`;
+
+/** Checks that the plan with these digest parts has listed the write. */
+export function isApproved(write: Write, parts: PlanDigest["parts"]): boolean {
+  if (partName(write) in parts) return true;
+  return write.action !== "delete" && partName({ ...write, action: "overwrite" }) in parts;
+}
