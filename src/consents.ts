@@ -5,6 +5,14 @@
  * To add a name, add a row here, call `requireConsent` in the gate, and run `npm run generate:docs`.
  */
 export const consentReasons = {
+  keys: "A CA, key or token changes. Nodes, pods and stored data depend on the old one.",
+  identity: "The cluster or a node gets another name, endpoint or role.",
+  network: "A network setting changes that the whole cluster depends on.",
+  "control-plane": "etcd or a control plane component can stop serving the cluster.",
+  disks: "Data on a disk can be lost, or become unreadable.",
+  boot: "The node keeps running, but its next boot can fail.",
+  hardware: "The image may not fit the node's platform, architecture, board or Secure Boot mode.",
+  downgrade: "Talos, Kubernetes or etcd gets an older version. It may not read the config or data of the newer one.",
   extensions: "The new image lacks extensions that the node runs. Storage, network or GPU drivers can stop working.",
   "kubernetes-version": "Kubernetes changes its version without the order and the checks of `upgrade-k8s`.",
   "unhealthy-nodes":

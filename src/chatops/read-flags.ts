@@ -29,7 +29,9 @@ export function sortWords(command: CommandSpec, words: readonly Word[]) {
       continue;
     }
     const flag = takeFlag(word, rest, flagsOf(command));
-    if (flags.some(({ spec }) => spec === flag.spec))
+    const isRepeated = flags.some(({ spec }) => spec === flag.spec);
+    // Each finding tells the user to add its own `--allow`.
+    if (isRepeated && flag.spec.value.kind !== "risks")
       throw new ParseError("flag_repeated", "Duplicate flag", flag.name);
     flags.push(flag);
   }
@@ -81,7 +83,11 @@ export function readFlags({ flags }: CommandSpec, given: readonly GivenFlag[]): 
     if (value.kind === "switch") fields[field] = !value.sets;
     else if ("fallback" in value) fields[field] = value.fallback;
   }
-  for (const { spec, value } of given) fields[spec.field] = readFlagValue(value, spec.value);
+  for (const { spec, value } of given) {
+    const earlier = spec.value.kind === "risks" ? fields[spec.field] : undefined;
+    const text = Array.isArray(earlier) ? [...earlier, value.text].join() : value.text;
+    fields[spec.field] = readFlagValue({ ...value, text }, spec.value);
+  }
   return fields;
 }
 

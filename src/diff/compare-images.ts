@@ -1,5 +1,5 @@
 import type { DesiredNode } from "../config/desired-node.ts";
-import { readInstallImage } from "../config/images/image-reference.ts";
+import { isSecureBootInstaller, readInstallImage } from "../config/images/image-reference.ts";
 import { checkVersionPath } from "../config/images/talos-version.ts";
 import { compareSchematics } from "../config/schematic/compare-schematics.ts";
 import type { Note } from "../errors.ts";
@@ -48,12 +48,12 @@ export function checkImageChange(
 ): readonly Note[] {
   const image = readInstallImage(config);
   const notes: Note[] = [];
-  if (current.secureBoot && image !== undefined && !image.reference.includes("-secureboot")) {
+  if (current.secureBoot && image !== undefined && isSecureBootInstaller(image.reference) === false) {
     notes.push({
       code: "secureboot_installer_lost",
-      severity: "error",
+      severity: "warning",
       message: `${node.name} booted with secure boot, but its install image is not a secure-boot installer`,
-      hint: "Use the installer whose name ends in -secureboot.",
+      hint: "Use the installer whose name ends in -secureboot. Otherwise the command needs `--allow hardware`.",
     });
   }
   if (image?.tag !== undefined) notes.push(...checkVersionPath(current.version, image.tag));

@@ -8,6 +8,7 @@ import type { Note } from "../errors.ts";
 import { compareConfigs, forecastReboot } from "./compare-configs.ts";
 import { checkImageChange, compareImages } from "./compare-images.ts";
 import { compareKubernetes, describeKubernetesChanges } from "./compare-kubernetes.ts";
+import { warnOfDangers } from "./dangers/find-dangers.ts";
 import { describePending, pendingInstall } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";
 import type { NodeDiff } from "./node-diff.ts";
@@ -17,11 +18,14 @@ export function compareNode(desired: DesiredNode, live: LiveNode, liveConfig: Li
   const kubernetes = compareKubernetes(desired, liveConfig.config);
   // A new image may only pin the version that runs. The gate of `apply` asks Kubernetes about it.
   const versionNotes = describeKubernetesChanges(kubernetes.filter((change) => change.live !== undefined));
+  const image = compareImages(desired, live);
+  const differs = { config: documents.length > 0, image: image.upgrade !== "none" };
   const common = {
     node: desired.node,
-    image: compareImages(desired, live),
+    image,
     notes: [
       ...desired.notes,
+      ...warnOfDangers(desired, { ...live, config: liveConfig.config }, differs),
       ...checkIdentity(desired, live),
       ...checkImageChange(desired, live),
       ...versionNotes,

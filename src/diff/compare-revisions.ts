@@ -1,11 +1,12 @@
 import type { DesiredNode } from "../config/desired-node.ts";
-import { readInstallImage } from "../config/images/image-reference.ts";
+import { parseImageReference, readInstallImage } from "../config/images/image-reference.ts";
 import { parseTalosVersion } from "../config/images/talos-version.ts";
 import type { MachineConfig } from "../config/tree/machine-config.ts";
 import { type Note, UserError } from "../errors.ts";
 import { compareConfigs, forecastReboot } from "./compare-configs.ts";
 import { checkImageChange } from "./compare-images.ts";
 import { compareKubernetes, describeKubernetesChanges } from "./compare-kubernetes.ts";
+import { warnOfDangers } from "./dangers/find-dangers.ts";
 import type { DocumentDiff, NodeDiff } from "./node-diff.ts";
 
 const nothing: MachineConfig = { documents: [] };
@@ -29,7 +30,24 @@ export function compareRevisions(head: DesiredNode | undefined, base: DesiredNod
   // Offline, assume that the node runs the version in the base's install image.
   const version = readInstallImage(base.config)?.tag;
   const reboot = version === undefined ? ({ kind: "none" } as const) : forecastReboot(documents, version);
-  return { kind: "changed", node, documents, reboot, notes: [...notes, ...checkVersions(head, base.config)] };
+  return {
+    kind: "changed",
+    node,
+    documents,
+    reboot,
+    notes: [...notes, ...checkDangers(head, base), ...checkVersions(head, base.config)],
+  };
+}
+
+function checkDangers(head: DesiredNode, { node, config, image, schematic }: DesiredNode): readonly Note[] {
+  const { tag: version = "", installer } = parseImageReference(image ?? "") ?? {};
+  const booted = {
+    version,
+    platform: installer?.platform,
+    schematicId: installer?.schematic,
+    schematic: schematic?.text,
+  };
+  return warnOfDangers(head, { ...booted, config, hostname: node.name }, { config: true, image: head.image !== image });
 }
 
 function checkVersions(head: DesiredNode, base: MachineConfig): readonly Note[] {

@@ -14,6 +14,8 @@ export interface LiveNode extends BootFacts {
   readonly version: string;
   /** `metal`, `nocloud`, `container` … */
   readonly platform: string;
+  /** `amd64` or `arm64`. */
+  readonly arch?: string | undefined;
   /** The active config as submitted. It contains secrets, so it is bytes that nothing prints by accident. */
   readonly config: Uint8Array;
   /** The config on disk, where it differs from the active one (staged, or a pending try). */

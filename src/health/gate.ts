@@ -17,6 +17,7 @@ export type GateCode =
   | "cordoned_by_other"
   | "credential_expiring"
   | "credential_role"
+  | "dangerous_change"
   | "default_branch_used"
   | "disk_ambiguous"
   | "disk_not_empty"

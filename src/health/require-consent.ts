@@ -18,3 +18,9 @@ export function requireConsent(
   const accept = `To accept the risk, add ${flag}.`;
   return { ...finding, consent, severity: "error", hint: hint === undefined ? accept : `${hint} ${accept}` };
 }
+
+/** Adds one `--allow` with every name that the findings need to a command that has none. */
+export function withConsents(command: string, findings: readonly GateFinding[]): string {
+  const names = new Set(findings.flatMap(({ consent }) => consent ?? []));
+  return names.size === 0 ? command : `${command} --allow ${[...names].sort().join(",")}`;
+}

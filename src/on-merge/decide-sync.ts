@@ -131,7 +131,9 @@ async function decideMerge(
   context: MergeContext,
 ): Promise<SyncDecision> {
   const notify = (notice: MergeNotice) => ({ kind: "notify", pull: merge, notice, plan }) as const;
-  if (errorsOf(plan.findings).length > 0) return notify({ kind: "blocked" });
+  const errors = errorsOf(plan.findings);
+  if (errors.some(({ consent }) => consent)) return notify({ kind: "blocked", needsConsent: true });
+  if (errors.length > 0) return notify({ kind: "blocked" });
   // After a revert, a sync without changes still removes the cordon and the journal of the earlier one.
   const hasLeftovers = journal?.approval !== undefined && (hasCordon(journal) || !isStopped(journal));
   if (plan.nodes.every(({ unchanged }) => unchanged) && !hasLeftovers) return notify({ kind: "unchanged" });

@@ -18,8 +18,12 @@ export interface BoundPlan {
   readonly evidence: ReadonlyMap<string, NodeEvidence>;
 }
 
+export function appliesConfig({ name }: OperationCommand): boolean {
+  return name === "apply" || name === "sync";
+}
+
 export function usesDesiredConfig(command: OperationCommand): boolean {
-  if (command.name === "apply" || command.name === "sync") return true;
+  if (appliesConfig(command)) return true;
   return command.name === "upgrade" && command.version === undefined && command.image === undefined;
 }
 
@@ -35,7 +39,7 @@ export async function planFromRepository(
   const request = { cluster, files, ...(earlier && { earlier }), selectors, command: commandText };
   const { plan, safe, evidence, redactor } = diff ?? (await planChanges(request, { ...ports, openAccess }, { signal }));
   return {
-    safe: { ...safe, nodes: safe.nodes.map((node) => limitTo(command, node, redactor)) },
+    safe: { ...safe, nodes: safe.nodes.map((node) => limitTo(command, withoutConsentNotes(node), redactor)) },
     digest: plan.digest,
     redactor,
     diffs: new Map(plan.nodes.map((diff) => [diff.node.name, diff])),
@@ -63,14 +67,15 @@ export function bind(
   return { safe: redactor.plan(plan), digest, redactor, diffs: new Map(), evidence: new Map() };
 }
 
+const consentNotes = ["dangerous_change", "secureboot_installer_lost", "version_downgrade"];
+
+/** The gates report these, and know whether the command has consent. */
+function withoutConsentNotes(node: SafeNodeDiff): SafeNodeDiff {
+  return { ...node, notes: node.notes.filter(({ code }) => !consentNotes.includes(code)) };
+}
+
 /** These notes assume a single step. The gates of `sync` check each of its steps instead. */
-const plannedBySync = [
-  "kubernetes_change",
-  "staged_upgrade",
-  "version_downgrade",
-  "version_path_refused",
-  "version_skips_minor",
-];
+const plannedBySync = ["kubernetes_change", "staged_upgrade", "version_path_refused", "version_skips_minor"];
 
 /** Shows only what the command does. A note names what it leaves undone. */
 function limitTo({ name }: OperationCommand, node: SafeNodeDiff, { text }: Redactor): SafeNodeDiff {

@@ -6,6 +6,7 @@ import { gateAccess, gateRole } from "../health/gates/gate-access.ts";
 import { runChecks, skippedChecks } from "../health/gates/run-checks.ts";
 import type { Waiting } from "../health/probes.ts";
 import { type ExecutablePlan, type PlanInputs, withFindings } from "./executable-plan.ts";
+import { gateDangers } from "./gate-dangers.ts";
 import { gateLock, type LockReading } from "./gate-lock.ts";
 import { gateUnidentified } from "./gate-plan.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
@@ -27,6 +28,7 @@ export async function withCommonGates(
     ...gateRole(observation.access, intent.kind),
     ...gateDamage(plan, prepared.findings),
     ...gateLock(plan, inputs.lock),
+    ...(await gateDangers(plan, inputs, ports)),
     ...gateAccess(observation.access, observation.nodes),
     ...(intent.repairs?.length ? checks.map(asWarning) : checks),
   ]);

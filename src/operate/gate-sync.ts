@@ -6,7 +6,7 @@ import type { GateFinding } from "../health/gate.ts";
 import { gateKubernetesApi } from "../health/gates/gate-kubernetes.ts";
 import { gateOperation } from "../health/gates/gate-operation.ts";
 import { gateKubernetesVersion, gateTalosPath } from "../health/gates/gate-versions.ts";
-import type { Consents } from "../health/intent.ts";
+import type { Consents, OperationIntent } from "../health/intent.ts";
 import type { ClusterObservation } from "../health/observation.ts";
 import type { Waiting } from "../health/probes.ts";
 import type { Forecast } from "../lifecycle/sync/plan-rounds.ts";
@@ -14,9 +14,9 @@ import { checkRemoved, gateUpgrade } from "../lifecycle/upgrade-kubernetes/gate-
 import { lowestVersion } from "../lifecycle/upgrade-kubernetes/plan-kubernetes.ts";
 import type { ReadAccess } from "./operation-spec.ts";
 
-export function gateTalosRounds(forecasts: readonly Forecast[]): readonly GateFinding[] {
+export function gateTalosRounds(forecasts: readonly Forecast[], intent: OperationIntent): readonly GateFinding[] {
   return forecasts.flatMap(({ gap: { desired, facts }, work }) =>
-    gateTalosPath(desired.node.name, facts.version, work?.intent.target?.version ?? facts.version),
+    gateTalosPath(desired.node.name, facts, work?.intent.target?.version ?? facts.version, intent),
   );
 }
 

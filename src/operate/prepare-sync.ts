@@ -64,7 +64,7 @@ export async function prepareSync(
     ...kubernetes.findings,
     ...route.findings,
     ...listed.findings,
-    ...gateTalosRounds(forecasts),
+    ...gateTalosRounds(forecasts, intent),
     ...gateTalosLimits(request, steps, observation),
     ...gateOperation(observation, intent),
     ...(await gateKubernetesRounds(forecasts, observation, { access, consents: intent.consents, signal })),

@@ -39,7 +39,7 @@ describe("parseCommand()", () => {
     { line: "/talos render main/talos-m01", command: { name: "render", node: "main/talos-m01" } },
     { line: "/talos etcd status", command: { name: "etcd status" } },
     {
-      line: "apply all --allow kubernetes-version,extensions,extensions",
+      line: "apply all --allow kubernetes-version,extensions --allow extensions",
       command: {
         name: "apply",
         nodes: ["all"],

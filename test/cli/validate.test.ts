@@ -45,7 +45,7 @@ describe("talos-chatops validate", () => {
     { name: "assumes no Talos version if none is set", install: "{}", codes: [] },
     {
       name: "takes the Talos version from a patch",
-      install: "{image: ghcr.io/siderolabs/installer:v1.14.0}",
+      install: "{image: example.test/installer:v1.14.0}",
       codes: ["kubernetes_unsupported"],
     },
   ])("$name", async ({ install, codes }) => {

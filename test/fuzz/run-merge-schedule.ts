@@ -161,9 +161,17 @@ async function runUntilQuiet(model: Model): Promise<void> {
   }
 }
 
-function checkEnd({ scene, mustSucceed }: Model): readonly string[] {
+/** Whether the pull request was rightly told that the default branch would downgrade a node. */
+function awaitsConsent({ notice }: Pull, scene: MergeScene): boolean {
+  const patchOf = (text: string) => Number(/v1\.13\.(\d+)/.exec(text)?.[1]);
+  const isDowngrade = scene.world.nodes.some(({ runs }) => patchOf(runs.version) > patchOf(scene.configAt(scene.head)));
+  return isDowngrade && notice?.kind === "blocked" && notice.needsConsent === true;
+}
+
+function checkEnd({ scene, mustSucceed: approved }: Model): readonly string[] {
   const { pulls, world } = scene;
-  const merged = pulls.filter(({ merge }) => merge);
+  const merged = pulls.filter((pull) => pull.merge && !awaitsConsent(pull, scene));
+  const mustSucceed = merged.find((pull) => pull === approved);
   const forgotten = merged.filter(({ outcome }) => outcome === undefined || outcome === "failed");
   const values = (config: string) => config.match(/v1\.\d+\.\d+|(?<=count: \D?)\d+/g)?.join();
   const behind = world.nodes.filter(

@@ -58,7 +58,11 @@ export const scenarios: readonly Scenario[] = [
   { command: "rollback m1", isDone: runs("v1.13.7") },
   { command: "rollback w1", isDone: runs("v1.13.7") },
   { command: `upgrade all --image ${nextImage}`, isDone: runs("v1.13.9") },
-  { command: `upgrade all --image ${nextImage}`, options: { version: "v1.12.6" }, isDone: runs("v1.13.9") },
+  {
+    command: `upgrade all --image ${nextImage}`,
+    options: { version: "v1.12.6", config: withKubernetes },
+    isDone: runs("v1.13.9"),
+  },
   {
     command: `upgrade all --stage --image ${nextImage}`,
     isDone: (node) => node.isPending && node.other?.version === "v1.13.9",

@@ -244,7 +244,7 @@ describe("planChanges() offline", () => {
   });
 
   it.each([
-    { from: "installer:v1.11.5", to: "installer:v1.13.8", codes: ["version_skips_minor"] },
+    { from: "installer:v1.11.5", to: "installer:v1.13.8", codes: ["dangerous_change", "version_skips_minor"] },
     { from: "installer:v1.13.8", to: "installer:v1.13.1", codes: ["version_downgrade"] },
     { from: "installer:v1.13.8", to: "installer:v1.13.9", codes: [] },
     { from: "installer:latest", to: "installer:v1.13.9", codes: [] },

@@ -103,6 +103,13 @@ describe("a merge", () => {
     expect([pull.notice, upgraded(scene)]).toEqual([{ kind }, nodes]);
   });
 
+  it("never gives consent to a dangerous change", async () => {
+    const scene = await mergeScene();
+    const pull = scene.merge(await scene.open({ talos: "v1.13.7" }));
+    await scene.run();
+    expect([pull.notice, scene.world.log]).toEqual([{ kind: "blocked", needsConsent: true }, []]);
+  });
+
   it.each([
     { name: "is synced when a gate clears", aborts: [], nodes: 4 },
     { name: "can be aborted while a gate blocks it", aborts: ["bob"], nodes: 0 },

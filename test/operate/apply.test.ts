@@ -63,7 +63,7 @@ describe("operate() apply", () => {
   it("never lets a node reboot that was planned to stay up", async () => {
     const marked = sysctl.replace("clusterName: main", "clusterName: needs-reboot");
     const scene = await operateScene({ config: live, desired: marked });
-    const result = await scene.operate("apply m2");
+    const result = await scene.operate("apply m2 --allow identity");
     expect(result?.progress).toMatchObject({ state: "failed", reason: { code: "plan_changed" } });
     expect(text(scene.world.at("m2").config)).toBe(live);
   });

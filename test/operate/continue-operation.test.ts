@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { UserError } from "../../src/errors.ts";
 import { nextImage, operateScene, type Scene } from "../support/world/operate-scene.ts";
+import { versionedConfig } from "../support/world/sync-configs.ts";
 import type { Fault } from "../support/world/world.ts";
 
 const upgrade = `upgrade all --image ${nextImage}`;
@@ -14,7 +15,7 @@ function expectDone({ world }: Scene): void {
 }
 
 async function countWrites(line: string, version = "v1.13.8"): Promise<number> {
-  const scene = await operateScene({ version });
+  const scene = await operateScene({ version, config: versionedConfig() });
   const process = scene.world.process("laptop");
   await scene.operate(line, { process });
   return process.writes;
@@ -31,7 +32,7 @@ describe("continueOperation() after a run that was killed", () => {
     expect(writes).toBeGreaterThan(20);
     // The first two writes acquire the lock and open the journal. Before them, there is nothing to resume.
     for (let at = kill.after ? 2 : 3; at < writes; at++) {
-      const scene = await operateScene({ version: kill.version });
+      const scene = await operateScene({ version: kill.version, config: versionedConfig() });
       const killed = await scene.operate(upgrade, {
         process: scene.world.process("first", { at, after: kill.after }),
       });

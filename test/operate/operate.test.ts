@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { OperationResult } from "../../src/operate.ts";
 import { nextImage, operateScene } from "../support/world/operate-scene.ts";
+import { versionedConfig } from "../support/world/sync-configs.ts";
 
 const upgrade = `upgrade all --image ${nextImage}`;
 const three = [
@@ -57,7 +58,7 @@ describe("operate() upgrade", () => {
   });
 
   it("uses a single call before Talos 1.13", async () => {
-    const scene = await operateScene({ version: "v1.12.6" });
+    const scene = await operateScene({ version: "v1.12.6", config: versionedConfig() });
     const result = await scene.operate(upgrade);
     expect(result?.progress.state).toBe("succeeded");
     expect(steps(result, "m2")?.join(" ")).toBe("check cordon drain check upgrade wait uncordon");

@@ -67,6 +67,7 @@ describe("sync", () => {
     },
     {
       name: "removes newer documents before a downgrade",
+      line: "sync --allow downgrade",
       options: syncing({ talos: "v1.12.6", documents: since112 }, { talos: "v1.11.6", documents: "" }),
       plan: "2 changes, without a reboot; then Talos v1.12.6 → v1.11.6, reboots",
       writes: "apply-no-reboot cordon upgrade",
@@ -83,11 +84,11 @@ describe("sync", () => {
       plan: "Talos v1.11.2 → v1.12.11, reboots; then Kubernetes v1.30.1 → v1.31.2; then 5 changes and Talos v1.12.11 → v1.13.9, reboots",
       writes: "cordon upgrade apply-no-reboot cordon apply-staged upgrade",
     },
-  ])("$name", async ({ options, plan, writes }) => {
+  ])("$name", async ({ options, plan, writes, line = "sync" }) => {
     const scene = await operateScene(options);
-    const { nodes, digest } = await scene.prepare("sync");
+    const { nodes, digest } = await scene.prepare(line);
     expect(nodes[0]?.summary).toBe(plan);
-    await expectInSync(scene, await scene.operate("sync", { approval: { digest: digest.value } }));
+    await expectInSync(scene, await scene.operate(line, { approval: { digest: digest.value } }));
     expect(writesTo(scene, "w1")).toBe(writes);
     expect(scene.world.snapshots).toBeLessThan(2);
   });

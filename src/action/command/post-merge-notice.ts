@@ -1,8 +1,10 @@
 /** Posts a notice on a merged pull request, and keeps the drift issue up to date. */
+
 import { publishDriftIssue } from "../../adapters/github/drift-issue.ts";
 import { readEnvironment } from "../../adapters/github/environment.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
+import { withConsents } from "../../health/require-consent.ts";
 import type { Merge } from "../../on-merge/merge-ports.ts";
 import type { OperationPlan } from "../../operate/operation-spec.ts";
 import { describePreparation } from "../../report/operation/operation-plan.ts";
@@ -26,7 +28,7 @@ export async function postMergeNotice(post: Post, repository: Repository, publis
   const { links, problems } = publisher;
   const redactor = plan?.redactor ?? publisher.redactor;
   const environment = kind === "asked" ? await findReviewers(cluster, repository) : undefined;
-  const command = `sync ${cluster.name}/all`;
+  const command = withConsents(`sync ${cluster.name}/all`, plan?.findings ?? []);
   const context = { ...links, cluster: cluster.name, mention: pull.by.login, command, environment, redactor };
   const text = renderMergeNotice(notice, context);
   if (kind === "failed" || kind === "succeeded" || kind === "unchanged") {

@@ -3,6 +3,7 @@
 import { formatCommand } from "../../chatops/format-command.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
+import { withConsents } from "../../health/require-consent.ts";
 import type { LockState } from "../../lifecycle/cluster-lock.ts";
 import { type Durations, estimateMinutes } from "../../lifecycle/durations.ts";
 import { writeIds } from "../../lifecycle/upgrade-kubernetes/object-change.ts";
@@ -45,9 +46,11 @@ async function planSync(spec: OperationSpec, { connector, repository }: Job): Pr
   try {
     return await connector.withCluster(spec.cluster, spec.files, async ({ write: { lock }, ...ports }) => {
       const plan = await prepareOperation(spec, ports, waiting);
+      const command = withConsents(spec.commandText, plan.findings);
       // Without Kubernetes, the lock can't be read. The gates report that.
-      if (plan.observation.kubernetes.kind !== "read") return describePlan(plan, undefined, {});
-      return describePlan(plan, ...(await Promise.all([lock.read(waiting), lock.readDurations(waiting)])));
+      if (plan.observation.kubernetes.kind !== "read") return { command, ...describePlan(plan, undefined, {}) };
+      const [state, durations] = await Promise.all([lock.read(waiting), lock.readDurations(waiting)]);
+      return { command, ...describePlan(plan, state, durations) };
     });
   } catch (error) {
     repository.signal.throwIfAborted();

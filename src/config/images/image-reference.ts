@@ -29,7 +29,8 @@ const registry = "(?:[A-Za-z0-9](?:[A-Za-z0-9.-]*[A-Za-z0-9])?|\\[[0-9A-Fa-f:]+\
 const pattern = new RegExp(
   `^(?:(?<registry>${registry})/)?(?<path>${component}(?:/${component})*)(?::(?<tag>\\w[\\w.-]{0,127}))?(?:@(?<digest>[a-z0-9]+:[0-9a-f]{32,128}))?$`,
 );
-const factoryForm = /(?:^|\/)(?:(?<platform>[a-z0-9]+)-)?installer(?<secureBoot>-secureboot)?\/(?<schematic>[^/]+)$/;
+const factoryForm =
+  /(?:^|\/)(?:(?<platform>digital-ocean|[a-z0-9]+)-)?installer(?<secureBoot>-secureboot)?\/(?<schematic>[^/]+)$/;
 const folder = new RegExp(`^${component}$`);
 const schematicId = /^[0-9a-f]{64}$/;
 
@@ -56,6 +57,18 @@ export function parseImageReference(reference: string): ImageReference | undefin
 
 export function isSchematicId(text: string): boolean {
   return schematicId.test(text);
+}
+
+/** Whether the installer is neither Sidero's stock one nor from an Image Factory. Its name then says nothing reliable. */
+export function isCustomInstaller(reference: string): boolean {
+  const { installer, path = "" } = parseImageReference(reference) ?? {};
+  return !isSchematicId(installer?.schematic ?? "") && !/(^|\/)siderolabs\/installer(-secureboot)?$/.test(path);
+}
+
+/** Whether the installer is signed for Secure Boot. Undefined for a custom one whose name doesn't say so. */
+export function isSecureBootInstaller(reference: string): boolean | undefined {
+  if (reference.includes("-secureboot")) return true;
+  return isCustomInstaller(reference) ? undefined : false;
 }
 
 /** Without a dot or a port, the first component is a Docker Hub namespace. */

@@ -82,7 +82,7 @@ export function checkVersionPath(from: string, to: string): readonly Note[] {
   }
   if (compareTalosVersions(target, running) >= 0) return [];
   const message = `${formatTalosVersion(target)} is older than the running ${formatTalosVersion(running)}`;
-  const hint = "Check that the older version supports every field of the live config.";
+  const hint = "The command needs `--allow downgrade`. A merge alone won't install it.";
   return [note("warning", "version_downgrade", message, hint)];
 }
 

@@ -42,6 +42,16 @@ export function parseSchematic(text: string, options: ParseOptions): ParsedSchem
   return { schematic, ...(doubt !== undefined && { doubt }) };
 }
 
+/** Parses a schematic that may be unknown, or that a node reported in a form that we can't read. */
+export function tryParseSchematic(text: string | undefined): Schematic | undefined {
+  try {
+    return text === undefined ? undefined : parseSchematic(text, { file: "schematic" }).schematic;
+  } catch (error) {
+    if (error instanceof UserError) return undefined;
+    throw error;
+  }
+}
+
 function readRoot(text: string, { file }: ParseOptions): MapNode {
   const [root, ...more] = parseDocuments(text, file);
   if (root?.kind === "map" && more.length === 0) return root;

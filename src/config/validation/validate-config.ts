@@ -3,8 +3,8 @@ import type { Role } from "../../cluster/cluster.ts";
 import { type Note, UserError } from "../../errors.ts";
 import { nearestName } from "../../nearest-name.ts";
 import { documentFields } from "../fields/find-field.ts";
-import { readInstallImage } from "../images/image-reference.ts";
-import { parseTalosVersion } from "../images/talos-version.ts";
+import { type InstallImage, readInstallImage } from "../images/image-reference.ts";
+import { atLeast, parseTalosVersion } from "../images/talos-version.ts";
 import { knownSchemes } from "../secrets/find-references.ts";
 import type { MachineConfig } from "../tree/machine-config.ts";
 import { checkAcrossDocuments, checkRootConflicts } from "./check-across-documents.ts";
@@ -39,6 +39,7 @@ export async function validateConfig(config: MachineConfig, context: ValidationC
     checkValues(document, context.role);
     if (root) checkRootConflicts(root, document);
   }
+  for (const file of root?.all("machine.files.*") ?? []) checkFile(file);
   checkAcrossDocuments(documents);
   if (validation.expressions.size > 0) (await import("./expression-rules.ts")).checkExpressions(validation.expressions);
   return [...validation.notes, ...checkInstallImage(config), ...checkKubernetes(talosVersion, config)];
@@ -82,7 +83,6 @@ const expectations: readonly (readonly [kind: string, format: Format, ...pattern
   ["v1alpha1", formats.ip, "machine.kubelet.clusterDNS.*", `${vlans}.vip.ip`, `${vlans}.routes.*.gateway`],
   ["v1alpha1", formats.cidr, "cluster.network.podSubnets.*", "cluster.network.serviceSubnets.*"],
   ["v1alpha1", formats.cidr, `${vlans}.routes.*.network`],
-  ["v1alpha1", matching(/^(create|append|overwrite)$/, "create, append or overwrite"), "machine.files.*.op"],
   ["HostnameConfig", hostname, "hostname"],
   ["KubeClusterConfig", https, "endpoint"],
 ];
@@ -104,10 +104,29 @@ function checkValues(document: ConfigValue, role: Role | undefined): void {
   }
 }
 
+const creatablePath = /^(\/*var\/.+|\/etc\/kubernetes\/manifests\/[^/]+|\/etc\/cri\/conf\.d\/20-customization\.part)$/;
+
+/** Talos accepts these files, and then fails at every boot (`WriteUserFiles`). No consent can make them work. */
+function checkFile(file: ConfigValue): void {
+  const [op, path] = [file.at("op"), file.at("path")];
+  if (op.isSecret || file.node?.kind !== "map") return;
+
+  const refuse = (written: ConfigValue, problem: string, hint: string) => {
+    const message = `${written.name} ${problem}, so the node's next boot would fail`;
+    file.validation.notes.push(finding("error", "file_breaks_boot", message, { written, hint }));
+  };
+  if (!["create", "append", "overwrite"].includes(op.text)) {
+    refuse(op, "isn't a known operation", "Use create, append or overwrite.");
+  } else if (op.text === "create" && !path.isSecret && !creatablePath.test(path.text)) {
+    refuse(path, "creates a file outside /var", "Move it to /var. For a file that Talos ships, use `op: overwrite`.");
+  }
+}
+
 function checkInstallImage(config: MachineConfig): readonly Note[] {
   try {
     const image = readInstallImage(config);
-    if (image === undefined || image.tag !== undefined) return [];
+    if (image === undefined) return [];
+    if (image.tag !== undefined) return checkPublished(image);
     const hint = "Add the Talos version as the tag, even if there is a digest.";
     return [finding("error", "image_tag_missing", "The install image has no tag", { written: image, hint })];
   } catch (error) {
@@ -115,4 +134,13 @@ function checkInstallImage(config: MachineConfig): readonly Note[] {
     const { message, hint, location } = error;
     return [{ code: "install_image_invalid", severity: "error", message, hint, location }];
   }
+}
+
+function checkPublished({ repository, tag = "", origin }: InstallImage): readonly Note[] {
+  const isDiscontinued = parseTalosVersion(tag) !== undefined && atLeast(tag, "1.14");
+  if (repository !== "ghcr.io/siderolabs/installer" || !isDiscontinued) return [];
+
+  const message = `${repository} isn't published for Talos 1.14 and later`;
+  const hint = `Use factory.talos.dev/metal-installer/SCHEMATIC:${tag}. The Image Factory gives you the schematic id.`;
+  return [finding("error", "install_image_invalid", message, { written: { origin }, hint })];
 }

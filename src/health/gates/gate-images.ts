@@ -1,7 +1,6 @@
-import { parseImageReference } from "../../config/images/image-reference.ts";
+import { isSecureBootInstaller } from "../../config/images/image-reference.ts";
 import { extensionName } from "../../config/schematic/compare-schematics.ts";
-import { parseSchematic } from "../../config/schematic/parse-schematic.ts";
-import { UserError } from "../../errors.ts";
+import { tryParseSchematic } from "../../config/schematic/parse-schematic.ts";
 import type { GateFinding } from "../gate.ts";
 import type { Consents, NodeIntent, NodeTarget } from "../intent.ts";
 import type { NodeFacts } from "../observation.ts";
@@ -44,20 +43,30 @@ export function gateImageChange(
   if (target === undefined) return [];
   const { image } = target;
   return [
-    ...(image === undefined ? [] : gateSecureBoot(node.name, facts, image)),
+    ...(image === undefined ? [] : gateSecureBoot(node.name, facts, image, consents)),
     ...gateExtensions(node.name, facts, target, consents),
   ];
 }
 
-function gateSecureBoot(name: string, { secureBoot }: NodeFacts, image: string): readonly GateFinding[] {
-  const isSecure = parseImageReference(image)?.installer?.secureBoot ?? image.includes("-secureboot");
-  if (isSecure === secureBoot) return [];
+function gateSecureBoot(name: string, facts: NodeFacts, image: string, consents: Consents): readonly GateFinding[] {
+  const { secureBoot } = facts;
+  const isSecure = isSecureBootInstaller(image);
+  if ((isSecure ?? false) === secureBoot) return [];
+
+  const evidence = [`${name}: secure boot ${secureBoot ? "on" : "off"}`, image];
+  const base = { code: "secure_boot_installer", evidence, node: name } as const;
+  if (isSecure === undefined) {
+    const finding = { ...base, message: `Cannot verify that ${image} is signed with a key that ${name} trusts` };
+    // Without a schematic, the node has booted a self-signed image already.
+    const runsOwnBuild = facts.schematicId === undefined;
+    return [runsOwnBuild ? { ...finding, severity: "warning" } : requireConsent("hardware", finding, consents)];
+  }
+
   const message = secureBoot
     ? `${name} booted with secure boot, but ${image} isn't a secure-boot installer`
     : `${name} booted without secure boot, but ${image} is a secure-boot installer`;
-  const evidence = [`${name}: secure boot ${secureBoot ? "on" : "off"}`, image];
   const hint = `Use the installer ${secureBoot ? "whose name ends in" : "without"} -secureboot.`;
-  return [{ code: "secure_boot_installer", severity: "error", message, evidence, hint, node: name }];
+  return [requireConsent("hardware", { ...base, message, hint }, consents)];
 }
 
 function gateExtensions(
@@ -77,7 +86,7 @@ function gateExtensions(
     const message = `Cannot verify that ${what} keeps the extensions of ${name}`;
     return [requireConsent("extensions", { ...base, message, evidence: [runs] }, consents)];
   }
-  const desired = officialExtensions(target.schematic);
+  const desired = tryParseSchematic(target.schematic)?.officialExtensions;
   const lost = lostExtensions(facts, desired);
   if (lost.length === 0) return [];
   const message = `The new image of ${name} lacks extensions that it runs: ${lost.join(", ")}`;
@@ -88,18 +97,9 @@ function gateExtensions(
 /** Prefers the names in the booted schematic, because extensions can report other names. */
 function lostExtensions(facts: NodeFacts, desired: readonly string[] | undefined): readonly string[] {
   if (desired === undefined) return facts.extensions.map(({ name }) => name);
-  const booted = facts.schematic === undefined ? undefined : officialExtensions(facts.schematic);
+  const booted = tryParseSchematic(facts.schematic)?.officialExtensions;
   const kept = new Set(desired.map(extensionName));
   if (booted !== undefined) return booted.filter((name) => !kept.has(extensionName(name)));
   const names = new Set([...kept].map((name) => name.slice(name.lastIndexOf("/") + 1)));
   return facts.extensions.map(({ name }) => name).filter((name) => !names.has(name));
-}
-
-function officialExtensions(schematic: string): readonly string[] | undefined {
-  try {
-    return parseSchematic(schematic, { file: "schematic" }).schematic.officialExtensions;
-  } catch (error) {
-    if (error instanceof UserError) return undefined;
-    throw error;
-  }
 }

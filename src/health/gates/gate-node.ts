@@ -27,7 +27,7 @@ export function gateNode(observation: ClusterObservation, node: Node, intent: Op
     ...gateIdentity(observation, observed, intent),
     ...gateNodeRole(observed),
     ...gatePlannedNode(observation, observed, planned, intent),
-    ...(facts && planned.target ? gateTalosVersion(observation, observed, facts, planned.target) : []),
+    ...(facts && planned.target ? gateTalosVersion(observation, observed, facts, planned.target, intent) : []),
     ...(facts ? gateBootEntries(facts, planned, intent) : []),
     ...(facts ? gateImageChange(facts, planned, intent.consents) : []),
     ...(planned.disrupts

@@ -1,9 +1,10 @@
 import { checkVersionPath, minorDistance, parseTalosVersion } from "../../config/images/talos-version.ts";
 import { kubernetesRange } from "../../config/validation/kubernetes-matrix.ts";
 import type { GateFinding } from "../gate.ts";
-import type { NodeTarget } from "../intent.ts";
+import type { NodeTarget, OperationIntent } from "../intent.ts";
 import { findKubernetesNode, runningComponents } from "../kubernetes-objects.ts";
 import type { ClusterObservation, KubernetesFacts, NodeFacts, ObservedNode } from "../observation.ts";
+import { requireConsent } from "../require-consent.ts";
 
 /** Checks the upgrade path, and that the new Talos version supports the node's Kubernetes components. */
 export function gateTalosVersion(
@@ -11,10 +12,11 @@ export function gateTalosVersion(
   observed: ObservedNode,
   facts: NodeFacts,
   { version }: NodeTarget,
+  intent: OperationIntent,
 ): readonly GateFinding[] {
   if (version === undefined || version === facts.version) return [];
   const { name } = observed.node;
-  const path = gateTalosPath(name, facts.version, version);
+  const path = gateTalosPath(name, facts, version, intent);
   const nodeName = findKubernetesNode(observed, kubernetes)?.name;
   if (kubernetes.kind === "problem" || nodeName === undefined) return path;
   const unsupported = runningComponents(kubernetes.facts).filter(
@@ -24,18 +26,25 @@ export function gateTalosVersion(
   return first ? [...path, { ...mismatch(name, version, first.version, unsupported), node: name }] : path;
 }
 
-export function gateTalosPath(name: string, running: string, version: string): readonly GateFinding[] {
+export function gateTalosPath(
+  name: string,
+  { version: running, install }: NodeFacts,
+  version: string,
+  intent: OperationIntent,
+): readonly GateFinding[] {
   if (running === version) return [];
-  return checkVersionPath(running, version).map(
-    ({ severity, message, hint }): GateFinding => ({
-      code: "version_path",
-      severity: severity === "error" ? "error" : "warning",
-      message: `${name}: ${message}`,
-      evidence: [`${name}: ${running} → ${version}`],
-      ...(hint !== undefined && { hint }),
-      node: name,
-    }),
-  );
+
+  const evidence = [`${name}: ${running} → ${version}`];
+  return checkVersionPath(running, version).map(({ code, message, hint = "" }) => {
+    const finding = { code: "version_path", message: `${name}: ${message}`, evidence, node: name } as const;
+    if (code !== "version_downgrade") return { ...finding, severity: "error", hint };
+
+    const undoesBadUpgrade = intent.repairs?.includes(name) && install?.previous.version === version;
+    if (undoesBadUpgrade) return { ...finding, severity: "warning" };
+
+    const advice = "Check that the older version supports every field of the live config.";
+    return requireConsent("downgrade", { ...finding, hint: advice }, intent.consents);
+  });
 }
 
 /** Kubernetes is upgraded one minor version at a time, and every node's Talos version must support it. */

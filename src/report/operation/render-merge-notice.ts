@@ -5,7 +5,8 @@ import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { codeBlock, footerLine, link, type ReportContext, tableText } from "../text/markdown.ts";
 
 export type MergeNotice =
-  | { readonly kind: "unchanged" | "blocked" | "succeeded" }
+  | { readonly kind: "unchanged" | "succeeded" }
+  | { readonly kind: "blocked"; readonly needsConsent?: boolean }
   | { readonly kind: "waiting" | "asked" | "outdated"; readonly reason: string }
   | { readonly kind: "superseded"; readonly by: number }
   | {
@@ -61,6 +62,9 @@ function paragraphsOf(notice: MergeNotice, context: NoticeContext): readonly (st
     case "waiting":
       return [`${reason} The next scheduled run checks again. To cancel, comment \`/talos abort\`.`];
     case "blocked":
+      if (notice.needsConsent) {
+        return [`${person}A merge can't accept the risks below. Revert the change, or accept them with:`, command];
+      }
       return [
         `${person}The errors below block the sync. The next scheduled run checks again. To cancel, comment \`/talos abort\`.`,
       ];

@@ -100,6 +100,7 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   disk_ambiguous: "a config selects several disks",
   disk_not_empty: "an install disk has partitions",
   disk_not_found: "a config selects no disk",
+  dangerous_change: "a dangerous change needs --allow",
   downtime_not_accepted: "taking down the only control plane node needs --accept-downtime",
   etcd_alarm: "etcd has an active alarm",
   etcd_degraded: "an etcd member is unhealthy",

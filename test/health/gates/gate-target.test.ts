@@ -40,7 +40,7 @@ describe("gateNode() with a target", () => {
     ["a patch version up", { version: "v1.13.9", image: installer(same), schematicId: same }, {}, []],
     ["a minor version up", { version: "v1.14.0" }, {}, []],
     ["two minor versions up", { version: "v1.15.0" }, {}, ["error version_path"]],
-    ["a patch version down", { version: "v1.13.7" }, {}, ["warning version_path"]],
+    ["a patch version down", { version: "v1.13.7" }, {}, ["error version_path"]],
     ["two minor versions down", { version: "v1.11.0" }, {}, ["error version_path"]],
     ["an invalid version", { version: "latest" }, {}, ["error version_path"]],
     ["the version that runs", { version: "v1.13.8" }, {}, []],

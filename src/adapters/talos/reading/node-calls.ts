@@ -5,11 +5,12 @@ import type { LiveNode } from "../../../diff/live-nodes.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import { type ApiCall, listResources, parseSpec, resourceCall } from "./query-node.ts";
 
-export const versionCall: ApiCall<{ readonly version: string; readonly platform: string }> = {
+export const versionCall: ApiCall<Pick<LiveNode, "version" | "platform" | "arch">> = {
   action: "read the version",
   run: async (transport, options) => {
     const { messages } = await createClient(MachineService, transport).version({}, options);
-    return { version: messages[0]?.version?.tag ?? "", platform: messages[0]?.platform?.name ?? "" };
+    const { version, platform } = messages[0] ?? {};
+    return { version: version?.tag ?? "", platform: platform?.name ?? "", arch: version?.arch };
   },
 };
 

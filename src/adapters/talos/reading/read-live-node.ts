@@ -19,22 +19,20 @@ export async function readLiveNode(node: Node, options: Omit<QueryOptions, "need
 }
 
 async function readAll(callApi: CallApi): Promise<LiveNode> {
-  const [{ version, platform }, hostname, config, persistentConfig, image, security, bootTime, boot] =
-    await Promise.all([
-      callApi(versionCall),
-      callApi(hostnameCall),
-      callApi(configCall("v1alpha1")),
-      ifPresent(callApi(configCall("persistent"))),
-      ifPresent(callApi(extensionsCall)),
-      ifPresent(callApi(securityCall)),
-      ifPresent(callApi(bootTimeCall)),
-      readBoot(callApi),
-    ]);
+  const [system, hostname, config, persistentConfig, image, security, bootTime, boot] = await Promise.all([
+    callApi(versionCall),
+    callApi(hostnameCall),
+    callApi(configCall("v1alpha1")),
+    ifPresent(callApi(configCall("persistent"))),
+    ifPresent(callApi(extensionsCall)),
+    ifPresent(callApi(securityCall)),
+    ifPresent(callApi(bootTimeCall)),
+    readBoot(callApi),
+  ]);
   const staged = persistentConfig !== undefined && Buffer.compare(config, persistentConfig) !== 0;
   return {
     hostname,
-    version,
-    platform,
+    ...system,
     config,
     ...(staged ? { persistentConfig } : {}),
     ...boot,

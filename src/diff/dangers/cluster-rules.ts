@@ -1,0 +1,238 @@
+import { versionOf } from "../../config/images/kubernetes-images.ts";
+import { atLeast } from "../../config/images/talos-version.ts";
+import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import {
+  added,
+  apiServerFlag,
+  at,
+  type ConfigPair,
+  type ConfigRule,
+  changed,
+  controllerFlag,
+  lost,
+  matching,
+  withDefault,
+} from "./config-rule.ts";
+import { hasValue, valuesAt, type WatchedValue } from "./watched-value.ts";
+
+const endpoint = ["cluster.controlPlane.endpoint", "KubeClusterConfig:endpoint"];
+const etcdFlags = ["force-new-cluster", "name", "initial-advertise-peer-urls", "wal-dir", "unsafe-no-fsync"];
+
+export const clusterRules: readonly ConfigRule[] = [
+  {
+    consent: "identity",
+    change: "The cluster's name changes",
+    reason: "This config may belong to another cluster.",
+    find: lost(at("cluster.clusterName", "KubeClusterConfig:clusterName")),
+  },
+  {
+    consent: "identity",
+    change: "The cluster's endpoint changes",
+    reason:
+      "Nodes and kubeconfigs connect to it. By default, the tokens of running pods are valid only for the old one.",
+    find: lost(at(...endpoint)),
+  },
+  {
+    consent: "identity",
+    change: "The issuer of service account tokens changes",
+    reason: "The API server rejects the tokens of running pods, unless it still accepts the old issuer.",
+    isControlPlaneOnly: true,
+    find: changed(otherIssuers),
+  },
+  {
+    consent: "identity",
+    change: "The node's role changes",
+    reason: "A node can join or leave the control plane only through a reset.",
+    find: lost(role),
+  },
+  {
+    consent: "identity",
+    change: "The node's hostname changes",
+    reason: "Kubernetes sees a new Node. Local volumes stay bound to the old one.",
+    find: findRename,
+  },
+  {
+    consent: "identity",
+    change: "The kubelet registers under another name, or not at all",
+    reason: "Pods and local volumes stay bound to the old Node.",
+    find: changed(
+      withDefault("false", "machine.kubelet.registerWithFQDN", "KubeNodeConfig:registerWithFQDN"),
+      withDefault("false", "machine.kubelet.skipNodeRegistration", "KubeNodeConfig:skipNodeRegistration"),
+      at("machine.kubelet.extraArgs.hostname-override", "KubeletConfig:extraArgs.hostname-override"),
+    ),
+  },
+  {
+    consent: "identity",
+    change: "The SideroLink server changes",
+    reason: "That server manages the node.",
+    find: changed(at("SideroLinkConfig:apiUrl")),
+  },
+  {
+    consent: "network",
+    change: "The pod or service subnets change",
+    reason: "Existing Nodes, pods and Services keep their addresses, and can become unreachable.",
+    find: changed(
+      withDefault(
+        "10.244.0.0/16",
+        "cluster.network.podSubnets",
+        "KubeNetworkConfig:podSubnets",
+        ...controllerFlag("cluster-cidr"),
+      ),
+      withDefault(
+        "10.96.0.0/12",
+        "cluster.network.serviceSubnets",
+        "KubeNetworkConfig:serviceSubnets",
+        ...apiServerFlag("service-cluster-ip-range"),
+      ),
+      withDefault(
+        "24",
+        ...controllerFlag("node-cidr-mask-size"),
+        ...controllerFlag("node-cidr-mask-size-ipv4"),
+        "KubeNetworkConfig:nodeCIDRMaskSizeIPv4",
+      ),
+      withDefault("64", ...controllerFlag("node-cidr-mask-size-ipv6"), "KubeNetworkConfig:nodeCIDRMaskSizeIPv6"),
+    ),
+  },
+  {
+    consent: "network",
+    change: "The cluster's DNS domain changes",
+    reason: "Running pods, certificates and the DNS server still use the old domain.",
+    find: changed(withDefault("cluster.local", "cluster.network.dnsDomain", "KubeNetworkConfig:dnsDomain")),
+  },
+  {
+    consent: "network",
+    change: "Flannel is turned on or off",
+    reason: "The whole cluster can end up with two network plugins, or with none.",
+    isControlPlaneOnly: true,
+    find: changed(flannel),
+  },
+  {
+    consent: "network",
+    change: "A virtual IP is removed",
+    reason: "It works until the last node drops it, so the first node shows no harm.",
+    find: lost(
+      at(
+        "machine.network.interfaces.*.vip.ip",
+        "machine.network.interfaces.*.vlans.*.vip.ip",
+        "Layer2VIPConfig:name",
+        "HCloudVIPConfig:name",
+      ),
+    ),
+  },
+  {
+    consent: "network",
+    change: "KubePrism is turned off or gets another port",
+    reason: "Network plugins such as Cilium often reach the API server through it.",
+    find: lost(kubePrismPort),
+  },
+  {
+    consent: "control-plane",
+    change: "The API server gets another port",
+    reason: "Clients of the old port fail only after the last node has changed.",
+    isControlPlaneOnly: true,
+    find: changed(
+      withDefault(
+        "6443",
+        "cluster.controlPlane.localAPIServerPort",
+        "KubeAPIServerConfig:apiPort",
+        ...apiServerFlag("secure-port"),
+      ),
+    ),
+  },
+  {
+    consent: "control-plane",
+    change: "The scheduler or the controller manager is turned off",
+    reason: "The nodes stay healthy, but after the last one no new pod starts.",
+    isControlPlaneOnly: true,
+    find: added(
+      turnedOff("machine.controlPlane.scheduler.disabled", "KubeSchedulerConfig:enabled"),
+      turnedOff("machine.controlPlane.controllerManager.disabled", "KubeControllerManagerConfig:enabled"),
+    ),
+  },
+  {
+    consent: "control-plane",
+    change: "The API server looks for its data in another place",
+    reason: "It can start with an empty cluster. Kubelets then stop their pods.",
+    isControlPlaneOnly: true,
+    find: changed(
+      withDefault("/registry", ...apiServerFlag("etcd-prefix")),
+      at(...apiServerFlag("etcd-servers"), ...apiServerFlag("etcd-servers-overrides")),
+    ),
+  },
+  {
+    consent: "control-plane",
+    change: "The addresses, membership or storage of etcd change",
+    reason: "The member can lose its peers or its data when it restarts.",
+    isControlPlaneOnly: true,
+    find: changed(
+      at("cluster.etcd.subnet", "cluster.etcd.advertisedSubnets.*"),
+      at("cluster.etcd.listenSubnets.*"),
+      ...etcdFlags.map((flag) => at(`cluster.etcd.extraArgs.${flag}`)),
+    ),
+  },
+  {
+    consent: "downgrade",
+    change: "etcd may get an older version",
+    reason: "It can't read the data of a newer minor version. Without a pinned image, Talos chooses the version.",
+    isControlPlaneOnly: true,
+    find: findEtcdDowngrade,
+  },
+];
+
+/** The endpoint is the default issuer, and has its own rule. */
+function otherIssuers(config: MachineConfig): readonly WatchedValue[] {
+  const issuers = valuesAt(
+    config,
+    "KubeServiceAccountConfig:issuer.issuerURL",
+    ...apiServerFlag("service-account-issuer"),
+  );
+  return issuers.filter(({ text }) => !hasValue(config, text, ...endpoint));
+}
+
+function role(config: MachineConfig): readonly WatchedValue[] {
+  return valuesAt(config, "machine.type").map((type) => {
+    return { ...type, text: ["controlplane", "init"].includes(type.text) ? "controlplane" : "worker" };
+  });
+}
+
+/** Writing down the name that a node got from DHCP changes nothing. */
+function findRename({ live, desired, hostname }: ConfigPair): readonly WatchedValue[] {
+  const read = at("HostnameConfig:hostname", "machine.network.hostname");
+  const [[before], [after]] = [read(live), read(desired)];
+  const usesDomain = hasValue(live, "true", "machine.kubelet.registerWithFQDN", "KubeNodeConfig:registerWithFQDN");
+  const nodeName = (text: string) => (usesDomain ? text : text.replace(/\..*/, "")).toLowerCase();
+  if (after !== undefined) return nodeName(after.text) === nodeName(before?.text ?? hostname) ? [] : [after];
+  if (before !== undefined) return [{ ...before, origin: undefined }];
+
+  const isGenerated = /^talos-(\w{3}-\w{3}|\d+(-\d+){3})$/.test(hostname);
+  const isStable = (config: MachineConfig) =>
+    hasValue(config, "true", "machine.features.stableHostname") || hasValue(config, "stable", "HostnameConfig:auto");
+  return isGenerated && isStable(live) !== isStable(desired) ? [{ text: "", place: "the generated hostname" }] : [];
+}
+
+/** Flannel is the default in the root document. With a KubeNetworkConfig, it needs a document of its own. */
+function flannel(config: MachineConfig): readonly WatchedValue[] {
+  const [document] = valuesAt(config, "KubeFlannelCNIConfig:");
+  if (document !== undefined) return [{ ...document, text: "flannel" }];
+  if (valuesAt(config, "KubeNetworkConfig:").length > 0) return [];
+  return withDefault("flannel", "cluster.network.cni.name")(config).filter(({ text }) => text === "flannel");
+}
+
+function kubePrismPort(config: MachineConfig): readonly WatchedValue[] {
+  if (!hasValue(config, "true", "machine.features.kubePrism.enabled")) return valuesAt(config, "KubePrismConfig:port");
+  return withDefault("7445", "machine.features.kubePrism.port")(config);
+}
+
+function turnedOff(disabled: string, enabled: string) {
+  return (config: MachineConfig): readonly WatchedValue[] => {
+    const switches = [...matching(/^true$/, disabled)(config), ...matching(/^false$/, enabled)(config)];
+    return switches.map((value) => ({ ...value, text: "off" }));
+  };
+}
+
+function findEtcdDowngrade(pair: ConfigPair): readonly WatchedValue[] {
+  const read = at("cluster.etcd.image");
+  const [before, after] = [pair.live, pair.desired].map((config) => versionOf(read(config)[0]?.text));
+  const isUpgrade = before !== undefined && after !== undefined && atLeast(after, before);
+  return isUpgrade ? [] : changed(read)(pair);
+}

@@ -1,0 +1,30 @@
+/** A danger is a change that Talos accepts, but whose harm a health check sees too late, or a revert can't undo. */
+import type { Origin } from "../../config/tree/config-node.ts";
+import type { ConsentName } from "../../consents.ts";
+import type { Note } from "../../errors.ts";
+
+/** A row of the table in docs/dangerous-changes.md. */
+export interface DangerRule {
+  readonly consent: ConsentName;
+  /** What happens, as a sentence without a full stop. */
+  readonly change: string;
+  readonly reason: string;
+}
+
+export interface Danger {
+  readonly rule: DangerRule;
+  /** Such as `cluster.ca.crt`. Never a value from a config, which may be a secret. */
+  readonly place: string;
+  readonly origin?: Origin | undefined;
+}
+
+/** Turns a danger into a warning for a diff. */
+export function describeDanger({ rule, place, origin }: Danger): Note {
+  return {
+    code: "dangerous_change",
+    severity: "warning",
+    message: `${rule.change} (${place})`,
+    hint: `${rule.reason} The command needs \`--allow ${rule.consent}\`. A merge alone won't apply it.`,
+    location: origin,
+  };
+}

@@ -1,0 +1,89 @@
+/** What a node has and what it will get come in. The changes that need consent go out. */
+import type { Node } from "../../cluster/cluster.ts";
+import type { DesiredNode } from "../../config/desired-node.ts";
+import { parseImageReference } from "../../config/images/image-reference.ts";
+import { imagePlace } from "../../config/images/kubernetes-images.ts";
+import { tryParseSchematic } from "../../config/schematic/parse-schematic.ts";
+import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import type { Note } from "../../errors.ts";
+import { componentsOf } from "../compare-kubernetes.ts";
+import { clusterRules } from "./cluster-rules.ts";
+import type { ConfigPair } from "./config-rule.ts";
+import { type Danger, type DangerRule, describeDanger } from "./danger.ts";
+import { type ImagePair, imageRules, installerRules } from "./image-rules.ts";
+import { keyRules } from "./key-rules.ts";
+import { machineRules } from "./machine-rules.ts";
+
+const configRules = [...keyRules, ...clusterRules, ...machineRules, ...installerRules];
+
+export const dangerRules: readonly DangerRule[] = [...configRules, ...imageRules];
+
+/** Offline, the base revision stands in for the node. */
+export interface CurrentNode extends Omit<ImagePair["live"], "schematic"> {
+  readonly hostname: string;
+  readonly schematic?: string | undefined;
+}
+
+export interface NodeChange {
+  /** Undefined if the config stays. */
+  readonly config: MachineConfig | undefined;
+  /** Undefined if no Talos is installed. */
+  readonly image: string | undefined;
+  /** The YAML of the image's schematic, if it is known. */
+  readonly schematic: string | undefined;
+  /** The config that the image first boots with. */
+  readonly bootConfig: MachineConfig;
+}
+
+/** Finds the dangers of a change, one for each rule that it matches. */
+export function findDangers(node: Node, current: CurrentNode, change: NodeChange): readonly Danger[] {
+  const { config: live, hostname } = current;
+  const inConfig = change.config ? findInConfig(node, { live, desired: change.config, hostname }) : [];
+  const inImage = findInImage(node, current, change);
+  return [...inConfig, ...inImage.filter(({ rule }) => !inConfig.some((other) => other.rule === rule))];
+}
+
+/** Warns of what a sync to the desired state would need consent for. */
+export function warnOfDangers(
+  { node, config, image, schematic }: DesiredNode,
+  current: CurrentNode,
+  differs: { readonly config: boolean; readonly image: boolean },
+): readonly Note[] {
+  const describesImage = parseImageReference(image ?? "")?.installer?.schematic === schematic?.id;
+  return findDangers(node, current, {
+    config: differs.config ? config : undefined,
+    image: differs.image ? image : undefined,
+    schematic: describesImage ? schematic?.text : undefined,
+    bootConfig: config,
+  }).map(describeDanger);
+}
+
+function findInConfig({ role }: Node, pair: ConfigPair): readonly Danger[] {
+  return configRules
+    .filter(({ isControlPlaneOnly }) => role === "controlplane" || !isControlPlaneOnly)
+    .flatMap((rule) => {
+      const values = rule.find(pair);
+      const places = new Set(values.map(({ place }) => place));
+      return values.length === 0 ? [] : [{ rule, place: [...places].join(", "), origin: values[0]?.origin }];
+    });
+}
+
+function findInImage(node: Node, current: CurrentNode, change: NodeChange): readonly Danger[] {
+  const image = parseImageReference(change.image ?? "");
+  if (image === undefined) return [];
+
+  const isSameSchematic = image.installer !== undefined && image.installer.schematic === current.schematicId;
+  const booted = current.schematic ?? (isSameSchematic ? change.schematic : undefined);
+  const places = componentsOf({ node, config: change.bootConfig }).map((one) => imagePlace(change.bootConfig, one));
+  const pair: ImagePair = {
+    live: { ...current, schematic: tryParseSchematic(booted) },
+    image,
+    schematic: tryParseSchematic(isSameSchematic ? booted : change.schematic),
+    unpinned: places.filter((place) => place.node === undefined).map(({ title }) => title),
+  };
+
+  return [...installerRules, ...imageRules].flatMap((rule) => {
+    const place = rule.findInUpgrade(pair);
+    return place === undefined ? [] : [{ rule, place }];
+  });
+}

@@ -1,0 +1,126 @@
+import { type ImageReference, isCustomInstaller, parseImageReference } from "../../config/images/image-reference.ts";
+import { minorDistance, parseTalosVersion } from "../../config/images/talos-version.ts";
+import type { Schematic } from "../../config/schematic/parse-schematic.ts";
+import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import { added, type ConfigRule, lost, matching } from "./config-rule.ts";
+import type { DangerRule } from "./danger.ts";
+import { valuesAt, type WatchedValue } from "./watched-value.ts";
+
+/** An upgrade of one node. What is undefined is unknown. */
+export interface ImagePair {
+  readonly live: {
+    readonly version: string;
+    readonly platform: string | undefined;
+    readonly arch?: string | undefined;
+    readonly schematicId?: string | undefined;
+    readonly schematic: Schematic | undefined;
+    readonly config: MachineConfig;
+  };
+  readonly image: ImageReference;
+  readonly schematic: Schematic | undefined;
+  /** The fields of the Kubernetes components that have no image when the new Talos starts. */
+  readonly unpinned: readonly string[];
+}
+
+export interface ImageRule extends DangerRule {
+  /** Returns what makes the upgrade dangerous. */
+  readonly findInUpgrade: (pair: ImagePair) => string | undefined;
+}
+
+/** Both a config and an upgrade can make these changes. */
+export const installerRules: readonly (ConfigRule & ImageRule)[] = [
+  {
+    consent: "disks",
+    change: "A kernel argument wipes the system disk",
+    reason: "With `talos.experimental.wipe`, the node erases its data when it boots.",
+    ...kernelArgument(/^talos\.experimental\.wipe=/),
+  },
+  {
+    consent: "boot",
+    change: "A kernel argument changes how Talos starts",
+    reason: "It sets the platform or the init program, halts the boot, or drops an argument that Talos requires.",
+    ...kernelArgument(/^(-?talos\.platform|talos\.halt_if_installed|(rd)?init|-slab_nomerge|-pti)(=|$)/),
+  },
+  {
+    consent: "hardware",
+    change: "A custom installer is replaced",
+    reason:
+      "The new one may lack its drivers or its Secure Boot key. To keep it, change only its tag, in Git or with `--image`.",
+    find: lost(customInstaller),
+    findInUpgrade: ({ live, image }) => {
+      if (live.schematicId !== undefined) return undefined;
+      return customInstaller(live.config).find(({ text }) => text !== image.repository)?.place;
+    },
+  },
+];
+
+export const imageRules: readonly ImageRule[] = [
+  {
+    consent: "hardware",
+    change: "The installer is for another platform",
+    reason: "The node loses the network settings and the hostname that its platform provides.",
+    findInUpgrade: findOtherPlatform,
+  },
+  {
+    consent: "hardware",
+    change: "The installer is for another architecture",
+    reason: "The node can't boot it.",
+    findInUpgrade: findOtherArchitecture,
+  },
+  {
+    consent: "hardware",
+    change: "The board's overlay changes",
+    reason: "It holds the firmware and the boot loader. With the wrong one, not even the previous Talos boots.",
+    findInUpgrade: findOtherOverlay,
+  },
+  {
+    consent: "kubernetes-version",
+    change: "The new Talos also changes the Kubernetes version",
+    reason: "A component without an image follows Talos' default. Pin the running version, and apply that first.",
+    findInUpgrade: ({ live, image, unpinned }) => {
+      const [from, to] = [parseTalosVersion(live.version), parseTalosVersion(image.tag ?? "")];
+      const changesMinor = from !== undefined && to !== undefined && minorDistance(from, to) !== 0;
+      return changesMinor && unpinned.length > 0 ? `not set: ${unpinned.join(", ")}` : undefined;
+    },
+  },
+];
+
+function kernelArgument(pattern: RegExp): Pick<ConfigRule & ImageRule, "find" | "findInUpgrade"> {
+  return {
+    find: added(matching(pattern, "machine.install.extraKernelArgs.*")),
+    findInUpgrade: ({ live, schematic }) => {
+      const isNew = (argument: string) => pattern.test(argument) && !live.schematic?.extraKernelArgs.includes(argument);
+      return schematic?.extraKernelArgs.some(isNew) ? "extraKernelArgs in the schematic" : undefined;
+    },
+  };
+}
+
+function customInstaller(config: MachineConfig): readonly WatchedValue[] {
+  return valuesAt(config, "machine.install.image", "UnattendedInstallConfig:installer.image").flatMap((value) => {
+    const image = parseImageReference(value.text);
+    return image !== undefined && isCustomInstaller(value.text) ? [{ ...value, text: image.repository }] : [];
+  });
+}
+
+function findOtherPlatform({ live, image, schematic }: ImagePair): string | undefined {
+  const platform = image.installer?.platform;
+  if (platform === undefined || !live.platform || live.platform === "container") return undefined;
+
+  const isOverridden = schematic?.extraKernelArgs.includes(`talos.platform=${live.platform}`);
+  return isOverridden || platform === live.platform.toLowerCase() ? undefined : `${live.platform} → ${platform}`;
+}
+
+/** The Image Factory serves both architectures under one name. Overlays exist only for arm64 boards. */
+function findOtherArchitecture({ live, image, schematic }: ImagePair): string | undefined {
+  const hasNewOverlay = schematic?.overlay.name && !live.schematic?.overlay.name;
+  const arch = hasNewOverlay ? "arm64" : /\b(amd64|arm64)\b/.exec(`${image.path}:${image.tag}`)?.[1];
+  return arch && live.arch && arch !== live.arch ? `${live.arch} → ${arch}` : undefined;
+}
+
+function findOtherOverlay({ live, schematic }: ImagePair): string | undefined {
+  if (live.schematic === undefined) return undefined;
+
+  const before = live.schematic.overlay.name;
+  if (schematic === undefined) return before === "" ? undefined : `${before} → unknown`;
+  return before === schematic.overlay.name ? undefined : `${before || "none"} → ${schematic.overlay.name || "none"}`;
+}

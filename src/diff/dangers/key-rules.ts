@@ -1,0 +1,88 @@
+import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import { apiServerFlag, at, type ConfigRule, changed, lost } from "./config-rule.ts";
+import { textBelow, valuesAt, valuesBelow, type WatchedValue } from "./watched-value.ts";
+
+const authorityIn = (kind: string) => [`${kind}:issuingCA.cert`, `${kind}:issuingCA.key`, `${kind}:acceptedCAs.*`];
+
+export const keyRules: readonly ConfigRule[] = [
+  {
+    consent: "keys",
+    change: "The Talos CA changes",
+    reason: "It decides which talosconfigs work. A node that rejects ours can't be reverted.",
+    find: changed(at("machine.ca.crt", "machine.ca.key", "machine.acceptedCAs.*.crt")),
+  },
+  {
+    consent: "keys",
+    change: "The Kubernetes CA changes",
+    reason: "It decides which kubelets, pods and kubeconfigs can connect.",
+    find: changed(
+      at("cluster.ca.crt", "cluster.ca.key", "cluster.acceptedCAs.*.crt", ...authorityIn("KubeAPIServerCAConfig")),
+    ),
+  },
+  {
+    consent: "keys",
+    change: "The etcd CA changes",
+    reason: "Members with different CAs reject each other, and etcd loses its quorum.",
+    isControlPlaneOnly: true,
+    find: lost(at("cluster.etcd.ca.crt", "cluster.etcd.ca.key")),
+  },
+  {
+    consent: "keys",
+    change: "The aggregator CA changes",
+    reason: "Extension APIs such as metrics-server can reject the API server.",
+    isControlPlaneOnly: true,
+    find: changed(at("cluster.aggregatorCA.crt", "cluster.aggregatorCA.key", ...authorityIn("KubeAggregatorCAConfig"))),
+  },
+  {
+    consent: "keys",
+    change: "The service account key changes",
+    reason: "The tokens of running pods become invalid.",
+    isControlPlaneOnly: true,
+    find: changed(
+      at("cluster.serviceAccount.key", "KubeServiceAccountConfig:issuer.privateKey"),
+      at("KubeServiceAccountConfig:accepted.publicKeys.*"),
+    ),
+  },
+  {
+    consent: "keys",
+    change: "The encryption of Kubernetes Secrets changes",
+    reason: "An API server can read a Secret only with the key that wrote it, under the same name.",
+    isControlPlaneOnly: true,
+    find: changed(encryptionKeys, at(...apiServerFlag("encryption-provider-config"))),
+  },
+  {
+    consent: "keys",
+    change: "A join token changes",
+    reason: "A node with the wrong token gets no certificates. This can show as late as its next boot.",
+    find: lost(at("machine.token"), at("cluster.token")),
+  },
+  {
+    consent: "keys",
+    change: "The cluster's id or secret changes",
+    reason: "Nodes with different values don't discover each other, and KubeSpan disconnects them.",
+    find: lost(
+      at("cluster.id", "DiscoveryIdentityConfig:clusterID"),
+      at("cluster.secret", "DiscoveryIdentityConfig:clusterSecret"),
+    ),
+  },
+];
+
+/** One value for each key, with the resources that it encrypts. Talos names the keys of the root document. */
+function encryptionKeys(config: MachineConfig): readonly WatchedValue[] {
+  const inRoot = Object.entries({ secretbox: "key2", aescbc: "key1" }).flatMap(([provider, name]) =>
+    valuesAt(config, `cluster.${provider}EncryptionSecret`).map((secret) => {
+      return { ...secret, text: `secrets ${provider} ${name} ${secret.text}` };
+    }),
+  );
+
+  const inDocument = valuesAt(config, "KubeEtcdEncryptionConfig:config.resources.*").flatMap((entry) => {
+    const keys = ["secretbox", "aescbc", "aesgcm"].flatMap((provider) =>
+      valuesBelow(entry, `providers.*.${provider}.keys.*`).map(
+        (key) => `${provider} ${textBelow(key, "name")} ${textBelow(key, "secret")}`,
+      ),
+    );
+    const plugins = valuesBelow(entry, "providers.*.kms.name").map(({ text }) => `kms ${text}`);
+    return [...keys, ...plugins].map((key) => ({ ...entry, text: `${textBelow(entry, "resources")} ${key}` }));
+  });
+  return [...inRoot, ...inDocument];
+}

@@ -1,0 +1,201 @@
+import { scalarAt } from "../../config/tree/config-node.ts";
+import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import { added, at, type ConfigPair, type ConfigRule, changed, lost, matching } from "./config-rule.ts";
+import { type FoundValue, hasValue, textBelow, valuesAt, valuesBelow, type WatchedValue } from "./watched-value.ts";
+
+const dataVolumes = [
+  "UserVolumeConfig:",
+  "RawVolumeConfig:",
+  "ExistingVolumeConfig:",
+  "ExternalVolumeConfig:",
+  "LVMVolumeGroupConfig:",
+  "LVMLogicalVolumeConfig:",
+  "RAIDArrayConfig:",
+];
+
+export const machineRules: readonly ConfigRule[] = [
+  {
+    consent: "disks",
+    change: "A volume's encryption is turned on or off, or loses a key",
+    reason: "Talos doesn't convert a volume that has data. At the next boot, it may fail to open it.",
+    find: lost(systemVolumeKeys, dataVolumeKeys),
+  },
+  {
+    consent: "disks",
+    change: "A volume is removed or renamed",
+    reason: "Pods lose access to its data. A new name means a new, empty volume.",
+    find: lost((config) => valuesAt(config, ...dataVolumes).map((volume) => ({ ...volume, text: idOf(volume) }))),
+  },
+  {
+    consent: "disks",
+    change: "A volume gets another disk, type or file system",
+    reason: "Talos doesn't move or convert data. The volume can fail to mount, or come back empty.",
+    find: changed(dataVolumeLayouts, systemVolumeDisks),
+  },
+  {
+    consent: "disks",
+    change: "A new volume takes whole disks",
+    reason: "Talos formats what the selector matches. It doesn't recognize every kind of data.",
+    find: added(wholeDisks),
+  },
+  {
+    consent: "disks",
+    change: "The extra disks change",
+    reason: "Talos partitions and mounts them at boot. A missing disk stops the boot.",
+    find: changed(at("machine.disks.*")),
+  },
+  {
+    consent: "disks",
+    change: "The install disk changes",
+    reason: "Talos stays where it is. The next fresh install overwrites the new disk.",
+    find: changed(installDisk),
+  },
+  {
+    consent: "disks",
+    change: "Wiping the install disk is turned on",
+    reason: "The next fresh install erases the whole disk, including its user volumes.",
+    find: added(installWipe),
+  },
+  {
+    consent: "boot",
+    change: "A file that may not exist is overwritten or appended to",
+    reason: "If it is missing, the next boot fails. For a file in /var, use `op: create`.",
+    find: findMissingFiles,
+  },
+  {
+    consent: "boot",
+    change: "A PCI device gets another driver",
+    reason: "If it is the network card or the disk controller, the node is cut off at every boot.",
+    find: added(at("PCIDriverRebindConfig:")),
+  },
+  {
+    consent: "boot",
+    change: "Support for a legacy BIOS is turned off",
+    reason: "After the next install, such a BIOS finds no disk to boot.",
+    find: lost(matching(/^true$/, "machine.install.legacyBIOSSupport")),
+  },
+];
+
+const idOf = (volume: FoundValue) => `${textBelow(volume, "kind")} ${textBelow(volume, "name")}`;
+
+/** These exist without a document too. */
+const systemVolumes = ["STATE", "EPHEMERAL", "ETCD", "CRI", "KUBELET", "LOG"];
+
+function inSystemVolume(config: MachineConfig, name: string, path: string): readonly FoundValue[] {
+  const volume = valuesAt(config, "VolumeConfig:").find((one) => textBelow(one, "name") === name);
+  return volume === undefined ? [] : valuesBelow(volume, path);
+}
+
+function systemVolumeKeys(config: MachineConfig): readonly WatchedValue[] {
+  return systemVolumes.flatMap((name) => {
+    const inRoot = valuesAt(config, `machine.systemDiskEncryption.${name.toLowerCase()}.keys.*`);
+    return describeKeys([...inRoot, ...inSystemVolume(config, name, "encryption.keys.*")], {
+      scope: name,
+      place: name,
+    });
+  });
+}
+
+function dataVolumeKeys(config: MachineConfig): readonly WatchedValue[] {
+  return valuesAt(config, ...dataVolumes, "SwapVolumeConfig:").flatMap((volume) =>
+    describeKeys(valuesBelow(volume, "encryption.keys.*"), { scope: idOf(volume), place: volume.place }),
+  );
+}
+
+/** Leaves out the options of a TPM key, which matter only when it is enrolled. */
+function describeKeys(keys: readonly FoundValue[], volume: Omit<WatchedValue, "text">): readonly WatchedValue[] {
+  if (keys.length === 0) return [{ ...volume, text: "unencrypted" }];
+
+  return keys.map((key) => {
+    const text = summarize(key, { slot: "0", static: "", nodeID: "", kms: "", lockToState: "false" });
+    return { ...volume, text, origin: key.origin };
+  });
+}
+
+/** By path, with the default. Sizes are missing, because Talos never shrinks a volume. */
+const layout = {
+  volumeType: "partition",
+  "filesystem.type": "xfs",
+  "provisioning.diskSelector": "",
+  "provisioning.volumeSelector": "",
+  "provisioning.volumeGroup": "",
+  "mount.virtiofs": "",
+  discovery: "",
+  type: "linear",
+  mirrors: "",
+  stripes: "",
+  level: "raid1",
+  metadata: "1.0",
+};
+
+function dataVolumeLayouts(config: MachineConfig): readonly WatchedValue[] {
+  return valuesAt(config, ...dataVolumes).map((one) => ({ ...one, scope: idOf(one), text: summarize(one, layout) }));
+}
+
+function summarize(parent: FoundValue, defaults: Readonly<Record<string, string>>): string {
+  return JSON.stringify(Object.entries(defaults).map(([path, fallback]) => textBelow(parent, path) ?? fallback));
+}
+
+/** Without `provisioning`, all system volumes but STATE and EPHEMERAL are folders. */
+function systemVolumeDisks(config: MachineConfig): readonly WatchedValue[] {
+  return systemVolumes.map((name) => {
+    const [selector] = inSystemVolume(config, name, "provisioning.diskSelector.match");
+    const isPartition = name === "EPHEMERAL" || inSystemVolume(config, name, "provisioning.*").length > 0;
+    const fallback = isPartition ? "system_disk" : "";
+    return { scope: name, place: name, text: selector?.text ?? fallback, origin: selector?.origin };
+  });
+}
+
+function wholeDisks(config: MachineConfig): readonly WatchedValue[] {
+  const disks = valuesAt(config, "UserVolumeConfig:").filter((volume) => textBelow(volume, "volumeType") === "disk");
+  const groups = valuesAt(config, "LVMVolumeGroupConfig:", "RAIDArrayConfig:");
+  return [...disks, ...groups].map((volume) => ({ ...volume, text: idOf(volume) }));
+}
+
+/** A path, a selector and an expression can name the same disk, so each form is compared only with itself. */
+function installDisk(config: MachineConfig): readonly WatchedValue[] {
+  const [expression] = valuesAt(config, "UnattendedInstallConfig:provisioning.diskSelector.match");
+  if (expression !== undefined) {
+    const path = /^disk\.dev_path=="([^"]+)"$/.exec(expression.text)?.[1];
+    return [{ ...expression, text: path ?? expression.text, scope: path === undefined ? "expression" : "path" }];
+  }
+
+  const [selector] = valuesAt(config, "machine.install.diskSelector");
+  if (selector !== undefined) return [{ ...selector, scope: "selector" }];
+  return valuesAt(config, "machine.install.disk").map((disk) => ({ ...disk, scope: "path" }));
+}
+
+/** The root document doesn't wipe by default, but an UnattendedInstallConfig does. */
+function installWipe(config: MachineConfig): readonly WatchedValue[] {
+  const documents = valuesAt(config, "UnattendedInstallConfig:").map((one) => {
+    return { ...one, place: `${one.place} provisioning.wipe`, text: textBelow(one, "provisioning.wipe") ?? "true" };
+  });
+  return [...valuesAt(config, "machine.install.wipe"), ...documents].filter(({ text }) => text === "true");
+}
+
+/** From the root file system of Talos 1.13 and 1.14. */
+const shippedFiles = [
+  "/etc/containerd/config.toml",
+  "/etc/cri/conf.d/00-base.part",
+  "/etc/cri/containerd.toml",
+  "/etc/hosts",
+  "/etc/localtime",
+  "/etc/lvm/lvm.conf",
+  "/etc/nfsmount.conf",
+  "/etc/resolv.conf",
+  "/etc/ssl/certs/ca-certificates",
+  "/etc/ssl/certs/ca-certificates.crt",
+];
+
+function findMissingFiles({ live, desired }: ConfigPair): readonly WatchedValue[] {
+  const existing = new Set([...shippedFiles, ...valuesAt(live, "machine.files.*.path").map(({ text }) => text)]);
+
+  const missing: WatchedValue[] = [];
+  for (const file of valuesAt(desired, "machine.files.*")) {
+    // Unresolved, or a pull request could guess a secret by comparing it with paths of its own.
+    const path = scalarAt(file.node, "path")?.text ?? "";
+    if (textBelow(file, "op") === "create") existing.add(path);
+    else if (!existing.has(path) && !hasValue(live, file.text, "machine.files.*")) missing.push(file);
+  }
+  return missing;
+}

@@ -1,0 +1,77 @@
+/** Reads values from a config, so that they are equal in whichever document and spelling they are written. */
+import { canonicalSpelling } from "../../config/fields/canonical-spelling.ts";
+import type { Field } from "../../config/fields/field.ts";
+import { childField, findField } from "../../config/fields/find-field.ts";
+import { type ConfigNode, childrenOf, isNull, nodeAt, type Origin } from "../../config/tree/config-node.ts";
+import { formatDocumentId, type MachineConfig } from "../../config/tree/machine-config.ts";
+import { Secret } from "../../config/tree/secret.ts";
+
+export interface WatchedValue {
+  /** May be a secret. Only compare it. */
+  readonly text: string;
+  readonly place: string;
+  /** Such as a volume. A value counts only if both configs have its scope. */
+  readonly scope?: string;
+  readonly origin?: Origin | undefined;
+}
+
+export interface FoundValue extends WatchedValue {
+  readonly node: ConfigNode;
+  readonly field: Field | undefined;
+}
+
+/** Finds the values at places such as `machine.files.*` or `KubeClusterConfig:endpoint`. `*` is every item. */
+export function valuesAt({ documents }: MachineConfig, ...places: readonly string[]): readonly FoundValue[] {
+  return places.flatMap((place) => {
+    const [path = "", kind] = place.split(":").toReversed();
+    return documents
+      .filter(({ id }) => id.kind === kind)
+      .flatMap(({ id, root }) => {
+        const title = `${kind === undefined ? "" : formatDocumentId(id)} ${path.replaceAll(".*", "[]")}`;
+        return valuesBelow({ node: root, field: findField(kind), place: title.trim() }, path);
+      });
+  });
+}
+
+/** Finds the values at a path below `parent`. They keep its place. Empty text counts as absent. */
+export function valuesBelow({ node, field, place }: Omit<FoundValue, "text">, path: string): readonly FoundValue[] {
+  if (path === "") {
+    const text = comparable(node, field);
+    return text === "" ? [] : [{ text, place, origin: node.origin, node, field }];
+  }
+
+  const [key = "", ...rest] = path.split(".");
+  const children = key === "*" ? [...childrenOf(node)] : [[key, nodeAt(node, key)] as const];
+  return children.flatMap(([step, child]) =>
+    child === undefined ? [] : valuesBelow({ node: child, field: childField(field, step), place }, rest.join(".")),
+  );
+}
+
+export function textBelow(parent: FoundValue, path: string): string | undefined {
+  return valuesBelow(parent, path)[0]?.text;
+}
+
+export function hasValue(config: MachineConfig, text: string, ...places: readonly string[]): boolean {
+  return valuesAt(config, ...places).some((value) => value.text === text);
+}
+
+function comparable(node: ConfigNode, field: Field | undefined): string {
+  if (isNull(node)) return "";
+  if (node.kind === "list") return node.items.map((item) => comparable(item, childField(field, 0))).join();
+  if (node.kind === "map") {
+    const entries = [...node.entries].map(([key, child]) => [key, comparable(child, childField(field, key))]);
+    return JSON.stringify(entries.filter(([, text]) => text !== "").sort());
+  }
+
+  const text = node.value instanceof Secret ? node.value.reveal() : node.text;
+  if (field === undefined) return text;
+  if (field.kind === "cel") return text.replace(/\s/g, "").replaceAll("'", '"');
+  return /^(base64|pem)-(certificate|key)$/.test(field.kind) ? asPem(text, field) : canonicalSpelling(text, field);
+}
+
+/** The root document has keys in base64, the newer documents as plain text. Offline, both are references. */
+function asPem(text: string, { kind }: Field): string {
+  const isEncoded = kind.startsWith("base64") && /^[A-Za-z\d+/=\s]*$/.test(text);
+  const decoded = isEncoded ? Buffer.from(text, "base64").toString("latin1") : text;
+  return decoded.replace(/\s/g, "").replace(/\|b64dec$/, "");
+}

@@ -1,0 +1,177 @@
+import { describe, expect, test } from "vitest";
+import type { Role } from "../../src/cluster/cluster.ts";
+import { generateConfig } from "../../src/config/generate/generate-config.ts";
+import { parseSecretsBundle } from "../../src/config/generate/secrets-bundle.ts";
+import { buildMap, buildScalar } from "../../src/config/tree/build-map.ts";
+import { type MachineConfig, parseMachineConfig } from "../../src/config/tree/machine-config.ts";
+import { compareRevisions } from "../../src/diff/compare-revisions.ts";
+import { type CurrentNode, dangerRules, findDangers } from "../../src/diff/dangers/find-dangers.ts";
+
+const node = { name: "m1", role: "controlplane", address: "192.0.2.1" } as const;
+const origin = { file: "base.yaml" };
+const parse = (text: string) => parseMachineConfig(text, origin);
+const running = { hostname: "m1", version: "v1.13.8", platform: "metal", arch: "amd64" };
+
+const root = (path: string, value: string) => path.split(".").reduceRight((inner, key) => `{${key}: ${inner}}`, value);
+const kind = (name: string, fields: string) => `{apiVersion: v1alpha1, kind: ${name}, ${fields}}`;
+const edit = (path: string, from = "YQ==", to = "Yg==") => [root(path, from), root(path, to)] as const;
+const volume = (fields: string) => kind("UserVolumeConfig", `name: data, ${fields}`);
+const keys = (...list: string[]) => `{provider: luks2, keys: [${list.join()}]}`;
+const [tpm, nodeId] = ["{slot: 0, tpm: {}}", "{slot: 1, nodeID: {}}"];
+const secretbox = (name: string) =>
+  kind(
+    "KubeEtcdEncryptionConfig",
+    `config: {resources: [{resources: [secrets], providers: [{secretbox: {keys: [{name: ${name}, secret: a}]}}]}]}`,
+  );
+
+function inConfig(live: MachineConfig, config: MachineConfig, role: Role = "controlplane") {
+  const change = { config, bootConfig: config, image: undefined, schematic: undefined };
+  return findDangers({ ...node, role }, { ...running, config: live }, change).map(({ rule }) => rule.change);
+}
+
+const dangerous: readonly (readonly [change: string, live: string, desired: string])[] = [
+  ["Talos CA", ...edit("machine.ca.crt")],
+  ["Talos CA", "", root("machine.acceptedCAs", "[{crt: YQ==}]")],
+  ["Kubernetes CA", root("cluster.ca.crt", "YQ=="), kind("KubeAPIServerCAConfig", "acceptedCAs: [b]")],
+  ["etcd CA", ...edit("cluster.etcd.ca.key")],
+  ["aggregator CA", ...edit("cluster.aggregatorCA.key")],
+  ["service account key", ...edit("cluster.serviceAccount.key")],
+  ["Kubernetes Secrets", root("cluster.aescbcEncryptionSecret", "a"), ""],
+  ["Kubernetes Secrets", root("cluster.secretboxEncryptionSecret", "a"), secretbox("key1")],
+  ["join token", "{machine: {token: a}, cluster: {token: b}}", "{machine: {token: b}, cluster: {token: a}}"],
+  ["id or secret", ...edit("cluster.secret")],
+  ["cluster's name", root("cluster.clusterName", "a"), kind("KubeClusterConfig", "clusterName: b")],
+  ["endpoint", ...edit("cluster.controlPlane.endpoint")],
+  ["issuer", "", root("cluster.apiServer.extraArgs.service-account-issuer", "a")],
+  ["role", ...edit("machine.type", "controlplane", "worker")],
+  ["hostname", "", kind("HostnameConfig", "hostname: m2")],
+  ["hostname", root("machine.network.hostname", "m1"), kind("HostnameConfig", "auto: stable")],
+  ["registers", "", kind("KubeNodeConfig", "registerWithFQDN: yes")],
+  ["SideroLink", "", kind("SideroLinkConfig", "apiUrl: a")],
+  ["subnets", "", root("cluster.network.podSubnets", "[10.42.0.0/16]")],
+  ["subnets", root("cluster.network.serviceSubnets", "[10.43.0.0/16]"), ""],
+  ["DNS domain", "", root("cluster.network.dnsDomain", "lab.local")],
+  ["Flannel", root("cluster.network.cni.name", "none"), ""],
+  ["virtual IP", kind("Layer2VIPConfig", "name: 192.0.2.9"), ""],
+  ["KubePrism", ...edit("machine.features.kubePrism.enabled", "true", "false")],
+  ["API server gets another port", "", kind("KubeAPIServerConfig", "apiPort: 443")],
+  ["scheduler", "", kind("KubeSchedulerConfig", "enabled: false")],
+  ["looks for its data", "", root("cluster.apiServer.extraArgs.etcd-prefix", "/new")],
+  ["storage of etcd", "", root("cluster.etcd.extraArgs.force-new-cluster", "true")],
+  ["older version", ...edit("cluster.etcd.image", "etcd:v3.6.4", "etcd:v3.5.21")],
+  ["volume's encryption", "", root("machine.systemDiskEncryption.state", keys(tpm))],
+  ["volume's encryption", kind("VolumeConfig", `name: EPHEMERAL, encryption: ${keys(tpm)}`), ""],
+  ["volume's encryption", volume(`encryption: ${keys(tpm)}`), volume(`encryption: ${keys("{nodeID: {}}")}`)],
+  ["removed or renamed", volume(""), kind("UserVolumeConfig", "name: other")],
+  ["file system", volume(""), volume("filesystem: {type: ext4}")],
+  ["another disk", "", kind("VolumeConfig", "name: ETCD, provisioning: {maxSize: 8GB}")],
+  ["whole disks", "", volume("volumeType: disk")],
+  ["extra disks", "", root("machine.disks", "[{device: /dev/sdb}]")],
+  ["install disk changes", ...edit("machine.install.disk")],
+  ["Wiping", root("machine.install.disk", "/dev/sda"), kind("UnattendedInstallConfig", "")],
+  ["may not exist", "", root("machine.files", "[{op: append, path: /etc/motd}]")],
+  ["PCI", "", kind("PCIDriverRebindConfig", "name: a, targetDriver: vfio-pci")],
+  ["BIOS", root("machine.install.legacyBIOSSupport", "true"), ""],
+  ["wipes the system disk", "", root("machine.install.extraKernelArgs", "[talos.experimental.wipe=system]")],
+  ["custom installer", ...edit("machine.install.image", "own/talos:v1.13.8", "ghcr.io/siderolabs/installer:v1.13.8")],
+];
+
+const harmless: readonly (readonly [live: string, desired: string])[] = [
+  edit("machine.sysctls.a"),
+  edit("cluster.apiServer.extraArgs.v"),
+  edit("machine.type", "init", "controlplane"),
+  edit("cluster.etcd.image", "etcd:v3.6.4", "etcd:v3.6.5"),
+  edit("machine.install.image", "own/talos:v1.13.8", "own/talos:v1.13.9"),
+  ["", root("cluster.network", "{dnsDomain: cluster.local, podSubnets: [10.244.0.0/16]}")],
+  ["", kind("HostnameConfig", "hostname: m1.lab")],
+  ["", volume(`encryption: ${keys(tpm)}`)],
+  ["", kind("VolumeConfig", "name: EPHEMERAL, provisioning: {maxSize: 80GB}")],
+  ["", root("machine.files", "[{op: overwrite, path: /etc/nfsmount.conf}]")],
+  ["", root("machine.files", "[{op: create, path: /var/a}, {op: append, path: /var/a}]")],
+  [volume(""), volume("filesystem: {type: xfs}, provisioning: {maxSize: 1TB}")],
+  [volume(`encryption: ${keys(tpm)}`), volume(`encryption: ${keys(nodeId, tpm)}`)],
+  [
+    root("machine.systemDiskEncryption.state", keys(tpm)),
+    kind("VolumeConfig", `name: STATE, encryption: ${keys(tpm)}`),
+  ],
+  [root("machine.network.interfaces", "[{vip: {ip: 192.0.2.9}}]"), kind("Layer2VIPConfig", "name: 192.0.2.9")],
+  [root("cluster.network.cni.name", "none"), kind("KubeNetworkConfig", "dnsDomain: cluster.local")],
+];
+
+const factory = (name = "metal", tag = "v1.13.9") => `factory.talos.dev/${name}-installer/${"b".repeat(64)}:${tag}`;
+const board = (name: string) => `overlay: {image: siderolabs/sbc, name: ${name}}`;
+const pi = { arch: "arm64", schematic: board("rpi_generic") };
+
+const upgrades: readonly { changes: string[]; live?: Partial<CurrentNode>; image?: string; schematic?: string }[] = [
+  { changes: [] },
+  { changes: [], live: pi, schematic: board("rpi_generic") },
+  { changes: [], live: { ...pi, schematicId: "b".repeat(64) } },
+  { changes: ["platform"], image: factory("digital-ocean") },
+  { changes: ["architecture"], schematic: board("rpi_generic") },
+  { changes: ["architecture"], image: "own/talos-arm64:v1.13.9" },
+  { changes: ["overlay"], live: pi, schematic: "customization: {}" },
+  { changes: ["overlay"], live: pi, schematic: board("rock5b") },
+  { changes: ["overlay"], live: pi },
+  { changes: ["how Talos starts"], schematic: "customization: {extraKernelArgs: [talos.halt_if_installed=1]}" },
+  { changes: ["custom installer"], live: { config: parse(root("machine.install.image", "own/talos:v1.13.8")) } },
+  { changes: ["Kubernetes version"], image: factory("metal", "v1.14.0") },
+];
+
+function generate(version: string, role: Role, secret: (name: string) => string): MachineConfig {
+  const pairs = ["os", "etcd", "k8s", "k8saggregator", "k8sserviceaccount"].map(
+    (name) => [name, { crt: secret(`${name}-crt`), key: secret(`${name}-key`) }] as const,
+  );
+  const bundle = {
+    cluster: { id: secret("id"), secret: secret("secret") },
+    secrets: { bootstraptoken: secret("boot"), secretboxencryptionsecret: secret("box") },
+    trustdinfo: { token: secret("trustd") },
+    certs: Object.fromEntries(pairs),
+  };
+  return generateConfig({
+    role,
+    origin,
+    bundle: parseSecretsBundle(buildMap(bundle, origin), origin.file),
+    talosVersion: buildScalar(version, origin),
+    kubernetesVersion: buildScalar("v1.34.1", origin),
+    clusterName: buildScalar("main", origin),
+    endpoint: buildScalar("https://192.0.2.9:6443", origin),
+    installImage: buildScalar(factory("metal", version), origin),
+    installDisk: "/dev/sda",
+  });
+}
+
+describe("findDangers()", () => {
+  test.each(dangerous)("finds '%s' in %s → %s", (change, live, desired) => {
+    expect(inConfig(parse(live), parse(desired))).toEqual([expect.stringContaining(change)]);
+    expect(inConfig(parse(desired), parse(desired))).toEqual([]);
+  });
+
+  test.each(harmless)("accepts %s → %s", (live, desired) => {
+    expect(inConfig(parse(live), parse(desired))).toEqual([]);
+  });
+
+  test.each(upgrades)("finds $changes in an upgrade (%#)", ({ changes, live, image = factory(), schematic }) => {
+    const change = { config: undefined, bootConfig: parse(""), image, schematic };
+    const found = findDangers(node, { ...running, config: parse(""), ...live }, change);
+    expect(found.map(({ rule }) => rule.change)).toEqual(changes.map((text) => expect.stringContaining(text)));
+  });
+
+  test("has a case for every rule", () => {
+    const tested = [...dangerous.map(([change]) => change), ...upgrades.flatMap(({ changes }) => changes)];
+    expect(dangerRules.filter(({ change }) => !tested.some((text) => change.includes(text)))).toEqual([]);
+  });
+
+  test.each(["controlplane", "worker"] as const)("accepts a generated %s config in the form of any version", (role) => {
+    for (const secret of [btoa, (name: string) => `ref+op://lab/talos/${name}`]) {
+      const forms = ["v1.11.6", "v1.13.9", "v1.14.0"].map((version) => generate(version, role, secret));
+      expect(forms.flatMap((live) => forms.flatMap((desired) => inConfig(live, desired, role)))).toEqual([]);
+    }
+  });
+});
+
+test("compareRevisions() warns of a danger at its line, without its value", () => {
+  const revision = (token: string) => ({ node, config: parse(`machine:\n  token: ${token}\n`), notes: [] });
+  expect(compareRevisions(revision("new"), revision("old"))).toMatchObject({
+    notes: [{ severity: "warning", message: "A join token changes (machine.token)", location: { line: 2 } }],
+  });
+});
