@@ -17,7 +17,8 @@ import { isPlainSecret } from "../config/tree/encode-yaml.ts";
 import { type ConfigDocument, type MachineConfig, resolvedKey } from "../config/tree/machine-config.ts";
 import { Secret } from "../config/tree/secret.ts";
 import { compareTrees, needsQuotes } from "./compare-trees.ts";
-import type { DocumentDiff, RebootForecast } from "./node-diff.ts";
+import { findDelays } from "./delayed-changes.ts";
+import type { Change, DocumentDiff, RebootForecast } from "./node-diff.ts";
 
 /** Returns the changed documents in the desired order, then the removed ones. Reordering isn't a change. */
 export function compareConfigs(desired: MachineConfig, live: MachineConfig): readonly DocumentDiff[] {
@@ -63,18 +64,20 @@ function orderNode(node: ConfigNode, model: ConfigNode | undefined): ConfigNode 
 
 /** Whether a node that runs `talosVersion` reboots, or needs to, when these changes are applied in mode auto. */
 export function forecastReboot(documents: readonly DocumentDiff[], talosVersion: string): RebootForecast {
-  const kind = atLeast(talosVersion, "1.14") ? "manual" : "automatic";
-  const needsReboot = kind === "manual" ? waitsForBoot : forcesReboot;
-  const paths = documents.flatMap(({ id, changes }) =>
-    changes
-      .filter(({ path }) => needsReboot(id.kind, path))
-      .map(({ path }) => formatPath(id.kind === undefined ? path : [id.kind, ...path])),
+  const pathsOf = (matches: (document: DocumentDiff, change: Change) => boolean) =>
+    documents.flatMap((document) => {
+      const { kind } = document.id;
+      const changes = document.changes.filter((change) => matches(document, change));
+      return changes.map(({ path }) => formatPath(kind === undefined ? path : [kind, ...path]));
+    });
+  const forced = atLeast(talosVersion, "1.14") ? [] : pathsOf(({ id }, { path }) => forcesReboot(id.kind, path));
+  const delayed = pathsOf((document, change) =>
+    findDelays(document, change, talosVersion).some(({ waitsFor }) => waitsFor === "reboot"),
   );
-  return paths.length === 0 ? { kind: "none" } : { kind, paths: [...new Set(paths)] };
-}
 
-function waitsForBoot(kind: string | undefined, path: ConfigPath): boolean {
-  return fieldsAlong(kind, path).some((field) => field?.readAtBoot);
+  const paths = [...new Set([...forced, ...delayed])];
+  if (paths.length === 0) return { kind: "none" };
+  return { kind: forced.length > 0 ? "automatic" : "manual", paths };
 }
 
 function forcesReboot(kind: string | undefined, path: ConfigPath): boolean {

@@ -1,7 +1,9 @@
 import type { DesiredNode } from "../config/desired-node.ts";
 import { isSecureBootInstaller, readInstallImage } from "../config/images/image-reference.ts";
-import { checkVersionPath } from "../config/images/talos-version.ts";
+import { atLeast, checkVersionPath } from "../config/images/talos-version.ts";
 import { compareSchematics } from "../config/schematic/compare-schematics.ts";
+import { nodeAt } from "../config/tree/config-node.ts";
+import { rootDocument } from "../config/tree/machine-config.ts";
 import type { Note } from "../errors.ts";
 import { pendingInstall } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";
@@ -57,5 +59,17 @@ export function checkImageChange(
     });
   }
   if (image?.tag !== undefined) notes.push(...checkVersionPath(current.version, image.tag));
+
+  const kernelArgs = nodeAt(rootDocument(config)?.root, "machine.install.extraKernelArgs");
+  const usesInstallApi = image !== undefined && image.tag !== current.version && atLeast(current.version, "1.13");
+  if (usesInstallApi && kernelArgs?.kind === "list" && kernelArgs.items.length > 0) notes.push(kernelArgsIgnored);
   return notes;
 }
+
+/** LifecycleService.Upgrade doesn't pass them to the installer. */
+const kernelArgsIgnored: Note = {
+  code: "kernel_args_ignored",
+  severity: "warning",
+  message: "The upgrade doesn't keep machine.install.extraKernelArgs",
+  hint: "Put the arguments in the schematic instead.",
+};

@@ -9,6 +9,7 @@ import { compareConfigs, forecastReboot } from "./compare-configs.ts";
 import { checkImageChange, compareImages } from "./compare-images.ts";
 import { compareKubernetes, describeKubernetesChanges } from "./compare-kubernetes.ts";
 import { warnOfDangers } from "./dangers/find-dangers.ts";
+import { describeInactive } from "./describe-inactive.ts";
 import { describePending, pendingInstall } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";
 import type { NodeDiff } from "./node-diff.ts";
@@ -29,6 +30,7 @@ export function compareNode(desired: DesiredNode, live: LiveNode, liveConfig: Li
       ...checkIdentity(desired, live),
       ...checkImageChange(desired, live),
       ...versionNotes,
+      ...describeInactive(documents, { role: desired.node.role, version: live.version }),
       ...pendingNote(desired, live),
       ...stagedNote(desired, liveConfig),
     ],

@@ -7,6 +7,7 @@ import { compareConfigs, forecastReboot } from "./compare-configs.ts";
 import { checkImageChange } from "./compare-images.ts";
 import { compareKubernetes, describeKubernetesChanges } from "./compare-kubernetes.ts";
 import { warnOfDangers } from "./dangers/find-dangers.ts";
+import { describeInactive } from "./describe-inactive.ts";
 import type { DocumentDiff, NodeDiff } from "./node-diff.ts";
 
 const nothing: MachineConfig = { documents: [] };
@@ -30,12 +31,13 @@ export function compareRevisions(head: DesiredNode | undefined, base: DesiredNod
   // Offline, assume that the node runs the version in the base's install image.
   const version = readInstallImage(base.config)?.tag;
   const reboot = version === undefined ? ({ kind: "none" } as const) : forecastReboot(documents, version);
+  const inactive = describeInactive(documents, { role: node.role, version: version ?? "" });
   return {
     kind: "changed",
     node,
     documents,
     reboot,
-    notes: [...notes, ...checkDangers(head, base), ...checkVersions(head, base.config)],
+    notes: [...notes, ...inactive, ...checkDangers(head, base), ...checkVersions(head, base.config)],
   };
 }
 

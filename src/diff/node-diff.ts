@@ -30,7 +30,7 @@ export type RebootForecast =
   | { readonly kind: "none" }
   /** The node reboots by itself under mode auto (Talos up to 1.13), without a drain. */
   | { readonly kind: "automatic"; readonly paths: readonly string[] }
-  /** From Talos 1.14, the changes take effect at the next reboot. */
+  /** The node accepts the changes without a reboot, but they take effect only with one. */
   | { readonly kind: "manual"; readonly paths: readonly string[] };
 
 export interface ImageComparison {

@@ -75,6 +75,8 @@ export type GateCode =
   | "staged_upgrade"
   | "rollback_unsafe"
   | "fallback_lost"
+  | "change_not_active"
+  | "version_kept"
   | "virtual_ip_endpoint"
   | "version_path";
 

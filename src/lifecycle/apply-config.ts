@@ -31,7 +31,7 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
       if (isUnconfirmed(turn, change)) return resumeTry(turn, change);
       if (options.mode === "try") return tryConfig(turn, change, options.revertAfterSeconds);
       if (options.mode === "staged") return applyWith(turn, change, "staged");
-      if (reboots && ((await dryRun(turn, change)) ?? "reboot") === "reboot") {
+      if (reboots && (((await dryRun(turn, change)) ?? "reboot") === "reboot" || change.reboot.kind === "manual")) {
         await drainAndReboot(turn, options.rebootMode, () => applyWith(turn, change, "staged"));
         return verifyConfig(turn, change.config);
       }

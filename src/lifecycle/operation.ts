@@ -10,6 +10,7 @@ export type StepName =
   | "confirm"
   | "cordon"
   | "delete-node"
+  | "diff"
   | "drain"
   | "install"
   | "kubelet"

@@ -1,4 +1,5 @@
 /** Wipes partitions of one node, and removes its etcd member. */
+
 import type { Node } from "../cluster/cluster.ts";
 import { UserError } from "../errors.ts";
 import { etcdMembers } from "../health/etcd-members.ts";
@@ -7,6 +8,7 @@ import type { ResetRequest } from "./node-control.ts";
 import { factsOf, type NodeTurn, type NodeView, type NodeWork, rebootedSince, type WorkStatus } from "./node-work.ts";
 import { hasStarted } from "./operation-record.ts";
 import { memberOf, removeMember } from "./remove-member.ts";
+import { verifyWiped } from "./verify-wiped.ts";
 import { waitUntilBack, waitUntilGone } from "./wait-for-node.ts";
 
 export function resetNode(node: Node, request: ResetRequest): NodeWork {
@@ -16,7 +18,12 @@ export function resetNode(node: Node, request: ResetRequest): NodeWork {
     unchanged: false,
     summary: summarize(node, request, comesBack),
     status: async (view) => status(view, comesBack),
-    run: (turn) => reset(turn, request, comesBack),
+    run: async (turn) => {
+      await reset(turn, request, comesBack);
+      if (comesBack) return;
+      if (request.reboot) return verifyWiped(turn, "Then run `continue`.");
+      await turn.step("verify", async (detail) => detail("the wipe can't be confirmed: wait until it has powered off"));
+    },
   };
 }
 

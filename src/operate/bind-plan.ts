@@ -39,7 +39,7 @@ export async function planFromRepository(
   const request = { cluster, files, ...(earlier && { earlier }), selectors, command: commandText };
   const { plan, safe, evidence, redactor } = diff ?? (await planChanges(request, { ...ports, openAccess }, { signal }));
   return {
-    safe: { ...safe, nodes: safe.nodes.map((node) => limitTo(command, withoutConsentNotes(node), redactor)) },
+    safe: { ...safe, nodes: safe.nodes.map((node) => limitTo(command, withoutGatedNotes(node), redactor)) },
     digest: plan.digest,
     redactor,
     diffs: new Map(plan.nodes.map((diff) => [diff.node.name, diff])),
@@ -67,11 +67,11 @@ export function bind(
   return { safe: redactor.plan(plan), digest, redactor, diffs: new Map(), evidence: new Map() };
 }
 
-const consentNotes = ["dangerous_change", "secureboot_installer_lost", "version_downgrade"];
+const gatedNotes = ["change_not_active", "dangerous_change", "secureboot_installer_lost", "version_downgrade"];
 
-/** The gates report these, and know whether the command has consent. */
-function withoutConsentNotes(node: SafeNodeDiff): SafeNodeDiff {
-  return { ...node, notes: node.notes.filter(({ code }) => !consentNotes.includes(code)) };
+/** The gates report these, and know what the command allows and does. */
+function withoutGatedNotes(node: SafeNodeDiff): SafeNodeDiff {
+  return { ...node, notes: node.notes.filter(({ code }) => !gatedNotes.includes(code)) };
 }
 
 /** These notes assume a single step. The gates of `sync` check each of its steps instead. */

@@ -99,6 +99,7 @@ async function planInstall(
   const [disk] = matches;
   const findings = [
     ...(machine.isContainer ? [] : gateDisks(node, machine, matches)),
+    ...gateKeptVersion(node, machine, target.version),
     ...(needsInstall ? await gateImages({ nodes: [{ node, target }] }, access.registry, revision.context) : []),
   ];
   if (disk?.volumes === undefined && !machine.isContainer) return { findings };
@@ -153,6 +154,22 @@ function gateDisks(
     `${name} can't join if old etcd data is left on its EPHEMERAL partition`,
     "Boot the ISO and select its reset entry to wipe the disk.",
   );
+}
+
+/** A first config installs nothing on a disk that has Talos. */
+function gateKeptVersion(
+  { name }: Node,
+  { systemDisk, version }: BareMachine,
+  desired: string | undefined,
+): readonly GateFinding[] {
+  if (systemDisk === undefined || desired === undefined || version === desired) return [];
+
+  const message =
+    version === undefined
+      ? `${name} keeps its installed Talos, which may not be the repository's ${desired}`
+      : `${name} keeps Talos ${version}, but the repository has ${desired}`;
+  const hint = `Run \`sync ${name}\` when it has joined.`;
+  return [{ code: "version_kept", severity: "warning", message, evidence: [], hint, node: name }];
 }
 
 function gateFingerprints(installs: readonly Install[]): readonly GateFinding[] {

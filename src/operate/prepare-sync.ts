@@ -22,6 +22,7 @@ import type { DesiredImage } from "../lifecycle/upgrade-kubernetes/plan-kubernet
 import { bindParts } from "./bind-plan.ts";
 import { blockedNode, type ChosenWork, chooseRebootMode, desiredUpgrade, extraParts, unread } from "./choose-works.ts";
 import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "./executable-plan.ts";
+import { gateInactiveSync } from "./gate-inactive.ts";
 import { gateRunnerNode, gateTalosLimits, unplannable } from "./gate-plan.ts";
 import { gateCanary, gateKubernetesRounds, gateTalosRounds, gateWindow } from "./gate-sync.ts";
 import { listObjects, sourceOfSync } from "./list-objects.ts";
@@ -64,6 +65,7 @@ export async function prepareSync(
     ...kubernetes.findings,
     ...route.findings,
     ...listed.findings,
+    ...ordered.flatMap(({ name }) => gateInactiveSync(forecastsOf(name))),
     ...gateTalosRounds(forecasts, intent),
     ...gateTalosLimits(request, steps, observation),
     ...gateOperation(observation, intent),

@@ -16,6 +16,7 @@ import { bind, bindParts, planFromRepository, usesDesiredConfig } from "./bind-p
 import { chooseWorks, extraParts } from "./choose-works.ts";
 import { withCommonGates } from "./common-gates.ts";
 import { type ExecutablePlan, intentOf, isNode, type PlanInputs, toPrepared } from "./executable-plan.ts";
+import { gateInactiveApply } from "./gate-inactive.ts";
 import { type LockReading, readLock } from "./gate-lock.ts";
 import { gateApplyMode, gateRunnerNode, gateTalosLimits, unplannable } from "./gate-plan.ts";
 import { gateRollbacks } from "./gate-rollbacks.ts";
@@ -105,7 +106,9 @@ async function prepareNodes(
     ...gateOperation(observation, intent),
     ...(command.name === "apply" ? gateKubernetesChange(observation, bound.diffs, command) : []),
     ...works.flatMap((work) => (work.blocked ? [unplannable(work.intent.node.name, work.blocked)] : [])),
-    ...(command.name === "apply" ? gateApplyMode(command.mode, bound.diffs) : []),
+    ...(command.name === "apply"
+      ? [...gateApplyMode(command.mode, bound.diffs), ...gateInactiveApply(bound.diffs)]
+      : []),
     ...(command.name === "rollback"
       ? await gateRollbacks({ ordered, observation, bound }, access.liveNodes, { signal })
       : []),

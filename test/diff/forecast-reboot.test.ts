@@ -17,11 +17,11 @@ describe("forecastReboot()", () => {
       expected: { kind: "none" },
     },
     {
-      name: "1.13 applies all of cluster at once",
+      name: "1.13 accepts etcd's settings, but doesn't restart it",
       version: "v1.13.8",
       desired: "cluster: { etcd: { a: 1 } }",
       live: "cluster: { etcd: { a: 2 } }",
-      expected: { kind: "none" },
+      expected: { kind: "manual", paths: ["cluster.etcd.a"] },
     },
     {
       name: "1.13 reboots for files",
@@ -42,14 +42,14 @@ describe("forecastReboot()", () => {
       version: "v1.13.8",
       desired: "kind: EnvironmentConfig\nvariables: { a: b }",
       live: "kind: EnvironmentConfig\nvariables: { a: c }",
-      expected: { kind: "none" },
+      expected: { kind: "manual", paths: ["EnvironmentConfig.variables.a"] },
     },
     {
-      name: "1.14 never reboots for files",
+      name: "1.14 writes files only at boot",
       version: "v1.14.0",
       desired: "machine: { files: [{ path: /a }] }",
       live: "machine: { files: [{ path: /b }] }",
-      expected: { kind: "none" },
+      expected: { kind: "manual", paths: ["machine.files[0].path"] },
     },
     {
       name: "1.14 names what waits for a reboot",
@@ -63,7 +63,7 @@ describe("forecastReboot()", () => {
       version: "v1.14.0-rc.1",
       desired: "machine: { files: [{ path: /a }] }",
       live: "machine: { files: [{ path: /b }] }",
-      expected: { kind: "none" },
+      expected: { kind: "manual", paths: ["machine.files[0].path"] },
     },
   ];
   it.each(cases)("$name", ({ desired, live, version, expected }) => {

@@ -39,8 +39,6 @@ interface Marks {
   readonly merge?: MergeMark;
   /** Up to Talos 1.13, a change here or below needs no reboot. Any other change of the root document does. */
   readonly immediate?: true;
-  /** From Talos 1.14, a change here or below takes effect at the next boot. */
-  readonly readAtBoot?: true;
 }
 
 export type MergeMark =
@@ -100,6 +98,5 @@ export const offByDefault = (spec: FieldSpec) => mark(spec, { offByDefault: true
 export const trimmed = (spec: FieldSpec) => mark(spec, { trimmed: true });
 export const merged = (merge: MergeMark, spec: FieldSpec) => mark(spec, { merge });
 export const immediate = (spec: FieldSpec) => mark(spec, { immediate: true });
-export const readAtBoot = (spec: FieldSpec) => mark(spec, { readAtBoot: true });
 
 export const requiredString = required(kept("string"));

@@ -5,7 +5,6 @@ import {
   object,
   oneOf,
   pointer,
-  readAtBoot,
   required,
   requiredString,
   shown,
@@ -60,17 +59,15 @@ const encryptionKey = object({
   lockToState: since("1.11", pointer("bool")),
 });
 
-const encryption = readAtBoot(
-  object({
-    provider: zero("none", required(kept(oneOf("luks2")))),
-    keys: required(kept(list(encryptionKey))),
-    cipher: "string",
-    keySize: uint,
-    blockSize: uint,
-    options: list("string"),
-    allowDiscards: since("1.14", pointer("bool")),
-  }),
-);
+const encryption = object({
+  provider: zero("none", required(kept(oneOf("luks2")))),
+  keys: required(kept(list(encryptionKey))),
+  cipher: "string",
+  keySize: uint,
+  blockSize: uint,
+  options: list("string"),
+  allowDiscards: since("1.14", pointer("bool")),
+});
 
 const optionalProvisioning = object({
   diskSelector: object({ match: "cel" }),

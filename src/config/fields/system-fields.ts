@@ -7,7 +7,6 @@ import {
   object,
   oneOf,
   pointer,
-  readAtBoot,
   required,
   requiredString,
   shown,
@@ -86,7 +85,7 @@ export const systemFields = {
   ),
   CRIBaseRuntimeSpecConfig: since("1.14", object({ overrides: merged("replace", shown("opaque", map("any"))) })),
   CRICustomizationConfig: since("1.14", object({ name: requiredString, content: shown("file", kept("string")) })),
-  EnvironmentConfig: readAtBoot(since("1.13", object({ variables: shown("hidden", kept(map("string"))) }))),
+  EnvironmentConfig: since("1.13", object({ variables: shown("hidden", kept(map("string"))) })),
   EtcFileConfig: since(
     "1.14",
     object({ name: requiredString, mode: kept("file-mode"), contents: shown("file", kept("string")) }),
@@ -115,9 +114,7 @@ export const systemFields = {
       ),
     }),
   ),
-  KernelModuleConfig: readAtBoot(
-    since("1.14", object({ name: requiredString, parameters: shown("arguments", list("string")) })),
-  ),
+  KernelModuleConfig: since("1.14", object({ name: requiredString, parameters: shown("arguments", list("string")) })),
   KmsgLogConfig: object({ name: requiredString, url: shown("url", required(kept("url"))) }),
   OOMConfig: since(
     "1.12",

@@ -1,12 +1,14 @@
 /** Wipes all nodes. Workers come first, because they are reached through the control plane nodes. */
+
 import type { Node } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import { etcdSources } from "../../health/etcd-members.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { type Execution, setState } from "../execution.ts";
 import type { BasicTurn } from "../node-work.ts";
-import { retry, waitWhile } from "../poll.ts";
+import { retry } from "../poll.ts";
 import { snapshotOnce } from "../take-snapshot.ts";
+import { verifyWiped } from "../verify-wiped.ts";
 import { startTurn, stopIfAsked, wipe } from "./recovery-steps.ts";
 
 export async function resetCluster(
@@ -58,22 +60,9 @@ function ignoreUserError(error: unknown): void {
 }
 
 async function waitUntilWiped(turns: readonly BasicTurn[], execution: Execution): Promise<void> {
-  const { ports, cluster } = execution;
-  const wait = async ({ node, step }: BasicTurn) => {
-    await step("verify", async (detail) => {
-      const findProblem = async () => {
-        const { kind } = await ports.machines.inspect(node, execution);
-        if (kind === "maintenance") return void detail("in maintenance mode");
-        return kind === "configured" ? "it still has its config" : "it does not answer";
-      };
-      const problem = await waitWhile(findProblem, execution, cluster.operations.rebootSeconds, detail);
-      if (problem === undefined) return;
-      throw new UserError(`Cannot confirm that ${node.name} was wiped: ${problem}`, {
-        code: "node_timeout",
-        hint: "Check its console. If it shows another address, add that to `maintenanceAddresses`. Then run the command again.",
-      });
-    });
-    setState(node, "done", execution);
+  const wait = async (turn: BasicTurn) => {
+    await verifyWiped(turn, "Then run the command again.");
+    setState(turn.node, "done", execution);
   };
   for (const result of await Promise.allSettled(turns.map(wait))) if (result.status === "rejected") throw result.reason;
 }

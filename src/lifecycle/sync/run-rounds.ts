@@ -1,4 +1,5 @@
 /** Executes the rounds of a sync. Each round reads the nodes again and has its own gates. */
+
 import type { Node } from "../../cluster/cluster.ts";
 import type { LiveNode } from "../../diff/live-nodes.ts";
 import type { OperationIntent } from "../../health/intent.ts";
@@ -13,6 +14,7 @@ import type { KubernetesPlan } from "../upgrade-kubernetes/plan-kubernetes.ts";
 import { upgradeKubernetes } from "../upgrade-kubernetes/upgrade-kubernetes.ts";
 import { afterRevert, canaryFailed, revertCanary, revertRoundAfter, tryOnCanary, watchCanary } from "./canary.ts";
 import { chooseWork } from "./choose-work.ts";
+import { compareAgain } from "./compare-again.ts";
 import type { NodeGap, NodeGoal } from "./node-goal.ts";
 import { readGaps, recordConfigs, requireKnownConfig } from "./read-gaps.ts";
 
@@ -51,7 +53,7 @@ async function runAll(plan: SyncPlan, execution: Execution): Promise<ExecutionRe
   for (;;) {
     const { rounds = [] } = journal.current();
     const [round, ...later] = rounds;
-    if (round === undefined) return { state: "succeeded" };
+    if (round === undefined) return compareAgain(plan.goals, execution);
     const result = await runRound(round, plan, execution).catch((error: unknown) => fail(error, execution));
     if (round.kind === "revert") return afterRevert(round, result, execution);
     if (round.kind === "try" && result.reason?.code === "node_failed") return canaryFailed(result.reason.message);

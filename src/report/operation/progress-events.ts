@@ -38,16 +38,27 @@ function nodeEvents(before: Safe<NodeProgress> | undefined, after: Safe<NodeProg
 /** The step events already show these states. */
 const quiet: ReadonlySet<string> = new Set(["waiting", "running"]);
 
+/** These can take minutes, so each new reason to wait is an event. */
+const waits: ReadonlySet<string> = new Set(["check", "drain", "verify", "wait"]);
+
 function stepEvents(who: string, before: readonly Step[], after: readonly Step[]): readonly string[] {
   return after.flatMap((step, index) => {
     const known = before[index];
-    if (known?.state === step.state || step.state === "skipped") return [];
-    const detail = step.detail === undefined ? "" : `: ${logLine(step.detail)}`;
+    const isNews =
+      known?.state !== step.state || (waits.has(step.name) && withoutNumbers(known) !== withoutNumbers(step));
+    if (!isNews || step.state === "skipped") return [];
+    // A failed step has only its last progress text. The reason follows in the node's event.
+    const detail = step.detail === undefined || step.state === "failed" ? "" : `: ${logLine(step.detail)}`;
     if (step.state === "running") return [`${who}: ${step.name}${detail}`];
     const tookMs = totalMs([step]);
     const took = tookMs < 1000 ? "" : ` after ${durationText(tookMs)}`;
     return [`${who}: ${step.name} ${step.state}${took}${detail}`];
   });
+}
+
+/** A percentage or a countdown would flood the log. */
+function withoutNumbers({ detail }: Step): string | undefined {
+  return detail?.replaceAll(/\d+/g, "");
 }
 
 /** A step that is still running counts up to `now`, if given. */

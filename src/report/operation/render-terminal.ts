@@ -55,6 +55,14 @@ function consequenceText(operation: OperationPlanView, options: TerminalOptions)
   return lines.length === 0 ? "" : [title, ...lines].join("\n");
 }
 
+/** Warnings that leave the user something to do. */
+const repeated: ReadonlySet<string> = new Set([
+  "change_not_active",
+  "operation_unfinished",
+  "reboot_needed",
+  "version_kept",
+]);
+
 /** @param extras lines to print below the nodes, such as the snapshot's path */
 export function renderTerminalResult(
   progress: Safe<OperationProgress>,
@@ -63,9 +71,7 @@ export function renderTerminalResult(
 ): string {
   const { reason, state, nodes, findings } = progress;
   // The plan showed all other warnings.
-  const shown = findings.filter((finding) =>
-    isBlocking(finding) ? state === "refused" : finding.code === "operation_unfinished",
-  );
+  const shown = findings.filter((finding) => (isBlocking(finding) ? state === "refused" : repeated.has(finding.code)));
   return joinSections([
     titleText(progress, options),
     alignColumns(progress.stages ? stageCells(progress) : nodes.map(nodeCells), options),

@@ -152,6 +152,8 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   staged_config: "a node has a staged config",
   rollback_unsafe: "a node's other boot entry isn't safe to start",
   fallback_lost: "an install would delete the last Talos that worked",
+  change_not_active: "a change isn't active yet",
+  version_kept: "a machine keeps its installed Talos version",
   staged_upgrade: "a node has a staged upgrade",
   version_path: "unsupported Talos upgrade path",
   virtual_ip_endpoint: "the talosconfig's endpoint moves between nodes",

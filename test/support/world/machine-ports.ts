@@ -11,7 +11,7 @@ export const plainDisk: DiskSpec = {
 };
 
 export function inspectMachine(world: World, { name, address }: Node): MachineReading {
-  const { phase, bootTime, partitions } = world.at(name);
+  const { phase, bootTime, partitions, runs } = world.at(name);
   if (phase === "down" || phase === "off" || world.unreachable.has(name))
     return { kind: "unreachable", message: `${address}:50000 doesn't respond` };
   if (phase !== "maintenance") return { kind: "configured" };
@@ -23,7 +23,8 @@ export function inspectMachine(world: World, { name, address }: Node): MachineRe
     bytes: 100e9,
   }));
   const identity = { endpoint: `${address}:50000`, fingerprint: `${name}-${bootTime}` };
-  const system = { isContainer: false, systemDisk: undefined };
+  const systemDisk = partitions.includes("META") ? plainDisk.dev_path : undefined;
+  const system = { isContainer: false, systemDisk, version: runs.version };
   return { kind: "maintenance", machine: { ...identity, ...system, disks: [{ spec: plainDisk, volumes }] } };
 }
 

@@ -19,6 +19,7 @@ export async function readMachine(callApi: CallApi) {
   ]);
   const all = [...volumes, ...undiscovered(devices, volumes)];
   return {
+    version: version?.version.slice(0, 64),
     isContainer: version?.platform === "container",
     disks: disks.map((spec) => ({ spec, volumes: volumesOn(spec.dev_path, all) })),
     systemDisk: system?.devPath,

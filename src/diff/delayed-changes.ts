@@ -1,0 +1,126 @@
+/** The changes that Talos accepts at once, but that take effect only after something else has happened. */
+import { atLeast } from "../config/images/talos-version.ts";
+import type { ConfigNode, ConfigPath } from "../config/tree/config-node.ts";
+import type { Change, DocumentDiff } from "./node-diff.ts";
+
+export type Trigger = "reboot" | "restart" | "manifests" | "upgrade" | "schematic" | "first-install" | "new-volume";
+
+export interface DelayRule {
+  readonly waitsFor: Trigger;
+  /** Each covers everything below it. It starts with the document's kind, if that has one. `*` is any key or position. */
+  readonly fields: readonly string[];
+  /** A new value, or a new document, takes effect at once. */
+  readonly unlessNew?: "value" | "document";
+  /** The first Talos version in which the change takes effect at once. */
+  readonly until?: string;
+}
+
+const ofUserVolumes = (...fields: readonly string[]) =>
+  ["UserVolumeConfig", "RawVolumeConfig", "SwapVolumeConfig"].flatMap((kind) =>
+    fields.map((field) => `${kind}.${field}`),
+  );
+
+export const delayRules: readonly DelayRule[] = [
+  // Read by a task of the boot sequence, or by a service that Talos never restarts.
+  {
+    waitsFor: "reboot",
+    fields: [
+      "machine.type",
+      "machine.files",
+      "machine.disks",
+      "machine.env",
+      "cluster.etcd",
+      "EnvironmentConfig",
+      "SecurityProfileConfig",
+    ],
+  },
+  // Read when a volume is opened and mounted.
+  {
+    waitsFor: "reboot",
+    fields: ["machine.systemDiskEncryption", "machine.features.diskQuotaSupport", "VolumeConfig.encryption"],
+  },
+  { waitsFor: "reboot", fields: ofUserVolumes("encryption"), unlessNew: "document" },
+  // Talos loads a new module, but never unloads one.
+  { waitsFor: "reboot", fields: ["machine.kernel.modules.*.parameters", "KernelModuleConfig.parameters"] },
+  { waitsFor: "reboot", fields: ["machine.kernel.modules", "KernelModuleConfig"], unlessNew: "value" },
+  // containerd reads credentials at its start. Since 1.14, Talos restarts it.
+  { waitsFor: "reboot", fields: ["machine.registries.config.*.auth", "RegistryAuthConfig"], until: "1.14" },
+  { waitsFor: "restart", fields: ["TrustedRootsConfig", "VolumeConfig.mount"] },
+  // Talos creates missing objects, but never changes or deletes one. A Kubernetes upgrade covers kube-proxy's image.
+  {
+    waitsFor: "manifests",
+    fields: [
+      "cluster.inlineManifests",
+      "cluster.extraManifests",
+      "cluster.externalCloudProvider.manifests",
+      "KubeInlineManifestConfig",
+      "KubeExternalManifestConfig",
+    ],
+    unlessNew: "value",
+  },
+  {
+    waitsFor: "manifests",
+    fields: [
+      ...["disabled", "mode", "extraArgs"].map((field) => `cluster.proxy.${field}`),
+      ...["enabled", "mode", "config", "extraArgs", "resources"].map((field) => `KubeProxyConfig.${field}`),
+      "cluster.coreDNS",
+      "cluster.network",
+      "KubeCoreDNSConfig",
+      "KubeFlannelCNIConfig",
+      "KubeNetworkConfig",
+    ],
+  },
+  { waitsFor: "upgrade", fields: ["machine.install.grubUseUKICmdline", "machine.install.legacyBIOSSupport"] },
+  { waitsFor: "schematic", fields: ["machine.install.extraKernelArgs", "machine.install.extensions"] },
+  {
+    waitsFor: "first-install",
+    fields: [
+      "machine.install.disk",
+      "machine.install.diskSelector",
+      "machine.install.wipe",
+      "UnattendedInstallConfig.provisioning",
+    ],
+  },
+  { waitsFor: "new-volume", fields: ["VolumeConfig.provisioning", "VolumeConfig.filesystem"] },
+  {
+    waitsFor: "new-volume",
+    fields: [...ofUserVolumes("provisioning"), "UserVolumeConfig.filesystem"],
+    unlessNew: "document",
+  },
+];
+
+export interface Delay {
+  readonly waitsFor: Trigger;
+  /** From the table, so it has no text from a config. */
+  readonly field: string;
+}
+
+/** Returns what a change waits for. An added or removed branch counts with all its fields. */
+export function findDelays(document: DocumentDiff, change: Change, talosVersion: string): readonly Delay[] {
+  const { kind } = document.id;
+  const path = kind === undefined ? change.path : [kind, ...change.path];
+  const leaves = [change.desired, change.live].flatMap((node) => (node ? leafPaths(node, path) : []));
+
+  const applies = ({ unlessNew, until }: DelayRule) => {
+    if (until !== undefined && atLeast(talosVersion, until)) return false;
+    // A volume whose document is removed is unmounted at once, too.
+    if (unlessNew === "document") return document.kind === "changed";
+    return unlessNew !== "value" || change.kind !== "added";
+  };
+  return delayRules
+    .filter(applies)
+    .flatMap(({ waitsFor, fields }) =>
+      fields.filter((field) => leaves.some((leaf) => covers(field, leaf))).map((field) => ({ waitsFor, field })),
+    );
+}
+
+function leafPaths(node: ConfigNode, path: ConfigPath): readonly ConfigPath[] {
+  if (node.kind === "scalar") return [path];
+
+  const children = node.kind === "map" ? [...node.entries] : [...node.items.entries()];
+  return children.flatMap(([step, child]) => leafPaths(child, [...path, step]));
+}
+
+function covers(field: string, path: ConfigPath): boolean {
+  return field.split(".").every((step, depth) => step === "*" || step === path[depth]);
+}

@@ -1,0 +1,47 @@
+/** Names the changes that neither an apply nor its reboot activates. */
+import type { Role } from "../cluster/cluster.ts";
+import { findDelays, type Trigger } from "./delayed-changes.ts";
+import type { DocumentDiff } from "./node-diff.ts";
+
+export interface InactiveNote {
+  readonly code: "change_not_active";
+  readonly severity: "warning";
+  readonly message: string;
+  readonly hint: string;
+}
+
+export interface InactiveOptions {
+  readonly role: Role;
+  readonly version: string;
+  /** What the operation does after it has applied the config. */
+  readonly planned?: readonly Trigger[];
+}
+
+const hints: ReadonlyMap<Trigger, string> = new Map([
+  ["restart", "Run `reboot`. Until then, running services and mounted volumes can keep the old value."],
+  ["manifests", "Run `upgrade-k8s` afterwards. Talos doesn't change or delete Kubernetes objects that exist."],
+  ["upgrade", "Upgrade Talos. Only the installer reads this."],
+  ["schematic", "Put it in the schematic instead. `sync` then installs the new image."],
+  ["first-install", "Install Talos again if you need it now. An installed node ignores this."],
+  ["new-volume", "Wipe the volume if you need it now. Talos doesn't move, shrink or format one that exists."],
+]);
+
+/** Returns one note for each thing that the changes wait for. */
+export function describeInactive(
+  documents: readonly DocumentDiff[],
+  { role, version, planned = [] }: InactiveOptions,
+): readonly InactiveNote[] {
+  const delays = documents.flatMap((document) =>
+    document.changes.flatMap((change) => findDelays(document, change, version)),
+  );
+  // Only control plane nodes apply manifests.
+  const ignored = role === "worker" ? [...planned, "manifests"] : planned;
+
+  return [...hints].flatMap(([trigger, hint]): readonly InactiveNote[] => {
+    const fields = new Set(delays.filter(({ waitsFor }) => waitsFor === trigger).map(({ field }) => field));
+    if (fields.size === 0 || ignored.includes(trigger)) return [];
+
+    const message = `Not yet active after the config is applied: ${[...fields].join(", ")}`;
+    return [{ code: "change_not_active", severity: "warning", message, hint }];
+  });
+}

@@ -1,0 +1,73 @@
+import { expect, test } from "vitest";
+import { operateScene } from "../support/world/operate-scene.ts";
+import { needsNoReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
+import type { WorldNode } from "../support/world/world.ts";
+
+const manifest = (text: string) => `  inlineManifests: [{ name: a, contents: ${text} }]\n`;
+const config = versionedConfig({ documents: manifest("one") });
+
+test.each(["sync m2", "apply m2"])("%s reboots for etcd's arguments, although the node sees no need", async (line) => {
+  const scene = await operateScene(
+    syncing({ documents: "  etcd: { extraArgs: { a: b } }\n" }, { documents: "  etcd: { extraArgs: { a: c } }\n" }),
+  );
+
+  expect(await scene.operate(line)).toHaveProperty("progress.state", "succeeded");
+  expect(scene.world.log).toContain("reboot m2");
+});
+
+test.each([
+  { line: "sync", field: "cluster.inlineManifests", desired: config.replace("one", "two") },
+  { line: "apply m2", field: "cluster.inlineManifests", desired: config.replace("one", "two") },
+  { line: "sync", field: "extraKernelArgs", desired: config.replace("install:\n", "$&    extraKernelArgs: [a]\n") },
+])("$line reports $field as not yet active", async ({ line, field, desired }) => {
+  const scene = await operateScene({ config, desired });
+
+  const result = await scene.operate(line);
+
+  const finding = expect.objectContaining({ code: "change_not_active", message: expect.stringContaining(field) });
+  expect(result?.prepared.findings).toContainEqual(finding);
+  expect(result?.progress).toMatchObject({ state: "succeeded", findings: expect.arrayContaining([finding]) });
+});
+
+test("sync doesn't warn of a manifest that its Kubernetes upgrade applies", async () => {
+  const scene = await operateScene({
+    config,
+    desired: versionedConfig({ kubernetes: "v1.34.2", documents: manifest("two") }),
+  });
+
+  expect((await scene.prepare("sync")).findings.map(({ code }) => code)).not.toContain("change_not_active");
+});
+
+test.each<{ name: string; change: Partial<WorldNode> }>([
+  { name: "its old config", change: { config: Buffer.from(versionedConfig()) } },
+  { name: "a staged config", change: { staged: Buffer.from(config) } },
+  { name: "another Talos", change: { runs: { version: "v1.13.7", schematicId: "a".repeat(64) } } },
+])("sync fails if a node gets $name after its turn", async ({ change }) => {
+  const scene = await operateScene(syncing({}, { machine: needsNoReboot }));
+
+  const result = await scene.operate("sync", {
+    onOperation: ({ steps }) => steps.at(-1)?.name === "diff" && Object.assign(scene.world.at("w1"), change),
+  });
+
+  expect(result?.progress).toMatchObject({ state: "failed", reason: { code: "plan_changed" } });
+});
+
+test("reset isn't done before the machine is in maintenance mode", async () => {
+  const scene = await operateScene();
+  const process = scene.world.process("laptop");
+  process.afterWrite = (what) => what === "reset w1" && scene.world.goDown(scene.world.at("w1"), "down");
+
+  expect(await scene.operate("reset w1", { process })).toHaveProperty("progress.reason.code", "node_timeout");
+
+  scene.world.at("w1").phase = "maintenance";
+  expect(await scene.continue()).toHaveProperty("progress.state", "succeeded");
+});
+
+test("join names the installed version if the repository has another", async () => {
+  const scene = await operateScene(syncing({ machine: "  type: worker\n" }, { talos: "v1.13.9" }));
+  scene.world.swapMachine(scene.world.at("w1"), ["EFI", "META"]);
+
+  const { findings } = await scene.prepare("join w1 --confirm w1");
+
+  expect(findings.find(({ code }) => code === "version_kept")?.message).toMatch(/v1\.13\.8.*v1\.13\.9/);
+});
