@@ -15,7 +15,7 @@ import type { SecretStore } from "./config/secrets/secret-store.ts";
 import { UserError } from "./errors.ts";
 import type { ImageRegistry } from "./health/probes.ts";
 import type { InspectAccess } from "./inspect.ts";
-import type { SnapshotSource, SnapshotStore } from "./lifecycle/snapshot-store.ts";
+import type { SnapshotChecks, SnapshotSource, SnapshotStore } from "./lifecycle/snapshot-store.ts";
 import type { ReadAccess, WriteAccess } from "./operate.ts";
 import type { PlanAccess } from "./plan.ts";
 
@@ -189,10 +189,12 @@ async function fromControlPlane<T>(
   throw failure ?? new UserError(`Cannot get ${what}: no control plane node found`, { code: "settings_invalid" });
 }
 
-function lazySnapshots(cluster: Cluster, options: ClusterOptions): SnapshotStore & SnapshotSource {
+function lazySnapshots(cluster: Cluster, options: ClusterOptions): SnapshotStore & SnapshotSource & SnapshotChecks {
   const open = async () => (await import("./adapters/snapshots/open-snapshots.ts")).openSnapshots(cluster, options);
   return {
     keep: async (...args) => (await open()).keep(...args),
+    whyNotSaved: async () => (await open()).whyNotSaved(),
+    whyNotRestored: async (...args) => (await open()).whyNotRestored(...args),
     list: async (...args) => (await open()).list(...args),
     find: async (...args) => (await open()).find(...args),
     fetch: async (...args) => (await open()).fetch(...args),

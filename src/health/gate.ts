@@ -71,6 +71,7 @@ export type GateCode =
   | "schematic_drops_extensions"
   | "secure_boot_installer"
   | "services_unhealthy"
+  | "snapshot_refused"
   | "staged_config"
   | "staged_upgrade"
   | "rollback_unsafe"

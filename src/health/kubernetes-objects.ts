@@ -17,10 +17,13 @@ export function findKubernetesNode(
   const { nodes } = kubernetes.facts;
   const registered = reading.kind === "read" ? reading.facts.kubernetesName : undefined;
   if (registered !== undefined) return nodes.find(({ name }) => name === registered);
-  return (
-    nodes.find(({ internalAddress }) => internalAddress === node.address) ??
-    nodes.find(({ name }) => name === node.name)
-  );
+  return nodes.find((known) => hasAddress(known, node.address)) ?? nodes.find(({ name }) => name === node.name);
+}
+
+/** Compares with each address of the Node. An IPv6 address has several spellings. */
+export function hasAddress({ addresses }: KubernetesNode, address: string): boolean {
+  const normalize = (text: string) => URL.parse(`https://[${text}]`)?.hostname ?? text;
+  return addresses.map(normalize).includes(normalize(address));
 }
 
 /** As in Kubernetes: all requirements must match, and NotIn also matches a missing label. */

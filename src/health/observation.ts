@@ -139,7 +139,8 @@ export interface KubernetesFacts {
 
 export interface KubernetesNode {
   readonly name: string;
-  readonly internalAddress?: string;
+  /** Internal and external IP addresses. A dual-stack node has several. */
+  readonly addresses: readonly string[];
   readonly controlPlane: boolean;
   readonly ready: boolean;
   /** The kubelet runs, and reports that the pod network is missing. */

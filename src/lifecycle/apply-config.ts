@@ -78,7 +78,7 @@ async function refuseReboot(turn: NodeTurn, change: ConfigChange): Promise<void>
   if ((await dryRun(turn, change)) !== "reboot") return;
   throw new UserError(`Cannot apply to ${turn.node.name}: the node needs a reboot that isn't in the approved plan`, {
     code: "plan_changed",
-    hint: "Run `apply --mode staged`, then `reboot`.",
+    hint: `Run \`apply ${turn.node.name} --mode staged\`, then \`reboot ${turn.node.name}\`.`,
   });
 }
 

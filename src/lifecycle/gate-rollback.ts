@@ -8,7 +8,7 @@ import type { GateFinding } from "../health/gate.ts";
 import { runsTarget } from "../health/node-state.ts";
 import type { NodeFacts } from "../health/observation.ts";
 
-const hint = "Run `upgrade` with the version that you need.";
+const hint = "Run `upgrade <node> --version <version>` with the version that you need.";
 
 /**
  * Returns an error if the node must not be rolled back.

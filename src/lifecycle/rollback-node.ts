@@ -87,6 +87,6 @@ async function rollBack(turn: NodeTurn, before: NodeFacts): Promise<void> {
 function sameVersionAgain({ name }: Node, { version }: NodeFacts): UserError {
   return new UserError(`${name} came back with ${version} again: its other boot entry is gone, or does not boot`, {
     code: "node_failed",
-    hint: "Run `upgrade` with the version that you need.",
+    hint: "Run `upgrade <node> --version <version>` with the version that you need.",
   });
 }

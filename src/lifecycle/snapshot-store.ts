@@ -1,4 +1,5 @@
 /** The ports that store etcd snapshots and read them back. */
+import type { UserError } from "../errors.ts";
 import type { Waiting } from "../health/probes.ts";
 
 export interface SnapshotRequest {
@@ -61,6 +62,18 @@ export interface SnapshotSource {
   find(name: string, waiting: Waiting): Promise<HashedSnapshot>;
   /** Decrypts the snapshot and verifies its hash. @throws UserError `snapshot_unknown`, `snapshot_key_invalid`, `snapshot_invalid` */
   fetch(name: string, waiting: Waiting): Promise<VerifiedSnapshot>;
+}
+
+/** Lets a plan find what would stop the operation later. */
+export interface SnapshotChecks {
+  whyNotSaved(): Promise<SnapshotProblem | undefined>;
+  whyNotRestored(snapshot: StoredSnapshot, waiting: Waiting): Promise<SnapshotProblem | undefined>;
+}
+
+export interface SnapshotProblem {
+  readonly error: UserError;
+  /** False for a missing secret that the approved job may get. */
+  readonly isCertain: boolean;
 }
 
 /** A place that holds snapshot files: a folder, a bucket, or a repository's artifacts. */

@@ -44,7 +44,7 @@ async function saveFromFirst(
     } catch (error) {
       if (signal.aborted || !(error instanceof UserError)) throw error;
       // Another member wouldn't help.
-      if (error.code === "snapshot_store_failed") throw error;
+      if (error.code === "snapshot_store_failed" || error.code === "snapshot_refused") throw error;
       failure = error;
     }
   }

@@ -9,6 +9,7 @@ import { type ExecutablePlan, type PlanInputs, withFindings } from "./executable
 import { gateDangers } from "./gate-dangers.ts";
 import { gateLock, type LockReading } from "./gate-lock.ts";
 import { gateUnidentified } from "./gate-plan.ts";
+import { gateSnapshot } from "./gate-snapshots.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
 import { gateDamage } from "./plan-repair.ts";
 
@@ -22,6 +23,7 @@ export async function withCommonGates(
   const { intent, prepared } = plan;
   const { revision, observation } = inputs;
   const checks = plan.needsChecks ? await runUserChecks(request, inputs, ports) : [];
+  const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;
 
   return withFindings(plan, [
     ...gateUnidentified(revision.nodes),
@@ -29,6 +31,8 @@ export async function withCommonGates(
     ...gateDamage(plan, prepared.findings),
     ...gateLock(plan, inputs.lock),
     ...(await gateDangers(plan, inputs, ports)),
+    ...gateSnapshot(snapshotProblem),
+    ...gateOnlyNode(plan),
     ...gateAccess(observation.access, observation.nodes),
     ...(intent.repairs?.length ? checks.map(asWarning) : checks),
   ]);
@@ -41,4 +45,13 @@ async function runUserChecks(
 ): Promise<readonly GateFinding[]> {
   const run = (waiting: Waiting) => runChecks(cluster.checks, access.kubernetes, waiting);
   return (await unlessEtcdIsDown(Promise.resolve(observation), run, revision.context)) ?? skippedChecks(cluster.checks);
+}
+
+/** The operation would be handed over, but no other node could run it. */
+function gateOnlyNode({ nodes, own, intent }: ExecutablePlan): readonly GateFinding[] {
+  if (own === undefined || nodes.length > 1 || !intent.nodes.some(({ disrupts }) => disrupts)) return [];
+
+  const message = `The runner is on ${own}, the only node, so the operation stops before that node goes down`;
+  const hint = "Run the command from a terminal, or on a runner outside the cluster.";
+  return [{ code: "runner_in_cluster", severity: "warning", message, evidence: [], hint }];
 }

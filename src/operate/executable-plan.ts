@@ -24,6 +24,7 @@ export interface ExecutablePlan {
   readonly own: string | undefined;
   /** Whether the user's checks have to pass first. */
   readonly needsChecks: boolean;
+  readonly takesSnapshot: boolean;
   readonly suggestedChange?: SuggestedChange;
   /** Only for `sync`. */
   readonly rounds?: readonly Round[];

@@ -70,7 +70,7 @@ export function gateTalosLimits(
 function gateContainer({ node, disrupts, target }: NodeIntent, { platform }: NodeFacts): readonly GateFinding[] {
   if (platform !== "container" || (!disrupts && target === undefined)) return [];
   const message = `${node.name} runs in a container, where Talos can't reboot, shut down, upgrade or wipe partitions`;
-  const hint = "Restart or replace the container instead. To change its config first, use `apply --mode staged`.";
+  const hint = `Restart or replace the container instead. To change its config first, use \`apply ${node.name} --mode staged\`.`;
   return [{ code: "platform_unsupported", severity: "error", message, evidence: [], hint, node: node.name }];
 }
 

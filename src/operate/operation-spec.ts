@@ -22,7 +22,7 @@ import type { NodeControl } from "../lifecycle/node-control.ts";
 import type { OperationProgress, Reason, SuggestedChange } from "../lifecycle/operation.ts";
 import type { OperationRecord, StoredApproval } from "../lifecycle/operation-record.ts";
 import type { Pace } from "../lifecycle/pace.ts";
-import type { KeptSnapshot, SnapshotSource, SnapshotStore } from "../lifecycle/snapshot-store.ts";
+import type { KeptSnapshot, SnapshotChecks, SnapshotSource, SnapshotStore } from "../lifecycle/snapshot-store.ts";
 import type { ObjectChange } from "../lifecycle/upgrade-kubernetes/object-change.ts";
 import type { PlanProgress, PlanResult } from "../plan.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
@@ -57,7 +57,7 @@ export interface ReadAccess {
   readonly lock: Pick<ClusterLock, "read">;
   readonly registry: ImageRegistry;
   readonly helmVersions: HelmVersions;
-  readonly storedSnapshots: SnapshotSource;
+  readonly storedSnapshots: SnapshotSource & SnapshotChecks;
   close(): void;
 }
 

@@ -25,7 +25,7 @@ function namesOf(observed: ObservedNode, { kubernetes }: ClusterObservation): Re
   const { node, reading } = observed;
   const known = findKubernetesNode(observed, kubernetes);
   const facts = reading.kind === "read" ? [reading.facts.hostname, reading.facts.kubernetesName] : [];
-  return new Set([node.name, node.address, ...facts, known?.name, known?.internalAddress]);
+  return new Set([node.name, node.address, ...facts, known?.name, ...(known?.addresses ?? [])]);
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Plans the first config for machines in maintenance mode: which machine gets it, and which disk it overwrites. */
+
 import type { Node } from "../cluster/cluster.ts";
 import { desireNodes, resolveDesired } from "../config/desire-nodes.ts";
 import type { DesiredNode } from "../config/desired-node.ts";
@@ -14,6 +15,7 @@ import type { ClusterObservation, ObservedNode } from "../health/observation.ts"
 import { type Install, identityOf } from "../lifecycle/send-first-config.ts";
 import type { Revision } from "../plan/open-revision.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
+import { gateFirstConfig } from "./gate-configs.ts";
 import { gateHostnames } from "./gate-hostnames.ts";
 import { unplannable } from "./gate-plan.ts";
 import { matchInstallDisks } from "./match-install-disks.ts";
@@ -75,6 +77,7 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
       ...plans.flatMap((plan) => plan.findings ?? []),
       ...gateHostnames(configs, source.observation),
       ...gateFingerprints(installs),
+      ...configs.flatMap(gateFirstConfig),
     ],
     missing: inspected.flatMap((one) => gateMissing(one, one.found)),
     pending: Object.assign({}, ...plans.map(({ pending }) => pending)),

@@ -68,6 +68,7 @@ export async function prepareBootstrap(
     intent,
     nodes,
     own: undefined,
+    takesSnapshot: false,
     needsChecks: false,
     changeNodes: (execution) => runStages(stages, execution),
   };

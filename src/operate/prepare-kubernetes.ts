@@ -71,6 +71,9 @@ export async function prepareKubernetes(
     intent,
     nodes,
     own: place.name,
+    takesSnapshot:
+      request.cluster.snapshots.beforeControlPlanes &&
+      works.some(({ targets }) => targets.some(({ current, image }) => current !== image)),
     needsChecks: hasWork,
     ...(suggestion && { suggestedChange: suggestion }),
     changeNodes: (execution) => upgradeKubernetes({ ...plan, nodes: works }, observation, execution, repositoryNote),
@@ -195,7 +198,7 @@ async function readNode(
 function staged({ name }: Node): GateFinding {
   const message = `${name} has a different config on disk, which the Kubernetes upgrade would overwrite`;
   const evidence = [`${name}: the config on disk isn't the active one`];
-  const hint = "Reboot the node or run `apply` first.";
+  const hint = `Reboot the node or run \`apply ${name}\` first.`;
   return { code: "staged_config", severity: "error", message, evidence, hint, node: name };
 }
 

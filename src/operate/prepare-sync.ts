@@ -22,8 +22,10 @@ import type { DesiredImage } from "../lifecycle/upgrade-kubernetes/plan-kubernet
 import { bindParts } from "./bind-plan.ts";
 import { blockedNode, type ChosenWork, chooseRebootMode, desiredUpgrade, extraParts, unread } from "./choose-works.ts";
 import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "./executable-plan.ts";
+import { gateConfigs } from "./gate-configs.ts";
 import { gateInactiveSync } from "./gate-inactive.ts";
 import { gateRunnerNode, gateTalosLimits, unplannable } from "./gate-plan.ts";
+import { needsSnapshot } from "./gate-snapshots.ts";
 import { gateCanary, gateKubernetesRounds, gateTalosRounds, gateWindow } from "./gate-sync.ts";
 import { listObjects, sourceOfSync } from "./list-objects.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
@@ -67,6 +69,7 @@ export async function prepareSync(
     ...listed.findings,
     ...ordered.flatMap(({ name }) => gateInactiveSync(forecastsOf(name))),
     ...gateTalosRounds(forecasts, intent),
+    ...(await gateConfigs(bound, { upgrades: true })),
     ...gateTalosLimits(request, steps, observation),
     ...gateOperation(observation, intent),
     ...(await gateKubernetesRounds(forecasts, observation, { access, consents: intent.consents, signal })),
@@ -99,6 +102,8 @@ export async function prepareSync(
     intent,
     nodes,
     own: place.name,
+    takesSnapshot:
+      kubernetes.target === undefined ? needsSnapshot(cluster, steps) : cluster.snapshots.beforeControlPlanes,
     needsChecks: isDisruptive || canary !== undefined,
     rounds: repairsFirst(
       canaryGap ? withCanary(route.rounds, canaryGap, planned[0]?.intent.disrupts === true) : route.rounds,

@@ -16,10 +16,12 @@ import { bind, bindParts, planFromRepository, usesDesiredConfig } from "./bind-p
 import { chooseWorks, extraParts } from "./choose-works.ts";
 import { withCommonGates } from "./common-gates.ts";
 import { type ExecutablePlan, intentOf, isNode, type PlanInputs, toPrepared } from "./executable-plan.ts";
+import { gateConfigs } from "./gate-configs.ts";
 import { gateInactiveApply } from "./gate-inactive.ts";
 import { type LockReading, readLock } from "./gate-lock.ts";
 import { gateApplyMode, gateRunnerNode, gateTalosLimits, unplannable } from "./gate-plan.ts";
 import { gateRollbacks } from "./gate-rollbacks.ts";
+import { needsSnapshot } from "./gate-snapshots.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
 import { findRunnerNode, orderNodes } from "./order-nodes.ts";
 import { findRepairable, withRepairs } from "./plan-repair.ts";
@@ -112,6 +114,7 @@ async function prepareNodes(
     ...(command.name === "rollback"
       ? await gateRollbacks({ ordered, observation, bound }, access.liveNodes, { signal })
       : []),
+    ...(command.name === "apply" ? await gateConfigs(bound, { upgrades: false }) : []),
     ...gateRunnerNode(intent, place),
     ...(await gateImages({ ...intent, nodes: changing }, access.registry, { signal })),
   ];
@@ -121,6 +124,7 @@ async function prepareNodes(
     intent,
     nodes,
     own: place.name,
+    takesSnapshot: command.name === "etcd snapshot" || needsSnapshot(request.cluster, changing),
     needsChecks: intent.nodes.some(({ disrupts }) => disrupts),
     changeNodes: async (execution) => {
       if (command.name !== "etcd snapshot") return rollNodes(works, execution);

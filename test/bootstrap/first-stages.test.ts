@@ -9,7 +9,9 @@ import "../../src/operate/prepare-bootstrap.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 
 const nodes = (["m2", "m1", "m3"] as const).map((name) => ({ name, role: "controlplane" as const }));
-const desired = "machine: { type: controlplane, install: { disk: /dev/sda } }\n";
+const desired = `cluster: { controlPlane: { endpoint: "https://10.0.0.10:6443" } }
+machine: { type: controlplane, ca: { crt: Y2VydGlmaWNhdGU=, key: cHJpdmF0ZSBrZXk= }, install: { disk: /dev/sda } }
+`;
 const command = "bootstrap --confirm main";
 const build = ["apply-first m2", "apply-first m1", "apply-first m3", "bootstrap m1"];
 

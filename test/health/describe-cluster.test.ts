@@ -45,6 +45,7 @@ describe("publicTokens()", () => {
         nodes: [
           {
             ...{ name: "Not A Name", controlPlane: false, ready: true, unschedulable: true, kubeletVersion: "v1.34.1" },
+            addresses: [],
             cordon: { operation: "20261123-upgrade", at: "x" },
           },
         ],

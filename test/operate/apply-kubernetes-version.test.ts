@@ -37,13 +37,14 @@ describe("operate() apply and Kubernetes versions", () => {
     const result = await scene.operate(line);
     expect(result?.progress).toMatchObject({
       state: "refused",
-      findings: [
-        {
+      findings: expect.arrayContaining([
+        expect.objectContaining({
+          severity: "error",
           code: "kubernetes_change",
           message: expect.stringContaining(`Kubernetes ${change}`),
           hint: expect.stringContaining("upgrade-k8s"),
-        },
-      ],
+        }),
+      ]),
     });
     expect(scene.world.log.filter((entry) => entry.startsWith("apply"))).toEqual([]);
   });

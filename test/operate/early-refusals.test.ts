@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import { gateOperation } from "../../src/health/gates/gate-operation.ts";
 import { prepareOperation } from "../../src/operate.ts";
-import { intent, observedCluster } from "../support/observed-cluster.ts";
+import { intent, node, observedCluster } from "../support/observed-cluster.ts";
 import { openOperator } from "../support/open-operator.ts";
 import { startFreeCluster } from "../support/start-cluster.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
@@ -39,9 +39,15 @@ it("prepareOperation() refuses what Talos in a container can't do", async () => 
 
 it.each([
   { name: "name", facts: { "talos-w01": { hostname: "nas", kubernetesName: "nas" } }, known: { name: "nas" } },
-  { name: "address in Kubernetes", facts: {}, known: { internalAddress: "10.9.9.9" } },
+  { name: "address in Kubernetes", facts: {}, known: { addresses: ["10.9.9.9"] } },
 ])("gateOperation() refuses to reset a node with another $name", ({ facts, known }) => {
   const observation = observedCluster(["talos-m01", "talos-w01"], { facts, kubernetesNodes: { "talos-w01": known } });
   expect(gateOperation(observation, intent("reset", ["talos-w01"]))).toMatchObject([{ code: "node_identity" }]);
   expect(gateOperation(observation, intent("reboot", ["talos-w01"]))).toEqual([]);
+});
+
+it("gateOperation() resets a node by its second address", () => {
+  const known = { addresses: ["2001:db8::9", node("talos-w01").address] };
+  const observation = observedCluster(["talos-m01", "talos-w01"], { kubernetesNodes: { "talos-w01": known } });
+  expect(gateOperation(observation, intent("reset", ["talos-w01"]))).toEqual([]);
 });

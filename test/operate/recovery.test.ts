@@ -72,6 +72,7 @@ test.each<RecoveryOptions & { line: string; code: string; arrange?: (world: Worl
     lost: ["m2", "m3"],
     arrange: (world) => Object.assign(world.at("w1"), { node: { ...world.at("w1").node, role: "controlplane" } }),
   },
+  { line: "replace m2", code: "config_invalid", lost: ["m2"], desired: `${installConfig}  sysctl: { a: b }\n` },
   { line: "join m2", code: "etcd_old_member", lost: ["m2"] },
   { line: "replace m2", code: "node_still_running" },
   { line: "replace m2", code: "node_still_running", arrange: cutOff("m2") },
@@ -120,7 +121,7 @@ describe("restore", () => {
   test("changes nothing if the snapshot is damaged", async () => {
     const { world, operate } = await recoveryScene({ lost: ["m2", "m3"] });
     world.snapshotFiles.set(`${snapshotName}.db`, makeSnapshot(4).fill(1, 100, 101));
-    expect([(await operate(restore))?.progress.reason?.code, changes(world)]).toEqual(["snapshot_invalid", ""]);
+    expect([(await operate(restore))?.progress.reason?.code, changes(world)]).toEqual(["gate_refused", ""]);
   });
 
   test("doesn't take a newer snapshot than the approved one for latest", async () => {

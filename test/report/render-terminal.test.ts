@@ -18,6 +18,12 @@ describe("renderTerminal()", () => {
     expectGolden(`${name}.txt`, renderTerminal(safePlan(name), { color: false, width: 100 })),
   );
 
+  it("shows that an upgrade reboots the node", () => {
+    expect(renderTerminal(safePlan("schematic-order"), { color: false, width: 100 })).toMatch(
+      /talos-m01 .*drain and reboot/,
+    );
+  });
+
   it("says once what is wrong with several nodes", () => {
     const broken = ["a", "b"].map((name) => invalidNode(name, "Cannot render x", { hint: "Fix it." }));
     const redactor = createRedactor({ key: new Uint8Array(32) });

@@ -80,7 +80,7 @@ const isControlPlane = (name: string): boolean => node(name).role === "controlpl
 export function kubernetesNode(name: string, changes: Partial<KubernetesNode> = {}): KubernetesNode {
   const { role, address } = node(name);
   return {
-    ...{ name, internalAddress: address, controlPlane: role === "controlplane" },
+    ...{ name, addresses: [address], controlPlane: role === "controlplane" },
     ...{ ready: true, unschedulable: false, kubeletVersion: "v1.34.1" },
     ...changes,
   };

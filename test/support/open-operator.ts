@@ -1,11 +1,11 @@
 /** Connects the operate journey to simulated machines through the real adapters. It also works from another process. */
+
 import { randomBytes } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
 import { connectKubernetes } from "../../src/adapters/kubernetes/connect-kubernetes.ts";
 import type { Timers } from "../../src/adapters/kubernetes/lock/lease-clock.ts";
-import { openFolder } from "../../src/adapters/snapshots/folder.ts";
 import { createFolderStore } from "../../src/adapters/snapshots/folder-store.ts";
-import { createSnapshotSource } from "../../src/adapters/snapshots/snapshot-source.ts";
+import { openSnapshots } from "../../src/adapters/snapshots/open-snapshots.ts";
 import { connectTalos, type TalosConnection } from "../../src/adapters/talos/connect-talos.ts";
 import { formatCommand } from "../../src/chatops/format-command.ts";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
@@ -67,7 +67,10 @@ export async function openOperator(
       stores: [],
       helmVersions: async () => undefined,
       registry: { hasImage: async () => true },
-      storedSnapshots: createSnapshotSource({ cluster: "main", destination: openFolder(snapshots), environment: {} }),
+      storedSnapshots: await openSnapshots(
+        { name: "main", snapshots: { recipients: [], beforeControlPlanes: true } },
+        { root: snapshots, temporaryFolder: snapshots, environment: {} },
+      ),
       close,
     },
     write: {

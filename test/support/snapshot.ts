@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { type CheckOptions, createSnapshotChecks } from "../../src/adapters/snapshots/check-snapshots.ts";
 import { createSnapshotSource } from "../../src/adapters/snapshots/snapshot-source.ts";
 
 /** A fake etcd snapshot: pages, followed by their hash. */
@@ -13,7 +14,7 @@ export async function* inChunks(bytes: Uint8Array, size: number): AsyncGenerator
 }
 
 /** @param files by name, such as `main-20261123T084026Z.db` */
-export function snapshotsInMemory(files: Map<string, Uint8Array>) {
+export function snapshotsInMemory(files: Map<string, Uint8Array>, options: CheckOptions = { environment: {} }) {
   const list = async () =>
     [...files].map(([name, content]) => ({
       name,
@@ -22,5 +23,11 @@ export function snapshotsInMemory(files: Map<string, Uint8Array>) {
       read: () => inChunks(content, 1024),
       remove: async () => void files.delete(name),
     }));
-  return createSnapshotSource({ cluster: "main", destination: { location: "/snapshots", list }, environment: {} });
+  const source = createSnapshotSource({
+    cluster: "main",
+    destination: { location: "/snapshots", list },
+    environment: {},
+  });
+  const cluster = { name: "main", snapshots: { recipients: [], beforeControlPlanes: true } };
+  return { ...source, ...createSnapshotChecks(cluster, source, options) };
 }

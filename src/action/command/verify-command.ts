@@ -3,14 +3,11 @@
 import { readComment } from "../../adapters/github/comments.ts";
 import type { DefaultBranch } from "../../adapters/github/commits.ts";
 import { readLastPush } from "../../adapters/github/commits.ts";
-import type { Command, OperationCommand } from "../../chatops/command.ts";
-import { selectorsOf } from "../../chatops/command-table.ts";
+import type { Command } from "../../chatops/command.ts";
 import { findCommandLines } from "../../chatops/find-command-lines.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
 import { parseCommand } from "../../chatops/parse-command.ts";
 import { commentDeleted, commitDiffers, fromFork, headMoved, retryHint } from "../../chatops/refusals.ts";
-import { selectNodes } from "../../chatops/select-nodes.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import type { CurrentRun, Repository, Target } from "../job/repository.ts";
 import type { CommandContext } from "./command-context.ts";
@@ -106,28 +103,4 @@ export function commentChanged(reason: string): UserError {
 
 export function planChanged(reason: string): UserError {
   return new UserError(`Command not run: ${reason}`, { code: "plan_changed", hint: retryHint });
-}
-
-/** An etcd snapshot contains every secret of the cluster. In a public repository, one mistake would publish it. */
-export function refuseUnencryptedSnapshot(command: OperationCommand, cluster: Cluster, branch: DefaultBranch): void {
-  if (!branch.isPublic || cluster.snapshots.recipients.length > 0 || !takesSnapshot(command, cluster)) return;
-  const alternative = command.name === "etcd snapshot" ? "" : " Or turn off `snapshots.beforeControlPlanes`.";
-  throw new UserError(`Cannot take an unencrypted snapshot of ${cluster.name}: the repository is public`, {
-    code: "snapshot_refused",
-    hint: `Add age recipients to \`snapshots.recipients\` in the settings.${alternative}`,
-  });
-}
-
-function takesSnapshot(command: OperationCommand, cluster: Cluster): boolean {
-  if (command.name === "etcd snapshot") return true;
-  if (
-    command.dryRun ||
-    command.name === "bootstrap" ||
-    command.name === "join" ||
-    !cluster.snapshots.beforeControlPlanes
-  )
-    return false;
-  const selectors = selectorsOf(command);
-  const nodes = selectors.length === 0 ? cluster.nodes : selectNodes(cluster.name, cluster.nodes, selectors);
-  return nodes.some(({ role }) => role !== "worker");
 }

@@ -26,7 +26,12 @@ export type ClusterPorts = Omit<OperatePorts, "holder" | "onOperation">;
 export function createConnector(
   input: string | undefined,
   environment: NodeJS.ProcessEnv,
-  { log, signal, openArtifacts }: { readonly log: RunLog } & Required<Pick<ClusterOptions, "signal" | "openArtifacts">>,
+  {
+    log,
+    signal,
+    openArtifacts,
+    workflow,
+  }: { readonly log: RunLog } & Required<Pick<ClusterOptions, "signal" | "openArtifacts" | "workflow">>,
 ): Connector {
   const talosconfig = locateTalosconfig(input, environment);
   const optionsFor = (cluster: Cluster): ClusterOptions => {
@@ -38,6 +43,7 @@ export function createConnector(
       temporaryFolder: temporaryFolder(),
       jobFolders: [environment["RUNNER_TEMP"] ?? ".", environment["GITHUB_WORKSPACE"] ?? "."],
       openArtifacts,
+      workflow,
       getIdToken: getIDToken,
       onSecret: log.addSecret,
       signal,

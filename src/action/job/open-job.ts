@@ -1,5 +1,6 @@
 /** Connects the action to the runner's environment. Nothing is called yet. */
 
+import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import { connectGitHub } from "../../adapters/github/connect-github.ts";
 import type { Connector } from "./connector.ts";
 import { createConnector } from "./connector.ts";
@@ -33,11 +34,12 @@ export function openJob(environment: NodeJS.ProcessEnv, options: PublisherOption
   const links = { repositoryUrl, runUrl: `${repositoryUrl}/actions/runs/${run.id}` };
   const openArtifacts = async () =>
     (await import("../../adapters/github/artifacts.ts")).openArtifacts(github, { ...links, environment });
+  const workflow = { isPublic: async () => (await readDefaultBranch(github, { signal })).isPublic };
   return {
     inputs,
     repository: openRepository({ github, teams, run, signal }, inputs),
     publisher: createPublisher(github, links, options),
-    connector: createConnector(inputs.talosconfig, environment, { ...options, openArtifacts }),
+    connector: createConnector(inputs.talosconfig, environment, { ...options, openArtifacts, workflow }),
   };
 }
 

@@ -14,7 +14,7 @@ import { lockDigest } from "../command/lock-state.ts";
 import { specOf } from "../command/operation-plan.ts";
 import { type PlannedOperation, parseOperation } from "../command/planned-operation.ts";
 import { showApproval, showDiscarded, showStatus } from "../command/show-status.ts";
-import { commandIn, planChanged, refuseUnencryptedSnapshot } from "../command/verify-command.ts";
+import { commandIn, planChanged } from "../command/verify-command.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Cancel } from "../job/listen-for-cancel.ts";
 import type { Job } from "../job/open-job.ts";
@@ -121,7 +121,6 @@ async function start(verified: VerifiedOperation, ports: OperatePorts, options: 
   if (!("dryRun" in command) || command.dryRun) {
     throw new UserError(`Cannot execute ${command.name}: it changes nothing`, { code: "input_invalid" });
   }
-  refuseUnencryptedSnapshot(command, cluster, (await context.target()).defaultBranch);
   const { digest, parts } = verified.operation;
   return operate(await specOf(command, cluster, context), ports, { digest, ...(parts && { parts }) }, options);
 }

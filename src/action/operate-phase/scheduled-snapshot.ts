@@ -7,7 +7,6 @@ import { UserError } from "../../errors.ts";
 import { operate } from "../../operate.ts";
 import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
 import { escapeMarkdown } from "../../report/text/escape-markdown.ts";
-import { refuseUnencryptedSnapshot } from "../command/verify-command.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeOutputs, writeSummary } from "../job/outputs.ts";
 
@@ -54,7 +53,6 @@ async function takeSnapshot(cluster: Cluster, branch: DefaultBranch, { connector
   const holder = { name: `run ${run.id}`, identity: `run-${run.id}-${run.attempt}` };
   const spec = { cluster, files, command, commandText: command.name, requester: holder.name };
   try {
-    refuseUnencryptedSnapshot(command, cluster, branch);
     const { snapshot, progress } = await connector.withCluster(cluster, files, (ports) =>
       operate(spec, { ...ports, holder, onOperation: () => undefined }, undefined, { signal, stop: signal }),
     );

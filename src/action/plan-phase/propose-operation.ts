@@ -14,7 +14,7 @@ import { commandPlace, requirePermission } from "../command/command-context.ts";
 import { publishPlan, specOf } from "../command/operation-plan.ts";
 import { findCommentApproval } from "../command/require-approval.ts";
 import { showApproval } from "../command/show-status.ts";
-import { refuseFork, refuseLaterPush, refuseUnencryptedSnapshot, verifyRun } from "../command/verify-command.ts";
+import { refuseFork, refuseLaterPush, verifyRun } from "../command/verify-command.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
 import type { Repository } from "../job/repository.ts";
@@ -64,7 +64,6 @@ async function admit(command: OperationCommand, number: number, context: Command
     verifyRun(repository.run, target.defaultBranch);
     await refuseLaterPush(context);
   }
-  refuseUnencryptedSnapshot(command, cluster, target.defaultBranch);
   requireOwnReview(policy, number, event);
   return { cluster, policy, sha: target.sha };
 }

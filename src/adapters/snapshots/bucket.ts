@@ -68,10 +68,8 @@ async function* read(bucket: Bucket, key: string, waiting: Waiting): AsyncGenera
 }
 
 async function call<T>(bucket: Bucket, action: string, send: (s3: S3mini) => Promise<T>, { signal }: Waiting) {
-  const { url: endpoint, region = "us-east-1", environment } = bucket;
-  const accessKeyId = environment["S3_ACCESS_KEY_ID"]?.trim();
-  const secretAccessKey = environment["S3_SECRET_ACCESS_KEY"]?.trim();
-  if (!accessKeyId || !secretAccessKey) throw failed(bucket, action, "no access key is set");
+  const { url: endpoint, region = "us-east-1" } = bucket;
+  const { accessKeyId, secretAccessKey } = await requireAccessKey(bucket, action);
   const fetch: Fetch = async (url, init) => {
     const response = await fetchRetrying(
       String(url),
@@ -94,6 +92,14 @@ async function call<T>(bucket: Bucket, action: string, send: (s3: S3mini) => Pro
   }
 }
 
+/** Reads the access key from the environment. @throws UserError `snapshot_store_failed` */
+export async function requireAccessKey(bucket: Pick<Bucket, "environment" | "location">, action: string) {
+  const accessKeyId = bucket.environment["S3_ACCESS_KEY_ID"]?.trim();
+  const secretAccessKey = bucket.environment["S3_SECRET_ACCESS_KEY"]?.trim();
+  if (!accessKeyId || !secretAccessKey) throw failed(bucket, action, "no access key is set");
+  return { accessKeyId, secretAccessKey };
+}
+
 /** Only codes: the server's message can quote the access key. */
 function explain(error: unknown): string {
   const code = /^\w{1,60}$/.exec(systemErrorCode(error))?.[0];
@@ -101,7 +107,7 @@ function explain(error: unknown): string {
   return code ?? describeFailure(error, transferTimeoutMs);
 }
 
-function failed({ location }: Bucket, action: string, reason: string): UserError {
+function failed({ location }: Pick<Bucket, "location">, action: string, reason: string): UserError {
   return new UserError(`Cannot ${action} ${location}: ${reason}`, {
     code: "snapshot_store_failed",
     hint: "Check `snapshots.s3` in the settings, and the variables `S3_ACCESS_KEY_ID` and `S3_SECRET_ACCESS_KEY`.",

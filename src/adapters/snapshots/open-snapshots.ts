@@ -1,16 +1,18 @@
 /** Connects the `snapshots` settings to a destination: write, upload, then delete old snapshots. */
+
 import { rm } from "node:fs/promises";
 import { resolve, sep } from "node:path";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import type { Waiting } from "../../health/probes.ts";
-import type { Destination, SnapshotSource, SnapshotStore } from "../../lifecycle/snapshot-store.ts";
+import type { Destination, SnapshotChecks, SnapshotSource, SnapshotStore } from "../../lifecycle/snapshot-store.ts";
+import { type CheckOptions, createSnapshotChecks, refuseUnencrypted } from "./check-snapshots.ts";
 import { openFolder } from "./folder.ts";
 import { createFolderStore } from "./folder-store.ts";
 import { listSnapshots } from "./list-snapshots.ts";
 import { createSnapshotSource, type SnapshotSourceOptions } from "./snapshot-source.ts";
 
-export interface SnapshotOptions extends Pick<SnapshotSourceOptions, "currentFolder" | "environment"> {
+export interface SnapshotOptions extends Pick<SnapshotSourceOptions, "currentFolder">, CheckOptions {
   readonly root: string;
   /** Used if the settings name no directory. */
   readonly temporaryFolder: string;
@@ -25,16 +27,19 @@ type SnapshotCluster = Pick<Cluster, "name" | "snapshots">;
 export async function openSnapshots(
   cluster: SnapshotCluster,
   options: SnapshotOptions,
-): Promise<SnapshotStore & SnapshotSource> {
+): Promise<SnapshotStore & SnapshotSource & SnapshotChecks> {
   const { directory: configured, recipients } = cluster.snapshots;
   const directory = resolve(options.root, configured ?? options.temporaryFolder);
   const isTemporary =
     configured === undefined ||
     options.jobFolders?.some((folder) => (directory + sep).startsWith(resolve(folder) + sep));
   const destination = (await openRemote(cluster, options)) ?? openFolder(directory);
+  const source = createSnapshotSource({ ...options, cluster: cluster.name, destination });
   return {
-    ...createSnapshotSource({ ...options, cluster: cluster.name, destination }),
+    ...source,
+    ...createSnapshotChecks(cluster, source, options),
     async keep(request, waiting) {
+      await refuseUnencrypted(cluster, options);
       if (destination.upload && recipients.length === 0) throw new Error("uploads must be encrypted");
       const local = await createFolderStore({ directory, recipients }).keep(request, waiting);
       const url = await destination.upload?.(local.location, waiting).finally(() => rm(local.location));

@@ -1,17 +1,18 @@
 /** The repository on GitHub: its settings, workflows, environments and runners. */
+
 import { listRunners, readForkApproval, readWorkflowPermissions } from "../../adapters/github/actions-settings.ts";
 import { type DefaultBranch, readDefaultBranch } from "../../adapters/github/commits.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import { readEnvironmentRules } from "../../adapters/github/environment.ts";
 import { findTeam, findUserId } from "../../adapters/github/people.ts";
 import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
-import type { Settings } from "../../cluster/cluster.ts";
+import type { Cluster, Settings } from "../../cluster/cluster.ts";
 import { readSettings } from "../../cluster/read-settings.ts";
 import { checkEnvironment } from "./check-environment.ts";
 import { checkForkApproval, checkRunners } from "./check-runners.ts";
 import { checkBranchSettings, checkPeople, checkSettings, isSolo, type NamedPeople } from "./check-settings.ts";
 import { checkDefaults, checkWorkflows, diffsOnly, showsOnlyDiffs, workflowPath } from "./check-workflows.ts";
-import { type Finding, tryCheck } from "./finding.ts";
+import { type Finding, findingsOf, tryCheck } from "./finding.ts";
 import { isOurs, isSelfHosted, readWorkflows, type Workflow } from "./read-workflow.ts";
 
 interface Options {
@@ -92,7 +93,16 @@ export async function examineRepository(
       branch.isPublic ? [checkForkApproval(await readForkApproval(github, { signal }))] : [],
     ),
   ]);
-  return [...workflowFindings, ...found.flat()];
+  const snapshots = branch.isPublic ? settings.clusters.flatMap(checkPublicSnapshots) : [];
+  return [...workflowFindings, ...found.flat(), ...snapshots];
+}
+
+function checkPublicSnapshots({ name, snapshots }: Cluster): readonly Finding[] {
+  if (!snapshots.beforeControlPlanes || snapshots.recipients.length > 0) return [];
+
+  const message = `Control plane nodes of ${name} can't be rebooted or upgraded: their snapshot would be unencrypted in a public repository`;
+  const hint = "Add age recipients to `snapshots.recipients` in the settings.";
+  return [findingsOf("settings").warning("snapshot_unencrypted", message, hint)];
 }
 
 /** With a bot, only the workflow that it starts counts. */

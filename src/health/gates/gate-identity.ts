@@ -1,7 +1,7 @@
 import type { Node } from "../../cluster/cluster.ts";
 import type { GateFinding } from "../gate.ts";
 import type { OperationIntent } from "../intent.ts";
-import { findKubernetesNode } from "../kubernetes-objects.ts";
+import { findKubernetesNode, hasAddress } from "../kubernetes-objects.ts";
 import { hasRebooted } from "../node-state.ts";
 import type { ClusterObservation, KubernetesNode, NodeFacts, ObservedNode } from "../observation.ts";
 
@@ -38,9 +38,10 @@ export function gateIdentity(
 function describeMismatch(node: Node, facts: NodeFacts, known: KubernetesNode | undefined): string | undefined {
   const names = [facts.hostname, facts.kubernetesName, known?.name];
   if (!names.map(firstLabel).includes(firstLabel(node.name))) return `is named ${facts.hostname}`;
-  const address = known?.internalAddress ?? node.address;
+
   const isIpAddress = /^[\d.]+$|:/.test(node.address);
-  return isIpAddress && address !== node.address ? `has the address ${address} in Kubernetes` : undefined;
+  if (!isIpAddress || !known?.addresses.length || hasAddress(known, node.address)) return undefined;
+  return `has the address ${known.addresses.join(" and ")} in Kubernetes`;
 }
 
 /** `m01` of `M01.lan`. */

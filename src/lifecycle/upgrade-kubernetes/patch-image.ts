@@ -22,7 +22,7 @@ export function patchImage(text: string, component: Component, image: string, no
   if (patched !== undefined && isRight === true && after?.documents.length === before.documents.length) return patched;
   throw new UserError(`Cannot set ${place.title} in the config of ${node} without changing other values`, {
     code: "config_invalid",
-    hint: "Run `apply` first. A rendered config has no YAML anchors.",
+    hint: `Run \`apply ${node}\` first. A rendered config has no YAML anchors.`,
   });
 }
 

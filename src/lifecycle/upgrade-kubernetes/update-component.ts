@@ -90,7 +90,7 @@ async function readConfig(node: Node, { execution, configs }: ComponentUpdate): 
   if (known !== undefined && Buffer.compare(config, known) === 0 && persistentConfig === undefined) return config;
   throw new UserError(`Cannot upgrade Kubernetes on ${node.name}: its config has changed since the plan`, {
     code: "plan_changed",
-    hint: "Review the change with `diff`, then run `continue`.",
+    hint: "Review the change with `diff`, then run the command again.",
   });
 }
 

@@ -48,6 +48,7 @@ export async function planJoin(command: JoinCommand, source: RecoverySource): Pr
     ],
     consequences: [...Object.values(removals), ...(install?.consequences ?? [])],
     pending: { ...pending, ...removals },
+    risksEtcd: replaces && node.role === "controlplane",
     run: (execution) => joinNode({ node, install, replaces, observation }, execution),
   };
 }

@@ -40,6 +40,7 @@ export async function planResetCluster(source: RecoverySource): Promise<Recovery
     findings: unread.map((node) => gateUnread(node, wiped.length === 0 ? "error" : "warning")),
     consequences: wiped.length === 0 ? [] : await describeLosses(wiped, source),
     pending: Object.fromEntries(wiped.map(({ name }) => [`wipe/${name}`, "STATE EPHEMERAL"])),
+    risksEtcd: true,
     run: (execution) => resetCluster(wiped, observation, execution),
   };
 }

@@ -1,4 +1,5 @@
 /** Plans `restore`: which machines get a config, and which nodes lose their old etcd data. */
+
 import type { Node } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import { etcdSources } from "../../health/etcd-members.ts";
@@ -8,6 +9,7 @@ import { findEtcdStart, firstControlPlane } from "../../lifecycle/bootstrap-etcd
 import { hasStarted, type OperationRecord } from "../../lifecycle/operation-record.ts";
 import { gateRestore, restoreEtcd, waitForNodes } from "../../lifecycle/recovery/restore-etcd.ts";
 import type { HashedSnapshot, SnapshotSource, StoredSnapshot } from "../../lifecycle/snapshot-store.ts";
+import { gateSnapshot } from "../gate-snapshots.ts";
 import { planInstalls } from "../plan-installs.ts";
 import { plannedWork, type RecoveryPlan, type RecoverySource } from "./recovery-plan.ts";
 
@@ -18,6 +20,7 @@ export async function planRestore(name: string, source: RecoverySource): Promise
   if (refusals.length > 0) return { works: [], findings: refusals, consequences: [], pending: {}, run: refused };
   const snapshot = await access.storedSnapshots.find(name, revision.context);
   redactor.allow(snapshot.name);
+  const unusable = await access.storedSnapshots.whyNotRestored(snapshot, revision.context);
   const [{ installs, findings, missing, pending }, { survivors, unknown }] = await Promise.all([
     planInstalls(observation.nodes, source),
     findSurvivors(source),
@@ -35,7 +38,12 @@ export async function planRestore(name: string, source: RecoverySource): Promise
   });
   return {
     works,
-    findings: [...missing.map((finding) => explainMissing(finding, controlPlanes)), ...unknown, ...findings],
+    findings: [
+      ...missing.map((finding) => explainMissing(finding, controlPlanes)),
+      ...gateSnapshot(unusable),
+      ...unknown,
+      ...findings,
+    ],
     consequences: [
       ...describeLosses(snapshot, survivors, source),
       ...installs.flatMap(({ consequences }) => consequences),
@@ -45,6 +53,7 @@ export async function planRestore(name: string, source: RecoverySource): Promise
       ...Object.fromEntries(survivors.map((node) => [`wipe/${node.name}`, "EPHEMERAL"])),
       snapshot: `${snapshot.name} ${snapshot.fileHash}`,
     },
+    risksEtcd: true,
     run: (execution) => {
       const fetchSnapshot = () => fetchPlanned(snapshot, access.storedSnapshots, execution);
       return restoreEtcd({ observation, installs, survivors, fetchSnapshot }, execution);
@@ -97,7 +106,11 @@ async function findSurvivors({ observation, access, revision }: RecoverySource) 
 /** Control plane nodes that don't answer could come back as a second cluster. */
 function explainMissing(finding: GateFinding, controlPlanes: readonly Node[]): GateFinding {
   if (!controlPlanes.some(({ name }) => name === finding.node))
-    return { ...finding, severity: "warning", hint: "Run `replace` for it after the restore, unless it comes back." };
+    return {
+      ...finding,
+      severity: "warning",
+      hint: `Run \`replace ${finding.node}\` after the restore, unless it comes back.`,
+    };
   return { ...finding, hint: `${finding.hint} To restore without it, unplug it and remove it from the repository.` };
 }
 

@@ -1,5 +1,7 @@
 /** Plans the commands that bring nodes or a cluster back, or wipe it for a new start. Read-only. */
+
 import type { RecoveryCommand } from "../../chatops/command.ts";
+import { etcdSources } from "../../health/etcd-members.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { gateIdentity, gateNodeRole } from "../../health/gates/gate-identity.ts";
 import type { OperationIntent } from "../../health/intent.ts";
@@ -41,6 +43,10 @@ export async function prepareRecovery(
     intent,
     nodes,
     own: undefined,
+    takesSnapshot:
+      spec.cluster.snapshots.beforeControlPlanes &&
+      plan.risksEtcd === true &&
+      etcdSources(observation.nodes).length > 0,
     needsChecks: false,
     changeNodes: (execution) => runRecovery(execution, () => plan.run(execution)),
   };

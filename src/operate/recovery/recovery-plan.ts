@@ -17,6 +17,8 @@ export interface RecoveryPlan {
   readonly consequences: readonly string[];
   /** The work that the live state calls for, by name. An approval covers it, but resuming accepts that it is gone. */
   readonly pending: Readonly<Record<string, string>>;
+  /** It removes a member or etcd's data, so a snapshot comes first. */
+  readonly risksEtcd?: boolean;
   run(execution: Execution): Promise<void>;
 }
 

@@ -1,5 +1,8 @@
 /** One log line for each event between two progress updates. */
+
+import type { ErrorCode } from "../../errors.ts";
 import type { NodeProgress, OperationProgress, StepProgress } from "../../lifecycle/operation.ts";
+import { isFinal } from "../../lifecycle/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { durationText, logText } from "../text/plain-text.ts";
 import { logLine } from "../text/terminal.ts";
@@ -67,7 +70,25 @@ export function totalMs(steps: readonly Step[], now?: number): number {
 }
 
 /** `continue` needs the Kubernetes API. Operations that may have none are resumed by running their command again. */
-export function resumesByRerun({ command, nodes }: Safe<OperationProgress>): boolean {
+export function resumesByRerun({ command, nodes, findings }: Safe<OperationProgress>): boolean {
+  if (findings.some(({ code }) => code === "lock_unavailable")) return true;
+
   const isRestored = nodes.some(({ steps }) => steps.some(({ name }) => name === "wait"));
-  return /^(bootstrap|reset-cluster)\b/.test(command) || (command.startsWith("restore ") && !isRestored);
+  return /^(bootstrap|etcd snapshot|reset-cluster)\b/.test(command) || (command.startsWith("restore ") && !isRestored);
+}
+
+/** Failures that the same command at the same commit would run into again. Their own hint names the next step. */
+const lastingFailures: readonly string[] = [
+  "config_invalid",
+  "input_invalid",
+  "node_rolled_back",
+  "operation_refused",
+  "operation_unsupported",
+  "plan_changed",
+] satisfies ErrorCode[];
+
+/** Checks whether resuming the operation can finish it. */
+export function canResume({ state, reason }: Safe<OperationProgress>): boolean {
+  if (state !== "failed" && state !== "cancelled") return false;
+  return !isFinal(reason) && !lastingFailures.includes(reason?.code ?? "");
 }

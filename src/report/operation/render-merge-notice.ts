@@ -86,7 +86,7 @@ function paragraphsOf(notice: MergeNotice, context: NoticeContext): readonly (st
       return [
         `${person}The sync didn't finish, and won't be retried. ${reason}`,
         rows.length === 0 ? undefined : tableText(["Node", "State"], rows),
-        "Check the cluster with `/talos status`. Then use `/talos continue`, merge a fix, or comment:",
+        "Check the cluster with `/talos status`. Then merge a fix or a revert. To try again, comment:",
         command,
       ];
     }

@@ -8,7 +8,6 @@ import type {
   StepProgress,
   SuggestedChange,
 } from "../../lifecycle/operation.ts";
-import { isFinal } from "../../lifecycle/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import type { SafeText } from "../../redaction/redacted.ts";
 import { composeFindings } from "../render-findings.ts";
@@ -28,7 +27,7 @@ import { commentLimits, type Piece, paginate } from "../text/pack-pieces.ts";
 import { durationText, plural, visibleText } from "../text/plain-text.ts";
 import { approvalText, commandTitle } from "./command-status.ts";
 import { composeTimeline } from "./compose-timeline.ts";
-import { resumesByRerun, totalMs } from "./progress-events.ts";
+import { canResume, resumesByRerun, totalMs } from "./progress-events.ts";
 import { composeStageProgress } from "./render-stages.ts";
 
 export interface ProgressContext extends ReportContext {
@@ -177,11 +176,9 @@ function composeReasons({ nodes }: Progress): readonly Piece[] {
 }
 
 function nextCommands(progress: Progress): readonly string[] {
-  const { state, reason, command } = progress;
-  if (state === "succeeded" || isFinal(reason)) return ["/talos status"];
-  return state === "failed" || state === "cancelled"
-    ? ["/talos status", `/talos ${resumesByRerun(progress) ? command : "continue"}`]
-    : [];
+  const { state, command } = progress;
+  if (canResume(progress)) return ["/talos status", `/talos ${resumesByRerun(progress) ? command : "continue"}`];
+  return state === "succeeded" || state === "failed" ? ["/talos status"] : [];
 }
 
 /** Shown once the operation has ended. */

@@ -1,7 +1,6 @@
 /** An operation's plan and outcome for a terminal. */
 
 import type { NodeProgress, NodeState, OperationProgress, OperationState, Reason } from "../../lifecycle/operation.ts";
-import { isFinal } from "../../lifecycle/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { footerText, terminalChanges } from "../plan/render-terminal.ts";
 import { isBlocking, terminalFindings } from "../render-findings.ts";
@@ -17,7 +16,7 @@ import {
   wrapText,
 } from "../text/terminal.ts";
 import { consequencesTitle, describeScope, type OperationPlanView } from "./operation-plan.ts";
-import { resumesByRerun, totalMs } from "./progress-events.ts";
+import { canResume, resumesByRerun, totalMs } from "./progress-events.ts";
 import { stageCells, terminalStagePlan } from "./render-stages.ts";
 import { nodeStates } from "./terminal-progress.ts";
 
@@ -79,7 +78,7 @@ export function renderTerminalResult(
     ...terminalFindings(shown, options),
     ...nodes.map((node) => (node.reason?.hint === reason?.hint ? "" : nodeHint(node, options))),
     extras.lines.map(logText).join("\n"),
-    canContinue(progress)
+    canResume(progress)
       ? `Run ${resumesByRerun(progress) ? "the command again" : "`talos-chatops continue`"} to resume.`
       : "",
   ]);
@@ -134,7 +133,3 @@ function nodeHint({ name, reason }: Safe<NodeProgress>, options: TerminalOptions
 }
 
 /** Whether the operation ended with work left. */
-function canContinue({ state, nodes, reason }: Safe<OperationProgress>): boolean {
-  const isLeft = nodes.some((node) => ["failed", "not-started", "partly-done", "running"].includes(node.state));
-  return (state === "failed" || state === "cancelled") && isLeft && !isFinal(reason);
-}

@@ -12,6 +12,7 @@ import {
   nameNodes,
   needsReboot,
   needsUpgrade,
+  rebootCause,
   type SharedNote,
 } from "./summarize-plan.ts";
 
@@ -45,9 +46,9 @@ function stateCell(node: SafeNodeDiff): string {
 }
 
 function rebootCell(node: SafeNodeDiff): string {
-  if (needsUpgrade(node)) return "**yes**, to upgrade";
-  if (node.kind !== "changed") return "–";
-  return node.reboot.kind === "none" ? "no" : "**yes**, after a drain";
+  const cause = rebootCause(node);
+  if (cause !== undefined) return cause === "upgrade" ? "**yes**, to upgrade" : "**yes**, after a drain";
+  return node.kind === "changed" ? "no" : "–";
 }
 
 function imageCell({ liveVersion, desiredVersion, upgrade }: SafeImage): string {

@@ -23,6 +23,7 @@ import {
   nameNodes,
   needsReboot,
   needsUpgrade,
+  rebootCause,
   summarizePlan,
 } from "./summarize-plan.ts";
 
@@ -53,7 +54,7 @@ function nodeCells(node: SafeNodeDiff): readonly Cell[] {
     { text: logText(node.name) },
     { text: "role" in node ? roleText(node.role) : "" },
     stateCell(node),
-    needsReboot(node) ? { text: "drain and reboot", color: "yellow" } : { text: "" },
+    rebootCause(node) ? { text: "drain and reboot", color: "yellow" } : { text: "" },
     { text: "image" in node && node.image ? imageText(node.image) : "" },
   ];
 }

@@ -119,3 +119,9 @@ export function nameNodes(
   }
   return { short: `${nodes.length} nodes`, list: names };
 }
+
+/** Says why a sync would reboot the node, if it would. */
+export function rebootCause(node: SafeNodeDiff): "upgrade" | "config" | undefined {
+  if (needsUpgrade(node)) return "upgrade";
+  return needsReboot(node) ? "config" : undefined;
+}

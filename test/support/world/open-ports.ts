@@ -204,7 +204,7 @@ function observeKubernetes(world: World): KubernetesReading {
         .filter(({ registered }) => registered)
         .map(({ node, kubeletReady, cordon, components, broken, hostname }) => ({
           name: hostname ?? node.name,
-          internalAddress: node.address,
+          addresses: [node.address],
           controlPlane: node.role === "controlplane",
           ready:
             kubeletReady && components.get("kubelet")?.ready !== false && !broken.has("node") && !broken.has("kubelet"),

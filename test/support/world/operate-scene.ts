@@ -18,6 +18,7 @@ import {
   prepareOperation,
   type RunnerPlace,
 } from "../../../src/operate.ts";
+import { assertHintsFit } from "../hint-flags.ts";
 // Loaded ahead: the virtual clock would jump while the operation waits for these imports.
 import "../../../src/operate/prepare-sync.ts";
 import "../../../src/operate/recovery/prepare-recovery.ts";
@@ -48,6 +49,7 @@ export interface RunOptions {
   readonly signal?: AbortSignal;
   readonly handOver?: (id: string) => Promise<void>;
   readonly onOperation?: (progress: OperationProgress) => void;
+  readonly workflow?: { isPublic(): Promise<boolean> };
   readonly revision?: string;
   readonly kubeconfigFile?: OperatePorts["kubeconfigFile"];
   readonly reasonToPause?: OperatePorts["reasonToPause"];
@@ -90,13 +92,16 @@ export async function operateScene(options: SceneOptions = {}): Promise<Scene> {
         prepareOperation(request(line), ports, { signal: signalsOf(runOptions).signal }),
       );
       if (prepared === undefined) throw new Error("killed while preparing");
+      assertHintsFit(prepared.command.name, prepared.findings);
       return prepared;
     },
-    operate: (line, runOptions = {}) => {
+    operate: async (line, runOptions = {}) => {
       const process = runOptions.process ?? world.process("laptop");
       const ports = portsOf(world, process, runOptions);
       const asked = request(line, runOptions.revision);
-      return run(process, operate(asked, ports, runOptions.approval, signalsOf(runOptions)));
+      const result = await run(process, operate(asked, ports, runOptions.approval, signalsOf(runOptions)));
+      if (result) assertHintsFit(asked.command.name, [result.progress.reason, ...result.progress.findings]);
+      return result;
     },
     continue: (runOptions = {}) => {
       const process = runOptions.process ?? world.process("laptop-again");
@@ -130,7 +135,7 @@ export function portsOf(world: World, process: Process, options: RunOptions): Op
       stores: [],
       helmVersions: async () => undefined,
       registry: { hasImage: async () => true },
-      storedSnapshots: snapshotsInMemory(world.snapshotFiles),
+      storedSnapshots: snapshotsInMemory(world.snapshotFiles, { environment: {}, workflow: options.workflow }),
       close: () => undefined,
     },
     write: {

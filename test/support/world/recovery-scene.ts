@@ -11,7 +11,14 @@ export interface RecoveryOptions extends SceneOptions {
 }
 
 export const snapshotName = "main-20261122T030000Z";
-export const installConfig = "machine:\n  type: {{ ENV.ROLE }}\n  install:\n    disk: /dev/sda\n";
+export const installConfig = `cluster:
+  controlPlane: { endpoint: "https://10.0.0.10:6443" }
+machine:
+  type: {{ ENV.ROLE }}
+  ca: { crt: Y2VydGlmaWNhdGU={% if ENV.ROLE == "controlplane" %}, key: cHJpdmF0ZSBrZXk={% endif %} }
+  install:
+    disk: /dev/sda
+`;
 
 const settings = `      variables: { ROLE: "{{ node.role }}" }
     operations: { rebootTimeout: 2m, installTimeout: 1m }

@@ -66,12 +66,12 @@ const controlPlaneLabel = "node-role.kubernetes.io/control-plane";
 
 /** Reduces Nodes, Pods and PodDisruptionBudgets to what gates and drains need. */
 function readNode({ metadata = {}, spec, status }: V1Node): KubernetesNode {
-  const internalAddress = status?.addresses?.find(({ type }) => type === "InternalIP")?.address;
+  const addresses = (status?.addresses ?? []).filter(({ type }) => type === "InternalIP" || type === "ExternalIP");
   const ready = status?.conditions?.find(({ type }) => type === "Ready");
   const cordon = readCordonMark(metadata.annotations?.[cordonAnnotation]);
   return {
     name: expectPresent(metadata.name),
-    ...(internalAddress === undefined ? {} : { internalAddress }),
+    addresses: addresses.map(({ address }) => address),
     controlPlane: metadata.labels?.[controlPlaneLabel] !== undefined,
     ready: ready?.status === "True",
     // The condition's reason is always KubeletNotReady. The container runtime's reason is part of the message.

@@ -81,7 +81,7 @@ const byReason: Readonly<Record<DialError["reason"], NodeProblem>> = {
   maintenance: {
     kind: "maintenance",
     message: "is in maintenance mode: it has no config yet",
-    hint: "Run `join` to add it to the cluster, or `bootstrap` for a new cluster.",
+    hint: "Run `join <node>` to add it to the cluster, or `bootstrap` for a new cluster.",
   },
 };
 

@@ -35,7 +35,10 @@ function describeCertificate(context: TalosContext, now: Date): ClientCertificat
   if (expires <= now) {
     throw new UserError(
       `Cannot sign in with the context ${context.name}: its client certificate expired on ${dateOf(expires)} (days ago: ${daysBetween(expires, now)})`,
-      { code: "credential_invalid", hint: "Create a new one on a machine that still has access: talosctl config new." },
+      {
+        code: "credential_invalid",
+        hint: "Create a new one from the cluster's secrets: `talosctl gen config <cluster> <endpoint> --with-secrets secrets.yaml --output-types talosconfig`. To get that file from a control plane config, run `talosctl gen secrets --from-controlplane-config <file>`.",
+      },
     );
   }
   if (begins > now) {

@@ -1,0 +1,59 @@
+/** Finds out, without writing anything, why a snapshot couldn't be saved or restored. */
+import type { Cluster } from "../../cluster/cluster.ts";
+import { UserError } from "../../errors.ts";
+import type { SnapshotChecks, SnapshotProblem, SnapshotSource } from "../../lifecycle/snapshot-store.ts";
+import { type Environment, readIdentities } from "./decrypt-age.ts";
+
+export interface CheckOptions {
+  readonly environment: Environment;
+  /** Only in a workflow run. There, an approved job can get secrets that the job with the plan lacks. */
+  readonly workflow?: { isPublic(): Promise<boolean> } | undefined;
+}
+
+type SnapshotCluster = Pick<Cluster, "name" | "snapshots">;
+
+export function createSnapshotChecks(
+  cluster: SnapshotCluster,
+  source: SnapshotSource,
+  options: CheckOptions,
+): SnapshotChecks {
+  const { environment, workflow } = options;
+  const { s3 } = cluster.snapshots;
+  const hasAllSecrets = workflow === undefined;
+
+  return {
+    async whyNotSaved() {
+      const unsafe = await problemOf(refuseUnencrypted(cluster, options));
+      if (unsafe !== undefined || s3 === undefined) return unsafe;
+
+      const { requireAccessKey } = await import("./bucket.ts");
+      return problemOf(requireAccessKey({ environment, location: s3.url }, "save a snapshot in"), hasAllSecrets);
+    },
+    async whyNotRestored({ name, encrypted }, waiting) {
+      const noKey = encrypted ? await problemOf(readIdentities(name, environment), hasAllSecrets) : undefined;
+      return noKey ?? problemOf(source.fetch(name, waiting));
+    },
+  };
+}
+
+/**
+ * Refuses a snapshot without encryption in a public repository, where one mistake would publish every secret.
+ * @throws UserError `snapshot_refused`
+ */
+export async function refuseUnencrypted({ name, snapshots }: SnapshotCluster, { workflow }: CheckOptions) {
+  if (snapshots.recipients.length > 0 || !(await workflow?.isPublic())) return;
+  throw new UserError(`Cannot take an unencrypted snapshot of ${name}: the repository is public`, {
+    code: "snapshot_refused",
+    hint: "Add age recipients to `snapshots.recipients` in the settings.",
+  });
+}
+
+async function problemOf(check: Promise<unknown>, isCertain = true): Promise<SnapshotProblem | undefined> {
+  try {
+    await check;
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return { error, isCertain };
+  }
+}

@@ -1,0 +1,85 @@
+/** Finds every command and flag that a text in src/ suggests, and parses it. */
+import { globSync, readFileSync } from "node:fs";
+import ts from "typescript";
+import { expect, it } from "vitest";
+import { commandNames } from "../../src/chatops/command-table.ts";
+import { shortDigest } from "../../src/chatops/format-command.ts";
+import { parseCommand } from "../../src/chatops/parse-command.ts";
+import { commandTable, globalOptions } from "../../src/cli/command-table.ts";
+import { readCommandLine } from "../../src/cli/program.ts";
+import { isConsentName } from "../../src/consents.ts";
+import { looseFlags } from "../support/hint-flags.ts";
+
+/** Stands for a value that the code inserts. */
+const hole = "<value>";
+const examples = ["m1", "v1.35.0", "os:admin", "1", shortDigest("0".repeat(64)), "extensions", "status"];
+const cliNames = commandTable.map(({ name }) => name);
+const cliOptions = [...globalOptions, ...commandTable.flatMap(({ options = [] }) => options)];
+const knownFlags = ["--help", ...cliOptions.flatMap(({ flags }) => flags.match(/--[a-z-]+/g) ?? [])];
+
+function textsIn(file: string): readonly string[] {
+  const texts: string[] = [];
+  const visit = (node: ts.Node) => {
+    if (ts.isStringLiteralLike(node)) texts.push(node.text);
+    if (ts.isTemplateExpression(node))
+      texts.push([node.head.text, ...node.templateSpans.map(({ literal }) => literal.text)].join(hole));
+    ts.forEachChild(node, visit);
+  };
+  visit(ts.createSourceFile(file, readFileSync(file, "utf8"), ts.ScriptTarget.Latest));
+  return texts;
+}
+
+/** A command's name alone is only a mention, unless the reader is told to run it. */
+function commandsIn(text: string): readonly string[] {
+  const quoted = [...text.matchAll(/(\b(?:run|comment) )?`([^`]+)`/gi)].flatMap(([, verb, code = ""]) => {
+    const words = code.replace(/^(\/talos|talos-chatops) /, "");
+    const names: readonly string[] = [...commandNames, ...cliNames];
+    if (names.includes(words)) return verb ? [code] : [];
+    const isOurs = words !== code || names.some((name) => code.startsWith(`${name} `));
+    return isOurs && !words.startsWith("<") ? [code] : [];
+  });
+  const plain = text.match(/(?<=\b[Rr]un )talos-chatops [a-z][\w-]*( --[\w-]+( [^\s,.]+)?)*/g) ?? [];
+  return [...quoted, ...plain];
+}
+
+function parses(line: string): boolean {
+  const words = line.replace(/^(\/talos|talos-chatops) /, "");
+  const isComment = parseCommand(words).kind !== "problem";
+  if (line.startsWith("/talos")) return isComment;
+  if (line === words && commandNames.some((name) => `${words} `.startsWith(`${name} `)) && isComment) return true;
+
+  try {
+    return readCommandLine(words.split(" "), 80).kind !== "usage";
+  } catch {
+    return false;
+  }
+}
+
+function problemsIn(text: string): readonly string[] {
+  const commands = commandsIn(text).filter(
+    (line) => !examples.some((value) => parses(line.replaceAll(/<[^>]+>/g, value))),
+  );
+  const isSentence = /^[A-Z<].* .*\.$/.test(text);
+  const flags = isSentence ? looseFlags(text).filter((flag) => !knownFlags.includes(flag)) : [];
+  const consents = text.match(/(?<=`--allow )[a-z-]+/g)?.filter((name) => !isConsentName(name)) ?? [];
+  return [...commands, ...flags, ...consents];
+}
+
+it.each([
+  "Run `apply --mode staged`.",
+  "Run `reboot`.",
+  "Use `sync --force`.",
+  "Comment `/talos synk`.",
+  "Add --no-such-flag.",
+  "Add `--allow nothing`.",
+  "Run talos-chatops valid first.",
+])("the search finds the mistake in: %s", (text) => {
+  expect(problemsIn(text)).toHaveLength(1);
+});
+
+it("every command and flag that src/ suggests parses", { timeout: 120_000 }, () => {
+  const problems = globSync("src/**/*.ts").flatMap((file) =>
+    textsIn(file).flatMap((text) => problemsIn(text).map((problem) => `${file}: ${problem} in: ${text}`)),
+  );
+  expect(problems).toEqual([]);
+});
