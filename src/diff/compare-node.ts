@@ -31,7 +31,7 @@ export function compareNode(desired: DesiredNode, live: LiveNode, liveConfig: Li
       ...checkImageChange(desired, live),
       ...versionNotes,
       ...describeInactive(documents, { role: desired.node.role, version: live.version }),
-      ...pendingNote(desired, live),
+      ...pendingNote(live),
       ...stagedNote(desired, liveConfig),
     ],
   };
@@ -39,12 +39,12 @@ export function compareNode(desired: DesiredNode, live: LiveNode, liveConfig: Li
   return { kind: "changed", documents, kubernetes, reboot: forecastReboot(documents, live.version), ...common };
 }
 
-function pendingNote({ node }: DesiredNode, live: LiveNode): readonly Note[] {
+function pendingNote(live: LiveNode): readonly Note[] {
   const pending = pendingInstall(live);
   if (pending === undefined) return [];
 
   const hint = "Run `sync`. It verifies that version, or discards it if the repository has another.";
-  return [{ code: "staged_upgrade", severity: "warning", message: describePending(node.name, pending), hint }];
+  return [{ code: "staged_upgrade", severity: "warning", message: describePending("The node", pending), hint }];
 }
 
 function stagedNote({ node }: DesiredNode, { config, persistent }: LiveConfig): readonly Note[] {

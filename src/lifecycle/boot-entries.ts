@@ -1,4 +1,5 @@
 /** The steps that change a node's boot entries. Each leaves it a working entry, and a fallback to that. */
+import type { RebootMode } from "../cluster/cluster.ts";
 import { hashImage, type InstallRecord, pendingInstall } from "../diff/install-record.ts";
 import { UserError } from "../errors.ts";
 import type { NodeTarget } from "../health/intent.ts";
@@ -57,8 +58,8 @@ export async function recordStart(
   return record;
 }
 
-/** Prepares the reboot after an earlier install, which may still run, or may have ended before it set a fallback. */
-export async function securePending(turn: NodeTurn, before: NodeFacts, pending: InstallRecord): Promise<void> {
+/** Takes the place of an install after an earlier one in this boot, which may still run. */
+export async function awaitInstaller(turn: NodeTurn, before: NodeFacts, pending: InstallRecord): Promise<void> {
   const { pace, signal } = turn;
   const isInstalled = pending.state === "installed";
   await turn.write("install", async (detail) => {
@@ -66,8 +67,19 @@ export async function securePending(turn: NodeTurn, before: NodeFacts, pending: 
     const leftMs = Math.min(installerMs, pending.startedAt + installerMs - pace.now());
     if (!isInstalled && leftMs > 0) await pace.sleep(leftMs, signal);
 
-    const { fallbackPending } = await readSameBoot(turn, before);
-    if (!fallbackPending) await setFallback(turn, true);
+    await readSameBoot(turn, before);
+  });
+}
+
+/**
+ * Reboots into the default entry, with a fallback. An installer can fail before it sets one,
+ * and Talos drops it if the current boot gets ready only after the install.
+ */
+export async function startInstalled(turn: NodeTurn, mode: RebootMode): Promise<void> {
+  const { node, ports, signal } = turn;
+  await turn.write("reboot", async () => {
+    await setFallback(turn, true);
+    await ports.nodeControl.reboot(node, mode, { signal });
   });
 }
 

@@ -7,10 +7,11 @@ import type { NodeTarget } from "../health/intent.ts";
 import { hasRebooted, runsTarget } from "../health/node-state.ts";
 import type { NodeFacts } from "../health/observation.ts";
 import {
+  awaitInstaller,
   installOnce,
   readSameBoot,
   recordStart,
-  securePending,
+  startInstalled,
   switchEntry,
   type UpgradeTarget,
 } from "./boot-entries.ts";
@@ -124,10 +125,10 @@ async function installAndReboot(
   const pinned = staged ? target.image : await pull(turn, target.image);
   await disruptNode(turn, {
     prepare: async () => {
-      await (staged ? securePending(turn, running, staged) : installOnce(turn, running, target, pinned));
+      await (staged ? awaitInstaller(turn, running, staged) : installOnce(turn, running, target, pinned));
       await beforeReboot?.(turn);
     },
-    act: () => reboot(turn, mode),
+    act: () => startInstalled(turn, mode),
     wait: () => wait(turn, running, target),
   });
 }
@@ -145,17 +146,17 @@ async function rebootFirst(turn: NodeTurn, pending: InstallRecord, target: Upgra
 
   await disruptNode(turn, {
     prepare: async () => {
-      await (isInstalled ? readSameBoot(turn, before) : securePending(turn, before, pending));
+      await (isInstalled ? readSameBoot(turn, before) : awaitInstaller(turn, before, pending));
       await beforeReboot?.(turn);
     },
-    act: () => (isInstalled ? switchEntry(turn, before) : reboot(turn, mode)),
+    act: () => (isInstalled ? switchEntry(turn, before) : startInstalled(turn, mode)),
     wait: async () => {
       const settled = await leaveUnwanted(turn, await wait(turn, before), before, target);
       if (runsTarget(settled, target)) return;
 
       await turn.gate();
       await installOnce(turn, settled, target, pinned);
-      await takeDown(turn, () => reboot(turn, mode));
+      await takeDown(turn, () => startInstalled(turn, mode));
       await wait(turn, settled, target);
     },
   });
@@ -167,10 +168,6 @@ async function leaveUnwanted(turn: NodeTurn, now: NodeFacts, before: NodeFacts, 
 
   await takeDown(turn, () => switchEntry(turn, now));
   return wait(turn, now, { version: before.version, schematicId: before.schematicId });
-}
-
-function reboot({ node, ports, signal, write }: NodeTurn, mode: RebootMode): Promise<void> {
-  return write("reboot", () => ports.nodeControl.reboot(node, mode, { signal }));
 }
 
 async function installOnly(turn: NodeTurn, running: NodeFacts, target: UpgradeTarget): Promise<void> {

@@ -67,7 +67,13 @@ export function bind(
   return { safe: redactor.plan(plan), digest, redactor, diffs: new Map(), evidence: new Map() };
 }
 
-const gatedNotes = ["change_not_active", "dangerous_change", "secureboot_installer_lost", "version_downgrade"];
+const gatedNotes = [
+  "change_not_active",
+  "dangerous_change",
+  "secureboot_installer_lost",
+  "staged_upgrade",
+  "version_downgrade",
+];
 
 /** The gates report these, and know what the command allows and does. */
 function withoutGatedNotes(node: SafeNodeDiff): SafeNodeDiff {
@@ -75,7 +81,7 @@ function withoutGatedNotes(node: SafeNodeDiff): SafeNodeDiff {
 }
 
 /** These notes assume a single step. The gates of `sync` check each of its steps instead. */
-const plannedBySync = ["kubernetes_change", "staged_upgrade", "version_path_refused", "version_skips_minor"];
+const plannedBySync = ["kubernetes_change", "version_path_refused", "version_skips_minor"];
 
 /** Shows only what the command does. A note names what it leaves undone. */
 function limitTo({ name }: OperationCommand, node: SafeNodeDiff, { text }: Redactor): SafeNodeDiff {

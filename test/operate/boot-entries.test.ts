@@ -69,6 +69,24 @@ describe("after a staged upgrade to v1.13.9", () => {
   });
 });
 
+test("upgrade sets the fallback again if Talos dropped it after the install", async () => {
+  const scene = await operateScene({ faults: { w1: "rolls-back" } });
+  await scene.operate(`${upgrade} --stage`);
+  scene.world.at("w1").fallback = undefined;
+
+  expect(await scene.operate(upgrade)).toHaveProperty("progress.reason.code", "node_rolled_back");
+  expect(scene.world.violations).toEqual([]);
+});
+
+test("upgrade --stage is refused while the node boots", async () => {
+  const scene = await operateScene();
+  scene.world.at("w1").phase = "booting";
+
+  expect(await findingsOf(scene, `${upgrade} --stage`)).toContainEqual(
+    expect.objectContaining({ code: "node_not_ready", severity: "error" }),
+  );
+});
+
 describe("after an install with an unknown result", () => {
   test("continue reboots instead of installing again", async () => {
     const scene = await operateScene();

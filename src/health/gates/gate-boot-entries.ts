@@ -1,8 +1,10 @@
 /** The gates that keep a working Talos on a node's disk. An installer deletes all boot entries but the default one. */
+
 import { parseImageReference } from "../../config/images/image-reference.ts";
 import { describePending, isSameSystem, isStaged, pendingInstall } from "../../diff/install-record.ts";
 import type { GateFinding } from "../gate.ts";
 import type { NodeIntent, OperationIntent } from "../intent.ts";
+import { runsTarget } from "../node-state.ts";
 import type { NodeFacts } from "../observation.ts";
 import { requireConsent } from "../require-consent.ts";
 
@@ -13,7 +15,7 @@ export function gateBootEntries(
 ): readonly GateFinding[] {
   const { node, disrupts, target } = planned;
   const pending = pendingInstall(facts);
-  if (pending === undefined) return gateUnconfirmed(facts, planned, intent);
+  if (pending === undefined) return [...gateStageEarly(facts, planned), ...gateUnconfirmed(facts, planned, intent)];
 
   const message = describePending(node.name, pending);
   const finding = { code: "staged_upgrade", message, evidence: [], node: node.name } as const;
@@ -26,6 +28,16 @@ export function gateBootEntries(
   if (target !== undefined || !disrupts || intent.kind === "rollback") return [];
   const hint = `Run \`sync ${node.name}\` first. It verifies that version, or discards it if the repository has another.`;
   return [{ ...finding, severity: "warning", hint }];
+}
+
+/** When a boot first gets ready, Talos drops the fallback that the staged upgrade needs. */
+function gateStageEarly(facts: NodeFacts, { node, disrupts, target }: NodeIntent): readonly GateFinding[] {
+  const stages = target !== undefined && !disrupts && !runsTarget(facts, target);
+  if (!stages || (facts.ready && facts.stage === "running")) return [];
+
+  const message = `Cannot stage an upgrade on ${node.name} before it is ready`;
+  const hint = "Wait for it, or run the command without --stage.";
+  return [{ code: "node_not_ready", severity: "error", message, evidence: [], hint, node: node.name }];
 }
 
 /** Until a new Talos has been ready once, only the other entry is known to work. */

@@ -135,6 +135,18 @@ describe("progressEvents()", () => {
     expectGolden("terminal-events.txt", `${lines.join("\n")}\n`);
   });
 
+  it.each([
+    { state: "running", detail: "stage booting", lines: ["cluster: wait: stage booting"] },
+    { state: "running", detail: "2 pods left", lines: [] },
+    { state: "failed", detail: "3 pods left", lines: ["cluster: wait failed"] },
+  ] as const)("prints $lines when a wait is $state with $detail", ({ state, detail, lines }) => {
+    const step = { name: "wait", state: "running", startedAt: 0, detail: "3 pods left" } as const;
+
+    expect(progressEvents(progress({ steps: [step] }), progress({ steps: [{ ...step, state, detail }] }))).toEqual(
+      lines,
+    );
+  });
+
   it("says nothing twice", () => {
     expect(progressEvents(running, running)).toEqual([]);
   });

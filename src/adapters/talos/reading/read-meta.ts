@@ -13,7 +13,7 @@ export interface Meta {
 export const fallbackKey = 0x06;
 /** Talos reserves these for users. Other tools tend to start with the lowest. */
 const userKeys = [0x0e, 0x0d, 0x0c];
-export const recordPrefix = "talos-chatops ";
+const recordPrefix = "talos-chatops ";
 
 export const metaCall: ApiCall<Meta> = {
   action: "read the META keys",
@@ -54,6 +54,11 @@ const recordSchema = z.object({
   startedAt: z.number(),
   state: z.enum(["started", "installed", "at-once"]),
 });
+
+/** Returns the value for META. Throws for a record that couldn't be read again. */
+export function formatRecord(record: InstallRecord): string {
+  return recordPrefix + JSON.stringify(recordSchema.parse(record));
+}
 
 /** Throws for a damaged record, which must not pass for "nothing is installed". */
 function parseRecord(value: string): InstallRecord {

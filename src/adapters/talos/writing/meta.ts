@@ -4,7 +4,7 @@ import type { Node } from "../../../cluster/cluster.ts";
 import { UserError } from "../../../errors.ts";
 import type { NodeControl } from "../../../lifecycle/node-control.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
-import { fallbackKey, metaCall, recordPrefix } from "../reading/read-meta.ts";
+import { fallbackKey, formatRecord, metaCall } from "../reading/read-meta.ts";
 import { type ControlCall, type Execute, notInstalled } from "./execute.ts";
 
 export function createMeta(execute: Execute): Pick<NodeControl, "recordInstall" | "setFallback"> {
@@ -13,7 +13,7 @@ export function createMeta(execute: Execute): Pick<NodeControl, "recordInstall" 
       const { recordKey } = await execute(node, { ...metaCall, roles: ["os:admin"] }, waiting);
       if (recordKey === undefined) throw noFreeKey(node);
 
-      await execute(node, writeKey("record the install", recordKey, recordPrefix + JSON.stringify(record)), waiting);
+      await execute(node, writeKey("record the install", recordKey, formatRecord(record)), waiting);
     },
     // Talos only logs the value. It switches to the other entry for any that isn't empty (machined's revert.go).
     setFallback: (node, isOn, waiting) =>
