@@ -14,6 +14,7 @@ import { resolveSchematicId } from "./schematic/schematic-id.ts";
 import { checkReferences } from "./secrets/check-references.ts";
 import { configuredSchemes } from "./secrets/find-references.ts";
 import { type MachineConfig, parseMachineConfig } from "./tree/machine-config.ts";
+import { checkNewerTalos } from "./validation/check-newer-talos.ts";
 import { validateConfig } from "./validation/validate-config.ts";
 
 /** Its merge rules apply if neither the settings nor the install image have a version. */
@@ -27,6 +28,7 @@ export async function renderNode(cluster: Cluster, node: Node, context: RenderCo
     talosVersion: talosVersion ?? readInstallImage(base)?.tag ?? newestTalos,
   });
   const image = readInstallImage(merged.config);
+  const isGenerated = cluster.config.topf !== undefined || cluster.config.generate !== undefined;
   return {
     node,
     config: merged.config,
@@ -41,6 +43,7 @@ export async function renderNode(cluster: Cluster, node: Node, context: RenderCo
         role: node.role,
         secretSchemes: configuredSchemes(cluster.secrets),
       })),
+      ...checkNewerTalos(talosVersion ?? image?.tag ?? "", { isGenerated }),
       ...checkInstallSchematic(image, schematic),
     ],
   };

@@ -8,12 +8,14 @@ import type { Note } from "../errors.ts";
 import { pendingInstall } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";
 import type { ImageComparison } from "./node-diff.ts";
+import { runsVersion } from "./runs-version.ts";
 
 export function compareImages(desired: DesiredNode, live: LiveNode): ImageComparison {
   const image = readInstallImage(desired.config);
   const desiredVersion = image?.tag;
   const desiredSchematic = image?.schematic ?? desired.schematic?.id;
-  const version = desiredVersion !== undefined && desiredVersion !== live.version;
+  const version =
+    desiredVersion !== undefined && !runsVersion(live, { version: desiredVersion, image: image?.reference });
   const schematic = desiredSchematic !== undefined && desiredSchematic !== live.schematicId;
   return {
     liveVersion: live.version,

@@ -69,6 +69,7 @@ export type GateCode =
   | "runner_in_cluster"
   | "runner_place_unknown"
   | "schematic_drops_extensions"
+  | "schematic_new"
   | "secure_boot_installer"
   | "services_unhealthy"
   | "snapshot_refused"
@@ -79,7 +80,8 @@ export type GateCode =
   | "change_not_active"
   | "version_kept"
   | "virtual_ip_endpoint"
-  | "version_path";
+  | "version_path"
+  | "version_unchecked";
 
 export interface GateFinding {
   readonly code: GateCode;

@@ -1,4 +1,5 @@
 import { pendingInstall } from "../diff/install-record.ts";
+import { runsVersion } from "../diff/runs-version.ts";
 import type { NodeTarget } from "./intent.ts";
 import type { KubernetesNode, NodeFacts, ObservedNode, ServiceFacts } from "./observation.ts";
 
@@ -90,7 +91,8 @@ function cordonStates(node: KubernetesNode | undefined): readonly LiveState[] {
 }
 
 function reachedState(facts: NodeFacts, target: NodeTarget): LiveState {
-  if (target.version !== undefined && target.version !== facts.version) return "running-old";
+  const { version, image } = target;
+  if (version !== undefined && !runsVersion(facts, { version, image })) return "running-old";
   const isSchematic = target.schematicId === undefined || target.schematicId === facts.schematicId;
   return isSchematic ? "running-target" : "running-target-wrong-schematic";
 }

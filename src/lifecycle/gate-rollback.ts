@@ -1,6 +1,6 @@
 /** Decides whether a node's other boot entry is safe to start. Talos checks nothing before a rollback. */
 import type { Node } from "../cluster/cluster.ts";
-import { parseTalosVersion } from "../config/images/talos-version.ts";
+import { parseTalosVersion, releaseOf } from "../config/images/talos-version.ts";
 import { parseMachineConfig } from "../config/tree/machine-config.ts";
 import { findNewErrors } from "../config/validation/find-new-errors.ts";
 import { isSameSystem, pendingInstall, type TalosSystem } from "../diff/install-record.ts";
@@ -30,7 +30,8 @@ export async function gateRollback(node: Node, facts: NodeFacts, config: Uint8Ar
 /** Returns the system before the node's last upgrade. Undefined if another tool made that upgrade. */
 export function previousSystem(facts: NodeFacts): TalosSystem | undefined {
   const { install } = facts;
-  return install !== undefined && runsTarget(facts, install) ? install.previous : undefined;
+  if (install === undefined || releaseOf(install.version) !== releaseOf(facts.version)) return undefined;
+  return runsTarget(facts, { schematicId: install.schematicId }) ? install.previous : undefined;
 }
 
 /** A Talos that can't read its config never opens its API. Without a record, the entry may be a minor version older. */

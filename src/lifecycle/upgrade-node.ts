@@ -74,7 +74,9 @@ function summarize(
 ): string {
   const schematic = target.schematicId === undefined ? "" : ` with schematic ${target.schematicId.slice(0, 8)}`;
   const isSame = facts?.version === target.version;
-  const change = isSame ? `${target.version}${schematic}` : `${facts?.version ?? "?"} → ${target.version}`;
+  const step = isSame ? `${target.version}${schematic}` : `${facts?.version ?? "?"} → ${target.version}`;
+  const staysWithFactory = target.schematicId !== undefined && facts?.schematicId !== undefined;
+  const change = staysWithFactory ? step : `${step} (${target.image})`;
   const start = staysUp ? "boots into it at the next reboot" : describeReboot(mode);
   if (facts !== undefined && isStaged(facts, target)) return `${change} is installed already, ${start}`;
 

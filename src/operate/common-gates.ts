@@ -8,6 +8,7 @@ import type { Waiting } from "../health/probes.ts";
 import { type ExecutablePlan, type PlanInputs, withFindings } from "./executable-plan.ts";
 import { gateDangers } from "./gate-dangers.ts";
 import { gateLock, type LockReading } from "./gate-lock.ts";
+import { gateNewerTalos } from "./gate-newer-talos.ts";
 import { gateUnidentified } from "./gate-plan.ts";
 import { gateSnapshot } from "./gate-snapshots.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
@@ -33,6 +34,7 @@ export async function withCommonGates(
     ...(await gateDangers(plan, inputs, ports)),
     ...gateSnapshot(snapshotProblem),
     ...gateOnlyNode(plan),
+    ...gateNewerTalos(plan),
     ...gateAccess(observation.access, observation.nodes),
     ...(intent.repairs?.length ? checks.map(asWarning) : checks),
   ]);

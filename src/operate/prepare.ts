@@ -25,6 +25,7 @@ import { needsSnapshot } from "./gate-snapshots.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
 import { findRunnerNode, orderNodes } from "./order-nodes.ts";
 import { findRepairable, withRepairs } from "./plan-repair.ts";
+import { withNewSchematics } from "./submit-schematics.ts";
 
 /**
  * Reads the repository and the cluster, asks the command's planner, and runs the gates that all plans share.
@@ -42,7 +43,7 @@ export async function prepare(
   const inputs = await readInputs(request, ports, waiting);
   const plan = await runPlanner(request, inputs, ports, waiting);
   const lock = options.lock ?? (await readLock(inputs.observation, ports.access, waiting));
-  return withCommonGates(plan, request, { ...inputs, lock }, ports);
+  return withCommonGates(await withNewSchematics(plan, inputs, ports), request, { ...inputs, lock }, ports);
 }
 
 async function readInputs(request: OperationSpec, ports: PreparePorts, { signal }: Waiting): Promise<PlanInputs> {

@@ -163,7 +163,7 @@ describe("findDangers()", () => {
 
   test.each(["controlplane", "worker"] as const)("accepts a generated %s config in the form of any version", (role) => {
     for (const secret of [btoa, (name: string) => `ref+op://lab/talos/${name}`]) {
-      const forms = ["v1.11.6", "v1.13.9", "v1.14.0"].map((version) => generate(version, role, secret));
+      const forms = ["v1.11.6", "v1.13.9", "v1.14.0", "v1.15.0"].map((version) => generate(version, role, secret));
       expect(forms.flatMap((live) => forms.flatMap((desired) => inConfig(live, desired, role)))).toEqual([]);
     }
   });

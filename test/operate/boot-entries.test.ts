@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { gateBootEntries } from "../../src/health/gates/gate-boot-entries.ts";
 import { factsOf, viewOf } from "../../src/lifecycle/node-work.ts";
 import { nextImage, operateScene, type Scene } from "../support/world/operate-scene.ts";
-import { needsReboot, since112, syncing } from "../support/world/sync-configs.ts";
+import { needsReboot, since112, syncing, versionedConfig } from "../support/world/sync-configs.ts";
 
 const upgrade = "upgrade w1 --version v1.13.9";
 
@@ -124,7 +124,7 @@ describe("rollback", () => {
   });
 
   test.each(["v1.12.6", "v1.13.8"])("is refused after Talos went back to %s", async (version) => {
-    const scene = await operateScene({ version, faults: { w1: "rolls-back" } });
+    const scene = await operateScene({ version, config: versionedConfig(), faults: { w1: "rolls-back" } });
     await scene.operate(upgrade);
 
     expect(await findingsOf(scene, "rollback w1")).toMatchObject(refused);

@@ -36,10 +36,10 @@ export function generateConfig(input: GeneratorInput): MachineConfig {
 
 function contractOf({ text, origin }: ScalarNode): number {
   const version = parseTalosVersion(text);
-  if (version?.major === 1 && version.minor >= 8 && version.minor <= 14) return version.minor;
+  if (version?.major === 1 && version.minor >= 8) return version.minor;
   throw new UserError(`Cannot generate a config for Talos ${text}`, {
     code: "config_invalid",
-    hint: "Use a version from v1.8 to v1.14. For a newer one, update talos-chatops.",
+    hint: "Use Talos v1.8 or a later v1 release.",
     location: origin,
   });
 }
@@ -139,7 +139,7 @@ function endpointHost(endpoint: ScalarNode): ScalarNode {
   });
 }
 
-/** From Talos 1.14. */
+/** From Talos 1.14. Later versions get this form too, and `checkNewerTalos` warns of that. */
 function multiDocumentForm(input: GeneratorInput): readonly MapData[] {
   const { bundle, installDisk } = input;
   const isControlPlane = input.role === "controlplane";

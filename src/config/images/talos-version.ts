@@ -24,6 +24,13 @@ export function formatTalosVersion(version: TalosVersion): string {
   return `v${version.major}.${version.minor}.${version.patch}${suffix}`;
 }
 
+/** Drops what a custom build adds to its version: `v1.13.9` for `v1.13.9-2-gabc1234` or `1.13.9-rpi`. */
+export function releaseOf(text: string): string {
+  const version = parseTalosVersion(text);
+  if (version === undefined) return text;
+  return formatTalosVersion({ ...version, suffix: /^(alpha|beta|rc)\.\d+/.exec(version.suffix)?.[0] ?? "" });
+}
+
 /** Negative when `a` is older, 0 when equal; a pre-release is older than its release (semver 2.0, section 11). */
 export function compareTalosVersions(a: TalosVersion, b: TalosVersion): number {
   return a.major - b.major || a.minor - b.minor || a.patch - b.patch || compareSuffixes(a.suffix, b.suffix);
@@ -66,7 +73,7 @@ function compareIdentifiers(a: string, b: string): number {
 
 /** Talos supports upgrades by one minor version at a time. A possible downgrade is only a warning. */
 export function checkVersionPath(from: string, to: string): readonly Note[] {
-  const [running, target] = [parseTalosVersion(from), parseTalosVersion(to)];
+  const [running, target] = [from, to].map((version) => parseTalosVersion(releaseOf(version)));
   if (running === undefined || target === undefined) {
     const which = running === undefined ? "The running Talos version" : "The target Talos version";
     return [note("error", "version_unknown", `${which} isn't valid`, "Write it as v1.13.8.")];

@@ -1,8 +1,10 @@
 /** Compares a document with the field table: names, versions, types and required fields. */
+
 import { nearestName } from "../../nearest-name.ts";
 import type { Field } from "../fields/field.ts";
-import { existsIn, findField, firstUnknownVersion } from "../fields/find-field.ts";
+import { existsIn, findField, firstUnknownVersion, talosPatches } from "../fields/find-field.ts";
 import { parseNumber } from "../fields/parse-scalar.ts";
+import { parseTalosVersion } from "../images/talos-version.ts";
 import type { ScalarNode } from "../tree/config-node.ts";
 import type { ConfigValue } from "./config-value.ts";
 import type { RefusalCode } from "./finding.ts";
@@ -50,10 +52,23 @@ function checkObject(value: ConfigValue, fields: ReadonlyMap<string, Field>, isA
   for (const [key, field] of fields) if (field.required) value.at(key).require();
 }
 
-/** A Talos version that is newer than the table may know the name. */
-export function reportUnknown(value: ConfigValue, code: RefusalCode, problem: string, hint: string | undefined): void {
+/**
+ * Reports an unknown name. It is only a warning if the Talos version is newer than the table, and may know it.
+ * In a patch release, a name that resembles a known one is far more likely a typing error.
+ */
+export function reportUnknown(value: ConfigValue, code: RefusalCode, problem: string, advice: Advice): void {
+  const { nearest, hint = nearest && `Did you mean ${nearest}?` } = advice;
+  const { minor = 0, patch = 0 } = parseTalosVersion(value.validation.talosVersion ?? "") ?? {};
+  const known = talosPatches[minor] ?? patch;
+
   if (value.since(firstUnknownVersion)) value.warn(code, `${problem} before Talos ${firstUnknownVersion}`, hint);
+  else if (patch > known && nearest === undefined) value.warn(code, `${problem} up to Talos 1.${minor}.${known}`, hint);
   else value.error(code, problem, hint);
+}
+
+interface Advice {
+  readonly nearest?: string | undefined;
+  readonly hint?: string | undefined;
 }
 
 /** Reports a value that the Talos version is too old for, and returns whether the version is new enough. */
@@ -70,16 +85,19 @@ export function requireVersion(value: ConfigValue, version: string | undefined, 
 /** A suggestion searches the whole table, and a pull request can contain any number of unknown keys. */
 const maxSuggestions = 100;
 
-function suggestKey({ key, kind, validation }: ConfigValue, siblings: ReadonlyMap<string, Field>): string | undefined {
-  if (validation.notes.length >= maxSuggestions) return undefined;
+function suggestKey({ key, kind, validation }: ConfigValue, siblings: ReadonlyMap<string, Field>): Advice {
+  if (validation.notes.length >= maxSuggestions) return {};
+
   const names = [...siblings].filter(([, field]) => existsIn(field, validation.talosVersion)).map(([name]) => name);
   const nearest = nearestName(key, names);
-  if (nearest !== undefined) return `Did you mean ${nearest}?`;
+  if (nearest !== undefined) return { nearest };
+
   const places = placesOf(key, findField(kind)).map((place) => place.slice(1));
-  if (places.length > 0 && places.length <= 3) return `Move it to ${alternatives(places)}.`;
-  return names.length > 0 && names.length <= 10
-    ? `Use ${alternatives(names)}.`
-    : "Remove it, or check its indentation.";
+  if (places.length > 0 && places.length <= 3)
+    return { nearest: places[0], hint: `Move it to ${alternatives(places)}.` };
+
+  const canList = names.length > 0 && names.length <= 10;
+  return { hint: canList ? `Use ${alternatives(names)}.` : "Remove it, or check its indentation." };
 }
 
 function placesOf(key: string, field: Field | undefined): readonly string[] {
@@ -134,5 +152,5 @@ function checkEnum(value: ConfigValue, names: readonly string[]): void {
   if (value.text === "" && (isString || value.kind === "v1alpha1") && typeof value.path.at(-1) === "string") return;
   if (names.some((name) => (isString ? name === value.text : value.is(name.toLowerCase())))) return;
   const nearest = nearestName(value.text, names);
-  reportUnknown(value, "value_invalid", `must be ${alternatives(names)}`, nearest && `Did you mean ${nearest}?`);
+  reportUnknown(value, "value_invalid", `must be ${alternatives(names)}`, { nearest });
 }

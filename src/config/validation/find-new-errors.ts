@@ -16,3 +16,17 @@ export async function findNewErrors(
   );
   return (await errorsOn(versions.on)).filter(({ message }) => !known.includes(message));
 }
+
+/** Whether a config adds a kind, key or value that only a Talos newer than the table may know. */
+export async function addsUnknownNames(config: MachineConfig, live: MachineConfig, talosVersion: string) {
+  const unknownIn = async (one: MachineConfig) =>
+    (await validateConfig(one, { talosVersion }))
+      .filter(({ severity, code }) => severity === "warning" && unknownCodes.includes(code))
+      .map(({ message }) => message);
+
+  const names = await unknownIn(config);
+  const accepted = names.length === 0 ? [] : await unknownIn(live);
+  return names.some((name) => !accepted.includes(name));
+}
+
+const unknownCodes = ["document_kind_unknown", "key_unknown", "value_invalid"];

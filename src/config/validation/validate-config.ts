@@ -51,13 +51,8 @@ const rules = { ...rootRules, ...kubernetesRules, ...networkRules, ...storageRul
 function checkDocument(document: ConfigValue): void {
   const { kind, apiVersion } = document.document.id;
   if (document.field === undefined || kind === "v1alpha1") {
-    const nearest = nearestName(document.kind, [...documentFields.keys()]);
-    reportUnknown(
-      document,
-      "document_kind_unknown",
-      "is an unknown kind of document",
-      nearest && `Did you mean ${nearest}?`,
-    );
+    const nearest = nearestKind(document.kind);
+    reportUnknown(document, "document_kind_unknown", "is an unknown kind of document", { nearest });
   } else if (kind === undefined && document.at("apiVersion").isSet) {
     document.at("kind").require("in a document with an apiVersion");
   } else if (kind !== undefined && apiVersion !== "v1alpha1") {
@@ -66,6 +61,16 @@ function checkDocument(document: ConfigValue): void {
     checkFields(document);
     for (const rule of rules[document.kind] ?? []) rule(document);
   }
+}
+
+/** Their common ending would make all short kinds resemble each other. */
+function nearestKind(kind: string): string | undefined {
+  const kinds = [...documentFields.keys()];
+  if (!kind.endsWith("Config")) return nearestName(kind, kinds);
+
+  const stemOf = (name: string) => name.replace(/Config$/, "");
+  const stem = nearestName(stemOf(kind), kinds.map(stemOf));
+  return kinds.find((name) => stemOf(name) === stem);
 }
 
 /** https://www.rfc-editor.org/rfc/rfc1123#page-13 */

@@ -1,4 +1,4 @@
-import { checkVersionPath, minorDistance, parseTalosVersion } from "../../config/images/talos-version.ts";
+import { checkVersionPath, minorDistance, parseTalosVersion, releaseOf } from "../../config/images/talos-version.ts";
 import { kubernetesRange } from "../../config/validation/kubernetes-matrix.ts";
 import type { GateFinding } from "../gate.ts";
 import type { NodeTarget, OperationIntent } from "../intent.ts";
@@ -39,8 +39,9 @@ export function gateTalosPath(
     const finding = { code: "version_path", message: `${name}: ${message}`, evidence, node: name } as const;
     if (code !== "version_downgrade") return { ...finding, severity: "error", hint };
 
-    const undoesBadUpgrade = intent.repairs?.includes(name) && install?.previous.version === version;
-    if (undoesBadUpgrade) return { ...finding, severity: "warning" };
+    const wentWrong = intent.repairs?.includes(name) || install?.state === "started";
+    if (wentWrong && install && releaseOf(install.previous.version) === releaseOf(version))
+      return { ...finding, severity: "warning" };
 
     const advice = "Check that the older version supports every field of the live config.";
     return requireConsent("downgrade", { ...finding, hint: advice }, intent.consents);

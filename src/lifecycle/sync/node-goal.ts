@@ -6,7 +6,7 @@ import { type Component, imageOf, imagePlace } from "../../config/images/kuberne
 import { formatPath } from "../../config/tree/config-node.ts";
 import { encodeMachineConfig, type MachineConfig, parseMachineConfig } from "../../config/tree/machine-config.ts";
 import { Secret } from "../../config/tree/secret.ts";
-import { findNewErrors } from "../../config/validation/find-new-errors.ts";
+import { addsUnknownNames, findNewErrors } from "../../config/validation/find-new-errors.ts";
 import { compareConfigs, forecastReboot } from "../../diff/compare-configs.ts";
 import { compareKubernetes, readVersion } from "../../diff/compare-kubernetes.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
@@ -121,20 +121,24 @@ export function configChangeOf({ config, live, documents, facts }: NodeGap): Con
 }
 
 /** When the config is applied, relative to the Talos upgrade. */
-export async function timeConfig({ config, documents, facts, target }: NodeGap): Promise<"before" | "with" | "after"> {
+export async function timeConfig(gap: NodeGap): Promise<"before" | "with" | "after"> {
+  const { config, desired, documents, facts, live, target } = gap;
   if (target === undefined || runsTarget(facts, target) || documents.length === 0) return "with";
   // Talos validates even a staged config by the rules of the version that runs.
   if (!(await isAlsoValid(config, { on: facts.version, writtenFor: target.version }))) return "after";
   // The installer gets the active config. An older installer refuses fields that it doesn't know.
   const isDowngrade = (minorsBetween(facts.version, target.version) ?? 0) < 0;
-  return isDowngrade || documents.some(affectsInstaller) ? "before" : "with";
+  if (isDowngrade) return "before";
+
+  if (await addsUnknownNames(config, parseLiveConfig(desired.node, live).config, target.version)) return "after";
+  return documents.some(affectsInstaller) ? "before" : "with";
 }
 
 export async function isAlsoValid(
   config: MachineConfig,
   versions: { readonly on: string; readonly writtenFor: string },
 ) {
-  if (minorsBetween(versions.on, versions.writtenFor) === 0) return true;
+  if (versions.on === versions.writtenFor) return true;
   // The rounds of a sync keep Kubernetes within the support matrix.
   return (await findNewErrors(config, versions)).every(({ code }) => code === "kubernetes_unsupported");
 }

@@ -1,4 +1,5 @@
 /** Orders the work of a sync into rounds. After each one, every node's Talos version supports its Kubernetes version. */
+import { talosPatches } from "../../config/fields/find-field.ts";
 import { parseTalosVersion } from "../../config/images/talos-version.ts";
 import { kubernetesRange } from "../../config/validation/kubernetes-matrix.ts";
 import type { GateFinding } from "../../health/gate.ts";
@@ -22,7 +23,6 @@ export interface Route {
 }
 
 /** The patch releases that a sync passes through, by minor version. Default: the first release. */
-const talosPatches: Readonly<Record<number, number>> = { 9: 6, 10: 9, 11: 6, 12: 11, 13: 9 };
 const kubernetesPatches: typeof talosPatches = { 28: 15, 29: 14, 30: 14, 31: 14, 32: 13, 33: 6, 34: 3, 35: 4, 36: 4 };
 
 const minorOf = (version: string) => parseTalosVersion(version)?.minor ?? Number.NaN;
@@ -78,14 +78,26 @@ async function talosRounds(gaps: readonly NodeGap[]): Promise<Round[]> {
       const nodes = gaps.filter((gap) => skipped(gap).includes(minor)).map(nameOf);
       return { kind: "talos", version: `v1.${minor}.${talosPatches[minor] ?? 0}`, nodes };
     });
-  const timings = await Promise.all(
-    gaps.map((gap) => timeConfig(steps.reduce((now, step) => withVersionAfter(step, now), gap))),
-  );
-  const configRound = (timing: "before" | "after"): readonly Round[] => {
-    const nodes = gaps.filter((_, index) => timings[index] === timing).map(nameOf);
+  const upgrades: readonly Round[] = [...steps, { kind: "nodes", nodes: gaps.map(nameOf) }];
+  const positions = await Promise.all(gaps.map((gap) => placeConfig(gap, steps)));
+  const configRound = (position: number): readonly Round[] => {
+    const nodes = gaps.filter((_, index) => positions[index] === position).map(nameOf);
     return nodes.length === 0 ? [] : [{ kind: "config", nodes }];
   };
-  return [...steps, ...configRound("before"), { kind: "nodes", nodes: gaps.map(nameOf) }, ...configRound("after")];
+  return [...upgrades.flatMap((round, index) => [...configRound(index), round]), ...configRound(upgrades.length)];
+}
+
+/**
+ * Counts the upgrades before the node's config round. What the installer needs goes first, once Talos can read it.
+ * @returns undefined if the config comes with the last upgrade
+ */
+async function placeConfig(start: NodeGap, steps: readonly Round[]): Promise<number | undefined> {
+  let gap = start;
+  for (const [index, step] of steps.entries()) {
+    if (step.nodes.includes(nameOf(gap)) && (await timeConfig(gap)) === "before") return index;
+    gap = withVersionAfter(step, gap);
+  }
+  return { before: steps.length, with: undefined, after: steps.length + 1 }[await timeConfig(gap)];
 }
 
 /** An interrupted upgrade is finished with its own version first. */

@@ -69,8 +69,15 @@ export async function checkRemoved(
   waiting: Waiting,
 ): Promise<readonly GateFinding[]> {
   const [old, desired] = [parseTalosVersion(from), parseTalosVersion(to)];
-  const removed = desired && old && desired.minor === old.minor + 1 ? removedFeatures[desired.minor] : undefined;
-  if (removed === undefined) return [];
+  if (old === undefined || desired?.minor !== old.minor + 1) return [];
+
+  const removed = removedFeatures[desired.minor];
+  if (removed === undefined) {
+    const message = `Cannot check which flags, feature gates and APIs Kubernetes ${to} has removed`;
+    const hint = "Read its release notes, or update talos-chatops.";
+    return [{ code: "version_unchecked", severity: "warning", message, evidence: [], hint }];
+  }
+
   const settings = nodes.flatMap((node) => removedSettings(node, removed));
   const objects = await Promise.all(
     (removed.apis ?? []).map(async (api) => {

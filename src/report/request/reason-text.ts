@@ -147,6 +147,7 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   runner_in_cluster: "the runner is on a node that would be wiped",
   runner_place_unknown: "the runner's node is unknown",
   schematic_drops_extensions: "the new image lacks extensions that a node runs",
+  schematic_new: "the Image Factory doesn't know the schematic yet",
   secure_boot_installer: "the installer doesn't match a node's Secure Boot state",
   services_unhealthy: "a node has unhealthy services",
   staged_config: "a node has a staged config",
@@ -155,6 +156,7 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   change_not_active: "a change isn't active yet",
   version_kept: "a machine keeps its installed Talos version",
   staged_upgrade: "a node has a staged upgrade",
+  version_unchecked: "a version is newer than talos-chatops knows",
   version_path: "unsupported Talos upgrade path",
   virtual_ip_endpoint: "the talosconfig's endpoint moves between nodes",
 };

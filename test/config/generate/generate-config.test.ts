@@ -47,7 +47,7 @@ describe("config.generate", () => {
     );
   });
 
-  test.each(["1.7", "1.15", "latest"])("refuses Talos %s", async (version) => {
+  test.each(["1.7", "2.0", "latest"])("refuses Talos %s", async (version) => {
     await expect(render(version, "worker")).rejects.toMatchObject({ code: "config_invalid" });
   });
 

@@ -1,0 +1,27 @@
+import { isCustomInstaller } from "../config/images/image-reference.ts";
+import { releaseOf } from "../config/images/talos-version.ts";
+import { type BootFacts, isInstallOf } from "./install-record.ts";
+
+/**
+ * Whether a node runs the Talos version of an installer.
+ *
+ * A custom build need not report its tag: `v1.13.9` can report `v1.13.9-2-gabc1234`, and `v1.13.9-rpi` can report `v1.13.9`.
+ */
+export function runsVersion(
+  node: BootFacts & { readonly version: string },
+  target: { readonly version: string; readonly image?: string | undefined },
+): boolean {
+  if (node.version === target.version) return true;
+
+  const release = releaseOf(target.version);
+  if (target.image === undefined || !isCustomInstaller(target.image) || releaseOf(node.version) !== release)
+    return false;
+
+  const namesBuild = !release.endsWith(target.version);
+  if (!namesBuild) return true;
+
+  // Only the record tells two builds of one release apart, unless the node still reports the old build's name.
+  const { install, bootId, version } = node;
+  if (install === undefined || install.state === "started" || !isInstallOf(install, target)) return false;
+  return install.bootId !== bootId && (version === release || version !== install.previous.version);
+}
