@@ -3,32 +3,41 @@ import { UserError } from "../errors.ts";
 import { factsOf, type NodeTurn, type NodeView } from "./node-work.ts";
 import { hasStarted } from "./operation-record.ts";
 import { poll } from "./poll.ts";
-import { type ConfigChange, compareActive, configUnknown, verifyConfig, waitForConfig } from "./verify-config.ts";
+import { UnhealthyNodeError } from "./unhealthy-node.ts";
+import { type ConfigChange, compareActive, configUnknown } from "./verify-config.ts";
+import { restartSeconds, watchSeconds } from "./verify-node.ts";
 
 /** Confirming has to reach the node before its timer ends. */
 const shareToVerify = 0.7;
-/** A node can revert later than announced. */
-const graceSeconds = 30;
+const confirmSeconds = 90;
 /** How long to wait for an answer before confirming. */
 const answerSeconds = 120;
 
-/** @throws UserError `node_failed` that says whether the node reverted */
-export async function tryConfig(turn: NodeTurn, { config, live }: ConfigChange, revertAfterSeconds: number) {
-  const { node, ports, reading, signal } = turn;
+/** Checks whether a try protects this change. It would also undo the partial repair of an unhealthy node. */
+export function canTry({ node, reading, before, limits }: NodeTurn): boolean {
+  const wasHealthy = before?.config !== undefined && before.symptoms.length === 0;
+  return limits.autoRevert && wasHealthy && !factsOf(node, reading).stagedConfig;
+}
+
+/**
+ * Tries a config, verifies the node, and confirms the config.
+ * @param seconds how long the try lasts, apart from the stabilization time. Default: long enough for all restarts.
+ */
+export async function tryConfig(turn: NodeTurn, { config }: ConfigChange, seconds?: number): Promise<void> {
+  const { node, ports, reading, limits, pace, signal } = turn;
   if (factsOf(node, reading).stagedConfig) throw stagedAlready(node.name);
-  const endsAt = turn.pace.now() + revertAfterSeconds * 1000;
-  await turn.write("apply", (detail) => {
-    detail(`reverts after ${revertAfterSeconds} seconds`);
-    return ports.nodeControl.apply(node, { config, mode: "try", revertAfterSeconds }, { signal });
+
+  const verifySeconds = seconds === undefined ? restartSeconds(limits) : seconds * shareToVerify;
+  const revertAfterSeconds = Math.ceil((seconds ?? verifySeconds + confirmSeconds) + watchSeconds(node, limits));
+  const revertsAt = pace.now() + revertAfterSeconds * 1000;
+  turn.note({ revertsAt });
+  await turn.write("apply", async (detail) => {
+    const { warnings } = await ports.nodeControl.apply(node, { config, mode: "try", revertAfterSeconds }, { signal });
+    detail([`reverts after ${revertAfterSeconds} seconds unless confirmed`, ...warnings].join("; "));
   });
-  try {
-    await verifyConfig(turn, config, revertAfterSeconds * shareToVerify);
-    await turn.gate();
-  } catch (error) {
-    if (!(error instanceof UserError)) throw error;
-    throw await afterRevert(turn, error, live, revertAfterSeconds);
-  }
-  await confirm(turn, config, endsAt);
+
+  await turn.verify({ config, seconds: verifySeconds });
+  await confirm(turn, config, revertsAt);
 }
 
 /** After an interrupted try, the node has the desired config, but is going to revert it. */
@@ -74,20 +83,3 @@ function stagedAlready(name: string): UserError {
   });
 }
 
-async function afterRevert(turn: NodeTurn, error: UserError, live: Uint8Array, seconds: number): Promise<UserError> {
-  const previous = await turn.step("wait", (detail) => {
-    detail("for the node to revert");
-    return waitForConfig(turn, live, seconds + graceSeconds);
-  });
-  const { name } = turn.node;
-  const left = {
-    same: `${name} went back to its previous config`,
-    different: `${name} hasn't reverted yet`,
-    unknown: `It is unknown whether ${name} has reverted`,
-  }[previous];
-  return new UserError(`${error.message}. ${left}`, {
-    code: "node_failed",
-    hint: previous === "same" ? "Check the diff before you try again." : `Reboot ${name} to revert the config.`,
-    cause: error,
-  });
-}

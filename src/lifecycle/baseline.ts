@@ -1,0 +1,57 @@
+/** Records how a node was before its change. That shows what the change has broken, and what to go back to. */
+import { sha256 } from "../diff/digest-plan.ts";
+import type { LiveNode } from "../diff/live-nodes.ts";
+import { UserError } from "../errors.ts";
+import { findSymptoms, type Symptom } from "../health/node-symptoms.ts";
+import type { Execution } from "./execution.ts";
+import { findFailedChecks, isDrained } from "./look-again.ts";
+import { bootedSystem, factsOf, type NodeTurn, type NodeView, type NodeWork } from "./node-work.ts";
+import type { Baseline } from "./operation-record.ts";
+import { apiSeconds, retry } from "./poll.ts";
+
+/**
+ * Notes the baseline in the journal, which stores it with the node's first write.
+ *
+ * @returns the active config, if the work can be reverted. It has secrets, so the journal gets only its hash.
+ */
+export async function noteBaseline(work: NodeWork, view: NodeView, execution: Execution): Promise<Uint8Array | undefined> {
+  const { node, leavesEtcd } = work.intent;
+  const facts = factsOf(node, view.reading);
+  const live = work.revertible ? await readLive({ ...execution, node }) : undefined;
+  const [config, system] = [live && sha256(live.config), bootedSystem(facts)];
+
+  // What an interrupted or failed change has left is nothing to go back to.
+  const earlier = execution.journal.entry(node.name)?.before;
+  const isTrusted = earlier === undefined || (earlier.config === config && earlier.system === system);
+  const symptoms = findSymptoms({ node, reading: view.reading }, view.observation.kubernetes).map(keyOf);
+  const before: Baseline = {
+    config: isTrusted ? config : undefined,
+    system,
+    kubernetesName: earlier?.kubernetesName ?? facts.kubernetesName,
+    memberId: leavesEtcd ? undefined : facts.etcd?.memberId,
+    symptoms,
+    passedChecks: isDrained(node, view.observation) ? earlier?.passedChecks === true : await passesChecks(view, execution),
+  };
+
+  execution.journal.note(node.name, { before, revertsAt: undefined });
+  return live?.config;
+}
+
+async function passesChecks({ observation }: NodeView, execution: Execution): Promise<boolean> {
+  return observation.kubernetes.kind === "read" && (await findFailedChecks(execution, { waits: false })).length === 0;
+}
+
+/** Names a symptom in the journal: `service/etcd`. */
+export function keyOf({ kind, name }: Symptom): string {
+  return name === undefined ? kind : `${kind}/${name}`;
+}
+
+/** Reads the node's configs, with retries. @throws UserError `unreachable` */
+export function readLive(turn: Pick<NodeTurn, "node" | "ports" | "pace" | "signal">): Promise<LiveNode> {
+  const read = async () => {
+    const reading = await turn.ports.liveNodes.read(turn.node, { signal: turn.signal });
+    if (reading.kind === "read") return reading.live;
+    throw new UserError(reading.problem.message, { code: "unreachable", hint: reading.problem.hint });
+  };
+  return retry(read, turn, apiSeconds);
+}
