@@ -1,19 +1,24 @@
-/** Runs two random fault schedules per seed, or one merge schedule. A single seed also prints its faults and writes. */
+/** Runs two random fault schedules per seed, or one merge or bad change. A single seed also prints its log. */
 
+import { runBadChange } from "../test/fuzz/run-bad-change.ts";
 import { randomInt } from "node:crypto";
 import { runMergeSchedule } from "../test/fuzz/run-merge-schedule.ts";
 import { runRecoverySchedule } from "../test/fuzz/run-recovery-schedule.ts";
 import { runSchedule } from "../test/fuzz/run-schedule.ts";
 
-const merges = process.argv[2] === "--merges";
-const [count = merges ? 2000 : 1000, first = randomInt(1e9)] = process.argv.slice(merges ? 3 : 2).map(Number);
+const faults = { runs: [runSchedule, runRecoverySchedule], seeds: 1000 };
+const chosen = new Map([
+  ["--merges", { runs: [runMergeSchedule], seeds: 2000 }],
+  ["--bad-changes", { runs: [runBadChange], seeds: 3000 }],
+]).get(process.argv[2] ?? "");
+const { runs, seeds } = chosen ?? faults;
+const [count = seeds, first = randomInt(1e9)] = process.argv.slice(chosen ? 3 : 2).map(Number);
 if (!Number.isInteger(count) || count < 1 || !Number.isInteger(first)) {
-  console.error("Usage: npm run fuzz -- [--merges] [number of seeds] [first seed]");
+  console.error("Usage: npm run fuzz -- [--merges | --bad-changes] [number of seeds] [first seed]");
   process.exit(2);
 }
 
 console.log(`Seeds ${first} to ${first + count - 1}`);
-const runs = merges ? [runMergeSchedule] : [runSchedule, runRecoverySchedule];
 let failed = 0;
 for (let done = 1; done <= count; done++) {
   for (const run of runs) {

@@ -1,0 +1,149 @@
+/**
+ * Merges one bad change, perhaps kills the runner, and tries to go on. Then it reverts the commit.
+ * At most one node may be harmed, no broken node may be "done", and the sync of the revert has to succeed.
+ */
+import assert from "node:assert/strict";
+import fc from "fast-check";
+import type { Defect, Part } from "../../simulators/defects.ts";
+import { UserError } from "../../src/errors.ts";
+import type { OperationProgress } from "../../src/lifecycle/operation.ts";
+import { operateScene, type Scene } from "../support/world/operate-scene.ts";
+import { needsNoReboot, needsReboot, syncing } from "../support/world/sync-configs.ts";
+import type { WorldNode } from "../support/world/world.ts";
+import { sample, sometimes } from "./create-schedule.ts";
+import type { ScheduleResult } from "./run-schedule.ts";
+
+const hasConfig = (text: string) => (one: WorldNode) => Buffer.from(one.config).includes(text);
+
+/** Each kind of change, the command besides `sync` that makes it, and when it is active on a node. */
+const changes = {
+  config: { desired: { machine: needsNoReboot }, command: "apply all", isActive: hasConfig("max_map_count") },
+  reboot: { desired: { machine: needsReboot }, command: "apply all", isActive: hasConfig("needs-reboot") },
+  talos: { desired: { talos: "v1.13.9" }, command: "upgrade all", isActive: ({ runs }: WorldNode) => runs.version === "v1.13.9" },
+  kubernetes: { desired: { kubernetes: "v1.34.2" }, command: "upgrade-k8s", isActive: (one: WorldNode, part: Part) => hasConfig(`/${part}:v1.34.2`)(one) },
+};
+
+const components = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet"] as const;
+const parts = [...components, "etcd", "node"] as const;
+const breaking = (kind: keyof typeof changes, some: readonly Part[]) => some.map((part) => ({ kind, part }));
+
+const badChange = fc.record({
+  // Only a try can undo a change that cuts the node off. After a reboot, that takes the console.
+  cause: fc.constantFrom(
+    ...breaking("config", [...parts, "network"]),
+    ...breaking("reboot", parts),
+    ...breaking("talos", parts),
+    ...breaking("kubernetes", components),
+  ),
+  afterSeconds: fc.oneof(fc.constant(0), fc.integer({ min: 1, max: 29 })),
+  absent: fc.boolean(),
+  size: fc.constantFrom(1, 3, 10),
+  usesSync: fc.boolean(),
+  autoRevert: fc.constantFrom(true, true, true, false),
+  /** Counts the writes from the one that activates the change on a node that it breaks. */
+  kill: sometimes(50, fc.oneof(fc.constant(1), fc.integer({ min: 1, max: 12 }))),
+  next: fc.constantFrom("continue", "again"),
+  secondsUntilNext: fc.constantFrom(0, 40, 400),
+});
+
+type BadChange = typeof badChange extends fc.Arbitrary<infer Value> ? Value : never;
+
+interface Trial extends BadChange {
+  readonly scene: Scene;
+  /** The nodes on which the bad change has been active. */
+  readonly harmed: Set<string>;
+}
+
+export async function runBadChange(seed: number): Promise<ScheduleResult> {
+  const sampled = sample(badChange, seed);
+  const schedule = { ...sampled, autoRevert: sampled.autoRevert || sampled.cause.part === "network" };
+  const repository = sceneOptions(schedule);
+  const trial: Trial = { ...schedule, scene: await operateScene(repository), harmed: new Set() };
+  const { log } = trial.scene.world;
+  log.push(JSON.stringify(schedule));
+
+  try {
+    await mergeBadChange(trial);
+    repository.desired = repository.config;
+    await syncRevert(trial);
+    return { log };
+  } catch (error) {
+    return { log, failure: `${error} (npm run fuzz -- --bad-changes 1 ${seed})` };
+  }
+}
+
+function sceneOptions({ cause, size, autoRevert }: BadChange) {
+  const nodes = Array.from({ length: size }, (_, index) =>
+    index < 3 ? { name: `m${index + 1}`, role: "controlplane" as const } : { name: `w${index - 2}`, role: "worker" as const },
+  );
+  const settings = `    operations: { rebootTimeout: 2m, autoRevert: ${autoRevert} }\n`;
+  return { ...syncing({}, changes[cause.kind].desired), nodes, settings };
+}
+
+const affects = ({ cause }: Trial, { node }: WorldNode) => node.role === "controlplane" || ["kubelet", "network", "node"].includes(cause.part);
+const isBad = (trial: Trial, one: WorldNode) => affects(trial, one) && changes[trial.cause.kind].isActive(one, trial.cause.part);
+
+async function mergeBadChange(trial: Trial): Promise<void> {
+  const { scene, cause, afterSeconds, absent, harmed } = trial;
+  const { world } = scene;
+  world.defects = (one): readonly Defect[] => {
+    if (!isBad(trial, one)) return [];
+    harmed.add(one.node.name);
+    return [{ part: cause.part, afterMs: afterSeconds * 1000, absent }];
+  };
+
+  const command = `${trial.usesSync ? "sync" : changes[cause.kind].command} --accept-downtime`;
+  const first = await run(trial, command, trial.kill);
+  const isReverted = first?.reason?.code === "canary_failed";
+  assert(first === undefined || isReverted === trial.autoRevert, `wrong outcome: ${first?.reason?.message}`);
+
+  await world.time.elapse(trial.secondsUntilNext * 1000);
+  const second = isReverted ? undefined : await run(trial, trial.next === "again" ? command : "continue");
+  await world.time.elapse(600_000);
+
+  assert(first?.state !== "succeeded" && second?.state !== "succeeded", "false done: the bad change succeeded");
+  assert(harmed.size === 1, `${harmed.size} nodes were harmed`);
+  if (isReverted) requireWell(trial);
+}
+
+async function syncRevert(trial: Trial): Promise<void> {
+  const outcome = await run(trial, "sync --accept-downtime --allow downgrade");
+  assert(outcome?.state === "succeeded", `locked out: ${outcome?.reason?.message}`);
+  await trial.scene.world.time.elapse(600_000);
+  requireWell(trial);
+}
+
+function requireWell(trial: Trial): void {
+  for (const one of trial.scene.world.nodes) {
+    const isWell = one.phase === "running" && one.broken.size === 0 && !isBad(trial, one);
+    assert(isWell && one.cordon === undefined && one.staged === undefined, `${one.node.name} hasn't recovered`);
+  }
+}
+
+/** @returns undefined if the process was killed, or couldn't start */
+async function run(trial: Trial, line: string, kill?: number): Promise<OperationProgress | undefined> {
+  const { scene } = trial;
+  const { world } = scene;
+  const process = world.process(`process-${world.log.length}`);
+  let writes = 0;
+  process.shortestSleepMs = 4000;
+  process.afterWrite = () => {
+    const isActive = trial.harmed.size > 0 || world.nodes.some((one) => affects(trial, one) && one.phase === "down");
+    if (isActive && ++writes === kill) process.dead = true;
+  };
+
+  world.log.push(`# starts ${line}`);
+  const running = line === "continue" ? scene.continue({ process }) : scene.operate(line, { process });
+  const result = await running.catch((error: unknown): undefined => {
+    if (!(error instanceof UserError)) throw error;
+    world.log.push(`# ${error}`);
+  });
+  process.dead = true;
+
+  const progress = result?.progress;
+  world.log.push(`# ${progress?.state ?? "no outcome"}: ${progress?.reason?.message ?? ""}`);
+  for (const { name, state } of progress?.nodes ?? []) {
+    assert(state !== "done" || !isBad(trial, world.at(name)), `false done: ${name} has the bad change`);
+  }
+  return progress;
+}
