@@ -8,12 +8,18 @@ export interface SimulatedServices {
   readonly factory: string;
 }
 
+/** Simulated nodes run much faster than the clock of the programs that watch them. */
+export const quickOperations = "stabilization: 100ms";
+
 /** @returns the copy's folder */
 export async function copyExample(from: string, to: string, { gateway, factory }: SimulatedServices): Promise<string> {
   await cp(from, to, { recursive: true });
   for (const path of await listFiles(to)) {
     const text = (await readFile(path, "utf8"))
-      .replace("https://api.akeyless.io }", `${gateway} }\n    factory: ${factory}`)
+      .replace(
+        "https://api.akeyless.io }",
+        `${gateway} }\n    factory: ${factory}\n    operations: { ${quickOperations} }`,
+      )
       .replaceAll("factory.talos.dev", new URL(factory).host)
       // If the Kubernetes API doesn't answer, clients try the node addresses. The example's may exist on your network.
       .replaceAll("192.168.5.", "127.255.5.");

@@ -1,7 +1,7 @@
 /** Runs two random fault schedules per seed, or one merge or bad change. A single seed also prints its log. */
 
-import { runBadChange } from "../test/fuzz/run-bad-change.ts";
 import { randomInt } from "node:crypto";
+import { runBadChange } from "../test/fuzz/run-bad-change.ts";
 import { runMergeSchedule } from "../test/fuzz/run-merge-schedule.ts";
 import { runRecoverySchedule } from "../test/fuzz/run-recovery-schedule.ts";
 import { runSchedule } from "../test/fuzz/run-schedule.ts";

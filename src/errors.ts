@@ -13,6 +13,8 @@ export type ErrorCode =
   | "approval_missing"
   | "approval_shared"
   | "approval_unavailable"
+  | "canary_failed"
+  | "canary_not_reverted"
   | "cancelled"
   | "cluster_unknown"
   | "command_invalid"
@@ -78,6 +80,8 @@ export interface UserErrorOptions {
   /** The next step, as a sentence. */
   readonly hint?: string | undefined;
   readonly location?: SourceLocation | undefined;
+  /** Log lines of a node. Unlike the message, they can contain secrets until they are redacted. */
+  readonly log?: string | undefined;
   readonly cause?: unknown;
 }
 
@@ -86,11 +90,13 @@ export class UserError extends Error {
   override readonly name = "UserError";
   readonly code: ErrorCode;
   readonly hint: string | undefined;
+  readonly log: string | undefined;
   readonly location: SourceLocation | undefined;
 
   constructor(message: string, options: UserErrorOptions) {
     super(message, options.cause === undefined ? undefined : { cause: options.cause });
     this.code = options.code;
+    this.log = options.log;
     this.hint = options.hint;
     this.location = options.location;
   }

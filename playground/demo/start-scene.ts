@@ -1,8 +1,10 @@
 /** Starts a playground for one scenario of the demo. */
+
 import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
 import { waitUntil } from "../../simulators/github/runs/repository-changes.ts";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import type { SimulatedNode } from "../../simulators/talos/simulated-node.ts";
+import { quickOperations } from "../copy-example.ts";
 import { readExampleWorkflow, runExampleWorkflow } from "../example-workflow.ts";
 import { type Playground, type PlaygroundOptions, startPlayground } from "../start-playground.ts";
 import { type Accident, accidents, upgradeCommand } from "./accidents.ts";
@@ -24,7 +26,7 @@ export interface Scene extends Playground {
 const settingsFile = ".github/talos-chatops.yaml";
 const syncFile = ".github/workflows/sync.yaml";
 /** A snapshot could exceed the shortened `installTimeout`. */
-const accidentSettings = "    operations: {}\n    snapshots: { beforeControlPlanes: false }\n";
+const accidentSettings = "    snapshots: { beforeControlPlanes: false }\n";
 
 /** @param scenario `plan`, `empty`, or the name of an accident */
 export async function startScene(scenario: string, options: SceneOptions): Promise<Scene> {
@@ -78,7 +80,7 @@ function setTimeouts({ repository, world }: Playground, names: readonly string[]
   const text = repository.objects.files(repository.branches.get("main") ?? "")[settingsFile]?.content.toString() ?? "";
   const changed = text.replace(
     /operations: .*/,
-    `operations: { ${names.map((name) => `${name}: ${seconds}s`).join(", ")} }`,
+    `operations: { ${[quickOperations, ...names.map((name) => `${name}: ${seconds}s`)].join(", ")} }`,
   );
   world.push(repository, "main", { [settingsFile]: changed });
 }

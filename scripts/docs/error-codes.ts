@@ -31,12 +31,12 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   argument_surplus: ["The command has too many arguments.", "Put other text on its own line."],
   bug: ["talos-chatops has a bug.", "Check the nodes with `status`, and open an issue."],
   canary_failed: [
-    "The [canary](sync.md#try-one-node-first) failed, so no other node was changed.",
+    "A node failed with the change and was [reverted](operations.md#when-a-change-is-bad). No further node was changed.",
     "Fix or revert the commit, then run `sync`.",
   ],
   canary_not_reverted: [
-    "The canary failed, and couldn't go back.",
-    "Fix the cause in the message, then run `continue`.",
+    "A node failed with the change, and the revert didn't repair it.",
+    "Revert the commit, then run `sync`.",
   ],
   cancelled: ["A person or GitHub stopped the command.", "Run `continue` if nodes are left."],
   cluster_unknown: [

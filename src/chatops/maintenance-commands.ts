@@ -87,7 +87,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
         name: "canary",
         field: "canary",
         value: { kind: "node" },
-        description: "change this node first, and undo that if a health check fails",
+        description: "change this node first (default: the first node of the plan)",
       },
       {
         name: "now",

@@ -5,8 +5,8 @@ import { UserError } from "../errors.ts";
 import type { Waiting } from "../health/probes.ts";
 import { type ExecutionPorts, factsOf, type NodeTurn, type NodeWork } from "./node-work.ts";
 import { describeReboot, drainAndReboot } from "./reboot-or-shutdown.ts";
-import { isUnconfirmed, resumeTry, tryConfig } from "./try-config.ts";
-import { type ConfigChange, verifyConfig } from "./verify-config.ts";
+import { canTry, isUnconfirmed, resumeTry, tryConfig } from "./try-config.ts";
+import type { ConfigChange } from "./verify-config.ts";
 
 export interface ApplyOptions {
   readonly mode: "auto" | "no-reboot" | "staged" | "try";
@@ -22,6 +22,8 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
     intent: { node, disrupts: reboots, drains: reboots, leavesEtcd: false },
     unchanged: change.unchanged && !change.unsaved,
     summary: summarize(change, options, reboots),
+    revertible: options.mode !== "staged",
+    rebootMode: options.rebootMode,
     status: async (view, ports, waiting) => {
       await checkLive(node, change, ports, waiting);
       if (isUnconfirmed(view, change)) return "started";
@@ -33,11 +35,12 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
       if (options.mode === "staged") return applyWith(turn, change, "staged");
       if (reboots && (((await dryRun(turn, change)) ?? "reboot") === "reboot" || change.reboot.kind === "manual")) {
         await drainAndReboot(turn, options.rebootMode, () => applyWith(turn, change, "staged"));
-        return verifyConfig(turn, change.config);
+        return turn.verify({ config: change.config });
       }
       if (!reboots && options.mode === "auto") await refuseReboot(turn, change);
+      if (options.mode === "auto" && canTry(turn)) return tryConfig(turn, change);
       await applyWith(turn, change, "no-reboot");
-      await verifyConfig(turn, change.config);
+      await turn.verify({ config: change.config });
     },
   };
 }
@@ -52,7 +55,8 @@ function summarize(
   const what = changes === 1 ? "1 change" : `${changes} changes`;
   if (reboots) return `${what}, drains, ${describeReboot(rebootMode)}`;
   if (mode === "staged") return `${what}, active after the next reboot`;
-  if (mode === "try") return `${what}, reverted after ${revertAfterSeconds} seconds unless the node stays healthy`;
+  if (mode === "try")
+    return `${what}, reverted after ${revertAfterSeconds} seconds plus the stabilization time unless the node stays healthy`;
   return reboot.kind === "manual" ? `${what}, partly active only after a reboot` : `${what}, without a reboot`;
 }
 

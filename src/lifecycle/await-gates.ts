@@ -2,7 +2,6 @@ import type { Node } from "../cluster/cluster.ts";
 import { UserError } from "../errors.ts";
 import { errorsOf, type GateCode, type GateFinding } from "../health/gate.ts";
 import { gateNode } from "../health/gates/gate-node.ts";
-import { runChecks } from "../health/gates/run-checks.ts";
 import type { OperationIntent } from "../health/intent.ts";
 import type { ClusterObservation } from "../health/observation.ts";
 import { observeCluster } from "../health/observe-cluster.ts";
@@ -14,7 +13,7 @@ import type { Detail } from "./record-progress.ts";
 
 export interface GateOptions {
   /** Used for the first attempt. Default: a new observation. */
-  readonly first?: ClusterObservation;
+  readonly first?: ClusterObservation | undefined;
   /** How long to wait for transient errors to clear. */
   readonly waitSeconds: number;
   readonly detail: Detail;
@@ -40,9 +39,7 @@ export const transientCodes: ReadonlySet<GateCode> = new Set([
 /** Returns the observation with which the node passed its gates. @throws UserError `gate_refused` */
 export async function awaitGates(execution: Execution, node: Node, options: GateOptions): Promise<ClusterObservation> {
   const { ports, journal, signal } = execution;
-  // The checks come first: they can take minutes, and the gates need a fresh observation.
-  const hasWaited = !execution.intent.repairs?.includes(node.name) && (await awaitChecks(execution, node, options));
-  let observation = hasWaited ? undefined : options.first;
+  let observation = options.first;
   const records = [journal.previous(node.name), journal.nodes().find(({ name }) => name === node.name)];
   const isRemoved = records.some((record) => hasStarted(record, "leave-etcd"));
   const intent = { ...execution.intent, ...(isRemoved && { removedMember: node.name }) };
@@ -69,17 +66,6 @@ function gateTurn(observation: ClusterObservation, node: Node, intent: Operation
 
   const others = observation.nodes.filter((one) => one.node.name !== node.name);
   return gateSpread({ ...observation, nodes: others }, intent);
-}
-
-/** @returns whether it may have waited */
-async function awaitChecks(execution: Execution, node: Node, { waitSeconds }: GateOptions): Promise<boolean> {
-  const { cluster, intent, ports, signal } = execution;
-  if (cluster.checks.length === 0 || !intent.nodes.some((one) => one.node.name === node.name && one.disrupts)) {
-    return false;
-  }
-  const patient = waitSeconds > 0 ? { pace: execution.pace } : {};
-  refuse(errorsOf(await runChecks(cluster.checks, ports.probes.kubernetes, { signal, ...patient })));
-  return waitSeconds > 0;
 }
 
 export function refuse(errors: readonly GateFinding[]): void {

@@ -14,7 +14,11 @@ import { apiSeconds, retry } from "./poll.ts";
  *
  * @returns the active config, if the work can be reverted. It has secrets, so the journal gets only its hash.
  */
-export async function noteBaseline(work: NodeWork, view: NodeView, execution: Execution): Promise<Uint8Array | undefined> {
+export async function noteBaseline(
+  work: NodeWork,
+  view: NodeView,
+  execution: Execution,
+): Promise<Uint8Array | undefined> {
   const { node, leavesEtcd } = work.intent;
   const facts = factsOf(node, view.reading);
   const live = work.revertible ? await readLive({ ...execution, node }) : undefined;
@@ -30,7 +34,9 @@ export async function noteBaseline(work: NodeWork, view: NodeView, execution: Ex
     kubernetesName: earlier?.kubernetesName ?? facts.kubernetesName,
     memberId: leavesEtcd ? undefined : facts.etcd?.memberId,
     symptoms,
-    passedChecks: isDrained(node, view.observation) ? earlier?.passedChecks === true : await passesChecks(view, execution),
+    passedChecks: isDrained(node, view.observation)
+      ? earlier?.passedChecks === true
+      : await passesChecks(view, execution),
   };
 
   execution.journal.note(node.name, { before, revertsAt: undefined });

@@ -1,11 +1,11 @@
 /** The frame around each disruptive step: takes the node out of service, and returns it to service afterwards. */
+
 import { UserError } from "../errors.ts";
 import { etcdOf, etcdService, hasLeader } from "../health/etcd-members.ts";
-import { findKubernetesNode } from "../health/kubernetes-objects.ts";
+import { findSymptoms } from "../health/node-symptoms.ts";
 import type { EtcdFacts } from "../health/observation.ts";
 import { drainNode } from "./drain-node.ts";
 import type { NodeTurn } from "./node-work.ts";
-import { settled } from "./observe-settled.ts";
 import { poll, retryKubernetes, waitWhile } from "./poll.ts";
 import type { Detail } from "./record-progress.ts";
 
@@ -104,8 +104,7 @@ async function whyOutOfService({ node, ports, signal }: NodeTurn): Promise<strin
   ]);
   if (reading.kind !== "read") return "does not answer";
   if (kubernetes.kind !== "read") return "can't be checked without the Kubernetes API";
-  const isReady = findKubernetesNode({ node, reading }, kubernetes)?.ready === true;
-  return settled(reading) && isReady ? undefined : "is not ready";
+  return findSymptoms({ node, reading }, kubernetes).length === 0 ? undefined : "is not ready";
 }
 
 /** A transfer usually takes less than a second. */

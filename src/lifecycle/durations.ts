@@ -9,14 +9,14 @@ export type Durations = Readonly<Partial<Record<WorkKind, number>>>;
 
 export function measureDurations({ command, nodes }: Pick<OperationProgress, "command" | "nodes">): Durations {
   // A try waits on purpose, and a staged config isn't applied yet.
-  if (!/^(apply|reboot|sync|upgrade)\b/.test(command) || /\b(try|staged|canary)\b/.test(command)) return {};
+  if (!/^(apply|reboot|sync|upgrade)\b/.test(command) || /\b(try|staged)\b/.test(command)) return {};
   const byKind = Map.groupBy(nodes.flatMap(measureNode), ({ kind }) => kind);
   return Object.fromEntries(
     [...byKind].map(([kind, all]) => [kind, Math.ceil(sum(all.map(({ ms }) => ms)) / all.length / 1000)]),
   );
 }
 
-/** Undefined if some of the work was never measured. A config without a reboot takes only seconds. */
+/** Undefined if some of the work was never measured. A config without a reboot is short in comparison. */
 export function estimateMinutes(works: readonly WorkKind[], durations: Durations): number | undefined {
   const longer = works.filter((kind) => kind !== "config");
   if ((longer.length > 0 ? longer : works).some((kind) => durations[kind] === undefined)) return undefined;

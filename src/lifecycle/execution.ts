@@ -1,4 +1,5 @@
 /** What the steps of a running operation share, and the ways in which it can end. */
+
 import type { Cluster, Node } from "../cluster/cluster.ts";
 import { UserError } from "../errors.ts";
 import type { OperationIntent } from "../health/intent.ts";
@@ -9,6 +10,7 @@ import type { NodeState, OperationState, Reason } from "./operation.ts";
 import type { Timing } from "./poll.ts";
 import type { ProgressRecorder } from "./record-progress.ts";
 import type { KeptSnapshot } from "./snapshot-store.ts";
+import { findUnhealthy } from "./unhealthy-node.ts";
 
 export interface Execution extends Timing {
   /** Id of the operation. */
@@ -44,8 +46,8 @@ export interface ExecutionResult {
 /** The message of an internal error can contain secrets, so it isn't shown. */
 export function reasonOf(error: unknown, signal: AbortSignal): Reason {
   if (error instanceof UserError) {
-    const { code, message, hint } = error;
-    return { code, message, ...(hint !== undefined && { hint }) };
+    const { code, message, hint, log } = error;
+    return { code, message, log, ...(hint !== undefined && { hint }) };
   }
   if (!signal.aborted) return { code: "bug", message: "Internal error. See the log for details" };
   return { code: "cancelled", message: "Cancelled in the middle of a step", hint: "Run `continue` to resume." };
@@ -59,7 +61,11 @@ export function fail(error: unknown, execution: Execution, node?: Node): Executi
     if (node) execution.progress.node(node.name, "failed", reason);
     return { state: "cancelled", reason };
   }
-  if (node) setState(node, "failed", execution, reason);
+
+  // A node that was changed earlier can fail during the turn of a later one.
+  const failed = findUnhealthy(error)?.node ?? node;
+  if (node && node.name !== failed?.name) setState(node, "not-started", execution);
+  if (failed) setState(failed, "failed", execution, { ...reason, log: undefined });
   return { state: "failed", reason, ...(error instanceof UserError ? {} : { bug: error }) };
 }
 

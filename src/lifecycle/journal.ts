@@ -26,6 +26,8 @@ export interface Journal {
   release(): Promise<void>;
   /** The node's entry as the interrupted operation left it. */
   previous(node: string): NodeRecord | undefined;
+  /** The node's entry now. */
+  entry(node: string): NodeRecord | undefined;
   nodes(): readonly NodeRecord[];
   current(): OperationRecord;
   /** Forgets the steps of the round that has ended. The next `write` or `close` stores that. */
@@ -33,7 +35,7 @@ export interface Journal {
   /** Updates a node's entry and waits until it is stored. Start the step only after that. */
   write(node: string, change: Omit<NodeRecord, "name">, waiting: Waiting): Promise<void>;
   /** Updates a node's entry in memory. The next `write` or `close` stores it. */
-  note(node: string, change: Omit<NodeRecord, "name">): void;
+  note(node: string, change: Partial<NodeRecord>): void;
   /** Acquires the lock again if it was lost. @throws UserError `lock_held` */
   hold(waiting: Waiting): Promise<void>;
   /** Checks the lock by the clock alone. @throws UserError `lock_held` */
@@ -81,7 +83,7 @@ export function openJournal(
   /** When the nodes last confirmed that the API is down. Undefined once the Lease has answered again. */
   let outageSeenAt: number | undefined;
 
-  const note = (node: string, change: Omit<NodeRecord, "name">) => {
+  const note = (node: string, change: Partial<NodeRecord>) => {
     record = { ...record, nodes: record.nodes.map((one) => (one.name === node ? updated(one, change) : one)) };
   };
   /** Retries a call to the Lease. A repair does without it, and gets undefined, if the API is down for everyone. */
@@ -143,6 +145,7 @@ export function openJournal(
   };
   return {
     previous: (name) => interrupted?.nodes.find((node) => node.name === name),
+    entry: (name) => record.nodes.find((node) => node.name === name),
     nodes: () => record.nodes,
     current: () => record,
     startRound: (rounds) => {
@@ -195,7 +198,7 @@ export async function releaseUnused(held: HeldLock | undefined): Promise<void> {
 }
 
 /** Never forgets progress: a finished node stays done, and a started one stays started. */
-function updated(node: NodeRecord, change: Omit<NodeRecord, "name">): NodeRecord {
+function updated(node: NodeRecord, change: Partial<NodeRecord>): NodeRecord {
   const keepsState = node.state === "done" || (change.state === "not-started" && node.step !== undefined);
   return {
     ...node,
@@ -205,14 +208,14 @@ function updated(node: NodeRecord, change: Omit<NodeRecord, "name">): NodeRecord
   };
 }
 
-/** A canary that has failed may still be cordoned. */
-function forNextRound({ name, state, steps, sent, changedEarlier }: NodeRecord): NodeRecord {
+function forNextRound({ name, steps, before, verified, sent, changedEarlier }: NodeRecord): NodeRecord {
   return {
     name,
     state: "waiting",
     ...(sent && { sent }),
     ...((changedEarlier || steps) && { changedEarlier: true }),
-    ...(state === "failed" && steps?.includes("cordon") && { steps: ["cordon"] }),
+    before,
+    verified,
   };
 }
 

@@ -94,7 +94,12 @@ function changedNodes({ journal }: Execution): readonly string[] {
 }
 
 /** A node with symptoms, or whose verification was interrupted, has to stabilize. @returns whether it has waited */
-async function requireHealthy(names: readonly string[], observation: ClusterObservation, execution: Execution, detail: Detail) {
+async function requireHealthy(
+  names: readonly string[],
+  observation: ClusterObservation,
+  execution: Execution,
+  detail: Detail,
+) {
   const unverified = execution.journal.nodes().flatMap(({ name, before }) => (before ? [name] : []));
   const kubernetes = expectsKubernetes(observation, execution) ? observation.kubernetes : undefined;
   const suspects = observation.nodes

@@ -1,6 +1,6 @@
 /** What an operation does to one node, and what that work can use during the node's turn. */
 
-import type { Node, OperationSettings } from "../cluster/cluster.ts";
+import type { Node, OperationSettings, RebootMode } from "../cluster/cluster.ts";
 import type { TalosSystem } from "../diff/install-record.ts";
 import type { LiveNodes } from "../diff/live-nodes.ts";
 import { UserError } from "../errors.ts";
@@ -15,7 +15,7 @@ import type { Helmfile } from "./helmfile.ts";
 import type { KubernetesControl } from "./kubernetes-control.ts";
 import type { NodeControl } from "./node-control.ts";
 import type { StepName } from "./operation.ts";
-import type { NodeRecord } from "./operation-record.ts";
+import type { Baseline, NodeRecord } from "./operation-record.ts";
 import type { Timing } from "./poll.ts";
 import type { Detail } from "./record-progress.ts";
 import type { SnapshotStore } from "./snapshot-store.ts";
@@ -42,6 +42,10 @@ export interface PlannedWork {
 export interface NodeWork extends PlannedWork {
   /** The target image, for the journal. */
   readonly image?: string;
+  /** It activates a config or a Talos version. If the node fails with that, it is reverted. */
+  readonly revertible?: boolean;
+  /** For the reboot of a revert. */
+  readonly rebootMode?: RebootMode;
   status(view: NodeView, ports: ExecutionPorts, waiting: Waiting): Promise<WorkStatus>;
   /** @throws UserError that includes the node's state */
   run(turn: NodeTurn): Promise<void>;
@@ -74,6 +78,12 @@ export interface NodeTurn extends NodeView, Timing {
   readonly kubernetesName: string | undefined;
   /** The runner's pod is never evicted. */
   readonly ownPod: PodName | undefined;
+  /** How the node was before the change. */
+  readonly before?: Baseline | undefined;
+  /** Adds to the node's entry in the journal. The next write stores it. */
+  note(change: Partial<NodeRecord>): void;
+  /** Waits until the node has stabilized. It runs once: when the work calls it, or else after the work. */
+  verify(options?: Verification): Promise<void>;
   /** Runs a read-only step. */
   step<T>(name: StepName, run: (detail: Detail) => Promise<T>): Promise<T>;
   /** Records a step in the journal, checks the lock, then runs the step. */
@@ -87,8 +97,18 @@ export interface NodeTurn extends NodeView, Timing {
   snapshot(): Promise<void>;
 }
 
+export interface Verification {
+  /** The config that has to be active. */
+  readonly config?: Uint8Array;
+  /** How long the node may take to become healthy. Default: `restartSeconds`. */
+  readonly seconds?: number;
+}
+
 /** What also works for a node that has no config yet. */
-export type BasicTurn = Omit<NodeTurn, "reading" | "started" | "work" | "operation" | "ownPod" | "gate" | "snapshot">;
+export type BasicTurn = Omit<
+  NodeTurn,
+  "reading" | "started" | "work" | "operation" | "ownPod" | "gate" | "note" | "verify" | "snapshot"
+>;
 
 /** @throws UserError if the node is unreachable or has no config */
 export function factsOf(node: Node, reading: NodeReading): NodeFacts {

@@ -46,10 +46,8 @@ export interface StoredApproval extends PlanState {
 
 /** One pass of a sync over some nodes. */
 export type Round = { readonly nodes: readonly string[] } & (
-  | { readonly kind: "config" | "nodes" | "try" } // `nodes` installs the desired image too; `try` is for a canary
+  | { readonly kind: "config" | "nodes" } // `nodes` installs the desired image too
   | { readonly kind: "kubernetes" | "talos"; readonly version: string } // `talos` is a version on the way
-  | { readonly kind: "watch"; readonly ran: string } // waits for the checks after a canary; `ran` as in NodeRecord
-  | { readonly kind: "revert"; readonly ran: string; readonly cause: string }
 );
 
 export interface NodeRecord {
@@ -71,6 +69,27 @@ export interface NodeRecord {
   readonly changedEarlier?: boolean;
   /** SHA-256 of each config that a sync has sent. */
   readonly sent?: readonly string[];
+  /** Present from the start of a change until it is verified. An operation that takes over inherits it. */
+  readonly before?: Baseline | undefined;
+  /** The node has stayed healthy after a change. It is looked at again before each further node. */
+  readonly verified?: boolean | undefined;
+  /** When Talos ends an unconfirmed try, Unix milliseconds. */
+  readonly revertsAt?: number | undefined;
+  /** Why the node is being reverted. It is only shown. */
+  readonly failure?: string;
+}
+
+/** A node before its change. */
+export interface Baseline {
+  /** SHA-256 of the config to go back to. Undefined if the change can't be reverted. */
+  readonly config?: string | undefined;
+  /** As `NodeRecord.ran`. */
+  readonly system: string;
+  readonly kubernetesName?: string | undefined;
+  readonly memberId?: string | undefined;
+  /** What was wrong already, such as `service/etcd`. */
+  readonly symptoms: readonly string[];
+  readonly passedChecks: boolean;
 }
 
 /** Whether any of these steps was started. It may not have reached the node. */

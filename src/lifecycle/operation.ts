@@ -5,7 +5,6 @@ import type { GateFinding } from "../health/gate.ts";
 export type StepName =
   | StageName
   | "apply"
-  | "canary"
   | "check"
   | "confirm"
   | "cordon"
@@ -22,6 +21,7 @@ export type StepName =
   | "reboot"
   | "reset"
   | "restore"
+  | "revert"
   | "rollback"
   | "shutdown"
   | "snapshot"
@@ -64,6 +64,8 @@ export interface Reason {
   /** A gate's or an error's code. */
   readonly code: string;
   readonly message: string;
+  /** The last log lines of what failed, below a title. */
+  readonly log?: string | undefined;
   readonly hint?: string;
 }
 

@@ -36,7 +36,12 @@ export interface Revert {
 const graceSeconds = 30;
 
 /** Reverts the node if its change has caused the error. Returns the error to report, with the log of what failed. */
-export async function handleFailure(error: unknown, turn: NodeTurn, previous: Uint8Array | undefined, execution: Execution) {
+export async function handleFailure(
+  error: unknown,
+  turn: NodeTurn,
+  previous: Uint8Array | undefined,
+  execution: Execution,
+) {
   const unhealthy = findUnhealthy(error);
   if (unhealthy === undefined || !(error instanceof UserError) || turn.signal.aborted) return error;
 
@@ -86,7 +91,7 @@ export async function revertNode(revert: Revert, execution: Execution): Promise<
     return new UserError(`${failure}. ${state}. No further node was changed`, { code: "canary_failed", hint, log });
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
-    const message = `${failure}. No further node was changed, but the revert of ${name} failed. ${error.message}`;
+    const message = `${failure}. No further node was changed, but ${name} hasn't recovered. ${error.message}`;
     const hint = "Revert the commit, then run `sync`.";
     return new UserError(message, { code: "canary_not_reverted", hint, log, cause: error });
   }
@@ -148,7 +153,10 @@ async function startTurn(work: NodeWork, execution: Execution): Promise<NodeTurn
 }
 
 function needsReboot(node: Node, live: LiveNode, config: Uint8Array): boolean {
-  const documents = compareConfigs(parseLiveConfig(node, { ...live, config }).config, parseLiveConfig(node, live).config);
+  const documents = compareConfigs(
+    parseLiveConfig(node, { ...live, config }).config,
+    parseLiveConfig(node, live).config,
+  );
   return forecastReboot(documents, live.version).kind !== "none";
 }
 

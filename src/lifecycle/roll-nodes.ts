@@ -20,8 +20,12 @@ export async function rollNodes(works: readonly NodeWork[], execution: Execution
 
 /** The order follows the etcd leader, which may have moved. A drained node must be back before the next drain. */
 function startedFirst(works: readonly NodeWork[], execution: Execution): readonly NodeWork[] {
-  const isStarted = (work: NodeWork) =>
-    execution.journal.previous(work.intent.node.name)?.step !== undefined && !takesRunnerDown(work, execution);
+  const { journal } = execution;
+  const isStarted = (work: NodeWork) => {
+    const { name } = work.intent.node;
+    const isUnfinished = journal.previous(name)?.step !== undefined || journal.entry(name)?.before !== undefined;
+    return isUnfinished && !takesRunnerDown(work, execution);
+  };
   return [...works.filter(isStarted), ...works.filter((work) => !isStarted(work))];
 }
 

@@ -51,27 +51,39 @@ export function isUnconfirmed({ reading, started }: NodeView, { unchanged, unsav
 }
 
 export async function resumeTry(turn: NodeTurn, { live }: ConfigChange): Promise<void> {
-  await verifyConfig(turn, live);
-  await turn.gate();
+  await turn.verify({ config: live });
   await confirm(turn, live);
 }
 
 async function confirm(turn: NodeTurn, config: Uint8Array, endsAt = Number.POSITIVE_INFINITY): Promise<void> {
   const { node, ports, signal } = turn;
+  await requireGates(turn);
   await turn.write("confirm", async () => {
     const seconds = Math.min(answerSeconds, (endsAt - turn.pace.now()) / 1000);
     const active = await poll(() => compareActive(turn, config), turn, seconds);
     // Confirming a config that the node has reverted would apply it again, permanently.
     if (turn.pace.now() >= endsAt || active === "different") throw endedEarly(node.name);
-    if (active === undefined) throw configUnknown(node.name);
+    if (active === undefined) throw configUnknown(turn);
     await ports.nodeControl.apply(node, { config, mode: "no-reboot" }, { signal });
   });
+  turn.note({ revertsAt: undefined });
+}
+
+/** A config can harm other nodes while its own stays healthy. */
+async function requireGates({ node, gate }: NodeTurn): Promise<void> {
+  try {
+    await gate();
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    const { message, code, hint } = error;
+    throw new UnhealthyNodeError(message, { code, hint, node, symptoms: [{ kind: "check", text: message }] });
+  }
 }
 
 function endedEarly(name: string): UserError {
   return new UserError(`The try on ${name} ended before it could be confirmed: the node reverts by itself`, {
     code: "node_failed",
-    hint: "Check the node, then try again with more time: `--for 5m`.",
+    hint: "Check the node, then run the command again. With `--mode try`, raise `--for`.",
   });
 }
 
@@ -82,4 +94,3 @@ function stagedAlready(name: string): UserError {
     hint: "Wait for the try to end, or apply without `--mode try`.",
   });
 }
-

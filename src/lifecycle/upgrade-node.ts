@@ -46,6 +46,8 @@ export function upgradeNode(node: Node, target: UpgradeTarget, options: UpgradeO
     intent: { node, disrupts, drains: disrupts, leavesEtcd: false, target },
     unchanged,
     image: target.image,
+    revertible: !staysUp,
+    rebootMode: mode,
     summary: summarize(facts, target, { staysUp, mode }),
     status: async ({ reading, started }) => {
       if (reading.kind !== "read") return "pending";

@@ -1,8 +1,9 @@
 import type { RebootForecast } from "../diff/node-diff.ts";
 import { UserError } from "../errors.ts";
-import type { NodeTurn } from "./node-work.ts";
+import type { NodeTurn, Verification } from "./node-work.ts";
 import { poll } from "./poll.ts";
-import { waitUntilBack } from "./wait-for-node.ts";
+import { UnhealthyNodeError } from "./unhealthy-node.ts";
+import { restartSeconds, waitUntilStable } from "./verify-node.ts";
 
 export interface ConfigChange {
   /** The desired config, including secrets. */
@@ -20,27 +21,27 @@ export interface ConfigChange {
 
 type ActiveConfig = "same" | "different" | "unknown";
 
-/** Services restart when their config changes. */
-const activeSeconds = 120;
+/** Waits until the node runs the config and has stabilized. @throws UserError `node_failed`, UnhealthyNodeError */
+export function verifyNode(turn: NodeTurn, { config, seconds = restartSeconds(turn.limits) }: Verification = {}) {
+  return turn.step("verify", async (detail) => {
+    const startedAt = turn.pace.now();
+    if (config !== undefined) await requireActive(turn, config, seconds);
+    await waitUntilStable(turn, detail, seconds - (turn.pace.now() - startedAt) / 1000);
+  });
+}
 
-/** Waits until the node is healthy with this config. @throws UserError `node_failed`, `node_timeout`, `unreachable` */
-export async function verifyConfig(turn: NodeTurn, config: Uint8Array, seconds = activeSeconds): Promise<void> {
-  const { name } = turn.node;
-  await turn.step("verify", async (detail) => {
-    const active = await waitForConfig(turn, config, seconds);
-    if (active === "unknown") throw configUnknown(name);
-    if (active === "different") {
-      throw new UserError(`${name} accepted the config, but runs a different one`, {
-        code: "node_failed",
-        hint: "Run `diff` to compare them.",
-      });
-    }
-    await waitUntilBack(turn, { seconds, detail });
+async function requireActive(turn: NodeTurn, config: Uint8Array, seconds: number): Promise<void> {
+  const active = await waitForConfig(turn, config, seconds);
+  if (active === "same") return;
+  if (active === "unknown") throw configUnknown(turn);
+  throw new UserError(`${turn.node.name} accepted the config, but runs a different one`, {
+    code: "node_failed",
+    hint: "Run `diff` to compare them.",
   });
 }
 
 /** @returns the last comparison if the time runs out */
-export async function waitForConfig(turn: NodeTurn, config: Uint8Array, seconds: number): Promise<ActiveConfig> {
+async function waitForConfig(turn: NodeTurn, config: Uint8Array, seconds: number): Promise<ActiveConfig> {
   let last: ActiveConfig = "unknown";
   const attempt = async () => {
     last = (await compareActive(turn, config)) ?? "unknown";
@@ -56,8 +57,10 @@ export async function compareActive({ node, ports, signal }: NodeTurn, config: U
   return Buffer.compare(reading.live.config, config) === 0 ? "same" : "different";
 }
 
-export function configUnknown(name: string): UserError {
-  return new UserError(`Cannot verify the config of ${name}: the node doesn't answer`, {
+export function configUnknown({ node }: NodeTurn): UserError {
+  return new UnhealthyNodeError(`Cannot verify the config of ${node.name}: the node doesn't answer`, {
+    node,
+    symptoms: [{ kind: "silent", text: "it does not answer" }],
     code: "unreachable",
     hint: "Check the node's console. Run `diff` when it answers again.",
   });

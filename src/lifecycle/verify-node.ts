@@ -49,7 +49,8 @@ export async function waitUntilStable(turn: NodeWatch, detail: Detail, seconds =
   throw new UnhealthyNodeError(message, { code: "node_timeout", hint: unhealthyHint, node, symptoms });
 }
 
-export const unhealthyHint = "If a commit has caused this, revert it and run `sync`. Otherwise fix the node and run `continue`.";
+export const unhealthyHint =
+  "If a commit has caused this, revert it and run `sync`. Otherwise fix the node and run `continue`.";
 
 /** Returns the first symptoms that appear within the stabilization time. */
 async function watchNode(turn: NodeWatch, detail: Detail): Promise<readonly Symptom[]> {

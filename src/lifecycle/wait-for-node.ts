@@ -1,13 +1,16 @@
 /** Waits until a node is back or gone. It is back when Talos, Kubernetes and etcd all agree. */
+import type { Node } from "../cluster/cluster.ts";
 import { UserError } from "../errors.ts";
-import { hasLeader } from "../health/etcd-members.ts";
 import type { NodeTarget } from "../health/intent.ts";
 import { findKubernetesNode } from "../health/kubernetes-objects.ts";
 import { hasRebooted, runsTarget } from "../health/node-state.ts";
+import type { Symptom } from "../health/node-symptoms.ts";
 import type { NodeFacts, NodeReading } from "../health/observation.ts";
 import type { BasicTurn } from "./node-work.ts";
 import { poll } from "./poll.ts";
 import type { Detail } from "./record-progress.ts";
+import { UnhealthyNodeError } from "./unhealthy-node.ts";
+import { readSymptoms } from "./verify-node.ts";
 
 export interface BackOptions {
   /** Unix seconds. If set, the node must have rebooted since. */
@@ -20,70 +23,48 @@ export interface BackOptions {
 
 /** @throws UserError `node_rolled_back` if the node doesn't run the target, `node_timeout` */
 export async function waitUntilBack(turn: BasicTurn, options: BackOptions): Promise<NodeFacts> {
-  const { name } = turn.node;
+  const { node, ports, signal } = turn;
   const seconds = options.seconds ?? turn.limits.rebootSeconds;
-  let missing = "";
-  const report = (detail: string): undefined => {
-    missing = detail;
-    options.detail(detail);
+  let symptoms: readonly Symptom[] = [];
+  const attempt = async () => {
+    const reading = await ports.probes.nodes.observe(node, { signal });
+    symptoms = await whyNotBack(turn, reading, options);
+    if (symptoms[0] !== undefined) options.detail(symptoms[0].text);
+    return symptoms.length === 0 && reading.kind === "read" ? reading.facts : undefined;
   };
-  const back = await poll(() => checkBack(turn, options, report), turn, seconds);
+
+  const back = await poll(attempt, turn, seconds);
   if (back !== undefined) return back;
-  throw new UserError(`${name} is not back after ${seconds} seconds: ${missing}`, {
+  throw new UnhealthyNodeError(`${node.name} is not back after ${seconds} seconds: ${symptoms[0]?.text}`, {
     code: "node_timeout",
     hint: "Check the node's console. Run `continue` when it is healthy.",
+    node,
+    symptoms,
   });
 }
 
-type Report = (detail: string) => undefined;
+async function whyNotBack(turn: BasicTurn, reading: NodeReading, options: BackOptions): Promise<readonly Symptom[]> {
+  if (reading.kind !== "read") return readSymptoms(turn, reading);
 
-async function checkBack(turn: BasicTurn, options: BackOptions, report: Report): Promise<NodeFacts | undefined> {
-  const { node, ports, signal } = turn;
-  const reading = await ports.probes.nodes.observe(node, { signal });
-  const booting = whyNotBooted(reading, options.bootTimeBefore);
-  if (reading.kind !== "read" || booting !== undefined) return report(booting ?? "it does not answer");
   const { facts } = reading;
-  checkTarget(node.name, facts, options.target);
-  const etcd = node.role === "controlplane" ? whyNotMember(facts) : undefined;
-  if (etcd !== undefined) return report(etcd);
-  if (turn.kubernetesName === undefined) return facts;
-  const kubernetes = await ports.probes.kubernetes.observe({ signal });
-  const ready = findKubernetesNode({ node, reading }, kubernetes)?.ready;
-  if (ready === true) return facts;
-  return report(
-    kubernetes.kind === "problem" ? "the Kubernetes API does not answer" : "its Kubernetes node is not Ready",
-  );
-}
+  const isOldBoot = options.bootTimeBefore !== undefined && !hasRebooted(options.bootTimeBefore, facts.bootTime);
+  if (isOldBoot) return [{ kind: "silent", text: "it is shutting down" }];
 
-function whyNotBooted(reading: NodeReading, bootTimeBefore: number | undefined): string | undefined {
-  if (reading.kind === "problem")
-    return reading.problem.kind === "rebooting" ? "it is rebooting" : "it does not answer";
-  if (reading.kind === "maintenance") return "it is in maintenance mode";
-  const { stage, ready, bootTime, unmetConditions } = reading.facts;
-  if (bootTimeBefore !== undefined && !hasRebooted(bootTimeBefore, bootTime)) return "it is shutting down";
-  if (stage !== "running") return `stage ${stage}`;
-  if (!ready) return `waiting for ${unmetConditions.map(({ name }) => name).join(", ") || "its services"}`;
-  return undefined;
+  if (facts.stage === "running" && facts.ready) checkTarget(turn.node, facts, options.target);
+  return readSymptoms(turn, reading);
 }
 
 /** After a failed boot, Talos starts the old image. Only the version and schematic show it. */
-function checkTarget(name: string, facts: NodeFacts, target: NodeTarget | undefined): void {
+function checkTarget(node: Node, facts: NodeFacts, target: NodeTarget | undefined): void {
   if (target === undefined || runsTarget(facts, target)) return;
   const isVersion = target.version === undefined || target.version === facts.version;
   const found = isVersion ? "with the wrong schematic" : `with ${facts.version} instead of ${target.version}`;
-  throw new UserError(`${name} came back ${found}: it was rolled back`, {
+  throw new UnhealthyNodeError(`${node.name} came back ${found}: it was rolled back`, {
+    node,
+    symptoms: [{ kind: "system", text: `it came back ${found}` }],
     code: "node_rolled_back",
     hint: "Check the node's console to see why the new image didn't boot.",
   });
-}
-
-function whyNotMember({ etcd }: NodeFacts): string | undefined {
-  if (etcd === undefined) return "etcd does not answer";
-  if (!hasLeader(etcd)) return "etcd has no leader";
-  if (etcd.isLearner) return "its etcd member is still a learner";
-  if (etcd.errors.length > 0) return "its etcd member reports errors";
-  if (etcd.members === undefined || etcd.alarms === undefined) return "etcd doesn't list its members and alarms";
-  return etcd.members.some(({ id }) => id === etcd.memberId) ? undefined : "it isn't an etcd member";
 }
 
 /** One lost answer doesn't mean that the node is off. */

@@ -5,6 +5,7 @@ import { asWarning, type GateFinding } from "../health/gate.ts";
 import { gateAccess, gateRole } from "../health/gates/gate-access.ts";
 import { runChecks, skippedChecks } from "../health/gates/run-checks.ts";
 import type { Waiting } from "../health/probes.ts";
+import { isDrained } from "../lifecycle/look-again.ts";
 import { type ExecutablePlan, type PlanInputs, withFindings } from "./executable-plan.ts";
 import { gateDangers } from "./gate-dangers.ts";
 import { gateLock, type LockReading } from "./gate-lock.ts";
@@ -25,6 +26,8 @@ export async function withCommonGates(
   const { revision, observation } = inputs;
   const checks = plan.needsChecks ? await runUserChecks(request, inputs, ports) : [];
   const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;
+  // A check may need a node that this operation is going to uncordon or repair.
+  const defersChecks = intent.repairs?.length || intent.nodes.some(({ node }) => isDrained(node, observation));
 
   return withFindings(plan, [
     ...gateUnidentified(revision.nodes),
@@ -36,7 +39,7 @@ export async function withCommonGates(
     ...gateOnlyNode(plan),
     ...gateNewerTalos(plan),
     ...gateAccess(observation.access, observation.nodes),
-    ...(intent.repairs?.length ? checks.map(asWarning) : checks),
+    ...(defersChecks ? checks.map(asWarning) : checks),
   ]);
 }
 

@@ -10,6 +10,7 @@ import type { HeldLock } from "../lifecycle/cluster-lock.ts";
 import { measureDurations } from "../lifecycle/durations.ts";
 import { type Execution, type ExecutionResult, fail } from "../lifecycle/execution.ts";
 import { type Journal, openJournal, releaseUnused } from "../lifecycle/journal.ts";
+import { verifyCluster } from "../lifecycle/look-again.ts";
 import { isFinal, type OperationProgress, type Reason } from "../lifecycle/operation.ts";
 import { hasStarted, type OperationRecord } from "../lifecycle/operation-record.ts";
 import { type ProgressRecorder, recordProgress } from "../lifecycle/record-progress.ts";
@@ -73,7 +74,7 @@ export async function executePlan(
   }
   if (held?.previous && previous === undefined) await ports.onReplace?.(held.previous);
   const { write, access, runner, holder, pace } = ports;
-  const journal = openJournal(withApproval(recordOf(context), context), {
+  const journal = openJournal(withApproval(recordOf(context, held?.previous), context), {
     held,
     lock: write.lock,
     holder,
@@ -115,20 +116,22 @@ function refusalOf({ plan, previous }: OperationContext): Reason | undefined {
   // After a reset, etcd lacks a member. If the node wasn't reset after all, its own gates still run.
   if (plan.intent.kind === "reset" && previous?.nodes.some((node) => hasStarted(node, "leave-etcd", "reset")))
     return undefined;
-  // The canary was chosen at the start. If it has broken a check since, it has to go back.
-  const isLeftToRounds = (code: string) => previous?.rounds !== undefined && /^(canary|check)_/.test(code);
+  // The canary was chosen at the start. A drained or broken node has to be finished before the checks can pass.
+  const isLeftToTurns = (code: string) => /^(canary|check)_/.test(code);
   const [first, ...others] = errorsOf(plan.prepared.findings).filter(
-    ({ code }) => previous === undefined || !(transientCodes.has(code) || isLeftToRounds(code)),
+    ({ code }) => previous === undefined || !(transientCodes.has(code) || isLeftToTurns(code)),
   );
   if (first === undefined) return undefined;
   const more = others.length === 0 ? "" : `, and ${others.length} more`;
   return { code: "gate_refused", message: `${first.message}${more}`, ...(first.hint && { hint: first.hint }) };
 }
 
-function recordOf(context: OperationContext): OperationRecord {
+/** @param found the journal in the Lease. Nodes that it left unverified stay so, even if they match the plan. */
+function recordOf(context: OperationContext, found: OperationRecord | undefined): OperationRecord {
   const { plan, previous } = context;
   const { digest } = plan.prepared;
   const left = new Map(previous?.nodes.map((node) => [node.name, node]));
+  const baselines = new Map(found?.nodes.map(({ name, before }) => [name, before]));
   return {
     version: 1,
     ...headerOf(context),
@@ -137,7 +140,9 @@ function recordOf(context: OperationContext): OperationRecord {
     digest: previous?.digest ?? digest.value,
     digestParts: previous?.digestParts ?? digest.parts,
     raftIndex: previous?.raftIndex ?? leaderIndex(plan.prepared.observation.nodes),
-    nodes: plan.intent.nodes.map(({ node: { name } }) => left.get(name) ?? { name, state: "waiting" }),
+    nodes: plan.intent.nodes.map(
+      ({ node: { name } }) => left.get(name) ?? { name, state: "waiting", before: baselines.get(name) },
+    ),
   };
 }
 
@@ -168,7 +173,12 @@ async function changeCluster(plan: ExecutablePlan, execution: Execution): Promis
   const { journal, signal } = execution;
   try {
     await journal.open({ signal });
-    return await plan.changeNodes(execution);
+    const result = await plan.changeNodes(execution);
+    if (result.state !== "succeeded") return result;
+    return await verifyCluster(execution).then(
+      () => result,
+      (error: unknown) => fail(error, execution),
+    );
   } catch (error) {
     for (const { node } of plan.intent.nodes) execution.progress.node(node.name, "not-started");
     return fail(error, execution);
@@ -176,11 +186,16 @@ async function changeCluster(plan: ExecutablePlan, execution: Execution): Promis
 }
 
 /** Names the cordons that the reason doesn't mention. Uses the journal, because Kubernetes may be what failed. */
-function withCordons(reason: Reason, { journal }: Execution): Reason {
+function withCordons(reason: Reason, { journal, progress }: Execution): Reason {
+  const isUncordoned = (name: string) => {
+    const { steps = [] } = progress.current().nodes.find((node) => node.name === name) ?? {};
+    const last = steps.findLast((step) => step.name === "cordon" || step.name === "uncordon");
+    return last?.name === "uncordon" && last.state === "done";
+  };
   const sentences = reason.message.split(". ");
   const notes = journal
     .nodes()
-    .filter((node) => node.state !== "done" && hasStarted(node, "cordon"))
+    .filter((node) => node.state !== "done" && hasStarted(node, "cordon") && !isUncordoned(node.name))
     .filter(({ name }) => !sentences.some((one) => one.startsWith(`${name} `) && one.includes("cordoned")))
     .map(({ name }) => `${name} may still be cordoned`);
   return { ...reason, message: [...sentences, ...notes].join(". ") };

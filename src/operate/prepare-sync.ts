@@ -13,9 +13,8 @@ import { publicTokens } from "../health/observe-cluster.ts";
 import type { Waiting } from "../health/probes.ts";
 import type { WorkKind } from "../lifecycle/durations.ts";
 import type { PlannedWork } from "../lifecycle/node-work.ts";
-import { withCanary } from "../lifecycle/sync/canary.ts";
 import { findGap, imageIn, type NodeGap, type NodeGoal } from "../lifecycle/sync/node-goal.ts";
-import { type Forecast, forecastWorks, planRounds, repairsFirst } from "../lifecycle/sync/plan-rounds.ts";
+import { type Forecast, forecastWorks, nodesFirst, planRounds } from "../lifecycle/sync/plan-rounds.ts";
 import { runRounds, type SyncPlan } from "../lifecycle/sync/run-rounds.ts";
 import { desiredKubernetesVersion } from "../lifecycle/upgrade-kubernetes/desired-version.ts";
 import type { DesiredImage } from "../lifecycle/upgrade-kubernetes/plan-kubernetes.ts";
@@ -84,10 +83,8 @@ export async function prepareSync(
     intent,
     saving.map(({ desired }) => desired),
   );
-  const canaryGap = gaps.find(({ desired }) => desired.node.name === canary);
   const sync: SyncPlan = {
     goals,
-    canary: canaryGap?.live,
     repairs: intent.repairs,
     order: (some, observed) => orderNodes(some, observed, place, intent.repairs),
     planKubernetes: (version, execution) =>
@@ -105,10 +102,7 @@ export async function prepareSync(
     takesSnapshot:
       kubernetes.target === undefined ? needsSnapshot(cluster, steps) : cluster.snapshots.beforeControlPlanes,
     needsChecks: isDisruptive || canary !== undefined,
-    rounds: repairsFirst(
-      canaryGap ? withCanary(route.rounds, canaryGap, planned[0]?.intent.disrupts === true) : route.rounds,
-      intent.repairs,
-    ),
+    rounds: nodesFirst(nodesFirst(route.rounds, canary ? [canary] : []), intent.repairs),
     ...(!command.now && { closedWindow: (now: number) => gateWindow(cluster, now) }),
     changeNodes: (execution) => runRounds(sync, execution),
   };

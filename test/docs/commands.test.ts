@@ -68,7 +68,7 @@ function stopAtPlan(line: string): string {
   return isOperation && !runbook.includes(line) && !process.env["EXECUTE_DOCS"] ? `${line} --dry-run` : line;
 }
 
-/** Polls and the canary's minute pass quickly. Deadlines are longer, and keep their length. */
+/** Polls pass quickly. Deadlines are longer, and keep their length. */
 function shortenPauses(): void {
   const { sleep } = realPace;
   vi.spyOn(realPace, "sleep").mockImplementation((ms, signal) => sleep(ms <= 60_000 ? Math.min(ms, 30) : ms, signal));

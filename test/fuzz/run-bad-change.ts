@@ -19,8 +19,16 @@ const hasConfig = (text: string) => (one: WorldNode) => Buffer.from(one.config).
 const changes = {
   config: { desired: { machine: needsNoReboot }, command: "apply all", isActive: hasConfig("max_map_count") },
   reboot: { desired: { machine: needsReboot }, command: "apply all", isActive: hasConfig("needs-reboot") },
-  talos: { desired: { talos: "v1.13.9" }, command: "upgrade all", isActive: ({ runs }: WorldNode) => runs.version === "v1.13.9" },
-  kubernetes: { desired: { kubernetes: "v1.34.2" }, command: "upgrade-k8s", isActive: (one: WorldNode, part: Part) => hasConfig(`/${part}:v1.34.2`)(one) },
+  talos: {
+    desired: { talos: "v1.13.9" },
+    command: "upgrade all",
+    isActive: ({ runs }: WorldNode) => runs.version === "v1.13.9",
+  },
+  kubernetes: {
+    desired: { kubernetes: "v1.34.2" },
+    command: "upgrade-k8s",
+    isActive: (one: WorldNode, part: Part) => hasConfig(`/${part}:v1.34.2`)(one),
+  },
 };
 
 const components = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet"] as const;
@@ -74,14 +82,18 @@ export async function runBadChange(seed: number): Promise<ScheduleResult> {
 
 function sceneOptions({ cause, size, autoRevert }: BadChange) {
   const nodes = Array.from({ length: size }, (_, index) =>
-    index < 3 ? { name: `m${index + 1}`, role: "controlplane" as const } : { name: `w${index - 2}`, role: "worker" as const },
+    index < 3
+      ? { name: `m${index + 1}`, role: "controlplane" as const }
+      : { name: `w${index - 2}`, role: "worker" as const },
   );
   const settings = `    operations: { rebootTimeout: 2m, autoRevert: ${autoRevert} }\n`;
   return { ...syncing({}, changes[cause.kind].desired), nodes, settings };
 }
 
-const affects = ({ cause }: Trial, { node }: WorldNode) => node.role === "controlplane" || ["kubelet", "network", "node"].includes(cause.part);
-const isBad = (trial: Trial, one: WorldNode) => affects(trial, one) && changes[trial.cause.kind].isActive(one, trial.cause.part);
+const affects = ({ cause }: Trial, { node }: WorldNode) =>
+  node.role === "controlplane" || ["kubelet", "network", "node"].includes(cause.part);
+const isBad = (trial: Trial, one: WorldNode) =>
+  affects(trial, one) && changes[trial.cause.kind].isActive(one, trial.cause.part);
 
 async function mergeBadChange(trial: Trial): Promise<void> {
   const { scene, cause, afterSeconds, absent, harmed } = trial;

@@ -11,7 +11,8 @@ const upgrade = syncing({}, { talos: "v1.13.9" });
 const sysctl = syncing({}, { machine: needsNoReboot });
 const check = "    checks: [{ apiVersion: v1, kind: Storage, expr: status.ok, timeout: 1m }]\n";
 
-const statesOf = (result: OperationResult | undefined) => Object.fromEntries(result?.progress.nodes.map(({ name, state }) => [name, state]) ?? []);
+const statesOf = (result: OperationResult | undefined) =>
+  Object.fromEntries(result?.progress.nodes.map(({ name, state }) => [name, state]) ?? []);
 const configOf = ({ world }: Scene, name: string) => String(world.at(name).config);
 const changesIn = ({ world }: Scene) => world.log.filter((line) => /^(apply-|reboot|rollback)/.test(line));
 
@@ -25,7 +26,8 @@ function after({ world }: Scene, write: string, action: (process: { dead: boolea
   return { process };
 }
 
-const killedAfter = (scene: Scene, write: string) => after(scene, write, (process) => Object.assign(process, { dead: true }));
+const killedAfter = (scene: Scene, write: string) =>
+  after(scene, write, (process) => Object.assign(process, { dead: true }));
 
 describe("an unknown flag of the API server", () => {
   it.each(["sync", "sync --canary w1", "apply all", "apply all --mode try", "apply all --mode no-reboot"])(
@@ -34,7 +36,10 @@ describe("an unknown flag of the API server", () => {
       const scene = await operateScene(badFlag);
       const result = await scene.operate(line);
 
-      expect(result?.progress.reason).toMatchObject({ code: "canary_failed", log: expect.stringContaining("unknown flag: --no-such-flag") });
+      expect(result?.progress.reason).toMatchObject({
+        code: "canary_failed",
+        log: expect.stringContaining("unknown flag: --no-such-flag"),
+      });
       expect(statesOf(result)).toEqual({ w1: "done", m2: "failed", m3: "not-started", m1: "not-started" });
       expect(["m1", "m2", "m3"].map((name) => configOf(scene, name))).toEqual([config, config, config]);
       expect(scene.world.record).toBeUndefined();
@@ -51,7 +56,10 @@ describe("an unknown flag of the API server", () => {
   it("stays on one node without autoRevert", async () => {
     const scene = await operateScene({ ...badFlag, settings: "    operations: { autoRevert: false }\n" });
     const result = await scene.operate("sync controlplane");
-    expect(result?.progress.reason).toMatchObject({ code: "node_timeout", log: expect.stringContaining("no-such-flag") });
+    expect(result?.progress.reason).toMatchObject({
+      code: "node_timeout",
+      log: expect.stringContaining("no-such-flag"),
+    });
     expect(changesIn(scene)).toEqual(["apply-no-reboot m2"]);
   });
 });
@@ -61,7 +69,9 @@ describe("a node isn't done", () => {
     const scene = await operateScene({ config, desired: withFlag("v") });
     const { components } = scene.world.at("m2");
     scene.world.onTry = (one) => Object.assign(one, { components });
-    expect((await scene.operate("sync m2"))?.progress.reason?.message).toContain("kube-apiserver still has its old config");
+    expect((await scene.operate("sync m2"))?.progress.reason?.message).toContain(
+      "kube-apiserver still has its old config",
+    );
   });
 
   it("without its static pods, although Talos calls it ready", async () => {
@@ -75,7 +85,9 @@ describe("a node isn't done", () => {
   it("under another name", async () => {
     const scene = await operateScene();
     const renamed = after(scene, "reboot w1", () => Object.assign(scene.world.at("w1"), { hostname: "talos-abc-123" }));
-    expect((await scene.operate("reboot all", renamed))?.progress.reason?.message).toContain("from w1 to talos-abc-123");
+    expect((await scene.operate("reboot all", renamed))?.progress.reason?.message).toContain(
+      "from w1 to talos-abc-123",
+    );
     expect(changesIn(scene)).toEqual(["reboot w1"]);
   });
 
@@ -87,7 +99,10 @@ describe("a node isn't done", () => {
   });
 
   it("if it fails within a longer stabilization time", async () => {
-    const scene = await operateScene({ ...labelled("breaks-node-after-280s"), settings: "    operations: { stabilization: 5m }\n" });
+    const scene = await operateScene({
+      ...labelled("breaks-node-after-280s"),
+      settings: "    operations: { stabilization: 5m }\n",
+    });
     expect((await scene.operate("sync"))?.progress.reason?.code).toBe("canary_failed");
     expect(changesIn(scene)).toEqual(["apply-try w1", "apply-no-reboot w1"]);
   });
@@ -110,7 +125,10 @@ describe("the revert", () => {
 
   it("doesn't start because the Kubernetes API is out of reach", async () => {
     const scene = await operateScene(upgrade);
-    await scene.operate("upgrade w1", after(scene, "uncordon w1", () => scene.world.cutOff("kubernetes", 200_000)));
+    await scene.operate(
+      "upgrade w1",
+      after(scene, "uncordon w1", () => scene.world.cutOff("kubernetes", 200_000)),
+    );
     expect(changesIn(scene)).toEqual(["reboot w1"]);
   });
 });
@@ -121,7 +139,10 @@ describe("a node that fails after it was done", () => {
     { line: "sync w1 m2", states: { w1: "failed", m2: "done" } },
   ])("fails $line", async ({ line, states }) => {
     const scene = await operateScene(sysctl);
-    const result = await scene.operate(line, after(scene, "apply-no-reboot m2", () => scene.world.goDown(scene.world.at("w1"), "down")));
+    const result = await scene.operate(
+      line,
+      after(scene, "apply-no-reboot m2", () => scene.world.goDown(scene.world.at("w1"), "down")),
+    );
     expect(result?.progress.state).toBe("failed");
     expect(statesOf(result)).toEqual(states);
   });

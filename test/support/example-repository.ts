@@ -17,10 +17,12 @@ export async function exampleRepository(example: "talos-v1.11" | "talos-v1.13"):
   const store = join(root, "..", "secrets.json");
   await writeFile(store, JSON.stringify(secrets));
   await editFile(join(root, ".github/talos-chatops.yaml"), (text) =>
-    text.replace(
-      /^( *)akeyless: .*$/m,
-      (_, indent: string) => `${indent}commands: { ak: [cat, ${JSON.stringify(store)}] }`,
-    ),
+    text
+      .replace(
+        /^( *)akeyless: .*$/m,
+        (_, indent: string) => `${indent}commands: { ak: [cat, ${JSON.stringify(store)}] }`,
+      )
+      .replace("  main:\n", "  main:\n    operations: { stabilization: 0s }\n"),
   );
   return { root, secretValues: [...Object.values(secrets.talos), secrets.kubernetes.github.GHCR_TOKEN].map(String) };
 }

@@ -115,7 +115,7 @@ async function readKubeconfig(talos: TalosConnection, nodes: readonly Node[]): P
 
 async function readCluster(nodes: readonly Node[]): Promise<Cluster> {
   const entries = nodes.map(({ name, address, role }) => `      ${name}: { address: ${address}, role: ${role} }\n`);
-  const text = `clusters:\n  main:\n    config:\n      base: talos/base.yaml\n    nodes:\n${entries.join("")}`;
+  const text = `clusters:\n  main:\n    config:\n      base: talos/base.yaml\n    operations: { stabilization: 0s }\n    nodes:\n${entries.join("")}`;
   const [cluster] = (await readSettings(memoryFiles({ ".github/talos-chatops.yaml": text }))).clusters;
   if (cluster === undefined) throw new Error("the settings have no cluster");
   return cluster;

@@ -1,5 +1,7 @@
 /** The stage `wait` ends when all nodes are registered. They can't be Ready before a later stage installs the CNI. */
+
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import { staticPodSymptoms } from "../../health/node-symptoms.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
 import { awaitCluster, type Condition, describeNodes, whyMet } from "./await-cluster.ts";
 import type { Stage, StageSource } from "./stage.ts";
@@ -20,6 +22,9 @@ function areRegistered({ nodes, kubernetes }: ClusterObservation): Condition {
     const found = findKubernetesNode(observed, kubernetes);
     // The Node object of a wiped machine can still exist.
     if (found === undefined || observed.reading.kind === "maintenance") return "not registered";
+    // Static pods use the host's network, so they need no CNI.
+    const [symptom] = observed.reading.kind === "read" ? staticPodSymptoms(observed.reading.facts) : [];
+    if (symptom !== undefined) return symptom.text;
     if (found.ready) return "Ready";
     return found.awaitsCni ? "registered, no CNI yet" : "registered, but not Ready";
   };

@@ -9,6 +9,7 @@ import { checkStop, type Execution, type ExecutionResult, fail, setState } from 
 import { guardedWrite } from "../guarded-write.ts";
 import type { BasicTurn } from "../node-work.ts";
 import { retry } from "../poll.ts";
+import { waitUntilStable } from "../verify-node.ts";
 import { waitUntilBack } from "../wait-for-node.ts";
 
 /** Runs the steps, and gives each node its final state. Never rejects. */
@@ -60,10 +61,11 @@ export function passGate(gate: (observation: ClusterObservation) => readonly Gat
 
 export const setupSeconds = ({ limits }: BasicTurn): number => limits.installSeconds + limits.rebootSeconds;
 
-/** Waits until the node is Ready and, on the control plane, a voting etcd member. */
+/** Waits until the node is Ready and, on the control plane, a voting etcd member. It has to stay so. */
 export function waitUntilJoined(turn: BasicTurn): Promise<void> {
   return turn.step("wait", async (detail) => {
     const facts = await waitUntilBack(turn, { seconds: setupSeconds(turn), detail });
+    await waitUntilStable(turn, detail);
     detail(`Ready with ${facts.version}`);
   });
 }

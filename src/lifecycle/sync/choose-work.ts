@@ -7,7 +7,7 @@ import { applyConfig, applyWith, checkLive } from "../apply-config.ts";
 import { factsOf, type NodeTurn, type NodeWork } from "../node-work.ts";
 import type { Round } from "../operation-record.ts";
 import { type UpgradeTarget, upgradeNode } from "../upgrade-node.ts";
-import { type ConfigChange, verifyConfig } from "../verify-config.ts";
+import type { ConfigChange } from "../verify-config.ts";
 import { configChangeOf, type NodeGap, timeConfig } from "./node-goal.ts";
 
 export async function chooseWork(round: Round, gap: NodeGap): Promise<NodeWork> {
@@ -52,7 +52,7 @@ function upgradeWith({ desired, facts, rebootMode }: NodeGap, target: UpgradeTar
       await checkLive(node, change, turn.ports, turn);
       if (stages) await checkAccepted(turn, change);
       await upgrade.run(turn);
-      if (stages) await verifyConfig(turn, change.config);
+      if (stages) await turn.verify({ config: change.config });
     },
   };
 }

@@ -52,9 +52,9 @@ export async function planRounds(gaps: readonly NodeGap[], kubernetes: Kubernete
   }
 }
 
-/** Gives the damaged nodes their own rounds, before all others. No work moves ahead of a Kubernetes upgrade. */
-export function repairsFirst(rounds: readonly Round[], repairs: readonly string[] = []): readonly Round[] {
-  if (repairs.length === 0) return rounds;
+/** Gives some nodes, such as damaged ones or a canary, their own rounds before all others. No work moves ahead of a Kubernetes upgrade. */
+export function nodesFirst(rounds: readonly Round[], first: readonly string[] = []): readonly Round[] {
+  if (first.length === 0) return rounds;
 
   const upgradeAt = rounds.findIndex(({ kind }) => kind === "kubernetes");
   const movable = upgradeAt === -1 ? rounds : rounds.slice(0, upgradeAt);
@@ -64,8 +64,8 @@ export function repairsFirst(rounds: readonly Round[], repairs: readonly string[
       .filter(({ nodes }) => nodes.length > 0);
 
   return [
-    ...roundsFor((name) => repairs.includes(name)),
-    ...roundsFor((name) => !repairs.includes(name)),
+    ...roundsFor((name) => first.includes(name)),
+    ...roundsFor((name) => !first.includes(name)),
     ...rounds.slice(movable.length),
   ];
 }

@@ -52,7 +52,7 @@ export function requireKnownConfig(name: string, config: Uint8Array, execution: 
 }
 
 /** Whether the node had this config when the plan was approved. */
-export function isOriginalConfig(name: string, config: Uint8Array, { journal }: Execution): boolean {
+function isOriginalConfig(name: string, config: Uint8Array, { journal }: Execution): boolean {
   return journal.current().digestParts[`live/${name}`] === sha256(config);
 }
 

@@ -1,7 +1,6 @@
 /** Executes the rounds of a sync. Each round reads the nodes again and has its own gates. */
 
 import type { Node } from "../../cluster/cluster.ts";
-import type { LiveNode } from "../../diff/live-nodes.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { type Execution, type ExecutionResult, fail } from "../execution.ts";
@@ -12,16 +11,13 @@ import type { ProgressRecorder } from "../record-progress.ts";
 import { rollNodes } from "../roll-nodes.ts";
 import type { KubernetesPlan } from "../upgrade-kubernetes/plan-kubernetes.ts";
 import { upgradeKubernetes } from "../upgrade-kubernetes/upgrade-kubernetes.ts";
-import { afterRevert, canaryFailed, revertCanary, revertRoundAfter, tryOnCanary, watchCanary } from "./canary.ts";
 import { chooseWork } from "./choose-work.ts";
 import { compareAgain } from "./compare-again.ts";
-import type { NodeGap, NodeGoal } from "./node-goal.ts";
+import type { NodeGoal } from "./node-goal.ts";
 import { readGaps, recordConfigs, requireKnownConfig } from "./read-gaps.ts";
 
 export interface SyncPlan {
   readonly goals: readonly NodeGoal[];
-  /** The canary as this process first read it. */
-  readonly canary: LiveNode | undefined;
   /** The damaged nodes that it changes first. */
   readonly repairs: OperationIntent["repairs"];
   order(nodes: readonly Node[], observation: ClusterObservation): readonly Node[];
@@ -55,11 +51,8 @@ async function runAll(plan: SyncPlan, execution: Execution): Promise<ExecutionRe
     const [round, ...later] = rounds;
     if (round === undefined) return compareAgain(plan.goals, execution);
     const result = await runRound(round, plan, execution).catch((error: unknown) => fail(error, execution));
-    if (round.kind === "revert") return afterRevert(round, result, execution);
-    if (round.kind === "try" && result.reason?.code === "node_failed") return canaryFailed(result.reason.message);
-    const revert = revertRoundAfter(result, rounds, execution);
-    if (revert === undefined && result.state !== "succeeded") return result;
-    journal.startRound(revert ? [revert] : later);
+    if (result.state !== "succeeded") return result;
+    journal.startRound(later);
   }
 }
 
@@ -70,7 +63,6 @@ async function runRound(round: Round, sync: SyncPlan, execution: Execution): Pro
     execution.intent = intent;
     return upgradeKubernetes(plan, observation, execution);
   }
-  if (round.kind === "revert") await execution.journal.open(execution);
   const works = await planWorks(round, sync, execution);
   execution.intent = {
     kind: "sync",
@@ -78,23 +70,14 @@ async function runRound(round: Round, sync: SyncPlan, execution: Execution): Pro
     repairs: sync.repairs,
     nodes: works.map(({ intent }) => intent),
   };
-  if (round.kind !== "revert" && round.kind !== "watch") return rollNodes(works, execution);
-  // The canary is still the current node. Neither a window nor its own failed checks may keep it from going back.
-  const cluster = { ...execution.cluster, checks: [] };
-  const journal = { ...execution.journal, abortedBy: () => undefined };
-  return rollNodes(works, { ...execution, cluster, journal, stop: execution.signal, reasonToPause: undefined });
+  return rollNodes(works, execution);
 }
 
 async function planWorks(round: Round, sync: SyncPlan, execution: Execution): Promise<readonly NodeWork[]> {
   const goals = sync.goals.filter(({ desired }) => round.nodes.includes(desired.node.name));
   if (goals.length < round.nodes.length) throw new Error("a node of the round has no desired config");
   const { observation, gaps } = await readGaps(goals, execution);
-  const workFor = (gap: NodeGap) => {
-    if (round.kind === "try") return tryOnCanary(gap, execution);
-    if (round.kind === "watch") return watchCanary(gap, execution);
-    return round.kind === "revert" ? revertCanary(round, gap, sync.canary, execution) : chooseWork(round, gap);
-  };
-  const works = await Promise.all(gaps.map(workFor));
+  const works = await Promise.all(gaps.map((gap) => chooseWork(round, gap)));
   const order = sync.order(
     works.map(({ intent }) => intent.node),
     observation,
@@ -111,7 +94,7 @@ function acrossRounds({ progress, journal }: Execution): ProgressRecorder {
     const isChanged = state === "done" || record?.changedEarlier || record?.sent !== undefined;
     const isRoundOver = state === "done" || state === "unchanged";
     const hasMore = rounds.slice(isRoundOver ? 1 : 0).some((round) => round.nodes.includes(name));
-    if (!hasMore && rounds[0]?.kind !== "revert") return isChanged ? "done" : "unchanged";
+    if (!hasMore) return isChanged ? "done" : "unchanged";
     if (isChanged) return "partly-done";
     return isRoundOver ? "waiting" : state;
   };

@@ -1,18 +1,23 @@
-/** Updates one component on one node: pass the gates, patch the image, wait until it runs. */
+/** Updates one component on one node: pass the gates, patch the image, wait until it runs, verify the node. */
 
 import type { Node } from "../../cluster/cluster.ts";
 import { type Component, imagePlace, versionOf } from "../../config/images/kubernetes-images.ts";
 import { parseMachineConfig } from "../../config/tree/machine-config.ts";
 import { UserError } from "../../errors.ts";
 import { componentOf, findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import type { Symptom } from "../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { awaitGates } from "../await-gates.ts";
+import { changeNode, resumeRevert } from "../change-node.ts";
 import type { Execution } from "../execution.ts";
 import { guardedWrite } from "../guarded-write.ts";
+import { awaitTurn } from "../look-again.ts";
+import { type NodeTurn, type NodeWork, viewOf } from "../node-work.ts";
 import type { StepName } from "../operation.ts";
-import { retryKubernetes, waitWhile, withTimeout } from "../poll.ts";
+import { waitWhile, withTimeout } from "../poll.ts";
 import type { Detail } from "../record-progress.ts";
 import { snapshotOnce } from "../take-snapshot.ts";
+import { UnhealthyNodeError } from "../unhealthy-node.ts";
+import { readSymptoms } from "../verify-node.ts";
 import { patchImage } from "./patch-image.ts";
 import type { ComponentTarget, KubernetesNodePlan } from "./plan-kubernetes.ts";
 
@@ -28,39 +33,58 @@ export interface ComponentUpdate {
   readonly started: Set<string>;
 }
 
-/** @throws UserError `plan_changed`, `gate_refused`, `node_timeout` */
+/** @throws UserError `plan_changed`, `gate_refused`, `node_timeout`, `canary_failed` */
 export async function updateComponent(plan: KubernetesNodePlan, target: ComponentTarget, update: ComponentUpdate) {
   const { node } = plan.intent;
-  const { ports, signal } = update.execution;
+  const { execution } = update;
   const config = await readConfig(node, update);
   const isConfigured = (await configuredImage(node, target.component, config, update)) === target.image;
-  if (isConfigured && (await whyNotRunning(plan, target, update.execution)) === undefined) return;
-  const step = steps[target.component];
-  if (!isConfigured) {
-    await checkGates(node, update);
-    await snapshotOnce(update.observation, update.execution);
-  }
-  await writeStep(node, step, update, async (detail) => {
-    const title = `${target.component} ${versionOf(target.image) ?? ""}`;
-    detail(title);
-    if (!isConfigured) {
-      // Read again: the config may have changed while the gates waited.
-      const text = Buffer.from(await readConfig(node, update)).toString();
-      const patched = Buffer.from(patchImage(text, target.component, target.image, node.name));
-      const apply = () => ports.nodeControl.apply(node, { config: patched, mode: "no-reboot" }, { signal });
-      await guardedWrite(update.execution, undefined, apply);
-      update.configs.set(node.name, patched);
-    }
-    const report = (problem: string) => detail(`${title}: ${problem}`);
-    const problem = await waitWhile(
-      () => whyNotRunning(plan, target, update.execution),
-      update.execution,
-      runningSeconds,
-      report,
-    );
-    if (problem !== undefined) throw notRunning(node, target, problem);
-    detail(title);
-  });
+  if (isConfigured && (await whyNotRunning(plan, target, execution)) === undefined) return;
+
+  const observation = isConfigured ? update.observation : await checkGates(plan, update);
+  if (!isConfigured) await snapshotOnce(update.observation, execution);
+
+  const run = (turn: NodeTurn) =>
+    writeStep(node, steps[target.component], update, async (detail) => {
+      const title = `${target.component} ${versionOf(target.image) ?? ""}`;
+      detail(title);
+      if (!isConfigured) await applyImage(node, target, update);
+
+      const report = (problem: string) => detail(`${title}: ${problem}`);
+      const problem = await waitWhile(() => whyNotRunning(plan, target, execution), execution, runningSeconds, report);
+      if (problem !== undefined) throw await notRunning(turn, target, problem);
+      detail(title);
+    });
+  // The image of kube-proxy takes effect later, with the manifests.
+  const work = { ...workOn(plan), run, revertible: target.component !== "kube-proxy" };
+  const view = viewOf(node.name, observation, undefined);
+  await changeNode({ work, view, status: isConfigured ? "started" : "pending" }, execution);
+}
+
+/** Verifies or reverts a node whose update was interrupted. @throws as `updateComponent` */
+export async function resumeUpdate(plan: KubernetesNodePlan, { execution, observation }: ComponentUpdate) {
+  const { name } = plan.intent.node;
+  if (execution.journal.previous(name)?.before === undefined) return;
+
+  const work = workOn(plan);
+  await resumeRevert(work, execution);
+  await changeNode({ work, view: viewOf(name, observation, undefined), status: "done" }, execution);
+}
+
+function workOn(plan: KubernetesNodePlan): NodeWork {
+  const intent = { ...plan.intent, disrupts: false };
+  return { ...plan, intent, revertible: true, status: async () => "done", run: async () => undefined };
+}
+
+async function applyImage(node: Node, { component, image }: ComponentTarget, update: ComponentUpdate): Promise<void> {
+  const { ports, signal } = update.execution;
+  // Read again: the config may have changed while the gates waited.
+  const text = Buffer.from(await readConfig(node, update)).toString();
+  const patched = Buffer.from(patchImage(text, component, image, node.name));
+
+  const apply = () => ports.nodeControl.apply(node, { config: patched, mode: "no-reboot" }, { signal });
+  await guardedWrite(update.execution, undefined, apply);
+  update.configs.set(node.name, patched);
 }
 
 const steps: Readonly<Record<Component, StepName>> = {
@@ -104,28 +128,46 @@ async function configuredImage(node: Node, component: Component, config: Uint8Ar
 }
 
 /** After the first change, the gates wait for transient errors to clear. */
-async function checkGates(node: Node, { execution, started }: ComponentUpdate): Promise<void> {
+function checkGates({ intent }: KubernetesNodePlan, { execution, started }: ComponentUpdate) {
   const waitSeconds = started.size > 0 ? execution.cluster.operations.rebootSeconds : 0;
-  await execution.progress.step(node.name, "check", (detail) => awaitGates(execution, node, { waitSeconds, detail }));
+  return execution.progress.step(intent.node.name, "check", (detail) =>
+    awaitTurn(intent, execution, { waitSeconds, detail }),
+  );
 }
 
-function notRunning({ name }: Node, { component, image }: ComponentTarget, problem: string): UserError {
-  return new UserError(`${component} on ${name} does not run ${image} after ${runningSeconds} seconds: ${problem}`, {
-    code: "node_timeout",
-    hint: "Check its log with `talosctl logs -k` or `talosctl logs kubelet`. Run `continue` when it is healthy.",
-  });
+async function notRunning(turn: NodeTurn, { component, image }: ComponentTarget, problem: string): Promise<UserError> {
+  const { node, ports, signal } = turn;
+  const found = await readSymptoms(turn, await ports.probes.nodes.observe(node, { signal }));
+  const own: Symptom = { kind: component === "kubelet" ? "service" : "static-pod", name: component, text: problem };
+
+  return new UnhealthyNodeError(
+    `${component} on ${node.name} does not run ${image} after ${runningSeconds} seconds: ${problem}`,
+    {
+      code: "node_timeout",
+      hint: "Run `continue` when it is healthy.",
+      node,
+      symptoms: found.length > 0 ? found : [own],
+    },
+  );
 }
 
-/** Uses only a pod's image and readiness, because its annotations differ between Talos versions. */
 async function whyNotRunning(plan: KubernetesNodePlan, { component, image }: ComponentTarget, execution: Execution) {
   if (component === "kube-proxy") return undefined;
   if (component === "kubelet") return whyKubeletNotRunning(plan.intent.node, image, execution);
   const { ports, signal } = execution;
-  const pods = await retryKubernetes(() => ports.kubernetesControl.podsOn(plan.kubernetesName, { signal }), execution);
+  const pods = await ports.kubernetesControl.podsOn(plan.kubernetesName, { signal }).catch(ignoreOutage);
+  if (pods === undefined) return "the Kubernetes API does not answer";
+
   const own = pods.filter((pod) => componentOf(pod) === component);
   const current = own.find(({ images, deleting }) => images[component] === image && !deleting);
   if (current === undefined) return own.length === 0 ? "its pod is missing" : "its pod has the old image";
   return current.ready ? undefined : "its pod is not Ready";
+}
+
+/** The new API server may be the only one. */
+function ignoreOutage(error: unknown): undefined {
+  if (error instanceof UserError && error.code === "kubernetes_unreachable") return undefined;
+  throw error;
 }
 
 async function whyKubeletNotRunning(node: Node, image: string, { ports, signal }: Execution) {

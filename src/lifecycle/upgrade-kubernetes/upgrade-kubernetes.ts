@@ -13,7 +13,7 @@ import { manifestSource } from "./forecast-manifests.ts";
 import { usesInventory } from "./inventory.ts";
 import { type KubernetesNodePlan, type KubernetesPlan, lowestVersion } from "./plan-kubernetes.ts";
 import { syncManifests } from "./sync-manifests.ts";
-import { type ComponentUpdate, pullImages, updateComponent } from "./update-component.ts";
+import { type ComponentUpdate, pullImages, resumeUpdate, updateComponent } from "./update-component.ts";
 
 /** Time for the last old pod to terminate. */
 const settleSeconds = 120;
@@ -49,6 +49,11 @@ export async function upgradeKubernetes(
 
 async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<ExecutionResult> {
   const { plan, execution } = upgrade;
+  for (const node of plan.nodes) {
+    upgrade.current = node.intent.node;
+    await resumeUpdate(node, upgrade);
+  }
+
   for (const step of ["pull", ...components] as const) {
     for (const node of plan.nodes) {
       const stopped = checkStop(execution);

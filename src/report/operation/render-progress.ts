@@ -25,6 +25,7 @@ import {
 } from "../text/markdown.ts";
 import { commentLimits, type Piece, paginate } from "../text/pack-pieces.ts";
 import { durationText, plural, visibleText } from "../text/plain-text.ts";
+import { logLine } from "../text/terminal.ts";
 import { approvalText, commandTitle } from "./command-status.ts";
 import { composeTimeline } from "./compose-timeline.ts";
 import { canResume, resumesByRerun, totalMs } from "./progress-events.ts";
@@ -90,7 +91,15 @@ function composeReason({ reason, state }: Progress): readonly Piece[] {
   if (reason === undefined) return [];
   const alert = state === "failed" || state === "refused" ? "CAUTION" : "IMPORTANT";
   const title = `${bold(reason.message)} ${codeSpan(reason.code)}`;
-  return [paragraph(alertBlock(alert, title, hintText(reason.hint ?? "")), "the reason")];
+  return [paragraph(alertBlock(alert, title, hintText(reason.hint ?? "")), "the reason"), ...composeLog(reason.log)];
+}
+
+const maxLogLineLength = 500;
+
+function composeLog(log: SafeText | undefined): readonly Piece[] {
+  if (log === undefined) return [];
+  const lines = log.split("\n").map((line) => logLine(line).slice(0, maxLogLineLength));
+  return [paragraph(codeBlock(lines.join("\n"), "text"), "the log")];
 }
 
 function composeClusterSteps({ steps }: Progress, { now }: ProgressContext): readonly Piece[] {

@@ -119,9 +119,11 @@ function nodeCells({ name, state, steps, reason }: Safe<NodeProgress>): readonly
   ];
 }
 
-function reasonText({ code, message, hint }: Safe<Reason>, options: TerminalOptions): string {
+function reasonText({ code, message, hint, log }: Safe<Reason>, options: TerminalOptions): string {
   const text = wrapText(`${logLine(message)} ${paint(`(${code})`, "dim", options)}`, options.width);
-  return hint === undefined ? text : `${text}\n${hintText(logLine(hint), options)}`;
+  const lines = log?.split("\n").map((line) => paint(`  | ${logLine(line)}`, "dim", options)) ?? [];
+  const hints = hint === undefined ? [] : [hintText(logLine(hint), options)];
+  return [text, ...lines, ...hints].join("\n");
 }
 
 function hintText(text: string, options: TerminalOptions): string {

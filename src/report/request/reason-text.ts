@@ -19,9 +19,9 @@ const gate = "Fix the errors in the plan, then comment the command again.";
 const log = "See the workflow run's log for details.";
 const settings = "Fix the settings on the default branch, then comment the command again.";
 
-const reasons: Readonly<Partial<Record<ErrorCode | RunCode | "canary_failed" | "canary_not_reverted", ReasonText>>> = {
-  canary_failed: { text: "the canary failed", next: answer },
-  canary_not_reverted: { text: "the canary failed and hasn't gone back", next: answer },
+const reasons: Readonly<Partial<Record<ErrorCode | RunCode, ReasonText>>> = {
+  canary_failed: { text: "a node failed with the change and was reverted", next: answer },
+  canary_not_reverted: { text: "a node failed with the change and hasn't recovered", next: answer },
   approval_missing: {
     text: "the required approval is missing",
     next: "Comment the command again, and ask a second person to approve it.",

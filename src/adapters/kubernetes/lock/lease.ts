@@ -52,11 +52,17 @@ const abortSchema = z.object({ by: z.string() });
 const latestTime = 8.64e15;
 const nodes = z.array(z.string());
 const roundSchema = z.union([
-  z.object({ kind: z.enum(["config", "nodes", "try"]), nodes }),
+  z.object({ kind: z.enum(["config", "nodes"]), nodes }),
   z.object({ kind: z.enum(["kubernetes", "talos"]), nodes, version: z.string().check(z.regex(/^[\w.-]+$/)) }),
-  z.object({ kind: z.literal("watch"), nodes, ran: z.string() }),
-  z.object({ kind: z.literal("revert"), nodes, ran: z.string(), cause: z.string() }),
 ]);
+const baselineSchema = z.object({
+  config: z.optional(z.string()),
+  system: z.string(),
+  kubernetesName: z.optional(z.string()),
+  memberId: z.optional(z.string()),
+  symptoms: z.array(z.string()),
+  passedChecks: z.boolean(),
+});
 /** Loose, to keep fields that a newer version added. */
 const recordSchema = z.looseObject({
   version: z.literal(1),
@@ -86,6 +92,10 @@ const recordSchema = z.looseObject({
       ran: z.optional(z.string()),
       image: z.optional(z.string()),
       changedEarlier: z.optional(z.boolean()),
+      before: z.optional(baselineSchema),
+      verified: z.optional(z.boolean()),
+      revertsAt: z.optional(z.number()),
+      failure: z.optional(z.string()),
       sent: z.optional(z.array(z.string())),
     }),
   ),
