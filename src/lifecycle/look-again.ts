@@ -24,13 +24,12 @@ export async function awaitTurn({ node, disrupts }: NodeIntent, execution: Execu
   const first = options.first ?? (await observeCluster(execution.nodes, execution.ports.probes, execution));
   if (isRepair(first, node.name, execution.intent)) return awaitGates(execution, node, { ...options, first });
 
-  const changed = changedNodes(execution);
-  const others = changed.filter((name) => name !== node.name);
+  const others = changedNodes(execution).filter((name) => name !== node.name);
   const hasWaited = await requireHealthy(others, first, execution, options.detail);
 
   // The first config without a reboot may be what fixes a check.
   const needsChecks = (disrupts || others.length > 0) && canRunChecks(first, execution) && !isDrained(node, first);
-  if (needsChecks) refuse(await findFailedChecks(execution, { waits: changed.length > 0 || options.waitSeconds > 0 }));
+  if (needsChecks) refuse(await findFailedChecks(execution, { waits: true }));
 
   return awaitGates(execution, node, { ...options, first: hasWaited || needsChecks ? undefined : first });
 }

@@ -15,6 +15,8 @@ import { waitUntilBack } from "./wait-for-node.ts";
 
 /** How long a resumed operation waits for something that is overdue already. */
 const resumeSeconds = 60;
+/** Until a node was taken down, an error is unlikely to clear by itself. */
+const firstGateSeconds = 60;
 /** A window can close while the gates wait. */
 const longCheckMs = 2000;
 
@@ -50,15 +52,14 @@ export async function takeTurn(
 
 /** Work that is done already needs no gate. */
 function checkNode(work: NodeWork, started: NodeRecord | undefined, execution: Execution) {
-  const { progress, ports, journal, cluster, signal } = execution;
+  const { progress, ports, cluster, signal } = execution;
   const { node } = work.intent;
   const assess = async (view: NodeView) => ({ view, status: await work.status(view, ports, { signal }) });
   return progress.step(node.name, "check", async (detail) => {
     const found = await assess(await observeSettled(work.intent, started, execution, detail));
     if (found.status !== "pending") return found;
     const first = found.view.observation;
-    const firstNodeSeconds = journal.previous(node.name) === undefined ? 0 : resumeSeconds;
-    const waitSeconds = execution.hasDisrupted ? cluster.operations.rebootSeconds : firstNodeSeconds;
+    const waitSeconds = execution.hasDisrupted ? cluster.operations.rebootSeconds : firstGateSeconds;
     const checked = await awaitTurn(work.intent, execution, { first, waitSeconds, detail });
     // The node may have finished while the gates waited.
     return checked === first ? found : assess(viewOf(node.name, checked, started));

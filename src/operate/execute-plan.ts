@@ -17,6 +17,7 @@ import { type ProgressRecorder, recordProgress } from "../lifecycle/record-progr
 import type { ExecutablePlan } from "./executable-plan.ts";
 import type { OperateOptions, OperatePorts, OperationResult, OperationSpec } from "./operation-spec.ts";
 import { repairsApi } from "./plan-repair.ts";
+import { withRedactedLogs } from "./redact-logs.ts";
 
 export interface OperationContext {
   readonly id: string;
@@ -91,7 +92,7 @@ export async function executePlan(
     intent: plan.intent,
     ports: {
       probes: access,
-      components: access.nodes,
+      components: withRedactedLogs(access, plan.prepared),
       machines: access.machines,
       liveNodes: access.liveNodes,
       nodeControl: write.nodes,

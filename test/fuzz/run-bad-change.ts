@@ -119,7 +119,7 @@ async function mergeBadChange(trial: Trial): Promise<void> {
 }
 
 async function syncRevert(trial: Trial): Promise<void> {
-  const outcome = await run(trial, "sync --accept-downtime --allow downgrade");
+  const outcome = await run(trial, "sync --accept-downtime");
   assert(outcome?.state === "succeeded", `locked out: ${outcome?.reason?.message}`);
   await trial.scene.world.time.elapse(600_000);
   requireWell(trial);

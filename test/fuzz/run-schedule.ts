@@ -133,7 +133,9 @@ function checkNothingTwice(trial: Trial): void {
     // If the node booted its old system again, `continue` asks for a second attempt.
     const changesSystem = /^(upgrade |rollback |sync)/.test(scenario?.command ?? "");
     const mayRetry = changesSystem && ["rolls-back", "never-returns"].includes(trial.nodeFaults[node] ?? "");
-    const allowed = (scenario?.reboots?.(node) ?? 1) + Number(mayRetry);
+    const isReverted =
+      /^(apply|upgrade |sync)/.test(scenario?.command ?? "") && trial.nodeFaults[node] === "kubelet-down";
+    const allowed = (scenario?.reboots?.(node) ?? 1) + Number(mayRetry || isReverted);
     assert(countDisruptions(trial, id, node) <= allowed, `done twice: ${node} was taken down again`);
   }
 }

@@ -41,7 +41,7 @@ describe("operate() apply", () => {
     expect(nodes.every(({ disruptive }) => !disruptive)).toBe(true);
     const result = await scene.operate("apply all");
     expect(result?.progress.reason).toBeUndefined();
-    expect(scene.world.log.filter((line) => line.startsWith("apply-"))).toHaveLength(4);
+    expect(scene.world.log.filter((line) => line.startsWith("apply-try"))).toHaveLength(4);
     expect(scene.world.log).toContain("apply-no-reboot m1");
     expect(text(scene.world.at("m1").config)).toContain('vm.max_map_count: "2"');
   });
@@ -160,11 +160,9 @@ describe("operate() apply --mode try", () => {
 
   it("lets an unhealthy node revert", async () => {
     const scene = await operateScene({ config: live, desired: sysctl });
-    scene.world.onTry = (one) => {
-      one.kubeletReady = false;
-    };
+    scene.world.defects = ({ config }) => (text(config) === live ? [] : [{ part: "node" }]);
     const result = await scene.operate("apply m2 --mode try --for 90s");
-    expect(result?.progress).toMatchObject({ state: "failed", reason: { code: "node_failed" } });
+    expect(result?.progress).toMatchObject({ state: "failed", reason: { code: "canary_failed" } });
     expect(result?.progress.reason?.message).toContain("went back");
     expect(text(scene.world.at("m2").config)).toBe(live);
   });

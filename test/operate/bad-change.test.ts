@@ -194,3 +194,21 @@ it("a new sync verifies the node that a killed one has changed, before any other
   expect(statesOf(await scene.operate("sync"))).toMatchObject({ m3: "failed" });
   expect(changesIn(scene)).toEqual(["apply-staged m3", "reboot m3"]);
 });
+
+describe("the log of what failed", () => {
+  async function logAfter(line: string, logged: string) {
+    const machine = "  token: plain words of a token\n  nodeLabels: { site: hidden.example }\n";
+    const scene = await operateScene(syncing({ machine }, { talos: "v1.13.9" }));
+    scene.world.defects = () => [{ part: "kubelet" }];
+    scene.world.logLines = [`cannot use ${logged} here`];
+    return (await scene.operate(line))?.progress.reason?.log;
+  }
+
+  it.each(["sync w1", "reboot w1", "upgrade-k8s v1.34.2"])("has no secret of the config after %s", async (line) => {
+    expect(await logAfter(line, "plain words of a token")).toMatch(/cannot use ‹[^‹›]+› here/);
+  });
+
+  it("has no value of the config if the command hasn't read the secret stores", async () => {
+    expect(await logAfter("reboot w1", "api.hidden.example")).toContain("cannot use api.‹value› here");
+  });
+});

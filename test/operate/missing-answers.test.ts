@@ -30,7 +30,7 @@ describe("operate() when a read fails", () => {
   it("doesn't claim that a silent node runs another config", async () => {
     const { world, operate } = await operateScene({ config, desired });
     const fault = atStep("verify", () => world.unreachable.add("m2"));
-    expect((await operate("apply m2", fault))?.progress.reason?.code).toBe("unreachable");
+    expect((await operate("apply m2 --mode no-reboot", fault))?.progress.reason?.code).toBe("unreachable");
   });
 
   it("doesn't report a control plane node as off if neither API answers", async () => {

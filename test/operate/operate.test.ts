@@ -22,7 +22,7 @@ describe("operate() upgrade", () => {
     const result = await scene.operate(upgrade);
     expect(result?.progress.state).toBe("succeeded");
     expect(states(result)).toEqual(["w1 done", "m2 done", "m3 done", "m1 done"]);
-    expect(steps(result, "w1")?.join(" ")).toBe("check pull cordon drain install check reboot wait uncordon");
+    expect(steps(result, "w1")?.join(" ")).toBe("check pull cordon drain install check reboot wait uncordon verify");
     expect(steps(result, "m1")).toContain("move-leader");
     expect(scene.world.nodes.map(({ runs }) => runs.version)).toEqual(["v1.13.9", "v1.13.9", "v1.13.9", "v1.13.9"]);
     expect(scene.world.nodes.every(({ cordon }) => cordon === undefined)).toBe(true);
@@ -61,7 +61,7 @@ describe("operate() upgrade", () => {
     const scene = await operateScene({ version: "v1.12.6", config: versionedConfig() });
     const result = await scene.operate(upgrade);
     expect(result?.progress.state).toBe("succeeded");
-    expect(steps(result, "m2")?.join(" ")).toBe("check cordon drain check upgrade wait uncordon");
+    expect(steps(result, "m2")?.join(" ")).toBe("check cordon drain check upgrade wait uncordon verify");
   });
 
   it("installs without a reboot when staged, also the second time", async () => {
@@ -79,16 +79,19 @@ describe("operate() upgrade", () => {
     { fault: "rolls-back", code: "node_rolled_back", cordon: "uncordoned", phase: "running" },
     { fault: "never-returns", code: "node_timeout", cordon: "cordoned", phase: "down" },
     { fault: "kubelet-down", code: "node_timeout", cordon: "cordoned", phase: "running" },
-  ] as const)("stops at $fault and leaves the node $cordon", async ({ fault, code, cordon, phase }) => {
-    const scene = await operateScene({ faults: { m2: fault } });
-    const result = await scene.operate(upgrade);
-    expect(states(result)).toEqual(["w1 done", "m2 failed", "m3 not-started", "m1 not-started"]);
-    expect(result?.progress).toMatchObject({ state: "failed", reason: { code } });
-    expect(scene.world.at("m2").phase).toBe(phase);
-    expect(scene.world.at("m2").cordon === undefined ? "uncordoned" : "cordoned").toBe(cordon);
-    expect(scene.world.record).toMatchObject({ state: "failed" });
-    expect(scene.world.lease).toBeUndefined();
-  });
+  ] as const)(
+    "stops at $fault and leaves the node $cordon without autoRevert",
+    async ({ fault, code, cordon, phase }) => {
+      const scene = await operateScene({ faults: { m2: fault }, settings: "    operations: { autoRevert: false }\n" });
+      const result = await scene.operate(upgrade);
+      expect(states(result)).toEqual(["w1 done", "m2 failed", "m3 not-started", "m1 not-started"]);
+      expect(result?.progress).toMatchObject({ state: "failed", reason: { code } });
+      expect(scene.world.at("m2").phase).toBe(phase);
+      expect(scene.world.at("m2").cordon === undefined ? "uncordoned" : "cordoned").toBe(cordon);
+      expect(scene.world.record).toMatchObject({ state: "failed" });
+      expect(scene.world.lease).toBeUndefined();
+    },
+  );
 
   it("waits for a node that is slow", async () => {
     const scene = await operateScene({ faults: { m2: "comes-back-late" } });

@@ -51,26 +51,26 @@ describe("sync", () => {
       name: "applies a config without a reboot",
       options: syncing({}, { machine: needsNoReboot }),
       plan: "1 change, without a reboot",
-      writes: "apply-no-reboot",
+      writes: "apply-try apply-no-reboot",
     },
     {
       name: "applies a config for the new Talos version after the upgrade",
       options: syncing({ talos: "v1.11.6" }, { talos: "v1.12.6", documents: since112 }),
       plan: "Talos v1.11.6 → v1.12.6, reboots; then 2 changes, without a reboot",
-      writes: "cordon upgrade apply-no-reboot",
+      writes: "cordon upgrade apply-try apply-no-reboot",
     },
     {
       name: "applies the installer's settings before the upgrade",
       options: syncing({ talos: "v1.12.5" }, { talos: "v1.12.6", machine: "    extraKernelArgs: [quiet]\n" }),
       plan: "2 changes, without a reboot; then Talos v1.12.5 → v1.12.6, reboots",
-      writes: "apply-no-reboot cordon upgrade",
+      writes: "apply-try apply-no-reboot cordon upgrade",
     },
     {
       name: "removes newer documents before a downgrade",
       line: "sync --allow downgrade",
       options: syncing({ talos: "v1.12.6", documents: since112 }, { talos: "v1.11.6", documents: "" }),
       plan: "2 changes, without a reboot; then Talos v1.12.6 → v1.11.6, reboots",
-      writes: "apply-no-reboot cordon upgrade",
+      writes: "apply-try apply-no-reboot cordon upgrade",
     },
     {
       name: "upgrades Talos first, then each Kubernetes minor version, to the pinned digest",
@@ -255,6 +255,8 @@ describe("sync --canary", () => {
     { name: "a config that needs no reboot", options: syncing({}, { machine: needsNoReboot }) },
     {
       name: "a config for a newer Talos",
+      // The upgrade has passed the checks before the config is applied.
+      keeps: { version: "v1.12.6" },
       options: syncing({ talos: "v1.11.6" }, { talos: "v1.12.6", documents: since112 }),
     },
   ];
@@ -285,9 +287,9 @@ describe("sync --canary", () => {
     expect(scene.world.log.find((line) => line.startsWith("apply"))).toMatch(/ m3$/);
   });
 
-  it.each(changes)("undoes $name if a check fails", async ({ options }) => {
+  it.each(changes)("undoes $name if a check fails", async ({ options, keeps }) => {
     const scene = await harmful(options);
-    expectBack(scene, await scene.operate("sync --canary m3"), options);
+    expectBack(scene, await scene.operate("sync --canary m3"), { ...options, ...keeps });
   });
 
   it.each(["kubelet-down", "rolls-back"] as const)("goes back without any checks: %s", async (fault) => {
@@ -316,7 +318,7 @@ describe("sync --canary", () => {
   it("changes no other node if the canary never returns", async () => {
     const scene = await operateScene({ ...patchUpgrade, faults: { m3: "never-returns" } });
     const result = await scene.operate("sync --canary m3");
-    expect(result?.progress.reason?.code).toBe("canary_not_reverted");
+    expect(result?.progress.reason?.code).toBe("node_timeout");
     expect(statesOf(result)).toEqual(["failed", "not-started", "not-started", "not-started"]);
   });
 

@@ -127,7 +127,7 @@ describe("operate() upgrade-k8s", () => {
   ] as const satisfies readonly { fault: Fault; code: string; untouched: readonly string[] }[])(
     "stops at $fault with every node's state",
     async ({ fault, code, untouched }) => {
-      const cluster = await scene({ faults: { m3: fault } });
+      const cluster = await scene({ faults: { m3: fault }, settings: "    operations: { autoRevert: false }\n" });
       const result = await cluster.operate(line);
       expect(result?.progress).toMatchObject({ state: "failed", reason: { code } });
       expect(states(result)?.find((one) => one.startsWith("m3"))).toBe("m3 failed");

@@ -83,7 +83,7 @@ export function openPorts(world: World, process: Process): WorldPorts {
           return reading;
         }),
       components: (node) => read(() => ({ images: configuredImages(world.at(node.name)), commands: world.commands })),
-      logTail: (node, { name }) => read(() => crashLog(world.at(node.name).config, name)),
+      logTail: (node, { name }) => read(() => [...crashLog(world.at(node.name).config, name), ...world.logLines]),
       manifests: (node) => read(() => world.manifestsOf(world.at(node.name))),
     },
     machines: {
