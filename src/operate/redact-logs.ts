@@ -40,5 +40,5 @@ function withoutValues(log: string, { documents }: MachineConfig): string {
   return words
     .filter((word) => !/^[A-Za-z]{0,11}$/.test(word))
     .sort((a, b) => b.length - a.length)
-    .reduce((text, word) => text.replaceAll(word, "‹value›"), log);
+    .reduce((text, word) => text.replaceAll(word, "<value>"), log);
 }

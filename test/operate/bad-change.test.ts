@@ -205,10 +205,10 @@ describe("the log of what failed", () => {
   }
 
   it.each(["sync w1", "reboot w1", "upgrade-k8s v1.34.2"])("has no secret of the config after %s", async (line) => {
-    expect(await logAfter(line, "plain words of a token")).toMatch(/cannot use ‹[^‹›]+› here/);
+    expect(await logAfter(line, "plain words of a token")).toMatch(/cannot use <[^<>]+> here/);
   });
 
   it("has no value of the config if the command hasn't read the secret stores", async () => {
-    expect(await logAfter("reboot w1", "api.hidden.example")).toContain("cannot use api.‹value› here");
+    expect(await logAfter("reboot w1", "api.hidden.example")).toContain("cannot use api.<value> here");
   });
 });
