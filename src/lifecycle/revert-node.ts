@@ -72,7 +72,7 @@ async function shouldRevert(turn: NodeTurn, symptoms: readonly Symptom[], execut
 
 const isMissingAnswer = ({ kind }: Symptom) => kind === "silent" || kind === "kubernetes-silent";
 const isTrying = (record: NodeRecord | undefined) => record?.revertsAt !== undefined;
-const hasRebooted = (record: NodeRecord | undefined) => hasStarted(record, "reboot", "upgrade");
+const hasRebooted = (record: NodeRecord | undefined) => hasStarted(record, "reboot", "rollback", "upgrade");
 
 function isCanary({ role }: Node, { nodes, journal }: Execution): boolean {
   return !nodes.some((other) => other.role === role && journal.entry(other.name)?.state === "done");

@@ -141,7 +141,7 @@ describe("a node that fails after it was done", () => {
     const scene = await operateScene(sysctl);
     const result = await scene.operate(
       line,
-      after(scene, "apply-no-reboot m2", () => scene.world.goDown(scene.world.at("w1"), "down")),
+      after(scene, "apply-no-reboot m2", () => Object.assign(scene.world.at("w1"), { kubeletReady: false })),
     );
     expect(result?.progress.state).toBe("failed");
     expect(statesOf(result)).toEqual(states);
