@@ -1,5 +1,6 @@
 /** The frame around each disruptive step: takes the node out of service, and returns it to service afterwards. */
 
+import { describePending, pendingInstall } from "../diff/install-record.ts";
 import { UserError } from "../errors.ts";
 import { etcdOf, etcdService, hasLeader } from "../health/etcd-members.ts";
 import { findSymptoms } from "../health/node-symptoms.ts";
@@ -81,7 +82,18 @@ export async function afterFailure(turn: NodeTurn, error: unknown): Promise<unkn
   if (turn.kubernetesName === undefined) return error;
   const left = await recoverNode(turn);
   if (!(error instanceof UserError)) return error;
-  return new UserError(`${error.message}. ${left}`, { code: error.code, hint: error.hint, cause: error });
+
+  const message = [error.message, left, ...(await describeInstall(turn))].join(". ");
+  return new UserError(message, { code: error.code, hint: error.hint, cause: error });
+}
+
+/** An install that the failure left behind starts with any later reboot. */
+async function describeInstall({ node, work, ports, signal }: NodeTurn): Promise<readonly string[]> {
+  if (signal.aborted || work.image === undefined) return [];
+
+  const reading = await ports.probes.nodes.observe(node, { signal });
+  const pending = reading.kind === "read" ? pendingInstall(reading.facts) : undefined;
+  return pending === undefined ? [] : [describePending(node.name, pending)];
 }
 
 async function recoverNode(turn: NodeTurn): Promise<string> {

@@ -50,15 +50,16 @@ async function whyNotBack(turn: BasicTurn, reading: NodeReading, options: BackOp
   const isOldBoot = options.bootTimeBefore !== undefined && !hasRebooted(options.bootTimeBefore, facts.bootTime);
   if (isOldBoot) return [{ kind: "silent", text: "it is shutting down" }];
 
-  if (facts.stage === "running" && facts.ready) checkTarget(turn.node, facts, options.target);
+  if (facts.stage === "running" && facts.ready) checkTarget(turn.node, facts, options);
   return readSymptoms(turn, reading);
 }
 
 /** After a failed boot, Talos starts the old image. Only the version and schematic show it. */
-function checkTarget(node: Node, facts: NodeFacts, target: NodeTarget | undefined): void {
+function checkTarget(node: Node, facts: NodeFacts, { target, detail }: BackOptions): void {
   if (target === undefined || runsTarget(facts, target)) return;
   const isVersion = target.version === undefined || target.version === facts.version;
   const found = isVersion ? "with the wrong schematic" : `with ${facts.version} instead of ${target.version}`;
+  detail(`it came back ${found}`);
   throw new UnhealthyNodeError(`${node.name} came back ${found}: it was rolled back`, {
     node,
     symptoms: [{ kind: "system", text: `it came back ${found}` }],

@@ -50,8 +50,7 @@ function stepEvents(who: string, before: readonly Step[], after: readonly Step[]
     const isNews =
       known?.state !== step.state || (waits.has(step.name) && withoutNumbers(known) !== withoutNumbers(step));
     if (!isNews || step.state === "skipped") return [];
-    // A failed step has only its last progress text. The reason follows in the node's event.
-    const detail = step.detail === undefined || step.state === "failed" ? "" : `: ${logLine(step.detail)}`;
+    const detail = step.detail === undefined ? "" : `: ${logLine(step.detail)}`;
     if (step.state === "running") return [`${who}: ${step.name}${detail}`];
     const tookMs = totalMs([step]);
     const took = tookMs < 1000 ? "" : ` after ${durationText(tookMs)}`;

@@ -138,7 +138,7 @@ describe("progressEvents()", () => {
   it.each([
     { state: "running", detail: "stage booting", lines: ["cluster: wait: stage booting"] },
     { state: "running", detail: "2 pods left", lines: [] },
-    { state: "failed", detail: "3 pods left", lines: ["cluster: wait failed"] },
+    { state: "failed", detail: "3 pods left", lines: ["cluster: wait failed: 3 pods left"] },
   ] as const)("prints $lines when a wait is $state with $detail", ({ state, detail, lines }) => {
     const step = { name: "wait", state: "running", startedAt: 0, detail: "3 pods left" } as const;
 
