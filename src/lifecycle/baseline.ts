@@ -1,7 +1,9 @@
 /** Records how a node was before its change. That shows what the change has broken, and what to go back to. */
+
 import { sha256 } from "../diff/digest-plan.ts";
 import type { LiveNode } from "../diff/live-nodes.ts";
 import { UserError } from "../errors.ts";
+import { isCustomUpgrade } from "../health/gates/gate-images.ts";
 import { findSymptoms, type Symptom } from "../health/node-symptoms.ts";
 import type { Execution } from "./execution.ts";
 import { findFailedChecks, isDrained } from "./look-again.ts";
@@ -28,11 +30,14 @@ export async function noteBaseline(
   const earlier = execution.journal.entry(node.name)?.before;
   const isTrusted = earlier === undefined || (earlier.config === config && earlier.system === system);
   const symptoms = findSymptoms({ node, reading: view.reading }, view.observation.kubernetes).map(keyOf);
+  const keepsExtensions =
+    isCustomUpgrade(facts, work.intent) && !execution.intent.consents.allow?.includes("extensions");
   const before: Baseline = {
     config: isTrusted ? config : undefined,
     system,
     kubernetesName: earlier?.kubernetesName ?? facts.kubernetesName,
     memberId: leavesEtcd ? undefined : facts.etcd?.memberId,
+    extensions: keepsExtensions ? facts.extensions.map(({ name }) => name) : undefined,
     symptoms,
     passedChecks: isDrained(node, view.observation)
       ? earlier?.passedChecks === true

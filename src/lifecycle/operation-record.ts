@@ -87,6 +87,8 @@ export interface Baseline {
   readonly system: string;
   readonly kubernetesName?: string | undefined;
   readonly memberId?: string | undefined;
+  /** The extensions that a custom image has to keep. */
+  readonly extensions?: readonly string[] | undefined;
   /** What was wrong already, such as `service/etcd`. */
   readonly symptoms: readonly string[];
   readonly passedChecks: boolean;

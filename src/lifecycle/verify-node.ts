@@ -77,7 +77,11 @@ async function watchNode(turn: NodeWatch, detail: Detail): Promise<readonly Symp
 export async function readSymptoms(turn: NodeWatch, reading: NodeReading): Promise<readonly Symptom[]> {
   const { node, before, ports, signal } = turn;
   const observed = { node, reading };
-  const fromTalos = [...findNewIdentity(node, before, reading), ...findSymptoms(observed, undefined)];
+  const fromTalos = [
+    ...findNewIdentity(node, before, reading),
+    ...findSymptoms(observed, undefined),
+    ...findLostExtensions(before, reading),
+  ];
   if (fromTalos.length > 0) return fromTalos;
 
   const kubernetes = await ports.probes.kubernetes.observe({ signal });
@@ -95,6 +99,14 @@ function findNewIdentity(node: Node, before: Baseline | undefined, reading: Node
 
   const isNewMember = etcd !== undefined && etcd.memberId !== (before.memberId ?? etcd.memberId);
   return isNewMember ? [{ kind: "identity", text: "it has another etcd member than before" }] : [];
+}
+
+function findLostExtensions(before: Baseline | undefined, reading: NodeReading): readonly Symptom[] {
+  if (reading.kind !== "read") return [];
+
+  const running = reading.facts.extensions.map(({ name }) => name);
+  const lost = before?.extensions?.filter((name) => !running.includes(name)) ?? [];
+  return lost.map((name) => ({ kind: "machine", text: `its new image lacks the extension ${name}` }));
 }
 
 /** A program that crashes can be up again by the next sample. */

@@ -1,5 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { errorsOf } from "../../src/health/gate.ts";
+import { withConsents } from "../../src/health/require-consent.ts";
+import { describeNotice } from "../../src/report/operation/render-merge-notice.ts";
 import { operateScene } from "../support/world/operate-scene.ts";
 import { syncing, versionedConfig } from "../support/world/sync-configs.ts";
 
@@ -50,4 +52,27 @@ describe("consent by name", () => {
     ).prepare("sync");
     expect(errorsOf(findings).map(({ consent }) => consent)).toEqual(consents);
   });
+});
+
+test("a blocked merge gets one command with every name that its sync needs", async () => {
+  const scene = await operateScene({ ...newToken, desired: newToken.desired.replace("v1.13.8", "v1.13.7") });
+  const { findings, redactor } = await scene.prepare("sync");
+  const command = withConsents("sync", findings);
+  const { text } = describeNotice(
+    { kind: "blocked", needsConsent: true },
+    { cluster: "main", mention: "alice", command, redactor },
+  );
+
+  expect(text).toContain("/talos sync --allow downgrade,keys\n");
+  expect(errorsOf((await scene.prepare(command)).findings)).toEqual([]);
+});
+
+test("a damaged node goes back to its previous Talos without consent", async () => {
+  const scene = await operateScene(syncing({}, {}));
+  await scene.operate("upgrade w1 --version v1.13.9");
+  expect(errorsOf((await scene.prepare("sync")).findings)).toMatchObject([{ consent: "downgrade" }]);
+
+  scene.world.at("w1").kubeletReady = false;
+  expect((await scene.operate("sync"))?.progress.reason).toBeUndefined();
+  expect(scene.world.at("w1").runs.version).toBe("v1.13.8");
 });

@@ -48,7 +48,7 @@ export const clusterRules: readonly ConfigRule[] = [
   {
     consent: "identity",
     change: "The node's hostname changes",
-    reason: "Kubernetes sees a new Node. Local volumes stay bound to the old one.",
+    reason: "Kubernetes sees a new Node. Local volumes stay bound to the old one. Rename the node in the settings too.",
     find: findRename,
   },
   {

@@ -1,8 +1,10 @@
-import { isSecureBootInstaller } from "../../config/images/image-reference.ts";
+import { isCustomInstaller, isSecureBootInstaller, parseImageReference } from "../../config/images/image-reference.ts";
+import { releaseOf } from "../../config/images/talos-version.ts";
 import { extensionName } from "../../config/schematic/compare-schematics.ts";
 import { tryParseSchematic } from "../../config/schematic/parse-schematic.ts";
 import type { GateFinding } from "../gate.ts";
 import type { Consents, NodeIntent, NodeTarget } from "../intent.ts";
+import { runsTarget } from "../node-state.ts";
 import type { NodeFacts } from "../observation.ts";
 import type { ImageRegistry, Waiting } from "../probes.ts";
 import { requireConsent } from "../require-consent.ts";
@@ -35,17 +37,41 @@ async function gateImageExists(
 }
 
 /** An upgrade must keep the node's extensions and its secure boot mode. */
-export function gateImageChange(
-  facts: NodeFacts,
-  { node, target }: NodeIntent,
-  consents: Consents,
-): readonly GateFinding[] {
+export function gateImageChange(facts: NodeFacts, planned: NodeIntent, consents: Consents): readonly GateFinding[] {
+  const { node, target } = planned;
   if (target === undefined) return [];
+
   const { image } = target;
   return [
     ...(image === undefined ? [] : gateSecureBoot(node.name, facts, image, consents)),
-    ...gateExtensions(node.name, facts, target, consents),
+    ...(isCustomUpgrade(facts, planned)
+      ? gateCustomBuild(node.name, facts, target)
+      : gateExtensions(node.name, facts, target, consents)),
   ];
+}
+
+/** Whether a node goes from one custom build to another. Only the node can tell what is in it, after the boot. */
+export function isCustomUpgrade(facts: NodeFacts, { target, disrupts }: NodeIntent): boolean {
+  if (facts.schematicId !== undefined || target?.image === undefined || !isCustomInstaller(target.image)) return false;
+  // Nothing verifies the boot of a staged upgrade.
+  return disrupts || runsTarget(facts, target);
+}
+
+function gateCustomBuild(node: string, facts: NodeFacts, target: NodeTarget): readonly GateFinding[] {
+  const base = { code: "image_unverified", severity: "warning", node } as const;
+  const version = parseImageReference(target.image ?? "")?.tag ?? "";
+  if (runsTarget(facts, { ...target, version })) return [];
+
+  const findings: GateFinding[] = [];
+  if (facts.extensions.length > 0) {
+    const message = `The extensions of ${node} can be checked only after it has booted the custom image`;
+    findings.push({ ...base, message, evidence: facts.extensions.map(({ name }) => name) });
+  }
+  if (releaseOf(version) === facts.version) {
+    const message = `If the new build also reports ${facts.version}, a failed boot of ${node} looks like a success`;
+    findings.push({ ...base, message, evidence: [], hint: "Make each build report its own version." });
+  }
+  return findings;
 }
 
 function gateSecureBoot(name: string, facts: NodeFacts, image: string, consents: Consents): readonly GateFinding[] {

@@ -28,10 +28,11 @@ export function gateTalosVersion(
 
 export function gateTalosPath(
   name: string,
-  { version: running, install }: NodeFacts,
+  facts: NodeFacts,
   version: string,
   intent: OperationIntent,
 ): readonly GateFinding[] {
+  const running = facts.version;
   if (running === version) return [];
 
   const evidence = [`${name}: ${running} → ${version}`];
@@ -39,13 +40,20 @@ export function gateTalosPath(
     const finding = { code: "version_path", message: `${name}: ${message}`, evidence, node: name } as const;
     if (code !== "version_downgrade") return { ...finding, severity: "error", hint };
 
-    const wentWrong = intent.repairs?.includes(name) || install?.state === "started";
-    if (wentWrong && install && releaseOf(install.previous.version) === releaseOf(version))
-      return { ...finding, severity: "warning" };
+    if (mayGoBack(facts, version, intent.repairs?.includes(name) === true)) return { ...finding, severity: "warning" };
 
     const advice = "Check that the older version supports every field of the live config.";
     return requireConsent("downgrade", { ...finding, hint: advice }, intent.consents);
   });
+}
+
+/** A downgrade needs no consent if it undoes an upgrade that went wrong, or if its install has passed this gate. */
+function mayGoBack({ install, bootId }: NodeFacts, version: string, isDamaged: boolean): boolean {
+  if (install === undefined) return false;
+  if (install.bootId === bootId && install.version === version) return true;
+
+  const wentWrong = isDamaged || install.state === "started";
+  return wentWrong && releaseOf(install.previous.version) === releaseOf(version);
 }
 
 /** Kubernetes is upgraded one minor version at a time, and every node's Talos version must support it. */

@@ -60,6 +60,7 @@ const baselineSchema = z.object({
   system: z.string(),
   kubernetesName: z.optional(z.string()),
   memberId: z.optional(z.string()),
+  extensions: z.optional(z.array(z.string())),
   symptoms: z.array(z.string()),
   passedChecks: z.boolean(),
 });
