@@ -17,6 +17,8 @@ export type InvariantRule =
   | "quorum-lost"
   /** A node was taken down without checking the rest of the cluster first. */
   | "write-before-gate"
+  /** Something was changed that the approved plan didn't list. */
+  | "write-not-in-plan"
   /** Something was changed while no operation held the cluster's lock. */
   | "write-without-lock";
 

@@ -60,6 +60,13 @@ export function requireLock({ invariants, kubernetes, view }: LockedCluster, opt
   });
 }
 
+/** The journal as JSON, if an operation holds the lock and can keep it up to date. */
+export function runningJournal(kubernetes: SimulatedKubernetes): string | undefined {
+  const lease = kubernetes.get(leaseKind.plural, leaseName, "kube-system");
+  const isHeld = kubernetes.canWrite && problemOf(lease, new Date()) === undefined;
+  return isHeld ? lease?.metadata.annotations?.[recordNote] : undefined;
+}
+
 /** Why writes aren't allowed, or undefined if an operation holds and renews the lock. */
 function problemOf(object: KubeObject | undefined, now: Date): string | undefined {
   if (object === undefined) return "there is no lock";

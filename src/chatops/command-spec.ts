@@ -15,12 +15,24 @@ export interface ArgumentSpec<Field extends PropertyKey = string> {
 }
 
 export type FlagValue =
-  /** Takes no value. The field is `sets` with the flag, and the opposite without it. */
-  | { readonly kind: "switch"; readonly sets: boolean }
+  /** Takes no value. The field is `sets` with the flag, and the opposite without it, unless it is `optional`. */
+  | { readonly kind: "switch"; readonly sets: boolean; readonly optional?: true }
   | { readonly kind: "choice"; readonly choices: readonly string[]; readonly fallback?: string }
   /** A comma-separated list. */
   | { readonly kind: "partitions"; readonly fallback: readonly string[] }
-  | { readonly kind: "cluster" | "hours" | "image" | "node" | "risks" | "roles" | "seconds" | "text" | "version" };
+  | {
+      readonly kind:
+        | "cluster"
+        | "hours"
+        | "image"
+        | "node"
+        | "risks"
+        | "roles"
+        | "seconds"
+        | "selector"
+        | "text"
+        | "version";
+    };
 
 export interface FlagSpec<Field extends PropertyKey = string> {
   /** Without the dashes. */

@@ -30,6 +30,9 @@ export interface WriteFlags {
   /** Another spelling of `--allow extensions`. */
   readonly allowExtensionChange: boolean;
   readonly withoutLock: boolean;
+  readonly noDrain?: boolean;
+  /** A label selector. */
+  readonly drainExclude?: string;
 }
 
 export type ReadCommand =

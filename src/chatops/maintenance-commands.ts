@@ -51,6 +51,21 @@ const withoutLock = {
   description: "proceed without the cluster lock if the Kubernetes API is down",
 } as const satisfies FlagSpec;
 
+const drainFlags = [
+  {
+    name: "no-drain",
+    field: "noDrain",
+    value: { kind: "switch", sets: true, optional: true },
+    description: "evict no pods: they stop with their node, regardless of disruption budgets",
+  },
+  {
+    name: "drain-exclude",
+    field: "drainExclude",
+    value: { kind: "selector" },
+    description: "don't evict the pods with these labels, such as app=postgres",
+  },
+] as const satisfies readonly FlagSpec[];
+
 const rebootMode = {
   name: "mode",
   field: "mode",
@@ -96,6 +111,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
         description: "ignore the maintenance windows",
       },
       rebootMode,
+      ...drainFlags,
       dryRun,
       acceptDowntime,
       allow,
@@ -132,6 +148,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
         description: "time until a try reverts, such as 90s or 5m",
         onlyWith: { flag: "mode", value: "try" },
       },
+      ...drainFlags,
       dryRun,
       acceptDowntime,
       allow,
@@ -153,7 +170,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     usesCommit: true,
     sources: everywhere,
     args: [nodes],
-    flags: [rebootMode, dryRun, acceptDowntime, allow, withoutLock],
+    flags: [rebootMode, ...drainFlags, dryRun, acceptDowntime, allow, withoutLock],
     summary: "drain and reboot nodes",
     description: "Reboots one node at a time. The next node waits until the previous one is healthy.",
     examples: [{ line: "reboot talos-w01 talos-w02", does: "two nodes, one after the other" }],
@@ -186,6 +203,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
         description: "install now, reboot later (before Talos 1.13: reboots now)",
       },
       rebootMode,
+      ...drainFlags,
       dryRun,
       acceptDowntime,
       allow,
@@ -230,7 +248,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     usesCommit: true,
     sources: everywhere,
     args: [node],
-    flags: [dryRun, acceptDowntime, allow, withoutLock],
+    flags: [...drainFlags, dryRun, acceptDowntime, allow, withoutLock],
     summary: "roll a node back to its previous Talos version",
     description: "Drains the node, switches to the other boot entry, reboots and waits for it.",
     examples: [{ line: "rollback talos-m02", does: "undo the last upgrade" }],
@@ -314,7 +332,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     flags: [confirmCluster, dryRun],
     summary: "restore etcd from a snapshot after it lost its quorum",
     description:
-      "Verifies the snapshot, sets up machines in maintenance mode, and wipes EPHEMERAL on nodes with old etcd data. If it is interrupted, run it again.",
+      "Verifies the snapshot, sets up machines in maintenance mode, and wipes the partition with old etcd data on the others. If it is interrupted, run it again.",
     examples: [
       { line: "restore latest --dry-run", does: "show what would be lost" },
       { line: "restore main-20261123T084026Z --confirm main", does: "restore this snapshot" },
@@ -332,7 +350,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
         name: "partitions",
         field: "partitions",
         value: { kind: "partitions", fallback: ["STATE", "EPHEMERAL"] },
-        description: "partitions to wipe: STATE, EPHEMERAL, META, user volumes as u-<name>",
+        description: "partitions to wipe: STATE, EPHEMERAL, META, ETCD, CRI, KUBELET, LOG, user volumes as u-<name>",
       },
       {
         name: "no-graceful",
@@ -347,6 +365,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
         description: "halt after the reset instead of rebooting",
       },
       confirm,
+      ...drainFlags,
       dryRun,
       acceptDowntime,
       allow,
@@ -354,7 +373,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     ],
     summary: "wipe a node's state and data",
     description:
-      "The node leaves etcd and boots without a config. Only the listed partitions are wiped, so Talos stays installed.",
+      "The node leaves etcd and boots without a config. Only the partitions in the plan are wiped, so Talos stays installed.",
     examples: [
       { line: "reset talos-w01 --confirm talos-w01", does: "wipe STATE and EPHEMERAL" },
       { line: "reset talos-w01 --partitions EPHEMERAL,u-local --confirm talos-w01", does: "keep the node's config" },
@@ -391,6 +410,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
         description: "skip the drain",
       },
       confirm,
+      ...drainFlags,
       dryRun,
       acceptDowntime,
       allow,

@@ -80,7 +80,7 @@ const writeFlags: WriteFlags = {
 export function readFlags({ flags }: CommandSpec, given: readonly GivenFlag[]): CommandFields {
   const fields: Record<string, unknown> = flags.some(({ field }) => field === "dryRun") ? { ...writeFlags } : {};
   for (const { field, value } of flags) {
-    if (value.kind === "switch") fields[field] = !value.sets;
+    if (value.kind === "switch" && !value.optional) fields[field] = !value.sets;
     else if ("fallback" in value) fields[field] = value.fallback;
   }
   for (const { spec, value } of given) {

@@ -17,6 +17,7 @@ export const valueReaders = {
   risks: readRisks,
   roles: readRoles,
   seconds: readSeconds,
+  selector: readLabelSelector,
   snapshot: readSnapshot,
   text: readText,
   version: readVersion,
@@ -50,6 +51,14 @@ function readNode(word: Word): string {
   const isGroup = groups.has(text.slice(text.indexOf("/") + 1)) || /[*?,]/.test(text);
   if (isGroup) invalid(word, "This command takes one node", "Use one command per node, with the node's name.");
   return nodes.test(text) ? text : invalid(word, "This isn't a node name");
+}
+
+const requirement = "[A-Za-z0-9][\\w./-]*(?:=[\\w.-]*)?";
+export const labelSelector = new RegExp(`^${requirement}(?:,${requirement})*$`);
+
+function readLabelSelector(word: Word): string {
+  if (labelSelector.test(word.text)) return word.text;
+  return invalid(word, "This isn't a label selector", "Write it as app=postgres, or as cnpg.io/cluster for any value.");
 }
 
 /** `shortDigest` explains the minimum length. */
@@ -93,14 +102,14 @@ function readSeconds(word: Word): number {
 }
 
 /** The boot partitions are missing on purpose: wiping them removes the operating system. */
-const systemPartitions = ["STATE", "EPHEMERAL", "META"];
+const systemPartitions = ["STATE", "EPHEMERAL", "META", "ETCD", "CRI", "KUBELET", "LOG"];
 
 function readPartitions(word: Word): readonly string[] {
   const labels = word.text.split(",").filter((label) => label !== "");
   if (labels.length === 0) invalid(word, "The partition list is empty", "Write it as STATE,EPHEMERAL.");
   const wrong = labels.find((label) => !systemPartitions.includes(label) && !/^[urs]-[A-Za-z0-9-]{1,34}$/.test(label));
   if (wrong === undefined) return [...new Set(labels)];
-  const message = "Partitions are STATE, EPHEMERAL, META, and volumes such as u-<name>";
+  const message = `Partitions are ${systemPartitions.join(", ")}, and volumes such as u-<name>`;
   throw new ParseError("value_invalid", message, word, { nearest: nearestName(wrong, systemPartitions) });
 }
 

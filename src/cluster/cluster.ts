@@ -145,6 +145,10 @@ export interface BootstrapSettings {
 
 export interface OperationSettings {
   readonly lockNamespace: string;
+  /** Default: true. */
+  readonly drain?: boolean | undefined;
+  /** Label selectors. */
+  readonly drainExclude?: readonly string[] | undefined;
   readonly drainSeconds: number;
   readonly rebootSeconds: number;
   readonly rebootMode: RebootMode;

@@ -6,6 +6,8 @@ const seconds = (text: string | undefined, fallback: number) => durationSeconds(
 export function toOperations(raw: RawCluster["operations"]): OperationSettings {
   return {
     lockNamespace: raw?.lockNamespace ?? "kube-system",
+    drain: raw?.drain,
+    drainExclude: raw?.drainExclude,
     drainSeconds: seconds(raw?.drainTimeout, 600),
     rebootSeconds: seconds(raw?.rebootTimeout, 900),
     rebootMode: raw?.rebootMode ?? "default",

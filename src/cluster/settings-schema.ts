@@ -3,6 +3,7 @@
 import * as z from "zod/mini";
 import { rebootModes } from "../chatops/command.ts";
 import { permissionNames } from "../chatops/permission.ts";
+import { labelSelector } from "../chatops/read-value.ts";
 import { isTimezone, weekdays } from "./windows.ts";
 
 const described = z.describe;
@@ -239,6 +240,14 @@ const snapshots = snapshotFields.check(
 
 const operations = z.strictObject({
   lockNamespace: optional(name, "Namespace of the lock's Lease (default: kube-system)."),
+  drain: optional(
+    z.boolean(),
+    "Evict the pods before a node goes down. Turn it off for a single node (default: true).",
+  ),
+  drainExclude: optional(
+    z.array(matching(labelSelector, "must be a label selector such as app=postgres")),
+    "Label selectors for pods that a drain doesn't evict. They stop with their node.",
+  ),
   drainTimeout: optional(duration, "How long a node may take to drain (default: 10m)."),
   rebootTimeout: optional(duration, "How long a node may take to become healthy after a reboot (default: 15m)."),
   rebootMode: optional(

@@ -7,6 +7,17 @@ export interface MachineProbe {
   inspect(node: Node, waiting: Waiting): Promise<MachineReading>;
   /** Also true once it has accepted a bootstrap. @throws UserError if it can't tell, as early in a boot */
   hasEtcdData(node: Node, waiting: Waiting): Promise<boolean>;
+  /** Lists the volumes of a node that has its config. @throws UserError if it doesn't answer */
+  volumes(node: Node, waiting: Waiting): Promise<readonly NodeVolume[]>;
+}
+
+export interface NodeVolume {
+  /** As a reset names it: `EPHEMERAL`, `u-data`. */
+  readonly label: string;
+  /** It is part of another volume. */
+  readonly isDirectory: boolean;
+  /** Talos has found its partition or disk, and can wipe it. */
+  readonly hasDevice: boolean;
 }
 
 export type MachineReading =

@@ -43,6 +43,8 @@ export interface NodeIntent {
   readonly repairs?: boolean;
   /** The node doesn't return by itself. */
   readonly staysAway?: boolean;
+  /** Only for `reset`. */
+  readonly wipes?: { readonly partitions: readonly string[]; readonly graceful: boolean };
   readonly target?: NodeTarget;
 }
 
@@ -65,6 +67,14 @@ export interface Consents {
   readonly allow?: readonly ConsentName[] | undefined;
   /** The lock can't be acquired, because the Kubernetes API is down. */
   readonly withoutLock: boolean;
+  readonly drain?: DrainPolicy | undefined;
+}
+
+/** Which pods may go down with their node. */
+export interface DrainPolicy {
+  readonly skip?: boolean | undefined;
+  /** Label selectors. */
+  readonly exclude?: readonly string[] | undefined;
 }
 
 /** Works without resolved secrets. */

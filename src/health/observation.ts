@@ -173,6 +173,9 @@ export interface KubernetesPod {
   /** For a mirror: the manifest that runs, as in `StaticPodFacts`. */
   readonly manifestVersion?: string | undefined;
   readonly deleting: boolean;
+  readonly hasEmptyDir?: boolean | undefined;
+  /** Its PersistentVolumeClaims, as `namespace/name`. */
+  readonly claims?: readonly string[] | undefined;
   /** By container name. */
   readonly images: Readonly<Record<string, string>>;
 }

@@ -11,6 +11,7 @@ import type { ConfigChange } from "./verify-config.ts";
 export interface ApplyOptions {
   readonly mode: "auto" | "no-reboot" | "staged" | "try";
   readonly rebootMode: RebootMode;
+  readonly skipsDrain?: boolean | undefined;
   /** For mode try. */
   readonly revertAfterSeconds: number;
 }
@@ -47,13 +48,13 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
 
 function summarize(
   { unchanged, unsaved, changes, reboot }: ConfigChange,
-  { mode, rebootMode, revertAfterSeconds }: ApplyOptions,
+  { mode, rebootMode, skipsDrain, revertAfterSeconds }: ApplyOptions,
   reboots: boolean,
 ): string {
   if (unsaved) return "saves the active config, replacing a different one on disk";
   if (unchanged) return "already has the desired config";
   const what = changes === 1 ? "1 change" : `${changes} changes`;
-  if (reboots) return `${what}, drains, ${describeReboot(rebootMode)}`;
+  if (reboots) return `${what}, ${skipsDrain ? "no drain" : "drains"}, ${describeReboot(rebootMode)}`;
   if (mode === "staged") return `${what}, active after the next reboot`;
   if (mode === "try")
     return `${what}, reverted after ${revertAfterSeconds} seconds plus the stabilization time unless the node stays healthy`;

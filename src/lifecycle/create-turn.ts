@@ -60,6 +60,7 @@ export function createTurn(work: NodeWork, view: NodeView, start: Start, executi
     operation: id,
     kubernetesName: findKubernetesNode({ node, reading }, observation.kubernetes)?.name,
     ownPod,
+    drain: execution.intent.consents.drain,
     signal,
     step: (step, run) => progress.step(name, step, run),
     write: (step, run) => {

@@ -6,9 +6,10 @@ import { etcdOf, etcdService, hasLeader } from "../health/etcd-members.ts";
 import { findSymptoms } from "../health/node-symptoms.ts";
 import type { EtcdFacts } from "../health/observation.ts";
 import { drainNode } from "./drain-node.ts";
-import type { NodeTurn } from "./node-work.ts";
+import { type NodeTurn, unplanned } from "./node-work.ts";
 import { poll, retryKubernetes, waitWhile } from "./poll.ts";
 import type { Detail } from "./record-progress.ts";
+import { waitForVolumes } from "./wait-for-volumes.ts";
 
 /** Kubernetes needs a moment to notice that a rolled back node is up. */
 const recoverySeconds = 60;
@@ -45,15 +46,11 @@ export async function takeDown(turn: NodeTurn, act: Disruption["act"]): Promise<
 
 /** Neither the approver nor the gates have agreed that this node goes down. */
 function refuseUnplanned({ node, work }: NodeTurn): void {
-  if (work.intent.disrupts) return;
-  throw new UserError(`${node.name} now needs a reboot that isn't in the approved plan`, {
-    code: "plan_changed",
-    hint: "Run the command again and approve the new plan.",
-  });
+  if (!work.intent.disrupts) throw unplanned(node, "reboot");
 }
 
 async function cordonAndDrain(turn: NodeTurn): Promise<void> {
-  const { work, kubernetesName, ports, limits, operation, signal } = turn;
+  const { work, kubernetesName, ports, operation, signal } = turn;
   if (kubernetesName === undefined) return turn.skip("drain", "Kubernetes is unreachable or doesn't know the node");
   const at = new Date(turn.pace.now()).toISOString();
   await turn.write("cordon", async (detail) => {
@@ -62,11 +59,20 @@ async function cordonAndDrain(turn: NodeTurn): Promise<void> {
     if (done === "cordoned-by-other") detail("already cordoned, and stays cordoned");
   });
   if (!work.intent.drains) return;
-  await turn.write("drain", async (onDetail) => {
-    const options = { ...turn, control: ports.kubernetesControl, seconds: limits.drainSeconds, onDetail };
-    const { evicted } = await drainNode(kubernetesName, options, { signal });
-    onDetail(evicted.length === 1 ? "1 pod moved" : `${evicted.length} pods moved`);
-  });
+  if (turn.drain?.skip) return turn.skip("drain", "turned off");
+  await turn.write("drain", (detail) => drain(kubernetesName, turn, detail));
+}
+
+async function drain(nodeName: string, turn: NodeTurn, onDetail: Detail): Promise<void> {
+  const { ports, limits, observation, signal } = turn;
+  const budgets = observation.kubernetes.kind === "read" ? observation.kubernetes.facts.budgets : [];
+  const options = { control: ports.kubernetesControl, seconds: limits.drainSeconds, exclude: turn.drain?.exclude };
+
+  const { evicted } = await drainNode(nodeName, { ...turn, ...options, budgets, onDetail }, { signal });
+  const volumes = await waitForVolumes(nodeName, turn, onDetail);
+
+  const pods = evicted.length === 1 ? "1 pod evicted" : `${evicted.length} pods evicted`;
+  onDetail(volumes === undefined ? pods : `${pods}; ${volumes}`);
 }
 
 /** Removes only our own cordon. */

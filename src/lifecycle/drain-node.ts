@@ -1,21 +1,23 @@
 /** Drains a cordoned node. It evicts pods and never deletes them. */
+
 import pMap from "p-map";
 import { UserError } from "../errors.ts";
-import type { KubernetesPod } from "../health/observation.ts";
+import { covers, type DrainExceptions, whyLeft } from "../health/drained-pods.ts";
+import type { DisruptionBudget, KubernetesPod } from "../health/observation.ts";
 import type { Waiting } from "../health/probes.ts";
-import { describeDrain, describeLeaving, type LeavingPod, type LeftPod, type PodName, whyLeft } from "./drain-pods.ts";
+import { describeDrain, describeLeaving, type LeavingPod, type LeftPod, type PodName } from "./drain-pods.ts";
 import type { Eviction, KubernetesControl } from "./kubernetes-control.ts";
 import type { Pace } from "./pace.ts";
 
-export interface DrainPorts {
+export interface DrainPorts extends DrainExceptions {
   readonly control: Pick<KubernetesControl, "podsOn" | "evict">;
   readonly pace: Pace;
   /** Called right before each eviction. @throws UserError `lock_held` */
   readonly holdLock: () => Promise<void>;
   /** Timeout for the whole drain. */
   readonly seconds: number;
-  /** The runner's pod is never evicted. */
-  readonly ownPod?: PodName | undefined;
+  /** As observed before the drain. */
+  readonly budgets?: readonly DisruptionBudget[];
   /** Called when the progress text changes. */
   readonly onDetail?: ((detail: string) => void) | undefined;
 }
@@ -72,7 +74,7 @@ async function evictAll(drain: Drain): Promise<Drained> {
     updateLeaving(pods, drain);
     const left = addNewPods(pods, drain);
     if (leaving.size === 0) return { evicted, left };
-    const due = [...leaving.values()].filter(({ pod, nextAt }) => !pod.deleting && nextAt <= pace.now());
+    const due = nextToLeave(drain).filter(({ pod, nextAt }) => !pod.deleting && nextAt <= pace.now());
     if (due.length > 0) round = 0;
     await pMap(due, evict, { concurrency });
     report(describeDrain([...leaving.values()]), drain);
@@ -81,12 +83,12 @@ async function evictAll(drain: Drain): Promise<Drained> {
   }
 }
 
-function updateLeaving(pods: readonly KubernetesPod[], { leaving, evicted, ownPod }: Drain): void {
+function updateLeaving(pods: readonly KubernetesPod[], { leaving, evicted, ownPod, exclude }: Drain): void {
   for (const [uid, entry] of leaving) {
     const pod = pods.find((one) => one.uid === uid);
     if (pod === undefined) evicted.push(nameOf(entry.pod));
     // A terminating pod holds its volumes until it is gone, even after it has finished.
-    if (pod && (pod.deleting || whyLeft(pod, ownPod) === undefined)) leaving.set(uid, { ...entry, pod });
+    if (pod && (pod.deleting || whyLeft(pod, { ownPod, exclude }) === undefined)) leaving.set(uid, { ...entry, pod });
     else leaving.delete(uid);
   }
 }
@@ -99,11 +101,23 @@ function addNewPods(pods: readonly KubernetesPod[], drain: Drain): readonly Left
   for (const pod of pods) {
     // A pod that returns to a cordoned node tolerates the cordon. Evicting it again would never end.
     const isBack = drain.evicted.some(({ namespace, name }) => namespace === pod.namespace && name === pod.name);
-    const why = whyLeft(pod, drain.ownPod) ?? (isLastScan || isBack ? "came-back" : undefined);
+    const why = whyLeft(pod, drain) ?? (isLastScan || isBack ? "came-back" : undefined);
     if (why !== undefined) left.push({ ...nameOf(pod), why });
     else drain.leaving.set(pod.uid, { pod, state: "untouched", tries: 0, nextAt: 0 });
   }
   return left;
+}
+
+/** `Cluster` is CloudNativePG's. Other operators, such as Longhorn, lift their budget only when the other pods are gone. */
+const independentOwners = new Set([undefined, "ReplicaSet", "StatefulSet", "Cluster"]);
+
+/** Pods whose budget allows no disruption go first, so that a drain that can't finish disturbs no other pod. */
+function nextToLeave({ leaving, budgets = [] }: Drain): readonly LeavingPod[] {
+  const exhausted = budgets.filter(({ disruptionsAllowed }) => disruptionsAllowed === 0);
+  const first = [...leaving.values()]
+    .filter(({ pod, state }) => state !== "evicted" && !pod.deleting && independentOwners.has(pod.owner))
+    .filter(({ pod }) => exhausted.some((budget) => covers(budget, pod)));
+  return first.length > 0 ? first : [...leaving.values()];
 }
 
 async function retry<Value>(call: () => Promise<Value>, drain: Drain): Promise<Value> {
@@ -121,10 +135,11 @@ async function retry<Value>(call: () => Promise<Value>, drain: Drain): Promise<V
   }
 }
 
-function timedOut({ nodeName, seconds, leaving }: Drain): UserError {
-  const pods = [...leaving.values()];
+function timedOut(drain: Drain): UserError {
+  const { nodeName, seconds } = drain;
+  const pods = nextToLeave(drain);
   const hint = pods.some(({ state }) => state === "blocked")
-    ? "Add a replica, or allow one disruption in the budget. Then try again."
+    ? "Add a replica, or allow one disruption in the budget. To stop the pod with its node, add `--drain-exclude <selector>`."
     : "Find out why they don't terminate with `kubectl describe pod`. Then try again.";
   const message = `Cannot drain ${nodeName} within ${seconds} s: ${pods.map(describeLeaving).join("; ")}`;
   return new UserError(message, { code: "node_timeout", hint });

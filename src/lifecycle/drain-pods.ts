@@ -1,4 +1,5 @@
-/** Decides which pods a drain evicts, and describes their state. */
+/** Describes the state of the pods in a drain. */
+import type { ReasonToStay } from "../health/drained-pods.ts";
 import type { KubernetesPod } from "../health/observation.ts";
 
 export interface LeavingPod {
@@ -40,13 +41,5 @@ export interface PodName {
 
 export interface LeftPod extends PodName {
   /** `came-back`: the pod tolerates the cordon and was created again. */
-  readonly why: "came-back" | "daemon-set" | "finished" | "mirror" | "own";
-}
-
-/** @returns undefined if the pod must be evicted */
-export function whyLeft(pod: KubernetesPod, ownPod: PodName | undefined): LeftPod["why"] | undefined {
-  if (ownPod !== undefined && pod.namespace === ownPod.namespace && pod.name === ownPod.name) return "own";
-  if (pod.mirror) return "mirror";
-  if (pod.phase === "Succeeded" || pod.phase === "Failed") return "finished";
-  return pod.owner === "DaemonSet" ? "daemon-set" : undefined;
+  readonly why: "came-back" | ReasonToStay;
 }

@@ -37,6 +37,8 @@ export interface KubernetesControl extends ManifestControl {
   /** Does nothing without our mark. */
   uncordon(nodeName: string, waiting: Waiting): Promise<void>;
   podsOn(nodeName: string, waiting: Waiting): Promise<readonly KubernetesPod[]>;
+  /** The volumes in the Node's status. `inUse` are those that the kubelet hasn't unmounted. */
+  volumesOn(nodeName: string, waiting: Waiting): Promise<Readonly<Record<"attached" | "inUse", readonly string[]>>>;
   /** Doesn't evict a newer pod with the same name. */
   evict(pod: Pick<KubernetesPod, "namespace" | "name" | "uid">, waiting: Waiting): Promise<Eviction>;
 }

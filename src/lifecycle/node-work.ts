@@ -5,7 +5,7 @@ import type { TalosSystem } from "../diff/install-record.ts";
 import type { LiveNodes } from "../diff/live-nodes.ts";
 import { UserError } from "../errors.ts";
 import type { MachineProbe } from "../health/bare-machine.ts";
-import type { NodeIntent } from "../health/intent.ts";
+import type { DrainPolicy, NodeIntent } from "../health/intent.ts";
 import { hasRebooted } from "../health/node-state.ts";
 import type { ClusterObservation, NodeFacts, NodeReading } from "../health/observation.ts";
 import type { ClusterProbes } from "../health/observe-cluster.ts";
@@ -84,6 +84,7 @@ export interface NodeTurn extends NodeView, Timing {
   note(change: Partial<NodeRecord>): void;
   /** Waits until the node has stabilized. It runs once: when the work calls it, or else after the work. */
   verify(options?: Verification): Promise<void>;
+  readonly drain?: DrainPolicy | undefined;
   /** Runs a read-only step. */
   step<T>(name: StepName, run: (detail: Detail) => Promise<T>): Promise<T>;
   /** Records a step in the journal, checks the lock, then runs the step. */
@@ -131,4 +132,12 @@ export function rebootedSince({ reading, started }: NodeView): boolean {
 /** Version and schematic for the journal: `v1.13.8 3765…`. */
 export function bootedSystem({ version, schematicId }: TalosSystem): string {
   return schematicId === undefined ? version : `${version} ${schematicId}`;
+}
+
+/** The error for a node that has changed since the plan, so that it needs more than was approved. */
+export function unplanned({ name }: Node, what: "change" | "reboot"): UserError {
+  return new UserError(`${name} now needs a ${what} that isn't in the approved plan`, {
+    code: "plan_changed",
+    hint: "Run the command again and approve the new plan.",
+  });
 }

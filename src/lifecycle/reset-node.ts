@@ -14,7 +14,14 @@ import { waitUntilBack, waitUntilGone } from "./wait-for-node.ts";
 export function resetNode(node: Node, request: ResetRequest): NodeWork {
   const comesBack = request.reboot && !request.partitions.includes("STATE");
   return {
-    intent: { node, disrupts: true, drains: true, leavesEtcd: node.role === "controlplane", staysAway: !comesBack },
+    intent: {
+      node,
+      disrupts: true,
+      drains: true,
+      leavesEtcd: node.role === "controlplane",
+      staysAway: !comesBack,
+      wipes: request,
+    },
     unchanged: false,
     summary: summarize(node, request, comesBack),
     status: async (view) => status(view, comesBack),

@@ -7,7 +7,7 @@ import { createTurn } from "./create-turn.ts";
 import { uncordon } from "./disrupt-node.ts";
 import { type Execution, setState } from "./execution.ts";
 import { awaitTurn } from "./look-again.ts";
-import { type NodeTurn, type NodeView, type NodeWork, viewOf } from "./node-work.ts";
+import { type NodeTurn, type NodeView, type NodeWork, unplanned, viewOf } from "./node-work.ts";
 import { bootSecondsLeft, observeSettled } from "./observe-settled.ts";
 import type { Reason } from "./operation.ts";
 import type { NodeRecord } from "./operation-record.ts";
@@ -58,6 +58,7 @@ function checkNode(work: NodeWork, started: NodeRecord | undefined, execution: E
   return progress.step(node.name, "check", async (detail) => {
     const found = await assess(await observeSettled(work.intent, started, execution, detail));
     if (found.status !== "pending") return found;
+    if (work.unchanged) throw unplanned(node, "change");
     const first = found.view.observation;
     const waitSeconds = execution.hasDisrupted ? cluster.operations.rebootSeconds : firstGateSeconds;
     const checked = await awaitTurn(work.intent, execution, { first, waitSeconds, detail });

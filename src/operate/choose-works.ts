@@ -11,7 +11,7 @@ import { encodeMachineConfig } from "../config/tree/machine-config.ts";
 import type { NodeEvidence } from "../diff/digest-plan.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
 import { UserError } from "../errors.ts";
-import type { OperationIntent } from "../health/intent.ts";
+import type { DrainPolicy, OperationIntent } from "../health/intent.ts";
 import type { ClusterObservation, NodeFacts } from "../health/observation.ts";
 import { factsIn } from "../health/observe-cluster.ts";
 import { applyConfig } from "../lifecycle/apply-config.ts";
@@ -71,6 +71,7 @@ function chooseWork(command: NodeCommand, node: Node, cluster: Cluster, known: N
       return applyConfig(node, configChange(node, known), {
         mode: command.mode === "powercycle" ? "auto" : command.mode,
         rebootMode: mode,
+        skipsDrain: chooseDrain(command, cluster)?.skip,
         revertAfterSeconds: command.revertAfterSeconds ?? tryRevertSeconds,
       });
     case "upgrade":
@@ -110,6 +111,17 @@ export function unread({ name }: Node): UserError {
 export function chooseRebootMode(command: OperationCommand, node: Node, { nodes, operations }: Cluster): RebootMode {
   if ("mode" in command && (command.mode === "default" || command.mode === "powercycle")) return command.mode;
   return nodes.find(({ name }) => name === node.name)?.rebootMode ?? operations.rebootMode;
+}
+
+/** Combines the command's flags with the settings. Undefined for a full drain. */
+export function chooseDrain(
+  { noDrain, drainExclude }: OperationCommand,
+  { operations }: Cluster,
+): DrainPolicy | undefined {
+  if (noDrain || operations.drain === false) return { skip: true };
+
+  const exclude = [operations.drainExclude ?? [], drainExclude ?? []].flat();
+  return exclude.length === 0 ? undefined : { exclude };
 }
 
 /** Stands in for a node that can't be planned. Its finding refuses the operation. */
@@ -189,10 +201,13 @@ export function extraParts(
   { nodes, repairs = [] }: OperationIntent,
   saving: readonly { readonly node: Node }[],
 ) {
+  const drain = chooseDrain(command, cluster);
   const cycled = nodes.filter(({ node }) => chooseRebootMode(command, node, cluster) === "powercycle");
   return [
     ...cycled.map(({ node }) => [`reboot/${node.name}`, "powercycle"] as const),
     ...repairs.map((name) => [`repair/${name}`, "damaged"] as const),
+    ...nodes.flatMap(({ node, wipes }) => (wipes ? [[`wipe/${node.name}`, wipes.partitions.join()] as const] : [])),
+    ...(drain ? [["drain", JSON.stringify(drain)] as const] : []),
     ...saving.map(({ node }) => [`disk/${node.name}`, "replaced"] as const),
   ].sort();
 }

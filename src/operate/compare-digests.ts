@@ -68,6 +68,7 @@ const partTitles = new Map([
   ["image", "the image"],
   ["kubernetes", "the Kubernetes components"],
   ["stage", "the content"],
+  ["drain", "the drain settings"],
   ["etcd", "the state of etcd"],
   ["machine", "the machine or the disks"],
   ["manifest", "the Kubernetes objects"],

@@ -4,7 +4,7 @@ import type { OperationCommand } from "../chatops/command.ts";
 import type { Node } from "../cluster/cluster.ts";
 import type { IdentifiedNode } from "../config/identify-nodes.ts";
 import { errorsFirst, type GateFinding } from "../health/gate.ts";
-import type { OperationIntent } from "../health/intent.ts";
+import type { DrainPolicy, OperationIntent } from "../health/intent.ts";
 import type { ClusterObservation } from "../health/observation.ts";
 import type { Execution, ExecutionResult } from "../lifecycle/execution.ts";
 import type { PlannedWork } from "../lifecycle/node-work.ts";
@@ -51,12 +51,16 @@ export function isNode(node: IdentifiedNode): node is Node {
   return !("error" in node);
 }
 
-export function intentOf(command: OperationCommand, works: readonly PlannedWork[]): OperationIntent {
+export function intentOf(
+  command: OperationCommand,
+  works: readonly PlannedWork[],
+  drain?: DrainPolicy,
+): OperationIntent {
   const { acceptDowntime, allow = [], allowExtensionChange, withoutLock } = command;
   return {
     kind: command.name === "etcd snapshot" ? "etcd-snapshot" : command.name,
     nodes: works.map(({ intent }) => intent),
-    consents: { acceptDowntime, allow: allowExtensionChange ? [...allow, "extensions"] : allow, withoutLock },
+    consents: { acceptDowntime, allow: allowExtensionChange ? [...allow, "extensions"] : allow, withoutLock, drain },
   };
 }
 

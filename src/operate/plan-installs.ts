@@ -149,12 +149,13 @@ function gateDisks(
       select,
     );
   const keepsData =
-    machine.systemDisk && disk.volumes.some(({ label, format }) => label === "EPHEMERAL" && format !== "");
+    machine.systemDisk &&
+    disk.volumes.some(({ label, format }) => ["EPHEMERAL", "ETCD"].includes(label) && format !== "");
   if (!keepsData || role === "worker") return [];
   return report(
     "disk_not_empty",
     "warning",
-    `${name} can't join if old etcd data is left on its EPHEMERAL partition`,
+    `${name} can't join if old etcd data is left on its EPHEMERAL or ETCD partition`,
     "Boot the ISO and select its reset entry to wipe the disk.",
   );
 }

@@ -19,7 +19,15 @@ import { runRounds, type SyncPlan } from "../lifecycle/sync/run-rounds.ts";
 import { desiredKubernetesVersion } from "../lifecycle/upgrade-kubernetes/desired-version.ts";
 import type { DesiredImage } from "../lifecycle/upgrade-kubernetes/plan-kubernetes.ts";
 import { bindParts } from "./bind-plan.ts";
-import { blockedNode, type ChosenWork, chooseRebootMode, desiredUpgrade, extraParts, unread } from "./choose-works.ts";
+import {
+  blockedNode,
+  type ChosenWork,
+  chooseDrain,
+  chooseRebootMode,
+  desiredUpgrade,
+  extraParts,
+  unread,
+} from "./choose-works.ts";
 import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "./executable-plan.ts";
 import { gateConfigs } from "./gate-configs.ts";
 import { gateInactiveSync } from "./gate-inactive.ts";
@@ -55,7 +63,7 @@ export async function prepareSync(
   const works = [...planned, ...blocked];
   const steps = forecasts.flatMap(({ work }) => (work?.unchanged === false ? [work.intent] : []));
   const accepted = cluster.acceptDowntime ? { ...command, acceptDowntime: true } : command;
-  const intent = withRepairs(intentOf(accepted, works), steps, inputs.repairable);
+  const intent = withRepairs(intentOf(accepted, works, chooseDrain(command, cluster)), steps, inputs.repairable);
   const targets = steps.flatMap(({ target }) => target ?? []);
   for (const token of publicTokens(observation, targets)) bound.redactor.allow(token);
   const isDisruptive = kubernetes.target !== undefined || steps.some(({ disrupts }) => disrupts);
@@ -87,6 +95,7 @@ export async function prepareSync(
     goals,
     repairs: intent.repairs,
     order: (some, observed) => orderNodes(some, observed, place, intent.repairs),
+    stayUp: planned.filter((work) => !work.intent.disrupts).map((work) => work.intent.node.name),
     planKubernetes: (version, execution) =>
       planKubernetesRound({ version, desiredImage: imagesOf(goals) }, { access, place }, execution),
   };
@@ -126,6 +135,7 @@ function findGaps(
         desired,
         target: desiredUpgrade(desired),
         rebootMode: chooseRebootMode(command, node, cluster),
+        skipsDrain: chooseDrain(command, cluster)?.skip,
         isDamaged: repairable.includes(node.name),
       };
       goals.push(goal);

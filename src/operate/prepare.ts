@@ -13,7 +13,7 @@ import { rollNodes } from "../lifecycle/roll-nodes.ts";
 import { takeSnapshot } from "../lifecycle/take-snapshot.ts";
 import { openRevision } from "../plan/open-revision.ts";
 import { bind, bindParts, planFromRepository, usesDesiredConfig } from "./bind-plan.ts";
-import { chooseWorks, extraParts } from "./choose-works.ts";
+import { chooseDrain, chooseWorks, extraParts } from "./choose-works.ts";
 import { withCommonGates } from "./common-gates.ts";
 import { type ExecutablePlan, intentOf, isNode, type PlanInputs, toPrepared } from "./executable-plan.ts";
 import { gateConfigs } from "./gate-configs.ts";
@@ -25,6 +25,7 @@ import { needsSnapshot } from "./gate-snapshots.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
 import { findRunnerNode, orderNodes } from "./order-nodes.ts";
 import { findRepairable, withRepairs } from "./plan-repair.ts";
+import { planReset } from "./plan-wipe.ts";
 import { withNewSchematics } from "./submit-schematics.ts";
 
 /**
@@ -93,10 +94,10 @@ async function prepareNodes(
   { access }: PreparePorts,
   { signal }: Waiting,
 ): Promise<ExecutablePlan> {
-  const { command } = request;
-  const works = chooseWorks(request, ordered, bound, observation);
+  const { command, refusals } = await planReset(request.command, ordered, access.machines, { signal });
+  const works = chooseWorks({ ...request, command }, ordered, bound, observation);
   const changing = works.flatMap((work) => (work.unchanged ? [] : [work.intent]));
-  const intent = withRepairs(intentOf(command, works), changing, repairable);
+  const intent = withRepairs(intentOf(command, works, chooseDrain(command, request.cluster)), changing, repairable);
   const targets = intent.nodes.flatMap(({ target }) => target ?? []);
   for (const token of publicTokens(observation, targets)) bound.redactor.allow(token);
   // These nodes only save a config that is already active.
@@ -116,10 +117,14 @@ async function prepareNodes(
       ? await gateRollbacks({ ordered, observation, bound }, access.liveNodes, { signal })
       : []),
     ...(command.name === "apply" ? await gateConfigs(bound, { upgrades: false }) : []),
+    ...refusals,
     ...gateRunnerNode(intent, place),
     ...(await gateImages({ ...intent, nodes: changing }, access.registry, { signal })),
   ];
-  const parts = extraParts(request, intent, saving);
+  // With --version or --image, no diff binds the approval to the nodes that the plan upgrades.
+  const upgraded = bound.diffs.size === 0 ? changing.filter(({ target }) => target) : [];
+  const images = upgraded.map(({ node, target }) => [`pending/image/${node.name}`, target?.image ?? ""] as const);
+  const parts = [...extraParts(request, intent, saving), ...images.sort()];
   return {
     prepared: toPrepared(command, bindParts(bound, parts), { observation, works, findings }),
     intent,

@@ -2,6 +2,7 @@ import { expect } from "vitest";
 import type { InvariantRule } from "../../simulators/invariants/cluster-invariants.ts";
 import { requireGate } from "../../simulators/invariants/gate-invariants.ts";
 import { requireLock } from "../../simulators/invariants/lock-invariants.ts";
+import { requirePlan } from "../../simulators/invariants/plan-invariants.ts";
 import type { SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
 
 export interface WatchOptions {
@@ -19,6 +20,7 @@ export function watchCluster(
   if (operated) {
     requireLock(cluster);
     requireGate(cluster);
+    requirePlan(cluster);
   }
   return async () => {
     const happened = cluster.invariants.violations;

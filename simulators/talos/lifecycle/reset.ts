@@ -1,18 +1,18 @@
 /** The reset sequence: leave etcd, stop, wipe, then reboot or halt. */
+
 import type { Machine } from "../state/machine.ts";
+import { etcdPartitionOf } from "../state/partitions.ts";
 import { fail } from "./boot.ts";
 import { leaveEtcd } from "./etcd-member.ts";
 import { haltPhase, rebootPhase, stopBusPhase } from "./power.ts";
 import type { Phase } from "./sequencer.ts";
 import { brief, cleanupPhase, drainPhase, phase, stopAllPhases } from "./stop-phases.ts";
 
-export type PartitionLabel = "EPHEMERAL" | "META" | "STATE";
-
 export interface ResetPlan {
   readonly graceful: boolean;
   readonly reboot: boolean;
   /** `disk` wipes the system, its config and its data. */
-  readonly system: "disk" | "nothing" | readonly PartitionLabel[];
+  readonly system: "disk" | "nothing" | readonly string[];
   readonly userDisks: readonly string[];
   readonly actorId: string;
 }
@@ -68,9 +68,11 @@ function wipePhases(machine: Machine, system: ResetPlan["system"]): readonly Pha
   if (system.length === 0) return [];
   return [
     wiping("resetSpec", "resetSystemDiskSpec", () => {
+      const keepsEtcd = disk.etcdData && !system.includes(etcdPartitionOf(disk.config));
       if (system.includes("META")) disk.meta = new Map();
       if (system.includes("STATE")) disk.wipeState();
       if (system.includes("EPHEMERAL")) wipeEphemeral(machine);
+      disk.etcdData = keepsEtcd;
     }),
   ];
 }

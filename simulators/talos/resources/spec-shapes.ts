@@ -299,6 +299,12 @@ export const filledTypes = {
     },
     columns: { Type: "{.type}", Discovered: "{.name}", PartitionLabel: "{.partition_label}" },
   },
+  "VolumeStatuses.block.talos.dev": {
+    namespace: "runtime",
+    owner: "block.VolumeManagerController",
+    shape: { type: [16, { enum: { partition: 0, directory: 3 } }], location: [2, "string"] },
+    columns: { Type: "{.type}", Location: "{.location}" },
+  },
   "SystemDisks.block.talos.dev": {
     namespace: "runtime",
     owner: "block.SystemDiskController",

@@ -1,13 +1,15 @@
 /** Validates a MachineService.Reset request. All errors have the code Unknown. */
+
 import { randomUUID } from "node:crypto";
 import type { ConnectError } from "@connectrpc/connect";
 import {
   type ResetRequest,
   ResetRequest_WipeMode as WipeMode,
 } from "../../../src/adapters/talos/proto/machine/machine_pb.ts";
-import { type PartitionLabel, type ResetPlan, reset } from "../lifecycle/reset.ts";
+import { type ResetPlan, reset } from "../lifecycle/reset.ts";
 import type { Machine } from "../state/machine.ts";
 import { systemDisk } from "../state/machine-description.ts";
+import { partitionsOf } from "../state/partitions.ts";
 import { unknown } from "./etcd-client.ts";
 import { recordWrite } from "./record-write.ts";
 
@@ -25,7 +27,7 @@ export function answerReset(machine: Machine, request: ResetRequest) {
 }
 
 /** An empty partition list wipes the whole disk. */
-function chooseSystem(request: ResetRequest, targets: readonly PartitionLabel[]): ResetPlan["system"] {
+function chooseSystem(request: ResetRequest, targets: readonly string[]): ResetPlan["system"] {
   if (request.mode === WipeMode.USER_DISKS) return "nothing";
   return request.systemPartitionsToWipe.length === 0 ? "disk" : targets;
 }
@@ -54,21 +56,17 @@ const modeNames: Readonly<Record<number, string>> = {
   [WipeMode.USER_DISKS]: "user-disks",
 };
 
-const located: Readonly<Record<PartitionLabel, true>> = { EPHEMERAL: true, META: true, STATE: true };
-
-function readPartitions(machine: Machine, request: ResetRequest): readonly PartitionLabel[] {
+function readPartitions(machine: Machine, request: ResetRequest): readonly string[] {
   const specs = request.systemPartitionsToWipe;
   if (specs.length > 0 && request.mode === WipeMode.USER_DISKS) {
     throw unknown("reset failed: invalid input, wipe mode USER_DISKS doesn't support SystemPartitionsToWipe parameter");
   }
   return specs.flatMap(({ label, wipe }) => {
-    if (!isLocated(label)) throw noVolume(label);
+    if (!partitionsOf(machine.activeConfig).includes(label)) throw noVolume(label);
     if (!machine.disk.installed) throw unknown(`failed to reset: volume ${JSON.stringify(label)} is not located`);
     return wipe ? [label] : [];
   });
 }
-
-const isLocated = (label: string): label is PartitionLabel => Object.hasOwn(located, label);
 
 function noVolume(label: string): ConnectError {
   const resource = `VolumeStatuses.block.talos.dev(runtime/${label}@undefined)`;

@@ -77,6 +77,7 @@ function describePlan(
       ...(minutes && { minutes }),
     },
     objects,
+    losses: findings.filter(({ code }) => code === "drain_loses_data" || code === "drain_skipped"),
     writeIds: writeIds(objects),
     blockers: findings.filter(isBlocking).map(({ message }) => message),
     delays: [

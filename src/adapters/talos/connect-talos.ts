@@ -101,6 +101,7 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
     },
     machines: {
       hasEtcdData: async (...args) => (await control()).hasEtcdData(...args),
+      volumes: async (node, waiting) => (await nodes()).volumes(node, waiting),
       inspect: async (node, waiting) => (await maintenance()).inspectMachine(node, direct(node, waiting)),
     },
     control: {

@@ -1,11 +1,13 @@
 /** Everything that calls nodes. Loaded on first use. */
+
 import type { LiveNodes } from "../../diff/live-nodes.ts";
+import type { MachineProbe } from "../../health/bare-machine.ts";
 import type { ComponentProbe, NodeProbe } from "../../health/probes.ts";
 import { type Caller, createCallNode } from "./connection/call-node.ts";
 import { type ChannelOptions, createChannel } from "./connection/channel.ts";
 import type { OpenControl } from "./open-control.ts";
 import { observeNode } from "./reading/observe-node.ts";
-import { readComponents, readLogTail, readManifests } from "./reading/read-components.ts";
+import { readComponents, readLogTail, readManifests, readVolumes } from "./reading/read-components.ts";
 import { readLiveNode } from "./reading/read-live-node.ts";
 import type { Endpoint } from "./talosconfig/parse-talosconfig.ts";
 
@@ -13,7 +15,11 @@ export interface OpenNodesOptions extends ChannelOptions, Omit<Caller, "channels
   readonly endpoints: readonly Endpoint[];
 }
 
-export interface OpenNodes extends LiveNodes, ComponentProbe, Pick<NodeProbe, "observe"> {
+export interface OpenNodes
+  extends LiveNodes,
+    ComponentProbe,
+    Pick<NodeProbe, "observe">,
+    Pick<MachineProbe, "volumes"> {
   readonly control: () => Promise<OpenControl>;
   close(): void;
 }
@@ -29,6 +35,7 @@ export function openNodes({ endpoints, ahead, limits, secureContext, roles, head
     components: (node, { signal }) => readComponents(node, { call, nodeMs: limits.nodeMs, signal }),
     manifests: (node, { signal }) => readManifests(node, { call, nodeMs: limits.nodeMs, signal }),
     logTail: (node, source, { signal }) => readLogTail(node, source, { call, nodeMs: limits.nodeMs, signal }),
+    volumes: (node, { signal }) => readVolumes(node, { call, nodeMs: limits.nodeMs, signal }),
     control: async () => {
       const { openControl } = await import("./open-control.ts");
       return openControl(call, roles, limits);

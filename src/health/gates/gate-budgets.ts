@@ -1,21 +1,30 @@
+import { covers, whyLeft } from "../drained-pods.ts";
 import type { GateFinding } from "../gate.ts";
-import { findKubernetesNode, matchesLabels } from "../kubernetes-objects.ts";
+import { findKubernetesNode } from "../kubernetes-objects.ts";
 import type { ClusterObservation, DisruptionBudget, KubernetesPod, ObservedNode } from "../observation.ts";
 
 /**
- * Finds PodDisruptionBudgets that would block a drain. This only warns, because an operator may move its primary after
- * the cordon. A pod with two budgets can never be evicted: https://kubernetes.io/docs/tasks/run-application/configure-pdb/
+ * Finds PodDisruptionBudgets that would block a drain. If another node can take the pods, this only warns, because an
+ * operator may move its primary after the cordon. A pod with two budgets can never be evicted:
+ * https://kubernetes.io/docs/tasks/run-application/configure-pdb/
  */
-export function gateBudgets({ kubernetes }: ClusterObservation, observed: ObservedNode): readonly GateFinding[] {
+export function gateBudgets(
+  { kubernetes }: ClusterObservation,
+  observed: ObservedNode,
+  exclude: readonly string[] = [],
+): readonly GateFinding[] {
   if (kubernetes.kind === "problem") return [];
   const { facts } = kubernetes;
   const name = findKubernetesNode(observed, kubernetes)?.name;
   if (name === undefined) return [];
-  const pods = facts.pods.filter((pod) => pod.node === name && isEvicted(pod));
+  const pods = facts.pods.filter((pod) => pod.node === name && isEvicted(pod, exclude));
   const budgetsOf = (pod: KubernetesPod) => facts.budgets.filter((budget) => covers(budget, pod));
   const twice = pods.filter((pod) => budgetsOf(pod).length > 1);
   const blocking = facts.budgets.flatMap((budget) => {
     const blocked = pods.filter((pod) => !twice.includes(pod) && covers(budget, pod) && needs(budget, pod));
+    const isImpossible =
+      facts.nodes.length === 1 && blocked.filter(({ ready }) => ready).length > budget.disruptionsAllowed;
+    if (isImpossible) return [onOnlyNode(noDisruption(observed.node.name, budget, blocked))];
     if (blocked.length === 0 || budget.disruptionsAllowed > 0) return [];
     return [noDisruption(observed.node.name, budget, blocked)];
   });
@@ -23,12 +32,8 @@ export function gateBudgets({ kubernetes }: ClusterObservation, observed: Observ
 }
 
 /** Budgets apply only to running pods that a drain evicts. */
-function isEvicted({ owner, mirror, deleting, phase }: KubernetesPod): boolean {
-  return owner !== "DaemonSet" && !mirror && !deleting && phase === "Running";
-}
-
-function covers(budget: DisruptionBudget, pod: KubernetesPod): boolean {
-  return budget.namespace === pod.namespace && matchesLabels(budget.selector, pod.labels);
+function isEvicted(pod: KubernetesPod, exclude: readonly string[]): boolean {
+  return whyLeft(pod, { exclude }) === undefined && !pod.deleting && pod.phase === "Running";
 }
 
 /** A pod that isn't ready can be evicted while enough others are healthy. */
@@ -48,9 +53,14 @@ function noDisruption(node: string, budget: DisruptionBudget, pods: readonly Kub
   ];
   const hint =
     currentHealthy > 0 && currentHealthy <= desiredHealthy
-      ? "Add a replica, or allow one disruption in the budget. Some operators move the pod themselves."
+      ? "Add a replica, or allow one disruption in the budget. Some operators move the pod themselves. To stop it with its node, add `--drain-exclude <selector>`."
       : "Wait until its pods are healthy.";
   return { code: "budget_blocks_drain", severity: "warning", message, evidence, hint, node };
+}
+
+function onOnlyNode(finding: GateFinding): GateFinding {
+  const hint = "Add `--no-drain`, because no other node can take the pods. For merges, set `operations.drain: false`.";
+  return { ...finding, severity: "error", hint };
 }
 
 function severalBudgets(node: string, pod: KubernetesPod, budgets: readonly DisruptionBudget[]): GateFinding {

@@ -7,7 +7,7 @@ import type { NodeIntent, OperationIntent } from "../intent.ts";
 import type { ClusterObservation, MachineStage, ObservedNode } from "../observation.ts";
 import { factsIn } from "../observe-cluster.ts";
 import { gateBootEntries } from "./gate-boot-entries.ts";
-import { gateBudgets } from "./gate-budgets.ts";
+import { gateDrain } from "./gate-drain.ts";
 import { gateEtcdHealth } from "./gate-etcd-health.ts";
 import { gateEtcdLoss } from "./gate-etcd-loss.ts";
 import { gateIdentity, gateNodeRole } from "./gate-identity.ts";
@@ -53,7 +53,7 @@ function gateDisruption(
     ...gateNodeHealth(others, observation),
     ...gateUnlistedNodes(observation),
     ...gateKubernetesApi(observation, intent.consents.withoutLock ? "warning" : "error"),
-    ...(planned.drains ? gateBudgets(observation, observed) : []),
+    ...(planned.drains ? gateDrain(observation, observed, planned, intent.consents.drain) : []),
   ];
 }
 

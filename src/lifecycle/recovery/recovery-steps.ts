@@ -70,6 +70,11 @@ export function waitUntilJoined(turn: BasicTurn): Promise<void> {
   });
 }
 
+export interface Wipe {
+  readonly node: Node;
+  readonly partitions: readonly string[];
+}
+
 /** Without a drain, and without leaving etcd: neither works without a quorum. */
 export function wipe({ node, ports, signal }: BasicTurn, partitions: readonly string[]): Promise<void> {
   return ports.nodeControl.reset(node, { partitions, graceful: false, reboot: true }, { signal });

@@ -1,6 +1,5 @@
 /** Wipes all nodes. Workers come first, because they are reached through the control plane nodes. */
 
-import type { Node } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import { etcdSources } from "../../health/etcd-members.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
@@ -9,28 +8,28 @@ import type { BasicTurn } from "../node-work.ts";
 import { retry } from "../poll.ts";
 import { snapshotOnce } from "../take-snapshot.ts";
 import { verifyWiped } from "../verify-wiped.ts";
-import { startTurn, stopIfAsked, wipe } from "./recovery-steps.ts";
+import { startTurn, stopIfAsked, type Wipe, wipe } from "./recovery-steps.ts";
 
 export async function resetCluster(
-  nodes: readonly Node[],
+  wipes: readonly Wipe[],
   observation: ClusterObservation,
   execution: Execution,
 ): Promise<void> {
   if (etcdSources(observation.nodes).length > 0) await snapshotOnce(observation, execution);
-  const { worker: workers = [], controlplane: controlPlanes = [] } = Object.groupBy(nodes, ({ role }) => role);
-  const turnOf = (node: Node) => startTurn(node, observation, execution);
-  for (const node of workers) {
+  const { worker: workers = [], controlplane: controlPlanes = [] } = Object.groupBy(wipes, ({ node }) => node.role);
+  const turnOf = ({ node }: Wipe) => startTurn(node, observation, execution);
+  for (const worker of workers) {
     stopIfAsked(execution);
-    const turn = turnOf(node);
-    await turn.write("reset", () => startWipe(turn));
+    const turn = turnOf(worker);
+    await turn.write("reset", () => startWipe(turn, worker));
   }
   await waitUntilWiped(workers.map(turnOf), execution);
   stopIfAsked(execution);
   await execution.journal.hold(execution);
   // The lock is held until it goes down with etcd, so the journal can't record these steps.
-  for (const node of controlPlanes) {
-    const turn = turnOf(node);
-    await turn.step("reset", () => startWipe(turn));
+  for (const controlPlane of controlPlanes) {
+    const turn = turnOf(controlPlane);
+    await turn.step("reset", () => startWipe(turn, controlPlane));
   }
   const turns = controlPlanes.map(turnOf);
   await Promise.all([execution.journal.release().catch(ignoreUserError), waitUntilWiped(turns, execution)]);
@@ -42,7 +41,7 @@ const retrySeconds = 120;
  * The endpoint that forwards the call may be going down itself, if the talosconfig has it by another name. Then any
  * error, and even "maintenance mode", can be about the endpoint.
  */
-function startWipe(turn: BasicTurn): Promise<void> {
+function startWipe(turn: BasicTurn, { partitions }: Wipe): Promise<void> {
   const { node, ports } = turn;
   const attempt = async () => {
     const reading = await ports.probes.nodes.observe(node, turn);
@@ -50,7 +49,7 @@ function startWipe(turn: BasicTurn): Promise<void> {
       reading.kind === "read"
         ? reading.facts.stage === "resetting"
         : (await ports.machines.inspect(node, turn)).kind === "maintenance";
-    if (!isStarted) await wipe(turn, ["STATE", "EPHEMERAL"]);
+    if (!isStarted) await wipe(turn, partitions);
   };
   return retry(attempt, turn, retrySeconds);
 }

@@ -3,7 +3,6 @@
  * step, and a second run resumes the first. The old data is wiped as late as possible.
  */
 
-import type { Node } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import { etcdOf, etcdService, etcdSources, hasLeader, quorumOf, whyUnhealthy } from "../../health/etcd-members.ts";
 import type { GateFinding } from "../../health/gate.ts";
@@ -18,13 +17,13 @@ import type { Detail } from "../record-progress.ts";
 import { type Install, sendFirstConfig } from "../send-first-config.ts";
 import type { VerifiedSnapshot } from "../snapshot-store.ts";
 import { snapshotOnce } from "../take-snapshot.ts";
-import { passGate, setupSeconds, startTurn, stopIfAsked, waitUntilJoined, wipe } from "./recovery-steps.ts";
+import { passGate, setupSeconds, startTurn, stopIfAsked, type Wipe, waitUntilJoined, wipe } from "./recovery-steps.ts";
 
 export interface RestorePlan {
   readonly observation: ClusterObservation;
   readonly installs: readonly Install[];
   /** The nodes with old etcd data. No other node is wiped. */
-  readonly survivors: readonly Node[];
+  readonly survivors: readonly Wipe[];
   fetchSnapshot(): Promise<VerifiedSnapshot>;
 }
 
@@ -78,13 +77,13 @@ const electionSeconds = 60;
 async function wipeSurvivors({ survivors, observation }: RestorePlan, execution: Execution): Promise<void> {
   const { nodes, progress, pace, signal } = execution;
   const quorum = quorumOf(nodes.filter(({ role }) => role === "controlplane").length);
-  if (survivors.length >= quorum || survivors.some(({ name }) => !factsIn(observation, name)?.etcd)) {
+  if (survivors.length >= quorum || survivors.some(({ node }) => !factsIn(observation, node.name)?.etcd)) {
     await progress.step(undefined, "check", (detail) => {
       detail(`giving etcd ${electionSeconds} seconds to recover by itself`);
       return pace.sleep(electionSeconds * 1000, signal);
     });
   }
-  for (const node of survivors) {
+  for (const { node, partitions } of survivors) {
     stopIfAsked(execution);
     const turn = startTurn(node, observation, execution);
     const checked = await turn.step("check", () =>
@@ -93,7 +92,7 @@ async function wipeSurvivors({ survivors, observation }: RestorePlan, execution:
     const facts = factsIn(checked, node.name);
     // After a reboot, its data may be that of another restore.
     if (facts && facts.stage !== "resetting" && isSameBoot(turn, facts.bootTime))
-      await turn.write("reset", () => wipe(turn, ["EPHEMERAL"]));
+      await turn.write("reset", () => wipe(turn, partitions));
     await waitUntilEmpty(turn, "reboot");
   }
 }

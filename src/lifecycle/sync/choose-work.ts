@@ -21,7 +21,12 @@ export async function chooseWork(round: Round, gap: NodeGap): Promise<NodeWork> 
     return upgradeWith(gap, target, (await timeConfig(gap)) === "after" ? noChange : change);
   }
 
-  const apply = applyConfig(desired.node, change, { mode: "auto", rebootMode, revertAfterSeconds: 0 });
+  const apply = applyConfig(desired.node, change, {
+    mode: "auto",
+    rebootMode,
+    skipsDrain: gap.skipsDrain,
+    revertAfterSeconds: 0,
+  });
   const startsPending = isPending && apply.intent.disrupts && target !== undefined;
   return startsPending ? discardWith(gap, change) : apply;
 }

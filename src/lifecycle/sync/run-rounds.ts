@@ -4,7 +4,7 @@ import type { Node } from "../../cluster/cluster.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { type Execution, type ExecutionResult, fail } from "../execution.ts";
-import type { NodeWork } from "../node-work.ts";
+import { type NodeWork, unplanned } from "../node-work.ts";
 import type { NodeState } from "../operation.ts";
 import type { Round } from "../operation-record.ts";
 import type { ProgressRecorder } from "../record-progress.ts";
@@ -21,6 +21,8 @@ export interface SyncPlan {
   /** The damaged nodes that it changes first. */
   readonly repairs: OperationIntent["repairs"];
   order(nodes: readonly Node[], observation: ClusterObservation): readonly Node[];
+  /** The nodes that the plan doesn't reboot. */
+  readonly stayUp: readonly string[];
   /** @throws UserError `gate_refused` */
   planKubernetes(version: string, execution: Execution): Promise<KubernetesRound>;
 }
@@ -82,6 +84,9 @@ async function planWorks(round: Round, sync: SyncPlan, execution: Execution): Pr
     works.map(({ intent }) => intent.node),
     observation,
   );
+
+  const surprise = works.find(({ intent }) => intent.disrupts && sync.stayUp.includes(intent.node.name));
+  if (surprise && round.kind === "nodes") throw unplanned(surprise.intent.node, "reboot");
   return works.sort((a, b) => order.indexOf(a.intent.node) - order.indexOf(b.intent.node));
 }
 

@@ -1,5 +1,6 @@
 /** Plans `reset-cluster`, and lists what will be lost. */
 
+import pMap from "p-map";
 import * as z from "zod/mini";
 import type { Node } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
@@ -8,6 +9,7 @@ import { hostOf } from "../../health/gates/gate-access.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { resetCluster } from "../../lifecycle/recovery/reset-cluster.ts";
 import { plural, shortList } from "../../report/text/plain-text.ts";
+import { type PlannedWipe, planWipe } from "../plan-wipe.ts";
 import { plannedWork, type RecoveryPlan, type RecoverySource } from "./recovery-plan.ts";
 
 export async function planResetCluster(source: RecoverySource): Promise<RecoveryPlan> {
@@ -29,19 +31,24 @@ export async function planResetCluster(source: RecoverySource): Promise<Recovery
   const nodesOf = (...kinds: readonly (typeof found)[number]["kind"][]) =>
     found.filter(({ kind }) => kinds.includes(kind)).map(({ node }) => node);
   const wiped = inWipeOrder(nodesOf("read"), observation);
+  const planOne = (node: Node) => planWipe(node, ["STATE", "EPHEMERAL"], access.machines, revision.context);
+  const wipes = await pMap(wiped, planOne, { concurrency: 16 });
   const unread = nodesOf("configured", "unreachable");
   return {
     works: [
-      ...wiped.map((node) =>
-        plannedWork(node, ["wipes STATE and EPHEMERAL, reboots into maintenance mode"], { wipes: true }),
+      ...wipes.map(({ node, partitions }) =>
+        plannedWork(node, [`wipes ${partitions.join(" and ")}, reboots into maintenance mode`], { wipes: true }),
       ),
       ...nodesOf("maintenance").map((node) => plannedWork(node, ["is in maintenance mode"], { unchanged: true })),
     ],
-    findings: unread.map((node) => gateUnread(node, wiped.length === 0 ? "error" : "warning")),
-    consequences: wiped.length === 0 ? [] : await describeLosses(wiped, source),
-    pending: Object.fromEntries(wiped.map(({ name }) => [`wipe/${name}`, "STATE EPHEMERAL"])),
+    findings: [
+      ...wipes.flatMap(({ findings }) => findings),
+      ...unread.map((node) => gateUnread(node, wiped.length === 0 ? "error" : "warning")),
+    ],
+    consequences: wiped.length === 0 ? [] : await describeLosses(wipes, source),
+    pending: Object.fromEntries(wipes.map(({ node, partitions }) => [`wipe/${node.name}`, partitions.join(" ")])),
+    run: (execution) => resetCluster(wipes, observation, execution),
     risksEtcd: true,
-    run: (execution) => resetCluster(wiped, observation, execution),
   };
 }
 
@@ -58,12 +65,16 @@ function gateUnread({ name }: Node, severity: GateFinding["severity"]): GateFind
   return { code: "node_unreachable", severity, message, evidence: [], hint, node: name };
 }
 
-async function describeLosses(nodes: readonly Node[], source: RecoverySource): Promise<readonly string[]> {
+async function describeLosses(wipes: readonly PlannedWipe[], source: RecoverySource): Promise<readonly string[]> {
   const { kubernetes } = source.observation;
   const pods = kubernetes.kind === "read" ? kubernetes.facts.pods : [];
+  const byPartitions = Map.groupBy(wipes, ({ partitions }) => partitions.join(" and "));
   const namespaces = [...new Set(pods.map(({ namespace }) => namespace))].sort();
   return [
-    `Wipes STATE and EPHEMERAL on ${nodes.map(({ name }) => name).join(", ")}. They lose their configs and keys.`,
+    ...[...byPartitions].map(
+      ([labels, some]) =>
+        `Wipes ${labels} on ${some.map(({ node }) => node.name).join(", ")}. They lose their configs and keys.`,
+    ),
     "Deletes etcd with all Kubernetes objects, including Secrets.",
     ...(await describeVolumes(source)),
     pods.length === 0

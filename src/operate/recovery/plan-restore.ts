@@ -11,6 +11,7 @@ import { gateRestore, restoreEtcd, waitForNodes } from "../../lifecycle/recovery
 import type { HashedSnapshot, SnapshotSource, StoredSnapshot } from "../../lifecycle/snapshot-store.ts";
 import { gateSnapshot } from "../gate-snapshots.ts";
 import { planInstalls } from "../plan-installs.ts";
+import { type PlannedWipe, planWipe } from "../plan-wipe.ts";
 import { plannedWork, type RecoveryPlan, type RecoverySource } from "./recovery-plan.ts";
 
 export async function planRestore(name: string, source: RecoverySource): Promise<RecoveryPlan> {
@@ -28,12 +29,12 @@ export async function planRestore(name: string, source: RecoverySource): Promise
   const controlPlanes = observation.nodes.map(({ node }) => node).filter(({ role }) => role === "controlplane");
   const first = firstControlPlane(controlPlanes);
   const works = [...new Set([first, ...controlPlanes, ...installs.map(({ node }) => node)])].map((node) => {
-    const wipes = survivors.includes(node);
+    const wipe = survivors.find((one) => one.node === node);
     const install = installs.find((one) => one.node.name === node.name);
     return plannedWork(
       node,
-      [install?.summary, wipes && "wipes EPHEMERAL", node === first ? "restores the snapshot" : "joins"],
-      { wipes },
+      [install?.summary, wipe && `wipes ${wipe.partitions.join()}`, node === first ? "restores the snapshot" : "joins"],
+      { wipes: wipe !== undefined },
     );
   });
   return {
@@ -50,7 +51,7 @@ export async function planRestore(name: string, source: RecoverySource): Promise
     ],
     pending: {
       ...pending,
-      ...Object.fromEntries(survivors.map((node) => [`wipe/${node.name}`, "EPHEMERAL"])),
+      ...Object.fromEntries(survivors.map(({ node, partitions }) => [`wipe/${node.name}`, partitions.join()])),
       snapshot: `${snapshot.name} ${snapshot.fileHash}`,
     },
     risksEtcd: true,
@@ -97,10 +98,10 @@ async function findSurvivors({ observation, access, revision }: RecoverySource) 
     evidence,
     hint: "Try again when they have booted.",
   };
-  return {
-    survivors: starts.flatMap((start) => (start.kind === "started" ? [start.node] : [])),
-    unknown: evidence.length === 0 ? [] : [finding],
-  };
+
+  const started = starts.flatMap((start) => (start.kind === "started" ? [start.node] : []));
+  const survivors = await Promise.all(started.map((node) => planWipe(node, "etcd", access.machines, revision.context)));
+  return { survivors, unknown: evidence.length === 0 ? survivors.flatMap(({ findings }) => findings) : [finding] };
 }
 
 /** Control plane nodes that don't answer could come back as a second cluster. */
@@ -116,21 +117,20 @@ function explainMissing(finding: GateFinding, controlPlanes: readonly Node[]): G
 
 function describeLosses(
   { name, takenAt }: StoredSnapshot,
-  survivors: readonly Node[],
+  survivors: readonly PlannedWipe[],
   { observation }: RecoverySource,
 ): readonly string[] {
-  const names = survivors.map((node) => node.name).join(", ");
+  const namesOf = (wipes: readonly PlannedWipe[]) => wipes.map(({ node }) => node.name).join(", ");
+  const names = namesOf(survivors);
+  const onEphemeral = namesOf(survivors.filter(({ partitions }) => partitions.includes("EPHEMERAL")));
   const save =
     etcdSources(observation.nodes).length > 0
       ? "take an etcd snapshot first and restore that"
       : "copy /var/lib/etcd/member/snap/db from there first";
   return [
     `All Kubernetes objects go back to ${takenAt.slice(0, 16).replace("T", " ")} UTC, the time of ${name}.`,
-    ...(names === ""
-      ? []
-      : [
-          `Wipes EPHEMERAL on ${names}, with the pods' local data: host paths, local volumes and container images.`,
-          `The etcd data on ${names} is lost too. If it is newer than the snapshot, ${save}.`,
-        ]),
-  ];
+    onEphemeral &&
+      `Wipes EPHEMERAL on ${onEphemeral}, with the pods' local data: host paths, local volumes and container images.`,
+    names && `The etcd data on ${names} is lost too. If it is newer than the snapshot, ${save}.`,
+  ].filter((line) => line !== "");
 }

@@ -23,7 +23,7 @@ export function describeDestruction(command: DestroyCommand): readonly string[] 
   if (command.name === "bootstrap") return ["Installing Talos overwrites a disk of each machine in maintenance mode."];
   if (command.name === "reset-cluster") return ["Wipes all nodes: their configs, etcd and the pods' local data."];
   if (command.name === "restore")
-    return ["Replaces etcd with the snapshot, and wipes EPHEMERAL on control plane nodes."];
+    return ["Replaces etcd with the snapshot, and wipes EPHEMERAL on control plane nodes without an ETCD partition."];
   const name = command.node.slice(command.node.indexOf("/") + 1);
   const overwrites = `Installing Talos overwrites a disk of the new ${name}.`;
   if (command.name === "join") return [overwrites];

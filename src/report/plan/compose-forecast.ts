@@ -1,6 +1,7 @@
 /** The line below a plan's headline: what merging or the next command will do, and what blocks it. */
 
 import type { Cluster } from "../../cluster/cluster.ts";
+import type { GateFinding } from "../../health/gate.ts";
 import type { ObjectChange } from "../../lifecycle/upgrade-kubernetes/object-change.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
@@ -23,6 +24,8 @@ export interface SyncForecast {
   readonly objects?: readonly ObjectChange[] | undefined;
   /** The `writeId` of each of them that is written. A merge approves only these. */
   readonly writeIds?: readonly string[];
+  /** What its drains lose or leave out. */
+  readonly losses?: readonly GateFinding[];
   /** Why it would be refused now. */
   readonly blockers: readonly string[];
   /** What it would wait for. */

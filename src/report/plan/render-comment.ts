@@ -2,6 +2,7 @@
 
 import type { Safe } from "../../redaction/redact-data.ts";
 import type { SafePlan } from "../../redaction/redacted.ts";
+import { composeFindings } from "../render-findings.ts";
 import { composeObjects } from "../render-objects.ts";
 import { codeSpan } from "../text/escape-markdown.ts";
 import { footerLine, link, linkRevision, paragraph, type ReportContext } from "../text/markdown.ts";
@@ -56,6 +57,7 @@ function renderPages(
   ];
   const pieces = [
     ...(forecast ? [composeForecast(forecast, { hasPending: pending !== undefined })] : []),
+    ...composeFindings(forecast?.losses ?? []),
     ...composeObjects(forecast?.objects),
     ...(pending ? [paragraph("### Changes in this pull request", "a heading")] : []),
     ...(isBehind && own.nodes.some(differs) ? [paragraph(behindText, "a note")] : []),

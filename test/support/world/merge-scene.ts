@@ -19,6 +19,7 @@ import { planChanges } from "../../../src/plan.ts";
 import type { MergeNotice } from "../../../src/report/operation/render-merge-notice.ts";
 import { memoryFiles } from "../memory-files.ts";
 import { portsOf, readCluster, type SceneOptions } from "./operate-scene.ts";
+import { requirePlan } from "./require-plan.ts";
 import { versionedConfig } from "./sync-configs.ts";
 import { type Process, World } from "./world.ts";
 
@@ -153,7 +154,11 @@ export class MergeScene {
   async execute(sync: ApprovedSync, process: Process) {
     const context = this.contextOf(process);
     const { cluster, history } = context;
-    const ports = { ...portsOf(this.world, process, {}), ...syncPorts(sync, context) };
+    const ports = requirePlan(
+      { ...portsOf(this.world, process, {}), ...syncPorts(sync, context) },
+      this.world,
+      process,
+    );
     const options = { signal, stop: signal };
     const spec = {
       cluster,

@@ -3,11 +3,13 @@
 import { createHash } from "node:crypto";
 import { crashLog, settingsOf } from "../../../simulators/defects.ts";
 import type { ChangeKind } from "../../../simulators/invariants/gate-watch.ts";
+import { etcdPartitionOf, partitionsOf } from "../../../simulators/talos/state/partitions.ts";
 import type { Node } from "../../../src/cluster/cluster.ts";
 import { parseImageReference } from "../../../src/config/images/image-reference.ts";
 import type { LiveNodes } from "../../../src/diff/live-nodes.ts";
 import { UserError } from "../../../src/errors.ts";
 import type { MachineProbe } from "../../../src/health/bare-machine.ts";
+import { covers } from "../../../src/health/drained-pods.ts";
 import type { KubernetesPod, KubernetesReading, NodeFacts, NodeReading } from "../../../src/health/observation.ts";
 import type { ComponentProbe, KubernetesProbe, NodeProbe, ObjectProbe } from "../../../src/health/probes.ts";
 import type { ClusterLock, HeldLock } from "../../../src/lifecycle/cluster-lock.ts";
@@ -88,6 +90,10 @@ export function openPorts(world: World, process: Process): WorldPorts {
     },
     machines: {
       inspect: (node) => read(() => inspectMachine(world, node)),
+      volumes: (node) =>
+        read(() =>
+          partitionsOf(configured(world, node).config).map((label) => ({ label, isDirectory: false, hasDevice: true })),
+        ),
       hasEtcdData: (node) => read(() => configured(world, node).etcdData !== undefined),
     },
     kubernetes: {
@@ -213,7 +219,7 @@ function observeKubernetes(world: World): KubernetesReading {
           kubeletVersion: runningVersion(components.get("kubelet")) ?? "v1.34.1",
         })),
       pods: world.nodes.flatMap((one) => [...one.pods, ...componentPods(one, world.proxyImage)]),
-      budgets: [],
+      budgets: world.budgets,
     },
   };
 }
@@ -324,7 +330,7 @@ function nodeControl(world: World, process: Process, { changing, underLock }: Wr
         const one = configured(world, node);
         world.requireGate(process, `reset ${node.name}`, node.name, "changed");
         if (graceful && one.memberId !== undefined) removeMember(world, one.memberId);
-        if (partitions.includes("EPHEMERAL")) one.etcdData = undefined;
+        if (partitions.includes(etcdPartitionOf(one.config))) one.etcdData = undefined;
         if (!reboot) return world.takeDown(one, "off");
         if (partitions.includes("STATE")) return world.takeDown(one, "maintenance");
         return world.reboot(one);
@@ -443,6 +449,7 @@ function kubernetesControl(world: World, write: Write, read: Read): KubernetesCo
         }),
       ),
     kubeconfig: () => read(() => ask(() => ({ text: "", server: "https://vip", endpoint: "https://vip" }))),
+    volumesOn: (name) => read(() => ask(() => world.at(name).volumes)),
     podsOn: (name) =>
       read(() => ask(() => [...world.at(name).pods, ...componentPods(world.at(name), world.proxyImage)])),
     ...objectProbe(world, read),
@@ -460,7 +467,10 @@ function kubernetesControl(world: World, write: Write, read: Read): KubernetesCo
         ask(() => {
           const one = world.nodes.find(({ pods }) => pods.some(({ uid }) => uid === evicted.uid));
           if (one === undefined) return { kind: "gone" as const };
-          if (one.fault === "drain-stuck") return { kind: "blocked" as const, budget: "default/app" };
+          const isGuarded = one.pods.some(
+            (pod) => pod.uid === evicted.uid && world.budgets.some((budget) => covers(budget, pod)),
+          );
+          if (one.fault === "drain-stuck" || isGuarded) return { kind: "blocked" as const, budget: "default/app" };
           world.time.after(2_000, () => {
             one.pods = one.pods.filter(({ uid }) => uid !== evicted.uid);
           });

@@ -19,6 +19,7 @@ import {
   type RunnerPlace,
 } from "../../../src/operate.ts";
 import { assertHintsFit } from "../hint-flags.ts";
+import { requirePlan } from "./require-plan.ts";
 // Loaded ahead: the virtual clock would jump while the operation waits for these imports.
 import "../../../src/operate/prepare-sync.ts";
 import "../../../src/operate/recovery/prepare-recovery.ts";
@@ -86,7 +87,7 @@ export async function operateScene(options: SceneOptions = {}): Promise<Scene> {
     request,
     prepare: async (line, runOptions = {}) => {
       const process = runOptions.process ?? world.process("laptop");
-      const ports = portsOf(world, process, runOptions);
+      const ports = requirePlan(portsOf(world, process, runOptions), world, process);
       const prepared = await run(
         process,
         prepareOperation(request(line), ports, { signal: signalsOf(runOptions).signal }),
@@ -97,7 +98,7 @@ export async function operateScene(options: SceneOptions = {}): Promise<Scene> {
     },
     operate: async (line, runOptions = {}) => {
       const process = runOptions.process ?? world.process("laptop");
-      const ports = portsOf(world, process, runOptions);
+      const ports = requirePlan(portsOf(world, process, runOptions), world, process);
       const asked = request(line, runOptions.revision);
       const result = await run(process, operate(asked, ports, runOptions.approval, signalsOf(runOptions)));
       if (result) assertHintsFit(asked.command.name, [result.progress.reason, ...result.progress.findings]);
@@ -105,7 +106,7 @@ export async function operateScene(options: SceneOptions = {}): Promise<Scene> {
     },
     continue: (runOptions = {}) => {
       const process = runOptions.process ?? world.process("laptop-again");
-      const ports = portsOf(world, process, runOptions);
+      const ports = requirePlan(portsOf(world, process, runOptions), world, process);
       const openFiles = async (revision: string) => filesAt(runOptions.revision ?? revision);
       return run(
         process,

@@ -3,11 +3,12 @@
 import { BrokenParts, type Defect, defectsIn, settingsOf } from "../../../simulators/defects.ts";
 import type { InvariantRule } from "../../../simulators/invariants/cluster-invariants.ts";
 import { type ChangeKind, GateWatch } from "../../../simulators/invariants/gate-watch.ts";
+import { namesPod, type ShownPlan } from "../../../simulators/invariants/listed-writes.ts";
 import { inlineManifests } from "../../../simulators/kubernetes/inline-manifests.ts";
 import type { Node, Role } from "../../../src/cluster/cluster.ts";
 import { staticPods } from "../../../src/config/images/kubernetes-images.ts";
 import type { InstallRecord } from "../../../src/diff/install-record.ts";
-import type { CordonMark, KubernetesPod, StaticPodFacts } from "../../../src/health/observation.ts";
+import type { CordonMark, DisruptionBudget, KubernetesPod, StaticPodFacts } from "../../../src/health/observation.ts";
 import type { ComponentFacts, Manifest, ManifestObject } from "../../../src/health/probes.ts";
 import type { LockHolder } from "../../../src/lifecycle/cluster-lock.ts";
 import type { OperationRecord } from "../../../src/lifecycle/operation-record.ts";
@@ -65,6 +66,7 @@ export interface WorldNode {
   kubeletReady: boolean;
   cordon: CordonMark | "other" | undefined;
   pods: readonly KubernetesPod[];
+  volumes: { readonly attached: readonly string[]; readonly inUse: readonly string[] };
   /** The kubelet and the static pods, by component. */
   components: ReadonlyMap<string, RunningComponent>;
   /** The static pods when Talos last asked the kubelet. Undefined if nothing has changed since. */
@@ -126,6 +128,8 @@ export class World {
   /** The safety rules that an operation broke. */
   readonly violations: { readonly rule: WorldRule; readonly message: string }[] = [];
   readonly log: string[] = [];
+  /** The plan that each operation started with, by its id. */
+  readonly plans = new Map<string, ShownPlan>();
   /** Tracks what changed since it was last read. */
   readonly watch = new GateWatch();
   leaderId: string | undefined;
@@ -146,6 +150,8 @@ export class World {
   readonly objects = new Map<string, ManifestObject>();
   /** The image of the kube-proxy pods, which follow their DaemonSet. */
   proxyImage: string | undefined;
+  /** None of them allows a disruption. */
+  budgets: readonly DisruptionBudget[] = [];
   raftIndex = 100n;
   /** The objects that the checks of the settings find. */
   resources: () => readonly unknown[] = () => [];
@@ -178,6 +184,7 @@ export class World {
       registered: true,
       kubeletReady: true,
       cordon: undefined,
+      volumes: { attached: [], inUse: [] },
       pods: [pod(name, "app"), pod(name, "agent", "DaemonSet")],
       components: new Map(
         imagesIn(options.config ?? "", role).map(([component, image]) => [
@@ -471,7 +478,10 @@ export class World {
     });
     if (down.length > 1) this.violate("control-planes-down", down.map(({ node }) => node.name).join(", "));
     if (this.members.size > 1 && !this.hasQuorum) this.violate("quorum-lost", `${one.node.name} went down`);
-    const isLeft = one.pods.some(({ owner }) => owner !== "DaemonSet");
+    const plan = this.plans.get(this.record?.id ?? "");
+    const mayStay = ({ namespace, name }: KubernetesPod) =>
+      plan && namesPod(plan, "drain_skipped", `${namespace}/${name}`);
+    const isLeft = one.pods.some((pod) => pod.owner !== "DaemonSet" && !mayStay(pod));
     if (couldDrain && isLeft) this.violate("went-undrained", `${one.node.name} had pods on it`);
   }
 }

@@ -19,6 +19,15 @@ export function createControl(call: CallApi): Omit<KubernetesControl, "kubeconfi
         const query = { fieldSelector: `spec.nodeName=${node}` };
         return listAll(call, { path: "/api/v1/pods", query }, readPod, waiting);
       }),
+    volumesOn: (node, waiting) =>
+      attempt(`read the volumes of ${node}`, async () => {
+        const { status } = await requestJson<V1Node>(
+          call,
+          { path: `/api/v1/nodes/${encodeURIComponent(node)}` },
+          waiting,
+        );
+        return { attached: status?.volumesAttached?.map(({ name }) => name) ?? [], inUse: status?.volumesInUse ?? [] };
+      }),
     ...createManifestControl(call),
     evict: (pod, waiting) => attempt(`evict ${pod.namespace}/${pod.name}`, () => evict(call, pod, waiting)),
   };

@@ -117,6 +117,11 @@ export function readPod({ metadata = {}, spec, status }: V1Pod): KubernetesPod {
     mirror: metadata.annotations?.[mirrorAnnotation] !== undefined,
     deleting: metadata.deletionTimestamp !== undefined,
     images: Object.fromEntries(spec?.containers?.map(({ name, image = "" }) => [name, image]) ?? []),
+    hasEmptyDir: spec?.volumes?.some(({ emptyDir }) => emptyDir !== undefined),
+    claims: spec?.volumes?.flatMap(({ name, ephemeral, persistentVolumeClaim }) => {
+      const claim = ephemeral ? `${metadata.name}-${name}` : persistentVolumeClaim?.claimName;
+      return claim === undefined ? [] : [`${metadata.namespace}/${claim}`];
+    }),
   };
 }
 

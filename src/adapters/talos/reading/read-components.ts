@@ -1,9 +1,11 @@
-/** Reads a node's Kubernetes components and bootstrap manifests. */
+/** Reads a node's Kubernetes components, bootstrap manifests and volumes. */
+
 import { createClient } from "@connectrpc/connect";
 import * as z from "zod/mini";
 import type { Node } from "../../../cluster/cluster.ts";
 import type { StaticPod } from "../../../config/images/kubernetes-images.ts";
 import { UserError } from "../../../errors.ts";
+import type { NodeVolume } from "../../../health/bare-machine.ts";
 import type { ComponentFacts, LogSource, Manifest } from "../../../health/probes.ts";
 import { ContainerDriver } from "../proto/common/common_pb.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
@@ -33,6 +35,10 @@ export function readManifests(node: Node, options: Options): Promise<readonly Ma
 
 export function readLogTail(node: Node, source: LogSource, options: Options): Promise<readonly string[]> {
   return queryOrThrow(node, (callApi) => callApi(logCall(source)), options);
+}
+
+export function readVolumes(node: Node, options: Options): Promise<readonly NodeVolume[]> {
+  return queryOrThrow(node, (callApi) => callApi(volumesCall), options);
 }
 
 async function queryOrThrow<Value>(
@@ -145,3 +151,16 @@ function logCall({ name, pod }: LogSource): ApiCall<readonly string[]> {
     },
   };
 }
+
+const volumeSchema = z.object({ type: z.optional(z.string()), location: z._default(z.string(), "") });
+
+const volumesCall: ApiCall<readonly NodeVolume[]> = {
+  action: "read the volumes",
+  run: async (transport, options) => {
+    const kind = { namespace: "runtime", type: "VolumeStatuses.block.talos.dev" };
+    return (await listResources(transport, kind, options)).map((resource) => {
+      const { type, location } = parseSpec(resource, volumeSchema);
+      return { label: resource.metadata?.id ?? "", isDirectory: type === "directory", hasDevice: location !== "" };
+    });
+  },
+};

@@ -1,0 +1,115 @@
+/** Decides whether a plan, as the approver saw it, lists a write. The simulators and the tests' fast model share it. */
+
+/** The fields of `--dry-run --json` that promise something. A missing summary or list can't be checked. */
+export interface ShownPlan {
+  readonly command: string;
+  readonly nodes: readonly ShownNode[];
+  readonly stages?: readonly { readonly name: string; readonly unchanged: boolean }[] | undefined;
+  readonly objects?: readonly (WrittenObject & { readonly action: string })[] | undefined;
+  readonly findings?: readonly { readonly code: string; readonly evidence: readonly string[] }[];
+}
+
+interface ShownNode {
+  readonly name: string;
+  readonly state: string;
+  readonly summary?: string;
+  readonly disruptive?: boolean;
+}
+
+export interface WrittenObject {
+  readonly kind: string;
+  readonly namespace?: string | undefined;
+  readonly name: string;
+}
+
+export interface NodeWrite {
+  /** A method of the Talos API, or `Cordon`, `Uncordon`, `Evict` or `DeleteNode`. */
+  readonly method: string;
+  /** The node that it affects. */
+  readonly node: string;
+  readonly image?: string | undefined;
+  readonly partitions?: readonly string[] | undefined;
+  /** An evicted pod, as `namespace/name`, and whether it or its data is gone for good. */
+  readonly pod?: { readonly title: string; readonly isLost: boolean };
+}
+
+export type Write = NodeWrite | { readonly method: "PutObject" | "DeleteObject"; readonly object: WrittenObject };
+
+/** A failed change is reverted, so whatever installs Talos may also roll it back. */
+const installs = ["ImagePull", "ImageService.Pull", "LifecycleService.Upgrade", "Upgrade", "MetaWrite", "Rollback"];
+const drains = ["Cordon", "Evict", "EtcdForfeitLeadership"];
+
+const methodsByCommand: Readonly<Record<string, readonly string[]>> = {
+  apply: [...drains, "ApplyConfiguration", "MetaWrite", "Reboot"],
+  join: ["ApplyConfiguration"],
+  reboot: [...drains, "MetaWrite", "Reboot"],
+  replace: ["ApplyConfiguration", "DeleteNode", "EtcdRemoveMemberByID"],
+  reset: [...drains, "EtcdRemoveMemberByID", "Reset"],
+  "reset-cluster": ["Reset"],
+  restore: ["ApplyConfiguration", "Bootstrap", "EtcdRecover", "Reset"],
+  rollback: [...drains, "MetaWrite", "Rollback"],
+  shutdown: [...drains, "Shutdown"],
+  sync: [...drains, ...installs, "ApplyConfiguration", "Reboot"],
+  upgrade: [...drains, ...installs, "Reboot"],
+  "upgrade-k8s": ["ApplyConfiguration", "ImagePull", "ImageService.Pull"],
+};
+
+const disruptions = [...drains, "Reboot", "Reset", "Rollback", "Shutdown", "Upgrade"];
+
+const stagesByMethod: Readonly<Record<string, readonly string[]>> = {
+  ApplyConfiguration: ["talos"],
+  Bootstrap: ["kubernetes"],
+  PutObject: ["namespaces", "resources", "crds", "apps", "flux"],
+  DeleteObject: ["apps"],
+};
+
+/** Describes the write if the plan doesn't list it. */
+export function findUnlisted(write: Write, plan: ShownPlan): string | undefined {
+  const problem = whyUnlisted(write, plan);
+  const subject = "object" in write ? `${write.object.kind} ${write.object.name}` : write.node;
+  return problem && `${write.method} for ${subject}, but the plan of "${plan.command}" ${problem}`;
+}
+
+function whyUnlisted(write: Write, plan: ShownPlan): string | undefined {
+  if (plan.stages) {
+    const isDue = plan.stages.some(({ name, unchanged }) => !unchanged && stagesByMethod[write.method]?.includes(name));
+    return isDue ? undefined : "has no stage for it";
+  }
+  if ("node" in write) return whyNodeUnlisted(write, plan);
+
+  const actions = write.method === "DeleteObject" ? ["delete"] : ["create", "change", "may-change", "overwrite"];
+  const isListed = plan.objects?.some((one) => actions.includes(one.action) && isSame(one, write.object));
+  return isListed ? undefined : "doesn't list that";
+}
+
+/** A manifest can leave out the default namespace, or set one on a cluster-scoped object. */
+function isSame({ kind, name, namespace = "default" }: WrittenObject, written: WrittenObject): boolean {
+  return kind === written.kind && name === written.name && (!written.namespace || namespace === written.namespace);
+}
+
+function whyNodeUnlisted(write: NodeWrite, plan: ShownPlan): string | undefined {
+  const { method, image, partitions = [], pod } = write;
+  const node = plan.nodes.find(({ name }) => name === write.node);
+  if (node === undefined) return "doesn't have the node";
+
+  // An operation also removes the cordon that an earlier one has left.
+  if (method === "Uncordon") return undefined;
+  if (node.state === "unchanged") return "leaves the node unchanged";
+
+  const [command = ""] = plan.command.split(" ");
+  if (!methodsByCommand[command]?.includes(method)) return "has no such step";
+  if (node.disruptive === false && disruptions.includes(method)) return "keeps the node in service";
+
+  const version = /:(v\d+\.\d+\.\d+)/.exec(image ?? "")?.[1];
+  const unnamed = [version ?? [], partitions].flat().find((word) => node.summary?.includes(word) === false);
+  if (unnamed !== undefined) return `doesn't name ${unnamed}`;
+
+  if (pod === undefined || plan.findings === undefined) return undefined;
+  if (namesPod(plan, "drain_skipped", pod.title)) return `leaves ${pod.title} on the node`;
+  return pod.isLost && !namesPod(plan, "drain_loses_data", pod.title) ? `doesn't name ${pod.title}` : undefined;
+}
+
+export function namesPod({ findings = [] }: ShownPlan, code: string, title: string): boolean {
+  const evidence = findings.filter((finding) => finding.code === code).flatMap((finding) => finding.evidence);
+  return evidence.some((line) => line.split(/,? /).includes(title));
+}

@@ -1,0 +1,69 @@
+/** Tells the approver what a drain loses, what it leaves on the node, and what blocks it. */
+import { atLeast } from "../../config/images/talos-version.ts";
+import { podTitle, whyLeft } from "../drained-pods.ts";
+import type { GateFinding } from "../gate.ts";
+import type { DrainPolicy, NodeIntent } from "../intent.ts";
+import { findKubernetesNode } from "../kubernetes-objects.ts";
+import type { ClusterObservation, KubernetesPod, ObservedNode } from "../observation.ts";
+import { gateBudgets } from "./gate-budgets.ts";
+
+export function gateDrain(
+  observation: ClusterObservation,
+  observed: ObservedNode,
+  planned: NodeIntent,
+  { skip, exclude }: DrainPolicy = {},
+): readonly GateFinding[] {
+  const { kubernetes } = observation;
+  const name = findKubernetesNode(observed, kubernetes)?.name;
+  if (kubernetes.kind === "problem" || name === undefined) return [];
+
+  const node = observed.node.name;
+  const pods = kubernetes.facts.pods.filter((pod) => pod.node === name && !pod.deleting && !whyLeft(pod));
+  const spared = pods.filter((pod) => skip || whyLeft(pod, { exclude }));
+  const byTalos = isDrainedByTalos(observed, planned);
+  const evicted = pods.filter((pod) => byTalos || !spared.includes(pod));
+
+  return [
+    ...(skip ? [] : gateBudgets(observation, observed, exclude)),
+    ...(skip || spared.length > 0 ? [skipped(node, spared, { skip, byTalos })] : []),
+    ...gateLosses(node, evicted),
+  ];
+}
+
+/** Talos evicts pods itself in a shutdown, a graceful reset, and an upgrade before 1.13. */
+function isDrainedByTalos({ reading }: ObservedNode, { target, staysAway, wipes }: NodeIntent): boolean {
+  if (wipes) return wipes.graceful;
+  const isOldUpgrade = target !== undefined && reading.kind === "read" && !atLeast(reading.facts.version, "1.13");
+  return isOldUpgrade || staysAway === true;
+}
+
+function skipped(
+  node: string,
+  pods: readonly KubernetesPod[],
+  { skip, byTalos }: DrainPolicy & { readonly byTalos: boolean },
+): GateFinding {
+  const message = skip ? `${node} goes down without a drain` : `The drain of ${node} leaves excluded pods on it`;
+  const evidence = listPods("stopped with the node, regardless of disruption budgets", pods);
+  if (byTalos) evidence.push("Talos itself still tries to evict them, for up to five minutes");
+  return { code: "drain_skipped", severity: "warning", message, evidence, node };
+}
+
+/** `kubectl drain` asks for --force and --delete-emptydir-data in these cases. */
+function gateLosses(node: string, evicted: readonly KubernetesPod[]): readonly GateFinding[] {
+  const bare = evicted.filter(({ owner }) => owner === undefined);
+  const withData = evicted.filter(({ hasEmptyDir }) => hasEmptyDir);
+  const evidence = [
+    ...listPods("no controller, so not recreated", bare),
+    ...listPods("emptyDir data is lost", withData),
+  ];
+  if (evidence.length === 0) return [];
+
+  const message = `The drain of ${node} deletes ${bare.length > 0 ? "pods without a controller" : "emptyDir data"}`;
+  const hint = "Save what you need first.";
+  return [{ code: "drain_loses_data", severity: "warning", message, evidence, hint, node }];
+}
+
+/** One line for all pods, because reports cut long lists of evidence. */
+function listPods(what: string, pods: readonly KubernetesPod[]): string[] {
+  return pods.length === 0 ? [] : [`${what}: ${pods.map(podTitle).join(", ")}`];
+}

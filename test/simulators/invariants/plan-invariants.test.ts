@@ -1,0 +1,64 @@
+import { describe, expect, it, onTestFinished } from "vitest";
+import { requirePlan } from "../../../simulators/invariants/plan-invariants.ts";
+import { operate, prepareOperation } from "../../../src/operate.ts";
+import { plannedJson } from "../../../src/report/operation/operation-json.ts";
+import { describePreparation } from "../../../src/report/operation/operation-plan.ts";
+import { connectClient } from "../../support/kubernetes-client.ts";
+import { openOperator } from "../../support/open-operator.ts";
+import { startCluster } from "../../support/start-cluster.ts";
+import { openTalosApi } from "../../support/talos-api.ts";
+import { placeOf, signals } from "../../support/upgrade-scene.ts";
+
+const barePod = {
+  ...{ apiVersion: "v1", kind: "Pod", metadata: { name: "bare", namespace: "default" } },
+  spec: {
+    nodeName: "talos-w01",
+    containers: [{ name: "c", image: "busybox" }],
+    volumes: [{ name: "d", emptyDir: {} }],
+  },
+};
+
+describe("requirePlan()", () => {
+  it.each([
+    { executed: "reset talos-w01 --partitions STATE --confirm talos-w01", violations: [] },
+    { executed: "reset talos-w01 --confirm talos-w01", violations: ["write-not-in-plan"] },
+  ] as const)("reports $violations for $executed if the plan wipes STATE", async ({ executed, violations }) => {
+    const cluster = await startCluster({ violations });
+    cluster.kubernetes.apply(barePod);
+    const { request, ports, close } = await openOperator(await placeOf(cluster), "laptop");
+    onTestFinished(close);
+
+    const spec = request("reset talos-w01 --partitions STATE --confirm talos-w01");
+    const plan = await prepareOperation(spec, ports, signals);
+    requirePlan(
+      cluster,
+      plannedJson(describePreparation(plan, { ...spec, risk: "destroy", next: { kind: "starts" } })),
+    );
+
+    expect(plan.findings.find(({ code }) => code === "drain_loses_data")?.evidence).toHaveLength(2);
+    expect((await operate(request(executed), ports, undefined, signals)).progress.state).toBe("succeeded");
+  });
+
+  it("reports writes that the journal's plan doesn't have", async () => {
+    const cluster = await startCluster({ violations: ["write-not-in-plan"] });
+    const record = JSON.stringify({
+      command: "sync",
+      state: "running",
+      nodes: [{ name: "talos-w01" }],
+      digestParts: {},
+    });
+    const renewTime = new Date().toISOString().replace("Z", "000Z");
+    cluster.kubernetes.apply({
+      ...{ apiVersion: "coordination.k8s.io/v1", kind: "Lease" },
+      metadata: { name: "talos-chatops", namespace: "kube-system", annotations: { "talos-chatops/record": record } },
+      spec: { holderIdentity: "run-1", leaseDurationSeconds: 3600, renewTime },
+    });
+
+    await connectClient(cluster.kubernetes).core.deleteNamespacedConfigMap({
+      name: "coredns",
+      namespace: "kube-system",
+    });
+    await openTalosApi(cluster).machine.etcdForfeitLeadership({});
+    expect(cluster.invariants.violations).toHaveLength(2);
+  });
+});

@@ -1,0 +1,109 @@
+/** Checks each write to a world against the plan that its operation started with, also after a resume. */
+import { findUnlisted, type NodeWrite, type Write } from "../../../simulators/invariants/listed-writes.ts";
+import type { Node } from "../../../src/cluster/cluster.ts";
+import type { ManifestObject } from "../../../src/health/probes.ts";
+import type { KubernetesControl } from "../../../src/lifecycle/kubernetes-control.ts";
+import type { NodeControl } from "../../../src/lifecycle/node-control.ts";
+import type { OperatePorts } from "../../../src/operate.ts";
+import { plannedJson } from "../../../src/report/operation/operation-json.ts";
+import { describePreparation } from "../../../src/report/operation/operation-plan.ts";
+import type { Process, World } from "./world.ts";
+
+export function requirePlan(ports: OperatePorts, world: World, process: Process): OperatePorts {
+  let operation = "";
+  const check = (write: Write) => {
+    if (process.dead) return;
+    const plan = world.plans.get(operation);
+    const problem = plan ? findUnlisted(write, plan) : `${write.method} without a plan`;
+    if (problem !== undefined) world.violate("write-not-in-plan", problem);
+  };
+
+  return {
+    ...ports,
+    // Each new operation passes its plan to this port before the first write.
+    signApproval: (record, plan) => {
+      const details = { commandText: record.command, requester: "", risk: "change", next: { kind: "starts" } } as const;
+      world.plans.set(record.id, plannedJson(describePreparation(plan, details)));
+      return ports.signApproval?.(record, plan);
+    },
+    onOperation: (progress) => {
+      operation = progress.id;
+      ports.onOperation(progress);
+    },
+    write: {
+      ...ports.write,
+      nodes: checked(ports.write.nodes, talosWrites(world), check),
+      kubernetes: checked(ports.write.kubernetes, kubernetesWrites(world), check),
+    },
+  };
+}
+
+/** What each call of a port writes. A new call doesn't compile until it is listed. */
+type Writes<Port> = {
+  readonly [Name in keyof Port]: Port[Name] extends (...args: infer Args) => unknown
+    ? (...args: Args) => Write | undefined
+    : never;
+};
+
+function checked<Port extends object>(port: Port, writes: Writes<Port>, check: (write: Write) => void): Port {
+  const calls = Object.entries(port).map(([name, call]) => {
+    const checkedCall = (...args: unknown[]) => {
+      const write = Reflect.apply(Reflect.get(writes, name), undefined, args);
+      if (write !== undefined) check(write);
+      return call(...args);
+    };
+    return [name, checkedCall];
+  });
+  return Object.fromEntries(calls);
+}
+
+const nothing = () => undefined;
+
+function talosWrites(world: World): Writes<NodeControl> {
+  const sends =
+    (method: string) =>
+    ({ name }: Node): NodeWrite => ({ method, node: name });
+  return {
+    apply: ({ name }, { dryRun }) => (dryRun ? undefined : { method: "ApplyConfiguration", node: name }),
+    applyFirstConfig: sends("ApplyConfiguration"),
+    bootstrap: sends("Bootstrap"),
+    forfeitLeadership: sends("EtcdForfeitLeadership"),
+    installImage: ({ name }, image) => ({ method: "LifecycleService.Upgrade", node: name, image }),
+    pullImage: sends("ImageService.Pull"),
+    reboot: sends("Reboot"),
+    recordInstall: sends("MetaWrite"),
+    removeMember: (_, id) => {
+      const node = world.members.get(id);
+      return node === undefined ? undefined : { method: "EtcdRemoveMemberByID", node };
+    },
+    reset: ({ name }, { partitions }) => ({ method: "Reset", node: name, partitions }),
+    rollback: sends("Rollback"),
+    setFallback: sends("MetaWrite"),
+    shutdown: sends("Shutdown"),
+    snapshot: nothing,
+    upgradeAtOnce: ({ name }, image) => ({ method: "Upgrade", node: name, image }),
+    uploadSnapshot: sends("EtcdRecover"),
+  };
+}
+
+function kubernetesWrites(world: World): Writes<KubernetesControl> {
+  const put = ({ kind, metadata }: ManifestObject): Write => ({ method: "PutObject", object: { ...metadata, kind } });
+  return {
+    applyObject: put,
+    cordon: (node) => ({ method: "Cordon", node }),
+    evict: ({ uid }) => {
+      const pod = world.nodes.flatMap(({ pods }) => pods).find((one) => one.uid === uid);
+      const isLost = pod?.owner === undefined || pod.hasEmptyDir === true;
+      return pod && { method: "Evict", node: pod.node ?? "", pod: { title: `${pod.namespace}/${pod.name}`, isLost } };
+    },
+    kubeconfig: nothing,
+    podsOn: nothing,
+    previewObject: nothing,
+    putObject: put,
+    readObject: nothing,
+    removeObject: (object) =>
+      object.kind === "Node" ? { method: "DeleteNode", node: object.name } : { method: "DeleteObject", object },
+    uncordon: (node) => ({ method: "Uncordon", node }),
+    volumesOn: nothing,
+  };
+}
