@@ -18,7 +18,7 @@ export interface InactiveOptions {
 }
 
 const hints: ReadonlyMap<Trigger, string> = new Map([
-  ["restart", "Run `reboot`. Until then, running services and mounted volumes can keep the old value."],
+  ["restart", "Run `reboot <node>`. Until then, running services and mounted volumes can keep the old value."],
   ["manifests", "Run `upgrade-k8s` afterwards. Talos doesn't change or delete Kubernetes objects that exist."],
   ["upgrade", "Upgrade Talos. Only the installer reads this."],
   ["schematic", "Put it in the schematic instead. `sync` then installs the new image."],

@@ -83,13 +83,13 @@ export async function uncordon(turn: NodeTurn): Promise<void> {
   await turn.write("uncordon", () => retryKubernetes(() => turn.holdLock().then(free), turn));
 }
 
-/** Uncordons the node if it is healthy, and adds its state to the error. */
+/** Uncordons the node if it is healthy, and adds a pending install to the error. */
 export async function afterFailure(turn: NodeTurn, error: unknown): Promise<unknown> {
   if (turn.kubernetesName === undefined) return error;
-  const left = await recoverNode(turn);
+  await recoverNode(turn);
   if (!(error instanceof UserError)) return error;
 
-  const message = [error.message, left, ...(await describeInstall(turn))].join(". ");
+  const message = [error.message, ...(await describeInstall(turn))].join(". ");
   return new UserError(message, { code: error.code, hint: error.hint, cause: error });
 }
 
@@ -102,16 +102,13 @@ async function describeInstall({ node, work, ports, signal }: NodeTurn): Promise
   return pending === undefined ? [] : [describePending(node.name, pending)];
 }
 
-async function recoverNode(turn: NodeTurn): Promise<string> {
-  const { name } = turn.node;
-  if (turn.signal.aborted) return `${name} may still be cordoned`;
+async function recoverNode(turn: NodeTurn): Promise<void> {
+  if (turn.signal.aborted) return;
   try {
     const problem = await waitWhile(() => whyOutOfService(turn), turn, recoverySeconds);
-    if (problem !== undefined) return `${name} stays cordoned: it ${problem}`;
-    await uncordon(turn);
-    return `${name} is uncordoned`;
+    if (problem === undefined) await uncordon(turn);
   } catch {
-    return `${name} stays cordoned: it could not be uncordoned`;
+    // This must not hide the first error. The outcome names each cordon that is left.
   }
 }
 

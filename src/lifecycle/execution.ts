@@ -20,6 +20,8 @@ export interface Execution extends Timing {
   readonly nodes: readonly Node[];
   /** Each round of a sync has its own. */
   intent: OperationIntent;
+  /** The nodes on which it replaces the change of a failed operation. */
+  readonly undone?: readonly string[] | undefined;
   readonly ports: ExecutionPorts;
   readonly progress: ProgressRecorder;
   readonly journal: Journal;

@@ -28,10 +28,16 @@ export async function awaitTurn({ node, disrupts }: NodeIntent, execution: Execu
   const hasWaited = await requireHealthy(others, first, execution, options.detail);
 
   // The first config without a reboot may be what fixes a check.
-  const needsChecks = (disrupts || others.length > 0) && canRunChecks(first, execution) && !isDrained(node, first);
+  const mayFixChecks = (!disrupts && others.length === 0) || isExemptFromChecks(node, execution);
+  const needsChecks = !mayFixChecks && canRunChecks(first, execution) && !isDrained(node, first);
   if (needsChecks) refuse(await findFailedChecks(execution, { waits: true }));
 
   return awaitGates(execution, node, { ...options, first: hasWaited || needsChecks ? undefined : first });
+}
+
+function isExemptFromChecks({ name }: Node, { undone = [], intent }: Execution): boolean {
+  const hasConsent = intent.repairs !== undefined && intent.consents.allow?.includes("failing-checks") === true;
+  return hasConsent || undone.includes(name);
 }
 
 /** Looks at the changed nodes and the checks once more, after the last node. @throws as `awaitTurn` */

@@ -12,7 +12,8 @@ import { poll } from "./poll.ts";
 import type { Detail } from "./record-progress.ts";
 import { UnhealthyNodeError } from "./unhealthy-node.ts";
 
-export type NodeWatch = Pick<BasicTurn, "node" | "ports" | "limits" | "kubernetesName" | "before" | "pace" | "signal">;
+export type NodeWatch = Pick<BasicTurn, "node" | "ports" | "limits" | "kubernetesName" | "before" | "pace" | "signal"> &
+  Partial<Pick<BasicTurn, "holdLock">>;
 
 /** How often Talos asks the kubelet about the static pods. */
 const podStatusSeconds = 15;
@@ -62,6 +63,9 @@ async function watchNode(turn: NodeWatch, detail: Detail): Promise<readonly Symp
     const reading = await ports.probes.nodes.observe(node, { signal });
     const symptoms = await readSymptoms(turn, reading);
     if (symptoms.length > 0 || reading.kind !== "read") return symptoms;
+
+    // The turn began without the Kubernetes API, and this node may have brought it back.
+    if (turn.kubernetesName === undefined) await turn.holdLock?.();
 
     first ??= { facts: reading.facts, at: pace.now() };
     const restarts = findRestarts(first.facts, reading.facts);

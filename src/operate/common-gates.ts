@@ -1,12 +1,9 @@
 /** The gates that every plan passes, whichever planner made it. */
 
-import { unlessEtcdIsDown } from "../health/etcd-outage.ts";
-import { asWarning, type GateFinding } from "../health/gate.ts";
+import type { GateFinding } from "../health/gate.ts";
 import { gateAccess, gateRole } from "../health/gates/gate-access.ts";
-import { runChecks, skippedChecks } from "../health/gates/run-checks.ts";
-import type { Waiting } from "../health/probes.ts";
-import { isDrained } from "../lifecycle/look-again.ts";
 import { type ExecutablePlan, type PlanInputs, withFindings } from "./executable-plan.ts";
+import { findUndone, gateChecks } from "./gate-checks.ts";
 import { gateDangers } from "./gate-dangers.ts";
 import { gateLock, type LockReading } from "./gate-lock.ts";
 import { gateNewerTalos } from "./gate-newer-talos.ts";
@@ -17,17 +14,16 @@ import { gateDamage } from "./plan-repair.ts";
 
 /** Adds the findings of the common gates to those of the planner. */
 export async function withCommonGates(
-  plan: ExecutablePlan,
+  draft: ExecutablePlan,
   request: OperationSpec,
   inputs: PlanInputs & { readonly lock: LockReading },
   ports: PreparePorts,
 ): Promise<ExecutablePlan> {
+  const plan = { ...draft, undone: findUndone(draft, inputs.lock) };
   const { intent, prepared } = plan;
   const { revision, observation } = inputs;
-  const checks = plan.needsChecks ? await runUserChecks(request, inputs, ports) : [];
+  const checks = await gateChecks(plan, request.cluster, ports.access.kubernetes, revision.context);
   const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;
-  // A check may need a node that this operation is going to uncordon or repair.
-  const defersChecks = intent.repairs?.length || intent.nodes.some(({ node }) => isDrained(node, observation));
 
   return withFindings(plan, [
     ...gateUnidentified(revision.nodes),
@@ -39,17 +35,8 @@ export async function withCommonGates(
     ...gateOnlyNode(plan),
     ...gateNewerTalos(plan),
     ...gateAccess(observation.access, observation.nodes),
-    ...(defersChecks ? checks.map(asWarning) : checks),
+    ...checks,
   ]);
-}
-
-async function runUserChecks(
-  { cluster }: OperationSpec,
-  { observation, revision }: PlanInputs,
-  { access }: PreparePorts,
-): Promise<readonly GateFinding[]> {
-  const run = (waiting: Waiting) => runChecks(cluster.checks, access.kubernetes, waiting);
-  return (await unlessEtcdIsDown(Promise.resolve(observation), run, revision.context)) ?? skippedChecks(cluster.checks);
 }
 
 /** The operation would be handed over, but no other node could run it. */

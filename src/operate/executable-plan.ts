@@ -24,6 +24,8 @@ export interface ExecutablePlan {
   readonly own: string | undefined;
   /** Whether the user's checks have to pass first. */
   readonly needsChecks: boolean;
+  /** The nodes on which it replaces the change of a failed operation. */
+  readonly undone?: readonly string[] | undefined;
   readonly takesSnapshot: boolean;
   readonly suggestedChange?: SuggestedChange;
   /** Only for `sync`. */

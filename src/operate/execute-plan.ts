@@ -12,7 +12,7 @@ import { type Execution, type ExecutionResult, fail } from "../lifecycle/executi
 import { type Journal, openJournal, releaseUnused } from "../lifecycle/journal.ts";
 import { verifyCluster } from "../lifecycle/look-again.ts";
 import { isFinal, type OperationProgress, type Reason } from "../lifecycle/operation.ts";
-import { hasStarted, type OperationRecord } from "../lifecycle/operation-record.ts";
+import { hasStarted, type NodeRecord, type OperationRecord } from "../lifecycle/operation-record.ts";
 import { type ProgressRecorder, recordProgress } from "../lifecycle/record-progress.ts";
 import type { ExecutablePlan } from "./executable-plan.ts";
 import type { OperateOptions, OperatePorts, OperationResult, OperationSpec } from "./operation-spec.ts";
@@ -90,6 +90,7 @@ export async function executePlan(
     cluster: context.request.cluster,
     nodes: plan.nodes,
     intent: plan.intent,
+    undone: plan.undone,
     ports: {
       probes: access,
       components: withRedactedLogs(access, plan.prepared),
@@ -186,20 +187,19 @@ async function changeCluster(plan: ExecutablePlan, execution: Execution): Promis
   }
 }
 
-/** Names the cordons that the reason doesn't mention. Uses the journal, because Kubernetes may be what failed. */
+/** Adds what has become of each cordon. Uses the journal and the steps, because Kubernetes may be what failed. */
 function withCordons(reason: Reason, { journal, progress }: Execution): Reason {
-  const isUncordoned = (name: string) => {
+  const describe = ({ name }: NodeRecord): readonly string[] => {
     const { steps = [] } = progress.current().nodes.find((node) => node.name === name) ?? {};
     const last = steps.findLast((step) => step.name === "cordon" || step.name === "uncordon");
-    return last?.name === "uncordon" && last.state === "done";
+    if (last?.state !== "done") return [`${name} may still be cordoned`];
+    if (last.name === "cordon") return [`${name} stays cordoned`];
+    // A revert describes the node itself.
+    return steps.some((step) => step.name === "revert") ? [] : [`${name} is uncordoned`];
   };
-  const sentences = reason.message.split(". ");
-  const notes = journal
-    .nodes()
-    .filter((node) => node.state !== "done" && hasStarted(node, "cordon") && !isUncordoned(node.name))
-    .filter(({ name }) => !sentences.some((one) => one.startsWith(`${name} `) && one.includes("cordoned")))
-    .map(({ name }) => `${name} may still be cordoned`);
-  return { ...reason, message: [...sentences, ...notes].join(". ") };
+
+  const cordoned = journal.nodes().filter((node) => node.state !== "done" && hasStarted(node, "cordon"));
+  return { ...reason, message: [reason.message, ...cordoned.flatMap(describe)].join(". ") };
 }
 
 /** Releases the lock before the next run starts. After a failed handover, `continue` still works. */

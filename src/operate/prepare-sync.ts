@@ -51,7 +51,8 @@ export async function prepareSync(
   const { command, cluster } = request;
   const { bound, observation, place, nodes } = inputs;
   const canary = command.canary && selectNodes(cluster.name, nodes, [command.canary])[0]?.name;
-  const ordered = inputs.ordered.toSorted((a, b) => Number(b.name === canary) - Number(a.name === canary));
+  const goesFirst = ({ name }: Node) => name === canary || inputs.repairable?.includes(name) === true;
+  const ordered = inputs.ordered.toSorted((a, b) => Number(goesFirst(b)) - Number(goesFirst(a)));
   const { goals, gaps, blocked } = findGaps(request, ordered, inputs);
   const kubernetes = findKubernetesGap(gaps, inputs);
   const route = await planRounds(gaps, kubernetes);

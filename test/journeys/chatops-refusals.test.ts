@@ -185,7 +185,7 @@ describe.concurrent("a command in a comment is refused", () => {
     const scene = await startChatops({ settings: (text) => text.replace(/^.*recipients.*$/m, "") });
     const answer = await scene.answer(scene.say("/talos etcd snapshot\n/talos reboot talos-m02"));
     expect(states(answer)).toEqual(["plan done", "operate skipped"]);
-    expect(shown(answer).match(/snapshot_refused/g)).toHaveLength(2);
+    expect(answer.comments.filter((comment) => comment.includes("snapshot_refused"))).toHaveLength(2);
   });
 });
 

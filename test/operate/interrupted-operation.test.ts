@@ -173,3 +173,11 @@ describe("operate() while another operation is unfinished", () => {
     expect(Buffer.from(scene.world.at("w1").config).toString()).toContain('"2"');
   });
 });
+
+it.each([
+  { fault: "never-returns", sentence: "w1 stays cordoned" },
+  { fault: "reboot-refused", sentence: "w1 is uncordoned" },
+] as const)("the outcome after $fault says once: $sentence", async ({ fault, sentence }) => {
+  const { operate } = await operateScene({ faults: { w1: fault } });
+  expect((await operate("reboot w1"))?.progress.reason?.message.match(/w1 [a-z ]*cordoned/g)).toEqual([sentence]);
+});

@@ -198,3 +198,48 @@ describe("a merge while the Kubernetes API is down", () => {
     expect([pull.notice?.kind, changedNodes(world)]).toEqual(["waiting", []]);
   });
 });
+
+describe("a change that has broken only a check", () => {
+  const marked = ({ nodes }: World) =>
+    nodes.filter(({ config }) => /MARK|max_map/.test(Buffer.from(config).toString())).length;
+
+  it.each([
+    { machine: needsNoReboot, failsAt: 3 },
+    { machine: needsReboot, failsAt: 1 },
+  ])("is reverted on the $failsAt nodes that the failed sync has changed", async ({ machine, failsAt }) => {
+    const settings = `${check}    operations: { autoRevert: false }\n`;
+    const options = { config: good, desired: versionedConfig({ machine }), settings };
+    const { world, operate } = await operateScene(options);
+    world.resources = () => [{ status: { ok: marked(world) < failsAt } }];
+    expect([(await operate("sync"))?.progress.state, marked(world)]).toEqual(["failed", failsAt]);
+
+    world.resources = () => [{ status: { ok: marked(world) === 0 } }];
+    options.desired = good;
+    expect([(await operate("sync"))?.progress.state, marked(world)]).toEqual(["succeeded", 0]);
+  });
+
+  it.each([
+    { machine: needsNoReboot, severity: "warning" },
+    { machine: needsReboot, severity: "error" },
+  ])("needs consent without such a journal, and the plan has a $severity", async ({ machine, severity }) => {
+    const { world, prepare, operate } = await operateScene({
+      config: versionedConfig({ machine }),
+      desired: good,
+      settings: check,
+    });
+    world.resources = () => [{ status: { ok: marked(world) === 0 } }];
+    expect((await prepare("sync")).findings).toContainEqual(expect.objectContaining({ code: "check_false", severity }));
+    expect((await operate("sync --allow failing-checks"))?.progress.state).toBe("succeeded");
+  });
+});
+
+it("a repair has the lock while it watches the first node", async () => {
+  const { world, operate } = await damagedScene(["m1"], breaking("kube-apiserver"), { nodes: single });
+  const holders = new Set<string | undefined>();
+  await operate("sync", {
+    onOperation: ({ nodes }) => {
+      if (nodes[0]?.steps.at(-1)?.detail?.startsWith("has to stay")) holders.add(world.lease?.process.holder.name);
+    },
+  });
+  expect([...holders]).toEqual(["laptop"]);
+});
