@@ -6,7 +6,6 @@ import type { KubernetesPod, KubernetesReading, NodeFacts, ObservedNode, StaticP
 
 /** One thing that is wrong with a node. */
 export interface Symptom {
-  /** `silent` and `kubernetes-silent` are missing answers. They don't prove that the node is broken. */
   readonly kind:
     | "check"
     | "identity"
@@ -22,6 +21,9 @@ export interface Symptom {
   /** Completes "The node is unhealthy: …". */
   readonly text: string;
 }
+
+/** Checks for silence. It isn't health, but it doesn't prove that the node is broken either. */
+export const isMissingAnswer = ({ kind }: Symptom) => kind === "silent" || kind === "kubernetes-silent";
 
 /**
  * Lists what is wrong with a node, causes before their effects.

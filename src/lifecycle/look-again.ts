@@ -4,7 +4,7 @@ import { errorsOf, type GateFinding } from "../health/gate.ts";
 import { runChecks } from "../health/gates/run-checks.ts";
 import type { NodeIntent } from "../health/intent.ts";
 import { findKubernetesNode } from "../health/kubernetes-objects.ts";
-import { findSymptoms, type Symptom } from "../health/node-symptoms.ts";
+import { findSymptoms, isMissingAnswer, type Symptom } from "../health/node-symptoms.ts";
 import type { ClusterObservation, ObservedNode } from "../health/observation.ts";
 import { observeCluster } from "../health/observe-cluster.ts";
 import { isRepair } from "../health/repair.ts";
@@ -52,6 +52,24 @@ export async function verifyCluster(execution: Execution): Promise<void> {
     if (canRunChecks(observation, execution)) refuse(await findFailedChecks(execution, { waits: true }));
     detail("the changed nodes are still healthy");
   });
+}
+
+/** After a failure, withdraws "done" from each earlier node that is broken now. */
+export async function reportLateFailures(execution: Execution): Promise<void> {
+  const { journal, progress, ports } = execution;
+  const done = progress.current().nodes.filter(({ name, state }) => state === "done" && journal.entry(name)?.verified);
+  if (done.length === 0) return;
+
+  const { nodes, kubernetes } = await observeCluster(execution.nodes, ports.probes, execution);
+  for (const observed of nodes.filter(({ node }) => done.some(({ name }) => name === node.name))) {
+    const symptom = findSymptoms(observed, kubernetes).find((one) => !isMissingAnswer(one));
+    if (symptom === undefined) continue;
+    progress.node(observed.node.name, "failed", { code: "node_failed", message: describeLate(observed.node, symptom) });
+  }
+}
+
+function describeLate({ name }: Node, symptom: Symptom | undefined): string {
+  return `${name} has failed since it was changed: ${symptom?.text}`;
 }
 
 /** Waits for the checks after a node is back in service. @throws UnhealthyNodeError `node_failed` */
@@ -131,7 +149,7 @@ async function verifyAgain(node: Node, kubernetesName: string | undefined, execu
     if (!(error instanceof UnhealthyNodeError)) throw error;
     const { symptoms, hint } = error;
     const log = await readFailureLog(watch, symptoms);
-    const message = `${node.name} has failed since it was changed: ${symptoms[0]?.text}`;
+    const message = describeLate(node, symptoms[0]);
     throw new UnhealthyNodeError(message, { code: "node_failed", hint, log, node, symptoms });
   }
 }

@@ -37,13 +37,13 @@ export interface PlannedWork {
   readonly summary: string;
   /** The plan found nothing to do. */
   readonly unchanged: boolean;
+  /** It activates a config or a Talos version. If the node fails with that, it is reverted. */
+  readonly revertible?: boolean;
 }
 
 export interface NodeWork extends PlannedWork {
   /** The target image, for the journal. */
   readonly image?: string;
-  /** It activates a config or a Talos version. If the node fails with that, it is reverted. */
-  readonly revertible?: boolean;
   /** For the reboot of a revert. */
   readonly rebootMode?: RebootMode;
   status(view: NodeView, ports: ExecutionPorts, waiting: Waiting): Promise<WorkStatus>;

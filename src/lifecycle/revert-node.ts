@@ -6,7 +6,7 @@ import { sha256 } from "../diff/digest-plan.ts";
 import type { LiveNode } from "../diff/live-nodes.ts";
 import { UserError } from "../errors.ts";
 import { errorsOf } from "../health/gate.ts";
-import type { Symptom } from "../health/node-symptoms.ts";
+import { isMissingAnswer, type Symptom } from "../health/node-symptoms.ts";
 import { observeCluster } from "../health/observe-cluster.ts";
 import { refuse } from "./await-gates.ts";
 import { keyOf, readLive } from "./baseline.ts";
@@ -70,7 +70,6 @@ async function shouldRevert(turn: NodeTurn, symptoms: readonly Symptom[], execut
   return true;
 }
 
-const isMissingAnswer = ({ kind }: Symptom) => kind === "silent" || kind === "kubernetes-silent";
 const isTrying = (record: NodeRecord | undefined) => record?.revertsAt !== undefined;
 const hasRebooted = (record: NodeRecord | undefined) => hasStarted(record, "reboot", "rollback", "upgrade");
 

@@ -83,8 +83,14 @@ export function toPrepared(
     disruptive: disrupts,
     unchanged,
   }));
+  const changing = works
+    .filter(({ revertible, unchanged }) => revertible && !unchanged)
+    .map(({ intent }) => intent.node);
+  const canaries = changing.filter((node) => node === changing.find(({ role }) => role === node.role));
+
   return {
     command,
+    canaries,
     safe,
     digest,
     evidence: [...evidence.values()],

@@ -10,7 +10,7 @@ import type { HeldLock } from "../lifecycle/cluster-lock.ts";
 import { measureDurations } from "../lifecycle/durations.ts";
 import { type Execution, type ExecutionResult, fail } from "../lifecycle/execution.ts";
 import { type Journal, openJournal, releaseUnused } from "../lifecycle/journal.ts";
-import { verifyCluster } from "../lifecycle/look-again.ts";
+import { reportLateFailures, verifyCluster } from "../lifecycle/look-again.ts";
 import { isFinal, type OperationProgress, type Reason } from "../lifecycle/operation.ts";
 import { hasStarted, type NodeRecord, type OperationRecord } from "../lifecycle/operation-record.ts";
 import { type ProgressRecorder, recordProgress } from "../lifecycle/record-progress.ts";
@@ -175,15 +175,20 @@ async function changeCluster(plan: ExecutablePlan, execution: Execution): Promis
   const { journal, signal } = execution;
   try {
     await journal.open({ signal });
-    const result = await plan.changeNodes(execution);
-    if (result.state !== "succeeded") return result;
-    return await verifyCluster(execution).then(
-      () => result,
-      (error: unknown) => fail(error, execution),
-    );
+    return await lookOnceMore(await plan.changeNodes(execution), execution);
   } catch (error) {
     for (const { node } of plan.intent.nodes) execution.progress.node(node.name, "not-started");
     return fail(error, execution);
+  }
+}
+
+async function lookOnceMore(result: ExecutionResult, execution: Execution): Promise<ExecutionResult> {
+  try {
+    if (result.state === "succeeded") await verifyCluster(execution);
+    if (result.state === "failed") await reportLateFailures(execution);
+    return result;
+  } catch (error) {
+    return result.state === "failed" ? result : fail(error, execution);
   }
 }
 

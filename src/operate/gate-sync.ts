@@ -14,9 +14,13 @@ import { checkRemoved, gateUpgrade } from "../lifecycle/upgrade-kubernetes/gate-
 import { lowestVersion } from "../lifecycle/upgrade-kubernetes/plan-kubernetes.ts";
 import type { ReadAccess } from "./operation-spec.ts";
 
-export function gateTalosRounds(forecasts: readonly Forecast[], intent: OperationIntent): readonly GateFinding[] {
+export function gateTalosRounds(
+  forecasts: readonly Forecast[],
+  intent: OperationIntent,
+  { nodes }: ClusterObservation,
+): readonly GateFinding[] {
   return forecasts.flatMap(({ gap: { desired, facts }, work }) =>
-    gateTalosPath(desired.node.name, facts, work?.intent.target?.version ?? facts.version, intent),
+    gateTalosPath(desired.node.name, facts, work?.intent.target?.version ?? facts.version, intent, nodes),
   );
 }
 

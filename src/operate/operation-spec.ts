@@ -101,6 +101,10 @@ export interface OperationPlan {
   /** The objects of the bootstrap manifests that differ from the cluster. */
   readonly objects?: readonly ObjectChange[] | undefined;
   /** What is lost, if the command and the observation don't show it. */
+  /** The first node of each role that gets a change that can be reverted. */
+  readonly canaries?: readonly Node[];
+  /** The settings that decide how a node is verified and reverted. */
+  readonly verification?: Pick<Cluster["operations"], "autoRevert" | "stabilizationSeconds">;
   readonly consequences?: readonly string[];
   /** Any error blocks the operation. */
   readonly findings: readonly GateFinding[];

@@ -76,7 +76,7 @@ export async function prepareSync(
     ...route.findings,
     ...listed.findings,
     ...ordered.flatMap(({ name }) => gateInactiveSync(forecastsOf(name))),
-    ...gateTalosRounds(forecasts, intent),
+    ...gateTalosRounds(forecasts, intent, observation),
     ...(await gateConfigs(bound, { upgrades: true })),
     ...gateTalosLimits(request, steps, observation),
     ...gateOperation(observation, intent),
@@ -207,6 +207,7 @@ function combine(node: Node, forecasts: readonly Forecast[], kubernetes = "?", c
   return {
     intent: { node, disrupts, drains: disrupts, leavesEtcd: false, ...(version !== undefined && { target }) },
     unchanged: lines.length === 0,
+    revertible: true,
     summary: `${node.name === canary ? "canary: " : ""}${lines.join("; then ") || "matches the repository"}`,
   };
 }

@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { OperationResult } from "../../src/operate.ts";
+import { describePreparation } from "../../src/report/operation/operation-plan.ts";
+import { mergeScene } from "../support/world/merge-scene.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
 
@@ -211,4 +213,42 @@ describe("the log of what failed", () => {
   it("has no value of the config if the command hasn't read the secret stores", async () => {
     expect(await logAfter("reboot w1", "api.hidden.example")).toContain("cannot use api.<value> here");
   });
+});
+
+it("a node that breaks during the turn of the next one isn't reported as done", async () => {
+  const scene = await operateScene(sysctl);
+  const breaks = after(scene, "apply-try m2", () => Object.assign(scene.world.at("w1"), { kubeletReady: false }));
+  expect(statesOf(await scene.operate("sync", breaks))).toMatchObject({ w1: "failed", m3: "not-started" });
+});
+
+it.each(["sync", "apply all", "upgrade all", "upgrade-k8s v1.34.2"])(
+  "the plan of %s names the canary",
+  async (line) => {
+    const plan = await (await operateScene(upgrade)).prepare(line);
+    const { safeguard } = describePreparation(plan, {
+      commandText: line,
+      requester: "ann",
+      risk: "change",
+      next: { kind: "starts" },
+    });
+    expect(safeguard).toMatch(/m2 for the control plane.* 30 s, it is reverted/);
+  },
+);
+
+it("a bad merge is tried once, and the merge of its revert takes the workers back", async () => {
+  const scene = await mergeScene();
+  const { world } = scene;
+  world.defects = ({ runs }) => (runs.version === "v1.13.9" ? [{ part: "kube-apiserver" }] : []);
+  scene.merge(await scene.open({ talos: "v1.13.9" }));
+  await scene.run();
+  await scene.run();
+  expect(world.log.filter((line) => /^(reboot|rollback)/.test(line))).toEqual([
+    "reboot w1",
+    "reboot m2",
+    "rollback m2",
+  ]);
+
+  scene.merge(await scene.open({ talos: "v1.13.8" }));
+  await scene.run();
+  expect(world.at("w1").runs.version).toBe("v1.13.8");
 });

@@ -1,5 +1,6 @@
 import { checkVersionPath, minorDistance, parseTalosVersion, releaseOf } from "../../config/images/talos-version.ts";
 import { kubernetesRange } from "../../config/validation/kubernetes-matrix.ts";
+import { pendingInstall } from "../../diff/install-record.ts";
 import type { GateFinding } from "../gate.ts";
 import type { NodeTarget, OperationIntent } from "../intent.ts";
 import { findKubernetesNode, runningComponents } from "../kubernetes-objects.ts";
@@ -8,7 +9,7 @@ import { requireConsent } from "../require-consent.ts";
 
 /** Checks the upgrade path, and that the new Talos version supports the node's Kubernetes components. */
 export function gateTalosVersion(
-  { kubernetes }: ClusterObservation,
+  { nodes, kubernetes }: ClusterObservation,
   observed: ObservedNode,
   facts: NodeFacts,
   { version }: NodeTarget,
@@ -16,7 +17,7 @@ export function gateTalosVersion(
 ): readonly GateFinding[] {
   if (version === undefined || version === facts.version) return [];
   const { name } = observed.node;
-  const path = gateTalosPath(name, facts, version, intent);
+  const path = gateTalosPath(name, facts, version, intent, nodes);
   const nodeName = findKubernetesNode(observed, kubernetes)?.name;
   if (kubernetes.kind === "problem" || nodeName === undefined) return path;
   const unsupported = runningComponents(kubernetes.facts).filter(
@@ -31,8 +32,9 @@ export function gateTalosPath(
   facts: NodeFacts,
   version: string,
   intent: OperationIntent,
+  nodes: readonly ObservedNode[],
 ): readonly GateFinding[] {
-  const running = facts.version;
+  const { version: running, install } = facts;
   if (running === version) return [];
 
   const evidence = [`${name}: ${running} → ${version}`];
@@ -40,20 +42,36 @@ export function gateTalosPath(
     const finding = { code: "version_path", message: `${name}: ${message}`, evidence, node: name } as const;
     if (code !== "version_downgrade") return { ...finding, severity: "error", hint };
 
-    if (mayGoBack(facts, version, intent.repairs?.includes(name) === true)) return { ...finding, severity: "warning" };
+    const wentWrong =
+      install?.state === "started" || nodes.some((one) => hasFailedUpgrade(one, version, running, intent));
+    const undoesUpgrade = wentWrong && isRelease(install?.previous, version);
+    // That install has passed this gate, and has replaced the record of the upgrade.
+    const isInstalled = isRelease(pendingInstall(facts), version);
+    if (undoesUpgrade || isInstalled) return { ...finding, severity: "warning" };
 
     const advice = "Check that the older version supports every field of the live config.";
     return requireConsent("downgrade", { ...finding, hint: advice }, intent.consents);
   });
 }
 
-/** A downgrade needs no consent if it undoes an upgrade that went wrong, or if its install has passed this gate. */
-function mayGoBack({ install, bootId }: NodeFacts, version: string, isDamaged: boolean): boolean {
-  if (install === undefined) return false;
-  if (install.bootId === bootId && install.version === version) return true;
+/** Checks whether the node is damaged since this upgrade, or has gone back from it. */
+function hasFailedUpgrade(
+  { node, reading }: ObservedNode,
+  from: string,
+  to: string,
+  { repairs }: OperationIntent,
+): boolean {
+  if (reading.kind !== "read") return false;
+  const { facts } = reading;
+  const { install } = facts;
 
-  const wentWrong = isDamaged || install.state === "started";
-  return wentWrong && releaseOf(install.previous.version) === releaseOf(version);
+  if (isRelease(facts, to)) return repairs?.includes(node.name) === true && isRelease(install?.previous, from);
+  const hasTried = isRelease(install, to) || isRelease(install?.previous, to);
+  return isRelease(facts, from) && hasTried && pendingInstall(facts) === undefined;
+}
+
+function isRelease(system: { readonly version: string } | undefined, version: string): boolean {
+  return system !== undefined && releaseOf(system.version) === releaseOf(version);
 }
 
 /** Kubernetes is upgraded one minor version at a time, and every node's Talos version must support it. */

@@ -81,6 +81,7 @@ export function planNode(
   return {
     intent: { node, disrupts: isControlPlane && !unchanged, drains: false, leavesEtcd: false },
     unchanged,
+    revertible: true,
     summary: summarize(changed, waiting, to.version),
     kubernetesName: kubernetesNode.name,
     targets,

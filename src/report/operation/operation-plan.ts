@@ -21,6 +21,8 @@ export interface OperationPlanView {
   readonly stages?: readonly Safe<PlannedStage>[];
   readonly objects?: readonly Safe<ObjectChange>[] | undefined;
   readonly findings: readonly Safe<GateFinding>[];
+  /** The canaries, and what happens if a node fails. */
+  readonly safeguard?: SafeText | undefined;
   /** What a destructive operation deletes or takes down. */
   readonly consequences: readonly SafeText[];
   readonly plan: SafePlan;
@@ -64,6 +66,8 @@ interface UnredactedPlan {
   readonly nodes: readonly (Omit<PlannedNode, "name" | "role"> & { readonly node: Node })[];
   readonly stages?: readonly PlannedStage[];
   readonly objects?: readonly ObjectChange[] | undefined;
+  readonly canaries?: readonly Node[];
+  readonly verification?: { readonly autoRevert: boolean; readonly stabilizationSeconds: number };
   readonly consequences?: readonly string[];
   readonly findings: readonly GateFinding[];
   readonly redactor: Redactor;
@@ -78,7 +82,7 @@ export interface CommandDetails {
 }
 
 export function describePreparation(
-  { redactor, safe, nodes, stages, objects, findings, consequences, command, observation }: UnredactedPlan,
+  { redactor, safe, nodes, stages, objects, findings, consequences, command, observation, ...rest }: UnredactedPlan,
   { commandText, requester, risk, next }: CommandDetails,
 ): OperationPlanView {
   const planned = nodes.map(({ node: { name, role }, summary, disruptive, unchanged }) => {
@@ -91,6 +95,7 @@ export function describePreparation(
     nodes: redactor.data(planned),
     ...(stages && { stages: redactor.data(stages) }),
     objects: redactor.data(objects),
+    safeguard: redactor.data(describeSafeguard(rest)),
     findings: redactor.data(findings),
     consequences: (
       consequences ??
@@ -100,6 +105,16 @@ export function describePreparation(
     plan: safe,
     next,
   };
+}
+
+function describeSafeguard({ canaries = [], verification }: Pick<UnredactedPlan, "canaries" | "verification">) {
+  if (canaries.length === 0 || verification === undefined) return undefined;
+
+  const names = canaries.map(({ name, role }) => `${name} for the ${role === "worker" ? "workers" : "control plane"}`);
+  const outcome = verification.autoRevert
+    ? "it is reverted, and the operation stops"
+    : "the operation stops without a revert";
+  return `Canary: ${names.join(", ")}. If a node doesn't stay healthy for ${verification.stabilizationSeconds} s, ${outcome}.`;
 }
 
 /** `3 nodes, one at a time; 2 go down`. Undefined if no node changes. */

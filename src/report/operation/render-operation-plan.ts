@@ -102,12 +102,13 @@ function consequencesText(operation: OperationPlanView): string {
   return list && alertBlock("CAUTION", `💥 **${consequencesTitle(operation)}**`, list);
 }
 
-function composeOrder({ nodes }: OperationPlanView): readonly Piece[] {
+function composeOrder({ nodes, safeguard }: OperationPlanView): readonly Piece[] {
   let number = 0;
   const rows = nodes.map(({ disruptive, name, role, summary, unchanged }) => {
     if (!unchanged) number += 1;
     const icon = unchanged ? "🟢" : disruptive ? "🔁" : "🟡";
     return [unchanged ? "–" : String(number), codeSpan(name), roleText(role), `${icon} ${escapeMarkdown(summary)}`];
   });
-  return tablePieces(["", "Node", "Role", "Action"], rows);
+  const table = tablePieces(["", "Node", "Role", "Action"], rows);
+  return safeguard === undefined ? table : [...table, paragraph(escapeMarkdown(safeguard), "the canaries")];
 }

@@ -1,0 +1,55 @@
+import { expect, it, onTestFinished } from "vitest";
+import type { SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
+import { minimalConfig } from "../../simulators/talos/state/minimal-config.ts";
+import { operate } from "../../src/operate.ts";
+import { openOperator } from "../support/open-operator.ts";
+import { startCluster } from "../support/start-cluster.ts";
+import { imageOf, placeOf, signals, versions } from "../support/upgrade-scene.ts";
+
+const config = minimalConfig("controlplane");
+const flag = "{ extraArgs: { no-such-flag: x } }";
+const nodesOf = (length: number) =>
+  Array.from({ length }, (_, index) => ({ name: `m${index + 1}`, role: "controlplane" as const, config }));
+
+/** Skips ahead while the operation waits for a broken node, until it gives up. */
+async function run(cluster: SimulatedCluster, line: string, desired = config) {
+  let [isWaiting, skippedMs] = [false, 0];
+  const operator = await openOperator({ ...(await placeOf(cluster)), desired }, "laptop", {
+    onOperation: ({ nodes }) => {
+      isWaiting = nodes.every(({ steps }) => steps.every(({ name }) => name !== "revert"));
+    },
+  });
+  onTestFinished(operator.close);
+
+  const sleep = (ms: number, signal: AbortSignal) => {
+    const isBroken = cluster.nodes.some(({ machine }) => machine.broken.size > 0 && machine.stage === "running");
+    if (isWaiting && isBroken) skippedMs += 60_000;
+    return operator.ports.pace.sleep(ms <= 5000 ? 100 : ms, signal);
+  };
+  const ports = { ...operator.ports, pace: { now: () => Date.now() + skippedMs, sleep } };
+  return (await operate(operator.request(line), ports, undefined, signals)).progress.reason;
+}
+
+it.each([
+  { program: "kube-apiserver", size: 3, desired: `${config}    apiServer: ${flag}\n` },
+  { program: "kube-apiserver", size: 1, desired: `${config}    apiServer: ${flag}\n` },
+  { program: "kubelet", size: 3, desired: config.replace("cluster:", `    kubelet: ${flag}\ncluster:`) },
+])("an unknown flag of $program is reverted on the first of $size machines", async ({ program, size, desired }) => {
+  const cluster = await startCluster({ nodes: nodesOf(size) });
+  const reason = await run(cluster, "apply all", desired);
+
+  expect(reason?.code, reason?.message).toBe("canary_failed");
+  expect(reason?.log).toContain(`Starting ${program}\nError: unknown flag: --no-such-flag`);
+  expect(cluster.nodes.filter(({ machine }) => machine.configVersion > 1)).toHaveLength(1);
+  for (const node of cluster.nodes) expect(Buffer.from(node.config ?? []).toString()).toBe(config);
+});
+
+it("a Talos that starts no scheduler is rolled back on the first machine", async () => {
+  const cluster = await startCluster({ nodes: nodesOf(3) });
+  for (const { machine } of cluster.nodes)
+    machine.faults.set({ kind: "defect", version: "v1.13.9", part: "kube-scheduler", absent: true });
+
+  const reason = await run(cluster, `upgrade all --image ${imageOf("v1.13.9")}`);
+  expect(reason).toMatchObject({ code: "canary_failed", message: expect.stringContaining("kube-scheduler is absent") });
+  expect(versions(cluster)).toEqual(["v1.13.8", "v1.13.8", "v1.13.8"]);
+});
