@@ -4,13 +4,13 @@ import { UserError } from "../errors.ts";
 import type { NodeTarget } from "../health/intent.ts";
 import { findKubernetesNode } from "../health/kubernetes-objects.ts";
 import { hasRebooted, runsTarget } from "../health/node-state.ts";
-import type { Symptom } from "../health/node-symptoms.ts";
+import { isMissingAnswer, type Symptom } from "../health/node-symptoms.ts";
 import type { NodeFacts, NodeReading } from "../health/observation.ts";
 import type { BasicTurn } from "./node-work.ts";
 import { poll } from "./poll.ts";
 import type { Detail } from "./record-progress.ts";
 import { UnhealthyNodeError } from "./unhealthy-node.ts";
-import { readSymptoms } from "./verify-node.ts";
+import { readSymptoms, unhealthyHint } from "./verify-node.ts";
 
 export interface BackOptions {
   /** Unix seconds. If set, the node must have rebooted since. */
@@ -37,7 +37,9 @@ export async function waitUntilBack(turn: BasicTurn, options: BackOptions): Prom
   if (back !== undefined) return back;
   throw new UnhealthyNodeError(`${node.name} is not back after ${seconds} seconds: ${symptoms[0]?.text}`, {
     code: "node_timeout",
-    hint: "Check the node's console. Run `continue` when it is healthy.",
+    hint: symptoms.some(isMissingAnswer)
+      ? "Check the node's console. Run `continue` when it is healthy."
+      : unhealthyHint,
     node,
     symptoms,
   });

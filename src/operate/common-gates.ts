@@ -25,7 +25,8 @@ export async function withCommonGates(
   const checks = await gateChecks(plan, request.cluster, ports.access.kubernetes, revision.context);
   const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;
 
-  return withFindings(plan, [
+  const verified = { ...plan, prepared: { ...prepared, verification: request.cluster.operations } };
+  return withFindings(verified, [
     ...gateUnidentified(revision.nodes),
     ...gateRole(observation.access, intent.kind),
     ...gateDamage(plan, prepared.findings),

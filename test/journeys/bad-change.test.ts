@@ -53,3 +53,17 @@ it("a Talos that starts no scheduler is rolled back on the first machine", async
   expect(reason).toMatchObject({ code: "canary_failed", message: expect.stringContaining("kube-scheduler is absent") });
   expect(versions(cluster)).toEqual(["v1.13.8", "v1.13.8", "v1.13.8"]);
 });
+
+it("a machine that its config has cut off answers again with its previous config", async () => {
+  const cluster = await startCluster({ nodes: nodesOf(1), operated: false });
+  const node = cluster.node("m1");
+  const operator = await openOperator(await placeOf(cluster), "laptop");
+  onTestFinished(operator.close);
+  const observe = async () => (await operator.ports.access.nodes.observe(node, signals)).kind;
+
+  node.setConfig(`${config}# breaks-network\n`);
+  await expect.poll(observe, { timeout: 60_000 }).toBe("problem");
+
+  node.setConfig(config);
+  await expect.poll(observe, { timeout: 60_000 }).toBe("read");
+});

@@ -84,6 +84,22 @@ describe("a node isn't done", () => {
     expect(scene.world.at("m2")).toMatchObject({ runs: { version: "v1.13.8" }, cordon: undefined });
   });
 
+  it("while a static pod restarts between the samples", async () => {
+    const scene = await operateScene(sysctl);
+    for (let restarts = 1; restarts < 30; restarts++) {
+      const staleStatus = [{ name: "kube-scheduler", state: "ready", restarts }];
+      scene.world.time.after(restarts * 20_000, () => Object.assign(scene.world.at("m2"), { staleStatus }));
+    }
+    expect((await scene.operate("sync m2"))?.progress.reason?.message).toContain("kube-scheduler keeps restarting");
+  });
+
+  it("before Talos could report a crash in the last second", async () => {
+    const scene = await operateScene(sysctl);
+    const staleStatus = [{ name: "kube-scheduler", state: "not ready", restarts: 0 }];
+    scene.world.onTry = (one) => scene.world.time.after(44_000, () => Object.assign(one, { staleStatus }));
+    expect(statesOf(await scene.operate("sync m2"))).toEqual({ m2: "failed" });
+  });
+
   it("under another name", async () => {
     const scene = await operateScene();
     const renamed = after(scene, "reboot w1", () => Object.assign(scene.world.at("w1"), { hostname: "talos-abc-123" }));

@@ -11,7 +11,7 @@ export interface ResourceDescription {
   readonly yamlSpec: string;
   /** Default: one more than when it was last read. */
   readonly version?: number;
-  /** Stands for the fields that aren't simulated. A change raises the version. */
+  /** The part of the config that it is built from. If it is set, only its changes raise the version. */
   readonly source?: string;
   readonly annotations?: Readonly<Record<string, string>>;
 }
@@ -90,7 +90,8 @@ export class ResourceStore {
     const old = stored.get(key(description));
     if (old !== undefined && isSame(old, description)) return;
     const now = this.#clock.now();
-    const version = description.version ?? (old?.version ?? 0) + 1;
+    const hasSameSource = description.source !== undefined && description.source === old?.source;
+    const version = description.version ?? (old?.version ?? 0) + (hasSameSource ? 0 : 1);
     const resource = { ...description, version, created: old?.created ?? now, updated: now };
     stored.set(key(description), resource);
     this.#tell(old === undefined ? { kind: "created", resource } : { kind: "updated", resource, old });
