@@ -15,7 +15,7 @@ import { watchCluster } from "../support/watch-cluster.ts";
 
 const example = readFolder("examples/topf");
 const settings = ".github/talos-chatops.yaml";
-const main = "clusters:\n  main:\n    config: { topf: talos/topf.yaml }\n";
+const main = "clusters:\n  main:\n    operations: { stabilization: 0s }\n    config: { topf: talos/topf.yaml }\n";
 const password = "example-Pull-7c1e94d2";
 
 async function start(changes = {}) {

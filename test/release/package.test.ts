@@ -74,7 +74,8 @@ describe.each(nodes)("the installed CLI on Node.js $version", ({ node }) => {
   test("decrypts SOPS files, then renders, compares and applies a change", async () => {
     const root = await temporaryFolder({
       ...readFolder("examples/topf"),
-      ".github/talos-chatops.yaml": "clusters: { main: { config: { topf: talos/topf.yaml } } }",
+      ".github/talos-chatops.yaml":
+        "clusters: { main: { config: { topf: talos/topf.yaml }, operations: { stabilization: 0s } } }",
     });
     const secrets = resolve("examples/secrets");
     const { simulated } = await startExampleCluster({ root, secrets, speed: 1000, ...calm });

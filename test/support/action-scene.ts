@@ -96,7 +96,8 @@ function exampleFiles(gatewayUrl: string): Record<string, string> {
     .map((entry) => join(entry.parentPath, entry.name).slice(example.length + 1));
   const files = Object.fromEntries(paths.map((path) => [path, readFileSync(join(example, path), "utf8")]));
   const settings = files[".github/talos-chatops.yaml"] ?? "";
-  return { ...files, ".github/talos-chatops.yaml": settings.replace("https://api.akeyless.io", gatewayUrl) };
+  const quick = settings.replace("  main:\n", "  main:\n    operations: { stabilization: 0s }\n");
+  return { ...files, ".github/talos-chatops.yaml": quick.replace("https://api.akeyless.io", gatewayUrl) };
 }
 
 /** The defaults from action.yml. */
