@@ -15,6 +15,16 @@ export interface RepositoryOptions {
   readonly isPrivate?: boolean;
   /** Protection of the environment `talos-main`. Default: bob is its reviewer. */
   readonly environment?: (world: World) => EnvironmentSettings;
+  /** What the pull request proposes. Default: larger receive buffers. */
+  readonly change?: ProposedChange | undefined;
+}
+
+interface ProposedChange {
+  readonly branch: string;
+  readonly title: string;
+  readonly body: string;
+  /** Returns the new text of the template that all nodes share. */
+  edit(template: string): string;
 }
 
 export interface PlaygroundRepository {
@@ -29,8 +39,14 @@ export interface PlaygroundRepository {
 const workflowsFolder = ".github/workflows";
 const workflowFile = "talos-chatops.yaml";
 const settingsFile = ".github/talos-chatops.yaml";
-const branch = "raise-buffers";
 const template = "talos/machineconfig.yaml.j2";
+
+const raiseBuffers: ProposedChange = {
+  branch: "raise-buffers",
+  title: "Raise the receive buffers",
+  body: "The receive buffers of all nodes are too small for the new network cards.",
+  edit: (text) => text.replace('net.core.rmem_max: "67108864"', 'net.core.rmem_max: "134217728"'),
+};
 
 /**
  * @param root Folder of the example
@@ -55,7 +71,7 @@ export async function addPlaygroundRepository(
   world.addEnvironment(repository, "talos-main", { branches: "protected", ...environment(world) });
   world.install(app, repository);
   const people = Object.keys(roles).map((login) => world.addUser(login));
-  const issue = openPullRequest(world, repository);
+  const issue = openPullRequest(world, repository, options.change ?? raiseBuffers);
   letTimePass(repository);
   return { app, repository, issue, people };
 }
@@ -80,13 +96,11 @@ async function readFiles(root: string): Promise<Record<string, string>> {
   return Object.fromEntries(await Promise.all(files));
 }
 
-function openPullRequest(world: World, repository: Repository): Issue {
+function openPullRequest(world: World, repository: Repository, { branch, title, body, edit }: ProposedChange): Issue {
   const main = repository.objects.files(repository.branches.get("main") ?? "");
   const before = main[template]?.content.toString("utf8") ?? "";
-  const after = before.replace('net.core.rmem_max: "67108864"', 'net.core.rmem_max: "134217728"');
-  world.push(repository, branch, { [template]: after }, { message: "Raise the receive buffers", author: "alice" });
-  const body = "The receive buffers of all nodes are too small for the new network cards.";
-  return world.openPullRequest({ base: repository, branch, author: "alice", title: "Raise the receive buffers", body });
+  world.push(repository, branch, { [template]: edit(before) }, { message: title, author: "alice" });
+  return world.openPullRequest({ base: repository, branch, author: "alice", title, body });
 }
 
 /** A comment must be newer than the commit that it refers to. */

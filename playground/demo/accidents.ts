@@ -79,6 +79,14 @@ export const accidents = {
   },
 } satisfies Readonly<Record<string, Accident>>;
 
+/** The accident that needs no upgrade and no repair: the pull request itself is wrong. */
+export const badFlag = {
+  name: "bad-flag",
+  title: "Merge a bad flag",
+  story:
+    "The config is valid, but the API server exits on the new flag. Only the first node gets it, and then goes back.",
+} as const;
+
 const lease = {
   apiVersion: "coordination.k8s.io/v1",
   kind: "Lease",

@@ -5,7 +5,7 @@ import type { CheckRun, Comment, Reaction } from "../../simulators/github/state.
 import type { Machine } from "../../simulators/talos/state/machine.ts";
 import { stageNames } from "../../src/chatops/command.ts";
 import type { PageCheck, PageComment, PageModel, PageNode, PageRun, PageStep } from "../page/page-model.ts";
-import { accidents } from "./accidents.ts";
+import { accidents, badFlag } from "./accidents.ts";
 import type { Scene } from "./start-scene.ts";
 import { suggestNext } from "./suggest-next.ts";
 
@@ -34,7 +34,7 @@ export function describeScene(scene: Scene, labels: readonly string[]): PageMode
     nodes: cluster.nodes.map(({ name, machine }) => describeNode(machine, jobs.stepsOf(name))),
     stages: isEmpty ? stageNames.map(jobs.stage) : [],
     guide: suggestNext(scene),
-    accidents: Object.entries(accidents).map(([name, { title }]) => ({ name, title })),
+    accidents: [badFlag, ...Object.entries(accidents).map(([name, { title }]) => ({ name, title }))],
   };
 }
 
@@ -88,13 +88,18 @@ function describeGate({ environment: { name, reviewers } }: Gate) {
 }
 
 function describeNode(machine: Machine, steps: readonly PageStep[]): PageNode {
-  const { booted, name, power, role, stage, unschedulable } = machine;
+  const { booted, name, role, unschedulable } = machine;
   return {
     name,
     role: role === "controlplane" ? "control plane" : role,
     version: booted.version,
     steps,
-    state: power === "on" ? stage : "down",
+    state: describeState(machine),
     isCordoned: unschedulable,
   };
+}
+
+function describeState({ broken, power, stage }: Machine): string {
+  if (power !== "on") return "down";
+  return broken.has("kube-apiserver") ? "API server crashes" : stage;
 }

@@ -5,15 +5,17 @@ import { waitUntil } from "../../simulators/github/runs/repository-changes.ts";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import type { SimulatedNode } from "../../simulators/talos/simulated-node.ts";
 import { quickOperations } from "../copy-example.ts";
+import { exampleDrift } from "../example-drift.ts";
 import { readExampleWorkflow, runExampleWorkflow } from "../example-workflow.ts";
 import { type Playground, type PlaygroundOptions, startPlayground } from "../start-playground.ts";
-import { type Accident, accidents, upgradeCommand } from "./accidents.ts";
+import { type Accident, accidents, badFlag, upgradeCommand } from "./accidents.ts";
 import { type Jobs, watchJobs } from "./watch-jobs.ts";
 
 export type SceneOptions = Pick<PlaygroundOptions, "bundles" | "speed">;
 
 export interface Scene extends Playground {
   readonly isEmpty: boolean;
+  readonly hasBadFlag: boolean;
   readonly accident: Accident | undefined;
   /** The node that runs an older version. */
   readonly node: SimulatedNode;
@@ -28,16 +30,30 @@ const syncFile = ".github/workflows/sync.yaml";
 /** A snapshot could exceed the shortened `installTimeout`. */
 const accidentSettings = "    snapshots: { beforeControlPlanes: false }\n";
 
+/** The same at any speed of the nodes, because it also limits real calls, which a busy machine slows down. */
+const shortSeconds = 15;
+
+const addBadFlag = {
+  branch: "tune-api-server",
+  title: "Tune the API server",
+  body: "A blog post recommends this flag.",
+  edit: (template: string) => template.replace(/^( +)enable-aggregator-routing:.*$/m, '$&\n$1no-such-flag: "true"'),
+};
+
 /** @param scenario `plan`, `empty`, or the name of an accident */
 export async function startScene(scenario: string, options: SceneOptions): Promise<Scene> {
   const accident = new Map(Object.entries(accidents)).get(scenario);
   const isEmpty = scenario === "empty";
+  const hasBadFlag = scenario === badFlag.name;
   const jobs = watchJobs();
   const { signal } = new AbortController();
   const playground = await startPlayground({
     ...options,
-    ...(isEmpty && { empty: true, drift: {} }),
-    settings: (text) => `${text}    onMerge: sync\n${accident ? accidentSettings : ""}`,
+    empty: isEmpty,
+    drift: isEmpty || hasBadFlag ? {} : exampleDrift,
+    change: hasBadFlag ? addBadFlag : undefined,
+    settings: (text) =>
+      `${hasBadFlag ? withShortTimeouts(text, ["rebootTimeout"]) : text}    onMerge: sync\n${accident ? accidentSettings : ""}`,
     files: {
       [syncFile]: readExampleWorkflow("sync"),
       ".github/workflows/config-diff.yaml": readExampleWorkflow("config-diff"),
@@ -47,9 +63,9 @@ export async function startScene(scenario: string, options: SceneOptions): Promi
     signal,
   });
   const scene: Scene = {
-    ...{ ...playground, isEmpty, accident, jobs },
+    ...{ ...playground, isEmpty, hasBadFlag, accident, jobs },
     node: playground.cluster.node("talos-m02"),
-    shortenTimeouts: (...names) => setTimeouts(playground, names, Math.ceil(60 / options.speed)),
+    shortenTimeouts: (...names) => setTimeouts(playground, names),
     merge: (person) => merge(playground, person),
   };
   if (isEmpty) prepareBootstrap(scene);
@@ -76,13 +92,14 @@ async function postPlan(scene: Scene, bundles: string): Promise<void> {
   await runExampleWorkflow("config-diff", event, { ...scene, bundles });
 }
 
-function setTimeouts({ repository, world }: Playground, names: readonly string[], seconds: number): void {
+function setTimeouts({ repository, world }: Playground, names: readonly string[]): void {
   const text = repository.objects.files(repository.branches.get("main") ?? "")[settingsFile]?.content.toString() ?? "";
-  const changed = text.replace(
-    /operations: .*/,
-    `operations: { ${[quickOperations, ...names.map((name) => `${name}: ${seconds}s`)].join(", ")} }`,
-  );
-  world.push(repository, "main", { [settingsFile]: changed });
+  world.push(repository, "main", { [settingsFile]: withShortTimeouts(text, names) });
+}
+
+function withShortTimeouts(settings: string, names: readonly string[]): string {
+  const operations = [quickOperations, ...names.map((name) => `${name}: ${shortSeconds}s`)];
+  return settings.replace(/operations: .*/, `operations: { ${operations.join(", ")} }`);
 }
 
 /** The simulated runners take only dispatched runs. The workflow does the same for a push. */

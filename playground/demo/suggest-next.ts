@@ -1,11 +1,11 @@
 /** Tells a visitor what is happening, and what to try next. */
 import type { PageGuide } from "../page/page-model.ts";
-import { upgradeCommand } from "./accidents.ts";
+import { badFlag, upgradeCommand } from "./accidents.ts";
 import type { Scene } from "./start-scene.ts";
 
 export interface Suggestion extends PageGuide {
-  /** What the button does. Returns the command to comment. */
-  readonly act?: () => string;
+  /** What the button does. Returns the command to comment, if there is one. */
+  readonly act?: (person: string) => string | undefined;
 }
 
 const upgrade = { button: "Upgrade talos-m02", act: () => upgradeCommand };
@@ -14,7 +14,8 @@ export function suggestNext(scene: Scene): Suggestion {
   const { accident, repository } = scene;
   const runs = [...repository.runs.values()];
   const open = [...runs, ...repository.checkRuns.values()].filter(({ status }) => status !== "completed");
-  const story = accident && { title: accident.title, text: accident.story };
+  const scenario = scene.hasBadFlag ? badFlag : accident;
+  const story = scenario && { title: scenario.title, text: scenario.story };
   if (open.some(({ status }) => status === "waiting")) {
     return {
       title: "Waiting for approval",
@@ -26,6 +27,7 @@ export function suggestNext(scene: Scene): Suggestion {
     return { title: "A runner is working", text: "Watch the nodes and the comment.", ...story };
   }
   if (scene.isEmpty) return suggestBootstrap(scene);
+  if (scene.hasBadFlag) return suggestBadFlag(scene);
   if (!accident || !story || isUpgraded(scene)) return suggestChange(scene);
   const hasHappened = runs.some(({ reviews }) => reviews.some(({ state }) => state === "approved"));
   return { ...story, ...(hasHappened ? { button: accident.repairLabel, act: () => accident.repair(scene) } : upgrade) };
@@ -41,6 +43,27 @@ function suggestBootstrap({ jobs }: Scene): Suggestion {
     text: "One command installs Talos, starts etcd and deploys the first apps.",
     button: "Bootstrap the cluster",
     act: () => "/talos bootstrap --confirm main",
+  };
+}
+
+function suggestBadFlag({ cluster, issue, jobs, merge }: Scene): Suggestion {
+  if (!issue.pull?.merge) {
+    return {
+      title: badFlag.title,
+      text: badFlag.story,
+      button: "Merge the bad flag",
+      act: (person) => void merge(person),
+    };
+  }
+
+  const reverted = cluster.nodes.find(({ name }) =>
+    jobs.stepsOf(name).some((step) => step.name === "revert" && step.state === "done"),
+  );
+  return {
+    title: reverted ? `${reverted.name} has its previous config again` : "Merged",
+    text: "The last comment shows where the sync stopped, and why.",
+    button: "Check the cluster's health",
+    act: () => "/talos health",
   };
 }
 

@@ -37,4 +37,21 @@ describe.concurrent("the demo's accidents", () => {
     await expect.poll(() => suggestNext(scene).title).toBe("talos-m02 is upgraded");
     expect(node.machine).toMatchObject({ version: "v1.11.5", isUp: true, unschedulable: false });
   });
+
+  it("a merged bad flag reaches one node, which goes back", async ({ expect }) => {
+    const demo = await startDemo({ bundles, speed: 100, scenario: "bad-flag", port: 0 });
+    atEnd(demo.close);
+    const scene = demo.scene();
+    const { cluster, issue } = scene;
+    const configs = cluster.nodes.map(({ config }) => Buffer.from(config ?? []).toString());
+
+    suggestNext(scene).act?.("alice");
+    await expect.poll(() => suggestNext(scene).button).toBe("Check the cluster's health");
+
+    const changed = [...new Set(cluster.writes().map(({ node }) => node))];
+    expect(suggestNext(scene).title).toBe(`${changed.join()} has its previous config again`);
+    expect(issue.comments.at(-1)?.body).toContain("unknown flag: --no-such-flag");
+    expect(cluster.nodes.map(({ config }) => Buffer.from(config ?? []).toString())).toEqual(configs);
+    expect(cluster.nodes.map(({ machine }) => machine.broken.size)).toEqual([0, 0, 0]);
+  });
 });
