@@ -196,12 +196,15 @@ async function upgradeAtOnce(
   { stage, mode, beforeReboot }: UpgradeOptions,
 ): Promise<void> {
   const { node, ports, limits, signal } = turn;
+  // Talos drains the node itself, and gives up if it can't. Only a staged upgrade skips that.
+  const isStaging = stage || !turn.work.intent.drains || turn.observation.kubernetes.kind !== "read";
+
   await disruptNode(turn, {
     prepare: async () => beforeReboot?.(turn),
     act: () =>
       turn.write("upgrade", async () => {
         await recordStart(turn, running, target, "at-once");
-        await ports.nodeControl.upgradeAtOnce(node, target.image, { stage, mode, signal });
+        await ports.nodeControl.upgradeAtOnce(node, target.image, { stage: isStaging, mode, signal });
       }),
     wait: () => wait(turn, running, target, limits.installSeconds + limits.rebootSeconds),
   });

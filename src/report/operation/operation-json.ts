@@ -29,7 +29,7 @@ export interface OperationResultJson extends OperationExtras {
   readonly startedAt?: string;
   readonly endedAt?: string;
   /** Why it was refused, failed or was cancelled. */
-  readonly reason?: Safe<Reason>;
+  readonly reason?: Safe<Reason> | undefined;
   /** In execution order. */
   readonly nodes: readonly OperationNodeJson[];
   /** The plan of `bootstrap`. `steps` has the outcome of each stage. */
@@ -52,7 +52,7 @@ export interface OperationNodeJson {
   readonly summary?: string;
   readonly disruptive?: boolean;
   readonly steps: readonly StepJson[];
-  readonly reason?: Safe<Reason>;
+  readonly reason?: Safe<Reason> | undefined;
 }
 
 export interface StepJson {
@@ -72,9 +72,11 @@ export interface OperationExtras {
 /** For an operation that hasn't started. */
 export function plannedJson(operation: OperationPlanView): OperationResultJson {
   const { nodes, findings } = operation;
+  const refusal = findings.find(isBlocking);
   return {
     ...baseOf(operation),
-    state: findings.some(isBlocking) ? "refused" : "planned",
+    state: refusal ? "refused" : "planned",
+    reason: refusal && { code: refusal.code, message: refusal.message },
     changed: hasWork(operation),
     nodes: nodes.map(({ name, role, summary, disruptive, unchanged }) => ({
       name,

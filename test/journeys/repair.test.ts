@@ -1,0 +1,47 @@
+/** Repairs simulated machines on which no API server runs, through the example workflows and the built bundles. */
+import { describe, expect, it, vi } from "vitest";
+import { bundles } from "../support/bundles.ts";
+import { startChatops } from "../support/chatops-scene.ts";
+import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
+import { startWhole } from "../support/whole-scene.ts";
+
+const names = ["talos-m01", "talos-m02", "talos-m03"] as const;
+const badLabel = ["  nodeLabels:\n", "  nodeLabels:\n        test: breaks-kube-apiserver\n"] as const;
+/** The damage itself breaks this rule. */
+const violations = ["control-planes-down"] as const;
+const patience = { timeout: 60_000 };
+
+describe.concurrent("while the Kubernetes API is down", { timeout: 600_000 }, () => {
+  it("/talos sync repairs it", async () => {
+    const scene = await startChatops({
+      violations,
+      drift: Object.fromEntries(names.map((name) => [name, { edits: [badLabel] }])),
+    });
+    await vi.waitUntil(() => !scene.cluster.kubernetes.canWrite, patience);
+
+    const { jobs, comments } = await scene.answer(scene.say("/talos sync"));
+    expect(jobs.at(-1)?.step?.outputs, comments.join("\n")).toMatchObject({ outcome: "succeeded" });
+    expect(scene.cluster.kubernetes.canWrite).toBe(true);
+  });
+
+  it("a merge repairs it, even with reboots", async () => {
+    const drift = names.map((name) => [
+      name,
+      { ...beforeUpdate[name], edits: [...beforeUpdate[name].edits, badLabel] },
+    ]);
+    const scene = await startWhole({
+      violations,
+      drift: Object.fromEntries(drift),
+      speed: 200,
+      settings: (text) => `${text}    onMerge: sync\n`,
+    });
+    await vi.waitUntil(() => !scene.cluster.kubernetes.canWrite, patience);
+    const pull = await openRenovatePull(scene, bundles);
+
+    await pull.plan();
+    expect(pull.issue.comments.at(-1)?.body).toContain("Nothing blocks it now");
+    await pull.merge("squash");
+    expect(pull.issue.comments.at(-1)?.body).toContain("done, 3 of 3 nodes");
+    expect(scene.cluster.kubernetes.canWrite).toBe(true);
+  });
+});
