@@ -181,12 +181,15 @@ describe.concurrent("a command in a comment is refused", () => {
     expect(scene.cluster.writes()).toEqual([]);
   });
 
-  it("for an unencrypted snapshot in a public repository", async () => {
-    const scene = await startChatops({ settings: (text) => text.replace(/^.*recipients.*$/m, "") });
-    const answer = await scene.answer(scene.say("/talos etcd snapshot\n/talos reboot talos-m02"));
-    expect(states(answer)).toEqual(["plan done", "operate skipped"]);
-    expect(answer.comments.filter((comment) => comment.includes("snapshot_refused"))).toHaveLength(2);
-  });
+  it.each(["etcd snapshot", "reboot talos-m02"])(
+    "for an unencrypted snapshot in a public repository: %s",
+    async (line) => {
+      const scene = await startChatops({ settings: (text) => text.replace(/^.*recipients.*$/m, "") });
+      const answer = await scene.answer(scene.say(`/talos ${line}`));
+      expect(states(answer)).toEqual(["plan done", "operate skipped"]);
+      expect(shown(answer)).toContain("snapshot_refused");
+    },
+  );
 });
 
 /** An operation's journal. Anyone with cluster access can write one. */

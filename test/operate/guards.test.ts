@@ -80,7 +80,16 @@ describe("the plan of bootstrap", () => {
 });
 
 describe("a lock that is lost right after a journal write", () => {
-  it("stops a recovery", async () => {
+  it("stops reset-cluster", async () => {
+    const { world, operate } = await recoveryScene();
+    const result = await operate(
+      "reset-cluster --confirm main",
+      atStep("w1", "reset", () => stealLock(world)),
+    );
+    expect([result?.progress.reason?.code, world.log]).toEqual(["lock_held", ["release"]]);
+  });
+
+  it("stops replace", async () => {
     const { world, operate } = await recoveryScene({ lost: ["m2"] });
     const result = await operate(
       "replace m2",

@@ -29,7 +29,7 @@ export interface OperationResultJson extends OperationExtras {
   readonly startedAt?: string;
   readonly endedAt?: string;
   /** Why it was refused, failed or was cancelled. */
-  readonly reason?: Safe<Reason> | undefined;
+  readonly reason?: (Omit<Safe<Reason>, "code"> & { readonly code: string }) | undefined;
   /** In execution order. */
   readonly nodes: readonly OperationNodeJson[];
   /** The plan of `bootstrap`. `steps` has the outcome of each stage. */
@@ -52,7 +52,7 @@ export interface OperationNodeJson {
   readonly summary?: string;
   readonly disruptive?: boolean;
   readonly steps: readonly StepJson[];
-  readonly reason?: Safe<Reason> | undefined;
+  readonly reason?: Safe<Reason>;
 }
 
 export interface StepJson {
