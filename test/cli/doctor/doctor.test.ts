@@ -73,6 +73,7 @@ describe("talos-chatops doctor", () => {
     const { codes, stderr, result } = await doctor(byApp);
     expect(codes).toEqual([
       "settings: ok settings_valid",
+      "settings: warning snapshot_unencrypted",
       "workflow: ok workflow_ok",
       "workflow: unknown defaults_unknown",
       "environment: ok approval_environment",
