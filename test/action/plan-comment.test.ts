@@ -34,6 +34,18 @@ describe.concurrent("the plan comment", () => {
     expect(pending).not.toContain("mtu");
   });
 
+  it("lists and signs the Kubernetes objects, and says that the drain is off", async () => {
+    const scene = await startChatops({
+      settings: (text) => `${text.replace("operations: {", "operations: { drain: false,")}    onMerge: sync\n`,
+    });
+    const change = (text: string) => text.replaceAll("v1.34.3", "v1.34.4").replaceAll("v1.11.5", "v1.11.6");
+    const { own } = await plan(scene, openPull(scene, { branch: "renovate", path, change }));
+
+    expect(own).toContain("may change | `Deployment kube-system/coredns`");
+    expect(own).toContain("talos-m01 goes down without a drain");
+    expect(own).toMatch(/signed \w{64} \S+ \w{64} \w{16}(,\w{16})+ -->/);
+  });
+
   it("estimates from an earlier operation, and names a lock and an outdated branch", async () => {
     const scene = await startChatops();
     await scene.answer(scene.say("/talos apply talos-m02"));

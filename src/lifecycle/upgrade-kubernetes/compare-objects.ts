@@ -9,8 +9,11 @@ export function changedFields(before: ManifestObject, after: ManifestObject): re
   return changedPaths(contentOf(before), contentOf(after), []);
 }
 
+/** The API server raises it with each change of a DaemonSet's pods. */
+const generation = "deprecated.daemonset.template.generation";
+
 function contentOf({ status: _status, metadata, ...content }: ManifestObject) {
-  const { [ownerAnnotation]: _owner, ...annotations } = metadata.annotations ?? {};
+  const { [ownerAnnotation]: _owner, [generation]: _generation, ...annotations } = metadata.annotations ?? {};
   return { ...content, metadata: { annotations, labels: metadata["labels"] ?? {} } };
 }
 

@@ -4,8 +4,8 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { ObjectChange } from "../../lifecycle/upgrade-kubernetes/object-change.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
-import { codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
-import { codeBlock, paragraph } from "../text/markdown.ts";
+import { codeSpan, escapeMarkdown, htmlText } from "../text/escape-markdown.ts";
+import { bulletList, codeBlock, paragraph } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";
 import { plural, shortList } from "../text/plain-text.ts";
 
@@ -49,6 +49,14 @@ export function composeForecast(forecast: Safe<SyncForecast>, { hasPending }: { 
   ];
   if (line.length === 1) line.push("Nothing blocks it now.");
   return paragraph(`${line.join(" ")}\n\n${nextText(forecast)}`, "the forecast");
+}
+
+/** One line for each finding. The pods are collapsed, because most nodes have some with an emptyDir. */
+export function composeLosses(losses: readonly Safe<GateFinding>[] = []): readonly Piece[] {
+  return losses.map(({ message, evidence }) => {
+    const pods = bulletList(evidence.map(escapeMarkdown));
+    return paragraph(`<details><summary>⚠️ ${htmlText(message)}</summary>\n\n${pods}\n</details>`, "the drains");
+  });
 }
 
 function workText(work: SyncForecast["work"]): string {

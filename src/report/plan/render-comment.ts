@@ -2,13 +2,12 @@
 
 import type { Safe } from "../../redaction/redact-data.ts";
 import type { SafePlan } from "../../redaction/redacted.ts";
-import { composeFindings } from "../render-findings.ts";
 import { composeObjects } from "../render-objects.ts";
 import { codeSpan } from "../text/escape-markdown.ts";
 import { footerLine, link, linkRevision, paragraph, type ReportContext } from "../text/markdown.ts";
 import { commentLimits, type PageLayout, type Piece, paginate, summaryLimits } from "../text/pack-pieces.ts";
 import { composeDiffs } from "./compose-diffs.ts";
-import { composeForecast, type SyncForecast } from "./compose-forecast.ts";
+import { composeForecast, composeLosses, type SyncForecast } from "./compose-forecast.ts";
 import { composeRemarks, composeTable } from "./compose-plan.ts";
 import { splitPlan } from "./split-plan.ts";
 import { differs, summarizePlan } from "./summarize-plan.ts";
@@ -57,7 +56,7 @@ function renderPages(
   ];
   const pieces = [
     ...(forecast ? [composeForecast(forecast, { hasPending: pending !== undefined })] : []),
-    ...composeFindings(forecast?.losses ?? []),
+    ...composeLosses(forecast?.losses),
     ...composeObjects(forecast?.objects),
     ...(pending ? [paragraph("### Changes in this pull request", "a heading")] : []),
     ...(isBehind && own.nodes.some(differs) ? [paragraph(behindText, "a note")] : []),
