@@ -20,15 +20,15 @@ const barePod = {
 
 describe("requirePlan()", () => {
   it.each([
-    { executed: "reset talos-w01 --partitions STATE --confirm talos-w01", violations: [] },
-    { executed: "reset talos-w01 --confirm talos-w01", violations: ["write-not-in-plan"] },
-  ] as const)("reports $violations for $executed if the plan wipes STATE", async ({ executed, violations }) => {
+    { executed: "reset talos-w01 --partitions EPHEMERAL --confirm talos-w01", violations: [] },
+    { executed: "reset talos-w01 --partitions EPHEMERAL,META --confirm talos-w01", violations: ["write-not-in-plan"] },
+  ] as const)("reports $violations for $executed if the plan wipes EPHEMERAL", async ({ executed, violations }) => {
     const cluster = await startCluster({ violations });
     cluster.kubernetes.apply(barePod);
     const { request, ports, close } = await openOperator(await placeOf(cluster), "laptop");
     onTestFinished(close);
 
-    const spec = request("reset talos-w01 --partitions STATE --confirm talos-w01");
+    const spec = request("reset talos-w01 --partitions EPHEMERAL --confirm talos-w01");
     const plan = await prepareOperation(spec, ports, signals);
     requirePlan(
       cluster,
