@@ -59,7 +59,8 @@ async function observe(root: string, nodes: readonly Node[]): Promise<ClusterObs
   const kubernetes = connectKubernetes({
     kubeconfig: () => talos.kubeconfig(first, { signal }),
     servers: [],
-    lockNamespace: "kube-system",
+    lockNamespace: "talos-chatops",
+    signer: talos.signer,
     now: () => new Date(),
   });
   try {

@@ -4,7 +4,7 @@ import { UserError } from "./errors.ts";
 import type { OperationProgress, Reason } from "./lifecycle/operation.ts";
 import { type ApprovedSync, decideSync, type SyncDecision } from "./on-merge/decide-sync.ts";
 import type { Merge, MergeContext, MergeOutcome } from "./on-merge/merge-ports.ts";
-import { signJournal } from "./on-merge/signatures.ts";
+import { approvalOf } from "./on-merge/signatures.ts";
 import type { OperatePorts, OperationPlan } from "./operate/operation-spec.ts";
 import type { MergeNotice } from "./report/operation/render-merge-notice.ts";
 
@@ -47,7 +47,7 @@ export function syncPorts({ origin, validAt }: ApprovedSync, { history }: Branch
     throw new UserError("Another operation has started first", { code: "lock_held" });
   };
   return {
-    signApproval: (record, { evidence }) => signJournal(record, origin, evidence),
+    signApproval: (_, { evidence }) => approvalOf(origin, evidence),
     async reasonToPause() {
       const head = await history.readHead().catch(() => undefined);
       if (head === validAt) return undefined;

@@ -154,6 +154,7 @@ async function connect(cluster: Cluster, nodes: readonly Node[], options: Cluste
     kubeconfig: () => readKubeconfig(talos, controlPlane, options),
     servers: controlPlane.map(({ address }) => address),
     lockNamespace: cluster.operations.lockNamespace,
+    signer: talos.signer,
     now: () => new Date(),
   });
   const close = () => {

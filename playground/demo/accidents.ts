@@ -90,7 +90,7 @@ export const badFlag = {
 const lease = {
   apiVersion: "coordination.k8s.io/v1",
   kind: "Lease",
-  metadata: { name: "talos-chatops", namespace: "kube-system" },
+  metadata: { name: "talos-chatops", namespace: "talos-chatops" },
 };
 
 const labels = { app: "postgres" };

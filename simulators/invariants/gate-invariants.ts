@@ -1,11 +1,10 @@
 /** Invariant: a client must check the rest of the cluster before it takes a node down. */
 
-import { isWrite } from "../kubernetes/server/request-log.ts";
 import type { SimulatedNode } from "../talos/simulated-node.ts";
 import type { SimulatedCluster } from "../talos/start-simulated-cluster.ts";
 import type { RecordedWrite } from "../talos/state/write-log.ts";
 import { type ChangeKind, GateWatch } from "./gate-watch.ts";
-import { freeResources } from "./lock-invariants.ts";
+import { changesCluster } from "./lock-invariants.ts";
 
 export type GatedCluster = Pick<SimulatedCluster, "invariants" | "kubernetes" | "nodes" | "view">;
 
@@ -61,7 +60,7 @@ export function requireGate(cluster: GatedCluster): void {
   });
   kubernetes.log.onRequest((request) => {
     if (request.verb === "list" && request.resource === "nodes") watch.lookedAt(theNodes);
-    if (isWrite(request) && !freeResources.includes(request.resource)) watch.change();
+    if (changesCluster(request)) watch.change();
   });
 }
 

@@ -22,28 +22,34 @@ export interface LockOptions {
 }
 
 const leaseName = "talos-chatops";
+const lockNamespace = "talos-chatops";
 const personNote = "talos-chatops/person";
 const recordNote = "talos-chatops/record";
 const cordonNote = "talos-chatops/cordon";
 
 /** Talos methods that are read-only, or that run before a lock can exist. */
 const freeMethods = ["EtcdSnapshot", "Bootstrap", "EtcdRecover"];
-/** The lock itself and purely informational resources. */
-export const freeResources = ["leases.coordination.k8s.io", "events"];
+const freeResources = ["leases.coordination.k8s.io", "events"];
+
+/** Checks for a write that is neither informational, nor to the lock's Lease, ConfigMap or namespace. */
+export function changesCluster(request: RecordedRequest): boolean {
+  const belongsToLock = ["configmaps", "namespaces"].includes(request.resource) && request.name === leaseName;
+  return isWrite(request) && !freeResources.includes(request.resource) && !belongsToLock;
+}
 
 /**
  * Requires that an operation holds the lock during every write to Talos or Kubernetes. It can't check which one: all
  * operations share a certificate, and requests don't identify them.
  */
 export function requireLock({ invariants, kubernetes, view }: LockedCluster, options: LockOptions = {}): void {
-  const { namespace = "kube-system", now = () => new Date() } = options;
+  const { namespace = lockNamespace, now = () => new Date() } = options;
   const lease = () => kubernetes.get(leaseKind.plural, leaseName, namespace);
   const check = (write: string) => {
     const problem = problemOf(lease(), now());
     if (problem !== undefined) invariants.violate("write-without-lock", `${write} while ${problem}`);
   };
   kubernetes.log.onRequest((request) => {
-    if (isWrite(request) && !freeResources.includes(request.resource)) check(describeRequest(request));
+    if (changesCluster(request)) check(describeRequest(request));
   });
   view.writes.onWrite(({ node, method }) => {
     const isEmpty = view.machines.some(({ name, inMaintenance }) => name === node && inMaintenance);
@@ -62,7 +68,7 @@ export function requireLock({ invariants, kubernetes, view }: LockedCluster, opt
 
 /** The journal as JSON, if an operation holds the lock and can keep it up to date. */
 export function runningJournal(kubernetes: SimulatedKubernetes): string | undefined {
-  const lease = kubernetes.get(leaseKind.plural, leaseName, "kube-system");
+  const lease = kubernetes.get(leaseKind.plural, leaseName, lockNamespace);
   const isHeld = kubernetes.canWrite && problemOf(lease, new Date()) === undefined;
   return isHeld ? lease?.metadata.annotations?.[recordNote] : undefined;
 }
@@ -100,6 +106,6 @@ function describeRequest({ server, verb, resource, namespace, name }: RecordedRe
 /** Records the Kubernetes writes that may explain a violation. */
 export function noteKubernetesWrites(invariants: Invariants, { log }: SimulatedKubernetes): void {
   log.onRequest((request) => {
-    if (isWrite(request) && !freeResources.includes(request.resource)) invariants.note(describeRequest(request));
+    if (changesCluster(request)) invariants.note(describeRequest(request));
   });
 }

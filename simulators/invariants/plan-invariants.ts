@@ -2,12 +2,12 @@
 import type { OperationRecord } from "../../src/lifecycle/operation-record.ts";
 import { isApproved } from "../../src/lifecycle/upgrade-kubernetes/object-change.ts";
 import { asObject, asText, type JsonObject } from "../kubernetes/objects/json.ts";
-import { isWrite, type RecordedRequest } from "../kubernetes/server/request-log.ts";
+import type { RecordedRequest } from "../kubernetes/server/request-log.ts";
 import type { SimulatedKubernetes } from "../kubernetes/simulated-kubernetes.ts";
 import type { RecordedWrite } from "../talos/state/write-log.ts";
 import type { GatedCluster } from "./gate-invariants.ts";
 import { findUnlisted, type ShownPlan, type Write } from "./listed-writes.ts";
-import { freeResources, runningJournal } from "./lock-invariants.ts";
+import { changesCluster, runningJournal } from "./lock-invariants.ts";
 
 /**
  * Requires that a plan lists every write to Talos and Kubernetes.
@@ -27,7 +27,7 @@ export function requirePlan(cluster: GatedCluster, shown?: ShownPlan): void {
     if (write.method !== "EtcdSnapshot") check(talosWrite(write, cluster));
   });
   kubernetes.log.onRequest((request) => {
-    if (isWrite(request) && !freeResources.includes(request.resource)) check(kubernetesWrite(request, kubernetes));
+    if (changesCluster(request)) check(kubernetesWrite(request, kubernetes));
   });
 }
 

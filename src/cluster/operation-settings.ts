@@ -5,7 +5,7 @@ const seconds = (text: string | undefined, fallback: number) => durationSeconds(
 
 export function toOperations(raw: RawCluster["operations"]): OperationSettings {
   return {
-    lockNamespace: raw?.lockNamespace ?? "kube-system",
+    lockNamespace: raw?.lockNamespace ?? "talos-chatops",
     drain: raw?.drain,
     drainExclude: raw?.drainExclude,
     drainSeconds: seconds(raw?.drainTimeout, 600),

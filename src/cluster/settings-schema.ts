@@ -239,7 +239,7 @@ const snapshots = snapshotFields.check(
 );
 
 const operations = z.strictObject({
-  lockNamespace: optional(name, "Namespace of the lock's Lease (default: kube-system)."),
+  lockNamespace: optional(name, "Namespace of the lock's Lease (default: talos-chatops)."),
   drain: optional(
     z.boolean(),
     "Evict the pods before a node goes down. Turn it off for a single node (default: true).",

@@ -44,6 +44,7 @@ export type GateCode =
   | "helm_unusable"
   | "image_missing"
   | "image_unverified"
+  | "journal_invalid"
   | "kubernetes_change"
   | "kubernetes_nodes_differ"
   | "kubernetes_removed_feature"

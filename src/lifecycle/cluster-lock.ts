@@ -12,10 +12,19 @@ export interface LockHolder {
   readonly url?: string;
 }
 
+interface StoredState {
+  /** The journal. It is authentic, and the latest one that was saved. */
+  readonly record?: OperationRecord | undefined;
+  /** The Lease has a journal that failed verification. It is ignored. */
+  readonly hasInvalidJournal?: boolean | undefined;
+  /** When `abort` last ran, in Unix milliseconds. */
+  readonly abortedAt?: number | undefined;
+}
+
 export type LockState =
-  | { readonly kind: "free"; readonly record?: OperationRecord | undefined }
+  | (StoredState & { readonly kind: "free" })
   /** `expired`: the operation has stopped renewing the lock. */
-  | {
+  | (StoredState & {
       readonly kind: "operation";
       readonly holder: LockHolder;
       readonly since: string;
@@ -24,8 +33,7 @@ export type LockState =
       readonly expiresInMs: number;
       /** Changes with every heartbeat. It comes from another clock, so don't compare it with ours. */
       readonly renewedAt: number | undefined;
-      readonly record?: OperationRecord;
-    }
+    })
   /** Set by `/talos lock`. It never expires. */
   | { readonly kind: "person"; readonly holder: LockHolder; readonly since: string; readonly reason?: string };
 
@@ -35,7 +43,7 @@ export interface HeldLock {
   /** Aborts at the first heartbeat after `requestAbort`. Its reason is the requester's name. */
   readonly abortRequested: AbortSignal;
   /** The journal of an unfinished operation. */
-  readonly previous?: OperationRecord;
+  readonly previous?: OperationRecord | undefined;
   /** Stores the journal. @throws UserError `lock_held`, `kubernetes_unreachable`, `kubernetes_failed` */
   save(record: OperationRecord, waiting: Waiting): Promise<void>;
   /** Checks the clock: a suspended process can lose the lock before any timer fires. @throws UserError `lock_held` */
@@ -58,6 +66,9 @@ export interface ClusterLock {
   lockFor(holder: LockHolder, reason: string | undefined, waiting: Waiting): Promise<void>;
   /** `/talos unlock`: releases a person's lock or an expired one. @throws UserError `lock_held` */
   unlock(waiting: Waiting): Promise<void>;
-  /** `/talos abort`: asks the holder to stop after the current node. @returns false if no operation is running */
+  /**
+   * `/talos abort`: asks the holder to stop after the current node, and cancels a journal that waits.
+   * @returns false if no operation is running
+   */
   requestAbort(by: string, waiting: Waiting): Promise<boolean>;
 }

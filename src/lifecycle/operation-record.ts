@@ -34,14 +34,13 @@ export interface PlanState {
   readonly live: readonly string[];
 }
 
-/** Lets the sync workflow resume a sync without a new approval. It is signed, because others can write to the Lease. */
+/** Lets the sync workflow resume a sync without a new approval. */
 export interface StoredApproval extends PlanState {
   /** `review`: the merge wasn't an approval, and a reviewer gave one. */
   readonly kind: "merge" | "review" | "command";
   readonly pullRequest?: number | undefined;
   readonly requester: { readonly login: string; readonly id: number };
   readonly approvedBy: readonly string[];
-  readonly signature: string;
 }
 
 /** One pass of a sync over some nodes. */

@@ -9,7 +9,7 @@ import type { OperationPlan } from "../operate/operation-spec.ts";
 import type { MergeNotice } from "../report/operation/render-merge-notice.ts";
 import type { Merge, MergeContext } from "./merge-ports.ts";
 import { planSync, tryPlanSync } from "./plan-sync.ts";
-import { openSigner, type SyncOrigin, verifyJournal } from "./signatures.ts";
+import { openSigner, type SyncOrigin } from "./signatures.ts";
 import { verifyMerge } from "./verify-merge.ts";
 
 export type SyncDecision =
@@ -44,9 +44,8 @@ export async function decideSync(merge: Merge | undefined, context: MergeContext
   if (merge === undefined && (journal?.approval === undefined || isStopped(journal)))
     return wait(undefined, "No merge is waiting");
   const plan = await planSync(context);
-  const signer = openSigner(plan.evidence);
-  const approval = journal && signer && verifyJournal(journal, signer);
-  const unfinished = approval && (await decideUnfinished({ ...journal, approval }, merge, plan, context));
+  const approval = journal?.approval;
+  const unfinished = journal && approval && (await decideUnfinished({ ...journal, approval }, merge, plan, context));
   return (
     unfinished ?? (merge ? decideMerge(merge, plan, journal, context) : wait(undefined, "No approved sync is waiting"))
   );

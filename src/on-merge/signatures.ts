@@ -1,5 +1,5 @@
 /**
- * Signs what a later run must be able to trust: a plan comment, which writers can edit, and a journal.
+ * Signs what a later run must be able to trust: a plan comment, which writers can edit.
  * The key is the nodes' `machine.token`. Every runner that can plan can read it, and a sync normally doesn't change it.
  */
 import { createHmac } from "node:crypto";
@@ -7,7 +7,7 @@ import { scalarAt } from "../config/tree/config-node.ts";
 import { rootDocument } from "../config/tree/machine-config.ts";
 import { parseLiveConfig } from "../diff/compare-node.ts";
 import { digestPlan, type NodeEvidence, secretValues } from "../diff/digest-plan.ts";
-import type { OperationRecord, PlanState, StoredApproval } from "../lifecycle/operation-record.ts";
+import type { PlanState, StoredApproval } from "../lifecycle/operation-record.ts";
 
 export interface Signer {
   readonly state: PlanState;
@@ -100,27 +100,10 @@ function commentSignature(parts: readonly string[], subject: CommentSubject, sta
   );
 }
 
-export type SyncOrigin = Omit<StoredApproval, keyof PlanState | "signature">;
+export type SyncOrigin = Omit<StoredApproval, keyof PlanState>;
 
-export function signJournal(
-  record: OperationRecord,
-  origin: SyncOrigin,
-  evidence: readonly NodeEvidence[],
-): StoredApproval | undefined {
-  const signer = openSigner(evidence);
-  if (signer === undefined) return undefined;
-  const approval = { ...origin, ...signer.state };
-  return { ...approval, signature: journalSignature(record, approval, signer) };
-}
-
-export function verifyJournal(record: OperationRecord, signer: Signer): StoredApproval | undefined {
-  const { approval } = record;
-  return approval && approval.signature === journalSignature(record, approval, signer) ? approval : undefined;
-}
-
-function journalSignature(record: OperationRecord, approval: Omit<StoredApproval, "signature">, { sign }: Signer) {
-  const { id, cluster, command, revision, digestParts } = record;
-  const { kind, pullRequest, requester, approvedBy, desired, live } = approval;
-  const origin = [kind, pullRequest, requester.id, requester.login, approvedBy];
-  return sign("journal", id, cluster, command, revision, digestParts, origin, desired, live);
+/** Binds an approval to the state that its plan compared. The lock signs it with the rest of the journal. */
+export function approvalOf(origin: SyncOrigin, evidence: readonly NodeEvidence[]): StoredApproval | undefined {
+  const state = openSigner(evidence)?.state;
+  return state && { ...origin, ...state };
 }

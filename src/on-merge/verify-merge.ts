@@ -6,7 +6,7 @@ import { changedNodes } from "../operate/compare-digests.ts";
 import type { OperationPlan } from "../operate/operation-spec.ts";
 import type { Merge, MergeContext } from "./merge-ports.ts";
 import { tryPlanSync } from "./plan-sync.ts";
-import { openSigner, type Signer, verifyComment, verifyJournal } from "./signatures.ts";
+import { openSigner, type Signer, verifyComment } from "./signatures.ts";
 
 /** @returns why the merge isn't an approval, or undefined if it is one */
 export async function verifyMerge(
@@ -61,7 +61,7 @@ async function findDrifted(
   const halfDone = changedNodes(journal?.nodes.filter(({ state }) => state !== "done") ?? []);
   let drifted = pendingIn(plan)
     .filter((name) => !startsAsShown(name, signer.state))
-    .filter((name) => !(halfDone.has(name) && startsAsShown(name, journal && verifyJournal(journal, signer))));
+    .filter((name) => !(halfDone.has(name) && startsAsShown(name, journal?.approval)));
   if (drifted.length === 0) return [];
   let merges = 0;
   for await (const earlier of context.history.list(context.sha)) {

@@ -52,12 +52,21 @@ export async function readLock(
   }
 }
 
+/** Only a warning, or a forged journal could block a repair. */
+export const invalidJournal = {
+  code: "journal_invalid",
+  severity: "warning",
+  message: "The journal in the Lease is ignored: it was edited, is out of date, or was signed under another Talos CA",
+  evidence: [],
+  hint: "Check `status` for cordoned nodes. Unless you have rotated the CA, find out who wrote to the Lease.",
+} as const satisfies GateFinding;
+
 /** Reports a lock that can't be acquired, and an unfinished operation. A running operation only delays the start. */
 export function gateLock(plan: ExecutablePlan, lock: LockReading): readonly GateFinding[] {
   if (lockUse[plan.prepared.command.name] === "none") return [];
   if (lock.kind === "unreadable") return gateUnreadable(plan, lock.cause);
   if (lock.kind === "operation" && !lock.expired) return [];
-  if (lock.kind !== "person") return gateUnfinished(plan, lock.record);
+  if (lock.kind !== "person") return lock.hasInvalidJournal ? [invalidJournal] : gateUnfinished(plan, lock.record);
 
   const message = `${lock.holder.name} has locked the cluster`;
   return [{ code: "lock_held", severity: "error", message, evidence: [], hint: "Ask them, or run `unlock`." }];

@@ -42,6 +42,9 @@ interface AbortOptions extends WatchOptions {
 export async function abortOperation(lock: ClusterLock, requester: string, options: AbortOptions): Promise<string> {
   const { signal } = options;
   const before = await lock.read({ signal });
+  // Also if the Lease shows nothing: a journal may have been taken out, to be put back later.
+  const isRequested = await lock.requestAbort(requester, { signal });
+
   const waiting = before.kind === "free" || (before.kind === "operation" && before.expired) ? before.record : undefined;
   if (waiting?.approval && !isStopped(waiting)) {
     // The sync workflow would resume it.
@@ -51,7 +54,6 @@ export async function abortOperation(lock: ClusterLock, requester: string, optio
     return `Operation ${waiting.id} won't be resumed`;
   }
   if (before.kind !== "operation") throw new UserError("No operation is running", { code: "nothing_to_continue" });
-  const isRequested = await lock.requestAbort(requester, { signal });
   const after = await watchLock(lock, options);
   if (after.kind !== "operation") return `The operation of ${before.holder.name} has ended`;
   const { name, identity } = after.holder;

@@ -76,7 +76,7 @@ describe("bootstrap apps", () => {
     kubernetes.apply(record("pending-install"));
     expect((await run("apps")).reason?.hint).toContain("helm uninstall -n default web");
     expect(revisions(kubernetes)).toEqual(["web.v1 pending-install"]);
-    const metadata = { name: "talos-chatops-bootstrap", namespace: "kube-system" };
+    const metadata = { name: "talos-chatops-bootstrap", namespace: "talos-chatops" };
     kubernetes.apply({ apiVersion: "v1", kind: "ConfigMap", metadata, data: { "release.default.web": "started" } });
     await run("apps");
     expect(revisions(kubernetes)).toEqual(["web.v1 deployed"]);

@@ -67,7 +67,7 @@ describe("talos-chatops, changing a cluster", () => {
     const child = startCli(["reboot", "gpu-1", "--yes", ...reach]);
     cluster.view.writes.onWrite(() => child.kill("SIGKILL"));
     await once(child, "exit");
-    const lease = cluster.kubernetes.get("leases", "talos-chatops", "kube-system");
+    const lease = cluster.kubernetes.get("leases", "talos-chatops", "talos-chatops");
     const { spec } = viewAs(leaseSchema, lease ?? expect.unreachable());
     // The machines' clock runs 100 times as fast. It must not get into the Lease.
     expect(Date.parse(spec.renewTime ?? "")).toBeLessThanOrEqual(Date.now());
@@ -75,7 +75,7 @@ describe("talos-chatops, changing a cluster", () => {
       cluster.kubernetes.apply({
         apiVersion: "coordination.k8s.io/v1",
         kind: "Lease",
-        metadata: { name: "talos-chatops", namespace: "kube-system", annotations: lease?.metadata.annotations ?? {} },
+        metadata: { name: "talos-chatops", namespace: "talos-chatops", annotations: lease?.metadata.annotations ?? {} },
         spec: { holderIdentity: "killed", leaseDurationSeconds: 1, renewTime: "2999-01-01T00:00:00.000000Z" },
       });
       return run(...args);

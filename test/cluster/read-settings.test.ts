@@ -42,7 +42,7 @@ describe("readSettings()", () => {
           snapshots: { recipients: [], beforeControlPlanes: true },
           defaultBranchNodes: [{ name: "m01", address: "192.0.2.1", role: "controlplane", variables: {} }],
           operations: {
-            lockNamespace: "kube-system",
+            lockNamespace: "talos-chatops",
             drainSeconds: 600,
             rebootSeconds: 900,
             stabilizationSeconds: 30,

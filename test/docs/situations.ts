@@ -98,7 +98,7 @@ async function failedUpgrade(reader: Reader): Promise<void> {
 async function runningOperation(reader: Reader): Promise<void> {
   const cluster = await reader.startCluster();
   const reached = Promise.withResolvers<void>();
-  const lease = () => JSON.stringify(cluster.kubernetes.get("leases", "talos-chatops", "kube-system"));
+  const lease = () => JSON.stringify(cluster.kubernetes.get("leases", "talos-chatops", "talos-chatops"));
   cluster.node("talos-w01").beforeCall("Shutdown", 1, () => {
     reached.resolve();
     return new Promise<void>((resolve) =>

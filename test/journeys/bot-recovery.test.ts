@@ -8,7 +8,7 @@ import { startWhole } from "../support/whole-scene.ts";
 const oldLock = {
   apiVersion: "coordination.k8s.io/v1",
   kind: "Lease",
-  metadata: { name: "talos-chatops", namespace: "kube-system" },
+  metadata: { name: "talos-chatops", namespace: "talos-chatops" },
   spec: { renewTime: "2020-01-01T00:00:00.000000Z" },
 };
 

@@ -162,7 +162,7 @@ async function buildWithKills(cluster: SimulatedCluster, cli: Cli): Promise<void
 
 /** Skips the minute for which a killed process keeps its lock. */
 function expireLock({ kubernetes }: SimulatedCluster): void {
-  const metadata = { name: "talos-chatops", namespace: "kube-system" };
+  const metadata = { name: "talos-chatops", namespace: "talos-chatops" };
   if (kubernetes.get("leases", metadata.name, metadata.namespace) === undefined) return;
   kubernetes.apply({
     apiVersion: "coordination.k8s.io/v1",

@@ -19,10 +19,11 @@ async function startWithLogin(accessType: string) {
 }
 
 function setLockHolder({ cluster }: ChatopsScene, holderIdentity: string): void {
+  cluster.kubernetes.apply({ apiVersion: "v1", kind: "Namespace", metadata: { name: "talos-chatops" } });
   cluster.kubernetes.apply({
     apiVersion: "coordination.k8s.io/v1",
     kind: "Lease",
-    metadata: { name: "talos-chatops", namespace: "kube-system" },
+    metadata: { name: "talos-chatops", namespace: "talos-chatops" },
     spec: { holderIdentity, leaseDurationSeconds: 3600 },
   });
 }

@@ -1,8 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { MapNode } from "../../src/config/tree/config-node.ts";
 import { Secret } from "../../src/config/tree/secret.ts";
-import type { OperationRecord } from "../../src/lifecycle/operation-record.ts";
-import { openSigner, signComment, signJournal, verifyComment, verifyJournal } from "../../src/on-merge/signatures.ts";
+import { openSigner, signComment, verifyComment } from "../../src/on-merge/signatures.ts";
 
 function evidenceFor({
   token = "abcdef.0123456789abcdef",
@@ -54,28 +53,5 @@ describe("a signed plan", () => {
   it("needs the cluster's token", () => {
     expect(verifyComment(parts, subject, signerFor({ token: "guessed" }))).toBe("edited");
     expect(() => signerFor({ token: "" })).toThrow("no signer");
-  });
-});
-
-describe("a signed journal", () => {
-  const record: OperationRecord = {
-    ...{ version: 1, id: "1", command: "sync", cluster: "main", requester: "alice", startedAt: 1, state: "paused" },
-    ...{ revision: "a".repeat(40), digest: "d", digestParts: { "live/m1": "1" }, nodes: [] },
-  };
-  const origin = { kind: "merge", requester: { login: "alice", id: 1 }, approvedBy: [] } as const;
-  const signed = { ...record, approval: signJournal(record, origin, evidenceFor()) };
-
-  it("is accepted as it was signed", () => {
-    expect(verifyJournal(signed, signerFor())).toMatchObject(origin);
-  });
-
-  it.each([
-    { revision: "b".repeat(40) },
-    { digestParts: { "live/m1": "2" } },
-    { command: "sync --now" },
-    { cluster: "other" },
-    { id: "2" },
-  ])("isn't accepted with %o", (edit) => {
-    expect(verifyJournal({ ...signed, ...edit }, signerFor())).toBeUndefined();
   });
 });

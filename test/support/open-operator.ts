@@ -50,6 +50,7 @@ export async function openOperator(
     kubeconfig: () => readKubeconfig(talos, nodes),
     servers,
     lockNamespace: cluster.operations.lockNamespace,
+    signer: talos.signer,
     now: () => new Date(),
     ...(timers && { timers }),
   });

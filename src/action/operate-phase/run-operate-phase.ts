@@ -158,9 +158,9 @@ async function signingPort({
   approvedBy,
 }: VerifiedOperation): Promise<Pick<OperatePorts, "signApproval">> {
   if (command.name !== "sync" || command.now) return {};
-  const { signJournal } = await import("../../on-merge/signatures.ts");
+  const { approvalOf } = await import("../../on-merge/signatures.ts");
   const origin = { kind: "command", pullRequest: event.pullRequest, requester: event.author, approvedBy } as const;
-  return { signApproval: (record, { evidence }) => signJournal(record, origin, evidence) };
+  return { signApproval: (_, { evidence }) => approvalOf(origin, evidence) };
 }
 
 async function newerMergePort(

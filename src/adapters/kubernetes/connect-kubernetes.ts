@@ -2,6 +2,7 @@
 
 import type { KubernetesProbe, ObjectProbe } from "../../health/probes.ts";
 import type { ClusterLock } from "../../lifecycle/cluster-lock.ts";
+import type { ClusterSigner } from "../../lifecycle/cluster-signer.ts";
 import type { KubernetesControl } from "../../lifecycle/kubernetes-control.ts";
 import { createCallApi } from "./connection/call-api.ts";
 import { createCredentials } from "./connection/credentials.ts";
@@ -18,6 +19,8 @@ export interface KubernetesOptions {
   /** Addresses of the control plane nodes. They are tried if the kubeconfig's server doesn't respond. */
   readonly servers: readonly string[];
   readonly lockNamespace: string;
+  /** Signs and verifies the journal. */
+  readonly signer: ClusterSigner;
   readonly now: () => Date;
   readonly limits?: Partial<CallLimits>;
   readonly timers?: Timers;
@@ -32,7 +35,7 @@ export interface KubernetesConnection {
 
 /** Connects on first use. */
 export function connectKubernetes(options: KubernetesOptions): KubernetesConnection {
-  const { lockNamespace, now, timers = createTimers() } = options;
+  const { lockNamespace, signer, now, timers = createTimers() } = options;
   const credentials = createCredentials(options.kubeconfig, options.servers);
   const limits = { ...defaultLimits, ...options.limits };
   const call = createCallApi(credentials, limits);
@@ -40,7 +43,7 @@ export function connectKubernetes(options: KubernetesOptions): KubernetesConnect
   return {
     probe: { ...createProbe(call), readObject: control.readObject, previewObject: control.previewObject },
     control: { ...control, kubeconfig: (waiting) => workingKubeconfig(credentials, limits, waiting) },
-    lock: createClusterLock(call, { namespace: lockNamespace, now, timers }),
+    lock: createClusterLock(call, { namespace: lockNamespace, signer, now, timers }),
     close: credentials.close,
   };
 }

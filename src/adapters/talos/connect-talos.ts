@@ -5,10 +5,12 @@ import type { Cluster, Node } from "../../cluster/cluster.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
 import type { MachineProbe } from "../../health/bare-machine.ts";
 import type { ComponentProbe, NodeProbe, Waiting } from "../../health/probes.ts";
+import type { ClusterSigner } from "../../lifecycle/cluster-signer.ts";
 import type { NodeControl } from "../../lifecycle/node-control.ts";
 import { type CallLimits, defaultLimits } from "./connection/call-limits.ts";
 import { dialAhead } from "./connection/dial-ahead.ts";
 import type { OpenNodes } from "./open-nodes.ts";
+import { createSigner } from "./talosconfig/create-signer.ts";
 import { findTalosconfig, type TalosconfigSearch } from "./talosconfig/find-talosconfig.ts";
 import { parseEndpoint, parseTalosconfig, type TalosContext } from "./talosconfig/parse-talosconfig.ts";
 import { type ClientCertificate, type Credential, readCredential } from "./talosconfig/read-credential.ts";
@@ -29,6 +31,7 @@ export interface TalosConnection {
   /** `host:port`, in the order they are tried. */
   readonly endpoints: readonly string[];
   readonly certificate: ClientCertificate;
+  readonly signer: ClusterSigner;
   readonly liveNodes: LiveNodes;
   readonly nodes: NodeProbe & ComponentProbe;
   readonly machines: MachineProbe;
@@ -49,9 +52,14 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
   const load = () => readContext(talosconfig, context);
   const found = await load();
   let credential: Credential = readCredential(found, { now: now() });
+  let keys = found;
   let isFresh = true;
   const renewed = async () => {
-    if (!isFresh) credential = readCredential(await load(), { now: now() });
+    if (!isFresh) {
+      const latest = await load();
+      credential = readCredential(latest, { now: now() });
+      keys = latest;
+    }
     isFresh = false;
     return credential.secureContext;
   };
@@ -88,6 +96,7 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
     context: found.name,
     endpoints: labels,
     certificate: credential.certificate,
+    signer: createSigner(() => keys),
     liveNodes: { read: async (node, waiting) => (await nodes()).read(node, waiting) },
     nodes: {
       get access() {

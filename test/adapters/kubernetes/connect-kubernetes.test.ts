@@ -2,6 +2,7 @@ import { type AddressInfo, createServer } from "node:net";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { createAuthority } from "../../../simulators/certificates/authority.ts";
 import { connectKubernetes, type KubernetesOptions } from "../../../src/adapters/kubernetes/connect-kubernetes.ts";
+import { signer } from "../../support/signer.ts";
 import {
   authority,
   kubeconfig,
@@ -21,7 +22,7 @@ const quiet = ({ path }: ReceivedRequest): ScriptedResponse =>
 
 function connect(options: Partial<KubernetesOptions> & Pick<KubernetesOptions, "kubeconfig">) {
   const connection = connectKubernetes({
-    ...{ servers: [], lockNamespace: "kube-system", now: () => new Date() },
+    ...{ servers: [], lockNamespace: "kube-system", signer, now: () => new Date() },
     ...options,
     limits: { connectMs: 5_000, callMs: 10_000, totalMs: 15_000, ...options.limits },
   });

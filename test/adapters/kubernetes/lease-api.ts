@@ -1,4 +1,4 @@
-/** An in-memory Lease API with resource versions, merge patches and connection faults. */
+/** An in-memory Lease API with resource versions, merge patches and connection faults. The ConfigMap always answers. */
 import { ApiFailure } from "../../../src/adapters/kubernetes/connection/api-failure.ts";
 import type { CallApi } from "../../../src/adapters/kubernetes/connection/call-api.ts";
 import type { ApiResponse } from "../../../src/adapters/kubernetes/connection/send-request.ts";
@@ -29,6 +29,7 @@ export interface LeaseApiOptions {
 export function leaseApi({ now, fate = () => "answer" }: LeaseApiOptions): LeaseApi {
   let lease: LeaseObject | undefined;
   let version = 0;
+  let checkpoint: object = {};
   const say = (status: number, body: object): ApiResponse => ({
     status,
     headers: { "content-type": "application/json", date: now().toISOString() },
@@ -56,6 +57,10 @@ export function leaseApi({ now, fate = () => "answer" }: LeaseApiOptions): Lease
     async call(request, { signal }) {
       signal.throwIfAborted();
       const { method = "GET", body } = request;
+      if (request.path.includes("/configmaps")) {
+        checkpoint = Object(merge(checkpoint, body ?? {}));
+        return say(200, checkpoint);
+      }
       const outcome = fate(method);
       if (outcome === "lost on the way") throw unreachable();
       const first = answer(method, body);

@@ -7,6 +7,7 @@ import { syncManifests } from "../../../src/lifecycle/upgrade-kubernetes/sync-ma
 import { budget, deployment } from "../../simulators/kubernetes/manifests.ts";
 import { connectClient } from "../../support/kubernetes-client.ts";
 import { ManualClock } from "../../support/manual-clock.ts";
+import { signer } from "../../support/signer.ts";
 import { startKubernetes } from "../../support/start-kubernetes.ts";
 
 const waiting = { signal: new AbortController().signal };
@@ -27,6 +28,7 @@ async function scene(manifests: readonly Manifest[] = [], options: Partial<Kuber
       kubeconfig: async () => kubernetes.kubeconfig(),
       servers: kubernetes.servers,
       lockNamespace: "kube-system",
+      signer,
       now: () => clock.now(),
       timers: { elapsedMs: () => clock.now().getTime(), after: (ms, action) => clock.after(ms, action) },
       limits: { connectMs: 5_000, callMs: 10_000, totalMs: 15_000 },
@@ -451,9 +453,13 @@ describe("ClusterLock", () => {
     expect(await connect().lock.read(waiting)).toMatchObject({ kind: "operation", expired: false });
   });
 
-  test("needs a namespace that exists", async () => {
-    const { lock } = await scene([], { lockNamespace: "nowhere" });
-    await expect(lock.acquire(holder, waiting)).rejects.toMatchObject({ code: "kubernetes_failed" });
+  test("creates its namespace, but not for a read", async () => {
+    const { lock, kubernetes } = await scene([], { lockNamespace: "new" });
+    expect(await lock.read(waiting)).toEqual({ kind: "free" });
+    expect(kubernetes.get("namespaces", "new")).toBeUndefined();
+
+    await (await lock.acquire(holder, waiting)).release({});
+    expect(kubernetes.get("leases", "talos-chatops", "new")).toBeDefined();
   });
 
   test("cannot be acquired without Kubernetes", async () => {

@@ -10,7 +10,7 @@ const at = (ageSeconds: number) => new Date(now.getTime() - ageSeconds * 1000).t
 const lease = (spec: object, annotations: Record<string, string> = {}) => ({
   apiVersion: "coordination.k8s.io/v1",
   kind: "Lease",
-  metadata: { name: "talos-chatops", namespace: "kube-system", annotations },
+  metadata: { name: "talos-chatops", namespace: "talos-chatops", annotations },
   spec: { leaseDurationSeconds: 60, ...spec },
 });
 
@@ -18,6 +18,7 @@ const held = lease({ holderIdentity: "run-1", renewTime: at(5) });
 
 async function start(options: TestClusterOptions = {}) {
   const cluster = await startFreeCluster(options);
+  cluster.kubernetes.createNamespace("talos-chatops");
   requireLock(cluster, { now: () => now });
   const { core, coordination } = connectClient(cluster.kubernetes);
   const body = { metadata: { annotations: { "talos-chatops/cordon": "{}" } }, spec: { unschedulable: true } };

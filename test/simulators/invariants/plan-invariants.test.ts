@@ -47,10 +47,11 @@ describe("requirePlan()", () => {
       nodes: [{ name: "talos-w01" }],
       digestParts: {},
     });
+    cluster.kubernetes.createNamespace("talos-chatops");
     const renewTime = new Date().toISOString().replace("Z", "000Z");
     cluster.kubernetes.apply({
       ...{ apiVersion: "coordination.k8s.io/v1", kind: "Lease" },
-      metadata: { name: "talos-chatops", namespace: "kube-system", annotations: { "talos-chatops/record": record } },
+      metadata: { name: "talos-chatops", namespace: "talos-chatops", annotations: { "talos-chatops/record": record } },
       spec: { holderIdentity: "run-1", leaseDurationSeconds: 3600, renewTime },
     });
 

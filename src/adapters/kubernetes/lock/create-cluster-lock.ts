@@ -4,24 +4,28 @@ import { randomUUID } from "node:crypto";
 import { UserError } from "../../../errors.ts";
 import type { Waiting } from "../../../health/probes.ts";
 import type { ClusterLock, HeldLock, LockHolder, LockState } from "../../../lifecycle/cluster-lock.ts";
+import type { ClusterSigner } from "../../../lifecycle/cluster-signer.ts";
 import type { Durations } from "../../../lifecycle/durations.ts";
 import { attempt, refused } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
-import { holdLock, momentOf } from "./held-lock.ts";
+import { type CheckpointStore, createCheckpointStore } from "./checkpoint-store.ts";
+import { type HeldLockOptions, holdLock, momentOf } from "./held-lock.ts";
 import type { Lease } from "./lease.ts";
-import { describeHolder } from "./lease.ts";
+import { describeHolder, readTime } from "./lease.ts";
 import { abortRequested, acquired, heldByPerson, type LeaseChange, released } from "./lease-change.ts";
 import { LeaseClock, type Timers } from "./lease-clock.ts";
 import { createLeaseStore, type LeaseStore } from "./lease-store.ts";
+import { verifyJournal, withAbort } from "./signed-journal.ts";
 
 export interface LockOptions {
   readonly namespace: string;
+  readonly signer: ClusterSigner;
   readonly now: () => Date;
   readonly timers: Timers;
 }
 
-export function createClusterLock(call: CallApi, { namespace, now, timers }: LockOptions): ClusterLock {
-  const lock = new LeaseLock(createLeaseStore(call, namespace), now, timers);
+export function createClusterLock(call: CallApi, options: LockOptions): ClusterLock {
+  const lock = new LeaseLock(call, options);
   return {
     read: (waiting) => attempt("read the cluster lock", () => lock.read(waiting)),
     readDurations: (waiting) => attempt("read the cluster lock", () => lock.readDurations(waiting)),
@@ -34,23 +38,31 @@ export function createClusterLock(call: CallApi, { namespace, now, timers }: Loc
 
 type Decision<Result> = { readonly result: Result } | { readonly change: LeaseChange };
 
+type FoundJournal = Pick<HeldLockOptions, "previous" | "knownAbort">;
+
 const maxTries = 20;
 
 class LeaseLock {
   readonly #store: LeaseStore;
+  readonly #checkpoints: CheckpointStore;
+  readonly #signer: ClusterSigner;
   readonly #clock: LeaseClock;
   readonly #now: () => Date;
   readonly #timers: Timers;
 
-  constructor(store: LeaseStore, now: () => Date, timers: Timers) {
-    this.#store = store;
+  constructor(call: CallApi, { namespace, signer, now, timers }: LockOptions) {
+    this.#store = createLeaseStore(call, namespace);
+    this.#checkpoints = createCheckpointStore(call, namespace);
+    this.#signer = signer;
     this.#clock = new LeaseClock(now, timers);
     this.#now = now;
     this.#timers = timers;
   }
 
   async read(waiting: Waiting): Promise<LockState> {
-    return this.#stateOf(await this.#readLease(waiting));
+    const state = await this.#readState(waiting);
+    // A holder may have saved its journal between our reads of the Lease and the checkpoint.
+    return state.kind !== "person" && state.hasInvalidJournal ? this.#readState(waiting) : state;
   }
 
   async readDurations(waiting: Waiting): Promise<Durations> {
@@ -60,13 +72,15 @@ class LeaseLock {
   async acquire(holder: LockHolder, waiting: Waiting): Promise<HeldLock> {
     const acquisition = randomUUID();
     let acquiredAt = momentOf({ timers: this.#timers, now: this.#now });
-    const lease = await this.#settle<Lease>(waiting, (current) => {
+    let found: FoundJournal = { previous: undefined, knownAbort: undefined };
+    const lease = await this.#settle<Lease>(waiting, async (current) => {
       this.#refuseWhenHeld(current, holder, "operation");
+      found = await this.#findJournal(current, holder, waiting);
       acquiredAt = momentOf({ timers: this.#timers, now: this.#now });
       return { change: acquired(current, { holder, acquisition, at: this.#clock.stamp() }) };
     });
     const parts = { store: this.#store, clock: this.#clock, timers: this.#timers, now: this.#now };
-    return holdLock({ ...parts, lease, acquiredAt });
+    return holdLock({ ...parts, ...found, checkpoints: this.#checkpoints, signer: this.#signer, lease, acquiredAt });
   }
 
   async lockFor(holder: LockHolder, reason: string | undefined, waiting: Waiting): Promise<void> {
@@ -80,11 +94,13 @@ class LeaseLock {
     await this.#settle<Lease | undefined>(waiting, (lease) => {
       if (lease?.holder === undefined) return { result: lease };
       if (lease.person === undefined && this.#clock.untilExpiry(lease) > 0) throw this.#held(lease, lease.holder);
-      return { change: released(undefined) };
+      return { change: released() };
     });
   }
 
   async requestAbort(by: string, waiting: Waiting): Promise<boolean> {
+    await this.#checkpoints.update({ abortedAt: this.#now().toISOString(), abortedBy: by }, waiting);
+
     let isRequested = false;
     await this.#settle<Lease | undefined>(waiting, (lease) => {
       isRequested = this.#isRunning(lease);
@@ -97,11 +113,11 @@ class LeaseLock {
   /** Writes only if the Lease hasn't changed since the decision. Otherwise decides again. */
   async #settle<Result>(
     waiting: Waiting,
-    decide: (lease: Lease | undefined) => Decision<Result>,
+    decide: (lease: Lease | undefined) => Decision<Result> | Promise<Decision<Result>>,
   ): Promise<Result | Lease> {
     for (let tries = 0; tries < maxTries; tries++) {
       const lease = await this.#readLease(waiting);
-      const decision = decide(lease);
+      const decision = await decide(lease);
       if ("result" in decision) return decision.result;
       const written = await this.#store.change(lease, decision.change, waiting);
       if (written !== "conflict") return written;
@@ -115,9 +131,25 @@ class LeaseLock {
     return lease;
   }
 
-  #stateOf(lease: Lease | undefined): LockState {
-    const { holder, record, person, renewedAt, since = "" } = lease ?? {};
-    const kept = record === undefined ? {} : { record };
+  async #findJournal(lease: Lease | undefined, { identity }: LockHolder, waiting: Waiting): Promise<FoundJournal> {
+    const checkpoint = await this.#checkpoints.read(waiting);
+    const journal = verifyJournal(lease?.journal, checkpoint, this.#signer);
+
+    // A holder that returns after an outage finishes its node first. It receives an abort when it saves.
+    const isReturning = journal !== undefined && lease?.holder?.identity === identity;
+    if (isReturning) return { previous: journal.record, knownAbort: journal.knownAbort };
+    return { previous: withAbort(journal, checkpoint), knownAbort: checkpoint.abortedAt };
+  }
+
+  async #readState(waiting: Waiting): Promise<LockState> {
+    const lease = await this.#readLease(waiting);
+    const checkpoint = await this.#checkpoints.read(waiting);
+
+    const record = withAbort(verifyJournal(lease?.journal, checkpoint, this.#signer), checkpoint);
+    const hasInvalidJournal = lease?.journal && record === undefined ? true : undefined;
+    const kept = { record, hasInvalidJournal, abortedAt: readTime(checkpoint.abortedAt)?.getTime() };
+
+    const { holder, person, renewedAt, since = "" } = lease ?? {};
     if (lease === undefined || holder === undefined) return { kind: "free", ...kept };
     if (person !== undefined) return { kind: "person", holder, since, ...person };
     const expiresInMs = this.#clock.untilExpiry(lease);

@@ -1,19 +1,25 @@
 /** Renews an acquired lock, saves its journal and releases it. */
 
+import { randomUUID } from "node:crypto";
 import { UserError } from "../../../errors.ts";
 import type { HeldLock } from "../../../lifecycle/cluster-lock.ts";
+import type { ClusterSigner } from "../../../lifecycle/cluster-signer.ts";
 import type { Durations } from "../../../lifecycle/durations.ts";
 import type { OperationRecord } from "../../../lifecycle/operation-record.ts";
 import { attempt } from "../connection/api-failure.ts";
 import type { CallOptions } from "../connection/call-api.ts";
+import type { CheckpointStore } from "./checkpoint-store.ts";
 import type { Lease } from "./lease.ts";
 import { describeHolder } from "./lease.ts";
-import { type LeaseChange, released, renewed } from "./lease-change.ts";
+import { type LeaseChange, released, renewed, saved } from "./lease-change.ts";
 import { heartbeatMs, heartbeatTimeoutMs, type LeaseClock, loseAfterMs, retryMs, type Timers } from "./lease-clock.ts";
 import type { LeaseStore } from "./lease-store.ts";
+import { signJournal } from "./signed-journal.ts";
 
 export interface HeldLockOptions {
   readonly store: LeaseStore;
+  readonly checkpoints: CheckpointStore;
+  readonly signer: ClusterSigner;
   readonly clock: LeaseClock;
   readonly timers: Timers;
   readonly now: () => Date;
@@ -21,6 +27,9 @@ export interface HeldLockOptions {
   readonly lease: Lease;
   /** When that write was sent. */
   readonly acquiredAt: Moment;
+  readonly previous: OperationRecord | undefined;
+  /** Any other abort in the checkpoint is meant for this holder. */
+  readonly knownAbort: string | undefined;
 }
 
 export interface Moment {
@@ -34,11 +43,10 @@ const maxTries = 10;
 export function holdLock(options: HeldLockOptions): HeldLock {
   const held = new Heartbeat(options);
   held.start();
-  const { record } = options.lease;
   return {
     lost: held.lost,
     abortRequested: held.abortRequested,
-    ...(record === undefined ? {} : { previous: record }),
+    previous: options.previous,
     save: (page, { signal }) => held.save(page, signal),
     check: () => held.check(),
     release: ({ keep, durations }) => held.release(keep, durations),
@@ -82,7 +90,7 @@ class Heartbeat {
   }
 
   save(record: OperationRecord, signal: AbortSignal): Promise<void> {
-    return attempt("write the journal of the operation", () => this.#write((at) => renewed(at, record), { signal }));
+    return attempt("write the journal of the operation", () => this.#inOrder(() => this.#save(record, { signal })));
   }
 
   check(): void {
@@ -92,10 +100,13 @@ class Heartbeat {
   async release(keep: OperationRecord | undefined, durations: Durations | undefined): Promise<void> {
     if (this.#isOver) return;
     this.#nextBeat();
-    const signal = new AbortController().signal;
+    const options = { signal: this.lost, withinMs: releaseTimeoutMs };
+    const saveAndRelease = async () => {
+      await this.#save(keep, options);
+      await this.#write(() => released(durations && { ...this.#lease.durations, ...durations }), options, true);
+    };
     try {
-      const free = () => released(keep ?? null, durations && { ...this.#lease.durations, ...durations });
-      await attempt("release the lock", () => this.#write(free, { signal, withinMs: releaseTimeoutMs }, true));
+      await attempt("release the lock", () => this.#inOrder(saveAndRelease));
     } catch (error) {
       if (!this.lost.aborted) throw error;
     } finally {
@@ -110,7 +121,7 @@ class Heartbeat {
   async #beat(): Promise<void> {
     try {
       const signal = new AbortController().signal;
-      await this.#write((at) => renewed(at, undefined), { signal, withinMs: heartbeatTimeoutMs });
+      await this.#inOrder(() => this.#write(renewed, { signal, withinMs: heartbeatTimeoutMs }));
       this.#schedule(heartbeatMs);
     } catch {
       // If no retry succeeds in time, the timer in #watch marks the lock as lost.
@@ -126,13 +137,30 @@ class Heartbeat {
     this.#giveUp = timers.after(leftMs, () => this.#lose(notRenewed()));
   }
 
-  #write(change: Change, options: CallOptions, isRelease = false): Promise<void> {
-    const writing = this.#queue.then(() => this.#writeNow(change, options, isRelease));
+  #inOrder(write: () => Promise<void>): Promise<void> {
+    const writing = this.#queue.then(write);
     this.#queue = writing.catch(() => undefined);
     return writing;
   }
 
-  async #writeNow(change: Change, { signal, ...options }: CallOptions, isRelease: boolean): Promise<void> {
+  /** Replaces or removes the journal. Then moves the checkpoint, which makes every earlier version invalid. */
+  async #save(record: OperationRecord | undefined, given: CallOptions): Promise<void> {
+    const { checkpoints, signer, knownAbort } = this.#options;
+    const options = { ...given, signal: AbortSignal.any([given.signal, this.lost]) };
+    this.#refuseWhenOver();
+
+    const checkpoint = await checkpoints.read(options);
+    if (checkpoint.abortedAt !== knownAbort) this.#abort.abort(describeHolder({ name: checkpoint.abortedBy ?? "" }));
+
+    const position = { version: randomUUID(), replaces: checkpoint.version ?? randomUUID(), knownAbort };
+    if (checkpoint.version === undefined) await checkpoints.update({ version: position.replaces }, options);
+    await this.#write((at) => saved(at, record && signJournal(record, position, signer)), options);
+
+    this.#refuseWhenOver();
+    await checkpoints.update({ version: position.version }, options);
+  }
+
+  async #write(change: Change, { signal, ...options }: CallOptions, isRelease = false): Promise<void> {
     const { store, clock } = this.#options;
     const calling = { ...options, signal: AbortSignal.any([signal, this.lost]) };
     for (let tries = 0; tries < maxTries; tries++) {

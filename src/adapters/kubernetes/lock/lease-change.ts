@@ -3,8 +3,7 @@
 import type { V1LeaseSpec } from "@kubernetes/client-node";
 import type { LockHolder } from "../../../lifecycle/cluster-lock.ts";
 import type { Durations } from "../../../lifecycle/durations.ts";
-import type { OperationRecord } from "../../../lifecycle/operation-record.ts";
-import { annotations, type Lease, leaseSeconds } from "./lease.ts";
+import { annotations, type Lease, leaseSeconds, type SignedJournal } from "./lease.ts";
 
 export interface LeaseChange {
   readonly notes: Readonly<Record<string, string | null>>;
@@ -33,12 +32,15 @@ export function acquired(
   };
 }
 
-/** A heartbeat, which can also save the journal. */
-export function renewed(at: Date, record: OperationRecord | undefined): LeaseChange {
-  return {
-    notes: record === undefined ? {} : { [annotations.record]: JSON.stringify(record) },
-    spec: { renewTime: microTime(at) },
-  };
+/** A heartbeat. */
+export function renewed(at: Date): LeaseChange {
+  return { notes: {}, spec: { renewTime: microTime(at) } };
+}
+
+/** A heartbeat that also replaces or removes the journal. */
+export function saved(at: Date, journal: SignedJournal | undefined): LeaseChange {
+  const notes = { [annotations.record]: journal?.record ?? null, [annotations.signature]: journal?.signature ?? null };
+  return { ...renewed(at), notes };
 }
 
 /** A person's lock has no heartbeat and doesn't expire. */
@@ -63,16 +65,14 @@ export function heldByPerson(
   };
 }
 
-/** A record replaces the journal, null removes it, and undefined keeps it. */
-export function released(record: OperationRecord | null | undefined, durations?: Durations): LeaseChange {
-  const kept = record === undefined ? {} : { [annotations.record]: record === null ? null : JSON.stringify(record) };
+/** Keeps the journal. */
+export function released(durations?: Durations): LeaseChange {
   return {
     notes: {
       [annotations.holder]: null,
       [annotations.acquisition]: null,
       [annotations.person]: null,
       [annotations.abort]: null,
-      ...kept,
       ...(durations && { [annotations.durations]: JSON.stringify(durations) }),
     },
     spec: { holderIdentity: null, leaseDurationSeconds: null, acquireTime: null, renewTime: null },

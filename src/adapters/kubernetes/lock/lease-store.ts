@@ -1,8 +1,10 @@
 /** Reads the Lease, and writes it only if it hasn't changed since. */
-import { type ApiFailure, refused } from "../connection/api-failure.ts";
+
+import { refused } from "../connection/api-failure.ts";
 import type { CallApi, CallOptions } from "../connection/call-api.ts";
 import { fieldManager, mergePatch, readJson } from "../connection/rest.ts";
 import type { ApiRequest } from "../connection/send-request.ts";
+import { createInNamespace } from "./create-in-namespace.ts";
 import { type Lease, leaseName, readLease, readTime } from "./lease.ts";
 import type { LeaseChange } from "./lease-change.ts";
 
@@ -32,10 +34,9 @@ export function createLeaseStore(call: CallApi, namespace: string): LeaseStore {
     async change(lease, change, options) {
       refuseTooLong(change);
       const request = toRequest(lease, change);
-      const response = await call(request, options);
-      if (response.status === 404 && lease === undefined) throw noSuchNamespace(namespace);
-      // 404: the Lease was deleted after we read it.
-      return [404, 409].includes(response.status) ? "conflict" : readLease(readJson(response, request));
+      const response = await (lease ? call(request, options) : createInNamespace(call, namespace, request, options));
+      const wasDeleted = response.status === 404 && lease !== undefined;
+      return wasDeleted || response.status === 409 ? "conflict" : readLease(readJson(response, request));
     },
   };
 }
@@ -55,9 +56,3 @@ function refuseTooLong({ notes }: LeaseChange): void {
   if (bytes <= maxAnnotationBytes) return;
   throw refused(`the journal has ${bytes} bytes, but the limit is ${maxAnnotationBytes}`, "Select fewer nodes.");
 }
-
-const noSuchNamespace = (namespace: string): ApiFailure =>
-  refused(
-    `the namespace ${namespace} does not exist`,
-    "Create it, or change operations.lockNamespace in the settings.",
-  );

@@ -4,7 +4,6 @@ import type { V1Lease } from "@kubernetes/client-node";
 import * as z from "zod/mini";
 import type { LockHolder } from "../../../lifecycle/cluster-lock.ts";
 import type { Durations } from "../../../lifecycle/durations.ts";
-import type { OperationRecord } from "../../../lifecycle/operation-record.ts";
 import { expectPresent } from "../connection/api-failure.ts";
 
 export const leaseName = "talos-chatops";
@@ -16,6 +15,8 @@ export const annotations = {
   acquisition: "talos-chatops/acquisition",
   /** The journal. It stays after an interrupted operation. */
   record: "talos-chatops/record",
+  /** Proves who wrote the journal, and which version it is. */
+  signature: "talos-chatops/signature",
   /** Set while a person holds the lock. */
   person: "talos-chatops/person",
   /** Set by `abort`. */
@@ -23,6 +24,11 @@ export const annotations = {
   /** Seconds per node in earlier operations, for estimates. */
   durations: "talos-chatops/durations",
 } as const;
+
+export interface SignedJournal {
+  readonly record: string;
+  readonly signature: string;
+}
 
 export interface Lease {
   readonly resourceVersion: string;
@@ -36,71 +42,21 @@ export interface Lease {
   readonly durationSeconds: number;
   readonly transitions: number;
   readonly person?: { readonly reason?: string };
-  readonly record?: OperationRecord;
+  /** Not verified yet. */
+  readonly journal: SignedJournal | undefined;
   readonly abortedBy?: string;
   readonly durations?: Durations | undefined;
 }
 
 /** A Lease written by another program may have a different duration. */
 export const leaseSeconds = 60;
+/** One write to the Lease must not block repairs for good. */
+const maxLeaseSeconds = 600;
 
 const holderSchema = z.object({ name: z.string(), identity: z.string(), url: z.optional(z.string()) });
 const personSchema = z.object({ reason: z.optional(z.string()) });
 const durationsSchema = z.record(z.string(), z.int().check(z.gte(0)));
 const abortSchema = z.object({ by: z.string() });
-/** The largest valid JavaScript date. */
-const latestTime = 8.64e15;
-const nodes = z.array(z.string());
-const roundSchema = z.union([
-  z.object({ kind: z.enum(["config", "nodes"]), nodes }),
-  z.object({ kind: z.enum(["kubernetes", "talos"]), nodes, version: z.string().check(z.regex(/^[\w.-]+$/)) }),
-]);
-const baselineSchema = z.object({
-  config: z.optional(z.string()),
-  system: z.string(),
-  kubernetesName: z.optional(z.string()),
-  memberId: z.optional(z.string()),
-  extensions: z.optional(z.array(z.string())),
-  symptoms: z.array(z.string()),
-  passedChecks: z.boolean(),
-});
-/** Loose, to keep fields that a newer version added. */
-const recordSchema = z.looseObject({
-  version: z.literal(1),
-  id: z.string(),
-  command: z.string(),
-  cluster: z.string(),
-  revision: z.string(),
-  requester: z.string(),
-  startedAt: z.number().check(z.gte(0), z.lte(latestTime)),
-  state: z.string(),
-  digest: z.string(),
-  digestParts: z.record(z.string(), z.string()),
-  raftIndex: z.optional(z.number()),
-  // The other fields count only if the signature matches.
-  approval: z.optional(
-    z.looseObject({ pullRequest: z.optional(z.int()), requester: z.object({ login: z.string(), id: z.int() }) }),
-  ),
-  rounds: z.optional(z.array(roundSchema)),
-  nodes: z.array(
-    z.looseObject({
-      name: z.string(),
-      state: z.string(),
-      step: z.optional(z.string()),
-      steps: z.optional(z.array(z.string())),
-      disruptedAt: z.optional(z.number()),
-      bootTime: z.optional(z.number()),
-      ran: z.optional(z.string()),
-      image: z.optional(z.string()),
-      changedEarlier: z.optional(z.boolean()),
-      before: z.optional(baselineSchema),
-      verified: z.optional(z.boolean()),
-      revertsAt: z.optional(z.number()),
-      failure: z.optional(z.string()),
-      sent: z.optional(z.array(z.string())),
-    }),
-  ),
-});
 
 export function readLease({ metadata = {}, spec }: V1Lease): Lease {
   const notes = metadata.annotations ?? {};
@@ -108,8 +64,7 @@ export function readLease({ metadata = {}, spec }: V1Lease): Lease {
   const renewedAt = readTime(spec?.renewTime);
   const person = readAnnotation(notes[annotations.person], personSchema);
   const abort = readAnnotation(notes[annotations.abort], abortSchema);
-  // We wrote it from an OperationRecord, and the schema checks every field that we read.
-  const record = readAnnotation(notes[annotations.record], recordSchema) as OperationRecord | undefined;
+  const record = notes[annotations.record];
   const { acquisition } = annotations;
   return {
     resourceVersion: expectPresent(metadata.resourceVersion),
@@ -117,11 +72,11 @@ export function readLease({ metadata = {}, spec }: V1Lease): Lease {
     ...(notes[acquisition] === undefined ? {} : { acquisition: notes[acquisition] }),
     since: readTime(spec?.acquireTime)?.toISOString() ?? "",
     ...(renewedAt === undefined ? {} : { renewedAt: renewedAt.getTime() }),
-    durationSeconds: spec?.leaseDurationSeconds ?? leaseSeconds,
+    durationSeconds: Math.min(spec?.leaseDurationSeconds ?? leaseSeconds, maxLeaseSeconds),
     durations: readAnnotation(notes[annotations.durations], durationsSchema),
     transitions: spec?.leaseTransitions ?? 0,
     ...(person === undefined ? {} : { person: withoutUndefined(person) }),
-    ...(record === undefined ? {} : { record }),
+    journal: record === undefined ? undefined : { record, signature: notes[annotations.signature] ?? "" },
     ...(abort === undefined ? {} : { abortedBy: describeHolder({ name: abort.by }) }),
   };
 }
@@ -143,7 +98,7 @@ function withoutUndefined({ reason }: z.infer<typeof personSchema>): { readonly 
 }
 
 /** Returns undefined for a missing or invalid annotation. */
-function readAnnotation<Schema extends z.ZodMiniType>(
+export function readAnnotation<Schema extends z.ZodMiniType>(
   text: string | undefined,
   schema: Schema,
 ): z.infer<Schema> | undefined {

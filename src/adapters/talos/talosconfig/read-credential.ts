@@ -59,7 +59,7 @@ function secureContextOf({ authorities, ...context }: TalosContext): SecureConte
 }
 
 /** Talos puts several roles into one part of the subject: `O=os:reader + O=os:etcd:backup`. */
-function rolesOf(certificate: X509Certificate): readonly string[] {
+export function rolesOf(certificate: X509Certificate): readonly string[] {
   const attributes = certificate.subject?.split(/\n| \+ /) ?? [];
   return attributes.filter((text) => text.startsWith("O=")).map((text) => text.slice(2));
 }

@@ -4,6 +4,7 @@ import type { Timers } from "../../../../src/adapters/kubernetes/lock/lease-cloc
 import type { LockHolder } from "../../../../src/lifecycle/cluster-lock.ts";
 import type { OperationRecord } from "../../../../src/lifecycle/operation-record.ts";
 import { ManualClock } from "../../../support/manual-clock.ts";
+import { signer } from "../../../support/signer.ts";
 import { type Fate, leaseApi } from "../lease-api.ts";
 
 const waiting = { signal: new AbortController().signal };
@@ -34,6 +35,7 @@ function scene({ fate }: SceneOptions = {}) {
   /** A separate process, whose clock may be wrong. */
   const lock = ({ aheadMs = 0 } = {}) =>
     createClusterLock(api.call, {
+      signer,
       namespace: "kube-system",
       now: () => new Date(clock.now().getTime() + aheadMs),
       timers,
@@ -210,6 +212,7 @@ describe("an operation's lock", () => {
     const { lock, api, clock } = scene();
     let aheadMs = 0;
     const sleeper = createClusterLock(api.call, {
+      signer,
       ...{ namespace: "kube-system", now: () => new Date(clock.now().getTime() + aheadMs) },
       timers: { elapsedMs: () => 0, after: () => never },
     });
@@ -218,7 +221,7 @@ describe("an operation's lock", () => {
     aheadMs = 3_600_000;
     expect(() => held.check()).toThrow(expect.objectContaining({ code: "lock_held" }));
     await expect(held.save(journal, waiting)).rejects.toMatchObject({ code: "lock_held" });
-    expect(await lock().read(waiting)).not.toHaveProperty("record");
+    expect(await lock().read(waiting)).toHaveProperty("record", undefined);
   });
 
   test("expires when its holder is gone, and its journal stays", async () => {
@@ -230,6 +233,7 @@ describe("an operation's lock", () => {
     // Nobody runs the dead holder's timers: a new process sees only the lease.
     const later = (seconds: number) =>
       createClusterLock(api.call, {
+        signer,
         ...{ namespace: "kube-system", now: () => new Date(dead.getTime() + seconds * 1000) },
         timers: { elapsedMs: () => dead.getTime(), after: () => never },
       });
@@ -243,6 +247,7 @@ describe("an operation's lock whose holder died", () => {
   async function died({ aheadMs = 0 } = {}) {
     const { clock, api } = scene();
     const dead = createClusterLock(api.call, {
+      signer,
       ...{ namespace: "kube-system", now: () => new Date(clock.now().getTime() + aheadMs) },
       timers: { elapsedMs: () => clock.now().getTime(), after: () => never },
     });
@@ -251,6 +256,7 @@ describe("an operation's lock whose holder died", () => {
     /** A new process each time, with its own monotonic clock. */
     const fresh = (ahead = 0) =>
       createClusterLock(api.call, {
+        signer,
         ...{ namespace: "kube-system", now: () => new Date(clock.now().getTime() + ahead) },
         timers: { elapsedMs: () => clock.now().getTime() - 12_345, after: (ms, action) => clock.after(ms, action) },
       });
@@ -336,7 +342,7 @@ describe("HeldLock.save()", () => {
     expect(await lock().requestAbort("mona", waiting)).toBe(true);
     await held.save(journal, waiting);
     expect(held.abortRequested.reason).toBe("mona");
-    expect(await lock().read(waiting)).toMatchObject({ record: journal });
+    expect(await lock().read(waiting)).toMatchObject({ record: { ...journal, state: "cancelled" } });
   });
 
   test("refuses a journal that is too long for a Lease", async () => {
@@ -381,7 +387,7 @@ describe("ClusterLock.read()", () => {
     const { lock } = scene();
     const held = await lock().acquire(octocat, waiting);
     await held.release({ keep: Object.assign({ ...journal }, change) });
-    expect(await lock().read(waiting)).toEqual({ kind: "free" });
+    expect(await lock().read(waiting)).toEqual({ kind: "free", hasInvalidJournal: true });
   });
 });
 
@@ -504,6 +510,7 @@ describe("ClusterLock.read()", () => {
     const { lock, api } = scene();
     api.patch({ metadata: { annotations }, spec: { holderIdentity: "someone" } });
     expect(await lock().read(waiting)).toEqual({
+      hasInvalidJournal: true,
       ...{ kind: "operation", since: "", expired: false, expiresInMs: 60_000 },
       holder: { name: "someone", identity: "someone" },
     });

@@ -1,4 +1,5 @@
 /** Two holders never act at the same time, whatever happens to clocks, connections and processes. */
+
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { ApiFailure } from "../../../../src/adapters/kubernetes/connection/api-failure.ts";
@@ -6,6 +7,7 @@ import type { CallApi } from "../../../../src/adapters/kubernetes/connection/cal
 import { createClusterLock } from "../../../../src/adapters/kubernetes/lock/create-cluster-lock.ts";
 import type { ClusterLock, HeldLock } from "../../../../src/lifecycle/cluster-lock.ts";
 import type { OperationRecord } from "../../../../src/lifecycle/operation-record.ts";
+import { signer } from "../../../support/signer.ts";
 import { type Fate, leaseApi } from "../lease-api.ts";
 
 const waiting = { signal: new AbortController().signal };
@@ -188,6 +190,7 @@ function startProcess(name: string, skewMs: number, world: World, api: CallApi):
     life: 0,
     isCutOff: false,
     lock: createClusterLock(call, {
+      signer,
       namespace: "kube-system",
       now: () => new Date(world.nowMs + skewMs),
       timers: { elapsedMs: () => world.nowMs + skewMs * 3, after: (ms, action) => world.after(process, ms, action) },

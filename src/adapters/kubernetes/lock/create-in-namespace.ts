@@ -1,0 +1,22 @@
+import type { CallApi, CallOptions } from "../connection/call-api.ts";
+import { fieldManager, readJson } from "../connection/rest.ts";
+import type { ApiRequest, ApiResponse } from "../connection/send-request.ts";
+
+/** Sends a request that creates an object. Creates the namespace too, if it is missing. */
+export async function createInNamespace(
+  call: CallApi,
+  namespace: string,
+  request: ApiRequest,
+  options: CallOptions,
+): Promise<ApiResponse> {
+  const response = await call(request, options);
+  if (response.status !== 404) return response;
+
+  const body = { apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } };
+  const creation: ApiRequest = { method: "POST", path: "/api/v1/namespaces", query: { fieldManager }, body };
+  const created = await call(creation, options);
+  // 409: another process was faster.
+  if (created.status !== 409) readJson(created, creation);
+
+  return call(request, options);
+}

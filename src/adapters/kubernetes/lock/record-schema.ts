@@ -1,0 +1,55 @@
+/** The journal's format. Another version of talos-chatops may have written it. */
+import * as z from "zod/mini";
+
+/** The largest valid JavaScript date. */
+const latestTime = 8.64e15;
+const nodes = z.array(z.string());
+const roundSchema = z.union([
+  z.object({ kind: z.enum(["config", "nodes"]), nodes }),
+  z.object({ kind: z.enum(["kubernetes", "talos"]), nodes, version: z.string().check(z.regex(/^[\w.-]+$/)) }),
+]);
+const baselineSchema = z.object({
+  config: z.optional(z.string()),
+  system: z.string(),
+  kubernetesName: z.optional(z.string()),
+  memberId: z.optional(z.string()),
+  extensions: z.optional(z.array(z.string())),
+  symptoms: z.array(z.string()),
+  passedChecks: z.boolean(),
+});
+/** Loose, to keep fields that a newer version added. */
+export const recordSchema = z.looseObject({
+  version: z.literal(1),
+  id: z.string(),
+  command: z.string(),
+  cluster: z.string(),
+  revision: z.string(),
+  requester: z.string(),
+  startedAt: z.number().check(z.gte(0), z.lte(latestTime)),
+  state: z.string(),
+  digest: z.string(),
+  digestParts: z.record(z.string(), z.string()),
+  raftIndex: z.optional(z.number()),
+  approval: z.optional(
+    z.looseObject({ pullRequest: z.optional(z.int()), requester: z.object({ login: z.string(), id: z.int() }) }),
+  ),
+  rounds: z.optional(z.array(roundSchema)),
+  nodes: z.array(
+    z.looseObject({
+      name: z.string(),
+      state: z.string(),
+      step: z.optional(z.string()),
+      steps: z.optional(z.array(z.string())),
+      disruptedAt: z.optional(z.number()),
+      bootTime: z.optional(z.number()),
+      ran: z.optional(z.string()),
+      image: z.optional(z.string()),
+      changedEarlier: z.optional(z.boolean()),
+      before: z.optional(baselineSchema),
+      verified: z.optional(z.boolean()),
+      revertsAt: z.optional(z.number()),
+      failure: z.optional(z.string()),
+      sent: z.optional(z.array(z.string())),
+    }),
+  ),
+});

@@ -1,0 +1,64 @@
+/** Signs the whole journal, and accepts one only if it is authentic and current. */
+import * as z from "zod/mini";
+import type { ClusterSigner, Statement } from "../../../lifecycle/cluster-signer.ts";
+import { isStopped, type OperationRecord } from "../../../lifecycle/operation-record.ts";
+import type { Checkpoint } from "./checkpoint-store.ts";
+import { readAnnotation, type SignedJournal } from "./lease.ts";
+import { recordSchema } from "./record-schema.ts";
+
+interface Position {
+  readonly version: string;
+  /** The checkpoint's version before this write. */
+  readonly replaces: string;
+  /** The checkpoint's `abortedAt` when the operation started or was resumed. */
+  readonly knownAbort?: string | undefined;
+}
+
+export interface VerifiedJournal extends Position {
+  readonly record: OperationRecord;
+}
+
+const signatureSchema = z.object({
+  version: z.string(),
+  replaces: z.string(),
+  knownAbort: z.optional(z.string()),
+  value: z.string(),
+});
+
+export function signJournal(record: OperationRecord, position: Position, signer: ClusterSigner): SignedJournal {
+  const text = JSON.stringify(record);
+  const value = signer.sign(statementOf(text, record, position));
+  return { record: text, signature: JSON.stringify({ ...position, value }) };
+}
+
+/** Returns undefined for a journal that was edited, has been replaced since, or comes from another cluster. */
+export function verifyJournal(
+  journal: SignedJournal | undefined,
+  checkpoint: Checkpoint,
+  signer: ClusterSigner,
+): VerifiedJournal | undefined {
+  const signature = readAnnotation(journal?.signature, signatureSchema);
+  // We wrote it from an OperationRecord, and the schema checks every field that we read.
+  const record = readAnnotation(journal?.record, recordSchema) as OperationRecord | undefined;
+  if (journal === undefined || signature === undefined || record === undefined) return undefined;
+
+  const { value, ...position } = signature;
+  // The checkpoint is written after the Lease, and the process can die in between.
+  const isCurrent = checkpoint.version === position.version || checkpoint.version === position.replaces;
+  const isAuthentic = signer.verify(statementOf(journal.record, record, position), value);
+  return isCurrent && isAuthentic ? { ...position, record } : undefined;
+}
+
+/** Returns the record. It is cancelled if `abort` has run since, even if no process received that. */
+export function withAbort(
+  journal: VerifiedJournal | undefined,
+  { abortedAt }: Checkpoint,
+): OperationRecord | undefined {
+  if (journal === undefined || journal.knownAbort === abortedAt || isStopped(journal.record)) return journal?.record;
+  return { ...journal.record, state: "cancelled" };
+}
+
+function statementOf(text: string, { startedAt }: OperationRecord, position: Position): Statement {
+  const { version, replaces, knownAbort = "" } = position;
+  return { purpose: "journal", at: startedAt, fields: [version, replaces, knownAbort, text] };
+}

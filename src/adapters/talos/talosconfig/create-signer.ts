@@ -1,0 +1,66 @@
+/**
+ * Signs with the client key of a talosconfig, and verifies against its CA.
+ * A signature includes its certificate, so every other talosconfig of the cluster can verify it.
+ */
+import { createPrivateKey, type KeyObject, sign, verify, X509Certificate } from "node:crypto";
+import type { ClusterSigner, Statement } from "../../../lifecycle/cluster-signer.ts";
+import type { TalosContext } from "./parse-talosconfig.ts";
+import { rolesOf } from "./read-credential.ts";
+
+type Keys = Pick<TalosContext, "authorities" | "certificate" | "key">;
+
+/** The roles that Talos lets do the same. Workers get certificates from this CA too, but without a role. */
+const signingRoles: Readonly<Record<Statement["purpose"], readonly string[]>> = {
+  journal: ["os:admin"],
+  snapshot: ["os:admin", "os:operator", "os:etcd:backup"],
+};
+
+/** @param current returns the keys in use, which can be renewed during an operation */
+export function createSigner(current: () => Keys): ClusterSigner {
+  return {
+    sign: (statement) => signWith(current(), statement),
+    verify(statement, signature) {
+      try {
+        return verifyWith(current(), statement, signature);
+      } catch {
+        // An attacker chooses the certificate, which may be malformed.
+        return false;
+      }
+    },
+  };
+}
+
+function signWith({ certificate, key }: Keys, statement: Statement): string {
+  const privateKey = createPrivateKey(key);
+  const proof = sign(hashFor(privateKey), encode(statement), privateKey);
+  return `${new X509Certificate(certificate).raw.toString("base64")}.${proof.toString("base64")}`;
+}
+
+function verifyWith(keys: Keys, statement: Statement, signature: string): boolean {
+  const [encoded = "", proof = ""] = signature.split(".");
+  const certificate = new X509Certificate(Buffer.from(encoded, "base64"));
+
+  const hasRole = rolesOf(certificate).some((role) => signingRoles[statement.purpose].includes(role));
+  const wasValid = statement.at <= certificate.validToDate.getTime();
+  if (!hasRole || !wasValid || !isTrusted(certificate, keys)) return false;
+
+  const { publicKey } = certificate;
+  return verify(hashFor(publicKey), encode(statement), publicKey, Buffer.from(proof, "base64"));
+}
+
+/** A talosconfig without a CA trusts only itself, and never the system's CAs. */
+function isTrusted(certificate: X509Certificate, keys: Keys): boolean {
+  const isOwn = certificate.raw.equals(new X509Certificate(keys.certificate).raw);
+  const authorities = keys.authorities?.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
+  return isOwn || authorities.some((pem) => certificate.verify(new X509Certificate(pem).publicKey));
+}
+
+/** The key also signs TLS handshakes. None of them starts like this. */
+function encode({ purpose, at, fields }: Statement): Buffer {
+  return Buffer.from(JSON.stringify(["talos-chatops", purpose, at, ...fields]));
+}
+
+/** Ed25519 has its own hash. */
+function hashFor({ asymmetricKeyType }: KeyObject): string | undefined {
+  return asymmetricKeyType === "ed25519" ? undefined : "sha256";
+}

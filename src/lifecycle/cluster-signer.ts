@@ -1,0 +1,15 @@
+/** The port that signs what is stored where others can write. It needs no node and no secret store. */
+
+export interface Statement {
+  /** A signature for one purpose is invalid for the other. */
+  readonly purpose: "journal" | "snapshot";
+  readonly fields: readonly (string | number)[];
+  /** The time that the statement claims, in Unix milliseconds. A credential that had expired by then can't sign it. */
+  readonly at: number;
+}
+
+export interface ClusterSigner {
+  sign(statement: Statement): string;
+  /** Checks that a credential of this cluster, with a role that fits the purpose, has signed the statement. */
+  verify(statement: Statement, signature: string): boolean;
+}

@@ -1,0 +1,124 @@
+import { describe, expect, test } from "vitest";
+import { createAuthority } from "../../../../simulators/certificates/authority.ts";
+import type { CallApi } from "../../../../src/adapters/kubernetes/connection/call-api.ts";
+import { createClusterLock } from "../../../../src/adapters/kubernetes/lock/create-cluster-lock.ts";
+import type { OperationRecord } from "../../../../src/lifecycle/operation-record.ts";
+import { abortOperation } from "../../../../src/operate/watch-lock.ts";
+import { realPace } from "../../../../src/real-pace.ts";
+import { signerFor } from "../../../support/signer.ts";
+import { leaseApi } from "../lease-api.ts";
+
+const waiting = { signal: new AbortController().signal };
+const holder = { name: "octocat", identity: "run-1" };
+const ignored = { kind: "free", hasInvalidJournal: true };
+const paused: OperationRecord = {
+  ...{ version: 1, id: "1", command: "sync", cluster: "main", revision: "abc", requester: "octocat", startedAt: 1 },
+  ...{ state: "paused", digest: "d", digestParts: {}, nodes: [{ name: "m1", state: "waiting" }] },
+};
+
+function scene() {
+  const now = () => new Date(1_000_000);
+  const api = leaseApi({ now });
+  const timers = { elapsedMs: () => 0, after: () => () => undefined };
+  /** Each process has its own talosconfig. */
+  const lock = (signer = signerFor(), call = api.call) =>
+    createClusterLock(call, { namespace: "lock", signer, now, timers });
+  const leave = async (keep: OperationRecord | undefined, signer = signerFor()) => {
+    await (await lock(signer).acquire(holder, waiting)).release(keep ? { keep } : {});
+    return { ...api.lease()?.metadata.annotations };
+  };
+  const annotate = (annotations: object) => api.patch({ metadata: { annotations } });
+  return { api, lock, leave, annotate, read: () => lock().read(waiting) };
+}
+
+describe("the journal", () => {
+  test("is accepted by another admin of the cluster", async () => {
+    const { leave, read } = scene();
+    await leave(paused);
+    expect(await read()).toEqual({ kind: "free", record: paused });
+  });
+
+  test.each([
+    { rounds: [{ kind: "talos", version: "v1.11.0", nodes: ["m1"] }] },
+    { revision: "fork" },
+    { command: "upgrade m1" },
+    { nodes: [] },
+    { state: "handed-over" },
+    { cluster: "other" },
+    { fieldOfLaterVersion: 1 },
+  ])("is ignored after the edit %j, and doesn't block the lock", async (edit) => {
+    const { leave, annotate, read, lock } = scene();
+    await leave(paused);
+    annotate({ "talos-chatops/record": JSON.stringify({ ...paused, ...edit }) });
+    expect(await read()).toEqual(ignored);
+    expect((await lock().acquire(holder, waiting)).previous).toBeUndefined();
+  });
+
+  test.each([
+    { who: "a certificate without a role, as workers have", signer: signerFor([]) },
+    { who: "a lesser role", signer: signerFor(["os:operator", "os:etcd:backup"]) },
+    { who: "an admin of another CA", signer: signerFor(["os:admin"], createAuthority()) },
+  ])("is ignored if it is signed by $who", async ({ signer }) => {
+    const { leave, read } = scene();
+    await leave(paused, signer);
+    expect(await read()).toEqual(ignored);
+  });
+
+  test.each([
+    { end: "failed", later: { ...paused, state: "failed" } as const },
+    { end: "succeeded", later: undefined },
+  ])("can't be put back after its operation has $end", async ({ later }) => {
+    const { leave, annotate, read } = scene();
+    const copy = await leave(paused);
+    await leave(later);
+    annotate(copy);
+    expect(await read()).toEqual(ignored);
+  });
+
+  test("can't be copied to a cluster with the same name and CA", async () => {
+    const { annotate, read } = scene();
+    annotate(await scene().leave(paused));
+    expect(await read()).toEqual(ignored);
+  });
+
+  test("survives a process that dies before it moves the checkpoint", async () => {
+    const { api, lock, read } = scene();
+    const dying: CallApi = async (request, options) => {
+      if (api.lease()?.metadata.annotations?.["talos-chatops/record"]) throw new Error("killed");
+      return api.call(request, options);
+    };
+    const held = await lock(signerFor(), dying).acquire(holder, waiting);
+    await expect(held.save(paused, waiting)).rejects.toThrow();
+    expect(await read()).toMatchObject({ record: paused });
+  });
+});
+
+describe("an abort", () => {
+  test("cancels a journal that was hidden from it, but no later one", async () => {
+    const { api, leave, annotate, read, lock } = scene();
+    const copy = await leave(paused);
+    api.remove();
+    const aborting = abortOperation(lock(), "mona", { ...waiting, pace: realPace, say: () => undefined });
+    await expect(aborting).rejects.toMatchObject({ code: "nothing_to_continue" });
+    annotate(copy);
+    expect(await read()).toMatchObject({ record: { state: "cancelled" }, abortedAt: 1_000_000 });
+
+    await leave(paused);
+    expect(await read()).toMatchObject({ record: paused });
+  });
+
+  test("reaches the holder after it was removed from the Lease", async () => {
+    const { annotate, lock } = scene();
+    const held = await lock().acquire(holder, waiting);
+    await lock().requestAbort("mona", waiting);
+    annotate({ "talos-chatops/abort": null });
+    await held.save(paused, waiting);
+    expect(held.abortRequested.reason).toBe("mona");
+  });
+});
+
+test("a forged lock expires within ten minutes", async () => {
+  const { api, read } = scene();
+  api.patch({ spec: { holderIdentity: "mallory", leaseDurationSeconds: 2 ** 30 } });
+  expect(await read()).toMatchObject({ expiresInMs: 600_000 });
+});
