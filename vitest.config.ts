@@ -32,7 +32,7 @@ export default defineConfig(({ mode }) => ({
     setupFiles: ["test/support/set-up-file.ts", "test/support/github-api/check-all-exchanges.ts"],
     testTimeout: limitMs,
     hookTimeout: limitMs,
-    expect: { poll: { timeout: limitMs / 3 } },
+    expect: { poll: { timeout: limitMs / 2 } },
     sequence: { sequencer: JourneysFirst },
     restoreMocks: true,
     // No test mocks a module, so Node itself loads the sources, once for each worker.

@@ -61,7 +61,7 @@ function suggestBadFlag({ cluster, issue, jobs, merge }: Scene): Suggestion {
   );
   return {
     title: reverted ? `${reverted.name} has its previous config again` : "Merged",
-    text: "The last comment shows where the sync stopped, and why.",
+    text: "The comments show where the sync stopped, and why.",
     button: "Check the cluster's health",
     act: () => "/talos health",
   };

@@ -105,7 +105,8 @@ async function describeInstall({ node, work, ports, signal }: NodeTurn): Promise
 async function recoverNode(turn: NodeTurn): Promise<void> {
   if (turn.signal.aborted) return;
   try {
-    const problem = await waitWhile(() => whyOutOfService(turn), turn, recoverySeconds);
+    const seconds = Math.min(recoverySeconds, turn.limits.rebootSeconds);
+    const problem = await waitWhile(() => whyOutOfService(turn), turn, seconds);
     if (problem === undefined) await uncordon(turn);
   } catch {
     // This must not hide the first error. The outcome names each cordon that is left.

@@ -50,7 +50,7 @@ describe.concurrent("the demo's accidents", () => {
 
     const changed = [...new Set(cluster.writes().map(({ node }) => node))];
     expect(suggestNext(scene).title).toBe(`${changed.join()} has its previous config again`);
-    expect(issue.comments.at(-1)?.body).toContain("unknown flag: --no-such-flag");
+    expect(issue.comments.map(({ body }) => body).join()).toContain("unknown flag: --no-such-flag");
     expect(cluster.nodes.map(({ config }) => Buffer.from(config ?? []).toString())).toEqual(configs);
     expect(cluster.nodes.map(({ machine }) => machine.broken.size)).toEqual([0, 0, 0]);
   });
