@@ -19,7 +19,7 @@ inputs:
     required: false
     default: auto
   phase:
-    description: "`plan` answers commands and posts plans. `operate` executes one planned operation. `watch` reports a job that gets no runner."
+    description: "`plan` answers commands and posts plans. `operate` executes one planned operation. `watch` reports a job that gets no runner. `admit` checks a comment's author."
     required: false
     default: plan
   operation:
@@ -82,6 +82,8 @@ outputs:
     description: "Plan phase: `true` if there is an operation to execute."
   operations:
     description: "Plan phase: the operations to execute, as escaped JSON for a matrix. Empty if there are none."
+  author:
+    description: "Admit phase: `admitted` if the comment has a command and its author isn't a stranger."
   outcome:
     description: "Operate phase: `succeeded`, `failed`, `refused`, `cancelled`, `paused` or `handed-over`."
 

@@ -1,5 +1,7 @@
 /** Runs a workflow from `examples/workflows` in a playground, as alice. */
+
 import { readFileSync } from "node:fs";
+import { parse, stringify } from "yaml";
 import type { EventPayload } from "../simulators/github/event-payloads.ts";
 import { type JobResult, type RunnerOptions, runWorkflow } from "../simulators/runner/run-workflow.ts";
 import { type Playground, playgroundStore, readShipped } from "./start-playground.ts";
@@ -12,9 +14,8 @@ export async function runExampleWorkflow(
 ): Promise<readonly JobResult[]> {
   const { action, workflowText } = await readShipped(bundles);
   const workflow = {
-    // The job `watch` only waits for a runner.
-    text: readExampleWorkflow(name).replace(/^ {2}watch:\n( {4}.*\n)+/m, ""),
-    called: workflowText("") ?? "",
+    text: readExampleWorkflow(name),
+    called: keepJobs(workflowText("") ?? ""),
     path: `.github/workflows/${name}.yaml`,
     secrets: { TALOSCONFIG: cluster.talosconfig, ...playgroundStore },
   };
@@ -24,4 +25,12 @@ export async function runExampleWorkflow(
 
 export function readExampleWorkflow(name: string): string {
   return readFileSync(new URL(`../examples/workflows/${name}.yaml`, import.meta.url), "utf8");
+}
+
+/** Reduces the reusable workflow to some jobs, because each one costs a process. Every author is then admitted. */
+export function keepJobs(reusable: string, names: readonly string[] = ["plan", "operate"]): string {
+  const { jobs, ...workflow } = parse(reusable);
+  jobs.plan.if = jobs.plan.if.replace("needs.admit.outputs.author == 'admitted'", `(${jobs.admit.if})`);
+
+  return stringify({ ...workflow, jobs: Object.fromEntries(names.map((name) => [name, jobs[name]])) });
 }

@@ -24,7 +24,9 @@ const outdated = new Set(["runner-label", "action"]);
 
 // Newer than the linter: https://docs.github.com/actions/reference/workflows-and-actions/contexts#job-context
 const isNewer = (message: string) =>
-  /^(property "workflow_(repository|sha)" is not defined|unknown permission scope "attestations")/.test(message);
+  /^(property "workflow_(repository|sha)" is not defined|unknown permission scope "attestations"|unexpected key "deployment")/.test(
+    message,
+  );
 
 const lint = await createLinter();
 const files = [".github/workflows", "examples/workflows"].filter((folder) => existsSync(folder)).flatMap(listWorkflows);

@@ -1,5 +1,5 @@
-# Runs pull request commands such as `/talos upgrade talos-m02`. Call it from examples/workflows/chatops.yaml, or from
-# examples/workflows/bot.yaml if you use the bot.
+# Everything that needs the cluster's credentials. Call it from chatops.yaml (or bot.yaml) and schedule.yaml in
+# examples/workflows. The credentials come from environments that only the default branch can use.
 #
 # The plan job answers commands and posts plans. Each operation gets an operate job, which waits for the reviewers of
 # the cluster's environment. That job verifies the command again, then executes it.
@@ -16,6 +16,14 @@ on:
         description: "Another runner for the jobs that change the cluster (default: the same runner)."
         type: string
         default: ""
+      environment:
+        description: The environment with the secrets, for jobs that need no review. Empty if your GitHub plan has none.
+        type: string
+        default: talos-chatops
+      mode:
+        description: "What a run without a command or a pull request does: sync, drift or snapshot."
+        type: string
+        default: sync
       cluster:
         description: The cluster to use if a command names none.
         type: string
@@ -24,7 +32,7 @@ on:
         description: Path of the settings file on the default branch.
         type: string
         default: .github/talos-chatops.yaml
-    # In the operate job, an environment secret replaces the secret of the same name, but only if the caller passes that name.
+    # A job gets a secret of its environment only if the caller passes that name.
     secrets:
       TALOSCONFIG:
         description: The contents of a talosconfig. Omit it if the runner has one.
@@ -53,11 +61,45 @@ on:
 permissions: {}
 
 jobs:
+  # Keeps strangers' comments off your runner. `author_association` can't: it hides private members of an organization.
+  admit:
+    if: github.event.issue.pull_request && contains(github.event.comment.body, '/talos')
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    permissions:
+      contents: read
+    outputs:
+      author: ${{ steps.admit.outputs.author }}
+    steps:
+      - name: Check out talos-chatops at the commit of this workflow
+        uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          repository: ${{ job.workflow_repository }}
+          # An empty ref would check out the caller's code. Fail instead.
+          ref: ${{ job.workflow_sha || 'this-server-has-no-job.workflow_sha' }}
+          path: .talos-chatops
+          sparse-checkout: dist/action
+          persist-credentials: false
+      - id: admit
+        uses: ./.talos-chatops
+        with:
+          phase: admit
+          config-path: ${{ inputs.config-path }}
+
   plan:
-    # Unrelated comments don't start a runner. The action parses the comment itself.
+    needs: admit
+    # Without a status function, GitHub skips every job that follows a skipped one.
     if: >-
-      github.event_name == 'workflow_dispatch' ||
-      (github.event.issue.pull_request && contains(github.event.comment.body, '/talos'))
+      !cancelled() && inputs.mode != 'snapshot' &&
+      (needs.admit.outputs.author == 'admitted' ||
+      github.event_name == 'push' || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' ||
+      (github.event.workflow_run.event == 'pull_request' &&
+      github.event.workflow_run.head_repository.id == github.event.repository.id))
+    # An older diff of a branch must not finish last.
+    concurrency: talos-plan-${{ inputs.cluster }}-${{ github.event.workflow_run.head_branch || github.run_id }}
+    environment:
+      name: ${{ inputs.environment }}
+      deployment: false
     runs-on: ${{ inputs.runner }}
     timeout-minutes: 30
     permissions:
@@ -65,6 +107,8 @@ jobs:
       pull-requests: write
       # To create the plan's check run and read the bot's request.
       checks: write
+      # For the drift issue.
+      issues: write
       # To check that the environment has required reviewers.
       actions: read
       # To log in to a secret store with `accessType: github`.
@@ -84,6 +128,9 @@ jobs:
       - id: plan
         uses: ./.talos-chatops
         with:
+          mode: ${{ inputs.mode }}
+          check: ${{ inputs.mode != 'drift' }}
+          fail-on-unreachable: ${{ inputs.mode == 'drift' }}
           cluster: ${{ inputs.cluster }}
           config-path: ${{ inputs.config-path }}
           talosconfig: ${{ secrets.TALOSCONFIG }}
@@ -97,19 +144,77 @@ jobs:
           S3_ACCESS_KEY_ID: ${{ secrets.S3_ACCESS_KEY_ID }}
           S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
 
+  # Tells the pull request if no runner takes the plan job within two minutes.
+  watch:
+    needs: admit
+    if: >-
+      !cancelled() &&
+      (needs.admit.outputs.author == 'admitted' ||
+      (github.event.workflow_run.event == 'pull_request' &&
+      github.event.workflow_run.head_repository.id == github.event.repository.id))
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    continue-on-error: true
+    permissions:
+      actions: read
+      pull-requests: write
+    steps:
+      - name: Check out talos-chatops at the commit of this workflow
+        uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          repository: ${{ job.workflow_repository }}
+          # An empty ref would check out the caller's code. Fail instead.
+          ref: ${{ job.workflow_sha || 'this-server-has-no-job.workflow_sha' }}
+          path: .talos-chatops
+          sparse-checkout: dist/action
+          persist-credentials: false
+      - uses: ./.talos-chatops
+        with:
+          phase: watch
+
+  snapshot:
+    if: inputs.mode == 'snapshot'
+    concurrency: talos-snapshot-${{ inputs.cluster }}
+    environment:
+      name: ${{ inputs.environment }}
+      deployment: false
+    runs-on: ${{ inputs.runner }}
+    timeout-minutes: 60
+    permissions:
+      contents: read
+      # To delete old artifacts.
+      actions: write
+    steps:
+      - name: Check out talos-chatops at the commit of this workflow
+        uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          repository: ${{ job.workflow_repository }}
+          # An empty ref would check out the caller's code. Fail instead.
+          ref: ${{ job.workflow_sha || 'this-server-has-no-job.workflow_sha' }}
+          path: .talos-chatops
+          sparse-checkout: dist/action
+          persist-credentials: false
+      - uses: ./.talos-chatops
+        with:
+          mode: snapshot
+          cluster: ${{ inputs.cluster }}
+          config-path: ${{ inputs.config-path }}
+          talosconfig: ${{ secrets.TALOSCONFIG }}
+        env:
+          S3_ACCESS_KEY_ID: ${{ secrets.S3_ACCESS_KEY_ID }}
+          S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
+
   operate:
     needs: plan
-    if: needs.plan.outputs.operations != ''
+    if: ${{ !cancelled() && needs.plan.result == 'success' && needs.plan.outputs.operations != '' }}
     name: ${{ matrix.operation.command }}
     strategy:
       fail-fast: false
-      # In the order of the comment.
-      max-parallel: 1
       matrix:
         # The output is escaped, so that the runner can't mistake a part of it for a secret. The inner call unescapes it.
         operation: ${{ fromJSON(fromJSON(format('"{0}"', needs.plan.outputs.operations))) }}
-    # Its reviewers approve the operation. Empty if no review is needed.
-    environment: ${{ matrix.operation.environment }}
+    # The operation names an environment if its reviewers have to approve.
+    environment: ${{ matrix.operation.environment || inputs.environment }}
     # Don't add `concurrency`: a job holds its group while it waits for a reviewer. Operations queue for the cluster lock.
     runs-on: ${{ inputs.operate-runner || inputs.runner }}
     timeout-minutes: 360
@@ -117,8 +222,9 @@ jobs:
       contents: read
       pull-requests: write
       deployments: write
-      # To read the bot's request and its approval.
-      checks: read
+      # To read the bot's request and its approval, and to record the outcome of a merge.
+      checks: write
+      issues: write
       # To read reviews, and to hand over to a new run before this runner's node goes down.
       actions: write
       # To log in to a secret store with `accessType: github`.
@@ -135,6 +241,7 @@ jobs:
           persist-credentials: false
       - uses: ./.talos-chatops
         with:
+          mode: ${{ inputs.mode }}
           phase: operate
           operation: ${{ toJSON(matrix.operation) }}
           plan-digest: ${{ matrix.operation.digest }}

@@ -1,31 +1,21 @@
-# Runs the commands that the bot receives in comments and labels. The bot starts it with the id of a request.
-# Use it instead of chatops.yaml, or both would answer the same comments.
-# Copy it to .github/workflows/talos-chatops.yaml, or set `bot.workflow` in the settings to its file name.
+# Posts live diffs, runs the bot's requests, and follows merges. The bot finds its runs by `run-name`.
 name: Talos
-# The bot finds its runs by the request id in this name.
-run-name: "${{ inputs.request-id && format('request {0}: /talos {1}', inputs.request-id, inputs.command) || format('/talos {0}', inputs.command) }}"
+run-name: "${{ inputs.request-id && format('request {0}: /talos {1}', inputs.request-id, inputs.command) || inputs.command && format('/talos {0}', inputs.command) || 'Talos' }}"
 
 on:
+  # The live diff follows the offline one. This trigger runs on the default branch, and takes no file from that run.
+  workflow_run: { workflows: [Talos config diff], types: [completed] }
+  push:
+    branches: [main]
+    paths: ["talos/**", ".github/talos-chatops.yaml"]
   workflow_dispatch:
     inputs:
-      request-id:
-        description: Leave empty. Set by the bot.
-        type: string
-      command:
-        description: "A command without /talos: upgrade talos-m02"
-        type: string
-      pull-request:
-        description: Use the head of this pull request
-        type: string
-      sha:
-        description: "A commit on the default branch, or the expected head of the pull request (default: the latest)"
-        type: string
-      cluster:
-        description: Name of the cluster in the settings
-        type: string
-      operation:
-        description: Leave empty. Set by a handover.
-        type: string
+      request-id: { description: Leave empty. Set by the bot. }
+      command: { description: "A command without /talos: upgrade talos-m02" }
+      pull-request: { description: Use the head of this pull request }
+      sha: { description: "A commit on the default branch, or the expected head of the pull request" }
+      cluster: { description: Name of the cluster in the settings }
+      operation: { description: Leave empty. Set by a handover. }
 
 permissions: {}
 
@@ -36,13 +26,14 @@ jobs:
       contents: read
       pull-requests: write
       checks: write
+      issues: write
       deployments: write
       actions: write
       id-token: write
     uses: OWNER/talos-chatops/.github/workflows/talos-chatops.yaml@0000000000000000000000000000000000000000 # talos-chatops setup fills this in
     with:
       runner: talos # a runner label, or the name of a scale set
-    # Only the names listed here arrive, also for environment secrets. You don't need to set those that you don't use.
+    # Store these in the environments, not in the repository. Only the names listed here arrive.
     secrets:
       TALOSCONFIG: ${{ secrets.TALOSCONFIG }}
       TEAM_TOKEN: ${{ secrets.TEAM_TOKEN }}

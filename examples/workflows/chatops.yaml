@@ -1,31 +1,21 @@
-# Runs pull request commands such as `/talos upgrade talos-m02` and `/talos apply all`.
-# The settings define who may run them, and who has to approve a change.
-# It also answers read-only commands, so use it instead of chatops-read.yaml.
-name: Talos ChatOps
-run-name: ${{ inputs.command && format('/talos {0}', inputs.command) || 'Talos ChatOps' }}
+# Posts live diffs, runs commands such as `/talos upgrade talos-m02`, and follows merges.
+name: Talos
+run-name: ${{ inputs.command && format('/talos {0}', inputs.command) || 'Talos' }}
 
 on:
-  issue_comment:
-    types: [created]
-  # For manual runs, and for handovers to another runner.
+  issue_comment: { types: [created] }
+  # The live diff follows the offline one. This trigger runs on the default branch, and takes no file from that run.
+  workflow_run: { workflows: [Talos config diff], types: [completed] }
+  push:
+    branches: [main]
+    paths: ["talos/**", ".github/talos-chatops.yaml"]
   workflow_dispatch:
     inputs:
-      command:
-        description: "A command without /talos: upgrade talos-m02"
-        type: string
-        required: true
-      pull-request:
-        description: Use the head of this pull request
-        type: string
-      sha:
-        description: "A commit on the default branch, or the expected head of the pull request (default: the latest)"
-        type: string
-      cluster:
-        description: Name of the cluster in the settings
-        type: string
-      operation:
-        description: Leave empty. Set by a handover.
-        type: string
+      command: { description: "A command without /talos: upgrade talos-m02" }
+      pull-request: { description: Use the head of this pull request }
+      sha: { description: "A commit on the default branch, or the expected head of the pull request" }
+      cluster: { description: Name of the cluster in the settings }
+      operation: { description: Leave empty. Set by a handover. }
 
 permissions: {}
 
@@ -36,13 +26,14 @@ jobs:
       contents: read
       pull-requests: write
       checks: write
+      issues: write
       deployments: write
       actions: write
       id-token: write
     uses: OWNER/talos-chatops/.github/workflows/talos-chatops.yaml@0000000000000000000000000000000000000000 # talos-chatops setup fills this in
     with:
       runner: talos # a runner label, or the name of a scale set
-    # Only the names listed here arrive, also for environment secrets. You don't need to set those that you don't use.
+    # Store these in the environments, not in the repository. Only the names listed here arrive.
     secrets:
       TALOSCONFIG: ${{ secrets.TALOSCONFIG }}
       TEAM_TOKEN: ${{ secrets.TEAM_TOKEN }}
@@ -54,17 +45,3 @@ jobs:
       S3_ACCESS_KEY_ID: ${{ secrets.S3_ACCESS_KEY_ID }}
       S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
       TALOS_SNAPSHOT_KEY: ${{ secrets.TALOS_SNAPSHOT_KEY }}
-
-  # Tells the pull request if no runner takes the job within two minutes. Remove it if you can't use hosted runners.
-  watch:
-    if: github.event.issue.pull_request && contains(github.event.comment.body, '/talos ')
-    runs-on: ubuntu-24.04
-    timeout-minutes: 5
-    continue-on-error: true
-    permissions:
-      actions: read
-      pull-requests: write
-    steps:
-      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # talos-chatops setup fills this in
-        with:
-          phase: watch

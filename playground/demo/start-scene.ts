@@ -1,12 +1,12 @@
 /** Starts a playground for one scenario of the demo. */
 
-import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
+import { workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import { waitUntil } from "../../simulators/github/runs/repository-changes.ts";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import type { SimulatedNode } from "../../simulators/talos/simulated-node.ts";
 import { quickOperations } from "../copy-example.ts";
 import { exampleDrift } from "../example-drift.ts";
-import { readExampleWorkflow, runExampleWorkflow } from "../example-workflow.ts";
+import { runExampleWorkflow } from "../example-workflow.ts";
 import { type Playground, type PlaygroundOptions, startPlayground } from "../start-playground.ts";
 import { type Accident, accidents, badFlag, upgradeCommand } from "./accidents.ts";
 import { type Jobs, watchJobs } from "./watch-jobs.ts";
@@ -26,7 +26,7 @@ export interface Scene extends Playground {
 }
 
 const settingsFile = ".github/talos-chatops.yaml";
-const syncFile = ".github/workflows/sync.yaml";
+const syncFile = ".github/workflows/talos-chatops.yaml";
 /** A snapshot could exceed the shortened `installTimeout`. */
 const accidentSettings = "    snapshots: { beforeControlPlanes: false }\n";
 
@@ -54,10 +54,6 @@ export async function startScene(scenario: string, options: SceneOptions): Promi
     change: hasBadFlag ? addBadFlag : undefined,
     settings: (text) =>
       `${hasBadFlag ? withShortTimeouts(text, ["rebootTimeout"]) : text}    onMerge: sync\n${accident ? accidentSettings : ""}`,
-    files: {
-      [syncFile]: readExampleWorkflow("sync"),
-      ".github/workflows/config-diff.yaml": readExampleWorkflow("config-diff"),
-    },
     onSpawn: jobs.onSpawn,
     cancelTimes: { terminateMs: 100, killMs: 200 },
     signal,
@@ -88,8 +84,8 @@ function prepareAccident(scene: Scene, accident: Accident, signal: AbortSignal):
 
 async function postPlan(scene: Scene, bundles: string): Promise<void> {
   const { issue, repository, server } = scene;
-  const event = pullRequestEvent({ repository, apiUrl: server.url, sender: issue.user }, { issue, action: "opened" });
-  await runExampleWorkflow("config-diff", event, { ...scene, bundles });
+  const event = workflowRunEvent({ repository, apiUrl: server.url, sender: issue.user }, issue);
+  await runExampleWorkflow("bot", event, { ...scene, bundles });
 }
 
 function setTimeouts({ repository, world }: Playground, names: readonly string[]): void {

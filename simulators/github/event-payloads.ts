@@ -3,7 +3,7 @@ import { commentFields, commonFields, issueFields, pushFields } from "./event-fi
 import type { Comment, Issue, Repository, User } from "./state.ts";
 
 export interface EventPayload {
-  readonly name: "push" | "pull_request" | "issue_comment" | "schedule" | "workflow_dispatch";
+  readonly name: "push" | "pull_request" | "issue_comment" | "schedule" | "workflow_dispatch" | "workflow_run";
   readonly payload: Readonly<Record<string, unknown>>;
   /** GITHUB_SHA and GITHUB_REF of the run. */
   readonly sha: string;
@@ -64,8 +64,22 @@ export function commentEvent(
   };
 }
 
-export function scheduleEvent(origin: Origin): EventPayload {
-  return { name: "schedule", payload: { schedule: "0 6 * * *" }, ...onDefaultBranch(origin.repository) };
+/** The run of a pull request has ended. The next run is on the default branch and gets secrets, even after a fork's. */
+export function workflowRunEvent(origin: Origin, { number, pull }: Issue): EventPayload {
+  if (pull === undefined) throw new Error(`#${number} isn't a pull request`);
+
+  const run = {
+    event: "pull_request",
+    head_branch: pull.headRef,
+    head_sha: pull.headSha,
+    head_repository: pull.headRepository && { id: pull.headRepository.id },
+  };
+  const payload = { action: "completed", workflow_run: run, ...commonFields(origin, origin.sender) };
+  return { name: "workflow_run", payload, ...onDefaultBranch(origin.repository) };
+}
+
+export function scheduleEvent(origin: Origin, schedule = "0 6 * * *"): EventPayload {
+  return { name: "schedule", payload: { schedule }, ...onDefaultBranch(origin.repository) };
 }
 
 export function dispatchEvent(

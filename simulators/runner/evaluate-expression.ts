@@ -1,6 +1,6 @@
 /**
  * The expression syntax that this project's workflows use: properties, `fromJSON`, `toJSON`, `contains`,
- * `format`, comparison, `!`, `&&`, `||`, parentheses, strings and numbers.
+ * `startsWith`, `cancelled`, `format`, comparison, `!`, `&&`, `||`, parentheses, strings and numbers.
  *
  * @see https://docs.github.com/actions/reference/workflows-and-actions/expressions
  */
@@ -115,6 +115,11 @@ class Parser {
         return JSON.stringify(first, null, 2);
       case "contains":
         return toText(first).toLowerCase().includes(toText(second).toLowerCase());
+      case "startsWith":
+        return toText(first).toLowerCase().startsWith(toText(second).toLowerCase());
+      case "cancelled":
+        // A cancelled run evaluates no more conditions.
+        return false;
       case "format":
         return toText(first).replace(/\{(\d)\}/g, (_, index: string) => toText(values[Number(index) + 1]));
       default:

@@ -12,6 +12,7 @@ import {
   conditionOf,
   environmentOf,
   evaluateAll,
+  filesDeployment,
   type JobText,
   labelsOf,
   matrixOf,
@@ -30,25 +31,40 @@ export async function executeRun(execution: Execution, scope: JobScope): Promise
 
 async function executeJobs(execution: Execution, scope: JobScope): Promise<readonly JobResult[]> {
   const results: JobResult[] = [];
-  const needs: Record<string, unknown> = {};
+  const needs: Needs = {};
   for (const [name, job] of Object.entries(scope.workflow.jobs)) {
     if (execution.site.run.isCancelled) break;
     const contexts = { ...contextsOf(execution, scope), needs };
-    const isNeedMissing = job.needs !== undefined && needs[job.needs] === undefined;
-    if (isNeedMissing || !conditionOf(job, contexts)) {
+    if (!mayFollow(job, scope.workflow, needs) || !conditionOf(job, contexts)) {
+      needs[name] = { result: "skipped" };
       skip(execution.site, `${scope.prefix}${name}`);
       results.push({ job: name, state: "skipped", environment: "", matrix: {} });
     } else if (job.uses === undefined) {
       const done = await executeMatrix(execution, scope, { name, job, contexts });
       results.push(...done);
-      if (done.every(({ state }) => state === "done")) needs[name] = { outputs: done.at(-1)?.outputs };
+      needs[name] = { result: resultOf(done), outputs: done.at(-1)?.outputs };
     } else {
       const called = await callWorkflow(execution, scope, { name, job, uses: job.uses, contexts });
       results.push(...called);
-      if (called.every(({ state }) => state === "done" || state === "skipped")) needs[name] = { outputs: {} };
+      needs[name] = { result: resultOf(called) };
     }
   }
   return results;
+}
+
+type Needs = Record<string, { readonly result: string; readonly outputs?: JobResult["outputs"] }>;
+
+/** Without a status function in its condition, a job needs the success of all jobs before it, also indirect ones. */
+function mayFollow(job: JobText, { jobs }: WorkflowText, needs: Needs): boolean {
+  const hasSucceeded = (name: string | undefined): boolean =>
+    name === undefined || (needs[name]?.result === "success" && hasSucceeded(jobs[name]?.needs));
+
+  return job.if?.includes("cancelled()") || hasSucceeded(job.needs);
+}
+
+function resultOf(jobs: readonly JobResult[]): string {
+  if (jobs.some(({ state }) => state === "waiting")) return "";
+  return jobs.every(({ state }) => state === "done" || state === "skipped") ? "success" : "failure";
 }
 
 interface NamedJob {
@@ -92,7 +108,7 @@ async function executeMatrix(
     });
     return { added, own, matrix };
   });
-  if (job.concurrency === undefined) for (const { added } of all) enterEnvironment(site, added);
+  if (job.concurrency === undefined) for (const { added } of all) enterEnvironment(site, added, filesDeployment(job));
   return pMap(
     all,
     async ({ added, own, matrix }) => {

@@ -10,7 +10,7 @@ import type { Contexts } from "./evaluate-expression.ts";
 import type { Execution, JobResult, JobScope } from "./execution.ts";
 import { jobOutputs } from "./job-outputs.ts";
 import { type ActionResult, runAction } from "./run-action.ts";
-import { concurrencyOf, evaluateAll, type JobText, type Permissions } from "./workflow-jobs.ts";
+import { concurrencyOf, evaluateAll, filesDeployment, type JobText, type Permissions } from "./workflow-jobs.ts";
 
 interface JobWork {
   readonly text: JobText;
@@ -30,7 +30,7 @@ export async function runJob(execution: Execution, work: JobWork): Promise<JobOu
   const leave = await execution.groups.enter(rule, { cancel, isOver: () => isOver(job) }, { signal });
   try {
     // As on GitHub, the group comes first: a job holds it while it waits for a reviewer.
-    if (!isOver(job)) enterEnvironment(site, job);
+    if (!isOver(job)) enterEnvironment(site, job, filesDeployment(work.text));
     return await runOnRunner(execution, work);
   } finally {
     leave();

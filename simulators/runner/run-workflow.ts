@@ -76,7 +76,12 @@ export async function runWorkflow(
           return "leave";
         },
       },
-      { workflow: parseWorkflow(workflow.text), inputs: run.inputs, secrets: workflow.secrets, prefix: "" },
+      {
+        workflow: parseWorkflow(workflow.text),
+        inputs: { ...Object(event.payload["inputs"]), ...run.inputs },
+        secrets: workflow.secrets,
+        prefix: "",
+      },
     );
   } finally {
     signal?.removeEventListener("abort", cancel);

@@ -21,7 +21,7 @@ export interface JobText {
   readonly name?: string;
   readonly if?: string;
   readonly needs?: string;
-  readonly environment?: string | { readonly name: string };
+  readonly environment?: string | { readonly name: string; readonly deployment?: boolean };
   readonly permissions?: Permissions;
   readonly concurrency?: Concurrency;
   readonly outputs?: Texts;
@@ -74,6 +74,11 @@ export function matrixOf({ strategy }: JobText, contexts: Contexts): readonly Re
 
 export function environmentOf({ environment = "" }: JobText, contexts: Contexts): string {
   return toText(evaluateText(typeof environment === "string" ? environment : environment.name, contexts));
+}
+
+/** With `deployment: false`, the environment's rules still apply. */
+export function filesDeployment({ environment }: JobText): boolean {
+  return typeof environment !== "object" || environment.deployment !== false;
 }
 
 export function labelsOf(job: JobText, contexts: Contexts): readonly string[] {

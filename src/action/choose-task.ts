@@ -5,7 +5,18 @@ import type { Identity } from "../chatops/permission.ts";
 import type { CommandTask, RequestTask } from "./command/command-event.ts";
 import type { DiffTask } from "./plan-phase/diff-event.ts";
 
-export type Task = { readonly kind: "ignored"; readonly reason: string } | DiffTask | CommandTask | RequestTask;
+export type Task =
+  | { readonly kind: "ignored"; readonly reason: string }
+  | DiffTask
+  | CommandTask
+  | RequestTask
+  | BranchTask;
+
+/** The offline diff of a branch has ended. Its name is all that is taken from that run, which the branch controls. */
+export interface BranchTask {
+  readonly kind: "branch";
+  readonly branch: string;
+}
 
 export async function chooseTask(event: RunEvent): Promise<Task> {
   const { name, payload, sha } = event;
@@ -19,6 +30,8 @@ export async function chooseTask(event: RunEvent): Promise<Task> {
       return chooseDispatch(payload) ?? { kind: "commit", trigger: name, sha, onDefaultBranch: isDefaultBranch(event) };
     case "pull_request":
       return choosePullRequest(payload);
+    case "workflow_run":
+      return chooseBranch(payload);
     case "issue_comment":
       return chooseComment(payload);
     default:
@@ -54,6 +67,13 @@ async function choosePullRequest(payload: Fields): Promise<Task> {
   const { isFork } = await import("../adapters/github/pull-request.ts");
   const fork = isFork(fieldsOf(head["repo"])["id"], fieldsOf(base["repo"])["id"]);
   return { kind: "pull-request", number, headSha: head["sha"], baseSha: base["sha"], fork };
+}
+
+function chooseBranch(payload: Fields): Task {
+  const { event, head_branch: branch } = fieldsOf(payload["workflow_run"]);
+  if (event !== "pull_request" || typeof branch !== "string") return ignored("no pull request started the other run");
+
+  return { kind: "branch", branch };
 }
 
 async function chooseComment(payload: Fields): Promise<Task> {

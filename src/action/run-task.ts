@@ -1,4 +1,5 @@
 /** Runs a task in the phase that the workflow selects. Each phase is loaded only when it is needed. */
+
 import { setFailed } from "@actions/core";
 import { realPace } from "../real-pace.ts";
 import { renderErrorComment } from "../report/render-error.ts";
@@ -22,6 +23,7 @@ import {
 } from "./job/outputs.ts";
 import type { RunLog } from "./job/run-log.ts";
 import { createRunLog } from "./job/run-log.ts";
+import type { DiffTask } from "./plan-phase/diff-event.ts";
 
 type ActiveTask = Exclude<Task, { readonly kind: "ignored" }>;
 
@@ -35,12 +37,14 @@ export async function runTask(task: ActiveTask, environment: NodeJS.ProcessEnv):
     const job = openJob(environment, { log, signal: cancel.signal, readOnly });
     const { phase } = job.inputs;
     if (phase === "watch") await (await import("./watch-runner.ts")).watchRunner(task, job, realPace);
+    else if (phase === "admit") await (await import("./admit-author.ts")).admitAuthor(task, job);
     else if (job.inputs.mode === "snapshot") {
       const { takeScheduledSnapshots } = await import("./operate-phase/scheduled-snapshot.ts");
       await takeScheduledSnapshots(environment["GITHUB_EVENT_NAME"], job);
     } else if (task.kind === "command") await runPhase(task.event, job, cancel);
     else if (task.kind === "request") await runRequest(task, phase, job, cancel);
-    else if (job.inputs.mode === "sync") await runSync(job, cancel);
+    else if (task.kind === "branch") await (await import("./plan-phase/diff-event.ts")).diffBranch(task.branch, job);
+    else if (job.inputs.mode === "sync") await runSync(task, job, cancel);
     else await (await import("./plan-phase/diff-event.ts")).diffEvent(task, job);
   } catch (error) {
     if (cancel.signal.aborted) setFailed("Cancelled");
@@ -58,10 +62,15 @@ async function runPhase(event: CommandEvent, job: Job, cancel: Cancel): Promise<
     : (await import("./plan-phase/run-plan-phase.ts")).runPlanPhase(event, job);
 }
 
-async function runSync(job: Job, cancel: Cancel): Promise<void> {
-  return job.inputs.phase === "operate"
-    ? (await import("./operate-phase/sync-merges.ts")).syncMerges(job, cancel)
-    : (await import("./plan-phase/plan-merges.ts")).planMerges(job);
+async function runSync(task: DiffTask, job: Job, cancel: Cancel): Promise<void> {
+  if (job.inputs.phase === "operate") return (await import("./operate-phase/sync-merges.ts")).syncMerges(job, cancel);
+
+  const isPush = task.kind === "commit" && task.trigger === "push";
+  const { awaitPullRequest, planMerges } = await import("./plan-phase/plan-merges.ts");
+  if (isPush) await awaitPullRequest(task.sha, job.repository, realPace);
+
+  const startsSync = await planMerges(job);
+  if (isPush && !startsSync) await (await import("./plan-phase/diff-event.ts")).diffEvent(task, job);
 }
 
 async function runRequest(task: RequestTask, phase: "plan" | "operate", job: Job, cancel: Cancel): Promise<void> {

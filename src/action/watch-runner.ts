@@ -1,7 +1,9 @@
 /** The watch phase runs on a hosted runner. It tells the pull request if another job of its run gets no runner. */
+
 import { readRole } from "../adapters/github/people.ts";
+import { listBranchPulls } from "../adapters/github/pull-request.ts";
 import { removeStickyComment } from "../adapters/github/sticky-comment.ts";
-import { listJobs, type RunJob } from "../adapters/github/workflow-run.ts";
+import { isPlanJob, listJobs, type RunJob } from "../adapters/github/workflow-run.ts";
 import type { Pace } from "../lifecycle/pace.ts";
 import { renderRunnerNotice, runnerWaitMs } from "../report/runner-notice.ts";
 import type { Task } from "./choose-task.ts";
@@ -22,6 +24,7 @@ export async function watchRunner(task: Task, { repository, publisher }: Job, pa
 /** People without access get no reply. */
 async function findPullRequest(task: Task, { github, signal }: Repository): Promise<number | undefined> {
   if (task.kind === "pull-request") return task.number;
+  if (task.kind === "branch") return (await listBranchPulls(github, task.branch, { signal }))[0]?.number;
   if (task.kind !== "command") return undefined;
   const role = await readRole(github, task.event.author, { signal });
   return role === "none" || role === "read" ? undefined : task.event.pullRequest;
@@ -33,7 +36,7 @@ async function findStuckJob({ github, run, signal }: Repository, pace: Pace): Pr
     const jobs = await listJobs(github, Number(run.id), { signal });
     const queued = jobs.find(({ status, hasRunner }) => status === "queued" && !hasRunner);
     // GitHub may list this job before the others.
-    const isListed = jobs.filter(({ conclusion }) => conclusion !== "skipped").length > 1;
+    const isListed = jobs.some(isPlanJob);
     if ((isListed && queued === undefined) || pace.now() >= deadline) return queued;
     await pace.sleep(pollEveryMs, signal);
   }

@@ -44,14 +44,23 @@ describe(".github/workflows/talos-chatops.yaml", () => {
     expect(Object.keys(inputDefaults)).toEqual(expect.arrayContaining(given));
   });
 
-  it.each(jobs)("gives job %s every secret, but the snapshot key only after the approval", (name, job) => {
-    const used = JSON.stringify(job.steps).match(/(?<=secrets\.)\w+/g);
-    const secrets = Object.keys(reusable.on.workflow_call?.secrets ?? {});
-    expect(used).toEqual(secrets.filter((secret) => name === "operate" || secret !== "TALOS_SNAPSHOT_KEY"));
-  });
+  it.each(jobs.filter(([name]) => name === "plan" || name === "operate"))(
+    "gives job %s every secret, but the snapshot key only after the approval",
+    (name, job) => {
+      const used = JSON.stringify(job.steps).match(/(?<=secrets\.)\w+/g);
+      const secrets = Object.keys(reusable.on.workflow_call?.secrets ?? {});
+      expect(used).toEqual(secrets.filter((secret) => name === "operate" || secret !== "TALOS_SNAPSHOT_KEY"));
+    },
+  );
 
   it("has no concurrency group that an unapproved job could hold, and no placeholder", () => {
-    expect(JSON.stringify(reusable)).not.toMatch(/"concurrency"|OWNER|0{40}/);
+    expect(JSON.stringify(reusable)).not.toMatch(/OWNER|0{40}/);
+    expect(reusable).not.toHaveProperty("concurrency");
+    expect(reusable.jobs["operate"]).not.toHaveProperty("concurrency");
+  });
+
+  it.each(jobs)("gives job %s secrets or your runner only in an environment", (_, job) => {
+    expect("environment" in job).toBe(/secrets\.|inputs\.runner/.test(JSON.stringify(job)));
   });
 
   it("needs the permissions that doctor requires from a caller", () => {
@@ -104,8 +113,8 @@ describe.each(callers)("$path", ({ caller }) => {
 describe("examples/workflows/bot.yaml", () => {
   const bot = callers.find(({ path }) => path.endsWith("bot.yaml"))?.caller;
 
-  it("is started only by a dispatch with a request id", () => {
-    expect(Object.keys(bot?.on ?? {})).toEqual(["workflow_dispatch"]);
+  it("leaves comments to the bot, which passes a request id", () => {
+    expect(Object.keys(bot?.on ?? {})).toEqual(["workflow_run", "push", "workflow_dispatch"]);
     expect(Object.keys(bot?.on.workflow_dispatch?.inputs ?? {})).toContain("request-id");
   });
 

@@ -1,7 +1,7 @@
 /** The workflows in examples/, unchanged, with each way to log in to Akeyless. */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { pullRequestEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
+import { scheduleEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { atEnd } from "../support/at-end.ts";
 import { type Answer, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
@@ -31,13 +31,16 @@ function setLockHolder({ cluster }: ChatopsScene, holderIdentity: string): void 
 describe.concurrent("examples/workflows", () => {
   it.each(["api_key", "github"])("read the cluster with accessType: %s", async (accessType) => {
     const { scene, idTokenUrl } = await startWithLogin(accessType);
-    const opened = pullRequestEvent(scene.from, { issue: scene.issue, action: "opened" });
+    const opened = workflowRunEvent(scene.from, scene.issue);
     const answers = [
-      await scene.answer(scene.say("/talos diff"), { workflow: example("chatops-read"), idTokenUrl }),
-      await scene.dispatch({}, { workflow: example("config-diff"), event: opened, idTokenUrl }),
-      await scene.dispatch({}, { workflow: example("drift"), event: scheduleEvent(scene.from), idTokenUrl }),
+      await scene.answer(scene.say("/talos diff"), { idTokenUrl }),
+      await scene.dispatch({}, { event: opened, idTokenUrl }),
+      await scene.dispatch(
+        {},
+        { workflow: example("schedule"), event: scheduleEvent(scene.from, "17 5 * * *"), idTokenUrl },
+      ),
     ];
-    expect(answers.flatMap(states)).toEqual(["answer done", "live done", "offline skipped", "drift done"]);
+    expect(answers.map(states)).toEqual(Array(3).fill(["plan done", "operate skipped"]));
     expect(answers.map(({ jobs }) => jobs[0]?.step?.outputs["changed"])).toEqual(["true", "true", "false"]);
   });
 

@@ -1,4 +1,4 @@
-/** examples/workflows/snapshot.yaml, unchanged, and the commands that answer with files or credentials. */
+/** examples/workflows/schedule.yaml, unchanged, and the commands that answer with files or credentials. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { pullRequestEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
@@ -7,7 +7,7 @@ import { startImageFactory } from "../../simulators/services/start-image-factory
 import { atEnd } from "../support/at-end.ts";
 import { startChatops } from "../support/chatops-scene.ts";
 
-const workflow = readFileSync("examples/workflows/snapshot.yaml", "utf8");
+const workflow = readFileSync("examples/workflows/schedule.yaml", "utf8");
 
 test("a scheduled run saves an artifact without an approval or an admin, and a comment lists it", async () => {
   const scene = await startChatops({
@@ -19,12 +19,12 @@ test("a scheduled run saves an artifact without an approval or an admin, and a c
   const { environment, close } = await startArtifactService(scene.repository);
   atEnd(close);
   const secrets = { TALOSCONFIG: scene.cluster.createTalosconfig({ roles: ["os:reader", "os:etcd:backup"] }) };
-  const options = { workflow, environment, secrets, approver: undefined };
+  const options = { workflow, jobs: ["snapshot"], environment, secrets, approver: undefined };
 
-  await scene.dispatch({}, options);
+  await scene.dispatch({ mode: "snapshot" }, options);
   expect([...artifacts.keys()], "a manual run deletes nothing").toEqual([1, 2]);
 
-  const { jobs, run } = await scene.dispatch({}, { ...options, event: scheduleEvent(scene.from) });
+  const { jobs, run } = await scene.dispatch({}, { ...options, event: scheduleEvent(scene.from, "43 2 * * *") });
   expect(jobs).toMatchObject([
     { state: "done", step: { summary: expect.stringMatching(/main-\d+T\d+Z.* is saved at .*artifacts\/3.* Deleted/) } },
   ]);
@@ -37,7 +37,10 @@ test("a scheduled run saves an artifact without an approval or an admin, and a c
 
 test("a run fails if its snapshot wouldn't outlive the job, or if a pull request started it", async () => {
   const scene = await startChatops();
-  const { jobs } = await scene.dispatch({}, { workflow, event: scheduleEvent(scene.from) });
+  const { jobs } = await scene.dispatch(
+    {},
+    { workflow, jobs: ["snapshot"], event: scheduleEvent(scene.from, "43 2 * * *") },
+  );
   expect(jobs).toMatchObject([{ state: "failed", step: { summary: expect.stringContaining("is temporary") } }]);
   const opened = pullRequestEvent(scene.from, { issue: scene.issue, action: "opened" });
   expect((await scene.run(opened, { inputs: { mode: "snapshot" } })).outputs["result"]).toContain("ref_refused");

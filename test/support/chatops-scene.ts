@@ -1,6 +1,8 @@
 /** Runs the shipped workflow on the simulated GitHub, against simulated nodes. */
+
 import { readFileSync } from "node:fs";
 import { generateIdentity, identityToRecipient } from "age-encryption";
+import { keepJobs } from "../../playground/example-workflow.ts";
 import { commentEvent, dispatchEvent, type EventPayload } from "../../simulators/github/event-payloads.ts";
 import type { Comment, Issue, Role, User, WorkflowRun } from "../../simulators/github/state.ts";
 import { type JobResult, type RunnerOptions, runWorkflow } from "../../simulators/runner/run-workflow.ts";
@@ -28,6 +30,8 @@ export interface AnswerOptions extends Partial<RunnerOptions> {
   readonly event?: EventPayload;
   /** Text of the workflow (default: examples/workflows/chatops.yaml). */
   readonly workflow?: string;
+  /** The jobs of the reusable workflow to run (default: plan and operate). */
+  readonly jobs?: readonly string[];
   /** Additional repository secrets. */
   readonly secrets?: Readonly<Record<string, string>>;
 }
@@ -87,9 +91,8 @@ export async function startChatops(options: ChatopsOptions = {}): Promise<Chatop
     };
     const jobs = await runWorkflow(
       {
-        // The watch job has its own tests, and would cost a process in every run.
-        text: (given.workflow ?? caller).replace(/^ {2}watch:\n( {4}.*\n)+/m, ""),
-        called: reusable,
+        text: given.workflow ?? caller,
+        called: keepJobs(reusable, given.jobs),
         path,
         secrets: {
           TALOSCONFIG: scene.cluster.talosconfig,

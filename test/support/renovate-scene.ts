@@ -4,9 +4,9 @@ import type { Playground } from "../../playground/start-playground.ts";
 import {
   commentEvent,
   type EventPayload,
-  pullRequestEvent,
   pushEvent,
   scheduleEvent,
+  workflowRunEvent,
 } from "../../simulators/github/event-payloads.ts";
 import type { MergeMethod } from "../../simulators/github/merges.ts";
 import type { RunnerOptions } from "../../simulators/runner/run-workflow.ts";
@@ -23,7 +23,8 @@ export async function openRenovatePull(playground: Playground, bundles: string) 
   const updated = repository.objects.files(head())[template]?.content.toString() ?? "";
   world.push(repository, "main", {
     [template]: updated.replace(":v1.11.5", ":v1.11.4"),
-    ".github/workflows/sync.yaml": readExampleWorkflow("sync"),
+    ".github/workflows/bot.yaml": readExampleWorkflow("bot"),
+    ".github/workflows/schedule.yaml": readExampleWorkflow("schedule"),
   });
   const [author, branch] = ["renovate[bot]", "renovate/talos"];
   world.addUser(author, { type: "Bot" });
@@ -34,13 +35,13 @@ export async function openRenovatePull(playground: Playground, bundles: string) 
     runExampleWorkflow(name, event, { ...playground, bundles }, options);
   return {
     issue,
-    plan: () => run("config-diff", pullRequestEvent(origin, { issue, action: "opened" })),
+    plan: () => run("bot", workflowRunEvent(origin, issue)),
     merge(method: MergeMethod, options?: Partial<RunnerOptions>, by = "alice") {
       const before = head();
       world.mergePullRequest(issue, by, method);
-      return run("sync", pushEvent(origin, { branch: "main", before }), options);
+      return run("bot", pushEvent(origin, { branch: "main", before }), options);
     },
-    schedule: () => run("sync", scheduleEvent(origin)),
+    schedule: () => run("schedule", scheduleEvent(origin)),
     /** Without the bot. */
     say: (body: string, options?: Partial<RunnerOptions>) =>
       run(

@@ -9,9 +9,9 @@ import type { RunSite } from "./run-site.ts";
 import type { Gate, Job, Review, WorkflowRun } from "./run-state.ts";
 
 /** The job starts, waits, or fails because its branch can't deploy. */
-export function enterEnvironment(site: RunSite, job: Job): void {
+export function enterEnvironment(site: RunSite, job: Job, filesDeployment = true): void {
   const environment = environmentOf(site, job);
-  if (environment) addDeployment(site, job);
+  if (environment && filesDeployment) addDeployment(site, job);
   if (environment && !mayDeploy(site.repository, environment, site.run.ref)) refuseBranch(site, job);
   else if (environment && isGuarded(environment)) waitAt(site, openGate(site, environment), job);
   else queueJob(site, job);

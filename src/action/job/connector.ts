@@ -78,7 +78,7 @@ export function temporaryFolder(): string {
 }
 
 function locateTalosconfig(input: string | undefined, { TALOSCONFIG, TALOS_HOME, HOME }: NodeJS.ProcessEnv) {
-  if (input !== undefined) return input.includes("\n") ? { text: input } : { path: input };
+  if (input !== undefined) return /^\{|\n/.test(input) ? { text: input } : { path: input };
   const search = { TALOSCONFIG, TALOS_HOME, home: HOME };
   return talosconfigPlaces(search).some((place) => existsSync(place)) ? search : undefined;
 }

@@ -12,6 +12,7 @@ export const outputNames = [
   "result",
   "operate",
   "operations",
+  "author",
   "outcome",
 ] as const;
 

@@ -59,7 +59,7 @@ export interface Selection {
   readonly clusters: readonly Cluster[];
   /** The settings have several clusters, so a command has to name one. */
   readonly hasOthers?: boolean;
-  /** There is no settings file. Nobody has reviewed the detected settings, so they never reach secrets or nodes. */
+  /** The default branch has no settings. Nobody has reviewed detected or proposed ones, so they never reach secrets or nodes. */
   readonly isDetected?: boolean;
 }
 
@@ -82,8 +82,11 @@ export function openRepository(access: RepositoryAccess, { settingsPath: path, r
       const settingsFiles = target.sha === target.settingsSha ? files : filesAt(target.settingsSha);
       const mayDetect = options?.mayDetect === true && path === defaultSettingsPath;
       const isDetected = mayDetect && (await settingsFiles.read(path, { signal })) === undefined;
-      const read = isDetected ? (await import("../../init/detect-settings.ts")).detectSettings : readSettings;
-      const settings = await read(settingsFiles, { path, nodesFrom: files, signal });
+      // Such as the pull request of `setup`.
+      const addsSettings = isDetected && target.trusted && (await files.read(path, { signal })) !== undefined;
+      const read =
+        isDetected && !addsSettings ? (await import("../../init/detect-settings.ts")).detectSettings : readSettings;
+      const settings = await read(addsSettings ? files : settingsFiles, { path, nodesFrom: files, signal });
       const clusters = chooseClusters(settings, { ...(cluster !== undefined && { name: cluster }), selectors });
       return { target, selectors, files, clusters, isDetected, hasOthers: settings.clusters.length > 1 };
     },

@@ -1,6 +1,7 @@
 /** Posts a diff for each cluster: on a push, a pull request, a schedule, or for `/talos diff`. */
 
 import { isAncestor, listChangedFiles, readDefaultBranch, readMergeBase } from "../../adapters/github/commits.ts";
+import { listBranchPulls } from "../../adapters/github/pull-request.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
@@ -37,7 +38,10 @@ export async function diffEvent(task: DiffTask, job: Job): Promise<void> {
   const target = await pinCommits(task, repository);
   const isScheduled = task.kind === "commit" && task.trigger === "schedule";
   const isDrift = inputs.mode === "drift" || (inputs.mode === "auto" && isScheduled);
-  const placesOf = (cluster?: string) => defaultPlaces(target, cluster, { ...inputs, isDrift });
+  const placesOf = (cluster?: string) => ({
+    ...defaultPlaces(target, cluster, { ...inputs, isDrift }),
+    isUnasked: true,
+  });
   let diffs: readonly ClusterDiff[];
   try {
     const selection = await repository.select(target, inputs.selectors, { mayDetect: task.kind === "pull-request" });
@@ -51,6 +55,15 @@ export async function diffEvent(task: DiffTask, job: Job): Promise<void> {
   await writeSummary(summaryOf(diffs));
   writeDiffOutputs(diffs, publisher);
   publisher.conclude(diffs.flatMap(({ failure }) => failure ?? []));
+}
+
+/** Posts the diff of each open pull request from the branch, at the head that GitHub reports now. */
+export async function diffBranch(branch: string, job: Job): Promise<void> {
+  const { github, signal } = job.repository;
+  const pulls = await listBranchPulls(github, branch, { signal });
+
+  if (pulls.length === 0) job.publisher.log.info("Nothing to do: the branch has no open pull request");
+  for (const pull of pulls) await diffEvent({ ...pull, kind: "pull-request" }, job);
 }
 
 export async function diffCommand(selection: Selection, job: Job): Promise<CommandResult> {
@@ -135,7 +148,7 @@ async function prepareReview(
 }
 
 function noteDetectedSettings({ settingsPath }: Repository, log: RunLog) {
-  const message = `The default branch has no ${settingsPath}, so this diff uses the detected layout. To review it, run talos-chatops init.`;
+  const message = `The default branch has no ${settingsPath}, so this diff uses the one in this branch, or else the detected layout. talos-chatops init writes that file.`;
   return [{ code: "settings_detected", severity: "info", message: log.redactor.text(message) } as const];
 }
 

@@ -1,15 +1,31 @@
 /** The plan phase of the sync workflow: follows the merges of each cluster, and outputs the syncs to execute. */
+import { hasPullRequest } from "../../adapters/github/pull-request.ts";
 import { chooseClusters } from "../../cluster/choose-cluster.ts";
 import { type Cluster, usesSyncWorkflow } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
+import type { Pace } from "../../lifecycle/pace.ts";
 import { followMerges } from "../../on-merge.ts";
 import { openMergeHistory, readBranch, withMergeContext } from "../command/merge-history.ts";
 import { encodeOperations, type PlannedOperation } from "../command/planned-operation.ts";
 import { findReviewers } from "../command/post-merge-notice.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeOutputs } from "../job/outputs.ts";
+import type { Repository } from "../job/repository.ts";
 
-export async function planMerges(job: Job): Promise<void> {
+/** Gives GitHub a few seconds to link a pushed commit to its pull request. A direct push never gets one. */
+export async function awaitPullRequest(
+  sha: string,
+  { github, signal }: Pick<Repository, "github" | "signal">,
+  pace: Pace,
+): Promise<void> {
+  for (const waitMs of [1000, 3000, 6000]) {
+    if (await hasPullRequest(github, sha, { signal })) return;
+    await pace.sleep(waitMs, signal);
+  }
+}
+
+/** Plans the syncs that are due, and returns whether there is one. */
+export async function planMerges(job: Job): Promise<boolean> {
   const { inputs, publisher, repository } = job;
   const { sha, settings } = await readBranch(repository);
   const clusters = chooseClusters(settings, { ...(inputs.cluster && { name: inputs.cluster }), selectors: ["all"] });
@@ -28,6 +44,7 @@ export async function planMerges(job: Job): Promise<void> {
   writeOutputs({ operate: String(operations.length > 0), operations: encodeOperations(operations) });
   // A failed plan job would skip the syncs of the other clusters.
   if (operations.length === 0) publisher.conclude(failures);
+  return operations.length > 0;
 }
 
 async function planCluster(cluster: Cluster, sha: string, { connector, publisher, repository }: Job) {

@@ -3,7 +3,7 @@
 import type { CheckResult, CheckRun } from "../../adapters/github/check-run.ts";
 import { beginCheckRun, finishCheckRun } from "../../adapters/github/check-run.ts";
 import { publishDriftIssue } from "../../adapters/github/drift-issue.ts";
-import { readIdentity } from "../../adapters/github/own-comments.ts";
+import { listOwnComments, readIdentity } from "../../adapters/github/own-comments.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import type { Repository } from "../job/repository.ts";
 import type { ClusterDiff } from "./present-diff.ts";
@@ -11,6 +11,8 @@ import type { ClusterDiff } from "./present-diff.ts";
 export interface DiffPlaces {
   readonly check?: { readonly name: string; readonly sha: string };
   readonly comment?: CommentPlace;
+  /** No command asked for this diff. */
+  readonly isUnasked?: boolean;
   /** The name of the cluster. */
   readonly driftIssue?: string;
 }
@@ -37,7 +39,7 @@ export async function publishDiff(
   try {
     const diff = await compute(start);
     start();
-    await publisher.comment(places.comment, diff.comment);
+    if (await needsComment(diff, places, publisher)) await publisher.comment(places.comment, diff.comment);
     if (places.driftIssue !== undefined) await updateDriftIssue(diff, places.driftIssue, publisher);
     await finish(diff.check, signal);
     return diff;
@@ -46,6 +48,21 @@ export async function publishDiff(
     await finish(unfinished(signal.aborted), AbortSignal.timeout(5_000)).catch(() => undefined);
     throw error;
   }
+}
+
+/** A pull request that changes no config gets only the check, unless an earlier comment is now wrong. */
+async function needsComment(
+  diff: ClusterDiff,
+  { comment, isUnasked }: DiffPlaces,
+  { post }: Publisher,
+): Promise<boolean> {
+  if (!comment || !isUnasked || diff.kind !== "planned" || diff.drift !== "clean") return true;
+
+  const { mode, notes } = diff.result.safe;
+  if (mode !== "offline" || notes.some(({ code }) => code === "settings_changed")) return true;
+
+  const earlier = await post((github, waiting) => listOwnComments(github, comment, waiting));
+  return earlier?.length !== 0;
 }
 
 async function updateDriftIssue({ drift, issue }: ClusterDiff, key: string, { log, post }: Publisher): Promise<void> {

@@ -26,6 +26,37 @@ export async function readPullRequest(github: GitHub, number: number, options: C
   return { ...pull, fork: false, merged: { by: { login: by?.login ?? "ghost", id: by?.id ?? 0 }, at } };
 }
 
+/** Lists the open pull requests from a branch of this repository, never from a fork's branch of that name. */
+export async function listBranchPulls(
+  github: GitHub,
+  branch: string,
+  options: CallOptions,
+): Promise<readonly PullRequest[]> {
+  const { rest, repo, paginate } = await openApi(github, options);
+  const call = paginate(rest.pulls.list, { ...repo, state: "open", head: `${repo.owner}:${branch}`, per_page: 100 });
+  const listed = await awaitApi(call, "find the branch's pull request", "pull-requests: read");
+
+  return listed
+    .filter(({ head, base }) => head.ref === branch && !isFork(head.repo?.id, base.repo.id))
+    .map(({ number, head, base }) => ({
+      number,
+      open: true,
+      fork: false,
+      headSha: head.sha,
+      headRef: branch,
+      baseSha: base.sha,
+    }));
+}
+
+/** Tells whether GitHub has linked the commit to a pull request. After a merge, that can take a few seconds. */
+export async function hasPullRequest(github: GitHub, sha: string, options: CallOptions): Promise<boolean> {
+  const { rest, repo } = await openApi(github, options);
+  const call = rest.repos.listPullRequestsAssociatedWithCommit({ ...repo, commit_sha: sha });
+  const { data } = await awaitApi(call, "find the commit's pull request", "pull-requests: read");
+
+  return data.some(({ merged_at }) => merged_at !== null);
+}
+
 /**
  * A deleted fork has no head repository. GitHub's `fork` flag doesn't help, because our repository can be a fork too.
  */

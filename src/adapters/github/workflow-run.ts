@@ -112,3 +112,8 @@ export async function cancelRun(github: GitHub, id: number, options: CallOptions
   const call = rest.actions.cancelWorkflowRun({ ...repoWithoutRetry, run_id: id }).catch(ignoreStatus(404, 409));
   await awaitApi(call, "cancel the workflow run", "actions: write");
 }
+
+/** In a reusable workflow, the job is named `caller / plan`. */
+export function isPlanJob({ name }: RunJob): boolean {
+  return /(^|\/ )plan$/.test(name);
+}

@@ -1,12 +1,11 @@
 import { LruMap } from "toad-cache";
 import { readComment } from "../../adapters/github/comments.ts";
 import { readPullRequest } from "../../adapters/github/pull-request.ts";
-import { cancelRun, listJobs } from "../../adapters/github/workflow-run.ts";
+import { cancelRun, isPlanJob, listJobs } from "../../adapters/github/workflow-run.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
 import type { Repository } from "../github/repository.ts";
 import type { Dispatcher } from "../requests/dispatcher.ts";
 import { commentOf, findRequests, pushedHeads } from "../requests/find-requests.ts";
-import { isPlanJob } from "../requests/read-snapshot.ts";
 import type { ChangedComment } from "./read-payload.ts";
 
 /** Ends the requests of an edited or deleted comment. An operation that has started continues; `abort` stops it. */

@@ -1,7 +1,7 @@
 import { readDeploymentReviews, readPendingDeployments } from "../../adapters/github/environment.ts";
 import { actionsLogin } from "../../adapters/github/own-comments.ts";
 import { listApprovals } from "../../adapters/github/request-store.ts";
-import { listJobs, type RunJob, readRun, readRunNotes, type WorkflowRun } from "../../adapters/github/workflow-run.ts";
+import { isPlanJob, listJobs, readRun, readRunNotes, type WorkflowRun } from "../../adapters/github/workflow-run.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
 import type { RequestSnapshot } from "../../chatops/request-snapshot.ts";
 import type { Repository } from "../github/repository.ts";
@@ -39,9 +39,4 @@ async function readDetails(repo: Repository, run: WorkflowRun, request: number):
   const isHandover = run.startedBy?.login === actionsLogin;
   const found = { kind: "found", id, url, status, conclusion, createdAt, isHandover, plan, operate } as const;
   return { run: found, notes, pending, reviews };
-}
-
-/** In a reusable workflow, the job is named `caller / plan`. */
-export function isPlanJob({ name }: RunJob): boolean {
-  return /(^|\/ )plan$/.test(name);
 }

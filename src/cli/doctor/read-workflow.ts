@@ -67,6 +67,7 @@ const neededPermissions = {
   contents: "read",
   "pull-requests": "write",
   checks: "write",
+  issues: "write",
   deployments: "write",
   actions: "write",
   "id-token": "write",

@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { type Settings, usesSyncWorkflow } from "../../cluster/cluster.ts";
+import type { Settings } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import { logLine } from "../../report/text/terminal.ts";
 import { readWorkflow, type Workflow } from "../doctor/read-workflow.ts";
@@ -57,13 +57,12 @@ export async function planWorkflows(
 }
 
 /** Example → file name in the repository. */
-function chooseExamples({ mode, settings: { bot, clusters } }: WorkflowValues): Readonly<Record<string, string>> {
+function chooseExamples({ mode, settings: { bot } }: WorkflowValues): Readonly<Record<string, string>> {
   if (mode === "diff") return { "diff-only": "talos-diff.yaml" };
   return {
-    "config-diff": "talos-diff.yaml",
+    "diff-only": "talos-diff.yaml",
     ...(bot ? { bot: bot.workflow } : { chatops: "talos-chatops.yaml" }),
-    drift: "talos-drift.yaml",
-    ...(clusters.some(usesSyncWorkflow) && { sync: "talos-sync.yaml" }),
+    schedule: "talos-schedule.yaml",
   };
 }
 

@@ -17,7 +17,7 @@ on:
 permissions: {}
 jobs:
   talos:
-    permissions: { contents: read, pull-requests: write, checks: write, deployments: write, actions: write, id-token: write }
+    permissions: { contents: read, pull-requests: write, checks: write, issues: write, deployments: write, actions: write, id-token: write }
     uses: acme/talos-chatops/.github/workflows/talos-chatops.yaml@${pin}
 `;
 
