@@ -14,6 +14,7 @@ const outcomes: Partial<Record<MergeNotice["kind"], MergeOutcome>> = {
   asked: "asked",
   cancelled: "cancelled",
   failed: "failed",
+  "not-active": "not-active",
   outdated: "failed",
   succeeded: "succeeded",
   unchanged: "succeeded",
@@ -73,7 +74,8 @@ export async function reasonToYield(branch: Branch): Promise<Reason | undefined>
   }
 }
 
-type SyncEnd = Pick<OperationProgress, "state" | "nodes"> & { readonly reason?: Omit<Reason, "hint"> };
+type SyncEnd = Pick<OperationProgress, "state" | "nodes"> &
+  Partial<Pick<OperationProgress, "findings">> & { readonly reason?: Omit<Reason, "hint"> };
 
 /** Reports how the operation ended. @returns whether the workflow has to run again now */
 export async function concludeSync(sync: ApprovedSync, end: SyncEnd, branch: Branch): Promise<boolean> {
@@ -96,15 +98,23 @@ export async function concludeSync(sync: ApprovedSync, end: SyncEnd, branch: Bra
   return end.state === "succeeded" && open !== undefined;
 }
 
-function noticeOf({ origin, resumes }: ApprovedSync, { state, reason, nodes }: SyncEnd): MergeNotice | undefined {
+function noticeOf(
+  { origin, resumes }: ApprovedSync,
+  { state, reason, nodes, findings }: SyncEnd,
+): MergeNotice | undefined {
   // A command may be for some nodes, or for an open pull request.
-  if (state === "succeeded") return origin.kind === "command" ? undefined : { kind: state };
+  if (state === "succeeded") return origin.kind === "command" ? undefined : successNotice(findings);
   const { code = "", message = "" } = reason ?? {};
   const isTemporary = /^(lock_held|plan_changed|github_failed)$|unreachable$/.test(code);
   const isRetried = resumes !== undefined || (origin.kind === "merge" && isTemporary);
   if (code === "lock_held" && isRetried) return undefined;
   if (state === "refused") return isRetried ? undefined : { kind: "outdated", reason: message };
   return state === "failed" || state === "cancelled" ? { kind: state, nodes, reason: message } : undefined;
+}
+
+function successNotice(findings: SyncEnd["findings"] = []): MergeNotice {
+  const changes = findings.filter(({ code }) => code === "change_not_active");
+  return changes.length === 0 ? { kind: "succeeded" } : { kind: "not-active", changes };
 }
 
 /** @returns the pull request, if a merge had no outcome yet */

@@ -27,7 +27,7 @@ export interface PlanComment {
 }
 
 /** Any outcome ends the merge's power to approve. */
-export type MergeOutcome = "succeeded" | "asked" | "failed" | "cancelled" | "superseded";
+export type MergeOutcome = "succeeded" | "not-active" | "asked" | "failed" | "cancelled" | "superseded";
 
 /** The merges that changed one cluster's files. */
 export interface MergeHistory {

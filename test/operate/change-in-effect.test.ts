@@ -1,4 +1,7 @@
 import { expect, test } from "vitest";
+import { createRedactor } from "../../src/redaction/create-redactor.ts";
+import { describeNotice } from "../../src/report/operation/render-merge-notice.ts";
+import { mergeScene } from "../support/world/merge-scene.ts";
 import { operateScene } from "../support/world/operate-scene.ts";
 import { needsNoReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
 import type { WorldNode } from "../support/world/world.ts";
@@ -70,4 +73,22 @@ test("join names the installed version if the repository has another", async () 
   const { findings } = await scene.prepare("join w1 --confirm w1");
 
   expect(findings.find(({ code }) => code === "version_kept")?.message).toMatch(/v1\.13\.8.*v1\.13\.9/);
+});
+
+test("a merge whose change isn't active yet doesn't say that the nodes match", async () => {
+  const scene = await mergeScene();
+  const pull = await scene.open({ documents: "    mode: ipvs\n" });
+  scene.merge(pull);
+  await scene.run();
+
+  const context = {
+    cluster: "main",
+    mention: "alice",
+    command: "sync",
+    redactor: createRedactor({ key: new Uint8Array(32) }),
+  };
+  expect(pull.outcome).toBe("not-active");
+  expect(pull.notice && describeNotice(pull.notice, context).text).toMatch(
+    /not all changes are active.*`upgrade-k8s`/s,
+  );
 });

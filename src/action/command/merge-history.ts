@@ -38,6 +38,7 @@ export function withMergeContext<T>(
 
 const checks = {
   succeeded: { conclusion: "success", title: "The nodes match the default branch" },
+  "not-active": { conclusion: "neutral", title: "Applied, but not all changes are active yet" },
   asked: { conclusion: "neutral", title: "The merge didn't approve the sync" },
   failed: { conclusion: "failure", title: "The sync failed" },
   cancelled: { conclusion: "cancelled", title: "The sync was stopped" },

@@ -31,7 +31,7 @@ export async function postMergeNotice(post: Post, repository: Repository, publis
   const command = withConsents(`sync ${cluster.name}/all`, plan?.findings ?? []);
   const context = { ...links, cluster: cluster.name, mention: pull.by.login, command, environment, redactor };
   const text = renderMergeNotice(notice, context);
-  if (kind === "failed" || kind === "succeeded" || kind === "unchanged") {
+  if (kind === "failed" || kind === "succeeded" || kind === "not-active" || kind === "unchanged") {
     const body = kind === "failed" ? `The sync for #${pull.number} failed. Post commands there.\n\n${text}` : undefined;
     const issue = { key: cluster.name, title: `Drift in ${cluster.name}`, body };
     await publisher.post((github, waiting) => publishDriftIssue(github, issue, waiting));

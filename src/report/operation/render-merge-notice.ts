@@ -1,4 +1,6 @@
 /** What a merged pull request is told about its sync, besides the progress. */
+
+import type { GateFinding } from "../../health/gate.ts";
 import type { NodeState } from "../../lifecycle/operation.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
@@ -6,6 +8,7 @@ import { codeBlock, footerLine, link, type ReportContext, tableText } from "../t
 
 export type MergeNotice =
   | { readonly kind: "unchanged" | "succeeded" }
+  | { readonly kind: "not-active"; readonly changes: readonly Pick<GateFinding, "message" | "hint">[] }
   | { readonly kind: "blocked"; readonly needsConsent?: boolean }
   | { readonly kind: "waiting" | "asked" | "outdated"; readonly reason: string }
   | { readonly kind: "superseded"; readonly by: number }
@@ -31,6 +34,7 @@ const states: Readonly<Record<MergeNotice["kind"], string>> = {
   blocked: "⛔ blocked",
   cancelled: "🛑 stopped",
   failed: "❌ failed",
+  "not-active": "⚠️ not yet active",
   outdated: "🔀 can't go ahead",
   succeeded: "✅ done",
   superseded: "⏭️ part of a later merge",
@@ -57,6 +61,11 @@ function paragraphsOf(notice: MergeNotice, context: NoticeContext): readonly (st
     case "succeeded":
     case "unchanged":
       return ["The nodes match the default branch."];
+    case "not-active":
+      return [
+        `${person}The nodes have the configs of the default branch, but not all changes are active yet.`,
+        ...new Set(notice.changes.map(({ message, hint = "" }) => hintText(redactor.text(`${message}. ${hint}`)))),
+      ];
     case "superseded":
       return [`#${notice.by} was merged before this sync ended. That pull request shows the result for both.`];
     case "waiting":

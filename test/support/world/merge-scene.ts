@@ -28,6 +28,7 @@ export interface Values {
   readonly kubernetes?: string;
   /** Changes without a reboot. */
   readonly sysctl?: number;
+  readonly documents?: string;
 }
 
 export interface Pull {
