@@ -77,7 +77,7 @@ labels: { a: x{{ .Data.registryPassword }}, b: "ref+sops://new.sops.yaml#/regist
     const install = "talos/all/10-install.yaml.tpl";
     const { at, run } = await start({
       "talos/topf.yaml": example["talos/topf.yaml"]?.replace("v1.14.1", "v1.13.9"),
-      [install]: "machine: { install: { disk: /dev/sda } }",
+      [install]: "machine: { install: { disk: /dev/nvme0n1 } }",
       "talos/control-plane/20-scheduling.yaml": "",
       "talos/node/worker-1/10-labels.yaml": "",
     });
