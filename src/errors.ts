@@ -40,6 +40,7 @@ export type ErrorCode =
   | "node_busy"
   | "node_failed"
   | "node_rolled_back"
+  | "rollback_failed"
   | "node_timeout"
   | "node_unknown"
   | "nothing_to_continue"

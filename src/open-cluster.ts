@@ -204,11 +204,13 @@ function lazySnapshots(cluster: Cluster, options: ClusterOptions): SnapshotStore
 
 /** If the registry is unreachable, it stays unknown whether the image exists. */
 function toRegistry(factory: ImageFactory): ImageRegistry {
+  const orUnknown = <T>(answer: Promise<T>, signal: AbortSignal) =>
+    answer.catch((error: unknown) => {
+      if (error instanceof UserError && !signal.aborted) return undefined;
+      throw error;
+    });
   return {
-    hasImage: (reference, waiting) =>
-      factory.hasImage(reference, waiting).catch((error: unknown) => {
-        if (error instanceof UserError && !waiting.signal.aborted) return undefined;
-        throw error;
-      }),
+    hasImage: (reference, waiting) => orUnknown(factory.hasImage(reference, waiting), waiting.signal),
+    architecturesOf: (reference, waiting) => orUnknown(factory.architecturesOf(reference, waiting), waiting.signal),
   };
 }

@@ -109,6 +109,10 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   ],
   node_busy: ["The node is still busy, for example with a boot.", "Wait, then try again."],
   node_failed: ["A step failed on a node.", "Check the node, then run `continue`."],
+  rollback_failed: [
+    "The node's other boot entry is gone, or doesn't boot.",
+    "Run `upgrade` with the version that you need.",
+  ],
   node_rolled_back: [
     "The node came back with its old Talos version.",
     "Read its console and logs before you try again.",

@@ -5,6 +5,8 @@ export interface TalosSystem {
   /** `v1.13.8` */
   readonly version: string;
   readonly schematicId?: string | undefined;
+  /** Its boot entry: `talos-v1.13.9~1.efi`. Talos shows it only with systemd-boot. */
+  readonly entry?: string | undefined;
 }
 
 export interface InstallRecord extends TalosSystem {
@@ -23,11 +25,20 @@ export interface InstallRecord extends TalosSystem {
   readonly state: "started" | "installed" | "at-once";
 }
 
-export interface BootFacts {
+export interface BootFacts extends Pick<TalosSystem, "entry"> {
   /** Differs for each boot. Unlike the boot time, it doesn't move with the clock. Undefined early in a boot. */
   readonly bootId?: string | undefined;
   /** The last install by talos-chatops. */
   readonly install?: InstallRecord | undefined;
+}
+
+/** The `version` of an install whose record was damaged. */
+export const unknownVersion = "an unknown Talos";
+
+/** Stands in for a damaged record. It assumes the worst: an installer ran in this boot, and may have failed. */
+export function unknownInstall({ version, schematicId, entry, bootId = "" }: TalosSystem & BootFacts): InstallRecord {
+  const previous = { version, schematicId, entry };
+  return { version: unknownVersion, imageHash: "", previous, bootId, startedAt: 0, state: "started" };
 }
 
 /** Returns the install that ran in the current boot. Another one would delete the running system. */
@@ -57,5 +68,6 @@ export function describePending(node: string, { state, version }: InstallRecord)
 }
 
 export function isSameSystem(a: TalosSystem, b: TalosSystem): boolean {
-  return a.version === b.version && a.schematicId === b.schematicId;
+  const isOtherEntry = a.entry !== undefined && b.entry !== undefined && a.entry !== b.entry;
+  return !isOtherEntry && a.version === b.version && a.schematicId === b.schematicId;
 }

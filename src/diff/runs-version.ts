@@ -20,8 +20,9 @@ export function runsVersion(
   const namesBuild = !release.endsWith(target.version);
   if (!namesBuild) return true;
 
-  // Only the record tells two builds of one release apart, unless the node still reports the old build's name.
-  const { install, bootId, version } = node;
+  // Only the record tells two builds of one release apart, unless the node still reports the old build's name or entry.
+  const { install, bootId, version, entry } = node;
   if (install === undefined || install.state === "started" || !isInstallOf(install, target)) return false;
+  if (entry !== undefined && entry === install.previous.entry) return false;
   return install.bootId !== bootId && (version === release || version !== install.previous.version);
 }

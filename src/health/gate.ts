@@ -80,6 +80,7 @@ export type GateCode =
   | "staged_config"
   | "staged_upgrade"
   | "rollback_unsafe"
+  | "meta_full"
   | "fallback_lost"
   | "change_not_active"
   | "version_kept"

@@ -69,6 +69,8 @@ export interface NodeFacts extends BootFacts {
   readonly staticPods?: readonly StaticPodFacts[] | undefined;
   /** A failed boot switches to the other entry (META tag 6). Talos drops the tag when a boot first gets ready. */
   readonly fallbackPending: boolean;
+  /** Other tools use all the META keys that could hold the record of an install. */
+  readonly isMetaFull?: boolean | undefined;
   /** The config on disk isn't the active one: a config is staged, or a try is running. */
   readonly stagedConfig: boolean;
   /** The cluster's virtual IPs that this node holds. */

@@ -60,6 +60,8 @@ export interface ObjectProbe {
 export interface ImageRegistry {
   /** @returns undefined if the registry doesn't answer */
   hasImage(reference: string, waiting: Waiting): Promise<boolean | undefined>;
+  /** @returns such as `arm64`. Empty or undefined if the registry doesn't say */
+  architecturesOf(reference: string, waiting: Waiting): Promise<readonly string[] | undefined>;
 }
 
 export interface ComponentFacts {

@@ -1,6 +1,6 @@
 /** The steps that change a node's boot entries. Each leaves it a working entry, and a fallback to that. */
 import type { RebootMode } from "../cluster/cluster.ts";
-import { hashImage, type InstallRecord, pendingInstall } from "../diff/install-record.ts";
+import { hashImage, type InstallRecord, pendingInstall, unknownVersion } from "../diff/install-record.ts";
 import { UserError } from "../errors.ts";
 import type { NodeTarget } from "../health/intent.ts";
 import type { NodeFacts } from "../health/observation.ts";
@@ -37,7 +37,7 @@ export async function installOnce(turn: NodeTurn, before: NodeFacts, target: Upg
 /** Records an install before it starts. */
 export async function recordStart(
   turn: NodeTurn,
-  { version, schematicId, bootId }: NodeFacts,
+  { version, schematicId, entry, bootId }: NodeFacts,
   target: UpgradeTarget,
   state: "started" | "at-once",
 ): Promise<InstallRecord> {
@@ -48,7 +48,7 @@ export async function recordStart(
     version: target.version,
     schematicId: target.schematicId,
     imageHash: hashImage(target.image),
-    previous: { version, schematicId },
+    previous: { version, schematicId, entry },
     bootId,
     startedAt: pace.now(),
     state,
@@ -60,7 +60,7 @@ export async function recordStart(
 
 /** Takes the place of an install after an earlier one in this boot, which may still run. */
 export async function awaitInstaller(turn: NodeTurn, before: NodeFacts, pending: InstallRecord): Promise<void> {
-  const { pace, signal } = turn;
+  const { node, ports, pace, signal } = turn;
   const isInstalled = pending.state === "installed";
   await turn.write("install", async (detail) => {
     detail(isInstalled ? `${pending.version} is installed already` : "an earlier install has an unknown result");
@@ -68,6 +68,11 @@ export async function awaitInstaller(turn: NodeTurn, before: NodeFacts, pending:
     if (!isInstalled && leftMs > 0) await pace.sleep(leftMs, signal);
 
     await readSameBoot(turn, before);
+    if (pending.version !== unknownVersion) return;
+
+    // A damaged record would count in the next boot too.
+    await turn.holdLock();
+    await ports.nodeControl.recordInstall(node, pending, { signal });
   });
 }
 

@@ -2,6 +2,7 @@
 import { noteBaseline } from "./baseline.ts";
 import { createTurn, startOf } from "./create-turn.ts";
 import type { Execution } from "./execution.ts";
+import { keepLateRevert } from "./late-revert.ts";
 import { verifyChecks } from "./look-again.ts";
 import type { NodeTurn, NodeView, NodeWork, WorkStatus } from "./node-work.ts";
 import { handleFailure, revertNode } from "./revert-node.ts";
@@ -30,6 +31,7 @@ export async function changeNode({ work, view, status, finish }: NodeChange, exe
   } catch (error) {
     throw await handleFailure(error, turn, previous, execution);
   }
+  if (previous !== undefined) await keepLateRevert(turn, previous, execution);
 }
 
 /** Finishes a revert that was interrupted. @throws UserError `canary_failed` or `canary_not_reverted` if there is one */

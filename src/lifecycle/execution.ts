@@ -10,7 +10,7 @@ import type { NodeState, OperationState, Reason } from "./operation.ts";
 import type { Timing } from "./poll.ts";
 import type { ProgressRecorder } from "./record-progress.ts";
 import type { KeptSnapshot } from "./snapshot-store.ts";
-import { findUnhealthy } from "./unhealthy-node.ts";
+import { findUnhealthy, type UnhealthyNodeError } from "./unhealthy-node.ts";
 
 export interface Execution extends Timing {
   /** Id of the operation. */
@@ -25,6 +25,8 @@ export interface Execution extends Timing {
   readonly ports: ExecutionPorts;
   readonly progress: ProgressRecorder;
   readonly journal: Journal;
+  /** By node: undoes the last change that this process has verified there. Returns the error to report. */
+  readonly lateReverts: Map<string, (failure: UnhealthyNodeError) => Promise<UserError>>;
   /** The runner's node. */
   readonly own: string | undefined;
   readonly ownPod: PodName | undefined;

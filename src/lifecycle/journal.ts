@@ -197,9 +197,10 @@ export async function releaseUnused(held: HeldLock | undefined): Promise<void> {
   await held?.release(held.previous === undefined ? {} : { keep: held.previous });
 }
 
-/** Never forgets progress: a finished node stays done, and a started one stays started. */
+/** Never forgets progress: a finished node stays done until it is reverted, and a started one stays started. */
 function updated(node: NodeRecord, change: Partial<NodeRecord>): NodeRecord {
-  const keepsState = node.state === "done" || (change.state === "not-started" && node.step !== undefined);
+  const staysDone = node.state === "done" && node.failure === undefined;
+  const keepsState = staysDone || (change.state === "not-started" && node.step !== undefined);
   return {
     ...node,
     ...change,

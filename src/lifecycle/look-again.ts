@@ -9,7 +9,7 @@ import type { ClusterObservation, ObservedNode } from "../health/observation.ts"
 import { observeCluster } from "../health/observe-cluster.ts";
 import { isRepair } from "../health/repair.ts";
 import { awaitGates, type GateOptions, refuse } from "./await-gates.ts";
-import type { Execution } from "./execution.ts";
+import { type Execution, type ExecutionResult, reasonOf } from "./execution.ts";
 import type { Detail } from "./record-progress.ts";
 import { UnhealthyNodeError } from "./unhealthy-node.ts";
 import { readFailureLog, unhealthyHint, waitUntilStable } from "./verify-node.ts";
@@ -54,8 +54,11 @@ export async function verifyCluster(execution: Execution): Promise<void> {
   });
 }
 
-/** After a failure, withdraws "done" from each earlier node that is broken now. */
-export async function reportLateFailures(execution: Execution): Promise<void> {
+/**
+ * After a failure, withdraws "done" from each earlier node that is broken now.
+ * If a revert has cured another node, these are reverted too.
+ */
+export async function reportLateFailures({ reason }: ExecutionResult, execution: Execution): Promise<void> {
   const { journal, progress, ports } = execution;
   const done = progress.current().nodes.filter(({ name, state }) => state === "done" && journal.entry(name)?.verified);
   if (done.length === 0) return;
@@ -64,7 +67,20 @@ export async function reportLateFailures(execution: Execution): Promise<void> {
   for (const observed of nodes.filter(({ node }) => done.some(({ name }) => name === node.name))) {
     const symptom = findSymptoms(observed, kubernetes).find((one) => !isMissingAnswer(one));
     if (symptom === undefined) continue;
-    progress.node(observed.node.name, "failed", { code: "node_failed", message: describeLate(observed.node, symptom) });
+
+    const { node } = observed;
+    if (reason?.code === "canary_failed") await revertIfBroken(observed, execution);
+    else progress.node(node.name, "failed", { code: "node_failed", message: describeLate(node, symptom) });
+  }
+}
+
+async function revertIfBroken(observed: ObservedNode, execution: Execution): Promise<void> {
+  const { progress, signal } = execution;
+  const { node } = observed;
+  try {
+    await progress.step(node.name, "verify", (detail) => verifyAgain(node, expectedName(observed), execution, detail));
+  } catch (error) {
+    progress.node(node.name, "failed", { ...reasonOf(error, signal), log: undefined });
   }
 }
 
@@ -150,6 +166,7 @@ async function verifyAgain(node: Node, kubernetesName: string | undefined, execu
     const { symptoms, hint } = error;
     const log = await readFailureLog(watch, symptoms);
     const message = describeLate(node, symptoms[0]);
-    throw new UnhealthyNodeError(message, { code: "node_failed", hint, log, node, symptoms });
+    const failure = new UnhealthyNodeError(message, { code: "node_failed", hint, log, node, symptoms });
+    throw (await execution.lateReverts.get(node.name)?.(failure)) ?? failure;
   }
 }

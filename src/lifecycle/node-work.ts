@@ -130,8 +130,8 @@ export function rebootedSince({ reading, started }: NodeView): boolean {
 }
 
 /** Version and schematic for the journal: `v1.13.8 3765…`. */
-export function bootedSystem({ version, schematicId }: TalosSystem): string {
-  return schematicId === undefined ? version : `${version} ${schematicId}`;
+export function bootedSystem({ version, schematicId, entry }: TalosSystem): string {
+  return [version, schematicId, entry].filter((part) => part !== undefined).join(" ");
 }
 
 /** The error for a node that has changed since the plan, so that it needs more than was approved. */

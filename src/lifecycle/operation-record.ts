@@ -60,7 +60,7 @@ export interface NodeRecord {
   readonly disruptedAt?: number | undefined;
   /** Boot time before the first step, in Unix seconds. */
   readonly bootTime?: number;
-  /** Talos version and schematic before the first step: `v1.13.8 3765…`. */
+  /** Talos version, schematic and boot entry before the first step: `v1.13.8 3765…`. */
   readonly ran?: string;
   /** The target image. */
   readonly image?: string;

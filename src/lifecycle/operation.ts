@@ -69,9 +69,9 @@ export interface Reason {
   readonly hint?: string;
 }
 
-/** Resuming would only repeat the failure. The repository has to change first. */
+/** Resuming would only repeat the failure. The repository or the command has to change first. */
 export function isFinal(reason: Pick<Reason, "code"> | undefined): boolean {
-  return reason?.code === "config_rejected" || reason?.code === "canary_failed";
+  return ["canary_failed", "config_rejected", "rollback_failed"].includes(reason?.code ?? "");
 }
 
 /**

@@ -38,6 +38,24 @@ export async function waitWhile(
   return problem;
 }
 
+/** The time between two looks at something that has to stay healthy. */
+export const sampleMs = 3000;
+
+/** Returns the first problem that appears within the given time. */
+export async function watchFor(
+  findProblem: () => Promise<string | undefined>,
+  { pace, signal }: Timing,
+  seconds: number,
+): Promise<string | undefined> {
+  const end = pace.now() + seconds * 1000;
+  for (;;) {
+    const problem = await findProblem();
+    const leftMs = end - pace.now();
+    if (problem !== undefined || leftMs <= 0) return problem;
+    await pace.sleep(Math.min(sampleMs, leftMs), signal);
+  }
+}
+
 /** How long the Kubernetes API can be unreachable after a control plane node goes down. */
 export const apiSeconds = 60;
 

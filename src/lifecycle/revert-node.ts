@@ -52,7 +52,12 @@ export async function handleFailure(
   return new UserError(error.message, { code: error.code, hint: error.hint, log, cause: error });
 }
 
-async function shouldRevert(turn: NodeTurn, symptoms: readonly Symptom[], execution: Execution): Promise<boolean> {
+/** Decides whether the change has caused the symptoms, and the settings and the plan allow its revert. */
+export async function shouldRevert(
+  turn: NodeTurn,
+  symptoms: readonly Symptom[],
+  execution: Execution,
+): Promise<boolean> {
   const { node, work, before, limits } = turn;
   const record = execution.journal.entry(node.name);
   // Without a step, the change came from another operation, and this one's plan doesn't cover the node.

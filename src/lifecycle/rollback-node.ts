@@ -53,8 +53,8 @@ function status(view: NodeView): WorkStatus {
   // Discarding a staged upgrade keeps the version.
   const { install } = reading.facts;
   if (install !== undefined && started.ran === bootedSystem(install.previous)) return "done";
-  // A rollback that had no effect is repeated only after a failure was reported.
-  return hasStarted(started, "rollback") && started.state !== "failed" ? "started" : "pending";
+  // A rollback that had no effect would fail again.
+  return hasStarted(started, "rollback") ? "started" : "pending";
 }
 
 async function requireSafe(turn: NodeTurn, facts: NodeFacts): Promise<void> {
@@ -86,7 +86,7 @@ async function rollBack(turn: NodeTurn, before: NodeFacts): Promise<void> {
 
 function sameVersionAgain({ name }: Node, { version }: NodeFacts): UserError {
   return new UserError(`${name} came back with ${version} again: its other boot entry is gone, or does not boot`, {
-    code: "node_failed",
+    code: "rollback_failed",
     hint: "Run `upgrade <node> --version <version>` with the version that you need.",
   });
 }

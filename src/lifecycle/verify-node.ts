@@ -8,7 +8,7 @@ import { findSymptoms, type Symptom } from "../health/node-symptoms.ts";
 import type { NodeFacts, NodeReading } from "../health/observation.ts";
 import type { BasicTurn } from "./node-work.ts";
 import type { Baseline } from "./operation-record.ts";
-import { poll } from "./poll.ts";
+import { poll, sampleMs } from "./poll.ts";
 import type { Detail } from "./record-progress.ts";
 import { UnhealthyNodeError } from "./unhealthy-node.ts";
 
@@ -17,7 +17,6 @@ export type NodeWatch = Pick<BasicTurn, "node" | "ports" | "limits" | "kubernete
 
 /** How often Talos asks the kubelet about the static pods. */
 const podStatusSeconds = 15;
-const sampleMs = 3000;
 
 /** Returns the time that services and static pods get to restart with a new config. */
 export function restartSeconds({ rebootSeconds }: OperationSettings): number {
@@ -25,7 +24,7 @@ export function restartSeconds({ rebootSeconds }: OperationSettings): number {
 }
 
 /** Returns how long a node has to look healthy. A crash at the end of the stabilization time must still be seen. */
-export function watchSeconds({ role }: Node, { stabilizationSeconds }: OperationSettings): number {
+export function watchSeconds({ role }: Pick<Node, "role">, { stabilizationSeconds }: OperationSettings): number {
   const lagSeconds = role === "controlplane" ? Math.min(podStatusSeconds, stabilizationSeconds) : 0;
   return stabilizationSeconds + lagSeconds;
 }

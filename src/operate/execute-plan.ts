@@ -103,6 +103,7 @@ export async function executePlan(
     },
     progress,
     journal,
+    lateReverts: new Map(),
     pace,
     own: plan.own,
     ownPod: runner.pod,
@@ -185,10 +186,10 @@ async function changeCluster(plan: ExecutablePlan, execution: Execution): Promis
 async function lookOnceMore(result: ExecutionResult, execution: Execution): Promise<ExecutionResult> {
   try {
     if (result.state === "succeeded") await verifyCluster(execution);
-    if (result.state === "failed") await reportLateFailures(execution);
+    if (result.state === "failed") await reportLateFailures(result, execution);
     return result;
   } catch (error) {
-    return result.state === "failed" ? result : fail(error, execution);
+    return result.state === "failed" ? result : lookOnceMore(fail(error, execution), execution);
   }
 }
 

@@ -4,6 +4,7 @@ import type { DesiredNode } from "../config/desired-node.ts";
 import type { MachineConfig } from "../config/tree/machine-config.ts";
 import { validateConfig } from "../config/validation/validate-config.ts";
 import { parseLiveConfig } from "../diff/compare-node.ts";
+import { warnOfBootDangers } from "../diff/dangers/find-dangers.ts";
 import type { LiveNode } from "../diff/live-nodes.ts";
 import { formatLocation, type Note } from "../errors.ts";
 import type { GateFinding } from "../health/gate.ts";
@@ -31,9 +32,13 @@ export async function gateConfigs(
   return findings;
 }
 
-/** Reports the validation errors of a machine's first config. */
-export function gateFirstConfig({ node, notes }: DesiredNode): readonly GateFinding[] {
-  return notes.filter(({ severity }) => severity === "error").map((error) => toFinding(node.name, error));
+/** Reports the validation errors of a machine's first config, and what can break its boot. */
+export function gateFirstConfig({ node, notes, config }: DesiredNode): readonly GateFinding[] {
+  const errors = notes.filter(({ severity }) => severity === "error").map((error) => toFinding(node.name, error));
+  const warnings = warnOfBootDangers({ node, config }).map((note): GateFinding => {
+    return { ...toFinding(node.name, note), code: "dangerous_change", severity: "warning", message: note.message };
+  });
+  return [...errors, ...warnings];
 }
 
 async function errorsOnRunningVersion(desired: DesiredNode, { version }: LiveNode): Promise<readonly Note[]> {

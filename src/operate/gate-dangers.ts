@@ -1,6 +1,7 @@
 /** Requires consent for the dangerous changes in a plan. `diff/dangers/` lists them. */
 
 import pMap from "p-map";
+import { isCustomInstaller } from "../config/images/image-reference.ts";
 import { atLeast } from "../config/images/talos-version.ts";
 import { parseLiveConfig } from "../diff/compare-node.ts";
 import { findDangers } from "../diff/dangers/find-dangers.ts";
@@ -10,6 +11,7 @@ import { minorsBetween } from "../health/gates/gate-versions.ts";
 import type { NodeIntent } from "../health/intent.ts";
 import { runningComponents } from "../health/kubernetes-objects.ts";
 import { requireConsent } from "../health/require-consent.ts";
+import { memoize } from "../memoize.ts";
 import { concurrencyOf } from "../plan/open-revision.ts";
 import { appliesConfig } from "./bind-plan.ts";
 import { unread } from "./choose-works.ts";
@@ -26,7 +28,14 @@ export async function gateDangers(
   const { intent, prepared } = plan;
   const changing = new Set(prepared.nodes.filter(({ unchanged }) => !unchanged).map(({ node }) => node.name));
   const nodes = intent.nodes.filter(({ node }) => changing.has(node.name));
-  const examine = async (one: NodeIntent) => ({ node: one.node, dangers: await dangersOf(one, plan, inputs, ports) });
+  // The Image Factory builds its installers for all architectures.
+  const architecturesOf = memoize(async (image) =>
+    isCustomInstaller(image) ? ports.access.registry.architecturesOf(image, inputs.revision.context) : undefined,
+  );
+  const examine = async (one: NodeIntent) => ({
+    node: one.node,
+    dangers: await dangersOf(one, plan, inputs, ports, architecturesOf),
+  });
   const examined = await pMap(nodes, examine, { concurrency: concurrencyOf(ports) });
 
   const unanswered = examined.filter(({ dangers }) => dangers === undefined);
@@ -53,6 +62,7 @@ async function dangersOf(
   plan: ExecutablePlan,
   { bound, revision }: PlanInputs,
   { access }: PreparePorts,
+  architecturesOf: (image: string) => Promise<readonly string[] | undefined>,
 ) {
   const { desired, live: known } = bound.evidence.get(node.name) ?? {};
   const config = known && appliesConfig(plan.prepared.command) ? desired?.config : undefined;
@@ -65,7 +75,8 @@ async function dangersOf(
 
   const { config: active } = parseLiveConfig(node, reading.live);
   const bootConfig = config && bootsWithDesired(node.name, plan) ? config : active;
-  const change = { config, image: target?.image, schematic: target?.schematic, bootConfig };
+  const architectures = target?.image === undefined ? undefined : await architecturesOf(target.image);
+  const change = { config, image: target?.image, schematic: target?.schematic, bootConfig, architectures };
   return findDangers(node, { ...reading.live, config: active }, change);
 }
 

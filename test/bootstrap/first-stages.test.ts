@@ -49,6 +49,13 @@ describe("bootstrap", () => {
     expect(callsOf(scene)).toEqual(build);
   });
 
+  test("fails if a node breaks within the stabilization time", async () => {
+    const scene = await withEmpty();
+    scene.world.defects = ({ node }) =>
+      node.name === "m3" && scene.world.hasQuorum ? [{ part: "node", afterMs: 30_000 }] : [];
+    expect(await endOf(scene.operate(command))).toBe("stage_timeout");
+  });
+
   test("can be resumed with continue once it has the lock", async () => {
     const scene = await withEmpty();
     scene.world.at("m3").fault = "kubelet-down";

@@ -131,6 +131,13 @@ describe("talos-chatops validate", () => {
     expect(await runCli(["validate", "--strict", "--root", root])).toMatchObject({ code: 1 });
   });
 
+  test("warns of what can break the boot", async () => {
+    const { root } = await exampleRepository("talos-v1.11");
+    const patch = "machine: { install: { extraKernelArgs: [init=/bin/sh] } }\n";
+    await writeFile(join(root, "talos/nodes/talos-m02.yaml.j2"), patch);
+    expect((await runCli(["validate", "--root", root])).stdout).toMatch(/warning: .*how Talos starts/);
+  });
+
   test("checks all clusters unless one is named", async () => {
     const cluster = (base: string) => `{ config: { base: ${base} }, nodes: { n: { address: n, role: worker } } }`;
     const root = await temporaryFolder({

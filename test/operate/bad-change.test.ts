@@ -22,14 +22,14 @@ function setCheck({ world }: Scene, isOk: () => boolean): void {
   world.resources = () => [{ status: { ok: isOk() } }];
 }
 
-function after({ world }: Scene, write: string, action: (process: { dead: boolean }) => void) {
+function afterWrite({ world }: Scene, write: string, action: (process: { dead: boolean }) => void) {
   const process = world.process("first");
   process.afterWrite = (what) => what === write && action(process);
   return { process };
 }
 
 const killedAfter = (scene: Scene, write: string) =>
-  after(scene, write, (process) => Object.assign(process, { dead: true }));
+  afterWrite(scene, write, (process) => Object.assign(process, { dead: true }));
 
 describe("an unknown flag of the API server", () => {
   it.each(["sync", "sync --canary w1", "apply all", "apply all --mode try", "apply all --mode no-reboot"])(
@@ -102,7 +102,9 @@ describe("a node isn't done", () => {
 
   it("under another name", async () => {
     const scene = await operateScene();
-    const renamed = after(scene, "reboot w1", () => Object.assign(scene.world.at("w1"), { hostname: "talos-abc-123" }));
+    const renamed = afterWrite(scene, "reboot w1", () =>
+      Object.assign(scene.world.at("w1"), { hostname: "talos-abc-123" }),
+    );
     expect((await scene.operate("reboot all", renamed))?.progress.reason?.message).toContain(
       "from w1 to talos-abc-123",
     );
@@ -145,7 +147,7 @@ describe("the revert", () => {
     const scene = await operateScene(upgrade);
     await scene.operate(
       "upgrade w1",
-      after(scene, "uncordon w1", () => scene.world.cutOff("kubernetes", 200_000)),
+      afterWrite(scene, "uncordon w1", () => scene.world.cutOff("kubernetes", 200_000)),
     );
     expect(changesIn(scene)).toEqual(["reboot w1"]);
   });
@@ -159,10 +161,72 @@ describe("a node that fails after it was done", () => {
     const scene = await operateScene(sysctl);
     const result = await scene.operate(
       line,
-      after(scene, "apply-no-reboot m2", () => Object.assign(scene.world.at("w1"), { kubeletReady: false })),
+      afterWrite(scene, "apply-no-reboot m2", () => Object.assign(scene.world.at("w1"), { kubeletReady: false })),
     );
     expect(result?.progress.state).toBe("failed");
     expect(statesOf(result)).toEqual(states);
+  });
+
+  const breakAfter = (scene: Scene, write: string, ...names: readonly string[]) =>
+    afterWrite(scene, write, () => {
+      const { world } = scene;
+      world.defects = ({ node, config: own, runs }) =>
+        names.includes(node.name) && (String(own) !== config || runs.version !== "v1.13.8")
+          ? [{ part: "kubelet" }]
+          : [];
+      for (const name of names) world.follow(world.at(name));
+    });
+
+  it.each([
+    { line: "sync", options: sysctl, write: "apply-no-reboot m2", names: ["w1"] },
+    { line: "apply all", options: sysctl, write: "apply-try m1", names: ["w1", "m2"] },
+    { line: "sync", options: sysctl, write: "apply-try m2", names: ["w1", "m2"] },
+    { line: "sync", options: upgrade, write: "uncordon m2", names: ["w1"] },
+    { line: "sync", options: upgrade, write: "uncordon m1", names: ["m2"] },
+  ])("is reverted: $names after $write", async ({ line, options, write, names }) => {
+    const scene = await operateScene(options);
+    const result = await scene.operate(line, breakAfter(scene, write, ...names));
+
+    expect(result?.progress.reason?.code).toBe("canary_failed");
+    for (const name of names) {
+      expect([statesOf(result)[name], configOf(scene, name)]).toEqual(["failed", config]);
+      expect(scene.world.at(name)).toMatchObject({ runs: { version: "v1.13.8" }, cordon: undefined });
+    }
+  });
+
+  it("isn't done again after an interrupted revert", async () => {
+    const scene = await operateScene(upgrade);
+    const { process } = breakAfter(scene, "uncordon m2", "w1");
+    const onOperation = () => Object.assign(process, { dead: scene.world.log.includes("rollback w1") });
+    await scene.operate("sync", { process, onOperation });
+    await scene.world.time.elapse(120_000);
+
+    expect((await scene.continue())?.progress.reason?.code).toBe("canary_failed");
+    expect(scene.world.at("w1").cordon).toBeUndefined();
+  });
+
+  it.each([
+    {
+      name: "without autoRevert",
+      line: "sync",
+      options: { ...upgrade, settings: "    operations: { autoRevert: false }\n" },
+    },
+    { name: "after a dangerous change", line: "sync --allow keys", options: upgrade },
+    { name: "if etcd may be newer", line: "upgrade all", options: syncing({}, { talos: "v1.14.0" }) },
+  ])("keeps the change $name", async ({ line, options }) => {
+    const scene = await operateScene(options);
+    const result = await scene.operate(line, breakAfter(scene, "uncordon m1", "m2"));
+    expect([result?.progress.reason?.code, changesIn(scene).at(-1)]).toEqual(["node_failed", "reboot m1"]);
+  });
+
+  it("keeps a config that someone else has applied since", async () => {
+    const scene = await operateScene(sysctl);
+    const edit = { kubeletReady: false, config: Buffer.from(withFlag("v")) };
+    await scene.operate(
+      "sync",
+      afterWrite(scene, "apply-no-reboot m2", () => Object.assign(scene.world.at("w1"), edit)),
+    );
+    expect(configOf(scene, "w1")).toBe(withFlag("v"));
   });
 });
 
@@ -233,7 +297,7 @@ describe("the log of what failed", () => {
 
 it("a node that breaks during the turn of the next one isn't reported as done", async () => {
   const scene = await operateScene(sysctl);
-  const breaks = after(scene, "apply-try m2", () => Object.assign(scene.world.at("w1"), { kubeletReady: false }));
+  const breaks = afterWrite(scene, "apply-try m2", () => Object.assign(scene.world.at("w1"), { kubeletReady: false }));
   expect(statesOf(await scene.operate("sync", breaks))).toMatchObject({ w1: "failed", m3: "not-started" });
 });
 

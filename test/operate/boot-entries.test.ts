@@ -158,6 +158,14 @@ describe("rollback", () => {
     expect(scene.world.violations).toEqual([]);
   });
 
+  test("isn't repeated by continue if the other entry doesn't boot", async () => {
+    const scene = await operateScene({ faults: { w1: "rolls-back" } });
+
+    expect(await scene.operate("rollback w1")).toHaveProperty("progress.reason.code", "rollback_failed");
+    await expect(scene.continue()).rejects.toThrow();
+    expect(bootWrites(scene)).toEqual(["rollback"]);
+  });
+
   test("leaves no fallback if the node has no other entry", async () => {
     const scene = await operateScene();
     scene.world.at("w1").other = undefined;

@@ -144,3 +144,16 @@ describe("operate() with manifests that change first", () => {
     expect((await prepare("upgrade-k8s")).objects).toEqual([]);
   });
 });
+
+it("an upgrade fails if kube-proxy crashes soon after its rollout", async () => {
+  const { world, operate } = await operateScene(syncing({}, patch));
+  const keep = world.keep.bind(world);
+  world.keep = (object) => {
+    world.time.after(20_000, () =>
+      keep({ ...object, status: { desiredNumberScheduled: 4, updatedNumberScheduled: 4 } }),
+    );
+    return keep(object);
+  };
+
+  expect(await operate("upgrade-k8s")).toHaveProperty("progress.reason.code", "kubernetes_failed");
+});

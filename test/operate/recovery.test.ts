@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { UserError } from "../../src/errors.ts";
 import { errorsOf } from "../../src/health/gate.ts";
+import type { OperationProgress } from "../../src/lifecycle/operation.ts";
 import { makeSnapshot } from "../support/snapshot.ts";
 import { installConfig, type RecoveryOptions, recoveryScene, snapshotName } from "../support/world/recovery-scene.ts";
 import type { World } from "../support/world/world.ts";
@@ -234,4 +235,24 @@ describe("reset-cluster", () => {
     const { findings } = await prepare("reset-cluster", { runner: { inCluster: true, node: "w1" } });
     expect(errorsOf(findings)).toMatchObject([{ code: "runner_in_cluster" }]);
   });
+});
+
+test.each([
+  { line: "join w1", lost: ["w1"] },
+  { line: restore, lost: ["m1", "m2", "m3", "w1"] },
+])("$line fails if a node breaks within the stabilization time", async ({ line, lost }) => {
+  const { world, operate } = await recoveryScene({ lost });
+  const onOperation = ({ nodes }: OperationProgress) => {
+    const steps = nodes.find(({ name }) => name === "w1")?.steps ?? [];
+    if (!steps.some(({ detail }) => detail?.includes("has to stay healthy"))) return;
+    world.time.after(25_000, () => Object.assign(world.at("w1"), { kubeletReady: false }));
+  };
+
+  expect(await operate(line, { onOperation })).toHaveProperty("progress.reason.code", "node_timeout");
+});
+
+test("join warns of a config that can break the boot", async () => {
+  const desired = `${installConfig}  files: [{ op: append, path: /var/absent, content: x }]\n`;
+  const { findings } = await (await recoveryScene({ lost: ["w1"], desired })).prepare("join w1");
+  expect(findings).toContainEqual(expect.objectContaining({ code: "dangerous_change", severity: "warning" }));
 });

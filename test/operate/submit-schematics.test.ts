@@ -18,6 +18,7 @@ async function newSchematic({ line = "sync", host = "factory.talos.dev", builds 
 
   const submitted: string[] = [];
   const factory = {
+    architecturesOf: async () => [],
     hasImage: async () => builds && submitted.includes(schematic),
     submit: async (text: string) => {
       submitted.push(text);

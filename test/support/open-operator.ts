@@ -67,7 +67,7 @@ export async function openOperator(
       lock: kubernetes.lock,
       stores: [],
       helmVersions: async () => undefined,
-      registry: { hasImage: async () => true },
+      registry: { architecturesOf: async () => [], hasImage: async () => true },
       storedSnapshots: await openSnapshots(
         { name: "main", snapshots: { recipients: [], beforeControlPlanes: true } },
         { root: snapshots, temporaryFolder: snapshots, environment: {} },

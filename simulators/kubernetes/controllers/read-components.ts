@@ -12,6 +12,7 @@ export interface KubernetesComponents {
   readonly arguments: Readonly<Record<StaticComponent | "kubelet", readonly string[]>>;
   readonly cniDisabled: boolean;
   readonly proxyDisabled: boolean;
+  readonly schedulerDisabled: boolean;
   readonly schedulesOnControlPlanes: boolean;
   readonly nodeLabels: Readonly<Record<string, string>>;
   /** Key → `value:Effect` */
@@ -27,6 +28,9 @@ const legacySchema = z.looseObject({
   machine: z
     .looseObject({
       kubelet: image,
+      controlPlane: z
+        .looseObject({ scheduler: z.looseObject({ disabled: z.boolean().nullish() }).nullish() })
+        .nullish(),
       nodeLabels: z.record(z.string(), z.string()).nullish(),
       nodeTaints: z.record(z.string(), z.string()).nullish(),
     })
@@ -87,6 +91,7 @@ function parseComponents(config: Uint8Array, profile: MachineView["profile"]): K
     },
     cniDisabled: cluster?.network?.cni?.name === "none",
     proxyDisabled: cluster?.proxy?.disabled ?? false,
+    schedulerDisabled: machine?.controlPlane?.scheduler?.disabled ?? false,
     schedulesOnControlPlanes: cluster?.allowSchedulingOnControlPlanes ?? false,
     nodeLabels: machine?.nodeLabels ?? {},
     nodeTaints: machine?.nodeTaints ?? {},

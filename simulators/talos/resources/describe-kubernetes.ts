@@ -39,7 +39,9 @@ export const kubernetesDescribers = {
     }),
   ),
   "SchedulerConfigs.kubernetes.talos.dev": controlPlane((machine) =>
-    describeConfig(machine, "SchedulerConfigs.kubernetes.talos.dev", "kube-scheduler", { enabled: true }),
+    describeConfig(machine, "SchedulerConfigs.kubernetes.talos.dev", "kube-scheduler", {
+      enabled: !readComponents(machine).schedulerDisabled,
+    }),
   ),
   "KubeletSpecs.kubernetes.talos.dev": configured((machine) => [describeKubelet(machine)]),
   "Manifests.kubernetes.talos.dev": controlPlane((machine) =>

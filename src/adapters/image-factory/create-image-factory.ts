@@ -1,4 +1,5 @@
 import { isIP } from "node:net";
+import * as z from "zod/mini";
 import type { ImageFactory } from "../../config/schematic/image-factory.ts";
 import { UserError } from "../../errors.ts";
 import { describeFailure, type Fetch, fetchRetrying, type RetryOptions, readText } from "../../network.ts";
@@ -22,6 +23,8 @@ export function createImageFactory(options: ImageFactoryOptions): ImageFactory {
   return {
     submit: (schematic, { signal }) => submit(base, schematic, { ...request, signal }),
     hasImage: (reference, { signal }) => hasManifest(base, reference, { ...request, signal }),
+    architecturesOf: (reference, { signal }) =>
+      readArchitectures({ factory: base, reference, options: { ...request, signal } }),
   };
 }
 
@@ -70,39 +73,78 @@ const pattern =
 const maxTokenBytes = 64 * 1024;
 const maxRedirects = 3;
 
-interface ImageLookup {
+interface ImageQuery {
   readonly factory: URL;
   readonly reference: string;
-  /** The repository's path in its registry. */
-  readonly name: string;
   readonly options: RetryOptions;
 }
 
-/**
- * Checks that an image exists, with an anonymous token if needed (https://distribution.github.io/distribution/spec/auth/token/).
- * The reference comes from a pull request, so only the configured factory and public HTTPS hosts are contacted.
- */
+interface ImageLookup extends ImageQuery {
+  /** The repository's path in its registry. */
+  readonly name: string;
+  readonly method: "GET" | "HEAD";
+}
+
 async function hasManifest(factory: URL, reference: string, options: RetryOptions): Promise<boolean> {
-  const { host, name, tag, digest } = pattern.exec(reference)?.groups ?? {};
-  if (host === undefined || name === undefined) throw checkFailed(reference, "it isn't a full image reference");
-  const lookup = { factory, reference, name, options };
-  const scheme = host === factory.host ? factory.protocol : "https:";
-  const url = allowed(`${scheme}//${host}/v2/${name}/manifests/${digest ?? tag ?? "latest"}`, lookup);
-  const first = await head(url, lookup);
-  const response = first.status === 401 ? await head(url, lookup, await getToken(first, lookup)) : first;
+  const response = await askRegistry("HEAD", { factory, reference, options });
   if (response.ok) return true;
   // 400: the factory can't build the image, because an extension doesn't exist for this version.
   if (response.status === 404 || response.status === 400) return false;
   throw checkFailed(reference, `its registry responded with ${response.status}`);
 }
 
+/** Strict, because plans show the value. */
+const platformSchema = z.object({ architecture: z.string().check(z.regex(/^[a-z0-9]{1,16}$/)) });
+
+const manifestSchema = z.object({
+  manifests: z.optional(z.array(z.object({ platform: platformSchema }))),
+  config: z.optional(z.object({ digest: z.string().check(z.regex(/^[a-z0-9]+:[0-9a-f]+$/)) })),
+});
+
+/** An index lists its platforms, with `unknown` for attestations. A single image names its own in its config. */
+async function readArchitectures(query: ImageQuery): Promise<readonly string[]> {
+  const { manifests = [], config } = manifestSchema.safeParse(await readJson(query)).data ?? {};
+  if (config === undefined)
+    return manifests.map(({ platform }) => platform.architecture).filter((name) => name !== "unknown");
+
+  const platform = platformSchema.safeParse(await readJson(query, `blobs/${config.digest}`)).data;
+  return platform === undefined ? [] : [platform.architecture];
+}
+
+async function readJson(query: ImageQuery, path?: string): Promise<unknown> {
+  const response = await askRegistry("GET", query, path);
+  const text = await readText(response, maxBytes).catch((error: unknown) => {
+    throw checkFailed(query.reference, describeFailure(error, query.options.timeoutMs), error);
+  });
+  return response.ok ? parseJson(text) : undefined;
+}
+
+/**
+ * Sends a request, with an anonymous token if needed (https://distribution.github.io/distribution/spec/auth/token/).
+ * The reference comes from a pull request, so only the configured factory and public HTTPS hosts are contacted.
+ *
+ * @param path below the image's repository. Default: its manifest.
+ */
+async function askRegistry(method: ImageLookup["method"], query: ImageQuery, path?: string): Promise<Response> {
+  const { factory, reference } = query;
+  const { host, name, tag, digest } = pattern.exec(reference)?.groups ?? {};
+  if (host === undefined || name === undefined) throw checkFailed(reference, "it isn't a full image reference");
+
+  const lookup = { ...query, name, method };
+  const scheme = host === factory.host ? factory.protocol : "https:";
+  const manifest = `manifests/${digest ?? tag ?? "latest"}`;
+  const url = allowed(`${scheme}//${host}/v2/${name}/${path ?? manifest}`, lookup);
+  const first = await follow(url, lookup);
+  return first.status === 401 ? follow(url, lookup, await getToken(first, lookup)) : first;
+}
+
 /** Follows redirects manually, to check each address. */
-async function head(url: URL, lookup: ImageLookup, token?: string): Promise<Response> {
+async function follow(url: URL, lookup: ImageLookup, token?: string): Promise<Response> {
   let target = url;
   for (let redirects = 0; redirects <= maxRedirects; redirects++) {
     const withToken = token !== undefined && target.host === url.host;
     const headers = { accept, ...(withToken && { authorization: `Bearer ${token}` }) };
-    const response = await send(target, { method: "HEAD", redirect: "manual", headers }, lookup);
+    const response = await send(target, { method: lookup.method, redirect: "manual", headers }, lookup);
     const location = response.status >= 300 && response.status < 400 ? response.headers.get("location") : null;
     if (location === null || !URL.canParse(location, target.href)) return response;
     target = allowed(new URL(location, target).href, lookup);

@@ -6,6 +6,7 @@ import { type Desired, desireNodes } from "../../config/desire-nodes.ts";
 import { identifyNodes } from "../../config/identify-nodes.ts";
 import { templateNotes } from "../../config/open-render-context.ts";
 import { checkStores } from "../../config/secrets/resolve-secrets.ts";
+import { warnOfBootDangers } from "../../diff/dangers/find-dangers.ts";
 import type { Note } from "../../errors.ts";
 import { paint } from "../../report/text/terminal.ts";
 import type { CommandCall } from "./command.ts";
@@ -29,14 +30,20 @@ export async function checkCluster(call: CommandCall, cluster: Cluster, reposito
     onRendered: (node) => output.progress(`rendered ${node}`),
   });
   const notes = [...templateNotes(cluster, context), ...(await strayFiles(cluster, repository))];
-  return { cluster: cluster.name, nodes: built.map((node) => withStoreNotes(node, cluster)), notes };
+  return { cluster: cluster.name, nodes: built.map((node) => withMoreNotes(node, cluster)), notes };
 }
 
-/** Not part of rendering, because the offline diff works without stores. */
-function withStoreNotes(node: Desired, { secrets }: Cluster): Desired {
+/** Not part of rendering, because the offline diff works without stores, and warns only of new dangers. */
+function withMoreNotes(node: Desired, { secrets }: Cluster): Desired {
   if (node.kind === "failed") return node;
   const { config, notes } = node.desired;
-  return { ...node, desired: { ...node.desired, notes: [...notes, ...checkStores(config, secrets)] } };
+  return {
+    ...node,
+    desired: {
+      ...node.desired,
+      notes: [...notes, ...checkStores(config, secrets), ...warnOfBootDangers(node.desired)],
+    },
+  };
 }
 
 /** Finds node patches whose node isn't listed in the settings. */

@@ -3,4 +3,6 @@ export interface ImageFactory {
   submit(schematic: string, options: { readonly signal: AbortSignal }): Promise<string>;
   /** Whether the factory can deliver this installer image (HEAD of its manifest). */
   hasImage(reference: string, options: { readonly signal: AbortSignal }): Promise<boolean>;
+  /** Lists the architectures that an image is built for. Empty if its registry doesn't say. */
+  architecturesOf(reference: string, options: { readonly signal: AbortSignal }): Promise<readonly string[]>;
 }

@@ -24,7 +24,7 @@ export interface CurrentNode extends Omit<ImagePair["live"], "schematic"> {
   readonly schematic?: string | undefined;
 }
 
-export interface NodeChange {
+export interface NodeChange extends Pick<ImagePair, "architectures"> {
   /** Undefined if the config stays. */
   readonly config: MachineConfig | undefined;
   /** Undefined if no Talos is installed. */
@@ -58,6 +58,13 @@ export function warnOfDangers(
   }).map(describeDanger);
 }
 
+/** Warns of what can break a machine's boot, where there is no earlier config to compare with. */
+export function warnOfBootDangers({ node, config }: Pick<DesiredNode, "node" | "config">): readonly Note[] {
+  return findInConfig(node, { live: { ...config, documents: [] }, desired: config, hostname: node.name })
+    .filter(({ rule }) => rule.consent === "boot")
+    .map((danger) => ({ ...describeDanger(danger), hint: danger.rule.reason }));
+}
+
 function findInConfig({ role }: Node, pair: ConfigPair): readonly Danger[] {
   return configRules
     .filter(({ isControlPlaneOnly }) => role === "controlplane" || !isControlPlaneOnly)
@@ -78,6 +85,7 @@ function findInImage(node: Node, current: CurrentNode, change: NodeChange): read
   const pair: ImagePair = {
     live: { ...current, schematic: tryParseSchematic(booted) },
     image,
+    architectures: change.architectures,
     schematic: tryParseSchematic(isSameSchematic ? booted : change.schematic),
     unpinned: places.filter((place) => place.node === undefined).map(({ title }) => title),
   };

@@ -18,6 +18,8 @@ export interface ImagePair {
   };
   readonly image: ImageReference;
   readonly schematic: Schematic | undefined;
+  /** From the image's registry. */
+  readonly architectures?: readonly string[] | undefined;
   /** The fields of the Kubernetes components that have no image when the new Talos starts. */
   readonly unpinned: readonly string[];
 }
@@ -111,7 +113,10 @@ function findOtherPlatform({ live, image, schematic }: ImagePair): string | unde
 }
 
 /** The Image Factory serves both architectures under one name. Overlays exist only for arm64 boards. */
-function findOtherArchitecture({ live, image, schematic }: ImagePair): string | undefined {
+function findOtherArchitecture({ live, image, schematic, architectures = [] }: ImagePair): string | undefined {
+  const isMissing = live.arch && architectures.length > 0 && !architectures.includes(live.arch);
+  if (isMissing) return `${live.arch} → ${architectures.join(", ")}`;
+
   const hasNewOverlay = schematic?.overlay.name && !live.schematic?.overlay.name;
   const arch = hasNewOverlay ? "arm64" : /\b(amd64|arm64)\b/.exec(`${image.path}:${image.tag}`)?.[1];
   return arch && live.arch && arch !== live.arch ? `${live.arch} → ${arch}` : undefined;

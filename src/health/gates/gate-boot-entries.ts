@@ -15,7 +15,13 @@ export function gateBootEntries(
 ): readonly GateFinding[] {
   const { node, disrupts, target } = planned;
   const pending = pendingInstall(facts);
-  if (pending === undefined) return [...gateStageEarly(facts, planned), ...gateUnconfirmed(facts, planned, intent)];
+  if (pending === undefined) {
+    return [
+      ...gateMetaKeys(facts, planned),
+      ...gateStageEarly(facts, planned),
+      ...gateUnconfirmed(facts, planned, intent),
+    ];
+  }
 
   const message = describePending(node.name, pending);
   const finding = { code: "staged_upgrade", message, evidence: [], node: node.name } as const;
@@ -28,6 +34,14 @@ export function gateBootEntries(
   if (target !== undefined || !disrupts || intent.kind === "rollback") return [];
   const hint = `Run \`sync ${node.name}\` first. It verifies that version, or discards it if the repository has another.`;
   return [{ ...finding, severity: "warning", hint }];
+}
+
+function gateMetaKeys(facts: NodeFacts, { node, target }: NodeIntent): readonly GateFinding[] {
+  if (!facts.isMetaFull || target === undefined || runsTarget(facts, target)) return [];
+
+  const message = `Cannot record an install on ${node.name}: the META keys 0x0c to 0x0e are all in use`;
+  const hint = "Free one with `talosctl meta delete`.";
+  return [{ code: "meta_full", severity: "error", message, evidence: [], hint, node: node.name }];
 }
 
 /** When a boot first gets ready, Talos drops the fallback that the staged upgrade needs. */

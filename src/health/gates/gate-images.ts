@@ -12,7 +12,7 @@ import { requireConsent } from "../require-consent.ts";
 /** Queries the registry once for each installer image. */
 export async function gateImages(
   intent: { readonly nodes: readonly Pick<NodeIntent, "node" | "target">[] },
-  registry: ImageRegistry,
+  registry: Pick<ImageRegistry, "hasImage">,
   { signal }: Waiting,
 ): Promise<readonly GateFinding[]> {
   const images = new Set(intent.nodes.flatMap(({ target }) => target?.image ?? []));
@@ -22,7 +22,7 @@ export async function gateImages(
 
 async function gateImageExists(
   image: string,
-  registry: ImageRegistry,
+  registry: Pick<ImageRegistry, "hasImage">,
   signal: AbortSignal,
 ): Promise<readonly GateFinding[]> {
   const found = await registry.hasImage(image, { signal });
@@ -67,7 +67,7 @@ function gateCustomBuild(node: string, facts: NodeFacts, target: NodeTarget): re
     const message = `The extensions of ${node} can be checked only after it has booted the custom image`;
     findings.push({ ...base, message, evidence: facts.extensions.map(({ name }) => name) });
   }
-  if (releaseOf(version) === facts.version) {
+  if (releaseOf(version) === facts.version && facts.entry === undefined) {
     const message = `If the new build also reports ${facts.version}, a failed boot of ${node} looks like a success`;
     findings.push({ ...base, message, evidence: [], hint: "Make each build report its own version." });
   }

@@ -1,6 +1,6 @@
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
-import { poll } from "../poll.ts";
+import { waitWhile, watchFor } from "../poll.ts";
 import type { Stage, StageTurn } from "./stage.ts";
 
 export interface Condition {
@@ -18,14 +18,18 @@ export function whyMet(check: Check): Stage["whyDone"] {
   };
 }
 
-/** Observes the cluster until the condition is met or the stage's deadline has passed. @returns the last text */
-export async function awaitCluster(check: Check, turn: StageTurn): Promise<string> {
-  const attempt = async () => {
+/** Observes the cluster until the condition has held for `seconds`, or the stage's deadline. @returns the last text */
+export async function awaitCluster(check: Check, turn: StageTurn, seconds = 0): Promise<string> {
+  let last = "";
+  const whyNotMet = async () => {
     const { isMet, text } = check(await observeCluster(turn.nodes, turn.ports.probes, turn));
-    turn.detail(text);
-    return isMet ? text : undefined;
+    last = text;
+    turn.detail(isMet && seconds > 0 ? `${text}; has to stay so for ${seconds} s` : text);
+    return isMet ? undefined : text;
   };
-  return (await poll(attempt, turn, Infinity)) ?? "";
+
+  await waitWhile(() => watchFor(whyNotMet, turn, seconds), turn, Infinity);
+  return last;
 }
 
 /** `m01, m02: Ready; m03: not registered`. Nodes without a state aren't listed. */

@@ -1,18 +1,21 @@
-/** The stage `wait` ends when all nodes are registered. They can't be Ready before a later stage installs the CNI. */
+/** The stage `wait` ends when all nodes stay registered. They can't be Ready before a later stage installs the CNI. */
 
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { staticPodSymptoms } from "../../health/node-symptoms.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
+import { watchSeconds } from "../verify-node.ts";
 import { awaitCluster, type Condition, describeNodes, whyMet } from "./await-cluster.ts";
 import type { Stage, StageSource } from "./stage.ts";
 
 export function planWait({ cluster }: StageSource): Stage {
+  const seconds = watchSeconds({ role: "controlplane" }, cluster.operations);
   return {
     summary: "wait until all nodes are registered in Kubernetes",
     digestText: "",
-    timeoutSeconds: cluster.operations.rebootSeconds,
+    timeoutSeconds: cluster.operations.rebootSeconds + seconds,
+    stabilizes: seconds > 0,
     whyDone: whyMet(areRegistered),
-    run: (turn) => awaitCluster(areRegistered, turn),
+    run: (turn) => awaitCluster(areRegistered, turn, seconds),
   };
 }
 

@@ -53,7 +53,7 @@ async function runUnlessDone(selected: SelectedStage, execution: Execution): Pro
     else if (needsApi(name)) throw new UserError(kubernetes.problem.message, { code: "kubernetes_unreachable", hint });
     return stage.whyDone({ observation, probes, signal });
   }, execution);
-  if (done !== undefined) return done;
+  if (done !== undefined && !stage.stabilizes) return done;
   await journal.hold(execution);
   await progress.step(undefined, name, async (detail) => detail(await runInTime(selected, execution, detail)));
   return undefined;

@@ -26,6 +26,8 @@ export interface Stage {
   /** An error blocks the whole command, unless this stage is done. */
   readonly findings?: readonly GateFinding[];
   readonly timeoutSeconds: number;
+  /** Its result has to last for a while, so it runs even if it has come to look done since the plan. */
+  readonly stabilizes?: boolean;
   /**
    * Read-only. It is called for the plan, when there may be no Kubernetes API, and again before the stage runs.
    * @returns why there is nothing to do, such as `12 namespaces exist`. Undefined if there is, or if that is unknown.

@@ -4,7 +4,7 @@ import type { PlanDigest } from "../../diff/plan.ts";
 import { UserError } from "../../errors.ts";
 import type { Manifest, ManifestObject, ObjectName } from "../../health/probes.ts";
 import type { ManifestControl } from "../kubernetes-control.ts";
-import { poll, retryKubernetes, type Timing, waitWhile } from "../poll.ts";
+import { poll, retryKubernetes, type Timing, waitWhile, watchFor } from "../poll.ts";
 import type { Detail } from "../record-progress.ts";
 import { inventoryName, objectKey, objectName, parseObjectKey, readInventory, withOwner } from "./inventory.ts";
 import { isWritten, objectTitle } from "./object-change.ts";
@@ -20,6 +20,8 @@ export interface SyncOptions extends Timing, ManifestOptions {
   /** Called right before each write. @throws UserError `lock_held` */
   readonly holdLock: () => Promise<void>;
   readonly approved: PlanDigest["parts"];
+  /** How long the workloads have to stay available. */
+  readonly stabilizationSeconds: number;
 }
 
 type Sync = SyncOptions & { readonly control: ManifestControl };
@@ -48,7 +50,9 @@ export async function syncManifests(
   // An interrupted run may have written a workload that is still rolling out.
   const all = manifests.flatMap((manifest) => manifest.objects);
   const ours = all.filter((object) => !kept.some(({ desired }) => desired === object));
-  for (const object of ours.filter(isWorkload)) await waitForRollout(object, sync);
+  const workloads = ours.filter(isWorkload);
+  for (const object of workloads) await waitForRollout(object, sync);
+  if (workloads.length > 0) await requireStable(workloads, sync);
 
   const removed = deleted.length === 0 ? "" : `, ${deleted.length} deleted`;
   options.detail(`${updated.length} of ${all.length} objects changed${removed}${describeKept(kept)}`);
@@ -97,6 +101,26 @@ async function waitForRollout(object: ManifestObject, sync: Sync): Promise<void>
   const problem = await waitWhile(whyWaiting, sync, rolloutSeconds, sync.detail);
   if (problem === undefined) return;
   throw new UserError(`Cannot roll out ${problem} after ${rolloutSeconds} seconds`, { code: "node_timeout", hint });
+}
+
+/** A pod without a readiness probe, such as kube-proxy, counts as available until it crashes. */
+async function requireStable(workloads: readonly ManifestObject[], sync: Sync): Promise<void> {
+  const findUnavailable = async () => {
+    for (const object of workloads) {
+      const status = rolloutStatus(await read(objectName(object), sync));
+      if (status.kind !== "done") return `${titleOf(object)} has failed after its rollout: ${status.reason}`;
+    }
+    return undefined;
+  };
+
+  sync.detail(`the workloads have to stay available for ${sync.stabilizationSeconds} s`);
+  const watch = () => watchFor(findUnavailable, sync, sync.stabilizationSeconds);
+  const problem = await waitWhile(watch, sync, rolloutSeconds, sync.detail);
+  if (problem === undefined) return;
+  throw new UserError(problem, {
+    code: "kubernetes_failed",
+    hint: "Read the logs of its pods. Fix the cause, then run `continue`.",
+  });
 }
 
 const read = (name: ObjectName, sync: Sync) => retryKubernetes(() => sync.control.readObject(name, sync), sync);

@@ -55,6 +55,8 @@ async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<Exec
   }
 
   for (const step of ["pull", ...components] as const) {
+    // Each component builds on all earlier changes, so undoing one of them could break the version skew policy.
+    execution.lateReverts.clear();
     for (const node of plan.nodes) {
       const stopped = checkStop(execution);
       if (stopped !== undefined) return stopped;
@@ -97,7 +99,12 @@ async function applyManifests(first: KubernetesNodePlan, upgrade: Upgrade): Prom
     const manifests = await readManifests(source, upgrade.execution);
 
     const applies = usesInventory(upgrade.observation);
-    const limits = { allow: upgrade.execution.intent.consents.allow, approved: journal.current().digestParts };
+    const { stabilizationSeconds } = upgrade.execution.cluster.operations;
+    const limits = {
+      stabilizationSeconds,
+      allow: upgrade.execution.intent.consents.allow,
+      approved: journal.current().digestParts,
+    };
     const holdLock = () => journal.hold({ signal });
     await syncManifests(manifests, ports.kubernetesControl, { pace, signal, detail, holdLock, applies, ...limits });
   });

@@ -51,6 +51,7 @@ const reasons: Readonly<Partial<Record<ErrorCode | RunCode, ReasonText>>> = {
   },
   node_busy: { text: "a node is busy", next: retryHint, again: true },
   node_failed: { text: "a node failed", next: "Check the node, then resume with `/talos continue`." },
+  rollback_failed: { text: "a node's other boot entry didn't start", next: answer },
   node_rolled_back: {
     text: "a node came back with its old version",
     next: "Check the node's console and logs before trying again.",
@@ -156,6 +157,7 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   services_unhealthy: "a node has unhealthy services",
   staged_config: "a node has a staged config",
   rollback_unsafe: "a node's other boot entry isn't safe to start",
+  meta_full: "a node has no free META key",
   fallback_lost: "an install would delete the last Talos that worked",
   change_not_active: "a change isn't active yet",
   version_kept: "a machine keeps its installed Talos version",

@@ -27,6 +27,19 @@ describe("createImageFactory()", () => {
     expect(await factory.hasImage(image(`metal-installer/${id}:v9.9.9`), { signal })).toBe(false);
   });
 
+  test.each([
+    { manifests: ["arm64", "unknown"].map((architecture) => ({ platform: { architecture } })) },
+    { config: { digest: "sha256:ab" } },
+  ])("reads the architectures of %j", async (manifest) => {
+    const { factory, image } = await start({
+      fault: ({ path }) => ({
+        status: 200,
+        body: path.endsWith("/blobs/sha256:ab") ? { architecture: "arm64" } : manifest,
+      }),
+    });
+    expect(await factory.architecturesOf(image("own/talos:v1.13.8"), { signal })).toEqual(["arm64"]);
+  });
+
   test("prefers the digest to the tag", async () => {
     const { service, factory, image } = await start();
     const digest = `sha256:${"0".repeat(64)}`;

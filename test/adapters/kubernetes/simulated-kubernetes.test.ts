@@ -557,7 +557,12 @@ describe("syncManifests()", () => {
   async function syncScene(manifests: readonly Manifest[] = []) {
     const { control, pace, kubernetes } = await scene(manifests);
     const details: string[] = [];
-    const options = { ...waiting, holdLock, detail: (text: string) => void details.push(text) };
+    const options = {
+      ...waiting,
+      holdLock,
+      stabilizationSeconds: 0,
+      detail: (text: string) => void details.push(text),
+    };
     // Longer pauses mean fewer requests.
     const sleep = (ms: number) => pace.sleep(Math.max(1000, ms * 20));
     const wanted = [{ id: "99-web", objects: [web] }];

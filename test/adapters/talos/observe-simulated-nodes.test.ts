@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import type { Fault } from "../../../simulators/talos/server/faults.ts";
 import type { SimulatedCluster } from "../../../simulators/talos/start-simulated-cluster.ts";
+import { minimalConfig } from "../../../simulators/talos/state/minimal-config.ts";
 import type { NodeFacts } from "../../../src/health/observation.ts";
 import { connectNodes, limitsFor, nodeOf } from "../../support/connect-nodes.ts";
 import { startCluster } from "../../support/start-cluster.ts";
@@ -69,6 +70,8 @@ describe.each(versions)("a node of Talos %s", (version) => {
         { id: "dashboard", state: "Running", healthy: true },
       ]),
       bootId: expect.any(String),
+      entry: `talos-${version}.efi`,
+      isMetaFull: false,
       fallbackPending: false,
       stagedConfig: false,
       virtualAddresses: [],
@@ -244,4 +247,17 @@ test("access describes the certificate and the endpoints", async () => {
     daysLeft: expect.any(Number),
     shortLived: expect.any(Boolean),
   });
+});
+
+test.each([
+  { disabled: true, state: undefined },
+  { disabled: false, state: "absent" },
+])("observe() misses a scheduler only if it is enabled (disabled: $disabled)", async ({ disabled, state }) => {
+  const lines = `    controlPlane: { scheduler: { disabled: ${disabled} } }\n    nodeLabels: { a: removes-kube-scheduler }\n`;
+  const config = minimalConfig("controlplane").replace("machine:\n", `machine:\n${lines}`);
+  const cluster = await startCluster({ nodes: [{ name: "talos-m01", role: "controlplane", config }] });
+
+  const readState = async () =>
+    (await factsOf(cluster, "talos-m01")).staticPods?.find(({ name }) => name === "kube-scheduler")?.state;
+  await expect.poll(readState, { timeout: 30_000 }).toBe(state);
 });

@@ -14,6 +14,7 @@ function factoryThatGives(id: string): ImageFactory & { readonly submitted: stri
       submitted.push(schematic);
       return id;
     },
+    architecturesOf: async () => [],
     hasImage: async () => false,
   };
 }

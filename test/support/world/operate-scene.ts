@@ -135,7 +135,7 @@ export function portsOf(world: World, process: Process, options: RunOptions): Op
       lock,
       stores: [],
       helmVersions: async () => undefined,
-      registry: { hasImage: async () => true },
+      registry: { architecturesOf: async () => [], hasImage: async () => true },
       storedSnapshots: snapshotsInMemory(world.snapshotFiles, { environment: {}, workflow: options.workflow }),
       close: () => undefined,
     },

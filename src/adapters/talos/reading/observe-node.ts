@@ -3,6 +3,7 @@
 import { createClient } from "@connectrpc/connect";
 import * as z from "zod/mini";
 import type { Node, Role } from "../../../cluster/cluster.ts";
+import { unknownInstall } from "../../../diff/install-record.ts";
 import type { MachineStage, NodeFacts, NodeReading, ServiceFacts } from "../../../health/observation.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import { bootTimeCall, describeImage, extensionsCall, hostnameCall, securityCall, versionCall } from "./node-calls.ts";
@@ -50,6 +51,7 @@ async function readFacts(node: Node, callApi: CallApi, mayReadConfig: boolean): 
     image,
     security,
     meta,
+    entry,
     staged,
     virtual,
     etcd,
@@ -65,13 +67,14 @@ async function readFacts(node: Node, callApi: CallApi, mayReadConfig: boolean): 
     ifPresent(callApi(extensionsCall)),
     ifPresent(callApi(securityCall)),
     ifPresent(callApi(metaCall)),
+    readEntry(callApi),
     mayReadConfig && ifPresent(callApi(stagedConfigCall)),
     // The holder of the virtual IP is elected in etcd, so it is always a control plane node.
     isControlPlane && ifPresent(callApi(virtualAddressesCall)),
     isControlPlane && readingServices.then((list) => readEtcd(callApi, list)),
     isControlPlane ? readStaticPods(callApi) : undefined,
   ]);
-  return {
+  const facts = {
     hostname,
     role,
     ...(name?.nodename && !name.skipNodeRegistration ? { kubernetesName: name.nodename } : {}),
@@ -84,12 +87,25 @@ async function readFacts(node: Node, callApi: CallApi, mayReadConfig: boolean): 
     services,
     staticPods,
     fallbackPending: meta?.hasFallback ?? false,
-    install: meta?.install,
+    isMetaFull: meta && meta.recordKey === undefined,
+    entry,
     stagedConfig: staged ?? false,
     virtualAddresses: virtual || [],
     ...(etcd ? { etcd } : {}),
   };
+  return { ...facts, install: meta?.install === "damaged" ? unknownInstall(facts) : meta?.install };
 }
+
+/** Reads the booted entry in lower case, because its case differs between kexec and the firmware. */
+export async function readEntry(callApi: CallApi): Promise<string | undefined> {
+  return (await ifPresent(callApi(entryCall)))?.bootedEntry?.toLowerCase() || undefined;
+}
+
+const entryCall = resourceCall(
+  "read the booted entry",
+  { namespace: "runtime", type: "BootedEntries.talos.dev", id: "bootedentry" },
+  z.object({ bootedEntry: z.optional(z.string()) }),
+);
 
 const roleCall: ApiCall<Role | undefined> = {
   action: "read the machine type",

@@ -2,13 +2,13 @@
 
 import { fromBinary } from "@bufbuild/protobuf";
 import type { Node } from "../../../cluster/cluster.ts";
-import type { BootFacts } from "../../../diff/install-record.ts";
+import { type BootFacts, unknownInstall } from "../../../diff/install-record.ts";
 import type { LiveNode, LiveReading } from "../../../diff/live-nodes.ts";
 import { MachineConfigSpecSchema } from "../proto/resource/config/config_pb.ts";
 import { bootTimeCall, describeImage, extensionsCall, hostnameCall, securityCall, versionCall } from "./node-calls.ts";
-import { statusCall } from "./observe-node.ts";
+import { readEntry, statusCall } from "./observe-node.ts";
 import { type ApiCall, type CallApi, getResource, ifPresent, type QueryOptions, queryNode } from "./query-node.ts";
-import { metaCall } from "./read-meta.ts";
+import { type Meta, metaCall } from "./read-meta.ts";
 
 /** Only admins can read the machine config. */
 const neededRole = "os:admin";
@@ -19,18 +19,19 @@ export async function readLiveNode(node: Node, options: Omit<QueryOptions, "need
 }
 
 async function readAll(callApi: CallApi): Promise<LiveNode> {
-  const [system, hostname, config, persistentConfig, image, security, bootTime, boot] = await Promise.all([
-    callApi(versionCall),
-    callApi(hostnameCall),
-    callApi(configCall("v1alpha1")),
-    ifPresent(callApi(configCall("persistent"))),
-    ifPresent(callApi(extensionsCall)),
-    ifPresent(callApi(securityCall)),
-    ifPresent(callApi(bootTimeCall)),
-    readBoot(callApi),
-  ]);
+  const [system, hostname, config, persistentConfig, image, security, bootTime, { install, ...boot }] =
+    await Promise.all([
+      callApi(versionCall),
+      callApi(hostnameCall),
+      callApi(configCall("v1alpha1")),
+      ifPresent(callApi(configCall("persistent"))),
+      ifPresent(callApi(extensionsCall)),
+      ifPresent(callApi(securityCall)),
+      ifPresent(callApi(bootTimeCall)),
+      readBoot(callApi),
+    ]);
   const staged = persistentConfig !== undefined && Buffer.compare(config, persistentConfig) !== 0;
-  return {
+  const live = {
     hostname,
     ...system,
     config,
@@ -40,13 +41,14 @@ async function readAll(callApi: CallApi): Promise<LiveNode> {
     secureBoot: security?.secureBoot ?? false,
     ...(bootTime === undefined ? {} : { bootTime }),
   };
+  return { ...live, install: install === "damaged" ? unknownInstall(live) : install };
 }
 
-async function readBoot(callApi: CallApi): Promise<BootFacts> {
+async function readBoot(callApi: CallApi): Promise<Omit<BootFacts, "install"> & Pick<Meta, "install">> {
   const install = (await ifPresent(callApi(metaCall)))?.install;
-  if (install === undefined) return {};
+  if (install === undefined) return { install };
 
-  return { install, bootId: (await ifPresent(callApi(statusCall)))?.bootId };
+  return { install, bootId: (await ifPresent(callApi(statusCall)))?.bootId, entry: await readEntry(callApi) };
 }
 
 /** `v1alpha1` is the active config, `persistent` the one on disk. */

@@ -1,11 +1,12 @@
 /** Reads machined's copy of the META partition. The role os:reader is enough. */
 import * as z from "zod/mini";
-import type { InstallRecord } from "../../../diff/install-record.ts";
+import { type InstallRecord, unknownVersion } from "../../../diff/install-record.ts";
+import { parseJson } from "../../../untrusted-json.ts";
 import { type ApiCall, listResources, parseSpec } from "./query-node.ts";
 
 export interface Meta {
   readonly hasFallback: boolean;
-  readonly install: InstallRecord | undefined;
+  readonly install: InstallRecord | "damaged" | undefined;
   /** The key for the next record. Undefined if other tools use all user keys. */
   readonly recordKey: number | undefined;
 }
@@ -44,10 +45,12 @@ const keySchema = z.object({ value: z.coerce.string() });
 const system = {
   version: z.string().check(z.regex(/^v\d+\.\d+\.\d+[\w.+-]{0,128}$/)),
   schematicId: z.optional(z.string().check(z.regex(/^[\w-]{1,64}$/))),
+  entry: z.optional(z.string()),
 };
 
 const recordSchema = z.object({
   ...system,
+  version: z.union([system.version, z.literal(unknownVersion)]),
   imageHash: z.string(),
   previous: z.object(system),
   bootId: z.string(),
@@ -60,7 +63,7 @@ export function formatRecord(record: InstallRecord): string {
   return recordPrefix + JSON.stringify(recordSchema.parse(record));
 }
 
-/** Throws for a damaged record, which must not pass for "nothing is installed". */
-function parseRecord(value: string): InstallRecord {
-  return recordSchema.parse(JSON.parse(value.slice(recordPrefix.length)));
+/** A damaged record must not pass for "nothing is installed". */
+function parseRecord(value: string): InstallRecord | "damaged" {
+  return recordSchema.safeParse(parseJson(value.slice(recordPrefix.length))).data ?? "damaged";
 }
