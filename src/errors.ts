@@ -11,7 +11,6 @@ export interface SourceLocation {
 export type ErrorCode =
   | "approval_elsewhere"
   | "approval_missing"
-  | "approval_shared"
   | "approval_unavailable"
   | "canary_failed"
   | "canary_not_reverted"
@@ -23,7 +22,6 @@ export type ErrorCode =
   | "config_rejected"
   | "confirmation_missing"
   | "credential_invalid"
-  | "earlier_failed"
   | "factory_failed"
   | "file_missing"
   | "fork_refused"
@@ -60,6 +58,7 @@ export type ErrorCode =
   | "self_approval"
   | "settings_invalid"
   | "settings_missing"
+  | "several_operations"
   | "snapshot_invalid"
   | "snapshot_key_invalid"
   | "snapshot_refused"

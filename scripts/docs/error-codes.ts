@@ -19,10 +19,6 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
     "The plan has no valid approval, or was rejected.",
     "Comment the command again, and ask an approver.",
   ],
-  approval_shared: [
-    "The command needs a review, but isn't the first operation in its comment.",
-    "Post it in its own comment.",
-  ],
   approval_unavailable: [
     "[Nobody can approve](security.md#who-has-to-approve) the command.",
     "Add required reviewers, change `approvals`, or use the CLI.",
@@ -58,10 +54,6 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   ],
   credential_invalid: ["A certificate or key was rejected.", "Run `doctor`, and renew the credential that it names."],
   duplicate: ["The bot recorded the same command twice.", "Follow the other check run."],
-  earlier_failed: [
-    "An earlier command in the same comment didn't succeed.",
-    "Fix that one, then comment the rest again.",
-  ],
   factory_failed: [
     "A request to the Image Factory or a registry failed.",
     "Check the image and the setting `factory`, then try again.",
@@ -163,6 +155,10 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   self_approval: ["You tried to approve your own request.", "Ask a second person."],
   settings_invalid: ["The settings have an error.", "Run `validate`, and merge the fix into the default branch."],
   settings_missing: ["There is no settings file.", "Run `init`, and merge the file into the default branch."],
+  several_operations: [
+    "The operation's comment has another command that changes the cluster or is invalid.",
+    "Post each operation in its own comment.",
+  ],
   snapshot_invalid: ["The snapshot is incomplete or damaged.", "Take a new one, or restore an older one."],
   snapshot_key_invalid: [
     "The snapshot's private key is missing or wrong.",

@@ -27,7 +27,7 @@ export type HandlerTable = readonly (readonly [
 export function createHandlers(settingsPath: string, metrics: RequestMetrics, pace: Pace) {
   const settings = createSettingsCache(settingsPath);
   const dispatcher = new Dispatcher(metrics, pace);
-  const follower = new Follower(dispatcher, settings, metrics, pace);
+  const follower = new Follower(dispatcher, metrics, pace);
   const handleCommands = createCommandHandler({ settings, dispatcher, follower, metrics, pace });
   const handleEdit = createEditHandler(dispatcher);
   const runs = createKnownRuns();

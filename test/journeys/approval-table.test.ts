@@ -34,11 +34,11 @@ describe("approval without the bot", () => {
     expect(jobs.at(-1)?.state).toBe("skipped");
   });
 
-  it("doesn't let one review approve a second command of the comment", async () => {
+  it("runs neither of two operations in one comment", async () => {
     configure(scene, "environment", ["bob"]);
     const { comments } = await scene.answer(scene.say(`/talos ${reboot}\n/talos ${shutdown}`, { role: "admin" }));
     expect(scene.cluster.node("talos-m03").machine.power).toBe("on");
-    expect(comments.join()).toContain("approval_shared");
-    expect(comments[0]).toContain("approved by **bob**");
+    expect(comments.join()).toContain("several_operations");
+    expect(comments.join()).not.toContain("approved by");
   });
 });

@@ -41,10 +41,8 @@ describe.concurrent("the bot with several clusters and runners", () => {
     const status = await scene.requestOf(scene.say("/talos status --cluster lab"));
     expect(await scene.concluded(status)).toBe("success");
     expect(scene.issue.comments.at(-1)?.body).toContain("lab-2");
-    const comment = scene.say("/talos reboot lab/lab-2\n/talos reboot main/talos-m02");
-    await scene.until(() => scene.requestsOf(comment).length === 2);
-    const [inLab, inMain] = scene.requestsOf(comment);
-    if (inLab === undefined || inMain === undefined) throw new Error("there are two");
+    const inLab = await scene.requestOf(scene.say("/talos reboot lab/lab-2"));
+    const inMain = await scene.requestOf(scene.say("/talos reboot main/talos-m02"));
     expect([inLab, inMain].map(({ record }) => record.cluster)).toEqual(["lab", "main"]);
     const run = await scene.inReview(inLab);
     world.review(run, "talos-lab", "carol", "approved");

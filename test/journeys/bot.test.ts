@@ -69,19 +69,14 @@ describe.concurrent("the bot", () => {
     scene.expectNoSecrets();
   });
 
-  it("executes a comment's commands in order, and stops after a failure", async () => {
+  it("takes one operation per comment, besides read-only commands", async () => {
     const scene = await startWhole();
-    const comment = scene.say("/talos status\n/talos reboot talos-m02\n/talos reboot talos-m03\n");
-    await scene.until(() => scene.requestsOf(comment).length === 3);
-    const [status, first, second] = scene.requestsOf(comment);
-    if (status === undefined || first === undefined || second === undefined) throw new Error("there are three");
+    const comment = scene.say("/talos status\n/talos reboot talos-m02\n");
+    await scene.until(() => scene.requestsOf(comment).length === 2);
+    const [status, second] = scene.requestsOf(comment);
+    if (status === undefined || second === undefined) throw new Error("there are two");
     expect(await scene.concluded(status)).toBe("success");
-    await scene.inReview(first);
-    await scene.settled();
-    expect(scene.runsOf(second)).toEqual([]);
-    await scene.approve(first);
     await scene.inReview(second);
-    expect(first.check.conclusion).toBe("success");
     expect(reactions(comment)).not.toContain(`${bot} +1`);
     const [run] = scene.runsOf(second);
     if (run === undefined) throw new Error("it waits for a review");
@@ -89,10 +84,9 @@ describe.concurrent("the bot", () => {
     expect(await scene.concluded(second)).not.toBe("success");
     await scene.settled();
     expect(reactions(comment)).toContain(`${bot} -1`);
-    const other = scene.say("/talos reboot talos-m09\n/talos reboot talos-m03\n/talos status");
+    const other = scene.say("/talos reboot talos-m02\n/talos reboot talos-m03\n/talos status");
     const answer = await scene.answered(other);
-    expect(answer).toContain("node_unknown");
-    expect(answer).toContain("earlier_failed");
+    expect(answer).toContain("several_operations");
     expect(scene.requestsOf(other).map(({ check }) => check.name)).toEqual(["talos status"]);
     scene.expectNoSecrets();
   });

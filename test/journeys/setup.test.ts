@@ -81,11 +81,8 @@ test("with approval: the live diff, a command that waits for its reviewer; then 
   await setup("--mode solo --yes");
   merge();
   world.setRole(repository, "alice", "admin");
-  expect(await say("/talos etcd snapshot\n/talos reset talos-m02 --confirm talos-m02")).toEqual([
-    "plan done",
-    "operate done",
-    "watch done",
-  ]);
+  await say("/talos reset talos-m02 --confirm talos-m02");
+  expect(await say("/talos etcd snapshot")).toEqual(["plan done", "operate done", "watch done"]);
   expect(issue.comments.map(({ body }) => body).join()).toContain("only from the CLI");
 });
 

@@ -2,12 +2,10 @@
 
 import { readEnvironment } from "../../adapters/github/environment.ts";
 import type { Risk } from "../../chatops/command.ts";
-import { isApprovable } from "../../chatops/command-table.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import type { Repository } from "../job/repository.ts";
 import type { CommandEvent } from "./command-event.ts";
-import { commandIn } from "./verify-command.ts";
 
 export type ApprovalPolicy =
   | { readonly kind: "none" }
@@ -36,19 +34,6 @@ export function choosePolicy(cluster: Cluster, risk: Risk, event: CommandEvent):
 /** The `environment` of the operate job. Empty if no review is needed. */
 export function environmentOf(policy: ApprovalPolicy): string {
   return policy.kind === "environment" ? policy.environment : "";
-}
-
-/**
- * GitHub records a review for a workflow run, not for a job. So a review can approve only the first operation of a run.
- * The bot starts one run per command.
- */
-export function requireOwnReview(policy: ApprovalPolicy, number: number, { lines }: CommandEvent): void {
-  const earlier = lines.slice(0, number - 1).map(commandIn);
-  if (policy.kind !== "environment" || !earlier.some((command) => command && isApprovable(command))) return;
-  throw new UserError("Command not run: a review can approve only the first operation in a comment", {
-    code: "approval_shared",
-    hint: "Post this command in a separate comment.",
-  });
 }
 
 /**

@@ -3,11 +3,12 @@
 import type { Command, Risk } from "../../chatops/command.ts";
 import { riskOf } from "../../chatops/command-table.ts";
 import { headMoved } from "../../chatops/refusals.ts";
+import { requireOwnComment } from "../../chatops/require-own-comment.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { LockState } from "../../lifecycle/cluster-lock.ts";
 import type { OperationRecord } from "../../lifecycle/operation-record.ts";
 import type { OperatePorts } from "../../operate/operation-spec.ts";
-import { choosePolicy, environmentOf, requireOwnReview } from "../command/approval-policy.ts";
+import { choosePolicy, environmentOf } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import { requirePermission } from "../command/command-context.ts";
 import type { CommandEvent } from "../command/command-event.ts";
@@ -47,7 +48,7 @@ export async function verifyOperation(
   const risk = command.name === "continue" ? assumedRisk(operation, cluster, event) : riskOf(command);
   const policy = requireSamePolicy(operation, cluster, risk, event);
   if (appliesHead(command) && target.sha !== operation.sha) throw headMoved(event.pullRequest);
-  requireOwnReview(policy, operation.number, event);
+  requireOwnComment(command, event.lines);
   const approvedBy = await requireApproval(policy, { risk, command, cluster, digest: operation.digest }, context);
   const verifyAgain = async () => void (await verifyOperation(operation, open));
   return { operation, context, command, cluster, approvedBy, verifyAgain };

@@ -5,6 +5,7 @@ import { isCredentialCommand } from "../../chatops/command-table.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
 import { parseCommand } from "../../chatops/parse-command.ts";
 import { onlyInTerminal } from "../../chatops/refusals.ts";
+import { requireOwnComment } from "../../chatops/require-own-comment.ts";
 import { UserError } from "../../errors.ts";
 import { explainProblem } from "../../report/answers/render-answers.ts";
 import type { CommandContext } from "../command/command-context.ts";
@@ -27,6 +28,7 @@ export async function answerLine(
     return { answers: [explainProblem(line, problem, redactor)], outcome: { outcome: "refused", code: problem.code } };
   }
   try {
+    requireOwnComment(parsed.command, context.event.lines);
     if (parsed.command.commit !== undefined) requireNamedCommit(parsed.command, await context.target());
     return await route(parsed.command, number, context, job);
   } catch (error) {

@@ -10,7 +10,7 @@ import type { OperationRecord } from "../../lifecycle/operation-record.ts";
 import { abortOperation, watchLock } from "../../operate/watch-lock.ts";
 import { planMarker } from "../../report/operation/command-status.ts";
 import { hintText } from "../../report/text/escape-markdown.ts";
-import { choosePolicy, requireOwnReview, requireReviewers } from "../command/approval-policy.ts";
+import { choosePolicy, requireReviewers } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import { requirePermission } from "../command/command-context.ts";
 import { authorizeResume, lockDigest, requireResumable } from "../command/lock-state.ts";
@@ -108,9 +108,8 @@ async function requestApproval(
   cluster: Cluster,
   context: CommandContext,
 ): Promise<CommandResult & { readonly ask?: string; readonly approvedBy?: readonly string[] }> {
-  const { digest, number } = operation;
+  const { digest } = operation;
   const policy = choosePolicy(cluster, riskOf(command), context.event);
-  requireOwnReview(policy, number, context.event);
   if (policy.kind === "none") return scheduled(operation, policy);
   if (policy.kind === "environment") {
     await requireReviewers(policy.environment, riskOf(command), context.repository);

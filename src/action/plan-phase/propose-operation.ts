@@ -8,7 +8,7 @@ import { prepareOperation } from "../../operate.ts";
 import type { NextStep } from "../../report/operation/operation-plan.ts";
 import { describePreparation, hasWork } from "../../report/operation/operation-plan.ts";
 import type { ApprovalPolicy } from "../command/approval-policy.ts";
-import { choosePolicy, requireOwnReview, requireReviewers } from "../command/approval-policy.ts";
+import { choosePolicy, requireReviewers } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import { commandPlace, requirePermission } from "../command/command-context.ts";
 import { publishPlan, specOf } from "../command/operation-plan.ts";
@@ -29,7 +29,7 @@ export async function proposeOperation(
   publisher: Publisher,
 ): Promise<CommandResult> {
   const { signal } = context.repository;
-  const { cluster, policy, sha } = await admit(command, number, context);
+  const { cluster, policy, sha } = await admit(command, context);
   const spec = await specOf(command, cluster, context);
   const { commandText, files, requester } = spec;
   const operation = { number, command: commandText, cluster: cluster.name, sha };
@@ -53,7 +53,7 @@ export async function proposeOperation(
   return { summary, ...(isScheduled ? scheduled({ ...operation, digest, parts }, policy) : unscheduled(plan, next)) };
 }
 
-async function admit(command: OperationCommand, number: number, context: CommandContext) {
+async function admit(command: OperationCommand, context: CommandContext) {
   const { event, repository } = context;
   const cluster = await context.clusterOf(command);
   await requirePermission(command, cluster, context);
@@ -64,7 +64,6 @@ async function admit(command: OperationCommand, number: number, context: Command
     verifyRun(repository.run, target.defaultBranch);
     await refuseLaterPush(context);
   }
-  requireOwnReview(policy, number, event);
   return { cluster, policy, sha: target.sha };
 }
 

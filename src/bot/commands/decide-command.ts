@@ -10,6 +10,7 @@ import type { CommandProblem } from "../../chatops/parsed-command.ts";
 import type { NodeRole } from "../../chatops/permission.ts";
 import { commitDiffers, fromFork, headMoved, notAllowed, onlyInTerminal } from "../../chatops/refusals.ts";
 import type { RequestOrigin, RequestRecord } from "../../chatops/request-record.ts";
+import { requireOwnComment } from "../../chatops/require-own-comment.ts";
 import { checkNodes } from "../../cluster/check-nodes.ts";
 import { chooseCluster, chooseClusters } from "../../cluster/choose-cluster.ts";
 import type { BotSettings, Cluster, Settings } from "../../cluster/cluster.ts";
@@ -59,6 +60,10 @@ function decide({ line, parsed, origin }: EventLine, input: CommandInput): Comma
   if (command.name === "can") return replyToCan(command.line, settings, input);
   if (settings.bot === undefined) throw botNotConfigured(settings.path);
   if (command.name === "approve" || command.name === "reject") return toApproval(command, origin, settings, input);
+  requireOwnComment(
+    command,
+    input.event.lines.map((one) => one.line),
+  );
   const clusters = clustersOf(command, settings);
   // The reply to an unknown node reveals node names, so it needs permission too.
   for (const cluster of clusters) requireAnyPermission(command, cluster, input);

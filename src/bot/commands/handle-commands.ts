@@ -8,7 +8,6 @@ import { isOwnComment } from "../../adapters/github/comments.ts";
 import { isLost } from "../../adapters/github/github-error.ts";
 import { createRequest } from "../../adapters/github/request-store.ts";
 import type { ApprovalCommand } from "../../chatops/command.ts";
-import { retryHint } from "../../chatops/refusals.ts";
 import { type BotRequest, type RequestRecord, requestKey } from "../../chatops/request-record.ts";
 import type { BotSettings } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
@@ -107,8 +106,6 @@ async function decideNewLines(
     if (decision.kind === "approval") {
       const answer = await recordApproval(repo, decision, follower, pace);
       decision = replyToApproval(decision.command, answer, redactor);
-    } else if (decision.kind === "request" && decision.record.risk !== "read" && decided.some(wasRefused)) {
-      decision = refuseWith(earlierRefused(), redactor);
     }
     decided.push({ line: entry.line, decision });
   }
@@ -121,17 +118,6 @@ function replyToApproval({ plan = "" }: ApprovalCommand, answer: ApprovalAnswer,
   if (answer.kind === "refused") return refuseWith(new UserError(answer.message, answer), redactor);
   const message = redactor.text(`${answer.message}.`);
   return { kind: "reply", answers: [{ kind: "said", message, hint: redactor.text(answer.hint) }] };
-}
-
-function wasRefused({ decision }: DecidedLine): boolean {
-  return decision.kind === "reply" && decision.code !== undefined;
-}
-
-function earlierRefused(): UserError {
-  return new UserError("Command not run: an earlier command in the same comment was refused", {
-    code: "earlier_failed",
-    hint: retryHint,
-  });
 }
 
 async function startRequests(
@@ -147,7 +133,11 @@ async function startRequests(
   for (const record of records) states.set((await createOnce(repo, record, read)).id, "new");
   const workflow = botOf(input)?.workflow;
   if (workflow === undefined || states.size === 0) return [];
-  return dispatcher.advance(repo, { workflow, branch, read, stateOf: ({ id }) => states.get(id) ?? "foreign" });
+  return dispatcher.startAll(repo, await read(), {
+    workflow,
+    branch,
+    stateOf: ({ id }) => states.get(id) ?? "foreign",
+  });
 }
 
 /** If the response is lost, the check run may exist. Look for it before trying again. */

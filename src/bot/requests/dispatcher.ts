@@ -9,12 +9,10 @@ import type { Pace } from "../../lifecycle/pace.ts";
 import { type UnstartedReason, viewUnstarted } from "../../report/request/view-unstarted.ts";
 import type { Repository } from "../github/repository.ts";
 import type { RequestMetrics } from "../telemetry/create-metrics.ts";
-import { commentOf } from "./find-requests.ts";
 import { bindFirstRun, findStartedRun, startRun, type WorkflowRef } from "./start-run.ts";
 
 /** The requests of one comment or label. */
 interface RequestGroup extends WorkflowRef {
-  read(): Promise<readonly BotRequest[]>;
   /** `new`: this process just created it. `existing`: it may have a run. `foreign`: another process is starting it. */
   stateOf(request: BotRequest): "new" | "existing" | "foreign";
 }
@@ -41,17 +39,19 @@ export class Dispatcher {
     this.#pace = pace;
   }
 
-  /** Starts the requests that are next, and ends those that can never start. */
-  async advance(repo: Repository, group: RequestGroup): Promise<readonly DispatchFailure[]> {
-    const { start, end } = orderRequests(await group.read(), this.#pace.now());
-    for (const { request, reason } of end) await this.end(repo, request, reason);
+  /** Starts the requests that have no run yet. Of two with the same key, the lower id wins. */
+  async startAll(repo: Repository, requests: readonly BotRequest[], group: RequestGroup) {
     const failures: DispatchFailure[] = [];
-    for (const request of start.filter((one) => group.stateOf(one) !== "foreign")) {
+    const open = requests.filter(({ status }) => status !== "completed").toSorted((a, b) => a.id - b.id);
+    for (const request of open) {
+      const reason = reasonToEnd(request, requests, this.#pace.now());
+      if (reason) await this.end(repo, request, reason);
+      if (reason || request.runId !== undefined || group.stateOf(request) === "foreign") continue;
+
       const error = await this.#start(repo, request, group);
       if (error !== undefined) failures.push({ request, error });
     }
-    // A request that failed to start also ends the ones after it.
-    return failures.length === 0 ? [] : [...failures, ...(await this.advance(repo, group))];
+    return failures;
   }
 
   /** @returns the error if GitHub refuses for good. A temporary error is thrown, so that the event is redelivered. */
@@ -100,57 +100,7 @@ export class Dispatcher {
   }
 }
 
-interface NextRequests {
-  readonly start: readonly BotRequest[];
-  readonly end: readonly EndedRequest[];
-}
-
-interface EndedRequest {
-  readonly request: BotRequest;
-  /** `duplicate`: another request has the same key and a lower id. */
-  readonly reason: "duplicate" | "earlier_failed" | "request_expired";
-}
-
-/**
- * Read-only requests start at once. The others run in the comment's order, each after the previous one has succeeded.
- * @param requests all requests of one comment or label, in any order, including duplicates
- */
-export function orderRequests(requests: readonly BotRequest[], now: number): NextRequests {
-  const isDuplicate = ({ key, id }: BotRequest) => requests.some((other) => other.key === key && other.id < id);
-  const start: BotRequest[] = [];
-  const end: EndedRequest[] = requests
-    .filter((request) => isDuplicate(request) && request.status !== "completed")
-    .map((request) => ({ request, reason: "duplicate" }));
-  let order: Order = "free";
-  for (const request of requests.filter((one) => !isDuplicate(one)).toSorted((a, b) => numberOf(a) - numberOf(b))) {
-    const step = stepOf(request, order, now);
-    if (step === "start") start.push(request);
-    else if (step !== "stay") end.push({ request, reason: step });
-    if (request.record.risk !== "read" && order === "free") order = orderAfter(request, step);
-  }
-  return { start, end };
-}
-
-/** The state of the earlier changes. `busy`: one is unfinished. `broken`: one didn't succeed. */
-type Order = "free" | "busy" | "broken";
-
-type Step = "start" | "stay" | "earlier_failed" | "request_expired";
-
-function stepOf(request: BotRequest, order: Order, now: number): Step {
-  const { record, runId, status } = request;
-  if (runId !== undefined || status === "completed") return "stay";
-  const writes = record.risk !== "read";
-  if (writes && order === "broken") return "earlier_failed";
-  if (Date.parse(record.expiresAt) <= now) return "request_expired";
-  return writes && order === "busy" ? "stay" : "start";
-}
-
-function orderAfter({ status, conclusion }: BotRequest, step: Step): Order {
-  if (step === "request_expired") return "broken";
-  if (status !== "completed") return "busy";
-  return conclusion === "success" ? "free" : "broken";
-}
-
-function numberOf({ record }: BotRequest): number {
-  return commentOf(record.origin)?.number ?? 1;
+function reasonToEnd({ id, key, record, runId }: BotRequest, all: readonly BotRequest[], now: number) {
+  if (all.some((other) => other.key === key && other.id < id)) return "duplicate";
+  return runId === undefined && Date.parse(record.expiresAt) <= now ? "request_expired" : undefined;
 }

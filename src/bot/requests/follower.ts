@@ -4,7 +4,6 @@
  */
 
 import { type Reaction, readComment } from "../../adapters/github/comments.ts";
-import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import { readRequest } from "../../adapters/github/request-store.ts";
 import { sameText } from "../../adapters/github/sticky-comment.ts";
 import { cancelRun, type WorkflowRun } from "../../adapters/github/workflow-run.ts";
@@ -14,7 +13,7 @@ import type { RequestSnapshot } from "../../chatops/request-snapshot.ts";
 import type { Pace } from "../../lifecycle/pace.ts";
 import { type RequestView, viewRequest } from "../../report/request/view-request.ts";
 import { viewUnstarted } from "../../report/request/view-unstarted.ts";
-import { type Repository, react, type SettingsCache } from "../github/repository.ts";
+import { type Repository, react } from "../github/repository.ts";
 import type { RequestMetrics } from "../telemetry/create-metrics.ts";
 import { bindApprovedRun, bindHandoverRun } from "./bind-next-run.ts";
 import { closePlanComment } from "./close-plan-comment.ts";
@@ -42,14 +41,12 @@ interface Rounds {
 export class Follower {
   readonly #turns = createCoalesced();
   readonly #dispatcher: Dispatcher;
-  readonly #settings: SettingsCache;
   readonly #metrics: RequestMetrics;
   readonly #pace: Pace;
   readonly #runners: RunnerWatch;
 
-  constructor(dispatcher: Dispatcher, settings: SettingsCache, metrics: RequestMetrics, pace: Pace) {
+  constructor(dispatcher: Dispatcher, metrics: RequestMetrics, pace: Pace) {
     this.#dispatcher = dispatcher;
-    this.#settings = settings;
     this.#metrics = metrics;
     this.#pace = pace;
     this.#runners = new RunnerWatch(pace);
@@ -113,16 +110,10 @@ export class Follower {
     if (request.status !== "completed") return this.#dispatcher.markOpen(repo, request.id);
     this.#dispatcher.markClosed(repo, request.id);
     await this.#runners.update(repo, request, undefined);
-    const read = async () => ofEvent(await findRequests(repo, [request.sha]), eventKey(request.record.origin));
-    if (request.conclusion !== "success") await reactTo(repo, request, "-1");
-    const siblings = await read();
-    if (request.conclusion === "success" && allSucceeded(siblings)) await reactTo(repo, request, "+1");
-    const isWaiting = siblings.some(({ runId, status }) => runId === undefined && status !== "completed");
-    if (request.record.risk === "read" || !isWaiting) return;
-    const { name: branch, sha } = await readDefaultBranch(repo.github, repo);
-    const { bot } = await this.#settings(repo, sha);
-    if (bot?.appId !== repo.appId) return;
-    await this.#dispatcher.advance(repo, { read, stateOf: () => "existing", workflow: bot.workflow, branch });
+    if (request.conclusion !== "success") return reactTo(repo, request, "-1");
+
+    const siblings = ofEvent(await findRequests(repo, [request.sha]), eventKey(request.record.origin));
+    if (allSucceeded(siblings)) await reactTo(repo, request, "+1");
   }
 }
 

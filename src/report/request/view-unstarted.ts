@@ -7,7 +7,7 @@ import { lead } from "./compose-summary.ts";
 import type { RequestView } from "./view-request.ts";
 
 /** Stable reason codes. */
-export type UnstartedReason = "comment_changed" | "duplicate" | "earlier_failed" | "not_dispatched" | "request_expired";
+export type UnstartedReason = "comment_changed" | "duplicate" | "not_dispatched" | "request_expired";
 
 interface Words {
   readonly conclusion: NonNullable<RequestView["conclusion"]>;
@@ -27,12 +27,6 @@ const words: Readonly<Record<UnstartedReason, Words>> = {
     conclusion: "skipped",
     title: "Duplicate request",
     text: "GitHub delivered this comment or label twice. Only the other request runs.",
-  },
-  earlier_failed: {
-    conclusion: "cancelled",
-    title: "An earlier command did not succeed",
-    text: "Commands that change the cluster run in order. Each starts only if the previous one succeeded.",
-    next: retryHint,
   },
   not_dispatched: {
     conclusion: "failure",

@@ -187,22 +187,21 @@ describe("onComment()", () => {
 });
 
 describe("a comment with several commands", () => {
-  it("starts read-only commands at once, and changes in order", async () => {
+  it.each([
+    { first: "health", started: ["health", "status", "reboot talos-m01"], refusals: 0 },
+    { first: "reboot talos-w01", started: ["status"], refusals: 2 },
+    { first: "rebot talos-w01", started: ["status"], refusals: 1 },
+    { first: "abort", started: ["abort", "status"], refusals: 1 },
+  ])("starts an operation only if it is the only change (after $first)", async ({ first, started, refusals }) => {
     const scene = await startRequestsScene();
-    await scene.say("/talos reboot talos-w01\n/talos status\n/talos reboot talos-m01");
-    expect(scene.requests().map(({ name }) => name)).toEqual([
-      "talos reboot talos-w01",
-      "talos status",
-      "talos reboot talos-m01",
-    ]);
-    expect(scene.runs().map(({ inputs }) => inputs["command"])).toEqual(["reboot talos-w01", "status"]);
-  });
-
-  it("refuses changes that follow a refused command", async () => {
-    const scene = await startRequestsScene();
-    await scene.say("/talos rebot talos-w01\n/talos status\n/talos reboot talos-m01");
-    expect(scene.runs().map(({ inputs }) => inputs["command"])).toEqual(["status"]);
-    expect(scene.answers()).toEqual([expect.stringMatching(/`command_unknown`[\s\S]*`earlier_failed`/)]);
+    await scene.say(`/talos ${first}\n/talos status\n/talos reboot talos-m01`);
+    expect(scene.runs().map(({ inputs }) => inputs["command"])).toEqual(started);
+    expect(
+      scene
+        .answers()
+        .join()
+        .match(/`several_operations`/g) ?? [],
+    ).toHaveLength(refusals);
   });
 });
 
@@ -211,7 +210,7 @@ const manyCalls = Array.from({ length: 22 }, (_, index) => index + 1);
 describe("a redelivered comment", () => {
   it("changes nothing when a comment is delivered again", async () => {
     const scene = await startRequestsScene();
-    const { told } = scene.comment("/talos reboot talos-w01\n/talos whoami\n/talos rebot");
+    const { told } = scene.comment("/talos status\n/talos whoami\n/talos rebot");
     for (const _ of [1, 2, 3]) await scene.deliver(told);
     expect([scene.requests().length, scene.runs().length, scene.answers().length]).toEqual([1, 1, 1]);
   });
@@ -333,7 +332,7 @@ describe("an edited or deleted comment", () => {
 
   it("withdraws requests that haven't started, and starts nothing", async () => {
     const scene = await startRequestsScene();
-    await scene.say("/talos reboot talos-w01\n/talos reboot talos-m01");
+    await scene.say("/talos reboot talos-w01\n/talos status");
     scene.pass();
     change.edited(scene);
     await scene.deliver(scene.last("issue_comment"));
@@ -341,8 +340,7 @@ describe("an edited or deleted comment", () => {
       ["cancelled", "The comment was changed"],
       ["cancelled", "The comment was changed"],
     ]);
-    expect(scene.runs()).toHaveLength(1);
-    expect(scene.runs()[0]?.conclusion).toBe("cancelled");
+    expect(scene.runs().map(({ conclusion }) => conclusion)).toEqual(["cancelled", "cancelled"]);
   });
 
   it.each(["edited", "deleted"])("asks GitHub whether the comment was %s, whatever the event says", async (action) => {

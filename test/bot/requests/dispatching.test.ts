@@ -1,4 +1,4 @@
-/** Failed dispatches, and requests that wait for an earlier one. */
+/** Failed dispatches. */
 import { describe, expect, it } from "vitest";
 import { startRequestsScene } from "../../support/requests-scene.ts";
 
@@ -6,8 +6,8 @@ describe("dispatchRequest()", () => {
   it("completes the request with a reason if the workflow can't start", async () => {
     const scene = await startRequestsScene();
     scene.world.push(scene.repository, "main", { ".github/workflows/talos.yaml": null });
-    const { id } = await scene.say("/talos reboot talos-w01\n/talos reboot talos-m01");
-    expect(scene.requests().map(({ conclusion }) => conclusion)).toEqual(["failure", "cancelled"]);
+    const { id } = await scene.say("/talos reboot talos-w01");
+    expect(scene.requests().map(({ conclusion }) => conclusion)).toEqual(["failure"]);
     expect(scene.answers()).toEqual([expect.stringContaining("`github_failed`")]);
     expect(scene.reactions(id)).toContain("-1");
   });
@@ -52,46 +52,18 @@ describe("dispatchRequest()", () => {
     await scene.say("/talos status");
     expect(scene.requests().map(scene.boundRun)).toEqual([scene.runs()[0]?.id]);
   });
-});
 
-describe("dispatchNext()", () => {
   it("adopts no run that another workflow's token has started in the meantime", async () => {
     const scene = await startRequestsScene();
-    await scene.say("/talos reboot talos-w01\n/talos reboot talos-m01");
-    const [run] = scene.runs();
-    const [first, second] = scene.requests();
-    if (run === undefined || first === undefined || second === undefined) throw new Error("nothing was started");
-    // A writer's own branch has a workflow that dispatches the default branch's, with inputs of its own.
-    const foreign = await scene.handOver(second);
-    const played = scene.playRun(run);
-    played.plan({ outcome: "planned", approval: "none", digest: "d".repeat(64) });
-    const job = played.enterOperate("");
-    played.begin(job);
-    played.end(job, { phase: "operate", outcome: "succeeded" });
-    played.complete();
-    const { follow } = scene.addReplica();
-    for (const _ of [1, 2]) await follow(first.id);
-    expect(scene.boundRun(second)).toBeGreaterThan(foreign.run.id);
-  });
+    const { told } = scene.comment("/talos reboot talos-w01");
+    scene.server.faults.add({ path: /\/dispatches$/, fault: { kind: "status", status: 502 }, times: 2 });
+    await expect(scene.deliver(told)).rejects.toMatchObject({ code: "github_failed" });
+    const [request] = scene.requests();
+    if (request === undefined) throw new Error("nothing was requested");
 
-  it.each([
-    { outcome: "succeeded", conclusions: ["success", null], runs: 2 },
-    { outcome: "failed", conclusions: ["failure", "cancelled"], runs: 1 },
-  ] as const)("keeps the comment's order after a request has $outcome", async ({ outcome, conclusions, runs }) => {
-    const scene = await startRequestsScene();
-    await scene.say("/talos reboot talos-w01\n/talos reboot talos-m01");
-    const [run] = scene.runs();
-    const [first] = scene.requests();
-    if (run === undefined || first === undefined) throw new Error("nothing was started");
-    const played = scene.playRun(run);
-    played.plan({ outcome: "planned", approval: "none", digest: "d".repeat(64) });
-    const job = played.enterOperate("");
-    played.begin(job);
-    played.end(job, { phase: "operate", outcome });
-    played.complete();
-    const { follow } = scene.addReplica();
-    for (const _ of [1, 2]) await follow(first.id);
-    expect(scene.requests().map(({ conclusion }) => conclusion)).toEqual(conclusions);
-    expect(scene.runs()).toHaveLength(runs);
+    // A writer's own branch has a workflow that dispatches the default branch's, with inputs of its own.
+    const foreign = await scene.handOver(request);
+    await scene.deliver(told);
+    expect(scene.boundRun(request)).toBeGreaterThan(foreign.run.id);
   });
 });

@@ -406,7 +406,7 @@ describe("viewUnstarted()", () => {
     expect(shown.summary).not.toMatch(/<b>|@acme/);
   });
 
-  it.each(["comment_changed", "earlier_failed", "request_expired"] as const)("says what to do after %s", (reason) => {
+  it.each(["comment_changed", "request_expired"] as const)("says what to do after %s", (reason) => {
     const shown = viewUnstarted(record, reason);
     expect(shown).toMatchObject({ conclusion: "cancelled", reaction: "-1" });
     expect(shown.summary).toContain("**Next:** Post the command again in a new comment");

@@ -1,0 +1,26 @@
+import { UserError } from "../errors.ts";
+import type { Command } from "./command.ts";
+import { isApprovable, riskOf } from "./command-table.ts";
+import { parseCommand } from "./parse-command.ts";
+
+/**
+ * Refuses an operation unless it is the only change in its comment. `lock` and `abort` are never refused.
+ *
+ * GitHub records a review for a whole workflow run, and a second operation could start after the first one has failed.
+ * @param lines all commands of the comment
+ * @throws UserError `several_operations`
+ */
+export function requireOwnComment(command: Command, lines: readonly string[]): void {
+  if (!isApprovable(command) || lines.filter(mayChange).length <= 1) return;
+
+  throw new UserError("Command not run: its comment has another command that changes the cluster or is invalid", {
+    code: "several_operations",
+    hint: "Post each operation in its own comment, after the previous one has ended.",
+  });
+}
+
+/** An invalid line may be a misspelled operation that had to come first. */
+function mayChange(line: string): boolean {
+  const parsed = parseCommand(line);
+  return parsed.kind !== "command" || ["change", "destroy"].includes(riskOf(parsed.command));
+}
