@@ -12,6 +12,7 @@ export type ErrorCode =
   | "approval_elsewhere"
   | "approval_missing"
   | "approval_unavailable"
+  | "branch_outdated"
   | "canary_failed"
   | "canary_not_reverted"
   | "cancelled"

@@ -3,12 +3,14 @@
 import { UserError } from "./errors.ts";
 import type { OperationProgress, Reason } from "./lifecycle/operation.ts";
 import { type ApprovedSync, decideSync, type SyncDecision } from "./on-merge/decide-sync.ts";
-import type { Merge, MergeContext, MergeOutcome } from "./on-merge/merge-ports.ts";
+import type { Branch, Merge, MergeContext, MergeOutcome } from "./on-merge/merge-ports.ts";
+import { approvalMs } from "./on-merge/read-approval.ts";
 import { approvalOf } from "./on-merge/signatures.ts";
+import { findLatestMerge } from "./on-merge/verify-merge.ts";
 import type { OperatePorts, OperationPlan } from "./operate/operation-spec.ts";
 import type { MergeNotice } from "./report/operation/render-merge-notice.ts";
 
-export type Branch = Pick<MergeContext, "cluster" | "history" | "sha">;
+export { type Branch, findLatestMerge };
 
 const outcomes: Partial<Record<MergeNotice["kind"], MergeOutcome>> = {
   asked: "asked",
@@ -88,11 +90,9 @@ export async function concludeSync(sync: ApprovedSync, end: SyncEnd, branch: Bra
   }
   const sha = (await history.readHead()) ?? branch.sha;
   const open = await findOpenMerge({ ...branch, sha });
-  if (notice?.kind === "failed" || notice?.kind === "cancelled") {
-    // A newer merge contains the same change, and would try it again.
-    if (open) await report(open, notice, { ...branch, sha });
-    return false;
-  }
+  // A newer merge may be the revert. If it still has the failed change, it asks.
+  if (notice?.kind === "failed") return open !== undefined;
+  if (notice?.kind === "cancelled" && open) await report(open, notice, { ...branch, sha });
   // The run for a newer commit may have found the cluster locked.
   if (end.state === "paused") return sha !== branch.sha || end.reason?.code === "superseded";
   return end.state === "succeeded" && open !== undefined;
@@ -117,11 +117,25 @@ function successNotice(findings: SyncEnd["findings"] = []): MergeNotice {
   return changes.length === 0 ? { kind: "succeeded" } : { kind: "not-active", changes };
 }
 
-/** @returns the pull request, if a merge had no outcome yet */
+/** Ends the approvals of all merges that haven't been synced. It needs no cluster. @returns the latest of them */
 export async function cancelOpenMerge(requester: string, branch: Branch): Promise<number | undefined> {
-  const merge = await findOpenMerge(branch);
-  if (merge) await report(merge, { kind: "cancelled", reason: `${requester} has aborted it`, nodes: [] }, branch);
-  return merge?.number;
+  const { history, sha } = branch;
+  const latest = await findOpenMerge(branch);
+  if (latest === undefined) return undefined;
+
+  // The sync of a superseded merge may still be waiting for its window.
+  for await (const merge of history.list(sha)) {
+    const isWaiting = merge.number === latest.number || (await mayStillApprove(merge, latest, branch));
+    if (!isWaiting) break;
+    await history.saveOutcome(merge, "cancelled");
+    await history.notify(merge, { kind: "cancelled", reason: `${requester} has aborted it`, nodes: [] });
+  }
+  return latest.number;
+}
+
+async function mayStillApprove(merge: Merge, latest: Merge, { history }: Branch): Promise<boolean> {
+  if (latest.at - merge.at > approvalMs || !(await history.expectsSync(merge))) return false;
+  return !(await history.hasOutcome(merge)) || (await history.readPlanComment(merge))?.isEdited === false;
 }
 
 /** The outcome is saved last, so that a kill can't lose a notice. */
@@ -130,12 +144,6 @@ async function report(merge: Merge, notice: MergeNotice, branch: Branch, plan?: 
   await branch.history.notify(merge, notice, plan);
   const outcome = outcomes[notice.kind];
   if (outcome) await branch.history.saveOutcome(merge, outcome);
-}
-
-/** Only the latest merge can approve, because a sync applies the whole default branch. */
-export async function findLatestMerge({ cluster, history, sha }: Branch): Promise<Merge | undefined> {
-  if (cluster.onMerge !== "plan") for await (const merge of history.list(sha)) return merge;
-  return undefined;
 }
 
 async function findOpenMerge(branch: Branch): Promise<Merge | undefined> {
@@ -153,6 +161,7 @@ async function supersedeEarlier(latest: Merge, { history, sha }: Branch): Promis
   const earlier: Merge[] = [];
   for await (const merge of history.list(sha)) {
     if (merge.number === latest.number || merge.at > latest.at) continue;
+    if (latest.at - merge.at > approvalMs) break;
     if ((await history.hasOutcome(merge)) || !(await history.expectsSync(merge))) break;
     earlier.unshift(merge);
   }

@@ -26,6 +26,10 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   argument_missing: ["The command needs another argument.", "Add it. See [Commands](commands.md)."],
   argument_surplus: ["The command has too many arguments.", "Put other text on its own line."],
   bug: ["talos-chatops has a bug.", "Check the nodes with `status`, and open an issue."],
+  branch_outdated: [
+    "The pull request lacks config changes of the default branch, so the command could undo them.",
+    "Update the branch, read the new plan and repeat the command.",
+  ],
   canary_failed: [
     "A node failed with the change and was [reverted](operations.md#when-a-change-is-bad). No further node was changed.",
     "Fix or revert the commit, then run `sync`.",

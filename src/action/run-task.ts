@@ -66,9 +66,7 @@ async function runSync(task: DiffTask, job: Job, cancel: Cancel): Promise<void> 
   if (job.inputs.phase === "operate") return (await import("./operate-phase/sync-merges.ts")).syncMerges(job, cancel);
 
   const isPush = task.kind === "commit" && task.trigger === "push";
-  const { awaitPullRequest, planMerges } = await import("./plan-phase/plan-merges.ts");
-  if (isPush) await awaitPullRequest(task.sha, job.repository, realPace);
-
+  const { planMerges } = await import("./plan-phase/plan-merges.ts");
   const startsSync = await planMerges(job);
   if (isPush && !startsSync) await (await import("./plan-phase/diff-event.ts")).diffEvent(task, job);
 }

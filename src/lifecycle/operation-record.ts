@@ -26,18 +26,18 @@ export interface OperationRecord {
   readonly approval?: StoredApproval | undefined;
 }
 
-/** Keyed hashes of what a plan compared. Unlike a digest, they don't depend on the commit. */
+/** A keyed hash of what a plan asks for. Unlike a digest, it doesn't depend on the commit. */
 export interface PlanState {
   /** The nodes, with their configs, secrets and images. */
   readonly desired: string;
-  /** One per node, sorted by name. */
-  readonly live: readonly string[];
 }
 
 /** Lets the sync workflow resume a sync without a new approval. */
 export interface StoredApproval extends PlanState {
   /** `review`: the merge wasn't an approval, and a reviewer gave one. */
   readonly kind: "merge" | "review" | "command";
+  /** When it was given, in Unix milliseconds. It expires, and a later `abort` ends it. */
+  readonly at: number;
   readonly pullRequest?: number | undefined;
   readonly requester: { readonly login: string; readonly id: number };
   readonly approvedBy: readonly string[];

@@ -9,6 +9,7 @@ import type { OperationPlan } from "../operate/operation-spec.ts";
 import type { MergeNotice } from "../report/operation/render-merge-notice.ts";
 import type { Merge, MergeContext } from "./merge-ports.ts";
 import { planSync, tryPlanSync } from "./plan-sync.ts";
+import { findEnd, isAborted, type SyncContext } from "./read-approval.ts";
 import { openSigner, type SyncOrigin } from "./signatures.ts";
 import { verifyMerge } from "./verify-merge.ts";
 
@@ -40,15 +41,22 @@ export async function decideSync(merge: Merge | undefined, context: MergeContext
   if (state.kind === "person") return wait(merge, `${state.holder.name} has locked the cluster`);
   if (state.kind === "operation" && !state.expired)
     return wait(undefined, `${state.holder.name} is running an operation`);
-  const journal = state.record;
+  return decideUnlocked(merge, { ...context, journal: state.record, abortedAt: state.abortedAt });
+}
+
+async function decideUnlocked(merge: Merge | undefined, context: SyncContext): Promise<SyncDecision> {
+  const { journal } = context;
+  if (merge && isAborted(merge.at, context)) {
+    const nodes = journal?.approval?.pullRequest === merge.number ? journal.nodes : [];
+    return { kind: "notify", pull: merge, notice: { kind: "cancelled", reason: "It was aborted", nodes } };
+  }
+
   if (merge === undefined && (journal?.approval === undefined || isStopped(journal)))
     return wait(undefined, "No merge is waiting");
   const plan = await planSync(context);
   const approval = journal?.approval;
   const unfinished = journal && approval && (await decideUnfinished({ ...journal, approval }, merge, plan, context));
-  return (
-    unfinished ?? (merge ? decideMerge(merge, plan, journal, context) : wait(undefined, "No approved sync is waiting"))
-  );
+  return unfinished ?? (merge ? decideMerge(merge, plan, context) : wait(undefined, "No approved sync is waiting"));
 }
 
 function keepUnreachable(error: unknown): UserError {
@@ -68,7 +76,7 @@ async function decideRepair(merge: Merge | undefined, unreachable: UserError, co
     ({ code, severity }) => code === "lock_unavailable" && severity === "warning",
   );
   if (!startsWithoutLock) throw unreachable;
-  return decideMerge(merge, plan, undefined, context);
+  return decideMerge(merge, plan, context);
 }
 
 type SignedJournal = OperationRecord & { readonly approval: StoredApproval };
@@ -78,7 +86,7 @@ async function decideUnfinished(
   journal: SignedJournal,
   merge: Merge | undefined,
   plan: OperationPlan,
-  context: MergeContext,
+  context: SyncContext,
 ): Promise<SyncDecision | undefined> {
   const { kind, pullRequest: number, requester: by } = journal.approval;
   const isOwn = merge !== undefined && merge.number === number;
@@ -98,9 +106,13 @@ async function decideUnfinished(
 }
 
 /** @returns why the operation's approval doesn't cover this commit */
-async function verifyResume(journal: SignedJournal, sha: string, latest: OperationPlan, context: MergeContext) {
+async function verifyResume(journal: SignedJournal, sha: string, latest: OperationPlan, context: SyncContext) {
   const { approval, command } = journal;
   if (approval.kind === "merge" && context.cluster.onMerge !== "sync") return "The setting `onMerge` has changed";
+  const ended = findEnd(approval.at, context);
+  if (ended !== undefined) return ended;
+  if (approval.kind === "merge" && !(await hasIntactPlan(approval, context))) return "The merge's approval has ended";
+
   const plan = sha === context.sha && command === "sync" ? latest : await tryPlanSync({ ...context, sha }, command);
   if (plan === undefined || openSigner(plan.evidence)?.state.desired !== approval.desired)
     return "The desired state has changed";
@@ -108,6 +120,10 @@ async function verifyResume(journal: SignedJournal, sha: string, latest: Operati
     return "A node has changed or is unreachable";
   if (approval.kind === "review" || (await context.history.mayRun(approval.requester, plan.command))) return undefined;
   return `${approval.requester.login} no longer has permission`;
+}
+
+async function hasIntactPlan({ pullRequest: number }: StoredApproval, { history }: MergeContext): Promise<boolean> {
+  return number !== undefined && (await history.readPlanComment({ number }))?.isEdited === false;
 }
 
 /** @param newer a merge that has to wait for the operation */
@@ -123,12 +139,8 @@ function resume(
   return { kind: "execute", sync: { origin, command, sha, validAt, digest, resumes: id } };
 }
 
-async function decideMerge(
-  merge: Merge,
-  plan: OperationPlan,
-  journal: OperationRecord | undefined,
-  context: MergeContext,
-): Promise<SyncDecision> {
+async function decideMerge(merge: Merge, plan: OperationPlan, context: SyncContext): Promise<SyncDecision> {
+  const { journal } = context;
   const notify = (notice: MergeNotice) => ({ kind: "notify", pull: merge, notice, plan }) as const;
   const errors = errorsOf(plan.findings);
   if (errors.some(({ consent }) => consent)) return notify({ kind: "blocked", needsConsent: true });
@@ -136,11 +148,11 @@ async function decideMerge(
   // After a revert, a sync without changes still removes the cordon and the journal of the earlier one.
   const hasLeftovers = journal?.approval !== undefined && (hasCordon(journal) || !isStopped(journal));
   if (plan.nodes.every(({ unchanged }) => unchanged) && !hasLeftovers) return notify({ kind: "unchanged" });
-  const reason = await verifyMerge(merge, plan, journal, context);
+  const reason = await verifyMerge(merge, plan, context);
   if (reason !== undefined) return notify({ kind: "asked", reason });
-  const { number, by } = merge;
+  const { number, by, at } = merge;
   const { sha } = context;
-  const origin = { kind: "merge", pullRequest: number, requester: by, approvedBy: [by.login] } as const;
+  const origin = { kind: "merge", at, pullRequest: number, requester: by, approvedBy: [by.login] } as const;
   return { kind: "execute", sync: { origin, command: "sync", sha, validAt: sha, digest: plan.digest.value } };
 }
 

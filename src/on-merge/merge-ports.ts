@@ -23,10 +23,12 @@ export interface Merge {
 export interface PlanComment {
   readonly parts: readonly string[];
   /** Unix milliseconds. */
-  readonly updatedAt: number;
+  readonly postedAt: number;
+  /** It stays true if the edit is undone. */
+  readonly isEdited: boolean;
 }
 
-/** Any outcome ends the merge's power to approve. */
+/** Each outcome ends the merge's approval, except `superseded`: that passes it on to the next merge. */
 export type MergeOutcome = "succeeded" | "not-active" | "asked" | "failed" | "cancelled" | "superseded";
 
 /** The merges that changed one cluster's files. */
@@ -36,11 +38,14 @@ export interface MergeHistory {
   /** False if it was merged before `onMerge` was turned on. */
   expectsSync(merge: Merge): Promise<boolean>;
   hasOutcome(merge: Merge): Promise<boolean>;
+  /** Ends the approval by editing the plan comment, which nobody can undo. */
   saveOutcome(merge: Merge, outcome: MergeOutcome): Promise<void>;
-  readPlanComment(merge: Merge): Promise<PlanComment | undefined>;
+  readPlanComment(merge: Pick<Merge, "number">): Promise<PlanComment | undefined>;
   /** The current head of this pull request if it isn't merged, otherwise of the default branch. Undefined if it was closed. */
   readHead(pullRequest?: number): Promise<string | undefined>;
   filesAt(sha: string): RepositoryFiles;
+  /** The text of the settings file. */
+  readSettings(sha: string): Promise<string | undefined>;
   mayRun(person: Identity, command: Command): Promise<boolean>;
   /** Posting the same notice again changes nothing. */
   notify(pull: Pick<Merge, "number" | "by">, notice: MergeNotice, plan?: OperationPlan): Promise<void>;
@@ -55,3 +60,5 @@ export interface MergeContext {
   readonly lock: Pick<ClusterLock, "read">;
   readonly signal: AbortSignal;
 }
+
+export type Branch = Pick<MergeContext, "cluster" | "history" | "sha">;

@@ -1,6 +1,6 @@
 /**
  * Signs what a later run must be able to trust: a plan comment, which writers can edit.
- * The key is the nodes' `machine.token`. Every runner that can plan can read it, and a sync normally doesn't change it.
+ * The key is that of the Talos CA, which every runner that can plan can read. Only if no node has it, it is `machine.token`.
  */
 import { createHmac } from "node:crypto";
 import { scalarAt } from "../config/tree/config-node.ts";
@@ -11,18 +11,16 @@ import type { PlanState, StoredApproval } from "../lifecycle/operation-record.ts
 
 export interface Signer {
   readonly state: PlanState;
-  /** The node's entry in `state.live`. */
-  liveHash(name: string): string;
   sign(...fields: readonly unknown[]): string;
 }
 
 /** @returns undefined if no node with a token was read */
 export function openSigner(evidence: readonly NodeEvidence[]): Signer | undefined {
   const nodes = evidence.toSorted((a, b) => (a.name < b.name ? -1 : 1));
-  const token = nodes.reduce<string | undefined>((found, node) => found ?? tokenOf(node), undefined);
-  if (token === undefined) return undefined;
+  const key = findSecret(nodes, "machine.ca.key") ?? findSecret(nodes, "machine.token");
+  if (key === undefined) return undefined;
   const sign: Signer["sign"] = (...fields) =>
-    createHmac("sha256", token)
+    createHmac("sha256", key)
       .update(JSON.stringify(["talos-chatops", ...fields]))
       .digest("hex");
   const { parts } = digestPlan({ revision: "", command: "", nodes });
@@ -30,46 +28,49 @@ export function openSigner(evidence: readonly NodeEvidence[]): Signer | undefine
     const secrets = one?.config.documents.map(({ root }) => secretValues(root));
     return [name, one?.node.role, one?.node.address, parts[`desired/${name}`], secrets, one?.image, one?.schematic?.id];
   });
-  // Short, so that the hashes of a large cluster fit into a comment.
-  const liveHash = (name: string) => {
-    const live = nodes.find((node) => node.name === name)?.live;
-    const saved = live?.persistentConfig && Buffer.from(live.persistentConfig).toString();
-    return sign("live", name, parts[`live/${name}`], saved, live?.version, live?.schematicId).slice(0, 16);
-  };
-  return {
-    state: { desired: sign("desired", desired), live: nodes.map(({ name }) => liveHash(name)) },
-    liveHash,
-    sign,
-  };
+  return { state: { desired: sign("desired", desired) }, sign };
 }
 
-function tokenOf({ desired, live }: NodeEvidence): string | undefined {
-  const config = desired && live && parseLiveConfig(desired.node, live).config;
-  return config && scalarAt(rootDocument(config)?.root, "machine.token")?.text;
+function findSecret(nodes: readonly NodeEvidence[], path: string): string | undefined {
+  for (const { desired, live } of nodes) {
+    const config = desired && live && parseLiveConfig(desired.node, live).config;
+    const secret = config && scalarAt(rootDocument(config)?.root, path)?.text;
+    if (secret) return secret;
+  }
+  return undefined;
 }
 
 interface CommentSubject {
   readonly cluster: string;
   readonly pullRequest: number;
+  readonly headSha: string;
 }
 
-interface ShownState extends PlanState {
+export interface ShownPlan {
+  /** See `hashForCommit`. */
+  readonly desired: string;
+  /** The head of the default branch when the plan was made. */
+  readonly base: string;
   /** The writes to Kubernetes objects that the comment lists. */
-  readonly writeIds?: readonly string[] | undefined;
+  readonly writeIds: readonly string[];
 }
 
-const signatureLine =
-  /\n<!-- talos-chatops signed ([0-9a-f]{64}) ([0-9a-f,]+) ([0-9a-f]{64})(?: ([0-9a-f,]+))? -->\s*$/;
+const signatureLine = /\n<!-- talos-chatops signed ([0-9a-f]{64}) ([0-9a-f]+) ([0-9a-f]{64})(?: ([0-9a-f,]+))? -->\s*$/;
+
+/** Hashes the desired state for a comment. It depends on the commit, so that two pushes can't compare a guessed secret. */
+export function hashForCommit({ headSha }: Pick<CommentSubject, "headSha">, { sign, state }: Signer): string {
+  return sign("shown", headSha, state.desired);
+}
 
 /** Adds a hidden line that binds the comment's text to the state that it shows. */
 export function signComment(
   parts: readonly string[],
   subject: CommentSubject,
   signer: Signer,
-  writeIds: readonly string[] = [],
+  { base, writeIds }: Omit<ShownPlan, "desired">,
 ): readonly string[] {
-  const state = { ...signer.state, writeIds };
-  const fields = [state.desired, state.live.join(), commentSignature(parts, subject, state, signer), writeIds.join()];
+  const shown = { desired: hashForCommit(subject, signer), base, writeIds };
+  const fields = [shown.desired, base, commentSignature(parts, subject, shown, signer), writeIds.join()];
   return parts.with(-1, `${parts.at(-1)}\n<!-- talos-chatops signed ${fields.join(" ").trim()} -->`);
 }
 
@@ -77,27 +78,21 @@ export function verifyComment(
   parts: readonly string[],
   subject: CommentSubject,
   signer: Signer,
-): ShownState | "unsigned" | "edited" {
+): ShownPlan | "unsigned" | "edited" {
   const last = parts.at(-1) ?? "";
-  const [line, desired = "", live = "", signature, writeIds] = signatureLine.exec(last) ?? [];
+  const [line, desired = "", base = "", signature, writeIds] = signatureLine.exec(last) ?? [];
   if (line === undefined) return "unsigned";
-  const state = { desired, live: live.split(","), writeIds: writeIds?.split(",") };
-  const shown = parts.with(-1, last.slice(0, -line.length));
-  return signature === commentSignature(shown, subject, state, signer) ? state : "edited";
+
+  const shown = { desired, base, writeIds: writeIds?.split(",") ?? [] };
+  const texts = parts.with(-1, last.slice(0, -line.length));
+  return signature === commentSignature(texts, subject, shown, signer) ? shown : "edited";
 }
 
-function commentSignature(parts: readonly string[], subject: CommentSubject, state: ShownState, { sign }: Signer) {
+function commentSignature(parts: readonly string[], subject: CommentSubject, shown: ShownPlan, { sign }: Signer) {
+  const { cluster, pullRequest, headSha } = subject;
   // GitHub may change line endings and surrounding white space.
   const texts = parts.map((part) => part.replaceAll("\r\n", "\n").trim());
-  return sign(
-    "comment",
-    subject.cluster,
-    subject.pullRequest,
-    state.desired,
-    state.live,
-    texts,
-    ...(state.writeIds ?? []),
-  );
+  return sign("comment", cluster, pullRequest, headSha, shown.desired, shown.base, shown.writeIds, texts);
 }
 
 export type SyncOrigin = Omit<StoredApproval, keyof PlanState>;

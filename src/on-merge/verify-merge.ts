@@ -1,85 +1,97 @@
-/** Decides whether a merge approves a sync: it does if the sync is what the pull request's plan showed. */
+/**
+ * Decides whether merges approve a sync. A merge approves only the step from the commit before it to its own.
+ * So each value that the sync changes must now be as it was before one of the latest merges, and those must all be approvals.
+ */
 
-import { isStopped, type OperationRecord, type PlanState } from "../lifecycle/operation-record.ts";
+import type { NodeEvidence } from "../diff/digest-plan.ts";
+import { type Difference, findDifferences, overlap } from "../diff/find-differences.ts";
+import type { LiveNode } from "../diff/live-nodes.ts";
 import { writeIds } from "../lifecycle/upgrade-kubernetes/object-change.ts";
-import { changedNodes } from "../operate/compare-digests.ts";
 import type { OperationPlan } from "../operate/operation-spec.ts";
-import type { Merge, MergeContext } from "./merge-ports.ts";
+import type { Branch, Merge } from "./merge-ports.ts";
 import { tryPlanSync } from "./plan-sync.ts";
-import { openSigner, type Signer, verifyComment } from "./signatures.ts";
+import { readApproval, type SyncContext } from "./read-approval.ts";
+import { hashForCommit, openSigner, type Signer } from "./signatures.ts";
 
-/** @returns why the merge isn't an approval, or undefined if it is one */
+/** @returns why the latest merge isn't an approval, or undefined if it is one */
 export async function verifyMerge(
   merge: Merge,
   plan: OperationPlan,
-  journal: OperationRecord | undefined,
-  context: MergeContext,
+  context: SyncContext,
 ): Promise<string | undefined> {
-  const { cluster, history } = context;
-  if (cluster.onMerge !== "sync") return "The settings require a separate approval (`onMerge: ask`)";
-  if (!(await history.mayRun(merge.by, plan.command))) return `${merge.by.login} has no permission to run sync`;
+  if (context.cluster.onMerge !== "sync") return "The settings require a separate approval (`onMerge: ask`)";
   const signer = openSigner(plan.evidence);
   if (signer === undefined) return "The plan can't be verified, because the nodes have no `machine.token`";
-  const shown = await readShown(merge, signer, context);
+
+  const shown = await readApproval(merge, signer, context);
   if (typeof shown === "string") return shown;
-  if (shown.desired !== signer.state.desired)
+  if (shown.desired !== hashForCommit(merge, signer))
     return "The default branch has other configs, secrets, images or nodes than the plan showed";
-  if (journal && isStopped(journal) && journal.startedAt >= shown.at)
-    return `Operation ${journal.id} has stopped since the plan was posted`;
-  const drifted = await findDrifted(plan, shown, journal, signer, context);
-  if (drifted.length > 0) return `The live config or image of ${drifted.join(", ")} has changed since the plan`;
-  if (writeIds(plan.objects).some((id) => !shown.writeIds?.includes(id)))
+  if (writeIds(plan.objects).some((id) => !shown.writeIds.includes(id)))
     return "The sync would write Kubernetes objects that the plan didn't list";
+
+  const names = (await findUnapproved(plan, signer, context)).map(({ name }) => name);
+  if (names.length === 0) return undefined;
+  return `Other changes are pending on ${names.join(", ")}. They may come from a rejected, aborted or failed sync, a direct push, a rotated secret or a manual change`;
+}
+
+interface PendingNode {
+  readonly name: string;
+  readonly live: LiveNode;
+  readonly differences: readonly Difference[];
+}
+
+async function findUnapproved(plan: OperationPlan, signer: Signer, context: SyncContext) {
+  let pending = plan.evidence.flatMap(({ name, desired, live }): PendingNode[] =>
+    desired && live ? [{ name, live, differences: findDifferences(desired, live) }] : [],
+  );
+  let expected: Signer | undefined = signer;
+
+  for await (const merge of context.history.list(context.sha)) {
+    const shown = await readApproval(merge, signer, context);
+    // With another state, something was pushed between two merges.
+    if (typeof shown === "string" || !expected || shown.desired !== hashForCommit(merge, expected)) break;
+
+    const bases = await renderBases(merge, shown.base, context);
+    pending = pending.map((node) => keepOlder(node, bases)).filter(({ differences }) => differences.length > 0);
+    if (pending.length === 0) break;
+    expected = openSigner(bases.at(-1) ?? []);
+  }
+  return pending;
+}
+
+type Base = readonly NodeEvidence[];
+
+/** Renders the default branch as it was at the plan, and after any merge that came between the plan and this one. */
+async function renderBases(merge: Merge, base: string, context: SyncContext): Promise<readonly Base[]> {
+  const previous = await findPrevious(merge, context);
+  const atPlan = await findLatestMerge({ ...context, sha: base });
+  const commits = previous === undefined || previous.number === atPlan?.number ? [base] : [base, previous.sha];
+  return Promise.all(commits.map(async (sha) => (await tryPlanSync({ ...context, sha }))?.evidence ?? []));
+}
+
+async function findPrevious({ number }: Merge, { history, sha }: SyncContext): Promise<Merge | undefined> {
+  let isNext = false;
+  for await (const merge of history.list(sha)) {
+    if (isNext) return merge;
+    isNext = merge.number === number;
+  }
   return undefined;
 }
 
-async function readShown(merge: Merge, signer: Signer, { cluster, history }: MergeContext) {
-  const comment = await history.readPlanComment(merge);
-  if (comment === undefined) return "No plan was posted";
-  if (comment.updatedAt > merge.at) return "The plan was posted or edited after the merge";
-  const state = verifyComment(comment.parts, { cluster: cluster.name, pullRequest: merge.number }, signer);
-  if (state === "unsigned") return "The plan was incomplete, or was posted before `onMerge: sync` was set";
-  return state === "edited" ? "The plan comment was edited" : { ...state, at: comment.updatedAt };
+/** Finds the merge that decides, because a sync applies the whole default branch. */
+export async function findLatestMerge({ cluster, history, sha }: Branch): Promise<Merge | undefined> {
+  if (cluster.onMerge !== "plan") for await (const merge of history.list(sha)) return merge;
+  return undefined;
 }
 
-/** Each one costs several calls. A node that none of them explains counts as drifted. */
-const maxEarlierMerges = 30;
-
-/** A node may differ from the plan only because the sync of an earlier merge took it on from the same state. */
-async function findDrifted(
-  plan: OperationPlan,
-  shown: PlanState,
-  journal: OperationRecord | undefined,
-  signer: Signer,
-  context: MergeContext,
-): Promise<readonly string[]> {
-  const pendingIn = ({ nodes }: OperationPlan) =>
-    nodes.flatMap(({ node, unchanged }) => (unchanged ? [] : [node.name]));
-  // The nodes are the same as in the plan, so their hashes have the same order.
-  const shownHash = (name: string) => shown.live[signer.state.live.indexOf(signer.liveHash(name))] ?? "";
-  const startsAsShown = (name: string, state: PlanState | undefined) => state?.live.includes(shownHash(name)) === true;
-  const halfDone = changedNodes(journal?.nodes.filter(({ state }) => state !== "done") ?? []);
-  let drifted = pendingIn(plan)
-    .filter((name) => !startsAsShown(name, signer.state))
-    .filter((name) => !(halfDone.has(name) && startsAsShown(name, journal?.approval)));
-  if (drifted.length === 0) return [];
-  let merges = 0;
-  for await (const earlier of context.history.list(context.sha)) {
-    if (++merges > maxEarlierMerges) break;
-    const state = await readShown(earlier, signer, context);
-    if (typeof state === "string" || state.desired === shown.desired) continue;
-    const candidates = drifted.filter((name) => startsAsShown(name, state));
-    const synced = candidates.length === 0 ? [] : await findSynced({ ...context, sha: earlier.sha }, signer);
-    drifted = drifted.filter((name) => !(candidates.includes(name) && synced.includes(name)));
-    if (drifted.length === 0) break;
+/** Keeps the differences that the node would also have without the merge. */
+function keepOlder(node: PendingNode, bases: readonly Base[]): PendingNode {
+  const older: Difference[] = [];
+  for (const base of bases) {
+    const desired = base.find(({ name }) => name === node.name)?.desired;
+    if (desired === undefined) return node;
+    older.push(...findDifferences(desired, node.live));
   }
-  return drifted;
-}
-
-/** The nodes that have exactly the state of this commit. */
-async function findSynced(context: MergeContext, signer: Signer): Promise<readonly string[]> {
-  const { nodes = [], evidence = [] } = (await tryPlanSync(context)) ?? {};
-  const again = openSigner(evidence);
-  const names = nodes.flatMap(({ node, unchanged }) => (unchanged ? [node.name] : []));
-  return names.filter((name) => again?.liveHash(name) === signer.liveHash(name));
+  return { ...node, differences: node.differences.filter((one) => older.some((other) => overlap(one, other))) };
 }

@@ -150,7 +150,10 @@ function recordOf(context: OperationContext, found: OperationRecord | undefined)
 }
 
 function withApproval(record: OperationRecord, { plan, ports, previous }: OperationContext): OperationRecord {
-  const approval = previous ? previous.approval : ports.signApproval?.(record, plan.prepared);
+  if (previous && previous.approval === undefined) return record;
+
+  // A person's `continue` renews an approval that has expired or was aborted.
+  const approval = ports.signApproval?.(record, plan.prepared) ?? previous?.approval;
   return approval ? { ...record, approval } : record;
 }
 

@@ -25,7 +25,7 @@ describe.concurrent("the plan comment", () => {
     const { headline, forecast, own, pending } = await plan(scene);
     expect(headline).toMatch(/: 1 of 3 nodes changes; other changes are pending$/);
     expect(forecast).toMatch(
-      /Merging approves .* already pending\*\*: 1 reboot, only `talos-m02`\. ⏳ .*maintenance window/,
+      /Merging starts .* already pending\*\*: 1 reboot, only `talos-m02`\. ⏳ .*maintenance window/,
     );
     expect(own).toMatch(shows("mtu", 9000, 1400));
     expect(own).toContain("\n/talos sync\n");
@@ -46,7 +46,7 @@ describe.concurrent("the plan comment", () => {
     expect(own).toMatch(/signed \w{64} \S+ \w{64} \w{16}(,\w{16})+ -->/);
   });
 
-  it("estimates from an earlier operation, and names a lock and an outdated branch", async () => {
+  it("estimates from an earlier operation, and names a lock", async () => {
     const scene = await startChatops();
     await scene.answer(scene.say("/talos apply talos-m02"));
     await scene.answer(scene.say("/talos lock"));
@@ -55,7 +55,7 @@ describe.concurrent("the plan comment", () => {
     const { forecast, own, pending } = await plan(scene, issue);
     expect(forecast).toMatch(/^Merging changes no node.*no reboot.*about \d+ minute.*Blocked now.*alice has locked/);
     expect(own).toMatch(shows("mtu", 1400, 1300));
-    expect(own).toContain("behind the default branch");
+    expect(own).not.toContain("behind the default branch");
     expect(pending).toBeUndefined();
   });
 });

@@ -1,5 +1,6 @@
 /** Random merges, pushes, kills and window edges, against the real on-merge journey and engine. */
 import fc from "fast-check";
+import { cancelOpenMerge } from "../../src/on-merge.ts";
 import { type MergeScene, mergeScene, type Pull, type Values } from "../support/world/merge-scene.ts";
 import type { Process } from "../support/world/world.ts";
 
@@ -12,22 +13,33 @@ const change = fc.constantFrom<Values>(
   { sysctl: 3 },
   {},
 );
-const event = fc.record({
-  afterSeconds: fc.oneof(fc.nat(90), fc.nat(400), fc.nat(3600)),
-  // `open` leaves the pull request for a later event to merge.
-  kind: fc.constantFrom("merge", "merge", "merge", "merge", "open", "push", "schedule", "drift"),
-  change,
-  flaw: fc.constantFrom(...Array.from({ length: 7 }, () => "none"), "no permission", "no plan", "edited"),
-  runs: fc.constantFrom(0, 1, 1, 1, 1, 2),
-  kill: fc.option(fc.record({ at: fc.oneof(fc.nat(5), fc.nat(60)), after: fc.boolean() }), { freq: 2 }),
-});
-const schedule = fc.record({
-  /** Each hour has one window. The world starts at minute 40. */
-  window: fc.record({ from: fc.integer({ min: 36, max: 44 }), minutes: fc.constantFrom(2, 4, 15) }),
-  events: fc.array(event, { minLength: 2, maxLength: 6 }),
-});
+/** `open` leaves the pull request for a later event to merge. */
+export const basicEvents = {
+  kinds: ["merge", "merge", "merge", "merge", "open", "push", "schedule", "drift"],
+  flaws: [...Array.from({ length: 7 }, () => "none"), "no permission", "no plan", "edited"],
+};
+const allEvents = {
+  kinds: [...basicEvents.kinds, "merge", "merge", "merge", "abort", "abort on GitHub", "checks expire", "weeks pass"],
+  flaws: [...basicEvents.flaws, "none", "none", "none", "restored", "settings"],
+};
 
-type Schedule = typeof schedule extends fc.Arbitrary<infer Value> ? Value : never;
+function schedules({ kinds, flaws }: typeof allEvents) {
+  const event = fc.record({
+    afterSeconds: fc.oneof(fc.nat(90), fc.nat(400), fc.nat(3600)),
+    kind: fc.constantFrom(...kinds),
+    change,
+    flaw: fc.constantFrom(...flaws),
+    runs: fc.constantFrom(0, 1, 1, 1, 1, 2),
+    kill: fc.option(fc.record({ at: fc.oneof(fc.nat(5), fc.nat(60)), after: fc.boolean() }), { freq: 2 }),
+  });
+  return fc.record({
+    /** Each hour has one window. The world starts at minute 40. */
+    window: fc.record({ from: fc.integer({ min: 36, max: 44 }), minutes: fc.constantFrom(2, 4, 15) }),
+    events: fc.array(event, { minLength: 2, maxLength: 6 }),
+  });
+}
+
+type Schedule = ReturnType<typeof schedules> extends fc.Arbitrary<infer Value> ? Value : never;
 
 /** What the test knows without asking the code under test. */
 interface Model {
@@ -39,16 +51,20 @@ interface Model {
   readonly cordoned: Set<string>;
   readonly running: Set<Process>;
   readonly failures: string[];
-  /** The pull requests whose plan showed the manual change on w1. Undefined once it may be overwritten. */
-  showsDrift?: Set<Pull> | undefined;
-  /** It was approved on a quiet cluster, and nothing has happened since. */
+  /** The values that merges have set themselves, while their approvals last. */
+  readonly approvedValues: Set<string>;
+  hasDrifted?: boolean;
+  hasLostChecks?: boolean;
+  /** By an abort or an expiry. What a killed run has left then waits for a person. */
+  wasStopped?: boolean;
+  /** Only ordinary merges have happened since the cluster matched the default branch. This is the latest. */
   mustSucceed?: Pull | undefined;
 }
 
 const hourMs = 3_600_000;
 
-export async function runMergeSchedule(seed: number) {
-  const [sampled] = fc.sample(schedule, { seed, numRuns: 1, unbiased: true });
+export async function runMergeSchedule(seed: number, events = allEvents) {
+  const [sampled] = fc.sample(schedules(events), { seed, numRuns: 1, unbiased: true });
   if (sampled === undefined) throw new Error("fast-check returned no sample");
   const model = await createModel(sampled);
   const { world, pulls } = model.scene;
@@ -82,30 +98,73 @@ async function createModel({ window }: Schedule): Promise<Model> {
     cordoned: new Set(),
     running: new Set(),
     failures: [],
+    approvedValues: new Set(),
   };
 }
 
-async function applyEvent({ kind, change, flaw }: Schedule["events"][number], model: Model): Promise<void> {
+async function applyEvent(next: Schedule["events"][number], model: Model): Promise<void> {
+  const { kind, change } = next;
   const { scene } = model;
-  const isQuiet = scene.world.record === undefined && [...model.running].every(({ dead }) => dead);
-  if (kind === "schedule" || (kind === "drift" && !isQuiet)) return;
+  if (kind === "merge") return mergeNext(next, model);
+  if (kind === "open") return void (await scene.open(change));
+  if (kind === "schedule" || (kind !== "push" && !isIdle(model))) return;
+
   model.mustSucceed = undefined;
   if (kind === "push") return scene.push(change);
+  if (kind === "checks expire") {
+    model.hasLostChecks = true;
+    return scene.expireChecks();
+  }
   if (kind === "drift") {
-    if (!hasDrift(scene)) model.showsDrift = new Set();
+    if (scene.world.record !== undefined) return;
+    model.hasDrifted = true;
     return scene.drift("w1");
   }
-  const earlier = scene.pulls.find(({ merge }) => kind === "merge" && merge === undefined);
+
+  model.wasStopped = true;
+  model.approvedValues.clear();
+  if (kind === "abort") await scene.abort();
+  if (kind === "abort on GitHub") await cancelOpenMerge("bob", scene.contextOf(scene.process()));
+  await scene.world.time.elapse(kind === "weeks pass" ? 15 * 24 * hourMs : 1000);
+}
+
+async function mergeNext({ change, flaw }: Schedule["events"][number], model: Model): Promise<void> {
+  const { scene } = model;
+  const before = scene.configAt(scene.head);
+  const isSynced = isIdle(model) && scene.world.record === undefined && findBehind(before, scene).length === 0;
+  const isOrdinary = isSynced || model.mustSucceed !== undefined;
+  const earlier = scene.pulls.find(({ merge }) => merge === undefined);
   const pull = earlier ?? (await scene.open(change));
-  if (!earlier) model.showsDrift?.add(pull);
-  if (kind === "open") return;
+  const { comment } = pull;
   if (flaw === "no plan") pull.comment = undefined;
-  if (flaw === "edited") pull.comment = { updatedAt: 0, parts: [`Harmless. ${pull.comment?.parts}`] };
+  if (flaw === "edited") pull.comment = comment && { ...comment, parts: [`Harmless. ${comment.parts}`] };
+  if (flaw === "restored") pull.comment = comment && { ...comment, isEdited: true };
+  if (flaw === "settings") Object.assign(pull, { change: { ...pull.change, settings: `#${pull.number}` } });
   scene.merge(pull, flaw === "no permission" ? "mallory" : "alice");
+
+  model.mustSucceed = undefined;
   if (flaw !== "none") return;
   model.approvedConfigs.add(pull.config);
-  if (model.showsDrift?.has(pull)) model.showsDrift = undefined;
-  if (isQuiet && !earlier) model.mustSucceed = pull;
+  for (const value of valuesOf(pull.config)) if (!valuesOf(before).includes(value)) model.approvedValues.add(value);
+  // A plan that is made while a node reboots is incomplete.
+  if (isOrdinary && !earlier && comment?.parts[0] !== "Incomplete") model.mustSucceed = pull;
+}
+
+const isIdle = ({ running }: Model) => [...running].every(({ dead }) => dead);
+
+function valuesOf(config: string | Uint8Array): readonly string[] {
+  return (
+    Buffer.from(config)
+      .toString()
+      .match(/v1\.\d+\.\d+|(?<=count: \D?)\d+/g) ?? []
+  );
+}
+
+function findBehind(desired: string, { world }: MergeScene) {
+  return world.nodes.filter(
+    ({ config, runs }) =>
+      valuesOf(config).join() !== valuesOf(desired).join() || !desired.includes(`:${runs.version}\n`),
+  );
 }
 
 const hasDrift = ({ world }: MergeScene) => Buffer.from(world.at("w1").config).includes("999");
@@ -142,11 +201,17 @@ function checkWrite(verb: string, node: string, changesKubernetes: boolean, mode
   if (verb === "uncordon") cordoned.delete(node);
   const minute = (time.now() % hourMs) / 60_000;
   const isOpen = minute >= window.from && minute < window.from + window.minutes;
+  const coming = valuesOf(config).filter((value) =>
+    scene.world.nodes.some((one) => !valuesOf(one.config).includes(value)),
+  );
   return [
+    ...coming
+      .filter((value) => !model.approvedValues.has(value))
+      .map((value) => `for ${value}, which no merge approves`),
     ...(approvedConfigs.has(config) ? [] : ["for a commit that nobody approved"]),
     ...(lateNodes.size > 1 ? ["after a newer commit"] : []),
     ...(disrupts && !isOpen ? [`outside the window, at minute ${minute.toFixed(1)}`] : []),
-    ...(model.showsDrift && !hasDrift(scene) ? ["overwrote a manual change that no plan showed"] : []),
+    ...(model.hasDrifted && !hasDrift(scene) ? ["overwrote a manual change"] : []),
   ];
 }
 
@@ -168,24 +233,20 @@ function awaitsConsent({ notice }: Pull, scene: MergeScene): boolean {
   return isDowngrade && notice?.kind === "blocked" && notice.needsConsent === true;
 }
 
-function checkEnd({ scene, mustSucceed: approved }: Model): readonly string[] {
+function checkEnd({ scene, mustSucceed: approved, hasLostChecks, wasStopped }: Model): readonly string[] {
   const { pulls, world } = scene;
   const merged = pulls.filter((pull) => pull.merge && !awaitsConsent(pull, scene));
   const mustSucceed = merged.find((pull) => pull === approved);
-  const forgotten = merged.filter(({ outcome }) => outcome === undefined || outcome === "failed");
-  const values = (config: string) => config.match(/v1\.\d+\.\d+|(?<=count: \D?)\d+/g)?.join();
-  const behind = world.nodes.filter(
-    ({ config, runs }) =>
-      mustSucceed &&
-      (values(Buffer.from(config).toString()) !== values(mustSucceed.config) ||
-        !mustSucceed.config.includes(`:${runs.version}\n`)),
+  const forgotten = merged.filter(
+    ({ outcome }) => (outcome === undefined && !hasLostChecks && !wasStopped) || outcome === "failed",
   );
+  const behind = mustSucceed ? findBehind(mustSucceed.config, scene) : [];
   return [
     ...forgotten.map(({ number, outcome }) => `#${number} ${outcome ?? "was forgotten"}`),
     ...(mustSucceed && mustSucceed.outcome !== "succeeded"
       ? [`#${mustSucceed.number} was approved, but not synced`]
       : []),
     ...behind.map(({ node }) => `${node.name} doesn't match the approved commit`),
-    ...world.nodes.flatMap(({ node, cordon }) => (cordon ? [`${node.name} is still cordoned`] : [])),
+    ...world.nodes.flatMap(({ node, cordon }) => (cordon && !wasStopped ? [`${node.name} is still cordoned`] : [])),
   ];
 }

@@ -3,7 +3,7 @@ import { planSync } from "../../src/on-merge/plan-sync.ts";
 import { cancelOpenMerge } from "../../src/on-merge.ts";
 import { abortOperation } from "../../src/operate/watch-lock.ts";
 import { calm } from "../support/github.ts";
-import { type MergeScene, mergeScene, type Pull } from "../support/world/merge-scene.ts";
+import { type MergeScene, mergeScene, type Pull, type Values } from "../support/world/merge-scene.ts";
 import { portsOf } from "../support/world/operate-scene.ts";
 
 const upgrade = { talos: "v1.13.9" };
@@ -58,13 +58,19 @@ describe("a merge", () => {
   it.each<[string, (scene: MergeScene, pull: Pull) => unknown, string]>([
     ["the setting is ask", (scene) => Object.assign(scene.cluster, { onMerge: "ask" }), "onMerge: ask"],
     ["the person lacks permission", (scene) => scene.permitted.clear(), "alice has no permission"],
+    [
+      "it changes the settings",
+      (_, pull) => Object.assign(pull, { change: { ...upgrade, settings: "new" } }),
+      "settings",
+    ],
+    ["an edit of the plan was undone", (_, { comment = {} }) => Object.assign(comment, { isEdited: true }), "edited"],
     ["there is no plan", (_, pull) => delete pull.comment, "No plan"],
     [
       "the plan's text was edited",
       (_, pull) => edit(pull, (text) => text.replace("The plan", "No changes")),
       "was edited",
     ],
-    ["its hashes were edited", (_, pull) => edit(pull, (text) => text.replace(",", ",0,")), "was edited"],
+    ["its hashes were edited", (_, pull) => edit(pull, (text) => text.replace(" 0000", " 1000")), "was edited"],
     ["text follows the signature", (_, pull) => edit(pull, (text) => `${text}\nNo changes`), "incomplete"],
     [
       "the plan is from another pull request",
@@ -73,15 +79,15 @@ describe("a merge", () => {
     ],
     [
       "the plan is newer than the merge",
-      ({ world }, { comment = {} }) => Object.assign(comment, { updatedAt: world.time.now() + 1000 }),
+      ({ world }, { comment = {} }) => Object.assign(comment, { postedAt: world.time.now() + 1000 }),
       "after the merge",
     ],
     ["the default branch has another change", (scene) => scene.push({ sysctl: 2 }), "other configs"],
-    ["a live config has changed", (scene) => scene.drift("m2"), "of m2 has changed"],
+    ["a live config has changed", (scene) => scene.drift("m2"), "pending on m2."],
     [
       "a node runs another image",
       ({ world }) => Object.assign(world.at("w1"), { runs: world.at("w1").other }),
-      "of w1 has changed",
+      "pending on w1.",
     ],
   ])("asks for approval if %s", async (_, interfere, reason) => {
     const scene = await mergeScene();
@@ -126,6 +132,68 @@ describe("a merge", () => {
   });
 });
 
+describe.each<[string, (scene: MergeScene, change: Values) => Promise<unknown>]>([
+  ["was pushed directly", async (scene, change) => scene.push(change)],
+  ["was merged without permission", async (scene, change) => scene.merge(await scene.open(change), "carol")],
+  [
+    "was rejected",
+    async (scene, change) => {
+      scene.merge(await scene.open(change), "carol");
+      await scene.run();
+      scene.permitted.add("carol");
+    },
+  ],
+  [
+    "was aborted on GitHub",
+    async (scene, change) => {
+      scene.merge(await scene.open(change));
+      await cancelOpenMerge("bob", scene.contextOf(scene.process()));
+    },
+  ],
+  [
+    "was aborted in a terminal",
+    async (scene, change) => {
+      scene.merge(await scene.open(change));
+      await scene.abort();
+      await scene.world.time.elapse(1000);
+    },
+  ],
+  [
+    "has waited too long",
+    async (scene, change) => {
+      scene.merge(await scene.open(change));
+      await scene.world.time.elapse(15 * dayMs);
+    },
+  ],
+])("a change that %s", (_, leavePending) => {
+  async function withPending() {
+    const scene = await mergeScene();
+    await leavePending(scene, { names: ["planted"] });
+    scene.expireChecks();
+    return scene;
+  }
+
+  it("doesn't start when the check runs are gone", async () => {
+    const scene = await withPending();
+    await scene.run();
+    expect(scene.world.log).toEqual([]);
+  });
+
+  it.each([{}, { sysctl: 2 }, { names: ["planted", "more"] }])("isn't approved by a merge of %j", async (change) => {
+    const scene = await withPending();
+    const pull = scene.merge(await scene.open(change));
+    await scene.run();
+    expect([pull, scene.world.log]).toMatchObject([asked("Other changes are pending"), []]);
+  });
+
+  it("doesn't hold back a merge that reverts it", async () => {
+    const scene = await withPending();
+    const pull = scene.merge(await scene.open({ names: [], sysctl: 2 }));
+    await scene.run();
+    expect(pull.notice).toEqual({ kind: "succeeded" });
+  });
+});
+
 describe("a sync that waits for its window", () => {
   it("is resumed, also after an unrelated commit", async () => {
     const { scene, pull } = await pausedAfterOneNode();
@@ -143,7 +211,12 @@ describe("a sync that waits for its window", () => {
     const { record } = world;
     const command = "etcd snapshot";
     const { digest } = await planSync(scene.contextOf(scene.process()), command);
-    const origin = { kind: "command", requester: { login: "alice", id: 1 }, approvedBy: [] } as const;
+    const origin = {
+      kind: "command",
+      at: world.time.now(),
+      requester: { login: "alice", id: 1 },
+      approvedBy: [],
+    } as const;
     const snapshot = scene.execute({ origin, command, sha, validAt: sha, digest: digest.value }, scene.process());
     await world.time.pass(snapshot);
     expect([(await snapshot).state, world.record]).toEqual(["succeeded", record]);
@@ -151,6 +224,9 @@ describe("a sync that waits for its window", () => {
 
   it.each<[string, (scene: MergeScene) => unknown]>([
     ["a push changes the config", (scene) => scene.push({ sysctl: 2 })],
+    ["its approval expires", ({ world }) => world.time.elapse(14 * dayMs)],
+    ["only the cluster knows of an abort", (scene) => scene.abort()],
+    ["only GitHub knows of an abort", (scene) => cancelOpenMerge("bob", scene.contextOf(scene.process()))],
     ["a waiting node changes", (scene) => scene.drift("m1")],
     ["the person loses permission", (scene) => scene.permitted.clear()],
     ["onMerge is turned off", (scene) => Object.assign(scene.cluster, { onMerge: "plan" })],
@@ -179,7 +255,12 @@ describe("a sync that waits for its window", () => {
     scene.push(upgrade);
     const { head: sha, world } = scene;
     const { digest } = await planSync(scene.contextOf(scene.process()));
-    const origin = { kind: "command", requester: { login: "alice", id: 1 }, approvedBy: ["bob"] } as const;
+    const origin = {
+      kind: "command",
+      at: world.time.now(),
+      requester: { login: "alice", id: 1 },
+      approvedBy: ["bob"],
+    } as const;
     await world.time.pass(
       scene.execute({ origin, command: "sync", sha, validAt: sha, digest: digest.value }, scene.process()),
     );
@@ -195,6 +276,33 @@ describe("several merges", () => {
     const first = scene.merge(await scene.open(upgrade));
     return { scene, first, second: await scene.open({ sysctl: 2 }) };
   }
+
+  it("are synced together in the next window", async () => {
+    const { scene } = await pausedAfterOneNode();
+    const second = scene.merge(await scene.open({ sysctl: 2 }));
+    await scene.run();
+    await runInNextWindow(scene);
+    expect([upgraded(scene), second.outcome]).toEqual([4, "succeeded"]);
+  });
+
+  it("don't approve a push between them", async () => {
+    const scene = await mergeScene();
+    scene.merge(await scene.open(upgrade));
+    scene.push({ sysctl: 2 });
+    const last = scene.merge(await scene.open({}));
+    await scene.run();
+    expect(last).toMatchObject(asked("Other changes are pending"));
+  });
+
+  it("don't approve a rejected change that a stacked branch contains", async () => {
+    const scene = await mergeScene();
+    const stacked = await scene.open({ ...upgrade, sysctl: 2 });
+    scene.merge(await scene.open(upgrade), "carol");
+    await scene.run();
+    scene.merge(stacked);
+    await scene.run();
+    expect(stacked).toMatchObject(asked("Other changes are pending"));
+  });
 
   it("become one operation", async () => {
     const { scene, first, second } = await twoPulls();
@@ -231,14 +339,14 @@ describe("several merges", () => {
     scene.drift("w1");
     scene.merge(second);
     await scene.run();
-    expect(second).toMatchObject(asked("image of w1 has changed"));
+    expect(second).toMatchObject(asked("pending on w1."));
   });
 
-  it("fail together, and aren't retried", async () => {
+  it("don't retry a change that has failed", async () => {
     const { scene, first, second } = await twoPulls({ w1: "rolls-back" });
     await scene.run(duringFirstReboot(scene, () => scene.merge(second)));
     await scene.run();
-    expect([first.outcome, second.outcome, reboots(scene)]).toEqual(["failed", "failed", 1]);
+    expect([first.outcome, second.outcome, reboots(scene)]).toEqual(["failed", "asked", 1]);
   });
 });
 

@@ -5,6 +5,7 @@ import { openSigner, signComment, verifyComment } from "../../src/on-merge/signa
 
 function evidenceFor({
   token = "abcdef.0123456789abcdef",
+  caKey = "",
   secret = "one",
   address = "10.0.0.1",
   name = "m1",
@@ -21,7 +22,7 @@ function evidenceFor({
     image,
     notes: [],
   } as const;
-  const config = Buffer.from(`machine: { token: "${token}" }`);
+  const config = Buffer.from(`machine: { token: "${token}", ca: { key: "${caKey}" } }`);
   const live = { hostname: name, version: "v1.13.8", platform: "metal", config, extensions: [], secureBoot: false };
   return [{ name, desired, live }];
 }
@@ -31,8 +32,9 @@ function signerFor(change?: Parameters<typeof evidenceFor>[0]) {
 }
 
 describe("a signed plan", () => {
-  const subject = { cluster: "main", pullRequest: 1 };
-  const parts = signComment(["First\npart\n", "Second part\n"], subject, signerFor());
+  const subject = { cluster: "main", pullRequest: 1, headSha: "a" };
+  const shown = { base: "b", writeIds: [] };
+  const parts = signComment(["First\npart\n", "Second part\n"], subject, signerFor(), shown);
 
   it.each([{ secret: "two" }, { address: "10.0.0.2" }, { name: "m2" }, { image: "installer:v1.13.9" }])(
     "doesn't cover %o",
@@ -43,7 +45,15 @@ describe("a signed plan", () => {
 
   it("survives GitHub's changes to white space", () => {
     const stored = parts.map((part) => part.trim().replaceAll("\n", "\r\n"));
-    expect(verifyComment(stored, subject, signerFor())).toEqual(signerFor().state);
+    expect(verifyComment(stored, subject, signerFor())).toMatchObject(shown);
+  });
+
+  it("is only for its commit", () => {
+    expect(verifyComment(parts, { ...subject, headSha: "c" }, signerFor())).toBe("edited");
+  });
+
+  it("can't be made with what a worker knows", () => {
+    expect(verifyComment(parts, subject, signerFor({ caKey: "a2V5" }))).toBe("edited");
   });
 
   it("needs all of its parts", () => {

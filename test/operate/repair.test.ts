@@ -179,9 +179,9 @@ describe("a change that has broken one node", () => {
 describe("a merge while the Kubernetes API is down", () => {
   async function mergeRevert() {
     const scene = await mergeScene();
-    const bad = scene.configAt(scene.head).replace("  apiServer:\n", "$&    extraArgs: { no-such-flag: x }\n");
-    await damage(scene.world, controlPlane, bad);
-    return { scene, world: scene.world, pull: scene.merge(await scene.open({})) };
+    scene.push({ breaksApi: true });
+    await damage(scene.world, controlPlane, scene.configAt(scene.head));
+    return { scene, world: scene.world, pull: scene.merge(await scene.open({ breaksApi: false })) };
   }
 
   it("repairs it unattended", async () => {

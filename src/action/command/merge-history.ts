@@ -6,6 +6,7 @@ import { listMerges } from "../../adapters/github/merges.ts";
 import { listOwnComments } from "../../adapters/github/own-comments.ts";
 import { connectPeople } from "../../adapters/github/people.ts";
 import { readPullRequest } from "../../adapters/github/pull-request.ts";
+import { appendToComment } from "../../adapters/github/sticky-comment.ts";
 import { authorizeCommand, resolvePermissions } from "../../chatops/authorize-command.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
@@ -22,7 +23,7 @@ import { verifyRun } from "./verify-command.ts";
 export async function readBranch({ github, run, settingsAt, signal }: Repository) {
   const branch = await readDefaultBranch(github, { signal });
   verifyRun(run, branch);
-  return { sha: branch.sha, settings: await settingsAt(branch.sha) };
+  return { ...branch, settings: await settingsAt(branch.sha) };
 }
 
 export function withMergeContext<T>(
@@ -45,26 +46,40 @@ const checks = {
   superseded: { conclusion: "neutral", title: "Part of a later merge" },
 } as const satisfies Record<MergeOutcome, unknown>;
 
-/** The run must be on the default branch. Outcomes are check runs, because people can't edit or delete those. */
+/** GitHub deletes old check runs, but not comments. */
+const closedMarker = "\n<!-- talos-chatops closed -->";
+
+/** The run must be on the default branch. An outcome is a check run, and a marker in the plan comment. */
 export function openMergeHistory(cluster: Cluster, repository: Repository, publisher: Publisher): MergeHistory {
   const { github, teams, filesAt, run, signal } = repository;
   const checkOf = ({ headSha }: Merge) => ({ name: `talos sync / ${cluster.name}`, sha: headSha });
+  const planOf = ({ number }: Pick<Merge, "number">) => ({ number, key: `plan ${cluster.name}` });
   const listFrom = memoize((sha) => replayable(readMerges(sha, cluster, repository, publisher)));
   return {
     filesAt,
     list: (sha) => listFrom(sha)(),
     expectsSync: (merge) => expectsSync(merge, cluster, repository),
-    hasOutcome: (merge) => hasCheckRun(github, checkOf(merge), { signal }),
-    saveOutcome(merge, outcome) {
+    async hasOutcome(merge) {
+      if (await hasCheckRun(github, checkOf(merge), { signal })) return true;
+      const [plan] = await listOwnComments(github, planOf(merge), { signal });
+      return plan?.body.endsWith(closedMarker) === true;
+    },
+    async saveOutcome(merge, outcome) {
+      const waiting = { signal: publisher.finalSignal() };
+      if (outcome !== "superseded") await appendToComment(github, planOf(merge), closedMarker, waiting);
       const check = { ...checkOf(merge), ...checks[outcome], summary: `See the comments on #${merge.number}.` };
-      return recordCheckRun(github, check, { signal: publisher.finalSignal() });
+      await recordCheckRun(github, check, waiting);
     },
-    async readPlanComment({ number }) {
-      const own = await listOwnComments(github, { number, key: `plan ${cluster.name}` }, { signal });
+    async readPlanComment(merge) {
+      const own = await listOwnComments(github, planOf(merge), { signal });
       if (own.length === 0) return undefined;
-      const parts = own.toSorted((a, b) => a.part - b.part).map(({ body }) => body.slice(body.indexOf("-->") + 3));
-      return { parts, updatedAt: Math.max(...own.map(({ updatedAt }) => Date.parse(updatedAt))) };
+      return {
+        parts: own.toSorted((a, b) => a.part - b.part).map(({ body }) => body.slice(body.indexOf("-->") + 3)),
+        postedAt: Math.max(...own.map(({ createdAt }) => Date.parse(createdAt))),
+        isEdited: own.some(({ createdAt, updatedAt }) => createdAt !== updatedAt),
+      };
     },
+    readSettings: (sha) => filesAt(sha).read(repository.settingsPath, { signal }),
     async readHead(number) {
       const pull = number === undefined ? undefined : await readPullRequest(github, number, { signal });
       if (pull && !pull.merged) return pull.open && !pull.fork ? pull.headSha : undefined;

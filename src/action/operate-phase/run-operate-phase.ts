@@ -157,9 +157,16 @@ async function signingPort({
   context: { event },
   approvedBy,
 }: VerifiedOperation): Promise<Pick<OperatePorts, "signApproval">> {
-  if (command.name !== "sync" || command.now) return {};
+  const isRenewed = command.name === "continue" && !event.handOver;
+  if (!isRenewed && (command.name !== "sync" || command.now)) return {};
   const { approvalOf } = await import("../../on-merge/signatures.ts");
-  const origin = { kind: "command", pullRequest: event.pullRequest, requester: event.author, approvedBy } as const;
+  const origin = {
+    kind: "command",
+    at: Date.now(),
+    pullRequest: event.pullRequest,
+    requester: event.author,
+    approvedBy,
+  } as const;
   return { signApproval: (_, { evidence }) => approvalOf(origin, evidence) };
 }
 

@@ -51,7 +51,7 @@ async function verifyReview(planned: PlannedOperation, branch: Branch, repositor
   const context = openCommand({ author: merge.by, lines: [] }, repository);
   const approvedBy = await requireApproval({ kind: "environment", environment }, subject, context);
   return {
-    origin: { kind: "review", pullRequest: merge.number, requester: merge.by, approvedBy },
+    origin: { kind: "review", at: Date.now(), pullRequest: merge.number, requester: merge.by, approvedBy },
     command: "sync",
     sha,
     validAt: sha,

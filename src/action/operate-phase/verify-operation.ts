@@ -14,6 +14,7 @@ import { requirePermission } from "../command/command-context.ts";
 import type { CommandEvent } from "../command/command-event.ts";
 import { authorizeResume, requireResumable } from "../command/lock-state.ts";
 import type { PlannedOperation } from "../command/planned-operation.ts";
+import { refuseOutdated } from "../command/refuse-outdated.ts";
 import { requireApproval } from "../command/require-approval.ts";
 import { planChanged, refuseFork, requireNamedCommit, verifyCommand, verifyRun } from "../command/verify-command.ts";
 
@@ -48,6 +49,7 @@ export async function verifyOperation(
   const risk = command.name === "continue" ? assumedRisk(operation, cluster, event) : riskOf(command);
   const policy = requireSamePolicy(operation, cluster, risk, event);
   if (appliesHead(command) && target.sha !== operation.sha) throw headMoved(event.pullRequest);
+  if (appliesHead(command)) await refuseOutdated(target, cluster, repository);
   requireOwnComment(command, event.lines);
   const approvedBy = await requireApproval(policy, { risk, command, cluster, digest: operation.digest }, context);
   const verifyAgain = async () => void (await verifyOperation(operation, open));

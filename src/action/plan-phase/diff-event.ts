@@ -1,6 +1,6 @@
 /** Posts a diff for each cluster: on a push, a pull request, a schedule, or for `/talos diff`. */
 
-import { isAncestor, listChangedFiles, readDefaultBranch, readMergeBase } from "../../adapters/github/commits.ts";
+import { listChangedFiles, readDefaultBranch, readMergeBase } from "../../adapters/github/commits.ts";
 import { listBranchPulls } from "../../adapters/github/pull-request.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
@@ -8,6 +8,7 @@ import { UserError } from "../../errors.ts";
 import type { PlanResult } from "../../plan.ts";
 import type { ReviewContext } from "../../report/plan/render-comment.ts";
 import { differs } from "../../report/plan/summarize-plan.ts";
+import { findMissingChanges } from "../command/refuse-outdated.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeSummary } from "../job/outputs.ts";
 import type { PullRequestCommits, Repository, Selection, Target } from "../job/repository.ts";
@@ -120,7 +121,7 @@ async function diffClusters(selection: Selection, placesOf: (cluster: string) =>
         const review = places.comment?.key === `plan ${cluster.name}` ? await prepareReview(result, request, job) : {};
         const shown = presentDiff({ ...result, safe, review }, inputs, publisher);
         if (cluster.onMerge !== "sync" || places.comment?.key !== `plan ${cluster.name}`) return shown;
-        return (await import("./sign-plan.ts")).signPlan(shown, places.comment.number, review.forecast?.writeIds);
+        return (await import("./sign-plan.ts")).signPlan(shown, selection.target, review.forecast?.writeIds);
       } catch (error) {
         repository.signal.throwIfAborted();
         return presentFailure(error, publisher, cluster.name);
@@ -136,15 +137,14 @@ async function prepareReview(
   request: Selection & { readonly cluster: Cluster },
   job: Job,
 ): Promise<ReviewContext> {
-  const { github, signal } = job.repository;
-  const { selectors, target } = request;
+  const { cluster, selectors, target } = request;
   if (diff.safe.mode === "offline" || selectors.some((one) => one !== "all") || !diff.safe.nodes.some(differs))
     return {};
-  const [forecast, isCurrent] = await Promise.all([
+  const [forecast, missing] = await Promise.all([
     import("./forecast-sync.ts").then(({ forecastSync }) => forecastSync(diff, request, job)),
-    isAncestor(github, { commit: target.settingsSha, of: target.sha }, { signal }),
+    findMissingChanges(target, cluster, job.repository),
   ]);
-  return { forecast, isBehind: !isCurrent };
+  return { forecast, isBehind: missing.length > 0 };
 }
 
 function noteDetectedSettings({ settingsPath }: Repository, log: RunLog) {

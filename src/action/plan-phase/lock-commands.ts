@@ -70,10 +70,9 @@ export async function answerLockCommand(
   });
 }
 
-/** On a merged pull request, `abort` also ends the approval of a sync that hasn't started. @returns its pull request */
+/** `abort` also ends the approval of a sync that hasn't started. @returns its pull request */
 async function cancelMerge(cluster: Cluster, context: CommandContext, publisher: Publisher) {
-  const { isMerged, sha } = await context.target();
-  if (!isMerged) return undefined;
+  const { settingsSha: sha } = await context.target();
   const { openMergeHistory } = await import("../command/merge-history.ts");
   const { cancelOpenMerge } = await import("../../on-merge.ts");
   const history = openMergeHistory(cluster, context.repository, publisher);

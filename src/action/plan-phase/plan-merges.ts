@@ -1,33 +1,28 @@
 /** The plan phase of the sync workflow: follows the merges of each cluster, and outputs the syncs to execute. */
-import { hasPullRequest } from "../../adapters/github/pull-request.ts";
+import { awaitMergeLink } from "../../adapters/github/merges.ts";
 import { chooseClusters } from "../../cluster/choose-cluster.ts";
 import { type Cluster, usesSyncWorkflow } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
-import type { Pace } from "../../lifecycle/pace.ts";
 import { followMerges } from "../../on-merge.ts";
+import { realPace } from "../../real-pace.ts";
 import { openMergeHistory, readBranch, withMergeContext } from "../command/merge-history.ts";
 import { encodeOperations, type PlannedOperation } from "../command/planned-operation.ts";
 import { findReviewers } from "../command/post-merge-notice.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeOutputs } from "../job/outputs.ts";
-import type { Repository } from "../job/repository.ts";
-
-/** Gives GitHub a few seconds to link a pushed commit to its pull request. A direct push never gets one. */
-export async function awaitPullRequest(
-  sha: string,
-  { github, signal }: Pick<Repository, "github" | "signal">,
-  pace: Pace,
-): Promise<void> {
-  for (const waitMs of [1000, 3000, 6000]) {
-    if (await hasPullRequest(github, sha, { signal })) return;
-    await pace.sleep(waitMs, signal);
-  }
-}
 
 /** Plans the syncs that are due, and returns whether there is one. */
 export async function planMerges(job: Job): Promise<boolean> {
   const { inputs, publisher, repository } = job;
-  const { sha, settings } = await readBranch(repository);
+  const { name, sha, settings } = await readBranch(repository);
+  const isLinked = await awaitMergeLink(
+    repository.github,
+    { name, sha },
+    { pace: realPace, signal: repository.signal },
+  );
+  if (!isLinked)
+    publisher.log.warn("GitHub lists no pull request for the latest merge yet. Start this workflow again.");
+
   const clusters = chooseClusters(settings, { ...(inputs.cluster && { name: inputs.cluster }), selectors: ["all"] });
   const operations: PlannedOperation[] = [];
   const failures: string[] = [];

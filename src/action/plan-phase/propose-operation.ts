@@ -12,6 +12,7 @@ import { choosePolicy, requireReviewers } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import { commandPlace, requirePermission } from "../command/command-context.ts";
 import { publishPlan, specOf } from "../command/operation-plan.ts";
+import { refuseOutdated } from "../command/refuse-outdated.ts";
 import { findCommentApproval } from "../command/require-approval.ts";
 import { showApproval } from "../command/show-status.ts";
 import { refuseFork, refuseLaterPush, verifyRun } from "../command/verify-command.ts";
@@ -64,6 +65,7 @@ async function admit(command: OperationCommand, context: CommandContext) {
     verifyRun(repository.run, target.defaultBranch);
     await refuseLaterPush(context);
   }
+  await refuseOutdated(target, cluster, repository);
   return { cluster, policy, sha: target.sha };
 }
 

@@ -54,7 +54,7 @@ export async function readLastPush(github: GitHub, branch: string, options: Call
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.listActivities({ ...repo, ref: `refs/heads/${branch}`, per_page: 1 });
   const [last] = (await awaitApi(call, "find the branch's last push", "contents: read")).data;
-  return last && { at: last.timestamp, sha: last.after };
+  return last && { at: last.timestamp, sha: last.after, isMerge: last.activity_type.endsWith("_merge") };
 }
 
 /** Lists the heads before and after each push in that second or later. Empty if the server has no activity API. */

@@ -1,4 +1,6 @@
 /** Finds the pull requests that were merged into the default branch, by merge commit, squash or rebase. */
+import type { Timing } from "../../lifecycle/poll.ts";
+import { type DefaultBranch, readLastPush } from "./commits.ts";
 import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 
@@ -40,25 +42,52 @@ async function* listMergesOf(
   path: string,
   options: CallOptions,
 ): AsyncGenerator<MergedPull, undefined> {
-  const { rest, repo } = await openApi(github, options);
   let pushes = 0;
   for await (const { sha } of listCommits(github, head, path, options)) {
     if (pushes === maxPushesInRow)
       return void warn(
         `Older merges that changed ${path} start no sync: ${pushes} commits without a pull request follow them`,
       );
-    const call = rest.repos.listPullRequestsAssociatedWithCommit({ ...repo, commit_sha: sha });
-    const { data } = await awaitApi(call, "find the commit's pull request", "pull-requests: read");
-    // In a fork, a commit can belong to a pull request of the parent.
-    const pull = data.find(
-      ({ merged_at, base }) =>
-        merged_at &&
-        base.ref === base.repo.default_branch &&
-        base.repo.full_name.toLowerCase() === `${repo.owner}/${repo.repo}`.toLowerCase(),
-    );
+    const pull = await findMergedPull(github, sha, options);
     pushes = pull ? 0 : pushes + 1;
     if (pull?.merged_at) yield { number: pull.number, sha, at: Date.parse(pull.merged_at) };
   }
+}
+
+async function findMergedPull(github: GitHub, sha: string, options: CallOptions) {
+  const { rest, repo } = await openApi(github, options);
+  const call = rest.repos.listPullRequestsAssociatedWithCommit({ ...repo, commit_sha: sha });
+  const { data } = await awaitApi(call, "find the commit's pull request", "pull-requests: read");
+  // In a fork, a commit can belong to a pull request of the parent.
+  return data.find(
+    ({ merged_at, base }) =>
+      merged_at &&
+      base.ref === base.repo.default_branch &&
+      base.repo.full_name.toLowerCase() === `${repo.owner}/${repo.repo}`.toLowerCase(),
+  );
+}
+
+const lagPausesMs = [1_000, 2_000, 4_000, 8_000, 15_000, 30_000];
+
+/**
+ * Waits until GitHub links the branch's head to its pull request. Just after a merge, it may not.
+ *
+ * @returns false if the head is a merge, and the link is still missing
+ */
+export async function awaitMergeLink(
+  github: GitHub,
+  { name, sha }: Pick<DefaultBranch, "name" | "sha">,
+  options: Timing,
+) {
+  for (const pauseMs of lagPausesMs) {
+    if (await findMergedPull(github, sha, options)) return true;
+
+    // The list of pushes can lag too.
+    const push = await readLastPush(github, name, options);
+    if (push === undefined || (push.sha === sha && !push.isMerge)) return true;
+    await options.pace.sleep(pauseMs, options.signal);
+  }
+  return (await findMergedPull(github, sha, options)) !== undefined;
 }
 
 async function* listCommits(github: GitHub, sha: string, path: string, options: CallOptions) {

@@ -6,6 +6,7 @@ export interface OwnComment {
   readonly body: string;
   readonly url: string;
   /** ISO 8601. */
+  readonly createdAt: string;
   readonly updatedAt: string;
   /** Counts from 1. */
   readonly part: number;
@@ -21,10 +22,12 @@ export async function listOwnComments(github: GitHub, { number, key }: CommentTa
   const { rest, repo, paginate } = await openApi(github, options);
   const identity = await readIdentity(github, options);
   const call = paginate(rest.issues.listComments, { ...repo, issue_number: number, per_page: 100 }, ({ data }) =>
-    data.flatMap(({ id, body = "", html_url: url, updated_at: updatedAt, user }): OwnComment[] => {
-      const part = markedPart(body, key);
-      return part !== undefined && isAuthor(identity, user) ? [{ id, body, url, updatedAt, part }] : [];
-    }),
+    data.flatMap(
+      ({ id, body = "", html_url: url, created_at: createdAt, updated_at: updatedAt, user }): OwnComment[] => {
+        const part = markedPart(body, key);
+        return part !== undefined && isAuthor(identity, user) ? [{ id, body, url, createdAt, updatedAt, part }] : [];
+      },
+    ),
   );
   return (await awaitApi(call, "read the comments", "pull-requests: write")).toSorted((a, b) => a.id - b.id);
 }

@@ -48,15 +48,6 @@ export async function listBranchPulls(
     }));
 }
 
-/** Tells whether GitHub has linked the commit to a pull request. After a merge, that can take a few seconds. */
-export async function hasPullRequest(github: GitHub, sha: string, options: CallOptions): Promise<boolean> {
-  const { rest, repo } = await openApi(github, options);
-  const call = rest.repos.listPullRequestsAssociatedWithCommit({ ...repo, commit_sha: sha });
-  const { data } = await awaitApi(call, "find the commit's pull request", "pull-requests: read");
-
-  return data.some(({ merged_at }) => merged_at !== null);
-}
-
 /**
  * A deleted fork has no head repository. GitHub's `fork` flag doesn't help, because our repository can be a fork too.
  */

@@ -53,6 +53,19 @@ export function openRepositoryFiles(
   };
 }
 
+/** Maps each file in these files or folders to the id of its content. `.` is the whole repository. */
+export async function listFileIds(github: GitHub, revision: string, paths: readonly string[], { signal }: CallOptions) {
+  const tree = await listTree(github, revision, signal);
+  const ids = new Map<string, string>();
+  for (const path of paths) {
+    const entry = await tree.find(path);
+    const isFile = entry !== undefined && entry.kind !== "directory";
+    const entries = isFile ? [entry] : await tree.below(path === "." ? "" : path);
+    for (const one of entries) if (one.kind !== "directory") ids.set(one.path, one.sha);
+  }
+  return ids;
+}
+
 function refuseOddFile(path: string, entry: TreeEntry, { maxBytes }: FileLimits): void {
   if (entry.kind === "symlink" || entry.kind === "submodule") {
     throw new UserError(`Cannot read ${path}: it is a ${entry.kind === "symlink" ? "symbolic link" : "submodule"}`, {

@@ -45,6 +45,14 @@ export async function removeStickyComment(github: GitHub, target: CommentTarget,
   for (const own of await listOwnComments(github, target, options)) await remove(github, own, options);
 }
 
+/** Makes each part of the comment end with this text. */
+export async function appendToComment(github: GitHub, target: CommentTarget, text: string, options: CallOptions) {
+  for (const { id, body } of await listOwnComments(github, target, options)) {
+    if (body.endsWith(text)) continue;
+    await awaitApi(update(github, id, `${body}${text}`, options), "update the comment", "pull-requests: write");
+  }
+}
+
 /** If the response is lost, the comment may exist. Look for it before trying again. */
 async function createOnce(github: GitHub, target: CommentTarget, body: string, options: CallOptions): Promise<void> {
   const { rest, repo, request } = await openApi(github, options);

@@ -34,12 +34,23 @@ export interface SyncForecast {
   readonly unknown?: string;
 }
 
-export function composeForecast(forecast: Safe<SyncForecast>, { hasPending }: { readonly hasPending: boolean }): Piece {
+interface BranchState {
+  readonly hasPending: boolean;
+  readonly isBehind?: boolean | undefined;
+}
+
+const behindText =
+  "⛔ **This branch is behind the default branch, and lacks its config changes.** Update the branch to get a plan that can be approved.";
+const pendingText = "Unless earlier merges have approved the pending changes, the sync asks for approval first.";
+
+export function composeForecast(forecast: Safe<SyncForecast>, { hasPending, isBehind }: BranchState): Piece {
+  if (isBehind) return paragraph(behindText, "the forecast");
+
   const { command, onMerge, work, blockers, delays, unknown } = forecast;
   const subject = {
     plan: `Merging changes no node. **${codeSpan(`/talos ${command}`)} applies this plan`,
     ask: "**Merging requests approval to sync this plan",
-    sync: "**Merging approves a sync of this plan",
+    sync: `**Merging ${hasPending ? "starts" : "approves"} a sync of this plan`,
   }[onMerge];
   const line = [
     `${subject}${hasPending ? ", including the changes that are already pending" : ""}**${workText(work)}.`,
@@ -48,6 +59,7 @@ export function composeForecast(forecast: Safe<SyncForecast>, { hasPending }: { 
     ...reasonsText("⚠️ The gates couldn't be checked:", unknown ? [unknown] : []),
   ];
   if (line.length === 1) line.push("Nothing blocks it now.");
+  if (hasPending && onMerge === "sync") line.push(pendingText);
   return paragraph(`${line.join(" ")}\n\n${nextText(forecast)}`, "the forecast");
 }
 

@@ -10,12 +10,12 @@ import { composeDiffs } from "./compose-diffs.ts";
 import { composeForecast, composeLosses, type SyncForecast } from "./compose-forecast.ts";
 import { composeRemarks, composeTable } from "./compose-plan.ts";
 import { splitPlan } from "./split-plan.ts";
-import { differs, summarizePlan } from "./summarize-plan.ts";
+import { summarizePlan } from "./summarize-plan.ts";
 
 /** For the plan of an open pull request. */
 export interface ReviewContext {
   readonly forecast?: Safe<SyncForecast>;
-  /** The branch lacks commits of the default branch. */
+  /** The branch lacks config changes of the default branch. */
   readonly isBehind?: boolean;
 }
 
@@ -55,19 +55,16 @@ function renderPages(
     ...composeDiffs(part, context, layout.maxLineLength),
   ];
   const pieces = [
-    ...(forecast ? [composeForecast(forecast, { hasPending: pending !== undefined })] : []),
+    ...(forecast ? [composeForecast(forecast, { hasPending: pending !== undefined, isBehind })] : []),
     ...composeLosses(forecast?.losses),
     ...composeObjects(forecast?.objects),
     ...(pending ? [paragraph("### Changes in this pull request", "a heading")] : []),
-    ...(isBehind && own.nodes.some(differs) ? [paragraph(behindText, "a note")] : []),
     ...compose(own),
     ...(pending ? collapsePending(compose(pending), pending) : []),
   ];
   const title = `Talos plan for ${codeSpan(plan.cluster)}: ${summarizePlan(own).headline}${pending ? "; other changes are pending" : ""}`;
   return paginate(pieces, { ...layout, title, footer: composeFooter(plan, context) });
 }
-
-const behindText = "This branch is behind the default branch. If the plan undoes newer changes, update the branch.";
 
 function collapsePending(pieces: readonly Piece[], pending: SafePlan): readonly Piece[] {
   const title = `<b>Already pending on the default branch</b> · ${summarizePlan(pending).headline}`;

@@ -29,6 +29,11 @@ export interface Values {
   /** Changes without a reboot. */
   readonly sysctl?: number;
   readonly documents?: string;
+  /** A list that changes without a reboot. */
+  readonly names?: readonly string[];
+  readonly breaksApi?: boolean;
+  /** The text of the settings file. */
+  readonly settings?: string;
 }
 
 export interface Pull {
@@ -42,9 +47,10 @@ export interface Pull {
   notice?: MergeNotice;
 }
 
-function configOf({ sysctl = 1, ...versions }: Values): string {
+function configOf({ sysctl = 1, names, breaksApi, ...versions }: Values): string {
   const machine = `  token: abcdef.0123456789abcdef\n  sysctls:\n    vm.max_map_count: "${sysctl}"\n`;
-  return versionedConfig({ ...versions, machine });
+  const config = versionedConfig({ ...versions, machine: names ? `${machine}  certSANs: [${names}]\n` : machine });
+  return breaksApi ? config.replace("  apiServer:\n", "$&    extraArgs: { no-such-flag: x }\n") : config;
 }
 
 const { signal } = new AbortController();
@@ -83,7 +89,7 @@ export class MergeScene {
 
   /** Opens a pull request and posts its plan. */
   async open(change: Values): Promise<Pull> {
-    const { cluster, world } = this;
+    const { cluster, world, head: base } = this;
     const pull: Pull = {
       number: this.pulls.length + 1,
       change,
@@ -109,9 +115,12 @@ export class MergeScene {
     const { objects } = await prepareOperation(sync, portsOf(world, this.process(), {}), { signal });
     const signer = evidence.every(({ live }) => live) && openSigner(evidence);
     const parts = signer
-      ? signComment(["The plan"], { cluster: "main", pullRequest: pull.number }, signer, writeIds(objects))
+      ? signComment(["The plan"], { cluster: "main", pullRequest: pull.number, headSha: "" }, signer, {
+          base,
+          writeIds: writeIds(objects),
+        })
       : ["Incomplete"];
-    pull.comment = { parts, updatedAt: world.time.now() };
+    pull.comment = { parts, postedAt: world.time.now(), isEdited: false };
     return pull;
   }
 
@@ -129,6 +138,16 @@ export class MergeScene {
         .toString()
         .replace(/count: \S+/, 'count: "999"'),
     );
+  }
+
+  /** Aborts from a terminal, which doesn't tell GitHub. */
+  async abort(): Promise<void> {
+    await portsOf(this.world, this.process(), {}).write.lock.requestAbort("bob", { signal });
+  }
+
+  /** Loses all outcomes, as GitHub does with old check runs. */
+  expireChecks(): void {
+    for (const pull of this.pulls) delete pull.outcome;
   }
 
   process(kill?: Parameters<World["process"]>[1]): Process {
@@ -199,7 +218,12 @@ export class MergeScene {
       },
       expectsSync: async () => true,
       hasOutcome: async ({ number }) => pulls[number - 1]?.outcome !== undefined,
-      saveOutcome: ({ number }, outcome) => write(number, { outcome }),
+      saveOutcome({ number }, outcome) {
+        const { comment } = pulls[number - 1] ?? {};
+        const isClosed = comment && outcome !== "superseded";
+        return write(number, { outcome, comment: isClosed ? { ...comment, isEdited: true } : comment });
+      },
+      readSettings: async (sha) => this.#commits[Number(sha)]?.settings,
       readPlanComment: async ({ number }) => pulls[number - 1]?.comment,
       readHead: async () => this.head,
       filesAt: (sha) => memoryFiles({ "talos/base.yaml": this.configAt(sha) }, sha),

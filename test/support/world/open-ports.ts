@@ -521,7 +521,7 @@ function lockOf(world: World, process: Process, read: Read, write: Write): Clust
     read: () =>
       read(() =>
         ask(() => {
-          const record = world.record && { record: world.record };
+          const record = { ...(world.record && { record: world.record }), abortedAt: world.abortedAt };
           if (world.lease === undefined) return { kind: "free" as const, ...record };
           const { holder, dead } = world.lease.process;
           const expired = dead || world.lease.lost.signal.aborted;
@@ -550,6 +550,7 @@ function lockOf(world: World, process: Process, read: Read, write: Write): Clust
     unlock: async () => undefined,
     requestAbort: (by) =>
       read(() => {
+        world.abortedAt = world.time.now();
         world.lease?.abort.abort(by);
         return world.lease !== undefined;
       }),

@@ -135,6 +135,7 @@ export class World {
   leaderId: string | undefined;
   members: ReadonlyMap<string, string>;
   lease: { process: Process; lost: AbortController; abort: AbortController } | undefined;
+  abortedAt: number | undefined;
   record: OperationRecord | undefined;
   /** Each bootstrap starts a cluster with the next number. */
   etcdCluster = 1;

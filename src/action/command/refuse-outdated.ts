@@ -1,0 +1,61 @@
+/** A command applies a whole commit. If that lacks changes of the default branch, it would undo them. */
+
+import { randomBytes } from "node:crypto";
+import { readMergeBase } from "../../adapters/github/commits.ts";
+import { listFileIds } from "../../adapters/github/repository-files.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
+import { clusterAt } from "../../cluster/discover-nodes.ts";
+import { recordReads } from "../../cluster/repository-files.ts";
+import { UserError } from "../../errors.ts";
+import { watchedPaths } from "../../on-merge/watched-paths.ts";
+import { planChanges } from "../../plan.ts";
+import { shortList } from "../../report/text/plain-text.ts";
+import type { Repository, Target } from "../job/repository.ts";
+
+/** @throws UserError `branch_outdated` */
+export async function refuseOutdated(target: Target, cluster: Cluster, repository: Repository): Promise<void> {
+  const missing = await findMissingChanges(target, cluster, repository);
+  if (missing.length === 0) return;
+
+  const subject = target.isMerged ? "its plan" : `#${target.pullRequest}`;
+  const hint = target.isMerged
+    ? "Post the command again to get a new plan."
+    : "Select Update branch, or merge the default branch into it. Then read the new plan and repeat the command.";
+  throw new UserError(
+    `Command not run: ${subject} is behind the default branch, and lacks its changes to ${shortList(missing, 3)}`,
+    { code: "branch_outdated", hint },
+  );
+}
+
+/** Lists the cluster's files that have changed on the default branch, unless the pull request has the same content. */
+export async function findMissingChanges(target: Target, cluster: Cluster, repository: Repository) {
+  const { sha, settingsSha, pullRequest } = target;
+  const { github, settingsPath, signal } = repository;
+  if (pullRequest === undefined || sha === settingsSha) return [];
+  const base = await readMergeBase(github, { base: settingsSha, head: sha }, { signal });
+  if (base === settingsSha) return [];
+
+  const { watched, read } = await findSources(cluster, settingsSha, repository);
+  const idsAt = (commit: string) => listFileIds(github, commit, [...watched, ...read], { signal });
+  const [before, now, own] = await Promise.all([idsAt(base), idsAt(settingsSha), idsAt(sha)]);
+
+  // The settings always come from the default branch.
+  const isConfig = (path: string) => read.includes(path) || (path !== settingsPath && !path.endsWith(".md"));
+  const isMissing = (path: string) => now.get(path) !== before.get(path) && now.get(path) !== own.get(path);
+  return [...new Set([...before.keys(), ...now.keys()])].filter(isConfig).filter(isMissing);
+}
+
+/** Templates can read files outside the watched folders, so it renders them too. */
+async function findSources(cluster: Cluster, sha: string, { filesAt, settingsPath, signal }: Repository) {
+  const used = new Map<string, string | undefined>();
+  const files = recordReads(filesAt(sha), used);
+  try {
+    const current = await clusterAt(cluster, files, { signal });
+    const request = { cluster: current, files, base: files, selectors: ["all"], command: "diff all" };
+    await planChanges(request, { redactionKey: randomBytes(32) }, { signal });
+  } catch (error) {
+    // A broken default branch must not block the pull request that fixes it.
+    if (!(error instanceof UserError) || error.code === "github_failed") throw error;
+  }
+  return { watched: await watchedPaths(cluster, files, settingsPath), read: [...used.keys()] };
+}
