@@ -1,5 +1,4 @@
 /** Render, merge, resolve, compare, redact and report one node of the example, warm, with the live side in memory. */
-import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { parseAllDocuments, stringify } from "yaml";
 import { createFileStore } from "../src/adapters/secret-stores/file.ts";
@@ -27,7 +26,7 @@ export async function benchNode(): Promise<boolean> {
   const liveNodes = holding(config);
   const openAccess = async () => ({ liveNodes, stores, close: () => undefined });
   const plan = await repeat(async () => {
-    const { safe } = await planChanges(request, { openAccess, redactionKey: randomBytes(32) }, { signal });
+    const { safe } = await planChanges(request, { openAccess }, { signal });
     renderComment(safe, {});
   });
   const baseline = await repeat(async () => {

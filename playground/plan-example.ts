@@ -1,5 +1,4 @@
 /** `npm run example`: plans the example repository against a simulated cluster and prints the comment a pull request would get. */
-import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { connectTalos } from "../src/adapters/talos/connect-talos.ts";
 import { type PlanAccess, planChanges } from "../src/plan.ts";
@@ -26,7 +25,7 @@ try {
   console.error(`simulated cluster ${cluster.name}: ${simulated.nodes.map(({ endpoint }) => endpoint).join(", ")}\n`);
   const { safe } = await planChanges(
     { cluster, files, selectors: ["all"], command: "diff all" },
-    { openAccess, redactionKey: randomBytes(32) },
+    { openAccess },
     { signal },
   );
   for (const part of renderComment(safe, {})) console.log(part);

@@ -103,7 +103,7 @@ async function readTargets(
   const built = await desireNodes(cluster, nodes, context, { concurrency });
   const targets = built.flatMap((one): [string, NodeTarget][] => {
     if (one.kind === "failed") return [];
-    redactor.learn(one.desired.config);
+    redactor.addSource(one.desired.config, "proposed");
     return [[one.name, desiredTarget(one.desired)]];
   });
   return new Map(targets);

@@ -21,8 +21,10 @@ import type { PlanAccess } from "./plan.ts";
 
 export interface ClusterOptions extends SecretStoresOptions, SnapshotOptions {
   readonly talosconfig: TalosOptions["talosconfig"];
-  /** Receives each secret from a store or a kubeconfig before any other code sees it. */
+  /** Receives each secret from a kubeconfig before any other code sees it. */
   readonly onSecret?: (value: string) => void;
+  /** The same for each secret from a store. */
+  readonly onResolved?: (value: string) => void;
   readonly signal: AbortSignal;
 }
 
@@ -110,7 +112,7 @@ export async function openStores(
       ...store,
       async read(references, waiting) {
         const lookups = await store.read(references, waiting);
-        for (const lookup of lookups) if (lookup.kind === "found") options.onSecret?.(lookup.value);
+        for (const lookup of lookups) if (lookup.kind === "found") options.onResolved?.(lookup.value);
         return lookups;
       },
     }));

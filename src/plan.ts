@@ -18,8 +18,10 @@ export async function planChanges(
   { signal }: { readonly signal: AbortSignal },
 ): Promise<PlanResult> {
   const { files, base, command, cluster } = request;
-  const redactor = createRedactor({ key: ports.redactionKey });
+  const redactor = createRedactor({ isPublished: ports.isPublished });
   const head = await openRevision(cluster, files, ports, signal);
+  redactor.addVisible([cluster.name, command, ...head.nodes.map(({ name }) => name)]);
+
   const compared =
     base === undefined
       ? await compareWithLive(request, chooseNodes(head, request, head.nodes), ports, redactor)

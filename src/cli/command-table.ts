@@ -203,7 +203,7 @@ export const commandTable: readonly CommandSpec[] = [
   {
     name: "redact",
     summary: "print a machine config, a log or any text with its secrets redacted",
-    description: "Redacts a machine config by field, and other text by pattern. Equal secrets get equal fingerprints.",
+    description: "Redacts a machine config by field, and other text by pattern.",
     args: [{ name: "[file]", description: "the file to redact (default: stdin)" }],
     examples: [
       { line: "redact controlplane.yaml", does: "a config to show to others" },

@@ -14,29 +14,47 @@ import {
   type ScalarNode,
 } from "../config/tree/config-node.ts";
 import { isPlainSecret } from "../config/tree/encode-yaml.ts";
-import { type ConfigDocument, type MachineConfig, resolvedKey } from "../config/tree/machine-config.ts";
+import {
+  type ConfigDocument,
+  type DocumentId,
+  type MachineConfig,
+  resolvedKey,
+} from "../config/tree/machine-config.ts";
 import { Secret } from "../config/tree/secret.ts";
 import { compareTrees, needsQuotes } from "./compare-trees.ts";
 import { findDelays } from "./delayed-changes.ts";
 import type { Change, DocumentDiff, RebootForecast } from "./node-diff.ts";
 
+/** Checks that a live value is no secret to the author of the desired config. */
+export type IsKnown = (id: DocumentId, path: ConfigPath, text: string) => boolean;
+
 /** Returns the changed documents in the desired order, then the removed ones. Reordering isn't a change. */
-export function compareConfigs(desired: MachineConfig, live: MachineConfig): readonly DocumentDiff[] {
+export function compareConfigs(
+  desired: MachineConfig,
+  live: MachineConfig,
+  isKnown?: IsKnown,
+): readonly DocumentDiff[] {
   const liveByKey = new Map(live.documents.map((document) => [resolvedKey(document), document]));
   const desiredKeys = new Set(desired.documents.map((document) => resolvedKey(document)));
-  const kept = desired.documents.flatMap((document) => compareDocument(document, liveByKey.get(resolvedKey(document))));
+  const kept = desired.documents.flatMap((document) =>
+    compareDocument(document, liveByKey.get(resolvedKey(document)), isKnown),
+  );
   const removed = live.documents.filter((document) => !desiredKeys.has(resolvedKey(document)));
   return [...kept, ...removed.map(removedDocument)];
 }
 
-function compareDocument(desired: ConfigDocument, live: ConfigDocument | undefined): readonly DocumentDiff[] {
+function compareDocument(
+  desired: ConfigDocument,
+  live: ConfigDocument | undefined,
+  isKnown?: IsKnown,
+): readonly DocumentDiff[] {
   const tree = normaliseDocument(desired);
   if (live === undefined) {
     const change = { kind: "added", path: [], desired: tree, origin: tree.origin } as const;
     return [{ id: desired.id, kind: "added", desired: tree, changes: [change] }];
   }
   const liveTree = normaliseDocument(live);
-  const changes = compareTrees(tree, liveTree);
+  const changes = compareTrees(tree, liveTree, [], isKnown?.bind(undefined, desired.id));
   if (changes.length === 0) return [];
   return [{ id: desired.id, kind: "changed", desired: tree, live: orderLike(liveTree, tree), changes }];
 }
@@ -92,7 +110,7 @@ function fieldsAlong(kind: string | undefined, path: ConfigPath) {
  * Rewrites a document so that what Talos reads as equal is equal text: one spelling for each value, and no field that
  * Talos can't tell from an absent one. A field that the table lacks counts as free YAML, so no change in it is hidden.
  */
-function normaliseDocument({ id, root }: ConfigDocument): MapNode {
+export function normaliseDocument({ id, root }: ConfigDocument): MapNode {
   return normaliseMap(root, findField(id.kind) ?? freeYaml);
 }
 

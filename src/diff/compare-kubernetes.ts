@@ -45,7 +45,17 @@ export function componentsOf({ node, config }: Pick<DesiredNode, "node" | "confi
 export function readVersion(image: ScalarNode | undefined): string | undefined {
   if (image === undefined) return undefined;
   const tag = versionOf(image.value instanceof Secret ? image.value.reveal() : image.text) ?? "";
-  return /^v?\d+\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?/.exec(tag)?.[0] ?? "unknown";
+  const version = /^v?\d+\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?(?![.\d])/.exec(tag)?.[0];
+  return version === undefined || isTagSplit(image) ? "unknown" : version;
+}
+
+/** `:v1.34.` before a reference would print the first digits of that secret. */
+function isTagSplit({ value }: ScalarNode): boolean {
+  if (!(value instanceof Secret)) return false;
+
+  const pieces = value.revealPieces().flatMap(({ text }) => text || []);
+  const tag = pieces.join("\0").replace(/@.*/s, "").split(":").at(-1) ?? "";
+  return tag.replace(/^\0?v?\0?/, "").includes("\0");
 }
 
 /** One note for each pair of versions. */

@@ -31,7 +31,7 @@ export function digestPlan({ revision, command, nodes, more = {} }: DigestInput)
     ["revision", sha256(revision)],
     ["command", sha256(command)],
     ["nodes", sha256(JSON.stringify(nodes.map(({ name }) => name)))],
-    ...nodes.flatMap(nodeParts),
+    ...nodes.flatMap((node) => nodeParts(node, revision)),
   ]);
   return extendDigest(parts, more);
 }
@@ -42,7 +42,7 @@ export function extendDigest(base: PlanDigest["parts"], more: Readonly<Record<st
   return { value: sha256(JSON.stringify(parts)), parts };
 }
 
-function nodeParts({ name, desired, live }: NodeEvidence): readonly (readonly [string, string])[] {
+function nodeParts({ name, desired, live }: NodeEvidence, revision: string): readonly (readonly [string, string])[] {
   const documents = desired?.config.documents.map(({ root }) => canonicalText(root, "names")) ?? [];
   const image = [desired?.image, desired?.schematic?.id, live?.version, live?.schematicId];
   const pending = live && pendingInstall(live);
@@ -50,16 +50,24 @@ function nodeParts({ name, desired, live }: NodeEvidence): readonly (readonly [s
   return [
     [`desired/${name}`, sha256(documents.join("\n"))],
     [`live/${name}`, sha256(live === undefined ? "" : live.config)],
-    [`secrets/${name}`, desired === undefined || live === undefined ? sha256("") : secretsPart(desired, live)],
+    [
+      `secrets/${name}`,
+      desired === undefined || live === undefined ? sha256("") : secretsPart(desired, live, revision),
+    ],
     [`image/${name}`, sha256(JSON.stringify(image))],
   ];
 }
 
-/** The prefix makes the key differ from the published hash of the live config. */
-function secretsPart(desired: DesiredNode, live: LiveNode): string {
+/**
+ * The prefix makes the key differ from the published hash of the live config.
+ * Without the revision and the name, one commit or node could use a secret, another a guess, and the parts would match.
+ */
+function secretsPart(desired: DesiredNode, live: LiveNode, revision: string): string {
   const key = createHash("sha256").update("talos-chatops secrets of a plan\n").update(live.config).digest();
   const secrets = desired.config.documents.map(({ id, root }) => [documentKey(id), ...secretValues(root)]);
-  return createHmac("sha256", key).update(JSON.stringify(secrets)).digest("hex");
+  return createHmac("sha256", key)
+    .update(JSON.stringify([revision, desired.node.name, secrets]))
+    .digest("hex");
 }
 
 export function secretValues(node: ConfigNode): readonly string[] {

@@ -57,9 +57,10 @@ export function bindParts(bound: BoundPlan, parts: readonly (readonly [string, s
 export function bind(
   { cluster, files, commandText: command }: OperationSpec,
   chosen: readonly (Pick<Node, "name"> & Partial<Node>)[],
-  { redactionKey }: Pick<PreparePorts, "redactionKey">,
 ): BoundPlan {
-  const redactor = createRedactor({ key: redactionKey });
+  const redactor = createRedactor();
+  redactor.addVisible([cluster.name, command, ...chosen.map(({ name }) => name)]);
+
   const { revision } = files;
   const places = Object.fromEntries(chosen.map(({ name, role, address }) => [`place/${name}`, `${role} ${address}`]));
   const digest = digestPlan({ revision, command, nodes: chosen.map(({ name }) => ({ name })), more: places });

@@ -86,6 +86,11 @@ const partTitles = new Map([
 export function describeParts(parts: readonly string[]): string {
   const describe = ([kind = "", ...node]: readonly string[]) =>
     partTitles.has(kind) ? [partTitles.get(kind), ...node].join(" of ") : "its digest";
-  const names = parts.map((part) => part.replace(/^pending\//, "").replace(/^manifest\/.*/, "manifest"));
+  // Secrets are hashed with the commit and the live config, so their part changes with those.
+  const isSideEffect = (part: string) =>
+    part.startsWith("secrets/") && (parts.includes("revision") || parts.includes(part.replace("secrets/", "live/")));
+  const names = parts
+    .filter((part) => !isSideEffect(part))
+    .map((part) => part.replace(/^pending\//, "").replace(/^manifest\/.*/, "manifest"));
   return [...new Set(names)].map((name) => describe(name.split("/"))).join(", ");
 }

@@ -110,7 +110,7 @@ function unplanned(name: string): Reason {
 async function waitForBoots(
   { nodes }: OperationRecord,
   { cluster, files, command }: OperationSpec,
-  { access, pace, factory, redactionKey }: OperatePorts,
+  { access, pace, factory }: OperatePorts,
   { signal }: OperateOptions,
 ): Promise<void> {
   const started = new Map(
@@ -118,7 +118,7 @@ async function waitForBoots(
   );
   // These nodes may never come back.
   if (started.size === 0 || command.name === "shutdown" || command.name === "reset") return;
-  const ports = { redactionKey, ...(factory && { factory }) };
+  const ports = { ...(factory && { factory }) };
   const revision = await openRevision(cluster, files, ports, signal);
   const settle = async (node: IdentifiedNode) => {
     if ("error" in node || !started.has(node.name)) return;

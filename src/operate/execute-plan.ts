@@ -34,7 +34,10 @@ export interface OperationContext {
 
 export function openOperation(context: Omit<OperationContext, "progress">): OperationContext {
   const { plan, ports } = context;
-  const { redactor, findings, nodes, stages } = plan.prepared;
+  const { redactor, evidence, findings, nodes, stages } = plan.prepared;
+  // From now on, the nodes' errors and logs can quote the desired configs.
+  for (const { desired } of evidence) if (desired) redactor.learn(desired.config);
+
   const initial: OperationProgress = {
     ...headerOf(context),
     state: "running",

@@ -77,8 +77,8 @@ export interface PreparePorts {
   /** Where `bootstrap` saves the kubeconfig. A workflow run saves none. */
   readonly kubeconfigFile?: KubeconfigFile;
   readonly factory?: ImageFactory;
-  /** As `PlanPorts.redactionKey`. */
-  readonly redactionKey: Uint8Array;
+  /** As `PlanPorts.isPublished`. */
+  readonly isPublished?: boolean | undefined;
   readonly onProgress?: (progress: PlanProgress) => void;
   readonly concurrency?: number;
 }

@@ -91,6 +91,7 @@ async function planInstall(
 ): Promise<Partial<InstallPlan>> {
   const { node, config } = desired;
   const target = desiredTarget(desired);
+  redactor.addSource(config, "trusted");
   redactor.learn(config);
   for (const token of [machine.fingerprint, target.schematicId, ...machine.disks.map(({ spec }) => spec.serial)])
     if (token) redactor.allow(token);

@@ -56,7 +56,7 @@ async function readInputs(request: OperationSpec, ports: PreparePorts, { signal 
   const chosen = selectors.length === 0 ? nodes : selectNodes(cluster.name, revision.nodes, selectors);
 
   const [bound, observation] = await Promise.all([
-    usesDesiredConfig(command) ? planFromRepository(request, selectors, ports, signal) : bind(request, chosen, ports),
+    usesDesiredConfig(command) ? planFromRepository(request, selectors, ports, signal) : bind(request, chosen),
     observeCluster(nodes, access, { signal, concurrency: ports.concurrency }),
   ]);
   for (const token of publicTokens(observation)) bound.redactor.allow(token);

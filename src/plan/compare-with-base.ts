@@ -35,11 +35,7 @@ function compareRevisionsOf(
 ): Compared {
   if (head?.kind === "failed") return invalid(name, head.error);
   if (head === undefined && base?.kind === "failed") return invalid(name, base.error);
-  for (const one of [head, base]) {
-    if (one?.kind !== "built") continue;
-    redactor.addSource(one.desired.config, "git");
-    redactor.learn(one.desired.config);
-  }
+  for (const one of [head, base]) if (one?.kind === "built") redactor.addSource(one.desired.config, "trusted");
   return {
     diff: compareRevisions(head?.desired, base?.kind === "failed" ? base.error : base?.desired),
     evidence: { name, ...(head && { desired: head.desired }) },

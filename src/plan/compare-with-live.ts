@@ -5,6 +5,7 @@ import { type Desired, desireNodes, resolveDesired } from "../config/desire-node
 import type { IdentifiedNode } from "../config/identify-nodes.ts";
 import { markReferences } from "../config/secrets/resolve-secrets.ts";
 import type { SecretStore } from "../config/secrets/secret-store.ts";
+import type { IsKnown } from "../diff/compare-configs.ts";
 import { compareNode, parseLiveConfig } from "../diff/compare-node.ts";
 import type { LiveNodes, LiveReading } from "../diff/live-nodes.ts";
 import { markPending } from "../diff/mark-pending.ts";
@@ -38,11 +39,16 @@ export async function compareWithLive(
     const built = followsNodes
       ? await desireForRunning(request, { cluster, nodes, context }, forGit, readings)
       : forGit;
-    const desired = await resolveDesired(built, (await access).stores, context.signal);
-    for (const config of configsOf(built)) redactor.addSource(config, "git");
-    const compared = desired.map((one, index) => compareLiveNode(one, readings[index], redactor));
-    // Last, because it matters which of the secrets the nodes have.
-    for (const config of configsOf(desired)) redactor.learn(config);
+    const { stores } = await access;
+    const desired = await resolveDesired(built, stores, context.signal);
+
+    const source = request.earlier ? "proposed" : "trusted";
+    for (const config of configsOf(built)) redactor.addSource(markReferences(config, stores), source);
+    redactor.addVisible(built.flatMap(renderedTexts));
+
+    const isKnown = request.earlier && redactor.isKnown;
+    const compared = desired.map((one, index) => compareLiveNode(one, readings[index], redactor, isKnown));
+    for (const config of configsOf(desired)) redactor.learnProposed(config);
     return earlier && request.marksPending ? await withPending(compared, built, earlier, request) : compared;
   } finally {
     access.then(({ close }) => close()).catch(() => undefined);
@@ -50,6 +56,13 @@ export async function compareWithLive(
 }
 
 const isBuilt = ({ kind }: Desired): boolean => kind === "built";
+
+/** Rendering reads no secret, so its messages can only quote the repository. */
+function renderedTexts(one: Desired): readonly string[] {
+  const messages = one.kind === "failed" ? [one.error] : one.desired.notes;
+  const texts = messages.flatMap(({ message, hint = "", location }) => [message, hint, location?.file ?? ""]);
+  return one.kind === "failed" ? texts : [...texts, one.desired.node.address];
+}
 
 /**
  * Removing a reference from a template must not reveal the live value in its place.
@@ -66,10 +79,7 @@ async function learnEarlier(
   try {
     const { cluster, nodes, context } = await openBase(request.cluster, earlier, ports, signal);
     const built = await desireNodes(cluster, nodes, context, { concurrency: concurrencyOf(ports) });
-    for (const config of configsOf(built)) {
-      redactor.addSource(config, "git");
-      redactor.learn(markReferences(config, stores));
-    }
+    for (const config of configsOf(built)) redactor.addSource(markReferences(config, stores), "trusted");
     return { cluster, nodes, context, built };
   } catch (error) {
     // A broken earlier revision must not block the plan that fixes it.
@@ -123,7 +133,12 @@ async function readLiveNodes(
   return pMap(nodes, read, { concurrency: concurrencyOf(ports), signal });
 }
 
-function compareLiveNode(one: Desired, reading: LiveReading | undefined, redactor: Redactor): Compared {
+function compareLiveNode(
+  one: Desired,
+  reading: LiveReading | undefined,
+  redactor: Redactor,
+  isKnown?: IsKnown,
+): Compared {
   if (one.kind === "failed") return invalid(one.name, one.error);
   const { name, desired } = one;
   if (reading === undefined) throw new Error(`${name} was not read`);
@@ -135,10 +150,9 @@ function compareLiveNode(one: Desired, reading: LiveReading | undefined, redacto
     const { live } = reading;
     const liveConfig = parseLiveConfig(desired.node, live);
     for (const config of [liveConfig.config, liveConfig.persistent].filter((one) => one !== undefined)) {
-      redactor.addSource(config, "live");
       redactor.learn(config);
     }
-    return { diff: compareNode(desired, live, liveConfig), evidence: { name, desired, live } };
+    return { diff: compareNode(desired, live, liveConfig, isKnown), evidence: { name, desired, live } };
   } catch (error) {
     if (error instanceof UserError) return invalid(name, error);
     throw error;

@@ -34,8 +34,8 @@ export interface PlanPorts {
   /** Required for a live plan. Never called for an offline plan. */
   readonly openAccess?: () => Promise<PlanAccess>;
   readonly factory?: ImageFactory;
-  /** The key for fingerprints. It must be random and never stored. */
-  readonly redactionKey: Uint8Array;
+  /** Anyone can read the plan, so it hides live text that Git lacks. */
+  readonly isPublished?: boolean | undefined;
   readonly onProgress?: (progress: PlanProgress) => void;
   /** Nodes processed in parallel (default: 8). */
   readonly concurrency?: number;

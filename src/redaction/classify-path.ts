@@ -35,6 +35,12 @@ export function visitPlaces(node: ConfigNode, place: Place, visit: (node: Config
   if (node.kind === "map") for (const [key, value] of node.entries) visitPlaces(value, placeBelow(place, key), visit);
 }
 
+/** Checks whether text at this place is never shown. */
+export function isHidden(place: Place): boolean {
+  if (place.class === "opaque") return !namingKeys.has(place.key);
+  return place.class === "secret" || place.class === "certificate" || place.class === "hidden";
+}
+
 /** In an opaque structure, these keys still say what it is. */
 export const namingKeys: ReadonlySet<string> = new Set(["apiVersion", "kind", "name", "namespace", "type"]);
 

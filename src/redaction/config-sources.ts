@@ -1,57 +1,58 @@
+import type { ScalarNode } from "../config/tree/config-node.ts";
 import type { MachineConfig } from "../config/tree/machine-config.ts";
-import { joinPieces, type Secret, type SecretPiece } from "../config/tree/secret.ts";
-import { documentPlace, visitPlaces } from "./classify-path.ts";
+import { Secret } from "../config/tree/secret.ts";
+import { normaliseDocument } from "../diff/compare-configs.ts";
+import { documentPlace, isHidden, type Place, visitPlaces } from "./classify-path.ts";
+import { writtenText } from "./placeholders.ts";
 
-export type ConfigSource = "git" | "live";
+/** `proposed`: by a pull request. Its text may be a guess, so it never decides what is shown of a node's config. */
+export type ConfigSource = "trusted" | "proposed";
 
-/** Which text is written in Git, and which is on the nodes. */
+/** What is written in Git, and where. It holds no resolved secret. */
 export class ConfigSources {
-  private readonly texts = { git: new Set<string>(), live: new Set<string>() };
-  private readonly fileLines = new Set<string>();
-  private readonly unused = new Map<string, boolean>();
+  /** Text that readers of a report can see anyway. */
+  readonly visibleTexts = new Set<string>();
+  readonly kinds = new Set<ConfigSource>();
+  private readonly trustedValues = new Set<string>();
+  private readonly trustedLines = new Set<string>();
+  private readonly referencePlaces = new Set<string>();
 
   add({ documents }: MachineConfig, source: ConfigSource): void {
-    this.unused.clear();
-    for (const { root, id } of documents) {
-      visitPlaces(root, documentPlace(id), (node, place) => {
-        this.texts[source].add(place.key);
-        if (node.kind !== "scalar") return;
-        this.texts[source].add(node.text);
-        if (source === "git" && place.class === "file")
-          for (const line of node.text.split("\n")) this.fileLines.add(line);
+    this.kinds.add(source);
+    for (const document of documents) {
+      visitPlaces(normaliseDocument(document), documentPlace(document.id), (node, place) => {
+        this.visibleTexts.add(place.key).add(node.origin?.file ?? "");
+        if (node.kind === "scalar") this.addScalar(node, place, source);
       });
     }
   }
 
-  /** Every key and value in Git. */
-  gitTexts(): Iterable<string> {
-    return this.texts.git;
+  /** Checks that a trusted revision has this text at this place. */
+  hasValue(text: string, place: Place): boolean {
+    return this.trustedValues.has(valueKey(text, place));
   }
 
-  /** Whether a line of a file is empty or written in Git. */
+  /** Checks that a trusted revision has this line in a file. */
   hasLine(line: string): boolean {
-    return line === "" || this.fileLines.has(line);
+    return this.trustedLines.has(line);
   }
 
-  /** Whether a piece is a secret that no node has, although nodes were read. */
-  isUnused({ text, reference }: SecretPiece): boolean {
-    const { live } = this.texts;
-    if (reference === undefined || live.size === 0 || live.has(text)) return false;
-    const isUnused = this.unused.get(text) ?? ![...live].some((value) => value.includes(text));
-    this.unused.set(text, isUnused);
-    return isUnused;
+  hasReferenceAt({ path }: Place): boolean {
+    return this.referencePlaces.has(path);
   }
 
-  /** What a secret's fingerprint is made from. A guess of an unused secret gets another one, even if it is right. */
-  nameOf(secret: Secret): string {
-    const pieces = secret.revealPieces();
-    // The diff respells values, so a node may have the value without having its pieces.
-    const isUsed = this.texts.live.has(secret.reveal()) || !pieces.some((piece) => this.isUnused(piece));
-    return isUsed ? secret.reveal() : joinPieces(this.withoutUnused(pieces));
-  }
+  private addScalar(node: ScalarNode, place: Place, source: ConfigSource): void {
+    const text = writtenText(node);
+    const hasReference = node.value instanceof Secret;
+    if (hasReference) this.referencePlaces.add(place.path);
+    if (hasReference || !isHidden(place)) this.visibleTexts.add(text);
+    if (source === "proposed") return;
 
-  /** Puts the reference in place of each unused secret. */
-  withoutUnused(pieces: readonly SecretPiece[]): readonly SecretPiece[] {
-    return pieces.map((piece) => (this.isUnused(piece) ? { ...piece, text: piece.reference ?? "" } : piece));
+    this.trustedValues.add(valueKey(text, place));
+    if (place.class === "file") for (const line of text.split("\n")) this.trustedLines.add(line);
   }
+}
+
+export function valueKey(text: string, { path }: Place): string {
+  return JSON.stringify([path, text]);
 }

@@ -1,26 +1,31 @@
 /** Learns secrets from configs, and removes them from text, documents and plans. */
 
-import { createHmac } from "node:crypto";
 import type { MapNode } from "../config/tree/config-node.ts";
 import type { DocumentId, MachineConfig } from "../config/tree/machine-config.ts";
+import type { IsKnown } from "../diff/compare-configs.ts";
 import type { Plan } from "../diff/plan.ts";
+import { documentPlace, placeBelow } from "./classify-path.ts";
 import type { ConfigSource } from "./config-sources.ts";
 import { withoutMarkup } from "./encoded-forms.ts";
 import { KnownSecrets } from "./known-secrets.ts";
-import { learnDocument } from "./learn-document.ts";
+import { allowImageDigests, learnConfig, learnProposed } from "./learn-config.ts";
+import { looksRandom } from "./looks-secret.ts";
 import { redactData, type Safe } from "./redact-data.ts";
 import { redactError, redactPlan } from "./redact-plan.ts";
 import { redactTree } from "./redact-tree.ts";
 import type { SafeError, SafePlan, SafeText, SafeTree } from "./redacted.ts";
 
 export interface Redactor {
-  /**
-   * Records where a config comes from, before `learn`. Pass a config from Git with its references unresolved.
-   * Lines of files are shown only if they are in Git. Guesses of a secret that no live config has aren't confirmed.
-   */
+  /** Records a config from Git, before `learn`. Only its references are read, never their values. */
   addSource(config: MachineConfig, source: ConfigSource): void;
-  /** Learn all configs before you show anything. */
+  /** Records text that was made without any secret, such as node names. No learned value hides it. */
+  addVisible(texts: readonly string[]): void;
+  /** Checks that a trusted revision has a value in plain text. */
+  readonly isKnown: IsKnown;
+  /** Learns the secrets of a live or approved config. Learn all configs before you show anything. */
   learn(config: MachineConfig): void;
+  /** Learns a desired config, after the live ones. Values that its author can choose hide no message. */
+  learnProposed(config: MachineConfig): void;
   learnValue(value: string): void;
   /** Marks a random-looking token, such as a digest or a pod name, as public. Learned secrets stay redacted. */
   allow(token: string): void;
@@ -37,17 +42,23 @@ export interface Redactor {
    * `except` lists public text, such as the repository's URL. Its owner may also be a registry's user name.
    */
   isClean(text: string, options?: { readonly except?: readonly string[] }): boolean;
+  /** The last check for a plan. It looks only for long random values, so that a withheld plan confirms no guess. */
+  hasKey(text: string): boolean;
 }
 
-/** `key` must be random and never stored. With it, anyone could test guesses against a fingerprint. */
-export function createRedactor({ key }: { readonly key: Uint8Array }): Redactor {
-  const secrets = new KnownSecrets(createFingerprint(key));
+/** @param options.isPublished whether anyone can read the reports. Live text that Git lacks is then hidden. */
+export function createRedactor({ isPublished = false }: { readonly isPublished?: boolean | undefined } = {}): Redactor {
+  const secrets = new KnownSecrets(isPublished);
   const { text } = secrets;
   return {
-    addSource: (config, source) => secrets.addSource(config, source),
-    learn({ documents }) {
-      for (const { root, id } of documents) learnDocument(root, id, secrets);
+    addSource(config, source) {
+      secrets.addSource(config, source);
+      allowImageDigests(config, secrets);
     },
+    addVisible: (texts) => secrets.addVisible(texts),
+    isKnown: (id, path, value) => secrets.sources.hasValue(value, path.reduce(placeBelow, documentPlace(id))),
+    learn: (config) => learnConfig(config, secrets),
+    learnProposed: (config) => learnProposed(config, secrets),
     learnValue: (value) => secrets.addSecret(value, "secret"),
     allow: (token) => secrets.addPublic(token),
     text,
@@ -60,26 +71,11 @@ export function createRedactor({ key }: { readonly key: Uint8Array }): Redactor 
         (rest, known) => (known === "" ? rest : rest.replaceAll(known, "\u0000")),
         published,
       );
-      return withoutMarkup(checked).every((variant) => secrets.isAbsent(variant));
+      return withoutMarkup(checked).every((variant) => secrets.find(variant).length === 0);
     },
-  };
-}
-
-const digits = 6;
-
-/** Six digits of a keyed hash. After a collision, the later value gets more digits, so a change always shows. */
-function createFingerprint(key: Uint8Array): (value: string) => string {
-  const taken = new Set<string>();
-  const given = new Map<string, string>();
-  return (value) => {
-    const known = given.get(value);
-    if (known !== undefined) return known;
-    const hash = createHmac("sha256", key).update(value, "utf8").digest("hex");
-    let length = digits;
-    while (taken.has(hash.slice(0, length)) && length < hash.length) length += 2;
-    const fingerprint = hash.slice(0, length);
-    taken.add(fingerprint);
-    given.set(value, fingerprint);
-    return fingerprint;
+    hasKey: (published) =>
+      withoutMarkup(published).some((variant) =>
+        secrets.find(variant).some(({ start, end }) => looksRandom(variant.slice(start, end))),
+      ),
   };
 }

@@ -1,46 +1,41 @@
 import type { MachineConfig } from "../config/tree/machine-config.ts";
-import type { Place } from "./classify-path.ts";
 import { type ConfigSource, ConfigSources } from "./config-sources.ts";
 import { byteForms, decodedBytes, encodedForms } from "./encoded-forms.ts";
 import { findShapes, type ShapeOptions } from "./find-shapes.ts";
 import { isOrdinary } from "./looks-secret.ts";
 import { squeeze, ValueIndex, type ValueMatch } from "./match-values.ts";
+import { type PlaceholderKind, placeholder } from "./placeholders.ts";
 import type { SafeText } from "./redacted.ts";
 
-export type PlaceholderKind = "secret" | "certificate";
+type SecretRange = ValueMatch & { readonly kind?: PlaceholderKind | undefined };
+type Context = ShapeOptions["context"] | "public";
 
-type SecretRange = ValueMatch & { readonly kind?: PlaceholderKind };
+export interface Scrubber {
+  /** Puts a placeholder in place of each secret that it finds, and of the ranges in `more`. */
+  replace(text: string, context: Context, more?: readonly ValueMatch[]): string;
+  isPublic(token: string): boolean;
+}
 
-/** The redactor of the bot's log lives as long as the process. */
-const maxCleanTexts = 2000;
-const maxCleanLength = 500;
-
-const byStart = (a: ValueMatch, b: ValueMatch) => a.start - b.start || b.end - a.end;
-
-/** The values that must not be shown, and their placeholders. */
-export class KnownSecrets {
+/** The values that must not be shown. A form that is visible in Git isn't one: redacting it would confirm a guess. */
+export class KnownSecrets implements Scrubber {
   readonly sources = new ConfigSources();
+  /** The `valueKey` of each live value in the place of a reference. */
+  readonly liveValues = new Set<string>();
+  readonly isPublished: boolean;
   private readonly index = new ValueIndex();
-  private readonly unlessInGit = new ValueIndex();
-  private readonly addedUnlessInGit = new Set<string>();
+  private readonly proposed = new ValueIndex();
   private formsInGit: ReadonlySet<string> | undefined;
   private readonly kinds = new Map<string, PlaceholderKind>();
-  private readonly references = new Map<string, Set<string>>();
   private readonly short = new Set<string>();
   private readonly publicTokens = new Set<string>();
-  private readonly places = new Set<string>();
-  /** Text without secrets, and the context in which it was checked. Cleared when a form or token is added. */
-  private readonly cleanTexts = new Map<string, string>();
   private readonly learned = new Map<string, Set<string>>();
-  private readonly fingerprint: (value: string) => string;
 
-  constructor(fingerprint: (value: string) => string) {
-    this.fingerprint = fingerprint;
+  constructor(isPublished: boolean) {
+    this.isPublished = isPublished;
   }
 
-  /** True only the first time that a plain value is seen with this class and key. */
-  isNew(value: string, place: Place): boolean {
-    const rule = `${place.class} ${place.key}`;
+  /** True only the first time that a value is seen under this rule. */
+  isNew(value: string, rule: string): boolean {
     const values = this.learned.get(rule) ?? new Set<string>();
     if (values.has(value)) return false;
     this.learned.set(rule, values.add(value));
@@ -49,6 +44,11 @@ export class KnownSecrets {
 
   addSource(config: MachineConfig, source: ConfigSource): void {
     this.sources.add(config, source);
+    this.formsInGit = undefined;
+  }
+
+  addVisible(texts: readonly string[]): void {
+    for (const text of texts) this.sources.visibleTexts.add(text);
     this.formsInGit = undefined;
   }
 
@@ -63,44 +63,24 @@ export class KnownSecrets {
     for (const part of [value, ...secretParts(value)]) this.addForms(this.index, part, value);
   }
 
-  /**
-   * Like `addSecret`, but forms that are written in Git stay visible. Redacting them would confirm a guess.
-   *
-   * @param name what the fingerprint is made from.
-   */
-  addUnlessInGit(value: string, name: string): void {
-    if (this.addedUnlessInGit.has(value) || !isDistinctive(value)) return;
-    this.addedUnlessInGit.add(value);
-    for (const part of [value, ...secretParts(value)]) this.addForms(this.unlessInGit, part, name);
+  /** Records a secret whose value a pull request can choose. It can only hide a whole value that Git doesn't have. */
+  addProposed(value: string): void {
+    if (!isDistinctive(value) || !this.isNew(value, "proposed")) return;
+    for (const part of [value, ...secretParts(value)]) this.addForms(this.proposed, part, value);
   }
 
-  /** The references that the placeholder of a value names. */
-  addReferences(value: string, references: readonly string[]): void {
-    const known = this.references.get(value) ?? new Set<string>();
-    for (const reference of references) known.add(reference);
-    this.references.set(value, known);
+  hasProposed(text: string): boolean {
+    return this.proposed.find(text).length > 0;
   }
 
   /** Redacts text that may hold a secret everywhere, unless it is ordinary. */
-  addSuspect(value: string, { unlessInGit = false } = {}): void {
+  addSuspect(value: string): void {
     for (const part of shapesIn(value)) this.addSecret(part, "secret");
-    if (value.length < 8 || isOrdinary(value)) return;
-    this.addForms(unlessInGit ? this.unlessInGit : this.index, value, value);
-  }
-
-  /** Records a `Place.path` with a desired secret. The live value there is a secret too. */
-  addPlace(path: string): void {
-    this.places.add(path);
-  }
-
-  isPlace(path: string): boolean {
-    return this.places.has(path);
+    if (value.length >= 8 && !isOrdinary(value)) this.addForms(this.index, value, value);
   }
 
   addPublic(token: string): void {
-    if (this.publicTokens.has(token)) return;
     this.publicTokens.add(token);
-    this.cleanTexts.clear();
   }
 
   text = (text: string) => this.replace(text, "text") as SafeText;
@@ -112,75 +92,58 @@ export class KnownSecrets {
     return this.kinds.has(value) || this.short.has(`${key}=${value}`);
   }
 
-  /** `<secret 3fa9c1>`, with the number of lines and the references that the value came from. */
-  placeholder(value: string, kind: PlaceholderKind): string {
-    const lines = value.trimEnd().split("\n").length;
-    const references = [...(this.references.get(value) ?? [])].filter((text) => this.isAbsent(text)).sort();
-    const details = [...(lines > 1 && kind === "secret" ? [`${lines} lines`] : []), ...references];
-    return `<${[`${kind} ${this.fingerprint(value)}`, ...details].join(", ")}>`;
+  /** Knows no value, and finds only what looks like a secret. */
+  readonly byShape: Scrubber = {
+    isPublic: this.isPublic,
+    replace: (text, context, more = []) => replaceRanges(text, [...this.findShapes(text, context), ...more]),
+  };
+
+  replace(text: string, context: Context, more: readonly ValueMatch[] = []): string {
+    const known = this.find(text).map((match) => ({ ...match, kind: this.kinds.get(match.value) }));
+    return this.byShape.replace(text, context, [...known, ...more]);
   }
 
-  /** Puts a placeholder in place of every known value, of everything that looks like a secret, and of the ranges in `more`. */
-  replace(text: string, context: ShapeOptions["context"] | "public", more: readonly ValueMatch[] = []): string {
-    if (more.length === 0 && this.cleanTexts.get(text) === context) return text;
-    const options = {
-      context: context === "text" ? context : "setting",
-      isPublic: context === "public" ? () => true : this.isPublic,
-    } as const;
-    const ranges: SecretRange[] = [];
-    let from = 0;
-    const addShapes = (to: number) => {
-      const rest = text.slice(from, to);
-      for (const { start, end, kind } of findShapes(rest, options)) {
-        ranges.push({ start: from + start, end: from + end, value: rest.slice(start, end), kind });
-      }
-    };
-    for (const match of this.find(text)) {
-      addShapes(match.start);
-      ranges.push(match);
-      from = Math.max(from, match.end);
-    }
-    addShapes(text.length);
-    if (this.cleanTexts.size >= maxCleanTexts) this.cleanTexts.clear();
-    if (ranges.length === 0 && text.length <= maxCleanLength) this.cleanTexts.set(text, context);
-    return this.replaceRanges(text, [...ranges, ...more].sort(byStart));
+  find(text: string): readonly ValueMatch[] {
+    return this.index.find(text, (form) => !this.isInGit(form));
   }
 
-  isAbsent(text: string): boolean {
-    return this.find(text).length === 0;
-  }
-
-  /** In order of their start. Matches of the two indexes may overlap. */
-  private find(text: string): readonly ValueMatch[] {
-    const outsideGit = this.unlessInGit.find(text, (form) => !this.isInGit(form));
-    return [...this.index.find(text), ...outsideGit].sort(byStart);
+  private findShapes(text: string, context: Context): readonly SecretRange[] {
+    const isPublic = context === "public" ? () => true : this.isPublic;
+    const shapes = findShapes(text, { context: context === "text" ? context : "setting", isPublic });
+    return shapes.map((shape) => ({ ...shape, value: text.slice(shape.start, shape.end) }));
   }
 
   private isInGit(form: string): boolean {
-    this.formsInGit ??= this.unlessInGit.findForms(this.sources.gitTexts());
+    this.formsInGit ??= this.index.findForms(this.sources.visibleTexts);
     return this.formsInGit.has(form);
   }
 
-  private replaceRanges(text: string, ranges: readonly SecretRange[]): string {
-    let result = "";
-    let from = 0;
-    for (const { start, end, value, kind } of ranges) {
-      if (end <= from) continue;
-      result += text.slice(from, start) + this.placeholder(value, kind ?? this.kinds.get(value) ?? "secret");
-      from = end;
-    }
-    return result + text.slice(from);
-  }
-
-  /** `part` is what may occur in a text, `value` what its placeholder stands for. */
+  /** `part` is what may occur in a text, `value` the secret that it belongs to. */
   private addForms(index: ValueIndex, part: string, value: string): void {
-    this.cleanTexts.clear();
     this.formsInGit = undefined;
     for (const form of new Set([part.trim(), ...encodedForms(part), ...decodedForms(part)])) {
       const short = squeeze(form);
       if (short.length >= 6) index.add(short, value);
     }
   }
+}
+
+/** Overlapping ranges share one placeholder, so that the result doesn't show how many matched. */
+function replaceRanges(text: string, ranges: readonly SecretRange[]): string {
+  const merged: { start: number; end: number; kind: PlaceholderKind | undefined }[] = [];
+  for (const { start, end, kind } of ranges.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
+    const last = merged.at(-1);
+    if (last && start <= last.end) last.end = Math.max(last.end, end);
+    else merged.push({ start, end, kind });
+  }
+
+  let result = "";
+  let from = 0;
+  for (const { start, end, kind } of merged) {
+    result += text.slice(from, start) + placeholder(text.slice(start, end), kind);
+    from = end;
+  }
+  return result + text.slice(from);
 }
 
 function decodedForms(part: string): readonly string[] {

@@ -1,9 +1,9 @@
+import { scalarAt } from "../config/tree/config-node.ts";
 import type { DocumentDiff, ImageComparison, NodeDiff } from "../diff/node-diff.ts";
 import type { Plan } from "../diff/plan.ts";
 import { type Note, type SourceLocation, UserError } from "../errors.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
-import { learnDocument } from "./learn-document.ts";
-import { learnFormerSecrets, redactKey, redactTree, writtenPlainly } from "./redact-tree.ts";
+import { redactKey, redactLiveTree, redactTree } from "./redact-tree.ts";
 import type {
   SafeDocumentDiff,
   SafeError,
@@ -14,33 +14,29 @@ import type {
   SafeNote,
   SafePlan,
 } from "./redacted.ts";
+import { warnOfHidden } from "./warn-of-hidden.ts";
 
 type RedactText = KnownSecrets["text"];
 
-/** Learns the plan's secrets, then redacts each node. If that fails for one node, the others are still shown. */
+/** Redacts each node. If that fails for one node, the others are still shown. */
 export function redactPlan(plan: Plan, secrets: KnownSecrets): SafePlan {
   const { text } = secrets;
-  const failed = new Set<NodeDiff>();
-  const attempt = <Result>(node: NodeDiff, step: () => Result) => {
+  const redact = (node: NodeDiff) => {
     try {
-      return step();
+      return redactNode(node, secrets);
     } catch {
       // The error may quote a secret.
-      failed.add(node);
-      return undefined;
+      return countChanges(node, text);
     }
   };
-  const names = new Set([plan.cluster, ...plan.nodes.map(({ node }) => node.name)]);
-  for (const node of plan.nodes) attempt(node, () => learnNode(node, secrets));
-  for (const node of plan.nodes) attempt(node, () => learnFormer(node, names, secrets));
-  const redact = (node: NodeDiff) => (failed.has(node) ? undefined : attempt(node, () => redactNode(node, secrets)));
+
   allowDigests(plan, secrets);
   return {
     cluster: text(plan.cluster),
     revision: text(plan.revision),
     command: text(plan.command),
     mode: plan.mode,
-    nodes: plan.nodes.map((node) => redact(node) ?? countChanges(node, text)),
+    nodes: plan.nodes.map(redact),
     digest: plan.digest.value,
     digestParts: plan.digest.parts,
     notes: plan.notes.map((note) => redactNote(note, text)),
@@ -48,18 +44,6 @@ export function redactPlan(plan: Plan, secrets: KnownSecrets): SafePlan {
 }
 
 const documentsOf = (node: NodeDiff) => (node.kind === "changed" ? node.documents : []);
-
-function learnNode(node: NodeDiff, secrets: KnownSecrets): void {
-  for (const { id, desired, live } of documentsOf(node)) {
-    for (const root of [desired, live]) if (root) learnDocument(root, id, secrets);
-  }
-}
-
-function learnFormer(node: NodeDiff, names: ReadonlySet<string>, secrets: KnownSecrets): void {
-  for (const { id, desired, live } of documentsOf(node)) {
-    if (live) learnFormerSecrets(live, id, { plain: writtenPlainly(desired, id, secrets), names }, secrets);
-  }
-}
 
 function countChanges(node: NodeDiff, text: RedactText): SafeNodeDiff {
   const changes = documentsOf(node).flatMap((document) => document.changes).length;
@@ -79,11 +63,12 @@ function redactNode(node: NodeDiff, secrets: KnownSecrets): SafeNodeDiff {
   if (node.kind === "invalid") {
     return { kind: "invalid", name, code: node.error.code, ...redactMessage(node.error, text), notes: [] };
   }
+  const hidden = documentsOf(node).flatMap((document) => warnOfHidden(document, secrets));
   const base = {
     name,
     role: node.node.role,
     address: text(node.node.address),
-    notes: node.notes.map((note) => redactNote(note, text)),
+    notes: [...node.notes, ...hidden].map((note) => redactNote(note, text)),
   };
   if (node.kind === "unreachable") {
     return { kind: "unreachable", ...base, reason: node.problem.kind, ...redactMessage(node.problem, text) };
@@ -103,12 +88,19 @@ function redactNode(node: NodeDiff, secrets: KnownSecrets): SafeNodeDiff {
   };
 }
 
-function redactDocument({ id, kind, desired, live, changes }: DocumentDiff, secrets: KnownSecrets): SafeDocumentDiff {
+function redactDocument(document: DocumentDiff, secrets: KnownSecrets): SafeDocumentDiff {
+  const { kind, changes } = document;
+  const desired = document.desired && redactTree(document.desired, document.id, secrets);
+  const live = document.live && redactLiveTree(document.live, document, secrets);
+
+  // The name of a live document may be a resolved secret.
+  const name = desired ? undefined : scalarAt(live, "name")?.text;
+  const id = name === undefined ? document.id : { ...document.id, name };
   return {
     id: Object.fromEntries(Object.entries(id).map(([key, value]) => [key, secrets.text(value)])),
     kind,
-    ...(desired && { desired: redactTree(desired, id, secrets) }),
-    ...(live && { live: redactTree(live, id, secrets, writtenPlainly(desired, id, secrets)) }),
+    desired,
+    live,
     changes: changes.map(({ kind, path, origin, isPending }) => ({
       kind,
       ...(isPending && { isPending }),

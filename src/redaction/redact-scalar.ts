@@ -1,44 +1,42 @@
 import { isReference } from "../config/secrets/find-references.ts";
 import type { ScalarNode } from "../config/tree/config-node.ts";
-import { namingKeys, type Place } from "./classify-path.ts";
-import type { KnownSecrets, PlaceholderKind } from "./known-secrets.ts";
+import { Secret } from "../config/tree/secret.ts";
+import { isHidden, type Place } from "./classify-path.ts";
+import type { KnownSecrets, Scrubber } from "./known-secrets.ts";
 import { isNamedSecret, namesSecret } from "./looks-secret.ts";
+import { type PlaceholderKind, piecesOf, placeholder, scalarText, showPieces } from "./placeholders.ts";
 import { redactUrl, urlSecrets } from "./redact-url.ts";
 
-export function scalarText(node: ScalarNode): string {
-  if (typeof node.value === "object" && node.value !== null) return node.value.reveal();
-  return typeof node.value === "string" ? node.value : node.text;
+/** Redacts a value from Git by its place and shape. Searching it for known secrets would confirm a guess. */
+export function redactWritten(node: ScalarNode, place: Place, { byShape }: KnownSecrets): string {
+  if (isAlwaysShown(node, place)) return scalarText(node);
+  return showPieces(piecesOf(node), (text) => redactText(text, place, byShape));
 }
 
-/** Returns undefined if the scalar can be shown unchanged. */
-export function redactScalar(node: ScalarNode, place: Place, secrets: KnownSecrets): string | undefined {
+/** Redacts a value that isn't from Git by its place and shape, and removes the known secrets. */
+export function redactUnknown(node: ScalarNode, place: Place, secrets: KnownSecrets): string {
   const text = scalarText(node);
-  const kind = placeholderKind(place);
-  if (typeof node.value === "object" && node.value !== null) {
-    const name = secrets.sources.nameOf(node.value);
-    return place.class === "file" && !secrets.isWhole(name, place.key)
-      ? redactFile(name, secrets)
-      : secrets.placeholder(name, kind);
-  }
-  if (text === "" || node.value === null) return undefined;
-  if (secrets.isWhole(text, place.key)) return secrets.placeholder(text, kind);
-  if (typeof node.value === "boolean") return undefined;
-  const shown = showText(text, typeof node.value === "string", place, secrets);
-  return shown === text ? undefined : shown;
+  if (secrets.isWhole(text, place.key)) return placeholder("", placeholderKind(place));
+  if (isAlwaysShown(node, place)) return secrets.replace(text, "setting");
+  return place.class === "file" && !isReference(text) ? placeholder() : redactText(text, place, secrets);
 }
 
-function showText(text: string, isString: boolean, place: Place, secrets: KnownSecrets): string {
+function isAlwaysShown({ value }: ScalarNode, place: Place): boolean {
+  if (value instanceof Secret) return false;
+  if (typeof value === "string") return value === "";
+  return value === null || typeof value === "boolean" || place.class === "opaque";
+}
+
+export function redactText(text: string, place: Place, secrets: Scrubber): string {
   if (isReference(text)) return secrets.replace(text, "setting");
   switch (place.class) {
     case "secret":
     case "certificate":
     case "hidden":
-      return secrets.placeholder(text, placeholderKind(place));
-    case "file":
-      return redactFile(text, secrets);
     case "opaque":
-      if (!isString || namingKeys.has(place.key)) return secrets.replace(text, "setting");
-      return secrets.placeholder(text, "secret");
+      return isHidden(place) ? placeholder(text, placeholderKind(place)) : secrets.replace(text, "setting");
+    case "file":
+      return redactLines(text, "setting", secrets);
     case "url":
       return redactUrl(text, secrets);
     case "arguments":
@@ -46,7 +44,7 @@ function showText(text: string, isString: boolean, place: Place, secrets: KnownS
     case "public":
       return redactLines(text, "public", secrets);
     case undefined:
-      return isNamedSecret(place.key, text) ? secrets.placeholder(text, "secret") : redactUrl(text, secrets);
+      return isNamedSecret(place.key, text) ? placeholder(text) : redactUrl(text, secrets);
     default:
       return place.class satisfies never;
   }
@@ -63,9 +61,9 @@ export function argumentSecrets(text: string, key: string): readonly string[] {
   return isNamedSecret(name, value) ? [value] : urlSecrets(value);
 }
 
-function redactArgument(text: string, key: string, secrets: KnownSecrets): string {
+function redactArgument(text: string, key: string, secrets: Scrubber): string {
   const { before, name, value } = splitArgument(text, key);
-  const shown = isNamedSecret(name, value) ? secrets.placeholder(value, "secret") : undefined;
+  const shown = isNamedSecret(name, value) ? placeholder(value) : undefined;
   return secrets.replace(before, "setting") + (shown ?? redactUrl(value, secrets));
 }
 
@@ -76,35 +74,8 @@ function splitArgument(text: string, key: string): { before: string; name: strin
   return { before, name, value };
 }
 
-/** Shows the lines of a file that are written in Git. Every other line gets its own placeholder, so that changes stay visible. */
-function redactFile(text: string, secrets: KnownSecrets): string {
-  const lines = text.split(/(?<=\n)/);
-  const isInGit = (line: string) => secrets.sources.hasLine(line.replace("\n", ""));
-  if (!lines.some((line) => line !== "\n" && isInGit(line))) return secrets.placeholder(text, "secret");
-  let result = "";
-  // Adjacent lines are searched together: a secret in Git may span several.
-  let adjacent = "";
-  for (const line of lines) {
-    if (isInGit(line)) adjacent += line;
-    else {
-      result +=
-        redactLines(adjacent, "setting", secrets) + line.replace(/[^\n]+/, (all) => secrets.placeholder(all, "secret"));
-      adjacent = "";
-    }
-  }
-  return result + redactLines(adjacent, "setting", secrets);
-}
-
-/** The lines of a file that aren't written in Git. */
-export function linesOutsideGit(text: string, { sources }: KnownSecrets): string {
-  return text
-    .split("\n")
-    .filter((line) => line === "" || !sources.hasLine(line))
-    .join("\n");
-}
-
 /** For text of unknown syntax. After a name such as `password`, the rest of the line is redacted. */
-function redactLines(text: string, context: "setting" | "public", secrets: KnownSecrets): string {
+function redactLines(text: string, context: "setting" | "public", secrets: Scrubber): string {
   const named = [...text.matchAll(/[^\n]+/g)].flatMap(({ 0: line, index }) => {
     const start = findNamedSecret(line);
     return start === undefined ? [] : [{ start: index + start, end: index + line.length, value: line.slice(start) }];

@@ -1,39 +1,88 @@
-import { isReference } from "../config/secrets/find-references.ts";
-import type { ConfigNode, MapNode, ScalarNode } from "../config/tree/config-node.ts";
+/** Copies documents with redacted keys and values, and without origins. */
+import type { ConfigNode, ConfigPath, ListNode, MapNode, ScalarNode } from "../config/tree/config-node.ts";
 import type { DocumentId } from "../config/tree/machine-config.ts";
-import { documentPlace, type Place, placeBelow, visitPlaces } from "./classify-path.ts";
+import { Secret } from "../config/tree/secret.ts";
+import { canonicalText } from "../diff/compare-trees.ts";
+import type { DocumentDiff } from "../diff/node-diff.ts";
+import { documentPlace, type Place, placeBelow } from "./classify-path.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
-import { isOrdinary } from "./looks-secret.ts";
-import { linesOutsideGit, placeholderKind, redactScalar, scalarText } from "./redact-scalar.ts";
+import { asOld, scalarText } from "./placeholders.ts";
+import { redactLive } from "./redact-live.ts";
+import { redactUnknown, redactWritten } from "./redact-scalar.ts";
 import type { SafeText, SafeTree } from "./redacted.ts";
 
-/** Copies a document with redacted keys and values, and without origins. Pass `plain` for a live document. */
-export function redactTree(document: MapNode, id: DocumentId, secrets: KnownSecrets, plain?: WrittenPlainly): SafeTree {
-  return redactMap(document, documentPlace(id), { secrets, plain }) as SafeTree;
+/** Redacts a desired document. If it comes from Git, the result depends only on what is written there. */
+export function redactTree(document: MapNode, id: DocumentId, secrets: KnownSecrets): SafeTree {
+  return redactNode(document, documentPlace(id), secrets) as SafeTree;
 }
 
-interface TreeRedaction {
-  readonly secrets: KnownSecrets;
-  readonly plain: WrittenPlainly | undefined;
+function redactNode(node: ConfigNode, place: Place, secrets: KnownSecrets): ConfigNode {
+  if (node.kind === "list") {
+    return { kind: "list", items: node.items.map((item) => redactNode(item, placeBelow(place, 0), secrets)) };
+  }
+  if (node.kind === "map") {
+    return toMap(node, (key, value) => [redactKey(key, secrets), redactNode(value, placeBelow(place, key), secrets)]);
+  }
+
+  const isFromGit = secrets.sources.kinds.size > 0 || node.value instanceof Secret;
+  return toScalar(node, isFromGit ? redactWritten(node, place, secrets) : redactUnknown(node, place, secrets));
 }
 
-function redactNode(node: ConfigNode, place: Place, redaction: TreeRedaction): ConfigNode {
-  if (node.kind === "map") return redactMap(node, place, redaction);
-  if (node.kind === "list")
-    return { kind: "list", items: node.items.map((item) => redactNode(item, placeBelow(place, 0), redaction)) };
-  const { plain, secrets } = redaction;
-  const isFormer = place.class !== "file" && plain !== undefined && isFormerSecret(node, place, plain, secrets);
-  const shown = isFormer
-    ? secrets.placeholder(scalarText(node), placeholderKind(place))
-    : redactScalar(node, place, secrets);
-  if (shown !== undefined) return { kind: "scalar", value: shown, text: shown, quoted: false };
-  return { kind: "scalar", value: node.value, text: node.text, quoted: node.quoted };
+/** Redacts a live document. A value looks like the desired one at its path if, and only if, they are equal. */
+export function redactLiveTree(root: MapNode, document: DocumentDiff, secrets: KnownSecrets): SafeTree {
+  const changes = new Set(document.changes.map(({ kind, path }) => JSON.stringify([kind, ...path])));
+  return redact(root, document.desired, documentPlace(document.id), []) as SafeTree;
+
+  function redact(live: ConfigNode, desired: ConfigNode | undefined, place: Place, path: ConfigPath): ConfigNode {
+    if (live.kind === "list") return redactList(live, desired?.kind === "list" ? desired.items : [], place, path);
+    if (live.kind === "scalar")
+      return redactPair(live, desired?.kind === "scalar" ? desired : undefined, place, secrets);
+
+    return toMap(live, (key, value) => {
+      const other = desired?.kind === "map" ? desired.entries.get(key) : undefined;
+      const shown = redactKey(key, secrets);
+      const isKind = path.length === 0 && key === "kind";
+      if (isKind) return [shown, redactNode(value, placeBelow(place, key), secrets)];
+      return [other ? shown : asOld(shown), redact(value, other, placeBelow(place, key), [...path, key])];
+    });
+  }
+
+  /** Pairs the items as the diff did. */
+  function redactList(live: ListNode, desired: readonly ConfigNode[], place: Place, path: ConfigPath): ListNode {
+    const was = (kind: string, index: number) => changes.has(JSON.stringify([kind, ...path, index]));
+    const kept = [...desired.keys()].filter((index) => !was("added", index)).values();
+    const items = live.items.map((item, liveIndex) => {
+      const index = was("removed", liveIndex) ? -1 : (kept.next().value ?? -1);
+      return redact(item, desired[index], placeBelow(place, 0), [...path, index]);
+    });
+    return { kind: "list", items };
+  }
 }
 
-function redactMap(map: MapNode, place: Place, redaction: TreeRedaction): MapNode {
+function redactPair(live: ScalarNode, desired: ScalarNode | undefined, place: Place, secrets: KnownSecrets) {
+  const other = desired && redactNode(desired, place, secrets);
+  if (desired && other && canonicalText(live) === canonicalText(desired)) return other;
+
+  // A pull request can write a placeholder as its new value.
+  const shown = toScalar(live, redactLive(live, desired, place, secrets));
+  const looksUnchanged = other !== undefined && canonicalText(shown) === canonicalText(other);
+  return looksUnchanged ? toScalar(live, `<old> ${shown.text}`) : shown;
+}
+
+function toScalar(node: ScalarNode, shown: string): ScalarNode {
+  const { value, text, quoted } = node;
+  const isUnredacted = !(value instanceof Secret) && shown === scalarText(node);
+  if (isUnredacted) return { kind: "scalar", value, text, quoted };
+  return { kind: "scalar", value: shown, text: shown, quoted: false };
+}
+
+/** Numbers the keys that redaction has made equal, so that no entry is lost. */
+function toMap(map: MapNode, redact: (key: string, value: ConfigNode) => readonly [string, ConfigNode]): MapNode {
   const entries = new Map<string, ConfigNode>();
-  for (const [key, value] of map.entries) {
-    entries.set(redactKey(key, redaction.secrets), redactNode(value, placeBelow(place, key), redaction));
+  for (const entry of map.entries) {
+    let [key, value] = redact(...entry);
+    while (entries.has(key)) key += ` (${entries.size + 1})`;
+    entries.set(key, value);
   }
   return { kind: "map", entries };
 }
@@ -41,44 +90,4 @@ function redactMap(map: MapNode, place: Place, redaction: TreeRedaction): MapNod
 /** Users choose the keys of registries, labels and unknown kinds. */
 export function redactKey(key: string, secrets: KnownSecrets): SafeText {
   return secrets.replace(key, "setting") as SafeText;
-}
-
-/** Plain values in Git, by place. They aren't secret, even if another item in their list is. */
-export type WrittenPlainly = ReadonlySet<string>;
-
-export function writtenPlainly(desired: MapNode | undefined, id: DocumentId, secrets: KnownSecrets): WrittenPlainly {
-  const plain = new Set<string>();
-  if (desired === undefined) return plain;
-  visitPlaces(desired, documentPlace(id), (node, place) => {
-    if (node.kind !== "scalar" || !secrets.isPlace(place.path)) return;
-    if (typeof node.value !== "object") plain.add(plainKey(scalarText(node), place));
-  });
-  return plain;
-}
-
-/** A live value in the place of a desired secret may be its previous value. */
-function isFormerSecret(node: ScalarNode, place: Place, plain: WrittenPlainly, secrets: KnownSecrets): boolean {
-  if (!secrets.isPlace(place.path)) return false;
-  const text = scalarText(node);
-  return text !== "" && !isReference(text) && !plain.has(plainKey(text, place));
-}
-
-/** Learns the live values in the places of desired secrets. Node and cluster `names` stay visible elsewhere. */
-export function learnFormerSecrets(
-  live: MapNode,
-  id: DocumentId,
-  { plain, names }: { readonly plain: WrittenPlainly; readonly names: ReadonlySet<string> },
-  secrets: KnownSecrets,
-): void {
-  visitPlaces(live, documentPlace(id), (node, place) => {
-    if (node.kind !== "scalar") return;
-    const text = place.class === "file" ? linesOutsideGit(scalarText(node), secrets) : scalarText(node);
-    if (isFormerSecret(node, place, plain, secrets) && !isOrdinary(text) && !names.has(text)) {
-      secrets.addSecret(text, "secret", { key: place.key });
-    }
-  });
-}
-
-function plainKey(text: string, place: Place): string {
-  return `${place.path}\n=${text}`;
 }

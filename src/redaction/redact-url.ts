@@ -1,5 +1,5 @@
 import { findShapes } from "./find-shapes.ts";
-import type { KnownSecrets } from "./known-secrets.ts";
+import type { Scrubber } from "./known-secrets.ts";
 import type { ValueMatch } from "./match-values.ts";
 
 const url = /^[a-z][a-z0-9+.-]*:\/\/(?:([^/?#]*)@)?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/dis;
@@ -14,7 +14,7 @@ export function urlSecrets(text: string): readonly string[] {
 }
 
 /** Redacts a setting that may be a URL. */
-export function redactUrl(text: string, secrets: KnownSecrets): string {
+export function redactUrl(text: string, secrets: Scrubber): string {
   const credentials = findCredentials(text);
   // Base64 has slashes. Once one of its segments is redacted, the rest no longer looks random.
   const shapes = credentials.length === 0 ? [] : findShapes(text, { context: "setting", isPublic: secrets.isPublic });
@@ -51,7 +51,7 @@ function isToken({ value: segment }: ValueMatch, index: number, segments: readon
   return words.some((word) => (/\d/.test(word) && /[a-z]/i.test(word)) || /(?:[a-z]{1,2}[A-Z]{1,3}){3}/.test(word));
 }
 
-/** Decoded, a secret has the same fingerprint as elsewhere. */
+/** Decoded, a secret is recognised elsewhere too. */
 function decode(part: string): string {
   try {
     return decodeURIComponent(part);

@@ -23,7 +23,7 @@ export interface SafeNote extends SafeMessage {
   readonly severity: "info" | "warning" | "error";
 }
 
-/** Secrets are replaced by strings like `<secret 3fa9c1>`. */
+/** Secrets are replaced by strings like `<secret ak://talos/TOKEN>`. */
 export type SafeTree = MapNode & { readonly [safe]: true };
 
 export type SafePath = readonly (SafeText | number)[];
@@ -40,8 +40,8 @@ export interface SafeChange {
 export interface SafeDocumentDiff {
   readonly id: SafeDocumentId;
   readonly kind: "added" | "removed" | "changed";
-  readonly desired?: SafeTree;
-  readonly live?: SafeTree;
+  readonly desired?: SafeTree | undefined;
+  readonly live?: SafeTree | undefined;
   readonly changes: readonly SafeChange[];
   /** Further changes between the two trees, which another part of the report shows. */
   readonly elsewhere?: readonly SafeChange[];

@@ -38,7 +38,7 @@ describe("talos-chatops diff", () => {
     const changed = await diff("talos-m02,talos-m01");
     expect(changed).toMatchObject({ code: 2, stderr: "" });
     expect(changed.stdout).toMatch(/-\s*mtu: "?9000"?\n\+\s*mtu: "?8000"?\n/);
-    expect(changed.stdout).toMatch(/-\s*token: <secret [^>]+>\n\+\s*token: <secret [^>]+>/);
+    expect(changed.stdout).toMatch(/-\s*token: <old secret>\n\+\s*token: <secret[^>]*>/);
     expect(changed.stdout).not.toContain("talos-m03");
     const json = await diff("--json", "controlplane");
     for (const value of repository.secretValues) {

@@ -6,39 +6,31 @@ const token = "abcdef.0123456789abcdef";
 const config = `machine:\n  type: worker\n  token: ${token}\ncluster:\n  token: ${token}\n  ca: { key: ak://talos/KEY }\n`;
 
 describe("talos-chatops redact", () => {
-  test("redacts a config's secrets, with equal fingerprints for equal values", async () => {
+  test("redacts a config's secrets", async () => {
     const directory = await temporaryFolder({ "config.yaml": config });
     const { code, stdout, stderr } = await runCli(["redact", "config.yaml"], { directory });
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
     expect(stdout).not.toContain(token);
     expect(stdout).toContain("type: worker");
     expect(stdout).toContain("ak://talos/KEY");
-    expect(new Set(stdout.match(/<secret [0-9a-f]+>/g)).size).toBe(1);
+    expect(stdout).toContain("<secret>");
   });
 
   test("redacts other text by pattern and says so", async () => {
     const { code, stdout, stderr } = await runCli(["redact"], { stdin: `joined with ${token}\n[not yaml\n` });
     expect(code).toBe(0);
-    expect(stdout).toMatch(/^joined with <secret [0-9a-f]+>\n\[not yaml\n$/);
+    expect(stdout).toMatch(/^joined with <secret>\n\[not yaml\n$/);
     expect(stderr).toMatch(/isn't YAML/);
-  });
-
-  test("uses new fingerprints in each run, so that values can't be guessed", async () => {
-    const [one, other] = await Promise.all([
-      runCli(["redact"], { stdin: config }),
-      runCli(["redact"], { stdin: config }),
-    ]);
-    expect(one.stdout).not.toBe(other.stdout);
   });
 
   test("reports the input's kind as JSON", async () => {
     const { stdout } = await runCli(["redact", "--json"], { stdin: config });
-    expect(JSON.parse(stdout)).toEqual({ kind: "config", text: expect.stringContaining("<secret ") });
+    expect(JSON.parse(stdout)).toEqual({ kind: "config", text: expect.stringContaining("<secret>") });
   });
 
   test("redacts by key in any YAML", async () => {
     const { stdout } = await runCli(["redact"], { stdin: "user: me\npassword: hunter2\n" });
-    expect(stdout).toMatch(/^user: me\npassword: <secret [0-9a-f]+>\n$/);
+    expect(stdout).toMatch(/^user: me\npassword: <secret>\n$/);
   });
 
   test("refuses a broken config instead of redacting it by pattern", async () => {

@@ -11,7 +11,7 @@ describe("talos-chatops render", () => {
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
     expect(stdout).toMatch(/^version: v1alpha1\n/);
     expect(stdout).toContain("hostname: talos-m01");
-    expect(stdout).toMatch(/token: <secret [0-9a-f]{6}, ak:\/\/talos\/MACHINE_TOKEN>/);
+    expect(stdout).toMatch(/token: <secret ak:\/\/talos\/MACHINE_TOKEN>/);
 
     for (const value of secretValues) expect(stdout).not.toContain(value);
   });

@@ -71,7 +71,6 @@ async function publishPlan({
         stores: [store],
         close: () => undefined,
       }),
-      redactionKey: new Uint8Array(32),
     },
     { signal: AbortSignal.timeout(15_000) },
   );
@@ -147,7 +146,7 @@ describe("planChanges() redacts", () => {
     },
   ])("$name", async ({ hidden, ...texts }) => {
     const published = await publish(texts);
-    expect(published).toContain("<secret ");
+    expect(published).toContain("<old secret>");
     for (const value of hidden) expect(published).not.toContain(value);
   });
 
@@ -170,11 +169,11 @@ describe("planChanges() redacts", () => {
       selectors: ["new"],
     });
     expect(published).toContain("`new`");
-    expect(published).toContain("<secret ");
+    expect(published).toContain("<old secret>");
     expect(published).not.toContain("oldhunter2old");
   });
 
-  it("equal secrets with one fingerprint, in every kind of field", async () => {
+  it("equal secrets alike, in every kind of field", async () => {
     const text = (value: (name: string) => string, label: string) =>
       `  ca: { crt: ${value("CRT")}, key: ${value("KEY")} }\n  token: ${value("TOKEN")}\n  sysctls: { a.b: ${value("PLAIN")} }\n` +
       `  registries: { config: { r.example: { auth: { password: ${value("PASSWORD")} } } } }\n  nodeLabels: { label: ${label} }\n`;
@@ -188,7 +187,7 @@ describe("planChanges() redacts", () => {
     expect(published.match(/^[-+] *[a-zA-Z.]+:.*/gm)).toEqual(["-label: old", "+label: new"]);
   });
 
-  it("a secret that the node spells differently with the same fingerprint", async () => {
+  it("a secret that the node spells differently as unchanged", async () => {
     const published = await publish({
       desired: "  time: { bootTimeout: ak://t/T, servers: [new] }\n",
       live: "  time: { bootTimeout: 2m0s, servers: [old] }\n",
@@ -212,8 +211,7 @@ const file = (...lines: string[]) =>
 
 describe("planChanges() with the content of a file", () => {
   const heading = "[ NFSMount_Global_Options ]";
-  const changedLines = (published: string) =>
-    published.match(/^[-+]\S.*/gm)?.map((line) => line.replace(/secret \w+/, "secret"));
+  const changedLines = (published: string) => published.match(/^[-+]\S.*/gm);
 
   it("shows lines that are in Git, now or on the default branch", async () => {
     const live = file(heading, "nconnect=1");
@@ -223,8 +221,12 @@ describe("planChanges() with the content of a file", () => {
   });
 
   it("redacts a line that only the node has", async () => {
-    const published = await publish({ live: file(heading, "hunter"), desired: file(heading, "hard=True") });
-    expect(changedLines(published)).toEqual(["-<secret>", "+hard=True"]);
+    const published = await publish({
+      earlier: file(heading),
+      live: file(heading, "hunter"),
+      desired: file(heading, "hard=True"),
+    });
+    expect(changedLines(published)).toEqual(["-<old secret>", "+hard=True"]);
   });
 
   it("redacts only the line with a reference, and names the reference", async () => {
@@ -233,9 +235,9 @@ describe("planChanges() with the content of a file", () => {
       desired: file(heading, "a = ak://t/A", "b = ak://t/B"),
       values: { "t/A": "hunter", "t/B": "future" },
     });
-    expect(changedLines(published)).toEqual(["-<secret>", "+b = ak://t/B"]);
+    expect(changedLines(published)).toEqual(["-<old secret>", "+b = <secret ak://t/B>"]);
     expect(published).toContain(heading);
-    expect(published).toMatch(/<secret \w+, ak:\/\/t\/A>/);
+    expect(published).toContain(" a = <secret ak://t/A>");
     expect(published).not.toMatch(/hunter|former|future/);
   });
 
@@ -271,11 +273,7 @@ describe("planChanges() offline", () => {
     const files = repository(text);
     const cluster = chooseCluster(await readSettings(files), { selectors: [] });
     const request = { cluster, files, base: repository(""), selectors: ["all"], command: "diff all" };
-    const { safe } = await planChanges(
-      request,
-      { redactionKey: new Uint8Array(32) },
-      { signal: new AbortController().signal },
-    );
+    const { safe } = await planChanges(request, {}, { signal: new AbortController().signal });
     return renderComment(safe, {}).join("\n");
   }
 

@@ -1,4 +1,3 @@
-import { randomBytes } from "node:crypto";
 import { describe, expect, it } from "vitest";
 import type { NodeOptions, SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
 import { connectTalos } from "../../src/adapters/talos/connect-talos.ts";
@@ -109,7 +108,6 @@ async function plan(simulated: SimulatedCluster | undefined, options: Options = 
     ...(options.base && { base: options.base }),
   };
   const ports = {
-    redactionKey: randomBytes(32),
     ...(simulated && { openAccess: () => openAccess(simulated, stores) }),
     ...(options.onProgress && { onProgress: options.onProgress }),
   };
@@ -162,7 +160,7 @@ describe("planChanges() against live nodes", () => {
     expect(asked).toEqual(["ak://talos/TOKEN"]);
     expect(kinds(result)).toEqual(["cp changed", "w1 changed", "w2 changed"]);
     const comment = renderComment(result.safe, {}).join("\n");
-    expect(comment).toMatch(/-.*<secret [0-9a-f]+>/);
+    expect(comment).toMatch(/-.*<old secret>/);
     expect(comment).not.toContain(rotated);
     expect(comment).not.toContain(token);
     expect(result.redactor.isClean(comment)).toBe(true);

@@ -9,9 +9,8 @@ describe("bind()", () => {
     { role: "controlplane", address: "10.0.0.3" },
   ] as const)("detects that an approved node became a $role at $address", async (other) => {
     const { request } = await operateScene();
-    const ports = { redactionKey: new Uint8Array(32) };
     const approved = { name: "m2", role: "controlplane", address: "10.0.0.2" } as const;
-    const digest = (node: { readonly name: string }) => bind(request("reboot m2"), [node], ports).digest;
+    const digest = (node: { readonly name: string }) => bind(request("reboot m2"), [node]).digest;
     const { value, parts } = digest(approved);
     const changed = changedParts({ digest: value, parts }, digest({ ...approved, ...other }));
     expect(changed).toEqual(["place/m2"]);

@@ -85,7 +85,7 @@ test("a merge whose change isn't active yet doesn't say that the nodes match", a
     cluster: "main",
     mention: "alice",
     command: "sync",
-    redactor: createRedactor({ key: new Uint8Array(32) }),
+    redactor: createRedactor(),
   };
   expect(pull.outcome).toBe("not-active");
   expect(pull.notice && describeNotice(pull.notice, context).text).toMatch(

@@ -6,9 +6,7 @@ describe("npm run example", () => {
   test("prints the comment that a pull request of the example would get", async () => {
     const { stdout, stderr } = await promisify(execFile)(process.execPath, ["playground/plan-example.ts"]);
     expect(stderr).toMatch(/^simulated cluster main: .+\n\n$/);
-    // fingerprints use a new key each time
     const stable = stdout
-      .replace(/<(secret|certificate) [0-9a-f]{6}/g, "<$1 ······")
       .replace(/digest `[0-9a-f]+`/, "digest `…`");
     await expect(stable).toMatchFileSnapshot("plan-example.md");
   });

@@ -38,6 +38,6 @@ function refusedByTheCompiler(given: Plan, error: Error): void {
 describe("SafePlan", () => {
   it("can be created only by the redactor", () => {
     expect(refusedByTheCompiler).toBeTypeOf("function");
-    expect(renderComment(createRedactor({ key: new Uint8Array(32) }).plan(plan([])), {})).toHaveLength(1);
+    expect(renderComment(createRedactor().plan(plan([])), {})).toHaveLength(1);
   });
 });

@@ -1,19 +1,16 @@
 import { describe, expect, it } from "vitest";
 import { encodeYaml } from "../../src/config/tree/encode-yaml.ts";
 import { parseMachineConfig } from "../../src/config/tree/machine-config.ts";
-import { Secret } from "../../src/config/tree/secret.ts";
 import type { NodeDiff } from "../../src/diff/node-diff.ts";
 import { UserError } from "../../src/errors.ts";
 import { createRedactor, type Redactor } from "../../src/redaction/create-redactor.ts";
 import { changedNode, node, plan, revision, unchangedNode } from "../support/plans.ts";
 
-const key = new Uint8Array(32).fill(1);
-
-function redactYaml(yaml: string, redactor: Redactor = createRedactor({ key })): string {
+function redactYaml(yaml: string, redactor: Redactor = createRedactor()): string {
   const config = parseMachineConfig(yaml, { file: "config.yaml" });
   redactor.learn(config);
   const texts = config.documents.map(({ root, id }) => encodeYaml(redactor.tree(root, id), { secret: () => "?" }));
-  return texts.join("---\n").replace(/<(secret|certificate) [0-9a-f]{6}/g, "<$1");
+  return texts.join("---\n");
 }
 
 describe("redactor.tree()", () => {
@@ -27,7 +24,7 @@ describe("redactor.tree()", () => {
     {
       name: "a file's content",
       yaml: "machine:\n    files:\n        - path: /etc/a\n          content: |\n              a\n              b\n",
-      shown: "machine:\n    files:\n        - path: /etc/a\n          content: <secret, 2 lines>\n",
+      shown: "machine:\n    files:\n        - path: /etc/a\n          content: <secret>\n",
     },
     {
       name: "variables",
@@ -81,23 +78,6 @@ describe("redactor.tree()", () => {
     expect(redactYaml(yaml)).toBe(shown);
   });
 
-  it("gives a value the same placeholder everywhere", () => {
-    const redactor = createRedactor({ key });
-    const value = "correct-horse-battery";
-    const secret = { kind: "scalar", value: new Secret(value, ["ak://talos/WIFI"]), text: "", quoted: false } as const;
-    const labels = (child: typeof secret | { kind: "scalar"; value: string; text: string; quoted: boolean }) => ({
-      kind: "map" as const,
-      entries: new Map([["machine", { kind: "map" as const, entries: new Map([["type", child]]) }]]),
-    });
-    redactor.learn({ documents: [{ id: {}, root: labels(secret) }] });
-    const desired = redactor.tree(labels(secret), {});
-    const live = redactor.tree(labels({ kind: "scalar", value, text: value, quoted: false }), {});
-    expect(live).toEqual(desired);
-    expect(redactor.text(`it is ${Buffer.from(value).toString("base64")}`)).toMatch(
-      /^it is <secret [0-9a-f]{6}, ak:\/\/talos\/WIFI>$/,
-    );
-  });
-
   it("redacts a word from a store only at its key", () => {
     const secrets = { "ak://talos/NAME": "kubernetes" };
     const given = changedNode("a", {
@@ -105,17 +85,17 @@ describe("redactor.tree()", () => {
       desired: "cluster:\n  clusterName: ak://talos/NAME\n",
       secrets,
     });
-    const [safe] = createRedactor({ key }).plan(plan([given])).nodes;
+    const [safe] = createRedactor().plan(plan([given])).nodes;
     const document = safe?.kind === "changed" ? safe.documents[0] : undefined;
     const shown = JSON.stringify([document?.live, document?.desired], (_, value) =>
       value instanceof Map ? Object.fromEntries(value) : value,
     );
     expect(shown).toContain('"kubernetes"');
-    expect(shown).toMatch(/<secret [0-9a-f]{6}, ak:\/\/talos\/NAME>/);
+    expect(shown).toMatch(/<secret ak:\/\/talos\/NAME>/);
   });
 
   it("redacts a short value from a store on both sides, but only at its key", () => {
-    const redactor = createRedactor({ key });
+    const redactor = createRedactor();
     const config = (vlan: unknown) =>
       changedNode("a", {
         live: "cluster:\n  clusterName: main\n  network:\n    dnsDomain: main\n",
@@ -131,15 +111,9 @@ describe("redactor.tree()", () => {
   });
 
   it("redacts a value that it showed before learning it", () => {
-    const redactor = createRedactor({ key });
+    const redactor = createRedactor();
     expect(redactYaml("machine: { type: summer2024 }", redactor)).toContain("summer2024");
     expect(redactYaml("machine: { type: summer2024, env: { type: summer2024 } }", redactor)).not.toContain("summer");
-  });
-
-  it("uses different fingerprints for different keys", () => {
-    const mask = (seed: number) => createRedactor({ key: new Uint8Array(32).fill(seed) }).text("password=hunter2");
-    expect(mask(1)).not.toBe(mask(2));
-    expect(mask(1)).toBe(mask(1));
   });
 
   it.each([
@@ -180,7 +154,7 @@ describe("redactor.plan()", () => {
       reasons: [`to ${id}`],
     } as const;
     const note = { code: "a", severity: "info", message: `at ${revision}, schematic ${id}` } as const;
-    const safe = createRedactor({ key }).plan(plan([unchangedNode("a", { image })], { notes: [note] }));
+    const safe = createRedactor().plan(plan([unchangedNode("a", { image })], { notes: [note] }));
     expect(safe.notes[0]?.message).toBe(note.message);
     expect(safe.nodes[0]).toMatchObject({ image: { desiredSchematic: id, reasons: [`to ${id}`] } });
   });
@@ -205,7 +179,7 @@ describe("redactor.plan()", () => {
       reboot: { kind: "none" },
       notes: [],
     };
-    const safe = createRedactor({ key }).plan(plan([broken, unchangedNode("fine")]));
+    const safe = createRedactor().plan(plan([broken, unchangedNode("fine")]));
     expect(safe.nodes).toEqual([
       { kind: "withheld", name: "broken", changes: 2, notes: [] },
       expect.objectContaining({ kind: "unchanged", name: "fine" }),
@@ -215,13 +189,13 @@ describe("redactor.plan()", () => {
 
 describe("redactor.error()", () => {
   it("redacts a user error and hides a bug", () => {
-    const redactor = createRedactor({ key });
+    const redactor = createRedactor();
     redactor.learnValue("hunter2hunter2");
     const error = new UserError("got hunter2hunter2", { code: "timeout", location: { file: "a", line: 1 } });
     expect(redactor.error(error)).toEqual({
       kind: "user",
       code: "timeout",
-      message: expect.stringMatching(/^got <secret [0-9a-f]{6}>$/),
+      message: expect.stringMatching(/^got <secret>$/),
       location: { file: "a", line: 1 },
     });
     expect(redactor.error(new Error("hunter2hunter2"))).toEqual({ kind: "bug" });
@@ -232,21 +206,21 @@ describe("redactor.allow()", () => {
   const pod = "rook-ceph-osd-7f9d8c6b5-x2x4z";
 
   it("keeps a random-looking name, also after its namespace", () => {
-    const redactor = createRedactor({ key });
+    const redactor = createRedactor();
     expect(redactor.text(`rook-ceph/${pod} on talos-w01`)).not.toContain(pod);
     redactor.allow(pod);
     expect(redactor.text(`rook-ceph/${pod} on talos-w01`)).toBe(`rook-ceph/${pod} on talos-w01`);
   });
 
   it("keeps a fingerprint with a slash in it", () => {
-    const redactor = createRedactor({ key });
+    const redactor = createRedactor();
     const fingerprint = "xA9a1t2dMxB0NJ0qH1pD/zqWgnYW8mJQ+1yKqtrZVR4=";
     redactor.allow(fingerprint);
     expect(redactor.text(fingerprint)).toBe(fingerprint);
   });
 
   it("still redacts a learned secret", () => {
-    const redactor = createRedactor({ key });
+    const redactor = createRedactor();
     redactor.learnValue(pod);
     redactor.allow(pod);
     expect(redactor.text(`rook-ceph/${pod}`)).not.toContain(pod);
@@ -266,13 +240,13 @@ describe("redactor.isClean()", () => {
     ["in a URL", "?a=hunter2%26hunter3", false],
     ["not at all", "hunter2 and hunter3", true],
   ])("detects a secret %s", (_, text, clean) => {
-    const redactor = createRedactor({ key });
+    const redactor = createRedactor();
     redactor.learnValue("hunter2&hunter3");
     expect(redactor.isClean(text)).toBe(clean);
   });
 
   it("ignores a secret that occurs only inside public text", () => {
-    const redactor = createRedactor({ key });
+    const redactor = createRedactor();
     redactor.learnValue("octo-owner");
     const except = ["https://github.com/octo-owner/home-ops"];
     expect(redactor.isClean("see https://github.com/octo-owner/home-ops/blob/x", { except })).toBe(true);
@@ -281,7 +255,7 @@ describe("redactor.isClean()", () => {
   });
 
   it("detects the decoded form of a base64 value", () => {
-    const redactor = createRedactor({ key });
+    const redactor = createRedactor();
     redactor.learnValue(Buffer.from("user:correct-horse-battery").toString("base64"));
     expect(redactor.isClean("it was correct-horse-battery")).toBe(false);
   });

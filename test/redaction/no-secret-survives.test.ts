@@ -29,7 +29,7 @@ function renderAll(safe: SafePlan, redactor: Redactor, texts: readonly string[])
 }
 
 function redact({ plan, configs }: SecretPlan): { safe: SafePlan; redactor: Redactor } {
-  const redactor = createRedactor({ key: new Uint8Array(32).fill(7) });
+  const redactor = createRedactor();
   for (const config of configs) redactor.learn(config);
   return { safe: redactor.plan(plan), redactor };
 }
@@ -83,10 +83,10 @@ describe("createRedactor()", () => {
             changed?.kind === "changed" ? changed.documents.find(({ id }) => (id.kind ?? "") === kind) : undefined;
           const [a, b] = [document?.live, document?.desired].map((root) => root && nodeAt(root, path));
           const [before, after] = [a, b].map((node) => (node?.kind === "scalar" ? String(node.value) : "missing"));
-          expect(before).toMatch(/<secret [0-9a-f]{6,}/);
-          expect(after).toMatch(/<secret [0-9a-f]{6,}/);
+          expect(before).toMatch(/<(old )?secret/);
+          expect(after).toMatch(/<secret/);
           expect(before === after).toBe(live === desired);
-          expect(before).not.toMatch(isUrl(kind, path) ? /^<secret/ : /^(?!<secret)/);
+          expect(before).not.toMatch(isUrl(kind, path) ? /^<(old )?secret/ : /^(?!<(old )?secret)/);
         }
       }),
       { numRuns: 300 },

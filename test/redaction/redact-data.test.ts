@@ -4,7 +4,7 @@ import { createRedactor } from "../../src/redaction/create-redactor.ts";
 const secret = "9f8a7b6c5d4e3f2a1b0c";
 
 function redactor() {
-  const made = createRedactor({ key: new Uint8Array(32) });
+  const made = createRedactor();
   made.learnValue(secret);
   return made;
 }
@@ -22,8 +22,8 @@ describe("Redactor.data()", () => {
 });
 
 test("data() redacts a secret in text that it passed before it learned the secret", () => {
-  const redactor = createRedactor({ key: new Uint8Array(32) });
+  const redactor = createRedactor();
   expect(redactor.data(["correct-horse"])).toEqual(["correct-horse"]);
   redactor.learnValue("correct-horse");
-  expect(redactor.data(["correct-horse"])).toEqual([expect.stringMatching(/^<secret \w+>$/)]);
+  expect(redactor.data(["correct-horse"])).toEqual(["<secret>"]);
 });

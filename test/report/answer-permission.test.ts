@@ -25,7 +25,7 @@ const settings = `clusters:
 `;
 const { clusters } = await readSettings(memoryFiles({ ".github/talos-chatops.yaml": settings }));
 const [cluster = expect.unreachable()] = clusters;
-const redactor = createRedactor({ key: new Uint8Array(32) });
+const redactor = createRedactor();
 
 function commandOf(line: string): Command {
   const parsed = parseCommand(line);

@@ -206,5 +206,5 @@ export const cases: Readonly<Record<string, Plan>> = {
 export function safePlan(name: string): SafePlan {
   const found = cases[name];
   if (found === undefined) throw new Error(`no case ${name}`);
-  return createRedactor({ key: new Uint8Array(32) }).plan(found);
+  return createRedactor().plan(found);
 }

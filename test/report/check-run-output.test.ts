@@ -45,7 +45,7 @@ describe("checkRunOutput()", () => {
     const values = (value: string) =>
       `machine:\n  sysctls:\n${Array.from({ length: 3_000 }, (_, index) => `    a.b${index}: ${value}\n`).join("")}`;
     const made = plan([changedNode("cp", { live: values("x"), desired: values("y") })]);
-    const { annotations, summary } = checkRunOutput(createRedactor({ key: new Uint8Array(32) }).plan(made), context);
+    const { annotations, summary } = checkRunOutput(createRedactor().plan(made), context);
     expect(annotations).toHaveLength(250);
     expect(summary).toContain("2750 more annotations");
   });

@@ -35,7 +35,7 @@ const nodes = fc
   .map((sides) => sides.map((side, index) => changedNode(`node-${index}`, side)));
 
 function groupsOf(given: readonly NodeDiff[]): readonly ChangeGroup[] {
-  return groupChanges(createRedactor({ key: new Uint8Array(32) }).plan(plan(given)));
+  return groupChanges(createRedactor().plan(plan(given)));
 }
 
 /** A node's changed lines from all groups. */
@@ -99,7 +99,7 @@ describe("groupChanges()", () => {
   it("names the keys around a change and keeps old and new value side by side", () => {
     const live = "machine:\n  sysctls:\n    a: one\n    b: one\n    c: same\n";
     const desired = "machine:\n  sysctls:\n    a: two\n    b: two\n    c: same\n";
-    const safe = createRedactor({ key: new Uint8Array(32) }).plan(plan([changedNode("a", { live, desired })]));
+    const safe = createRedactor().plan(plan([changedNode("a", { live, desired })]));
     expect(groupChanges(safe)[0]?.documents[0]?.hunks).toMatchObject([
       {
         breadcrumb: "machine.sysctls",

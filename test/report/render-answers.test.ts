@@ -5,7 +5,7 @@ import { createRedactor } from "../../src/redaction/create-redactor.ts";
 import { type AnsweredCommand, renderAnswers } from "../../src/report/answers/render-answers.ts";
 import { expectGolden } from "./expect-golden.ts";
 
-const redactor = createRedactor({ key: new Uint8Array(32) });
+const redactor = createRedactor();
 const context = { revision: "1".repeat(40), runUrl: "https://github.com/acme/home-ops/actions/runs/1" };
 
 function configOf(yaml: string): AnsweredCommand["answer"] {

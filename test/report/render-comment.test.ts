@@ -72,7 +72,7 @@ describe("renderComment()", () => {
       ],
       { notes: [{ code: "long", severity: "info", message: long, hint: long }] },
     );
-    const bodies = renderComment(createRedactor({ key: new Uint8Array(32) }).plan(huge), context);
+    const bodies = renderComment(createRedactor().plan(huge), context);
     for (const body of bodies) expect(body.length).toBeLessThanOrEqual(65_000);
     expect(bodies[0]).toContain("more characters");
   });

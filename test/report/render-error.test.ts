@@ -3,7 +3,7 @@ import { UserError } from "../../src/errors.ts";
 import { createRedactor } from "../../src/redaction/create-redactor.ts";
 import { renderErrorComment, renderErrorText } from "../../src/report/render-error.ts";
 
-const redactor = createRedactor({ key: new Uint8Array(32) });
+const redactor = createRedactor();
 const runUrl = "https://github.com/example/home-ops/actions/runs/4711";
 const error = redactor.error(
   new UserError("Cannot read `talos`: @octocat </details>", {

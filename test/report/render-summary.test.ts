@@ -17,7 +17,7 @@ describe("renderSummary()", () => {
     const lines = (letter: string) =>
       Array.from({ length: 300 }, (_, index) => `    label-${index}: "${letter.repeat(2_000)}"\n`).join("");
     const large = plan([changedNode("talos-m01", { live: value("a"), desired: value("b") })]);
-    const text = renderSummary(createRedactor({ key: new Uint8Array(32) }).plan(large), {});
+    const text = renderSummary(createRedactor().plan(large), {});
     expect(Buffer.byteLength(text)).toBeLessThan(1024 * 1024);
     expect(text).toContain("Too long to show here.");
   });

@@ -26,7 +26,7 @@ describe("renderTerminal()", () => {
 
   it("says once what is wrong with several nodes", () => {
     const broken = ["a", "b"].map((name) => invalidNode(name, "Cannot render x", { hint: "Fix it." }));
-    const redactor = createRedactor({ key: new Uint8Array(32) });
+    const redactor = createRedactor();
     const text = renderTerminal(redactor.plan(plan([...broken, unchangedNode("c")])), { color: false, width: 100 });
     expect(text).toContain("a, b: Cannot render x\n  hint: Fix it.\n");
     expect(text.match(/Cannot render/g)).toHaveLength(1);
@@ -49,7 +49,7 @@ describe("renderTerminal()", () => {
 
   it("gives equal text for equal plans", () => {
     const render = () => {
-      const redactor = createRedactor({ key: new Uint8Array(32) });
+      const redactor = createRedactor();
       const plan = cases["shared-changes"];
       return plan === undefined ? "" : renderTerminal(redactor.plan(plan), { color: false, width: 80 });
     };

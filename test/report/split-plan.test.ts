@@ -25,7 +25,7 @@ const linesOf = (part?: SafePlan) =>
 function split(live: object, base: object, head: object) {
   const documents = compareConfigs(desire(head).config, desire(live).config);
   const diff = { kind: "changed", node, image, documents, reboot: { kind: "none" }, notes: [] } as const;
-  const safe = createRedactor({ key: new Uint8Array(32) }).plan(plan([markPending(diff, desire(head), desire(base))]));
+  const safe = createRedactor().plan(plan([markPending(diff, desire(head), desire(base))]));
   const { own, pending } = splitPlan(safe);
   return { all: linesOf(safe), own: linesOf(own), pending: linesOf(pending) };
 }

@@ -1,6 +1,5 @@
 /** Connects the operate journey to simulated machines through the real adapters. It also works from another process. */
 
-import { randomBytes } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
 import { connectKubernetes } from "../../src/adapters/kubernetes/connect-kubernetes.ts";
 import type { Timers } from "../../src/adapters/kubernetes/lock/lease-clock.ts";
@@ -81,7 +80,6 @@ export async function openOperator(
       lock: kubernetes.lock,
       snapshots: createFolderStore({ directory: snapshots, recipients: [] }),
     },
-    redactionKey: randomBytes(32),
     holder: { name: identity, identity },
     runner: { inCluster: false },
     pace: {

@@ -1,6 +1,5 @@
 /** A command applies a whole commit. If that lacks changes of the default branch, it would undo them. */
 
-import { randomBytes } from "node:crypto";
 import { readMergeBase } from "../../adapters/github/commits.ts";
 import { listFileIds } from "../../adapters/github/repository-files.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
@@ -52,7 +51,7 @@ async function findSources(cluster: Cluster, sha: string, { filesAt, settingsPat
   try {
     const current = await clusterAt(cluster, files, { signal });
     const request = { cluster: current, files, base: files, selectors: ["all"], command: "diff all" };
-    await planChanges(request, { redactionKey: randomBytes(32) }, { signal });
+    await planChanges(request, {}, { signal });
   } catch (error) {
     // A broken default branch must not block the pull request that fixes it.
     if (!(error instanceof UserError) || error.code === "github_failed") throw error;

@@ -1,5 +1,5 @@
 /** Opens clusters with the runner's credentials. Never use it for content from a fork. */
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { getIDToken } from "@actions/core";
 import { talosconfigPlaces } from "../../adapters/talos/talosconfig/find-talosconfig.ts";
@@ -14,6 +14,8 @@ import type { RunLog } from "./run-log.ts";
 
 export interface Connector {
   readonly hasTalosconfig: boolean;
+  /** Anyone can read what the run posts. */
+  readonly isPublished: boolean;
   /** @throws UserError `talosconfig_invalid` */
   optionsFor(cluster: Cluster): ClusterOptions;
   /** Opens the cluster, and closes it when `work` ends. */
@@ -34,6 +36,7 @@ export function createConnector(
   }: { readonly log: RunLog } & Required<Pick<ClusterOptions, "signal" | "openArtifacts" | "workflow">>,
 ): Connector {
   const talosconfig = locateTalosconfig(input, environment);
+  const isPublished = !isPrivateRepository(environment);
   const optionsFor = (cluster: Cluster): ClusterOptions => {
     if (talosconfig === undefined) throw talosconfigMissing(cluster);
     return {
@@ -46,18 +49,21 @@ export function createConnector(
       workflow,
       getIdToken: getIDToken,
       onSecret: log.addSecret,
+      // The runner masks the job summary too. Before approval, that would confirm a guess or hide a change.
+      onResolved: environment["INPUT_PHASE"] === "operate" ? log.addSecret : log.redactor.learnValue,
       signal,
     };
   };
   return {
     hasTalosconfig: talosconfig !== undefined,
+    isPublished,
     optionsFor,
     async withCluster(cluster, files, work) {
       const { openCluster } = await import("../../open-cluster.ts");
       const { read, write, factory, close } = await openCluster(cluster, files, optionsFor(cluster));
       try {
         const runner = findRunnerPlace(environment);
-        return await work({ access: read, write, factory, runner, pace: realPace, redactionKey: log.redactionKey });
+        return await work({ access: read, write, factory, runner, pace: realPace, isPublished });
       } finally {
         close();
       }
@@ -75,6 +81,10 @@ export function talosconfigMissing({ name }: Cluster): UserError {
 /** The runner empties this folder between jobs. */
 export function temporaryFolder(): string {
   return join(process.env["RUNNER_TEMP"] ?? ".", "talos-chatops");
+}
+
+function isPrivateRepository({ GITHUB_EVENT_PATH: path = "" }: NodeJS.ProcessEnv): boolean {
+  return existsSync(path) && JSON.parse(readFileSync(path, "utf8")).repository?.private === true;
 }
 
 function locateTalosconfig(input: string | undefined, { TALOSCONFIG, TALOS_HOME, HOME }: NodeJS.ProcessEnv) {

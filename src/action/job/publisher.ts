@@ -22,7 +22,7 @@ export interface Publisher {
   react(commentId: number | undefined, content: "eyes" | "rocket" | "+1" | "-1", signal?: AbortSignal): Promise<void>;
   /** For posts that must also be made in the last seconds of a cancelled run. */
   finalSignal(): AbortSignal;
-  /** The last check before publishing: the texts contain no secret that the run or the plan knows. */
+  /** The last check before publishing: the texts contain no credential of the run and no key of the plan. */
   isClean(texts: readonly string[], planRedactor?: Redactor): boolean;
   /** Fails the step if there is a failure or a failed post. */
   conclude(failures: readonly string[]): void;
@@ -79,8 +79,7 @@ export function createPublisher(github: GitHub, links: Publisher["links"], optio
     finalSignal: () => AbortSignal.timeout(options.signal.aborted ? 2_000 : 60_000),
     isClean(texts, planRedactor) {
       const except = [links.runUrl, links.repositoryUrl];
-      const redactors = planRedactor ? [planRedactor, redactor] : [redactor];
-      const isClean = texts.every((text) => redactors.every((each) => each.isClean(text, { except })));
+      const isClean = texts.every((text) => log.credentials.isClean(text, { except }) && !planRedactor?.hasKey(text));
       if (!isClean) log.warn("A result is omitted because its secrets couldn't be redacted. Please report this.");
       return isClean;
     },

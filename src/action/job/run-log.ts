@@ -1,5 +1,5 @@
 /** The run's log. It never shows a secret, and the runner can't mistake its text for a workflow command. */
-import { randomBytes, randomUUID } from "node:crypto";
+import { randomUUID } from "node:crypto";
 import { setSecret, warning } from "@actions/core";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import { createRedactor } from "../../redaction/create-redactor.ts";
@@ -9,8 +9,8 @@ import { visibleText } from "../../report/text/plain-text.ts";
 export interface RunLog {
   /** Knows every secret that this run has read. */
   readonly redactor: Redactor;
-  /** The redactor's key. Journeys reuse it, so that a secret has one fingerprint in the whole run. */
-  readonly redactionKey: Uint8Array;
+  /** Before approval, it knows only the run's own credentials. */
+  readonly credentials: Redactor;
   info(message: string): void;
   warn(message: string): void;
   failure(error: unknown): void;
@@ -22,13 +22,13 @@ export interface RunLog {
 const minSecretLength = 6;
 
 export function createRunLog(write: (text: string) => void): RunLog {
-  const redactionKey = randomBytes(32);
-  const redactor = createRedactor({ key: redactionKey });
+  const credentials = createRedactor();
+  const redactor = createRedactor();
   const registered = new Set<string>();
   const info = (message: string) => write(disableCommands(visibleText(redactor.text(message))));
   return {
     redactor,
-    redactionKey,
+    credentials,
     info,
     // The toolkit escapes the message.
     warn: (message) => warning(visibleText(redactor.text(message))),
@@ -38,6 +38,7 @@ export function createRunLog(write: (text: string) => void): RunLog {
     },
     addSecret(value) {
       redactor.learnValue(value);
+      credentials.learnValue(value);
       for (const part of [value, ...value.split(/\r?\n/)].map((line) => line.trim())) {
         if (part.length < minSecretLength || registered.has(part)) continue;
         registered.add(part);

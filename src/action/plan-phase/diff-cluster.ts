@@ -32,7 +32,7 @@ export async function diffCluster(
     log.info(`${step} ${node} (of ${total})`);
   };
   const request = { cluster, files, selectors, command: `diff ${selectors.join(" ")}` };
-  const ports = { redactionKey: log.redactionKey, onProgress };
+  const ports = { isPublished: connector.isPublished, onProgress };
   if (isLive) {
     const openAccess = () => openPlanAccess(cluster, files, connector.optionsFor(cluster));
     const live = {

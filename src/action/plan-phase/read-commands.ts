@@ -49,8 +49,7 @@ export async function describeNode(
 ): Promise<SafeAnswer> {
   const selection = await selectAuthorized(command, context);
   const { config, image, node, schematic } = await renderSelected(selection, context.repository.signal);
-  redactor.addSource(config, "git");
-  redactor.learn(config);
+  redactor.addSource(config, "proposed");
   const name = redactor.text(node.name);
   if (command.name === "render") {
     return { kind: "config", node: name, documents: config.documents.map(({ root, id }) => redactor.tree(root, id)) };

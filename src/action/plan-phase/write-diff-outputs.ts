@@ -6,13 +6,13 @@ import type { ClusterDiff } from "./present-diff.ts";
 
 type PlanJson = ReturnType<typeof resultJson>;
 
-export function writeDiffOutputs(diffs: readonly ClusterDiff[], { redactor }: Publisher): void {
+export function writeDiffOutputs(diffs: readonly ClusterDiff[], { log, redactor }: Publisher): void {
   const results = diffs.flatMap((diff) => (diff.kind === "planned" ? diff.result : []));
   const plans = results.map(({ safe }) => resultJson(safe));
   const failed = diffs.filter((diff) => diff.kind === "failed");
   const errors = failed.map(({ cluster, error }) => ({ cluster, error: redactor.error(error) }));
   const json = encodeResult(plans, errors);
-  const isClean = redactor.isClean(json) && results.every((result) => result.redactor.isClean(json));
+  const isClean = log.credentials.isClean(json) && !results.some((result) => result.redactor.hasKey(json));
   writeOutputs({
     changed: String(diffs.some(({ drift }) => drift === "drifted")),
     nodes: listNodes(plans, ({ changeCount, image }) => changeCount > 0 || (image?.upgrade ?? "none") !== "none"),

@@ -2,7 +2,6 @@
  * Turns an event's commands into requests with runs, and posts one reply. Safe to repeat, also in two processes at
  * once: existing requests are found, and of two duplicates the lower id wins.
  */
-import { randomBytes } from "node:crypto";
 import { LruMap } from "toad-cache";
 import { isOwnComment } from "../../adapters/github/comments.ts";
 import { isLost } from "../../adapters/github/github-error.ts";
@@ -58,7 +57,7 @@ export function createCommandHandler(services: Services): (repo: Repository, eve
     if (context.access === "allowed") await react(repo, event.commentId, "eyes");
     metrics.acknowledged((pace.now() - Date.parse(event.requestedAt)) / 1000);
     const activity = await readActivity(repo, context.pull, event.requestedAt);
-    await handle(repo, { ...context, event, activity, redactor: createRedactor({ key: randomBytes(32) }) }, services);
+    await handle(repo, { ...context, event, activity, redactor: createRedactor() }, services);
   };
 }
 

@@ -1,4 +1,3 @@
-import { randomBytes } from "node:crypto";
 import * as z from "zod/mini";
 import { readRequest } from "../../adapters/github/request-store.ts";
 import { retryHint } from "../../chatops/refusals.ts";
@@ -31,7 +30,7 @@ export async function refuseRerun(
   const { pullRequest, command } = request.record;
   const { access } = await readCommandContext(repo, { pullRequest, requester: event.sender }, settings);
   if (access === "ignored") return;
-  const redactor = createRedactor({ key: randomBytes(32) });
+  const redactor = createRedactor();
   const error = new UserError("Cannot re-run: a request runs only once", { code: "rerun_refused", hint: retryHint });
   metrics.request(error.code);
   const reply = { line: `/talos ${command}`, ...refuseWith(error, redactor) };

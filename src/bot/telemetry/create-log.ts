@@ -1,4 +1,3 @@
-import { randomBytes } from "node:crypto";
 import { type Logger, pino } from "pino";
 import { createRedactor, type Redactor } from "../../redaction/create-redactor.ts";
 import type { LogLevel } from "../options/bot-options.ts";
@@ -27,7 +26,7 @@ const redactedFields = ["authorization", "body", "comment", "payload", "privateK
 
 export function createLog({ level, secrets, write }: LogOptions): BotLog {
   const redact = createLineRedactor(secrets);
-  const redactor = createRedactor({ key: randomBytes(32) });
+  const redactor = createRedactor();
   const logger = pino(
     {
       level,

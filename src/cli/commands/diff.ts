@@ -1,4 +1,3 @@
-import { randomBytes } from "node:crypto";
 import { stat } from "node:fs/promises";
 import { isAbsolute, resolve } from "node:path";
 import { openRevision } from "../../adapters/workspace/git.ts";
@@ -24,7 +23,6 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const request = { cluster, files: repository.files, selectors, command: `diff ${selectors.join(" ")}` };
   const ports = {
     factory: await openFactory(cluster),
-    redactionKey: randomBytes(32),
     onProgress: progressLine(output),
   };
   const openAccess = () => openPlanAccess(cluster, repository.files, clusterOptions(call, repository));

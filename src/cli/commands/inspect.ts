@@ -1,5 +1,4 @@
 /** `status`, `health` and `etcd status`. They exit with 2 if something is unhealthy. */
-import { randomBytes } from "node:crypto";
 import type { ClusterReport } from "../../health/cluster-report.ts";
 import { inspectCluster } from "../../inspect.ts";
 import { openFactory, openInspectAccess } from "../../open-cluster.ts";
@@ -45,7 +44,7 @@ async function inspect(call: CommandCall, { runsChecks, toJson, toText }: Inspec
         return openInspectAccess(cluster, nodes, clusterOptions(call, repository));
       },
       factory: await openFactory(cluster),
-      redactor: createRedactor({ key: randomBytes(32) }),
+      redactor: createRedactor(),
     },
     { signal },
   );

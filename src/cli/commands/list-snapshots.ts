@@ -1,4 +1,3 @@
-import { randomBytes } from "node:crypto";
 import { openSnapshots } from "../../adapters/snapshots/open-snapshots.ts";
 import { createRedactor } from "../../redaction/create-redactor.ts";
 import { renderSnapshotsTerminal } from "../../report/answers/snapshot-list.ts";
@@ -12,6 +11,6 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const source = await openSnapshots(cluster, clusterOptions(call, repository));
   const snapshots = await source.list(call);
   if (output.json) output.writeJson({ version: 1, kind: "snapshots", cluster: cluster.name, snapshots });
-  else output.write(renderSnapshotsTerminal(createRedactor({ key: randomBytes(32) }).data(snapshots), output.terminal));
+  else output.write(renderSnapshotsTerminal(createRedactor().data(snapshots), output.terminal));
   return 0;
 }

@@ -1,5 +1,4 @@
 /** Converts in memory, proves the result, and only then writes it. */
-import { randomBytes } from "node:crypto";
 import { rm, stat } from "node:fs/promises";
 import { join, relative, resolve, sep } from "node:path";
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
@@ -141,7 +140,7 @@ async function compareLive(call: CommandCall, repository: Repository, conversion
   const cluster = { ...conversion.cluster, ...(context !== undefined && { context }) };
   const files = withWrites(repository.files, conversion.writes);
   const openAccess = () => openPlanAccess(cluster, files, clusterOptions(call, repository));
-  const ports = { factory: await openFactory(cluster), redactionKey: randomBytes(32), openAccess };
+  const ports = { factory: await openFactory(cluster), openAccess };
   try {
     return (await planChanges({ cluster, files, selectors: ["all"], command: "diff all" }, ports, call)).safe;
   } catch (error) {

@@ -1,4 +1,3 @@
-import { randomBytes } from "node:crypto";
 import { encodeMachineConfig, type MachineConfig, parseMachineConfig } from "../../config/tree/machine-config.ts";
 import { UserError } from "../../errors.ts";
 import { createRedactor } from "../../redaction/create-redactor.ts";
@@ -8,10 +7,9 @@ import { readInput } from "../io/files.ts";
 export async function run({ args, output, directory, signal }: CommandCall): Promise<ExitCode> {
   const [path = "-"] = args;
   const text = await readInput(path, directory, signal);
-  const key = randomBytes(32);
   const config = readConfig(text, path);
   if (config === undefined) output.say("note: the input isn't YAML, so secrets are redacted by pattern only");
-  const redacted = config === undefined ? createRedactor({ key }).text(text) : redactConfig(config, key);
+  const redacted = config === undefined ? createRedactor().text(text) : redactConfig(config);
   if (output.json) output.writeJson({ kind: config === undefined ? "text" : "config", text: redacted });
   else output.write(redacted);
   return 0;
@@ -37,9 +35,9 @@ function readConfig(text: string, file: string): MachineConfig | undefined {
  * @param inGit the same config before its references were resolved, if it comes from the repository.
  * @throws UserError `config_invalid` if a secret would still be visible
  */
-export function redactConfig(config: MachineConfig, key: Uint8Array, inGit?: MachineConfig): string {
-  const redactor = createRedactor({ key });
-  if (inGit) redactor.addSource(inGit, "git");
+export function redactConfig(config: MachineConfig, inGit?: MachineConfig): string {
+  const redactor = createRedactor();
+  if (inGit) redactor.addSource(inGit, "trusted");
   redactor.learn(config);
   const documents = config.documents.map((document) => ({
     ...document,

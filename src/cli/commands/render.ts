@@ -1,4 +1,3 @@
-import { randomBytes } from "node:crypto";
 import { resolveDesired } from "../../config/desire-nodes.ts";
 import { encodeMachineConfig } from "../../config/tree/machine-config.ts";
 import { openStores } from "../../open-cluster.ts";
@@ -25,7 +24,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const showsSecrets = options.flag("showSecrets");
   const text = showsSecrets
     ? encodeMachineConfig(config, { secrets: "reveal" })
-    : redactConfig(config, randomBytes(32), requireBuilt(rendered).config);
+    : redactConfig(config, requireBuilt(rendered).config);
   const facts = { node: node.name, role: node.role, address: node.address, image, schematic: schematic?.id };
   await writeResult(call, { text, data: { ...facts, config: text, notes }, secret: showsSecrets });
   return 0;

@@ -1,5 +1,5 @@
 /** Opens the repository and the cluster for a command that changes something. */
-import { randomBytes, randomUUID } from "node:crypto";
+import { randomUUID } from "node:crypto";
 import { hostname, userInfo } from "node:os";
 import { resolve } from "node:path";
 import { findRunnerPlace } from "../../adapters/workspace/find-runner-place.ts";
@@ -39,7 +39,6 @@ export async function withCluster(
     access: read,
     write,
     factory,
-    redactionKey: randomBytes(32),
     onProgress: progressLine(call.output),
     holder: holderOf(call),
     runner: findRunnerPlace(call.environment),

@@ -6,10 +6,8 @@ import { createRedactor } from "../../../src/redaction/create-redactor.ts";
 import { changedNode, plan, unchangedNode, unreachableNode } from "../../support/plans.ts";
 import { quietJob } from "../../support/quiet-job.ts";
 
-const key = new Uint8Array(32);
-
 function present(made: Plan, inputs: Readonly<Record<string, string>> = {}) {
-  const redactor = createRedactor({ key });
+  const redactor = createRedactor();
   const job = quietJob(inputs);
   return presentDiff({ plan: made, safe: redactor.plan(made), evidence: [], redactor }, job.inputs, job.publisher);
 }
@@ -40,11 +38,11 @@ describe("presentDiff()", () => {
 
   it("publishes counts only when a secret is left in any text", () => {
     const made = plan([changed]);
-    const redactor = createRedactor({ key });
+    const redactor = createRedactor();
     const safe = redactor.plan(made);
     const job = quietJob();
     // A secret that is learned after redaction looks like a failed redaction.
-    job.publisher.redactor.learnValue("net.ipv4.ip_forward");
+    job.publisher.log.credentials.learnValue("net.ipv4.ip_forward");
     const shown = presentDiff({ plan: made, safe, evidence: [], redactor }, job.inputs, job.publisher);
     expect(JSON.stringify([shown.comment, shown.check, shown.summary, shown.issue, shown.failure])).not.toContain(
       "ip_forward",

@@ -69,7 +69,7 @@ const locked = { kind: "person", by: "octocat", since: "2026-11-23T08:00:00Z", r
 
 export function report(observation: ClusterObservation) {
   const isWell = observation === well;
-  const redactor = createRedactor({ key: new Uint8Array(32) });
+  const redactor = createRedactor();
   for (const token of publicTokens(observation, [target])) redactor.allow(token);
   return redactor.data(
     describeCluster(observation, {

@@ -13,7 +13,7 @@ import { ailing, report, well } from "./cluster-cases.ts";
 
 const plain = { color: false, width: 100 };
 const composers = { status: composeStatus, health: composeHealth, "etcd status": composeEtcd };
-const redactor = createRedactor({ key: new Uint8Array(32) });
+const redactor = createRedactor();
 const context = { revision: "1".repeat(40), runUrl: "https://github.com/acme/home-ops/actions/runs/1" };
 
 describe.each([

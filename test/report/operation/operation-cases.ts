@@ -6,7 +6,7 @@ import type { SafePlan } from "../../../src/redaction/redacted.ts";
 import type { NextStep, OperationPlanView, PlannedNode } from "../../../src/report/operation/operation-plan.ts";
 import { changedNode, plan, unchangedNode } from "../../support/plans.ts";
 
-const redactor = createRedactor({ key: new Uint8Array(32) });
+const redactor = createRedactor();
 export const safe = redactor.text;
 // A real run redacts the plan first, which marks its revision as public.
 redactor.plan(plan([]));

@@ -5,7 +5,7 @@ import { renderRefusal } from "../../../src/report/render-error.ts";
 import { expectGolden } from "../expect-golden.ts";
 import { context, safe } from "./operation-cases.ts";
 
-const redactor = createRedactor({ key: new Uint8Array(32) });
+const redactor = createRedactor();
 
 describe("renderRefusal()", () => {
   it("says that nothing was changed, why, and what to do", () => {

@@ -96,14 +96,14 @@ export class MergeScene {
       config: configOf({ ...this.#commits.at(-1), ...change }),
     };
     this.pulls.push(pull);
-    const { access, redactionKey } = portsOf(world, this.process(), {});
+    const { access } = portsOf(world, this.process(), {});
     const request = {
       cluster,
       files: memoryFiles({ "talos/base.yaml": pull.config }),
       selectors: ["all"],
       command: "diff all",
     };
-    const diff = await planChanges(request, { redactionKey, openAccess: async () => access }, { signal });
+    const diff = await planChanges(request, { openAccess: async () => access }, { signal });
     const { evidence } = diff;
     const sync = {
       ...request,

@@ -146,7 +146,6 @@ export function portsOf(world: World, process: Process, options: RunOptions): Op
       lock,
       snapshots,
     },
-    redactionKey: new Uint8Array(32),
     holder: process.holder,
     runner: options.runner ?? { inCluster: false },
     pace,

@@ -1,0 +1,62 @@
+/** What stands in for a secret. It names the references, and says nothing about the value. */
+import type { ScalarNode } from "../config/tree/config-node.ts";
+import { Secret, type SecretPiece } from "../config/tree/secret.ts";
+
+export type PlaceholderKind = "secret" | "certificate";
+
+/** While a value is redacted, one private-use character stands for each of its references. */
+const firstMark = 0xf0000;
+const marks = /[\u{f0000}-\u{10ffff}]/gu;
+const markedPlaceholder = /<(secret|certificate)([\u{f0000}-\u{10ffff}]+)>|[\u{f0000}-\u{10ffff}]/gu;
+
+/** Returns `<secret>`, and keeps the marks of the references in `hidden`. */
+export function placeholder(hidden = "", kind: PlaceholderKind = "secret"): string {
+  return `<${kind}${hidden.match(marks)?.join("") ?? ""}>`;
+}
+
+/** Relabels the placeholders of a value that goes away, so that the diff shows a change. */
+export function asOld(text: string): string {
+  return text.replace(/<(secret|certificate)>/g, "<old $1>");
+}
+
+/** Redacts the text around references, and shows each as `<secret ak://talos/TOKEN>`. It reads no resolved value. */
+export function showPieces(pieces: readonly SecretPiece[], redact: (text: string) => string): string {
+  const marked = pieces.map(({ text, reference }, index) =>
+    reference === undefined ? text.replace(marks, "\ufffd") : String.fromCodePoint(firstMark + index),
+  );
+  const nameOf = (mark: string) => withoutParameters(pieces[(mark.codePointAt(0) ?? 0) - firstMark]?.reference ?? "");
+
+  return redact(marked.join("")).replace(
+    markedPlaceholder,
+    (whole, kind = "secret", inside: string = whole) => `<${kind} ${[...inside].map(nameOf).join(", ")}>`,
+  );
+}
+
+/** ref+echo:// holds its value, and parameters may hold a token. */
+function withoutParameters(reference: string): string {
+  return reference.replace(/(?<=^ref\+echo:\/\/).*|(?<=\?)(?!version=[\da-f]{8}#)[^#]*/, "…");
+}
+
+export function piecesOf(node: ScalarNode): readonly SecretPiece[] {
+  const { value } = node;
+  if (!(value instanceof Secret)) return [{ text: scalarText(node) }];
+
+  const pieces = value.revealPieces();
+  const isSplit = pieces.some(({ reference }) => reference !== undefined);
+  return isSplit ? pieces : [{ text: value.reveal(), reference: value.references.join(", ") }];
+}
+
+/** Returns a value as it is in Git, with references instead of secrets. */
+export function writtenText(node: ScalarNode): string {
+  return joinWritten(piecesOf(node));
+}
+
+export function joinWritten(pieces: readonly SecretPiece[]): string {
+  return pieces.map(({ text, reference }) => reference ?? text).join("");
+}
+
+/** Returns a value as a node gets it. */
+export function scalarText({ value, text }: ScalarNode): string {
+  if (value instanceof Secret) return value.reveal();
+  return typeof value === "string" ? value : text;
+}

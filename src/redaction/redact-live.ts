@@ -1,0 +1,73 @@
+/** Decides what is shown of a live value that differs from the desired one. */
+import type { ScalarNode } from "../config/tree/config-node.ts";
+import { joinPieces, Secret, type SecretPiece } from "../config/tree/secret.ts";
+import { isHidden, type Place } from "./classify-path.ts";
+import type { KnownSecrets } from "./known-secrets.ts";
+import { asOld, joinWritten, piecesOf, placeholder, scalarText, showPieces } from "./placeholders.ts";
+import { placeholderKind, redactText, redactUnknown, redactWritten } from "./redact-scalar.ts";
+
+export function redactLive(
+  live: ScalarNode,
+  desired: ScalarNode | undefined,
+  place: Place,
+  secrets: KnownSecrets,
+): string {
+  const { sources } = secrets;
+  const text = scalarText(live);
+  if (text === "" || sources.hasValue(text, place)) return asOld(redactWritten(live, place, secrets));
+  if (place.class === "file") return redactFile(text, desired, place, secrets);
+
+  const hidden = asOld(placeholder("", placeholderKind(place)));
+  if (sources.hasReferenceAt(place) || desired?.value instanceof Secret) return hidden;
+
+  // It may come from a reference that has left Git.
+  const mayBePrivate = secrets.isPublished && !isHidden(place) && !isPlainSetting(live, desired);
+  if (mayBePrivate) return "<not in Git>";
+
+  const shown = redactUnknown(live, place, secrets);
+  return secrets.hasProposed(shown) ? hidden : asOld(shown);
+}
+
+const quantity = /^-?\d{1,9}(\.\d{1,3})?(%|[KMGT]i?B?)?$|^(\d{1,4}(ms|s|m|h))+$/;
+const imageRelease = /(\/[\da-f]{64})?:v?\d+\.\d+\.\d+$/;
+const officialImage = /^(ghcr\.io\/siderolabs|registry\.k8s\.io|factory\.talos\.dev)\/[a-z-]+$/;
+
+/** Switches, quantities, and other releases of a known image. */
+function isPlainSetting({ value, text }: ScalarNode, desired: ScalarNode | undefined): boolean {
+  if (value === null || /^(true|false|v1alpha1)$/.test(text) || quantity.test(text)) return true;
+  if (!imageRelease.test(text)) return false;
+
+  const image = text.replace(imageRelease, "");
+  return officialImage.test(image) || image === desired?.text.replace(imageRelease, "");
+}
+
+/** Shows the lines that a trusted revision has. Adjacent other lines share a placeholder, which hides their number. */
+function redactFile(text: string, desired: ScalarNode | undefined, place: Place, secrets: KnownSecrets): string {
+  const { sources, byShape } = secrets;
+  const trusted = splitLines(desired ? piecesOf(desired) : []).filter((line) => sources.hasLine(joinWritten(line)));
+  const unchanged = new Map(trusted.map((line) => [joinPieces(line), line]));
+  const hidden = [{ text: placeholder() }];
+
+  const lines: (readonly SecretPiece[])[] = [];
+  for (const line of text.replace(/\n$/, "").split("\n")) {
+    const pieces = sources.hasLine(line) ? [{ text: line }] : (unchanged.get(line) ?? hidden);
+    const continuesHidden = lines.at(-1) === hidden && (pieces === hidden || line === "");
+    if (!continuesHidden) lines.push(pieces);
+  }
+  if (lines.every((line) => line === hidden)) return asOld(placeholder());
+
+  const pieces = lines.flatMap((line) => [...line, { text: "\n" }]);
+  if (!text.endsWith("\n")) pieces.pop();
+  return asOld(showPieces(pieces, (marked) => redactText(marked, place, byShape)));
+}
+
+/** Splits at the line breaks that are written in Git. */
+function splitLines(pieces: readonly SecretPiece[]): readonly (readonly SecretPiece[])[] {
+  const lines: SecretPiece[][] = [[]];
+  for (const piece of pieces) {
+    const [first = "", ...rest] = piece.reference === undefined ? piece.text.split("\n") : [piece.text];
+    lines.at(-1)?.push({ ...piece, text: first });
+    for (const text of rest) lines.push([{ text }]);
+  }
+  return lines;
+}
