@@ -12,8 +12,9 @@ export interface OperationRecord {
   readonly requester: string;
   readonly startedAt: number;
   readonly state: OperationState;
-  /** The approved plan's digest and its parts, see `digestPlan`. */
+  /** The digest of the plan that was approved last, at the start or for `continue`. */
   readonly digest: string;
+  /** The parts of the first plan's digest, see `digestPlan`. */
   readonly digestParts: Readonly<Record<string, string>>;
   /** The position in etcd's log at the start. A lower one later means that the journal came back with a snapshot. */
   readonly raftIndex?: number | undefined;

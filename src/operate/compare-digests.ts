@@ -66,6 +66,7 @@ const partTitles = new Map([
   ["disk", "the saved config"],
   ["secrets", "the secrets"],
   ["image", "the image"],
+  ["journal", "the progress of the operation"],
   ["kubernetes", "the Kubernetes components"],
   ["stage", "the content"],
   ["drain", "the drain settings"],

@@ -1,22 +1,35 @@
 /** Resumes an unfinished operation. The journal and a new observation show what is left to do. */
+
 import type { OperationCommand } from "../chatops/command.ts";
 import { parseCommand } from "../chatops/parse-command.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { clusterAt } from "../cluster/discover-nodes.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import type { IdentifiedNode } from "../config/identify-nodes.ts";
+import { extendDigest } from "../diff/digest-plan.ts";
 import { UserError } from "../errors.ts";
 import { leaderIndex } from "../health/etcd-members.ts";
-import type { HeldLock } from "../lifecycle/cluster-lock.ts";
+import type { Waiting } from "../health/probes.ts";
+import type { HeldLock, LockState } from "../lifecycle/cluster-lock.ts";
 import { releaseUnused } from "../lifecycle/journal.ts";
 import { bootSecondsLeft, settled } from "../lifecycle/observe-settled.ts";
 import type { Reason } from "../lifecycle/operation.ts";
 import type { OperationRecord } from "../lifecycle/operation-record.ts";
 import { poll } from "../lifecycle/poll.ts";
 import { openRevision } from "../plan/open-revision.ts";
-import { changedSince, planChanged } from "./compare-digests.ts";
-import { executePlan, type OperationContext, openOperation } from "./execute-plan.ts";
-import type { OperateOptions, OperatePorts, OperationResult, OperationSpec } from "./operation-spec.ts";
+import { changedParts, changedSince, planChanged } from "./compare-digests.ts";
+import { type ExecutablePlan, withFindings } from "./executable-plan.ts";
+import { blockingErrors, executePlan, type OperationContext, openOperation } from "./execute-plan.ts";
+import { invalidJournal } from "./gate-lock.ts";
+import type {
+  ApprovedPlan,
+  OperateOptions,
+  OperatePorts,
+  OperationPlan,
+  OperationResult,
+  OperationSpec,
+  PreparePorts,
+} from "./operation-spec.ts";
 import { prepare } from "./prepare.ts";
 
 export interface ContinueRequest {
@@ -30,6 +43,60 @@ export interface ContinueRequest {
   readonly requester: string;
   /** Resume only the operation with this id. */
   readonly id?: string;
+  /** From `prepareResume`. Undefined only if the operation's last approval still counts. */
+  readonly approval?: ApprovedPlan | undefined;
+}
+
+type ResumePorts = PreparePorts & Pick<OperatePorts, "pace">;
+
+/**
+ * Plans what is left of an operation. Read-only. The digest covers the whole journal too.
+ * @throws UserError `plan_changed`, `nothing_to_continue`, or as `prepareOperation`
+ */
+export async function prepareResume(
+  record: OperationRecord,
+  request: ContinueRequest,
+  ports: ResumePorts,
+  waiting: Waiting,
+): Promise<OperationPlan> {
+  if (record.cluster !== request.cluster.name) throw nothing();
+
+  const { plan, digest, refusal } = await planRest(record, request, ports, waiting);
+  if (isFromSnapshot(record, plan)) throw restoredSince(record);
+
+  const blocking = blockingErrors(plan, record);
+  if (refusal !== undefined && blocking.length === 0) {
+    throw new UserError(refusal.message, {
+      code: "plan_changed",
+      hint: "Check `status`, then run the original command again.",
+    });
+  }
+
+  const findings = plan.prepared.findings.map((finding) => {
+    const isWaitedFor = finding.severity === "error" && !blocking.includes(finding);
+    return isWaitedFor ? { ...finding, severity: "warning" as const } : finding;
+  });
+  const { prepared } = withFindings(plan, findings);
+  for (const hash of [digest.value, ...Object.values(digest.parts)]) prepared.redactor.allow(hash);
+  const safe = { ...prepared.safe, digest: digest.value, digestParts: digest.parts };
+  return { ...prepared, digest, safe, nodes: markDone(prepared, record), resumes: record };
+}
+
+/** Only the journal shows that a node has had its reboot. In a sync, `done` is only about the current round. */
+function markDone({ nodes }: OperationPlan, record: OperationRecord): OperationPlan["nodes"] {
+  if (record.rounds !== undefined) return nodes;
+
+  return nodes.map((one) => {
+    const isDone = record.nodes.some(({ name, state }) => name === one.node.name && state === "done");
+    return isDone ? { ...one, summary: "already done", disruptive: false, unchanged: true } : one;
+  });
+}
+
+/** Explains why the lock has no journal to resume. */
+export function noJournal(state: LockState): UserError {
+  if (state.kind === "person" || !state.hasInvalidJournal) return nothing();
+  const hint = `${invalidJournal.hint} Then run the original command again.`;
+  return new UserError(invalidJournal.message, { code: "nothing_to_continue", hint });
 }
 
 /** @throws UserError `nothing_to_continue`, `lock_held`, `kubernetes_unreachable`, or as `prepareOperation` */
@@ -44,17 +111,21 @@ export async function continueOperation(
     await releaseUnused(held);
     throw error;
   });
-  if (!isFromSnapshot(context)) return executePlan(context, held, refusal);
+  if (!isFromSnapshot(found, context.plan)) return executePlan(context, held, refusal);
   await held.release({});
-  throw new UserError(`Cannot resume ${found.id}: etcd was restored from a snapshot since it started`, {
+  throw restoredSince(found);
+}
+
+function restoredSince({ id }: OperationRecord): UserError {
+  return new UserError(`Cannot resume ${id}: etcd was restored from a snapshot since it started`, {
     code: "nothing_to_continue",
     hint: "Check the cluster with `status`. Run the original command again if you still need it.",
   });
 }
 
 /** An operation's own snapshot has its journal, even if the operation has finished long ago. */
-function isFromSnapshot({ previous, plan }: OperationContext): boolean {
-  return (leaderIndex(plan.prepared.observation.nodes) ?? Infinity) < (previous?.raftIndex ?? 0);
+function isFromSnapshot({ raftIndex = 0 }: OperationRecord, plan: ExecutablePlan): boolean {
+  return (leaderIndex(plan.prepared.observation.nodes) ?? Infinity) < raftIndex;
 }
 
 async function findRecord({ cluster, id }: ContinueRequest, { write, holder }: OperatePorts, signal: AbortSignal) {
@@ -64,7 +135,7 @@ async function findRecord({ cluster, id }: ContinueRequest, { write, holder }: O
     throw heldBy(state.holder.name);
   }
   const { record } = state;
-  if (record === undefined || record.cluster !== cluster.name) throw nothing();
+  if (record === undefined || record.cluster !== cluster.name) throw noJournal(state);
   if (record.state === "succeeded" || record.state === "refused") throw nothing();
   if (id !== undefined && id !== record.id) throw nothing();
   return record;
@@ -78,7 +149,19 @@ async function reopen(
   options: OperateOptions,
 ): Promise<{ readonly context: OperationContext; readonly refusal: Reason | undefined }> {
   const record = held.previous;
-  if (record === undefined || record.id !== found.id) throw nothing();
+  if (record === undefined || record.id !== found.id || record.state !== found.state) throw nothing();
+
+  const { approval } = request;
+  const { spec, plan, digest, refusal } = await planRest(record, request, ports, options);
+
+  const { id, startedAt } = record;
+  // A handover inherits the latest approval.
+  const previous = { ...record, digest: approval?.digest ?? record.digest };
+  const context = openOperation({ id, request: spec, plan, ports, options, startedAt, previous });
+  return { context, refusal: refusal ?? (approval && planChanged(changedParts(approval, digest))) };
+}
+
+async function planRest(record: OperationRecord, request: ContinueRequest, ports: ResumePorts, options: Waiting) {
   const files = await request.openFiles(record.revision);
   const spec: OperationSpec = {
     cluster: await clusterAt(request.cluster, files, { signal: options.signal }),
@@ -92,13 +175,13 @@ async function reopen(
   await waitForBoots(record, spec, ports, options);
   // The lock and the journal are this operation's own.
   const plan = await prepare(spec, ports, { signal: options.signal, lock: { kind: "free" } });
-  const { id, startedAt } = record;
-  const context = openOperation({ id, request: spec, plan, ports, options, startedAt, previous: record });
+  const digest = extendDigest(plan.prepared.digest.parts, { journal: JSON.stringify(record) });
+
   // `upgrade-k8s` plans nothing for a node that it can't read.
   const missing = record.nodes.find(({ name }) => !plan.intent.nodes.some(({ node }) => node.name === name));
   if (missing !== undefined && spec.command.name === "upgrade-k8s")
-    return { context, refusal: unplanned(missing.name) };
-  return { context, refusal: planChanged(changedSince(record, plan.prepared.digest)) };
+    return { spec, plan, digest, refusal: unplanned(missing.name) };
+  return { spec, plan, digest, refusal: planChanged(changedSince(record, plan.prepared.digest)) };
 }
 
 function unplanned(name: string): Reason {
@@ -110,8 +193,8 @@ function unplanned(name: string): Reason {
 async function waitForBoots(
   { nodes }: OperationRecord,
   { cluster, files, command }: OperationSpec,
-  { access, pace, factory }: OperatePorts,
-  { signal }: OperateOptions,
+  { access, pace, factory }: ResumePorts,
+  { signal }: Waiting,
 ): Promise<void> {
   const started = new Map(
     nodes.filter(({ state, disruptedAt }) => state !== "done" && disruptedAt).map((one) => [one.name, one]),

@@ -3,7 +3,7 @@
 import { UserError } from "../errors.ts";
 import { isApiDown } from "../health/api-outage.ts";
 import { leaderIndex } from "../health/etcd-members.ts";
-import { errorsOf } from "../health/gate.ts";
+import { errorsOf, type GateFinding } from "../health/gate.ts";
 import { observeCluster } from "../health/observe-cluster.ts";
 import { transientCodes } from "../lifecycle/await-gates.ts";
 import type { HeldLock } from "../lifecycle/cluster-lock.ts";
@@ -117,16 +117,19 @@ export async function executePlan(
   });
 }
 
-/** A resumed operation leaves transient errors to each node's gates, which wait for them. */
-function refusalOf({ plan, previous }: OperationContext): Reason | undefined {
+/** Returns the errors that stop the start. A resumed operation leaves transient ones to each node's gates, which wait. */
+export function blockingErrors(plan: ExecutablePlan, previous: OperationRecord | undefined): readonly GateFinding[] {
+  const errors = errorsOf(plan.prepared.findings);
+  if (previous === undefined) return errors;
+
   // After a reset, etcd lacks a member. If the node wasn't reset after all, its own gates still run.
-  if (plan.intent.kind === "reset" && previous?.nodes.some((node) => hasStarted(node, "leave-etcd", "reset")))
-    return undefined;
+  if (plan.intent.kind === "reset" && previous.nodes.some((node) => hasStarted(node, "leave-etcd", "reset"))) return [];
   // The canary was chosen at the start. A drained or broken node has to be finished before the checks can pass.
-  const isLeftToTurns = (code: string) => /^(canary|check)_/.test(code);
-  const [first, ...others] = errorsOf(plan.prepared.findings).filter(
-    ({ code }) => previous === undefined || !(transientCodes.has(code) || isLeftToTurns(code)),
-  );
+  return errors.filter(({ code }) => !transientCodes.has(code) && !/^(canary|check)_/.test(code));
+}
+
+function refusalOf({ plan, previous }: OperationContext): Reason | undefined {
+  const [first, ...others] = blockingErrors(plan, previous);
   if (first === undefined) return undefined;
   const more = others.length === 0 ? "" : `, and ${others.length} more`;
   return { code: "gate_refused", message: `${first.message}${more}`, ...(first.hint && { hint: first.hint }) };

@@ -85,6 +85,8 @@ export interface PreparePorts {
 
 /** What the approver is asked to approve. */
 export interface OperationPlan {
+  /** Set in the plan of `continue`. */
+  readonly resumes?: OperationRecord;
   readonly command: OperationCommand;
   /** Has diffs only if the operation uses the desired config. */
   readonly safe: SafePlan;
@@ -161,7 +163,7 @@ export interface OperateOptions {
 export interface ApprovedPlan {
   readonly digest: string;
   /** For naming what changed. */
-  readonly parts?: Readonly<Record<string, string>>;
+  readonly parts?: Readonly<Record<string, string>> | undefined;
 }
 
 export interface OperationResult {

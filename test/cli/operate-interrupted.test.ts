@@ -1,7 +1,6 @@
 import { once } from "node:events";
 import { describe, expect, test } from "vitest";
 import { leaseSchema, viewAs } from "../../simulators/kubernetes/objects/shapes.ts";
-import type { OperationRecord } from "../../src/lifecycle/operation-record.ts";
 import { start } from "../support/cli-scene.ts";
 import { startCli } from "../support/run-cli.ts";
 
@@ -33,29 +32,8 @@ describe("talos-chatops, changing a cluster", () => {
 
   test("resumes a destructive operation only with the node's name", async () => {
     const { run, cluster } = await start();
-    const record: OperationRecord = {
-      version: 1,
-      id: "20260101-000000-reset-dead",
-      command: "reset gpu-1 --confirm gpu-1",
-      cluster: "main",
-      revision: "0".repeat(40),
-      requester: "octocat",
-      startedAt: 0,
-      state: "cancelled",
-      digest: "",
-      digestParts: {},
-      nodes: [{ name: "gpu-1", state: "not-started" }],
-    };
-    cluster.kubernetes.apply({
-      apiVersion: "coordination.k8s.io/v1",
-      kind: "Lease",
-      metadata: {
-        name: "talos-chatops",
-        namespace: "kube-system",
-        annotations: { "talos-chatops/record": JSON.stringify(record) },
-      },
-      spec: {},
-    });
+    cluster.kubernetes.addFault({ kind: "error", code: 403, verbs: ["patch"], resources: ["nodes"] });
+    await run("reset", "gpu-1", "--confirm", "gpu-1", "--yes");
     const refused = await run("continue", "--yes", "--json");
     expect(refused.code).toBe(1);
     expect(JSON.parse(refused.stdout).error).toMatchObject({ code: "confirmation_missing" });

@@ -37,6 +37,7 @@ describe.concurrent("an interrupted operation", () => {
     expect(answer.jobs.at(-1)?.step?.post).toMatchObject({ log: "" });
     expect([...scene.repository.deployments.values()].at(-1)?.statuses.at(-1)).toMatchObject({ state: "failure" });
     const after = await scene.answer(scene.say("/talos continue"));
+    expect(after.comments.join()).toMatch(/talos-m02.*already done/);
     expect(outputs(after)).toMatchObject({ outcome: "succeeded" });
     expect(bootsOf(scene).map((boot, index) => boot !== before[index])).toEqual([true, true, false]);
   });
@@ -55,7 +56,7 @@ describe.concurrent("an interrupted operation", () => {
     expect(answer.comments.at(-1)).toContain("/talos continue");
     expect([...scene.repository.deployments.values()].at(-1)?.statuses.at(-1)).toMatchObject({ state: "failure" });
     const after = await scene.answer(scene.say("/talos continue"));
-    expect(after.comments[1]).toMatch(/done, approved by.*#issuecomment-.*will resume with talos-m02, talos-m01/s);
+    expect(after.comments[1]).toMatch(/done, approved by.*#issuecomment-.*This resumes operation/s);
     expect(states(after)).toEqual(["plan done", "operate done"]);
     // It updates the same comment.
     expect(scene.issue.comments.filter(({ body }) => body.includes("Operation `"))).toHaveLength(1);

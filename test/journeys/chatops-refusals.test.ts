@@ -2,7 +2,6 @@
 import { describe, expect, it } from "vitest";
 import { commentEvent } from "../../simulators/github/event-payloads.ts";
 import { connectTalos } from "../../src/adapters/talos/connect-talos.ts";
-import type { OperationRecord } from "../../src/lifecycle/operation-record.ts";
 import { type Answer, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
 import { changeMtu, node, openPull } from "../support/drive-action.ts";
 
@@ -167,15 +166,8 @@ describe.concurrent("a command in a comment is refused", () => {
     { name: "a requester who approved it alone", role: "admin", approver: "alice", code: "approval_missing" },
   ] as const)("if it resumes a destructive operation, for $name", async ({ role, approver, code }) => {
     const scene = await startChatops({ reviewers: ["alice", "bob"] });
-    scene.cluster.kubernetes.apply({
-      apiVersion: "coordination.k8s.io/v1",
-      kind: "Lease",
-      metadata: {
-        name: "talos-chatops",
-        namespace: "kube-system",
-        annotations: { "talos-chatops/record": JSON.stringify(interruptedJournal("reset talos-m02", scene)) },
-      },
-    });
+    scene.cluster.kubernetes.addFault({ kind: "error", code: 403, verbs: ["patch"], resources: ["nodes"] });
+    await scene.answer(scene.say("/talos reset talos-m02 --confirm talos-m02", { role: "admin" }));
     const answer = await scene.answer(scene.say("/talos continue", { role }), { approver });
     expect(answer.comments.join()).toContain(code);
     expect(scene.cluster.writes()).toEqual([]);
@@ -191,15 +183,6 @@ describe.concurrent("a command in a comment is refused", () => {
     },
   );
 });
-
-/** An operation's journal. Anyone with cluster access can write one. */
-function interruptedJournal(command: string, { repository }: ChatopsScene): OperationRecord {
-  return {
-    ...{ version: 1, id: "20261123-084026-reset-1f3c", command, cluster: "main", requester: "mallory", startedAt: 1 },
-    ...{ revision: repository.branches.get("main") ?? "", state: "failed", digest: "0".repeat(64), digestParts: {} },
-    nodes: [{ name: "talos-m02", state: "failed" }],
-  };
-}
 
 function lastComment({ issue }: ChatopsScene) {
   const said = issue.comments.findLast(({ user }) => user.type === "User");

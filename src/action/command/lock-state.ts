@@ -5,7 +5,7 @@ import { clusterAt } from "../../cluster/discover-nodes.ts";
 import { UserError } from "../../errors.ts";
 import type { LockState } from "../../lifecycle/cluster-lock.ts";
 import type { OperationRecord } from "../../lifecycle/operation-record.ts";
-import { recordedCommand } from "../../operate/continue-operation.ts";
+import { type ContinueRequest, noJournal, recordedCommand } from "../../operate/continue-operation.ts";
 import { type CommandContext, requirePermission } from "./command-context.ts";
 import type { CommandEvent } from "./command-event.ts";
 import { commandIn } from "./verify-command.ts";
@@ -23,9 +23,7 @@ export function lockDigest(state: LockState): string {
  */
 export function requireResumable(state: LockState, { handOver, request }: CommandEvent): OperationRecord {
   const record = state.kind === "person" || (state.kind === "operation" && !state.expired) ? undefined : state.record;
-  if (record === undefined) {
-    throw new UserError("Cannot resume: there is no interrupted operation", { code: "nothing_to_continue" });
-  }
+  if (record === undefined) throw noJournal(state);
   if (handOver === undefined) return record;
   const requested = request?.stored.record.command ?? record.command;
   const matchesRequest = requested === record.command || commandIn(requested)?.name === "continue";
@@ -34,7 +32,7 @@ export function requireResumable(state: LockState, { handOver, request }: Comman
 }
 
 /**
- * Resuming needs permission for the original command. The journal doesn't prove it, because others can write to it.
+ * Resuming needs permission for the original command.
  *
  * @throws UserError `permission_denied`, `nothing_to_continue`
  */
@@ -45,4 +43,11 @@ export async function authorizeResume(record: OperationRecord, current: Cluster,
   const command = recordedCommand(record);
   if (context.event.handOver === undefined) await requirePermission(command, cluster, context);
   return { command, cluster };
+}
+
+/** Builds the request to resume. Both phases must use the same one, or the digests would differ. */
+export async function resumeRequest(cluster: Cluster, context: CommandContext): Promise<ContinueRequest> {
+  const openFiles = async (revision: string) => context.repository.filesAt(revision);
+  const earlier = await openFiles((await context.target()).settingsSha);
+  return { cluster, openFiles, earlier, requester: context.event.author.login };
 }

@@ -10,7 +10,7 @@ import { operate } from "../../operate.ts";
 import { codeSpan } from "../../report/text/escape-markdown.ts";
 import { commandPlace, openCommand } from "../command/command-context.ts";
 import type { CommandEvent } from "../command/command-event.ts";
-import { lockDigest } from "../command/lock-state.ts";
+import { lockDigest, resumeRequest } from "../command/lock-state.ts";
 import { specOf } from "../command/operation-plan.ts";
 import { type PlannedOperation, parseOperation } from "../command/planned-operation.ts";
 import { showApproval, showDiscarded, showStatus } from "../command/show-status.ts";
@@ -127,12 +127,17 @@ async function start(verified: VerifiedOperation, ports: OperatePorts, options: 
 
 async function resume(state: LockState, verified: VerifiedOperation, ports: OperatePorts, options: OperateOptions) {
   const { cluster, context } = verified;
-  if (verified.resumes && state.kind === "free" && state.record?.state === "cancelled")
+  if (verified.resumes && state.kind !== "person" && state.record?.state === "cancelled")
     throw planChanged("it was aborted");
-  const id = verified.resumes ?? (await verifyResume(state, verified)).id;
-  const openFiles = async (revision: string) => context.repository.filesAt(revision);
-  const earlier = await openFiles((await context.target()).settingsSha);
-  return continueOperation({ cluster, openFiles, earlier, requester: context.event.author.login, id }, ports, options);
+
+  const request = await resumeRequest(cluster, context);
+  if (verified.resumes) return continueOperation({ ...request, id: verified.resumes }, ports, options);
+
+  const record = await verifyResume(state, verified);
+  // An approval by comment also covers the handover of its operation.
+  const inheritsApproval = context.event.handOver !== undefined && verified.operation.digest === record.digest;
+  const approval = inheritsApproval ? undefined : verified.operation;
+  return continueOperation({ ...request, id: record.id, approval }, ports, options);
 }
 
 /** The identity is unique to this job. */

@@ -64,7 +64,7 @@ export function appliesHead({ name }: Command): boolean {
 export async function verifyResume(state: LockState, verified: VerifiedOperation): Promise<OperationRecord> {
   const { context, operation } = verified;
   const record = requireResumable(state, context.event);
-  if (record.digest !== operation.digest || record.revision !== operation.sha) {
+  if (record.revision !== operation.sha) {
     throw planChanged("another operation has been interrupted since the plan");
   }
   const { command, cluster } = await authorizeResume(record, verified.cluster, context);

@@ -13,9 +13,9 @@ import { hintText } from "../../report/text/escape-markdown.ts";
 import { choosePolicy, requireReviewers } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import { requirePermission } from "../command/command-context.ts";
-import { authorizeResume, lockDigest, requireResumable } from "../command/lock-state.ts";
+import { lockDigest } from "../command/lock-state.ts";
 import type { PlannedOperation } from "../command/planned-operation.ts";
-import { approvalMissing, findCommentApproval } from "../command/require-approval.ts";
+import { findCommentApproval } from "../command/require-approval.ts";
 import { showApproval, showDiscarded, showStatus } from "../command/show-status.ts";
 import { refuseFork, refuseLaterPush, verifyRun } from "../command/verify-command.ts";
 import type { Connector } from "../job/connector.ts";
@@ -38,8 +38,8 @@ export async function answerLockCommand(
   refuseFork(target);
   verifyRun(run, target.defaultBranch);
   const answer = (text: string): CommandResult => ({ answers: [{ kind: "said", message: redactor.text(text) }] });
-  return connector.withCluster(cluster, filesAt(target.settingsSha), async ({ write: { lock }, pace }) => {
-    const watching = { pace, signal, say: log.info };
+  return connector.withCluster(cluster, filesAt(target.settingsSha), async ({ write: { lock }, ...ports }) => {
+    const watching = { pace: ports.pace, signal, say: log.info };
     if (command.name === "abort") {
       const onCancel = (record: OperationRecord) => showDiscarded(record, "It was aborted while it waited.", publisher);
       const [abort] = await Promise.allSettled([abortOperation(lock, login, { ...watching, onCancel })]);
@@ -54,15 +54,21 @@ export async function answerLockCommand(
     }
     await refuseLaterPush(context);
     const state = await watchLock(lock, watching);
-    const plan = command.name === "unlock" ? planUnlock(state, command) : await planResume(state, cluster, context);
-    const { sha, digest } = plan;
-    const operation = { number, command: formatCommand(command), cluster: cluster.name, sha, digest };
-    const { ask, approvedBy = [], ...result } = await requestApproval(operation, plan.command, cluster, context);
+    const line = { number, command: formatCommand(command), cluster: cluster.name };
+    if (command.name === "continue") {
+      const { proposeResume } = await import("./propose-resume.ts");
+      return proposeResume({ line, cluster, state }, ports, context, publisher);
+    }
+
+    const description = describeLock(state);
+    const digest = lockDigest(state);
+    const operation = { ...line, sha: "0".repeat(40), digest };
+    const { ask, approvedBy = [], ...result } = await requestApproval(operation, command, cluster, context);
     redactor.allow(shortDigest(digest));
     const subject = { context, operation, approvedBy };
     if (approvedBy.length > 0) return showApproval(subject, publisher).then(() => result);
     const safe = (text: string) => hintText(redactor.text(text));
-    const text = [safe(ask ?? "No approval is required."), planMarker, safe(plan.description)].join("\n\n");
+    const text = [safe(ask ?? "No approval is required."), planMarker, safe(description)].join("\n\n");
     return {
       ...result,
       summary: await showStatus(subject, ask ? "✋ needs approval" : "🚀 starts now", text, publisher),
@@ -79,26 +85,10 @@ async function cancelMerge(cluster: Cluster, context: CommandContext, publisher:
   return cancelOpenMerge(context.event.author.login, { cluster, sha, history });
 }
 
-interface LockPlan extends Pick<PlannedOperation, "sha" | "digest"> {
-  /** The command to approve. For `continue`, it is the interrupted one. */
-  readonly command: Command;
-  readonly description: string;
-}
-
-function planUnlock(state: LockState, command: Command): LockPlan {
+function describeLock(state: LockState): string {
   if (state.kind === "free") throw new UserError("Cannot unlock: the lock is free", { code: "nothing_to_continue" });
   const reason = state.kind === "person" && state.reason !== undefined ? ` (${state.reason})` : "";
-  const description = `${state.holder.name} has held the lock since ${state.since}${reason}.`;
-  return { command, description, sha: "0".repeat(40), digest: lockDigest(state) };
-}
-
-async function planResume(state: LockState, cluster: Cluster, context: CommandContext): Promise<LockPlan> {
-  const record = requireResumable(state, context.event);
-  const { command } = await authorizeResume(record, cluster, context);
-  const pending = record.nodes.filter((node) => node.state !== "done" && node.state !== "unchanged");
-  const rest = pending.map(({ name }) => name).join(", ") || "its final steps";
-  const description = `Operation ${record.id} (${record.command}) by ${record.requester} will resume with ${rest}.`;
-  return { command, description, sha: record.revision, digest: record.digest };
+  return `${state.holder.name} has held the lock since ${state.since}${reason}.`;
 }
 
 async function requestApproval(
@@ -117,7 +107,6 @@ async function requestApproval(
   }
   const approval = await findCommentApproval({ command, cluster, digest }, context);
   if (approval) return { ...scheduled(operation, policy), approvedBy: [approval.person.login] };
-  if (context.event.handOver) throw approvalMissing("nobody has approved it");
   const ask = `A second person must comment \`/talos approve ${shortDigest(digest)}\` or \`/talos reject\`.`;
   return { ...awaitingComment(digest), ask };
 }

@@ -2,7 +2,7 @@
 
 import type { OperationCommand } from "../../chatops/command.ts";
 import { riskOf } from "../../chatops/command-table.ts";
-import { shortDigest } from "../../chatops/format-command.ts";
+import { formatCommand, shortDigest } from "../../chatops/format-command.ts";
 import type { OperationPlan } from "../../operate/operation-spec.ts";
 import { prepareOperation } from "../../operate.ts";
 import type { NextStep } from "../../report/operation/operation-plan.ts";
@@ -12,6 +12,7 @@ import { choosePolicy, requireReviewers } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import { commandPlace, requirePermission } from "../command/command-context.ts";
 import { publishPlan, specOf } from "../command/operation-plan.ts";
+import type { PlannedOperation } from "../command/planned-operation.ts";
 import { refuseOutdated } from "../command/refuse-outdated.ts";
 import { findCommentApproval } from "../command/require-approval.ts";
 import { showApproval } from "../command/show-status.ts";
@@ -32,7 +33,7 @@ export async function proposeOperation(
   const { signal } = context.repository;
   const { cluster, policy, sha } = await admit(command, context);
   const spec = await specOf(command, cluster, context);
-  const { commandText, files, requester } = spec;
+  const { commandText, files } = spec;
   const operation = { number, command: commandText, cluster: cluster.name, sha };
   const approval = policy.kind === "comment" && (await findCommentApproval({ command, cluster }, context));
   if (approval) {
@@ -45,9 +46,27 @@ export async function proposeOperation(
   const plan = await connector.withCluster(cluster, files, ({ write: _, ...ports }) =>
     prepareOperation(spec, ports, { signal }),
   );
+  return proposePlan(plan, { operation, policy }, context, publisher);
+}
+
+interface Proposal {
+  readonly operation: Pick<PlannedOperation, "number" | "command" | "cluster" | "sha">;
+  readonly policy: ApprovalPolicy;
+}
+
+/** Posts the plan, and schedules the operation unless something has to happen first. */
+export async function proposePlan(
+  plan: OperationPlan,
+  { operation, policy }: Proposal,
+  context: CommandContext,
+  publisher: Publisher,
+): Promise<CommandResult> {
+  const { command } = plan;
+  const commandText = formatCommand(command);
+  const requester = context.event.author.login;
   const next = await chooseNextStep(plan, policy, context.repository);
   const view = describePreparation(plan, { commandText, requester, risk: riskOf(command), next });
-  const place = commandPlace(context, number);
+  const place = commandPlace(context, operation.number);
   const summary = await publishPlan(view, { place, redactor: plan.redactor }, publisher);
   const { value: digest, parts } = plan.digest;
   const isScheduled = next.kind === "approval" || next.kind === "starts";

@@ -1,30 +1,42 @@
-/** `continue`: shows the interrupted operation, asks for confirmation and resumes it. */
+/** `continue`: shows the plan for the rest of an operation, asks for confirmation and resumes it. */
+
 import { openRevision } from "../../adapters/workspace/git.ts";
 import { nameToConfirm, riskOf } from "../../chatops/command-table.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { UserError } from "../../errors.ts";
 import type { OperationRecord } from "../../lifecycle/operation-record.ts";
-import { recordedCommand } from "../../operate/continue-operation.ts";
+import { noJournal, prepareResume, recordedCommand } from "../../operate/continue-operation.ts";
 import { watchLock } from "../../operate/watch-lock.ts";
 import { continueOperation } from "../../operate.ts";
-import { logText } from "../../report/text/plain-text.ts";
+import { plannedJson } from "../../report/operation/operation-json.ts";
+import { renderTerminalOperation } from "../../report/operation/render-terminal.ts";
 import type { CommandCall, ExitCode } from "../io/command.ts";
 import { confirm } from "../io/confirm.ts";
 import type { Repository } from "../io/open-repository.ts";
 import { readCommand } from "../io/read-command.ts";
-import { executeWithProgress } from "../io/show-operation.ts";
+import { describeOperation, executeWithProgress } from "../io/show-operation.ts";
 import { type ClusterSession, requesterOf, withCluster } from "../io/with-cluster.ts";
 
 export async function runContinue(call: CommandCall): Promise<ExitCode> {
   return withCluster(call, readCommand(call, "continue"), async (session) => {
     const { cluster, ports, repository } = session;
     const record = await findRecord(call, session);
-    for (const line of recordLines(record)) call.output.say(line);
-    await confirmRecord(call, record);
+    const { output } = call;
     const openFiles = (revision: string) => filesAt(repository, revision);
-    const spec = { cluster, openFiles, requester: requesterOf(call), id: record.id };
+    const request = { cluster, openFiles, requester: requesterOf(call), id: record.id };
+
+    const prepared = await prepareResume(record, request, ports, call);
+    const plan = describeOperation(prepared, request.requester);
+    if (!output.json) output.write(renderTerminalOperation(plan, output.terminal));
+    if (plan.next.kind === "refused") {
+      if (output.json) output.writeJson(plannedJson(plan));
+      return 1;
+    }
+
+    await confirmRecord(call, record);
+    const approval = { digest: prepared.digest.value, parts: prepared.digest.parts };
     return executeWithProgress(call, (onOperation, signals) =>
-      continueOperation(spec, { ...ports, onOperation }, signals),
+      continueOperation({ ...request, approval }, { ...ports, onOperation }, signals),
     );
   });
 }
@@ -42,10 +54,7 @@ async function confirmRecord(call: CommandCall, record: OperationRecord): Promis
 }
 
 /** @throws UserError `nothing_to_continue`, `lock_held` */
-async function findRecord(
-  { signal, output }: CommandCall,
-  { cluster, ports }: ClusterSession,
-): Promise<OperationRecord> {
+async function findRecord({ signal, output }: CommandCall, { ports }: ClusterSession): Promise<OperationRecord> {
   const state = await watchLock(ports.write.lock, { pace: ports.pace, signal, say: output.say });
   if (state.kind === "operation" && !state.expired) {
     const since = state.since.replace(/\.\d+Z$/, "Z");
@@ -56,17 +65,7 @@ async function findRecord(
   }
   const record = state.kind === "person" ? undefined : state.record;
   if (record !== undefined) return record;
-  throw new UserError(`Cluster ${cluster.name} has no interrupted operation`, { code: "nothing_to_continue" });
-}
-
-function recordLines({ command, cluster, revision, requester, startedAt, nodes }: OperationRecord): readonly string[] {
-  const width = Math.max(0, ...nodes.map(({ name }) => name.length));
-  return [
-    `${command} on ${cluster}, started ${new Date(startedAt).toISOString()} by ${requester}, revision ${revision.slice(0, 12)}`,
-    ...nodes.map(
-      ({ name, state, step }) => `  ${name.padEnd(width)}  ${state}${step === undefined ? "" : `, at ${step}`}`,
-    ),
-  ].map(logText);
+  throw noJournal(state);
 }
 
 /** The working tree if it is still at that revision. Otherwise, the files from Git. */

@@ -3,6 +3,7 @@ import type { Node, Role } from "../../cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { PlannedStage } from "../../lifecycle/bootstrap/stage.ts";
+import type { OperationRecord } from "../../lifecycle/operation-record.ts";
 import type { ObjectChange } from "../../lifecycle/upgrade-kubernetes/object-change.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
@@ -21,6 +22,8 @@ export interface OperationPlanView {
   readonly stages?: readonly Safe<PlannedStage>[];
   readonly objects?: readonly Safe<ObjectChange>[] | undefined;
   readonly findings: readonly Safe<GateFinding>[];
+  /** For `continue`: the operation, and how far it got. */
+  readonly resumes?: SafeText | undefined;
   /** The canaries, and what happens if a node fails. */
   readonly safeguard?: SafeText | undefined;
   /** What a destructive operation deletes or takes down. */
@@ -60,6 +63,7 @@ export type NextStep =
 
 /** The parts of the operate journey's plan that are shown. */
 interface UnredactedPlan {
+  readonly resumes?: OperationRecord;
   readonly command: OperationCommand;
   readonly safe: SafePlan;
   readonly observation: ClusterObservation;
@@ -95,6 +99,7 @@ export function describePreparation(
     nodes: redactor.data(planned),
     ...(stages && { stages: redactor.data(stages) }),
     objects: redactor.data(objects),
+    resumes: rest.resumes && redactor.text(describeResumed(rest.resumes)),
     safeguard: redactor.data(describeSafeguard(rest)),
     findings: redactor.data(findings),
     consequences: (
@@ -105,6 +110,13 @@ export function describePreparation(
     plan: safe,
     next,
   };
+}
+
+function describeResumed({ id, requester, nodes }: OperationRecord): string {
+  const stops = nodes.flatMap(({ name, state, step }) =>
+    step && state !== "done" ? [`${name} stopped at the step ${step}.`] : [],
+  );
+  return [`This resumes operation ${id}, which ${requester} requested.`, ...stops].join(" ");
 }
 
 function describeSafeguard({ canaries = [], verification }: Pick<UnredactedPlan, "canaries" | "verification">) {
@@ -137,8 +149,8 @@ export function consequencesTitle({ risk }: OperationPlanView): string {
 
 type Works = readonly { readonly unchanged: boolean }[];
 
-/** An operation without nodes or stages, such as a snapshot, always has work. */
-export function hasWork({ nodes, stages }: { readonly nodes: Works; readonly stages?: Works }): boolean {
-  const works = stages ?? nodes;
-  return works.length === 0 || works.some((work) => !work.unchanged);
+/** An operation without nodes or stages, such as a snapshot, always has work. A resumed one has its final steps. */
+export function hasWork(plan: { readonly nodes: Works; readonly stages?: Works; readonly resumes?: unknown }): boolean {
+  const works = plan.stages ?? plan.nodes;
+  return plan.resumes !== undefined || works.length === 0 || works.some((work) => !work.unchanged);
 }

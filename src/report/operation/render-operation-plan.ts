@@ -102,7 +102,7 @@ function consequencesText(operation: OperationPlanView): string {
   return list && alertBlock("CAUTION", `💥 **${consequencesTitle(operation)}**`, list);
 }
 
-function composeOrder({ nodes, safeguard }: OperationPlanView): readonly Piece[] {
+function composeOrder({ nodes, resumes, safeguard }: OperationPlanView): readonly Piece[] {
   let number = 0;
   const rows = nodes.map(({ disruptive, name, role, summary, unchanged }) => {
     if (!unchanged) number += 1;
@@ -110,5 +110,6 @@ function composeOrder({ nodes, safeguard }: OperationPlanView): readonly Piece[]
     return [unchanged ? "–" : String(number), codeSpan(name), roleText(role), `${icon} ${escapeMarkdown(summary)}`];
   });
   const table = tablePieces(["", "Node", "Role", "Action"], rows);
-  return safeguard === undefined ? table : [...table, paragraph(escapeMarkdown(safeguard), "the canaries")];
+  const notes = [resumes, safeguard].filter((note) => note !== undefined);
+  return [...table, ...notes.map((note) => paragraph(escapeMarkdown(note), "the notes on the order"))];
 }

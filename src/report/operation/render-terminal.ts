@@ -26,6 +26,7 @@ export function renderTerminalOperation(operation: OperationPlanView, options: T
   return joinSections([
     paint(`${logText(command)} on ${logText(plan.cluster)}${scope}`, "bold", options),
     stages ? terminalStagePlan(stages, options) : orderTable(operation, options),
+    wrapText(logLine(operation.resumes ?? ""), options.width),
     wrapText(logLine(operation.safeguard ?? ""), options.width),
     ...terminalChanges(plan, options),
     terminalObjects(operation.objects ?? [], options),
