@@ -1,8 +1,11 @@
 /** What a bad config or a bad Talos version breaks on a node. The simulators and the in-memory world share it. */
 import { parseAllDocuments } from "yaml";
 
-/** `node` keeps the Kubernetes Node from being Ready. `network` cuts the machine off from its clients. */
-export type Part = Program | "network" | "node";
+/**
+ * `node` keeps the Kubernetes Node from being Ready. `network` cuts the machine off from its clients.
+ * With `api`, the API server's pod is ready, but accepts no connection.
+ */
+export type Part = Program | "api" | "network" | "node";
 
 export interface Defect {
   readonly part: Part;
@@ -56,7 +59,7 @@ function sortKeys(_key: string, value: unknown): unknown {
  */
 export function defectsIn(config: Uint8Array | undefined): readonly Defect[] {
   const text = Buffer.from(config ?? []).toString();
-  const parts = [...Object.keys(programs), "network", "node"] as Part[]; // Object.keys loses the key type
+  const parts = [...Object.keys(programs), "api", "network", "node"] as Part[]; // Object.keys loses the key type
   return parts.flatMap((part): readonly Defect[] => {
     if (text.includes("no-such-flag") && hasUnknownFlag(config, part)) return [{ part }];
     const [, verb, seconds = 0] = new RegExp(`(breaks|removes)-${part}(?:-after-(\\d+)s)?`).exec(text) ?? [];
@@ -89,6 +92,11 @@ export class BrokenParts {
 
   get size(): number {
     return this.#broken.size;
+  }
+
+  /** KubePrism notices only this. It takes an API server without etcd for healthy. */
+  get closesApiPort(): boolean {
+    return this.has("api") || this.has("kube-apiserver");
   }
 
   has(part: string): boolean {

@@ -59,7 +59,8 @@ export async function startSimulatedKubernetes(options: KubernetesOptions): Prom
     version: () => versionOfImage(life.kubelet(machine)?.static.imageOf("kube-apiserver") ?? ""),
   }));
   const endpoint = await openEndpoint(options, servers);
-  const isServing = (machine: MachineView) => life.kubelet(machine)?.static.isRunning("kube-apiserver") ?? false;
+  const isServing = (machine: MachineView) =>
+    life.kubelet(machine)?.static.isRunning("kube-apiserver") === true && !machine.broken?.has("api");
   const canWrite = () => servers.some(({ machine }) => isServing(machine) && etcdAnswers(machine.name));
   const life: ClusterLife = new ClusterLife({
     api,

@@ -15,7 +15,9 @@ export function isApiDown({ nodes, kubernetes }: ClusterObservation): boolean {
 export function lacksApiServer({ reading }: ObservedNode): boolean {
   if (reading.kind !== "read") return false;
 
-  const { staticPods = [], services } = reading.facts;
+  const { staticPods = [], services, reachesApi } = reading.facts;
+  if (reachesApi === false) return true;
+
   // An API server uses only the etcd member on its own node.
   const lacksEtcd = services.some(({ id, healthy }) => id === "etcd" && !healthy);
   return lacksEtcd || staticPods.some(({ name, state }) => name === "kube-apiserver" && state !== "ready");

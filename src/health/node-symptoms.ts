@@ -22,6 +22,14 @@ export interface Symptom {
   readonly text: string;
 }
 
+export const kubernetesSilent: Symptom = { kind: "kubernetes-silent", text: "the Kubernetes API does not answer" };
+
+export const apiServerClosed: Symptom = {
+  kind: "static-pod",
+  name: "kube-apiserver",
+  text: "kube-apiserver accepts no connections",
+};
+
 /** Checks for silence. It isn't health, but it doesn't prove that the node is broken either. */
 export const isMissingAnswer = ({ kind }: Symptom) => kind === "silent" || kind === "kubernetes-silent";
 
@@ -84,7 +92,7 @@ function kubernetesSymptoms(
   facts: NodeFacts,
   kubernetes: KubernetesReading,
 ): readonly Symptom[] {
-  if (kubernetes.kind === "problem") return [{ kind: "kubernetes-silent", text: "the Kubernetes API does not answer" }];
+  if (kubernetes.kind === "problem") return [facts.reachesApi === false ? apiServerClosed : kubernetesSilent];
 
   const known = findKubernetesNode(observed, kubernetes);
   if (known?.ready !== true) return [{ kind: "node", text: "its Kubernetes node is not Ready" }];

@@ -71,6 +71,11 @@ export interface NodeFacts extends BootFacts {
   readonly fallbackPending: boolean;
   /** Other tools use all the META keys that could hold the record of an install. */
   readonly isMetaFull?: boolean | undefined;
+  /**
+   * Whether the node's KubePrism reaches any API server. Undefined on workers, or if it is turned off.
+   * Without the API, the kubelet can't authorize Talos, and the status of the static pods freezes.
+   */
+  readonly reachesApi?: boolean | undefined;
   /** The config on disk isn't the active one: a config is staged, or a try is running. */
   readonly stagedConfig: boolean;
   /** The cluster's virtual IPs that this node holds. */
@@ -102,6 +107,8 @@ export interface EtcdFacts {
   readonly raftIndex: bigint;
   readonly raftAppliedIndex: bigint;
   readonly databaseBytes: number;
+  /** The format of its data, such as `3.6.0`. It rises when the last member has been upgraded. */
+  readonly storageVersion?: string | undefined;
   readonly errors: readonly string[];
   /** Undefined if unknown. A learner, or a member without a leader, gives neither members nor alarms. */
   readonly members?: readonly EtcdMember[];

@@ -32,6 +32,8 @@ export interface LogSource {
 export interface KubernetesProbe {
   /** Rejects only if the signal aborts. */
   observe(waiting: Waiting): Promise<KubernetesReading>;
+  /** Checks that the API server on this very node answers a request. Rejects only if the signal aborts. */
+  isServing(node: Node, waiting: Waiting): Promise<boolean>;
   /** Reads objects for the checks. A missing object or kind gives an empty list. @throws UserError `kubernetes_failed` */
   resources(
     query: {

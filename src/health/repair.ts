@@ -1,7 +1,9 @@
 /** A repair is a change to a damaged node. It goes first, and the damage doesn't block it. */
+import type { Node } from "../cluster/cluster.ts";
 import { isApiDown } from "./api-outage.ts";
 import { etcdSources } from "./etcd-members.ts";
 import { asWarning, errorsOf, type GateCode, type GateFinding } from "./gate.ts";
+import { gateEtcdLoss } from "./gates/gate-etcd-loss.ts";
 import { gateNodeHealth } from "./gates/gate-node-health.ts";
 import type { OperationIntent } from "./intent.ts";
 import { findKubernetesNode } from "./kubernetes-objects.ts";
@@ -72,6 +74,18 @@ export function isOnlyEtcdDown(observation: ClusterObservation): boolean {
 
   const etcd = factsIn(observation, only.node.name)?.services.find(({ id }) => id === "etcd");
   return etcd?.healthy === false && observation.kubernetes.kind === "problem";
+}
+
+/** Keeps a config from a healthy member that etcd can't spare. The same config may have cut off the missing one. */
+export function gateLastMembers(
+  { nodes }: ClusterObservation,
+  node: Node,
+  intent: OperationIntent,
+): readonly GateFinding[] {
+  const message = `etcd lacks a member, and loses its quorum if the config breaks ${node.name}`;
+  return gateEtcdLoss(nodes, { node, disrupts: false, drains: false, leavesEtcd: false }, intent)
+    .filter((finding) => finding.code === "etcd_quorum" && finding.node === node.name)
+    .map((finding) => requireConsent("unhealthy-nodes", { ...finding, message }, intent.consents));
 }
 
 /** Keeps a config from healthy nodes while another node is damaged, because that config may be the cause. */

@@ -5,7 +5,7 @@ import { gateNode } from "../health/gates/gate-node.ts";
 import type { OperationIntent } from "../health/intent.ts";
 import type { ClusterObservation } from "../health/observation.ts";
 import { observeCluster } from "../health/observe-cluster.ts";
-import { excuseDamage, gateSpread, isRepair } from "../health/repair.ts";
+import { excuseDamage, gateLastMembers, gateSpread, isRepair } from "../health/repair.ts";
 import type { Execution } from "./execution.ts";
 import { hasStarted } from "./operation-record.ts";
 import { poll } from "./poll.ts";
@@ -65,7 +65,7 @@ function gateTurn(observation: ClusterObservation, node: Node, intent: Operation
   if (intent.repairs === undefined || errorsOf(findings).length > 0) return findings;
 
   const others = observation.nodes.filter((one) => one.node.name !== node.name);
-  return gateSpread({ ...observation, nodes: others }, intent);
+  return [...gateSpread({ ...observation, nodes: others }, intent), ...gateLastMembers(observation, node, intent)];
 }
 
 export function refuse(errors: readonly GateFinding[]): void {

@@ -26,26 +26,37 @@ export async function noteBaseline(
   const live = work.revertible ? await readLive({ ...execution, node }) : undefined;
   const [config, system] = [live && sha256(live.config), bootedSystem(facts)];
 
-  // What an interrupted or failed change has left is nothing to go back to.
   const earlier = execution.journal.entry(node.name)?.before;
-  const isTrusted = earlier === undefined || (earlier.config === config && earlier.system === system);
   const symptoms = findSymptoms({ node, reading: view.reading }, view.observation.kubernetes).map(keyOf);
+  const wasDrained = isDrained(node, view.observation);
+  const passedChecks = wasDrained ? earlier?.passedChecks === true : await passesChecks(view, execution);
+  const servesApi = await hasToServeApi(work, view, execution);
+
+  // What an interrupted or failed change has left is something to go back to only if it works.
+  const isAsBefore = earlier === undefined || (earlier.config === config && earlier.system === system);
+  const works = symptoms.length === 0 && passedChecks && !wasDrained && (servesApi || !earlier?.servedApi);
   const keepsExtensions =
     isCustomUpgrade(facts, work.intent) && !execution.intent.consents.allow?.includes("extensions");
   const before: Baseline = {
-    config: isTrusted ? config : undefined,
+    config: isAsBefore || works ? config : undefined,
     system,
     kubernetesName: earlier?.kubernetesName ?? facts.kubernetesName,
     memberId: leavesEtcd ? undefined : facts.etcd?.memberId,
     extensions: keepsExtensions ? facts.extensions.map(({ name }) => name) : undefined,
     symptoms,
-    passedChecks: isDrained(node, view.observation)
-      ? earlier?.passedChecks === true
-      : await passesChecks(view, execution),
+    passedChecks,
+    servedApi: servesApi,
   };
 
   execution.journal.note(node.name, { before, revertsAt: undefined });
   return live?.config;
+}
+
+/** The runner may have no direct route to the API server. With consent, a change may also close that route. */
+async function hasToServeApi({ intent: { node } }: NodeWork, { observation }: NodeView, execution: Execution) {
+  if (node.role !== "controlplane" || observation.kubernetes.kind !== "read") return false;
+  if (execution.intent.consents.allow?.includes("control-plane")) return false;
+  return execution.ports.probes.kubernetes.isServing(node, execution);
 }
 
 async function passesChecks({ observation }: NodeView, execution: Execution): Promise<boolean> {

@@ -1,5 +1,6 @@
 /** A change can fail late, or harm something else. So the changed nodes and the checks count again and again. */
 import type { Node } from "../cluster/cluster.ts";
+import { UserError } from "../errors.ts";
 import { errorsOf, type GateFinding } from "../health/gate.ts";
 import { runChecks } from "../health/gates/run-checks.ts";
 import type { NodeIntent } from "../health/intent.ts";
@@ -8,8 +9,9 @@ import { findSymptoms, isMissingAnswer, type Symptom } from "../health/node-symp
 import type { ClusterObservation, ObservedNode } from "../health/observation.ts";
 import { observeCluster } from "../health/observe-cluster.ts";
 import { isRepair } from "../health/repair.ts";
-import { awaitGates, type GateOptions, refuse } from "./await-gates.ts";
+import { awaitGates, type GateOptions } from "./await-gates.ts";
 import { type Execution, type ExecutionResult, reasonOf } from "./execution.ts";
+import type { OperationRecord } from "./operation-record.ts";
 import type { Detail } from "./record-progress.ts";
 import { UnhealthyNodeError } from "./unhealthy-node.ts";
 import { readFailureLog, unhealthyHint, waitUntilStable } from "./verify-node.ts";
@@ -30,9 +32,22 @@ export async function awaitTurn({ node, disrupts }: NodeIntent, execution: Execu
   // The first config without a reboot may be what fixes a check.
   const mayFixChecks = (!disrupts && others.length === 0) || isExemptFromChecks(node, execution);
   const needsChecks = !mayFixChecks && canRunChecks(first, execution) && !isDrained(node, first);
-  if (needsChecks) refuse(await findFailedChecks(execution, { waits: true }));
+  if (needsChecks) await requireChecks(execution, `The operation stopped before ${node.name}`);
 
   return awaitGates(execution, node, { ...options, first: hasWaited || needsChecks ? undefined : first });
+}
+
+/** Waits for the checks. @param state says how far the operation has come */
+async function requireChecks(execution: Execution, state: string): Promise<void> {
+  const failed = await findFailedChecks(execution, { waits: true });
+  if (failed.length === 0) return;
+
+  throw new UserError([...failed.map(({ message }) => message), state].join(". "), {
+    code: "gate_refused",
+    hint:
+      failed[0]?.hint ??
+      "If a commit has caused this, revert it and run `sync`. Otherwise run `continue` when the checks pass.",
+  });
 }
 
 function isExemptFromChecks({ name }: Node, { undone = [], intent }: Execution): boolean {
@@ -49,9 +64,29 @@ export async function verifyCluster(execution: Execution): Promise<void> {
   await progress.step(undefined, "check", async (detail) => {
     const observation = await observeCluster(nodes, ports.probes, execution);
     await requireHealthy(changed, observation, execution, detail);
-    if (canRunChecks(observation, execution)) refuse(await findFailedChecks(execution, { waits: true }));
+    if (canRunChecks(observation, execution)) await requireChecks(execution, "All planned changes were made");
     detail("the changed nodes are still healthy");
   });
+}
+
+/** Watches the nodes outside the plan that an interrupted operation has changed. Only its journal knows of them. */
+export async function verifyLeftovers(
+  found: OperationRecord | undefined,
+  first: ClusterObservation,
+  execution: Execution,
+) {
+  const { journal, progress, intent } = execution;
+  if (intent.repairs?.length) return;
+
+  const isLeft = ({ name }: Node) =>
+    !journal.entry(name) && found?.nodes.some((one) => one.name === name && one.before);
+  // The gates deal with a node that is unhealthy already.
+  const suspects = first.nodes.filter((one) => isLeft(one.node) && findSymptoms(one, first.kubernetes).length === 0);
+  for (const observed of suspects) {
+    await progress.step(undefined, "check", (detail) =>
+      verifyAgain(observed.node, expectedName(observed), execution, detail),
+    );
+  }
 }
 
 /**
@@ -157,7 +192,8 @@ function expectedName({ node, reading }: ObservedNode): string | undefined {
 }
 
 async function verifyAgain(node: Node, kubernetesName: string | undefined, execution: Execution, detail: Detail) {
-  const watch = { ...execution, node, kubernetesName, limits: execution.cluster.operations };
+  const before = execution.journal.entry(node.name)?.before;
+  const watch = { ...execution, node, before, kubernetesName, limits: execution.cluster.operations };
   try {
     await waitUntilStable(watch, (text) => detail(`${node.name}: ${text}`));
     execution.journal.note(node.name, { before: undefined, verified: true });

@@ -92,6 +92,8 @@ export interface Baseline {
   /** What was wrong already, such as `service/etcd`. */
   readonly symptoms: readonly string[];
   readonly passedChecks: boolean;
+  /** Its own API server has answered this runner, and has to do so again. */
+  readonly servedApi?: boolean | undefined;
 }
 
 /** Whether any of these steps was started. It may not have reached the node. */

@@ -49,7 +49,16 @@ export async function handleFailure(
   if (await shouldRevert(turn, unhealthy.symptoms, execution)) {
     return revertNode({ work: turn.work, failure: unhealthy.message, previous, log }, execution);
   }
-  return new UserError(error.message, { code: error.code, hint: error.hint, log, cause: error });
+  const hint = isStillDamaged(turn, unhealthy.symptoms, execution) ? stillDamagedHint : error.hint;
+  return new UserError(error.message, { code: error.code, hint, log, cause: error });
+}
+
+const stillDamagedHint =
+  "It had this problem before the change. If other damaged nodes are the cause, run the command again to repair them. " +
+  "To go on without it, add `--allow unhealthy-nodes`.";
+
+function isStillDamaged({ node, before }: NodeTurn, symptoms: readonly Symptom[], { intent }: Execution): boolean {
+  return intent.repairs?.includes(node.name) === true && symptoms.every((one) => before?.symptoms.includes(keyOf(one)));
 }
 
 /** Decides whether the change has caused the symptoms, and the settings and the plan allow its revert. */
@@ -123,7 +132,7 @@ async function restore({ work, failure, previous }: Revert, execution: Execution
   const mayReboot = turn.work.intent.disrupts;
   const rollsBack = mayReboot && bootedSystem(facts) !== before?.system;
   if (found === undefined && !rollsBack) throw configLost();
-  if (rollsBack) refuse(errorsOf(await gateRollback(node, facts, config)));
+  if (rollsBack) refuse(errorsOf(await gateRollback(node, facts, config, before)));
 
   const reboots = rollsBack || (mayReboot && needsReboot(node, live, config));
   const isInPlace = Buffer.compare(config, live.config) === 0 && !facts.stagedConfig;

@@ -65,7 +65,7 @@ async function requireSafe(turn: NodeTurn, facts: NodeFacts): Promise<void> {
     throw new UserError(`Cannot roll back ${node.name}: ${reading.problem.message}`, { code: "unreachable" });
   };
 
-  const [refusal] = await gateRollback(node, facts, await retry(readConfig, turn, apiSeconds));
+  const [refusal] = await gateRollback(node, facts, await retry(readConfig, turn, apiSeconds), turn.before);
   if (refusal !== undefined) throw new UserError(refusal.message, { code: "gate_refused", hint: refusal.hint });
 }
 

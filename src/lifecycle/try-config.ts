@@ -13,10 +13,10 @@ const confirmSeconds = 90;
 /** How long to wait for an answer before confirming. */
 const answerSeconds = 120;
 
-/** Checks whether a try protects this change. It would also undo the partial repair of an unhealthy node. */
-export function canTry({ node, reading, before, limits }: NodeTurn): boolean {
-  const wasHealthy = before?.config !== undefined && before.symptoms.length === 0;
-  return limits.autoRevert && wasHealthy && !factsOf(node, reading).stagedConfig;
+/** Checks whether a try protects this change. It must not bring back a failed change, or an outage of the API. */
+export function canTry({ node, reading, observation, before, limits }: NodeTurn): boolean {
+  const mayGoBack = before?.config !== undefined && observation.kubernetes.kind === "read";
+  return limits.autoRevert && mayGoBack && !factsOf(node, reading).stagedConfig;
 }
 
 /**
@@ -24,7 +24,7 @@ export function canTry({ node, reading, before, limits }: NodeTurn): boolean {
  * @param seconds how long the try lasts, apart from the stabilization time. Default: long enough for all restarts.
  */
 export async function tryConfig(turn: NodeTurn, { config }: ConfigChange, seconds?: number): Promise<void> {
-  const { node, ports, reading, limits, pace, signal } = turn;
+  const { node, reading, before, limits, pace, signal } = turn;
   if (factsOf(node, reading).stagedConfig) throw stagedAlready(node.name);
 
   const verifySeconds = seconds === undefined ? restartSeconds(limits) : seconds * shareToVerify;
@@ -32,12 +32,33 @@ export async function tryConfig(turn: NodeTurn, { config }: ConfigChange, second
   const revertsAt = pace.now() + revertAfterSeconds * 1000;
   turn.note({ revertsAt });
   await turn.write("apply", async (detail) => {
-    const { warnings } = await ports.nodeControl.apply(node, { config, mode: "try", revertAfterSeconds }, { signal });
+    const warnings = await sendTry(turn, config, revertAfterSeconds);
     detail([`reverts after ${revertAfterSeconds} seconds unless confirmed`, ...warnings].join("; "));
   });
 
+  // The repair of an unhealthy node may be partial. It stays, as long as the node still answers.
+  const isRepair = seconds === undefined && before !== undefined && before.symptoms.length > 0;
+  if (isRepair) {
+    await turn.step("wait", () => pace.sleep(limits.stabilizationSeconds * 1000, signal));
+    await confirm(turn, config, revertsAt);
+    return turn.verify({ config });
+  }
+
   await turn.verify({ config, seconds: verifySeconds });
+  await requireGates(turn);
   await confirm(turn, config, revertsAt);
+}
+
+/** Returns the node's warnings. A config can drop the connection before the answer, so the verification decides then. */
+async function sendTry(turn: NodeTurn, config: Uint8Array, revertAfterSeconds: number): Promise<readonly string[]> {
+  const { node, ports, signal } = turn;
+  try {
+    return (await ports.nodeControl.apply(node, { config, mode: "try", revertAfterSeconds }, { signal })).warnings;
+  } catch (error) {
+    const isUnanswered = error instanceof UserError && ["timeout", "unreachable"].includes(error.code);
+    if (!isUnanswered || (await compareActive(turn, config)) === "different") throw error;
+    return ["the node didn't answer"];
+  }
 }
 
 /** After an interrupted try, the node has the desired config, but is going to revert it. */
@@ -52,12 +73,12 @@ export function isUnconfirmed({ reading, started }: NodeView, { unchanged, unsav
 
 export async function resumeTry(turn: NodeTurn, { live }: ConfigChange): Promise<void> {
   await turn.verify({ config: live });
+  await requireGates(turn);
   await confirm(turn, live);
 }
 
 async function confirm(turn: NodeTurn, config: Uint8Array, endsAt = Number.POSITIVE_INFINITY): Promise<void> {
   const { node, ports, signal } = turn;
-  await requireGates(turn);
   await turn.write("confirm", async () => {
     const seconds = Math.min(answerSeconds, (endsAt - turn.pace.now()) / 1000);
     const active = await poll(() => compareActive(turn, config), turn, seconds);
@@ -75,7 +96,8 @@ async function requireGates({ node, gate }: NodeTurn): Promise<void> {
     await gate();
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
-    const { message, code, hint } = error;
+    const { code, hint } = error;
+    const message = `Cannot confirm the config on ${node.name}. ${error.message}`;
     throw new UnhealthyNodeError(message, { code, hint, node, symptoms: [{ kind: "check", text: message }] });
   }
 }

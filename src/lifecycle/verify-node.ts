@@ -4,7 +4,7 @@ import { UserError } from "../errors.ts";
 import { matchesName } from "../health/gates/gate-identity.ts";
 import { findKubernetesNode } from "../health/kubernetes-objects.ts";
 import { hasRebooted } from "../health/node-state.ts";
-import { findSymptoms, type Symptom } from "../health/node-symptoms.ts";
+import { findSymptoms, kubernetesSilent, type Symptom } from "../health/node-symptoms.ts";
 import type { NodeFacts, NodeReading } from "../health/observation.ts";
 import type { BasicTurn } from "./node-work.ts";
 import type { Baseline } from "./operation-record.ts";
@@ -89,7 +89,19 @@ export async function readSymptoms(turn: NodeWatch, reading: NodeReading): Promi
 
   const kubernetes = await ports.probes.kubernetes.observe({ signal });
   const isInKubernetes = turn.kubernetesName !== undefined || findKubernetesNode(observed, kubernetes) !== undefined;
-  return isInKubernetes ? findSymptoms(observed, kubernetes) : [];
+  if (!isInKubernetes) return [];
+
+  const symptoms = findSymptoms(observed, kubernetes);
+  return symptoms.length > 0 ? symptoms : findUnusableApi(turn);
+}
+
+/** Before Talos 1.14, the API server's pod has no probes. It is ready as long as its process runs. */
+async function findUnusableApi({ node, before, ports, signal }: NodeWatch): Promise<readonly Symptom[]> {
+  if (!before?.servedApi || (await ports.probes.kubernetes.isServing(node, { signal }))) return [];
+
+  // This runner may just have lost its connection.
+  if ((await ports.probes.kubernetes.observe({ signal })).kind !== "read") return [kubernetesSilent];
+  return [{ kind: "static-pod", name: "kube-apiserver", text: "kube-apiserver runs, but no longer answers requests" }];
 }
 
 /** A node may take the name that it has in the settings. That is how you rename it on purpose. */

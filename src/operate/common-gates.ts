@@ -22,7 +22,7 @@ export async function withCommonGates(
   const plan = { ...draft, undone: findUndone(draft, inputs.lock) };
   const { intent, prepared } = plan;
   const { revision, observation } = inputs;
-  const checks = await gateChecks(plan, request.cluster, ports.access.kubernetes, revision.context);
+  const checks = await gateChecks(plan, inputs.lock, request.cluster, ports.access.kubernetes, revision.context);
   const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;
 
   const verified = { ...plan, prepared: { ...prepared, verification: request.cluster.operations } };

@@ -10,13 +10,13 @@ import type { HeldLock } from "../lifecycle/cluster-lock.ts";
 import { measureDurations } from "../lifecycle/durations.ts";
 import { type Execution, type ExecutionResult, fail } from "../lifecycle/execution.ts";
 import { type Journal, openJournal, releaseUnused } from "../lifecycle/journal.ts";
-import { reportLateFailures, verifyCluster } from "../lifecycle/look-again.ts";
+import { reportLateFailures, verifyCluster, verifyLeftovers } from "../lifecycle/look-again.ts";
 import { isFinal, type OperationProgress, type Reason } from "../lifecycle/operation.ts";
 import { hasStarted, type NodeRecord, type OperationRecord } from "../lifecycle/operation-record.ts";
 import { type ProgressRecorder, recordProgress } from "../lifecycle/record-progress.ts";
 import type { ExecutablePlan } from "./executable-plan.ts";
 import type { OperateOptions, OperatePorts, OperationResult, OperationSpec } from "./operation-spec.ts";
-import { repairsApi } from "./plan-repair.ts";
+import { findAccepted, repairsApi } from "./plan-repair.ts";
 import { withRedactedLogs } from "./redact-logs.ts";
 
 export interface OperationContext {
@@ -88,7 +88,7 @@ export async function executePlan(
     isApiDown: async (waiting) => isApiDown(await observeCluster(plan.nodes, access, waiting)),
   });
   if (plan.intent.repairs?.length) journal.beginRepair();
-  return executeAndClose(context, {
+  return executeAndClose(context, held?.previous, {
     id,
     cluster: context.request.cluster,
     nodes: plan.nodes,
@@ -140,7 +140,9 @@ function recordOf(context: OperationContext, found: OperationRecord | undefined)
   const { plan, previous } = context;
   const { digest } = plan.prepared;
   const left = new Map(previous?.nodes.map((node) => [node.name, node]));
-  const baselines = new Map(found?.nodes.map(({ name, before }) => [name, before]));
+  const accepted = findAccepted(plan);
+  const unverified = found?.nodes.filter(({ name }) => !accepted.includes(name));
+  const baselines = new Map(unverified?.map(({ name, before }) => [name, before]));
   return {
     version: 1,
     ...headerOf(context),
@@ -163,9 +165,13 @@ function withApproval(record: OperationRecord, { plan, ports, previous }: Operat
   return approval ? { ...record, approval } : record;
 }
 
-async function executeAndClose(context: OperationContext, execution: Execution): Promise<OperationResult> {
+async function executeAndClose(
+  context: OperationContext,
+  found: OperationRecord | undefined,
+  execution: Execution,
+): Promise<OperationResult> {
   const { plan, progress } = context;
-  const result = await changeCluster(plan, execution);
+  const result = await changeCluster(plan, found, execution);
   const reason = result.reason && withCordons(result.reason, execution);
   const ended = await close({ ...result, ...(reason && { reason }) }, execution.journal, context);
   progress.end(ended.state, ended.reason);
@@ -181,10 +187,15 @@ async function executeAndClose(context: OperationContext, execution: Execution):
   };
 }
 
-async function changeCluster(plan: ExecutablePlan, execution: Execution): Promise<ExecutionResult> {
+async function changeCluster(
+  plan: ExecutablePlan,
+  found: OperationRecord | undefined,
+  execution: Execution,
+): Promise<ExecutionResult> {
   const { journal, signal } = execution;
   try {
     await journal.open({ signal });
+    await verifyLeftovers(found, plan.prepared.observation, execution);
     return await lookOnceMore(await plan.changeNodes(execution), execution);
   } catch (error) {
     for (const { node } of plan.intent.nodes) execution.progress.node(node.name, "not-started");

@@ -31,6 +31,7 @@ export function findUndone({ intent, prepared }: ExecutablePlan, lock: LockReadi
 /** Reports the checks that fail now. They are only warnings if the operation may be what fixes them. */
 export async function gateChecks(
   plan: ExecutablePlan,
+  lock: LockReading,
   { checks }: Cluster,
   probe: KubernetesProbe,
   waiting: Waiting,
@@ -48,8 +49,19 @@ export async function gateChecks(
   const uncordons = intent.nodes.some(({ node }) => isDrained(node, observation));
   if (intent.repairs?.length || onlyUndoes || uncordons) return failed.map(asWarning);
   if (!appliesConfigs) return failed;
-  if (plan.needsChecks) return failed.map((finding) => requireConsent("failing-checks", finding, intent.consents));
+  if (plan.needsChecks || repeatsFailure(plan, lock)) {
+    return failed.map((finding) => requireConsent("failing-checks", finding, intent.consents));
+  }
 
   const hint = "The operation stops after its first node, unless that fixes the check.";
   return failed.map((finding) => asWarning(requireConsent("failing-checks", { ...finding, hint }, intent.consents)));
+}
+
+/** Checks whether these configs have had their first node already. Each new attempt would reach one more. */
+function repeatsFailure({ prepared }: ExecutablePlan, lock: LockReading): boolean {
+  const record = "record" in lock ? lock.record : undefined;
+  if (record === undefined || changedNodes(record.nodes).size === 0) return false;
+
+  const parts = prepared.nodes.map(({ node }) => `desired/${node.name}`);
+  return parts.every((part) => record.digestParts[part] === prepared.digest.parts[part]);
 }

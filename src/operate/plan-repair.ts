@@ -4,7 +4,7 @@ import { etcdMembers } from "../health/etcd-members.ts";
 import { asWarning, type GateFinding } from "../health/gate.ts";
 import type { NodeIntent, OperationIntent } from "../health/intent.ts";
 import type { ClusterObservation } from "../health/observation.ts";
-import { canDrain, excuseDamage, findDamaged, gateSpread } from "../health/repair.ts";
+import { canDrain, excuseDamage, findDamaged, gateLastMembers, gateSpread } from "../health/repair.ts";
 import type { ExecutablePlan } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
 
@@ -21,6 +21,12 @@ export function withRepairs(
   repairable: readonly string[] | undefined,
 ): OperationIntent {
   return { ...intent, repairs: repairable?.filter((name) => changing.some(({ node }) => node.name === name)) };
+}
+
+/** Names the damaged nodes that the plan leaves as they are, with consent. It doesn't wait for them. */
+export function findAccepted({ intent, prepared }: ExecutablePlan): readonly string[] {
+  if (intent.repairs === undefined || !intent.consents.allow?.includes("unhealthy-nodes")) return [];
+  return findDamaged(prepared.observation).filter((name) => !intent.repairs?.includes(name));
 }
 
 /** Checks that the plan may start without the lock: no process can hold it, and the plan can bring it back. */
@@ -41,13 +47,26 @@ export function gateDamage(plan: ExecutablePlan, findings: readonly GateFinding[
   const { observation } = prepared;
   const { repairs } = intent;
   if (repairs === undefined || prepared.nodes.every(({ unchanged }) => unchanged)) return findings;
-  if (repairs.length === 0) return [...findings, ...gateSpread(observation, intent)];
+  if (repairs.length === 0) return gateHealthyNodes(plan, findings);
 
   const planned = intent.nodes.map(({ node }) => node.name);
   const excused = excuseDamage(findings, observation, planned).map((finding) =>
     isQuorumAfterRepair(finding, observation, repairs) ? asWarning(finding) : finding,
   );
   return [describeRepair(plan, repairs), ...excused];
+}
+
+/** Adds the gates for a plan that repairs nothing. They replace the warnings about the same members. */
+function gateHealthyNodes({ intent, prepared }: ExecutablePlan, findings: readonly GateFinding[]) {
+  const { observation, nodes } = prepared;
+  const staysUp = (name: string) => !intent.nodes.some(({ node, disrupts }) => node.name === name && disrupts);
+  const members = nodes
+    .filter(({ node, unchanged }) => !unchanged && staysUp(node.name))
+    .flatMap(({ node }) => gateLastMembers(observation, node, intent));
+
+  const isReplaced = ({ code, node, severity }: GateFinding) =>
+    severity === "warning" && members.some((member) => member.code === code && member.node === node);
+  return [...findings.filter((finding) => !isReplaced(finding)), ...gateSpread(observation, intent), ...members];
 }
 
 /** A healthy member goes down only after the repairs, and its own gate counts the votes again then. */

@@ -14,7 +14,7 @@ export function withRedactedLogs(
   return {
     ...nodes,
     logTail: async (node, source, waiting) => {
-      const lines = await nodes.logTail(node, source, waiting);
+      const lines = (await nodes.logTail(node, source, waiting)).map(withoutWorkloadData);
       const knowsSecrets = evidence.some(({ name, desired, live }) => name === node.name && desired && live);
       if (knowsSecrets || lines.length === 0) return lines;
 
@@ -26,6 +26,14 @@ export function withRedactedLogs(
       return withoutValues(redactor.text(lines.join("\n")), config).split("\n");
     },
   };
+}
+
+/** The kubelet logs the spec of a container that can't start, and the commands and output of probes and hooks. */
+const workloadData = /(?<=&Container\{|\b(?:output|cmd|command|execCommand)(?:=|":)).*/;
+
+/** Cuts off what a line quotes from a workload. The redactor can't know the secrets in it. */
+function withoutWorkloadData(line: string): string {
+  return line.replace(workloadData, "<omitted>");
 }
 
 /** Any value may have come from a secret store. Short plain words are too common to redact. */

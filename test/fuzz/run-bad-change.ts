@@ -38,8 +38,8 @@ const breaking = (kind: keyof typeof changes, some: readonly Part[]) => some.map
 const badChange = fc.record({
   // Only a try can undo a change that cuts the node off. After a reboot, that takes the console.
   cause: fc.constantFrom(
-    ...breaking("config", [...parts, "network"]),
-    ...breaking("reboot", parts),
+    ...breaking("config", [...parts, "api", "network"]),
+    ...breaking("reboot", [...parts, "api"]),
     ...breaking("talos", parts),
     ...breaking("kubernetes", components),
   ),

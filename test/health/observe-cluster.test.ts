@@ -22,7 +22,7 @@ function probes(during: () => void = () => undefined) {
         return readings.get(name) ?? silent;
       },
     },
-    kubernetes: { observe: async () => whole.kubernetes, resources: async () => [] },
+    kubernetes: { observe: async () => whole.kubernetes, resources: async () => [], isServing: async () => true },
   };
 }
 

@@ -44,6 +44,15 @@ it.each([
   for (const node of cluster.nodes) expect(Buffer.from(node.config ?? []).toString()).toBe(config);
 });
 
+it.each([1, 3])("an API server that runs but doesn't listen is reverted on the first of %i machines", async (size) => {
+  const cluster = await startCluster({ nodes: nodesOf(size) });
+  const desired = `${config}    apiServer: { extraArgs: { test: breaks-api } }\n`;
+  const reason = await run(cluster, "apply all --mode no-reboot", desired);
+
+  expect(reason?.code, reason?.message).toBe("canary_failed");
+  expect(cluster.nodes.filter(({ machine }) => machine.configVersion > 1)).toHaveLength(1);
+});
+
 it("a Talos that starts no scheduler is rolled back on the first machine", async () => {
   const cluster = await startCluster({ nodes: nodesOf(3) });
   for (const { machine } of cluster.nodes)

@@ -290,6 +290,14 @@ describe("the log of what failed", () => {
     expect(await logAfter(line, "plain words of a token")).toMatch(/cannot use <[^<>]+> here/);
   });
 
+  it.each([
+    "container &Container{Name:db,Env:[]EnvVar{EnvVar{Name:DB,Value:correcthorse,},},} start failed",
+    '{"msg":"ExecSync cmd from runtime service failed","cmd":["redis-cli","-a","correcthorse"]}',
+    '"Probe failed" output="login as correcthorse"',
+  ])("has nothing that the kubelet quotes from a workload: %s", async (logged) => {
+    expect(await logAfter("sync w1", logged)).not.toContain("correcthorse");
+  });
+
   it("has no value of the config if the command hasn't read the secret stores", async () => {
     expect(await logAfter("reboot w1", "api.hidden.example")).toContain("cannot use api.<value> here");
   });

@@ -43,6 +43,7 @@ export const kubernetesDescribers = {
       enabled: !readComponents(machine).schedulerDisabled,
     }),
   ),
+  "KubePrismStatuses.kubernetes.talos.dev": configured((machine) => [describeKubePrism(machine)]),
   "KubeletSpecs.kubernetes.talos.dev": configured((machine) => [describeKubelet(machine)]),
   "Manifests.kubernetes.talos.dev": controlPlane((machine) =>
     [...bootstrapManifests(readComponents(machine)), ...inlineManifests(machine.activeConfig)].map(
@@ -69,6 +70,14 @@ function describeConfig(
   const spec = { ...data, image: readComponents(machine).images[name] };
   const ids = isAtLeast(machine.profile, "1.14") ? [name, `final-${name}`] : [name];
   return ids.map((id) => ({ ...describeResource(type, id, spec), source: settingsOf(machine.activeConfig, name) }));
+}
+
+function describeKubePrism({ cluster }: Machine): ResourceDescription {
+  const spec = {
+    host: "127.0.0.1:7445",
+    healthy: cluster.machines.some(({ role, broken }) => role === "controlplane" && !broken.closesApiPort),
+  };
+  return describeResource("KubePrismStatuses.kubernetes.talos.dev", "k8s-loadbalancer", spec);
 }
 
 function describeKubelet(machine: Machine): ResourceDescription {

@@ -204,6 +204,12 @@ export const filledTypes = {
     },
     columns: { Ready: "{.nodeReady}", Unschedulable: "{.unschedulable}" },
   },
+  "KubePrismStatuses.kubernetes.talos.dev": {
+    namespace: "k8s",
+    owner: "k8s.KubePrismController",
+    shape: { host: [1, "string"], healthy: [2, "bool"] },
+    columns: { HOST: "{.host}", HEALTHY: "{.healthy}" },
+  },
   "Nodenames.kubernetes.talos.dev": {
     namespace: "k8s",
     owner: "k8s.NodenameController",

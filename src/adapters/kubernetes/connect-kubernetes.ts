@@ -12,6 +12,7 @@ import { workingKubeconfig } from "./control/working-kubeconfig.ts";
 import { createClusterLock } from "./lock/create-cluster-lock.ts";
 import { createTimers, type Timers } from "./lock/lease-clock.ts";
 import { createProbe } from "./reading/create-probe.ts";
+import { isServing } from "./reading/is-serving.ts";
 
 export interface KubernetesOptions {
   /** Returns the kubeconfig's text. Called on first use, and again if its certificate is rejected. */
@@ -41,7 +42,12 @@ export function connectKubernetes(options: KubernetesOptions): KubernetesConnect
   const call = createCallApi(credentials, limits);
   const control = createControl(call);
   return {
-    probe: { ...createProbe(call), readObject: control.readObject, previewObject: control.previewObject },
+    probe: {
+      ...createProbe(call),
+      isServing: ({ address }, waiting) => isServing(address, credentials, limits, waiting),
+      readObject: control.readObject,
+      previewObject: control.previewObject,
+    },
     control: { ...control, kubeconfig: (waiting) => workingKubeconfig(credentials, limits, waiting) },
     lock: createClusterLock(call, { namespace: lockNamespace, signer, now, timers }),
     close: credentials.close,

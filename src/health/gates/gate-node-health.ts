@@ -1,7 +1,7 @@
 import type { GateFinding } from "../gate.ts";
 import { findKubernetesNode } from "../kubernetes-objects.ts";
 import { essentialServices, unhealthyServices } from "../node-state.ts";
-import { staticPodSymptoms } from "../node-symptoms.ts";
+import { apiServerClosed, staticPodSymptoms } from "../node-symptoms.ts";
 import type { ClusterObservation, KubernetesNode, NodeFacts, ObservedNode } from "../observation.ts";
 
 export function gateNodeHealth(nodes: readonly ObservedNode[], cluster: ClusterObservation): readonly GateFinding[] {
@@ -60,6 +60,7 @@ function gateReadiness(
     ...(facts.stage === "running" ? [] : [`${name}: stage ${facts.stage}`]),
     ...(facts.stage === "running" && !facts.ready ? [`${name}: Talos is not ready`, ...unmet] : []),
     ...(facts.ready ? staticPodSymptoms(facts).map(({ text }) => `${name}: ${text}`) : []),
+    ...(!kubernetesRead && facts.reachesApi === false ? [`${name}: ${apiServerClosed.text}`] : []),
     ...(known?.ready === false ? [`${name}: Kubernetes node ${known.name} is not Ready`] : []),
     ...(kubernetesRead && known === undefined && facts.kubernetesName !== undefined
       ? [`${name}: Kubernetes has no node ${facts.kubernetesName}`]

@@ -1,6 +1,7 @@
 import { checkVersionPath, minorDistance, parseTalosVersion, releaseOf } from "../../config/images/talos-version.ts";
 import { kubernetesRange } from "../../config/validation/kubernetes-matrix.ts";
 import { pendingInstall } from "../../diff/install-record.ts";
+import { isEtcdTooOld, pinEtcdHint } from "../etcd-versions.ts";
 import type { GateFinding } from "../gate.ts";
 import type { NodeTarget, OperationIntent } from "../intent.ts";
 import { findKubernetesNode, runningComponents } from "../kubernetes-objects.ts";
@@ -41,6 +42,11 @@ export function gateTalosPath(
   return checkVersionPath(running, version).map(({ code, message, hint = "" }) => {
     const finding = { code: "version_path", message: `${name}: ${message}`, evidence, node: name } as const;
     if (code !== "version_downgrade") return { ...finding, severity: "error", hint };
+
+    if (isEtcdTooOld(version, facts)) {
+      const danger = `${finding.message}, and its default etcd is too old for the data`;
+      return requireConsent("downgrade", { ...finding, message: danger, hint: pinEtcdHint }, intent.consents);
+    }
 
     const wentWrong =
       install?.state === "started" || nodes.some((one) => hasFailedUpgrade(one, version, running, intent));

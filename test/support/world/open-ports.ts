@@ -26,6 +26,7 @@ import {
   type RunningComponent,
   type System,
   seenBy,
+  servesApi,
   takeFault,
   type World,
   type WorldNode,
@@ -103,6 +104,7 @@ export function openPorts(world: World, process: Process): WorldPorts {
           if (reading.kind === "read") world.watch.lookedAt(seenBy(process, "Kubernetes"));
           return reading;
         }),
+      isServing: ({ name }) => read(() => world.hasApi && servesApi(world.at(name))),
       resources: () => read(world.resources),
       ...objectProbe(world, read),
     },
@@ -155,6 +157,7 @@ function factsOf(world: World, one: WorldNode): NodeFacts {
     raftIndex: world.raftIndex,
     raftAppliedIndex: world.raftIndex,
     databaseBytes: 1000,
+    storageVersion: world.isEtcdUpgraded ? "3.7.0" : "3.6.0",
     errors: [],
   };
   return {
@@ -181,6 +184,7 @@ function factsOf(world: World, one: WorldNode): NodeFacts {
     fallbackPending: one.fallback === "loaded",
     stagedConfig: one.staged !== undefined,
     virtualAddresses: [],
+    reachesApi: one.node.role === "controlplane" ? world.nodes.some(listensForApi) : undefined,
     ...(isRunning &&
       one.etcdData &&
       !one.broken.has("etcd") &&
@@ -198,6 +202,10 @@ function factsOf(world: World, one: WorldNode): NodeFacts {
       },
     }),
   };
+}
+
+function listensForApi({ node, broken }: WorldNode): boolean {
+  return node.role === "controlplane" && !broken.closesApiPort;
 }
 
 function observeKubernetes(world: World): KubernetesReading {

@@ -7,6 +7,7 @@ import { namesPod, type ShownPlan } from "../../../simulators/invariants/listed-
 import { inlineManifests } from "../../../simulators/kubernetes/inline-manifests.ts";
 import type { Node, Role } from "../../../src/cluster/cluster.ts";
 import { staticPods } from "../../../src/config/images/kubernetes-images.ts";
+import { atLeast } from "../../../src/config/images/talos-version.ts";
 import type { InstallRecord } from "../../../src/diff/install-record.ts";
 import type { CordonMark, DisruptionBudget, KubernetesPod, StaticPodFacts } from "../../../src/health/observation.ts";
 import type { ComponentFacts, Manifest, ManifestObject } from "../../../src/health/probes.ts";
@@ -139,6 +140,8 @@ export class World {
   record: OperationRecord | undefined;
   /** Each bootstrap starts a cluster with the next number. */
   etcdCluster = 1;
+  /** Whether all members have run etcd 3.7, which comes with Talos 1.14. An older etcd doesn't start after that. */
+  isEtcdUpgraded = false;
   snapshots = 0;
   readonly snapshotFiles = new Map<string, Uint8Array>();
   /** APIs that run but can't be reached: `kubernetes`, or names of nodes. */
@@ -368,7 +371,13 @@ export class World {
   follow(one: WorldNode): void {
     const applies = ({ part }: Defect) =>
       one.node.role === "controlplane" || ["kubelet", "network", "node"].includes(part);
-    this.#changePods(one, () => one.broken.follow([...defectsIn(one.config), ...this.defects(one)].filter(applies)));
+    const defects = [...defectsIn(one.config), ...this.defects(one)].filter(applies);
+    const hasNewEtcd = ({ node, runs, config }: WorldNode) =>
+      node.role === "worker" || atLeast(runs.version, "1.14") || Buffer.from(config).includes("etcd:v3.7");
+    this.isEtcdUpgraded ||= this.nodes.every(hasNewEtcd) && defects.every(({ part }) => part !== "etcd");
+    if (this.isEtcdUpgraded && !hasNewEtcd(one)) defects.push({ part: "etcd" });
+
+    this.#changePods(one, () => one.broken.follow(defects));
     if (this.leaderId === undefined) this.#elect();
 
     for (const [component, image] of imagesIn(Buffer.from(one.config).toString(), one.node.role)) {
@@ -491,9 +500,9 @@ export function isRunning({ components, broken }: WorldNode, component: string):
   return components.get(component)?.ready !== false && !broken.has(component);
 }
 
-function servesApi(one: WorldNode): boolean {
+export function servesApi(one: WorldNode): boolean {
   const isUp = one.node.role === "controlplane" && one.phase === "running";
-  return isUp && ["etcd", "kube-apiserver", "network"].every((part) => isRunning(one, part));
+  return isUp && ["api", "etcd", "kube-apiserver", "network"].every((part) => isRunning(one, part));
 }
 
 /** A node has the static pods whose images its config names. */

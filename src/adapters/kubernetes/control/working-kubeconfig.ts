@@ -5,6 +5,7 @@ import { classifyAttempts, classifyCredentialFailure, type FailedAttempt } from 
 import type { Credentials } from "../connection/credentials.ts";
 import { parseKubeconfig, withServer } from "../connection/parse-kubeconfig.ts";
 import { type CallLimits, sendRequest } from "../connection/send-request.ts";
+import { probeRequest } from "../reading/is-serving.ts";
 
 /** Returns a kubeconfig for the first server that accepts it. A virtual IP may exist only after the CNI is installed. */
 export function workingKubeconfig(
@@ -20,7 +21,7 @@ export function workingKubeconfig(
     const tries: FailedAttempt[] = [];
     let refusal: Refusal | undefined;
     for (const server of servers) {
-      const response = await sendRequest(server, probe, { limits, signal }).catch((error: unknown) => {
+      const response = await sendRequest(server, probeRequest, { limits, signal }).catch((error: unknown) => {
         signal.throwIfAborted();
         tries.push({ server, error });
       });
@@ -31,6 +32,3 @@ export function workingKubeconfig(
     throw refusal ?? classifyAttempts(tries, limits);
   });
 }
-
-/** Unlike `/version`, this needs a valid certificate. */
-const probe = { path: "/api/v1/nodes", query: { limit: "1" } };

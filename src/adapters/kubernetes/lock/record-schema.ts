@@ -16,6 +16,7 @@ const baselineSchema = z.object({
   extensions: z.optional(z.array(z.string())),
   symptoms: z.array(z.string()),
   passedChecks: z.boolean(),
+  servedApi: z.optional(z.boolean()),
 });
 /** Loose, to keep fields that a newer version added. */
 export const recordSchema = z.looseObject({

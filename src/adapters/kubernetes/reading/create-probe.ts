@@ -20,7 +20,7 @@ import { ApiFailure, attempt, expectPresent, unexpectedResponse } from "../conne
 import type { CallApi } from "../connection/call-api.ts";
 import { findCollection, listAll, requestJson } from "../connection/rest.ts";
 
-export function createProbe(call: CallApi): KubernetesProbe {
+export function createProbe(call: CallApi): Omit<KubernetesProbe, "isServing"> {
   return {
     observe: (waiting) => observe(call, waiting),
     resources: (selection, waiting) =>

@@ -56,6 +56,7 @@ async function readFacts(node: Node, callApi: CallApi, mayReadConfig: boolean): 
     virtual,
     etcd,
     staticPods,
+    kubePrism,
   ] = await Promise.all([
     callApi(versionCall),
     callApi(hostnameCall),
@@ -73,6 +74,7 @@ async function readFacts(node: Node, callApi: CallApi, mayReadConfig: boolean): 
     isControlPlane && ifPresent(callApi(virtualAddressesCall)),
     isControlPlane && readingServices.then((list) => readEtcd(callApi, list)),
     isControlPlane ? readStaticPods(callApi) : undefined,
+    isControlPlane ? ifPresent(callApi(kubePrismCall)) : undefined,
   ]);
   const facts = {
     hostname,
@@ -86,6 +88,7 @@ async function readFacts(node: Node, callApi: CallApi, mayReadConfig: boolean): 
     bootTime,
     services,
     staticPods,
+    reachesApi: kubePrism?.healthy,
     fallbackPending: meta?.hasFallback ?? false,
     isMetaFull: meta && meta.recordKey === undefined,
     entry,
@@ -176,6 +179,12 @@ const nodenameCall = resourceCall(
   "read the Kubernetes node name",
   { namespace: "k8s", type: "Nodenames.kubernetes.talos.dev", id: "nodename" },
   z.object({ nodename: z.string(), skipNodeRegistration: z.optional(z.boolean()) }),
+);
+
+const kubePrismCall = resourceCall(
+  "read the status of KubePrism",
+  { namespace: "k8s", type: "KubePrismStatuses.kubernetes.talos.dev", id: "k8s-loadbalancer" },
+  z.object({ healthy: z.boolean() }),
 );
 
 /** Detects a staged config or a running try. */

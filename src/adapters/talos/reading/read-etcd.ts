@@ -82,6 +82,7 @@ function describeStatus(status: EtcdMemberStatus): EtcdFacts {
     raftIndex,
     raftAppliedIndex,
     databaseBytes: Number(dbSize),
+    storageVersion: status.storageVersion,
     errors,
   };
 }
