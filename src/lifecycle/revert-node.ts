@@ -104,10 +104,25 @@ export async function revertNode(revert: Revert, execution: Execution): Promise<
     return new UserError(`${failure}. ${state}. No further node was changed`, { code: "canary_failed", hint, log });
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
-    const message = `${failure}. No further node was changed, but ${name} hasn't recovered. ${error.message}`;
-    const hint = "Revert the commit, then run `sync`.";
+    const { state, hint } = describeFailedRevert(name, error);
+    const message = `${failure}. ${state}. No further node was changed`;
     return new UserError(message, { code: "canary_not_reverted", hint, log, cause: error });
   }
+}
+
+/** Tells a revert that didn't help from one that couldn't be made. */
+function describeFailedRevert(name: string, error: UserError) {
+  const [symptom] = findUnhealthy(error)?.symptoms ?? [];
+  if (symptom !== undefined) {
+    return {
+      state: `${name} hasn't recovered after its revert: ${symptom.text}`,
+      hint: "Check the node: the change may not be the only cause. Revert the commit before the next `sync`.",
+    };
+  }
+
+  const next = "Revert the commit, then run `sync`.";
+  const hasOwnHint = error.code === "gate_refused" && error.hint !== undefined;
+  return { state: `The revert has failed. ${error.message}`, hint: hasOwnHint ? `${error.hint} ${next}` : next };
 }
 
 /** Talos ends a try by itself, so that works even if we can't write to the node. */

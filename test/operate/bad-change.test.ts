@@ -136,6 +136,15 @@ describe("the revert", () => {
     expect(configOf(scene, "w1")).toBe(config);
   });
 
+  it("is reported as made if it doesn't help", async () => {
+    const scene = await operateScene(sysctl);
+    scene.world.defects = () => [{ part: "kubelet" }];
+    expect((await scene.operate("sync"))?.progress.reason).toMatchObject({
+      code: "canary_not_reverted",
+      message: expect.stringContaining("w1 hasn't recovered after its revert"),
+    });
+  });
+
   it("only restores the config if Talos has gone back by itself", async () => {
     const scene = await operateScene({ ...upgrade, faults: { w1: "rolls-back" } });
     await scene.operate("sync");
