@@ -34,12 +34,24 @@ export interface Repository {
   readonly artifacts: Map<number, Artifact>;
   readonly secrets: Record<string, string>;
   readonly organizationSecrets: Record<string, string>;
+  /** The owner's plan. In a private repository, `free` has no rules or environments, and only `enterprise` has reviewers. */
+  plan: "free" | "team" | "enterprise";
+  /** All are active, and apply to the default branch. */
+  readonly rulesets: Ruleset[];
+  workflowsApprovePulls: boolean;
   /** Whose workflows from forks need approval. */
   forkApproval: string;
   /** Paths of the workflow files. */
   readonly disabledWorkflows: Set<string>;
   /** Pushes, newest first. */
   readonly activity: Activity[];
+}
+
+export interface Ruleset {
+  readonly id: number;
+  readonly name: string;
+  readonly rules: { readonly type: string; readonly parameters?: Record<string, unknown> }[];
+  readonly bypass_actors: { readonly actor_type: string; readonly actor_id: number }[];
 }
 
 export interface Deployment {

@@ -11,9 +11,17 @@ import { calm, type TestGitHub } from "./github.ts";
 import { temporaryFolder } from "./temporary-folder.ts";
 
 export const adminPermissions: TokenPermissions = Object.fromEntries(
-  ["actions", "administration", "contents", "issues", "metadata", "pull_requests", "secrets", "workflows"].map(
-    (name) => [name, "write"],
-  ),
+  [
+    "actions",
+    "administration",
+    "contents",
+    "environments",
+    "issues",
+    "metadata",
+    "pull_requests",
+    "secrets",
+    "workflows",
+  ].map((name) => [name, "write"]),
 );
 
 export function textsOf({ objects, branches }: Repository): Record<string, string> {

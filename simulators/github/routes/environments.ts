@@ -20,7 +20,7 @@ export const environmentRoutes: readonly Route[] = [
   },
 ];
 
-function environmentOf(call: Call): Environment {
+export function environmentOf(call: Call): Environment {
   const environment = repositoryOf(call).environments.get(call.parameters["name"] ?? "");
   if (environment === undefined) throw new Refusal(404, "Not Found");
   return environment;
@@ -47,17 +47,18 @@ function listBranches(call: Call): Answer {
   return { list: policies, wrap: (page) => ({ total_count: policies.length, branch_policies: page }) };
 }
 
-/** As on the plans below Enterprise: a private repository gets the environment, but no reviewers. */
+/** A private repository gets the environment even if its plan lacks the rules. */
 function writeEnvironment(call: Call): Answer {
   const {
     state,
     body,
     parameters: { name = "" },
   } = call;
-  const { environments, isPrivate } = repositoryOf(call);
+  const { environments, isPrivate, plan } = repositoryOf(call);
   const environment = environments.get(name) ?? openEnvironment(state.nextId(), name);
   environments.set(name, environment);
-  if (isPrivate && "reviewers" in body) throw new Refusal(422, "Failed to create the environment protection rule.");
+  const lacksRule = plan === "free" || (plan === "team" && ("reviewers" in body || "prevent_self_review" in body));
+  if (isPrivate && lacksRule) throw new Refusal(422, "Failed to create the environment protection rule.");
   const ids = Array.isArray(body["reviewers"]) ? body["reviewers"].map(({ id }) => id) : [];
   const policy = Object(body["deployment_branch_policy"]);
   environments.set(name, {

@@ -14,6 +14,7 @@ import { peopleRoutes } from "./people.ts";
 import { pullRoutes } from "./pulls.ts";
 import { reactionRoutes } from "./reactions.ts";
 import { repositoryRoutes } from "./repositories.ts";
+import { rulesetRoutes } from "./rulesets.ts";
 import { runReviewRoutes } from "./run-reviews.ts";
 import { runnerRoutes } from "./runners.ts";
 import { settingsRoutes } from "./settings.ts";
@@ -29,6 +30,7 @@ export const routes: readonly Route[] = [
   ...gitRoutes,
   ...gitWriteRoutes,
   ...settingsRoutes,
+  ...rulesetRoutes,
   ...issueRoutes,
   ...reactionRoutes,
   ...pullRoutes,

@@ -22,6 +22,7 @@ const write = ["issues=write", "pull_requests=write"];
 export const issueRoutes: readonly Route[] = [
   { method: "GET", path: "/repos/:owner/:repo/issues", needs: ["issues=read"], handle: listIssues },
   { method: "POST", path: "/repos/:owner/:repo/issues", needs: ["issues=write"], handle: postIssue },
+  { method: "GET", path: "/repos/:owner/:repo/issues/comments", needs: read, handle: listAllComments },
   { method: "GET", path: "/repos/:owner/:repo/issues/comments/:comment", needs: read, handle: readComment },
   { method: "PATCH", path: "/repos/:owner/:repo/issues/comments/:comment", needs: write, handle: patchComment },
   { method: "DELETE", path: "/repos/:owner/:repo/issues/comments/:comment", needs: write, handle: dropComment },
@@ -89,6 +90,16 @@ function listComments(call: Call): Answer {
   const place = placeOf(call);
   const issue = issueOf(call);
   return { list: issue.comments.map((comment) => presentComment(place, issue, comment)) };
+}
+
+function listAllComments(call: Call): Answer {
+  const place = placeOf(call);
+  const since = Date.parse(call.query.get("since") ?? "1970");
+  const all = [...place.repository.issues.values()].flatMap((issue) =>
+    issue.comments.map((comment) => presentComment(place, issue, comment)),
+  );
+
+  return { list: all.filter(({ updated_at }) => Date.parse(updated_at) >= since).toSorted((a, b) => a.id - b.id) };
 }
 
 function listEvents(call: Call): Answer {

@@ -2,8 +2,11 @@ import { x25519 } from "@noble/curves/ed25519.js";
 import { sealedBox } from "../../../src/adapters/github/seal-secret.ts";
 import { presentLabel } from "../present-issue.ts";
 import { type Answer, type Call, invalid, Refusal, type Route, repositoryOf, requiredText, textOf } from "../route.ts";
+import { environmentOf } from "./environments.ts";
 
 const base = "/repos/:owner/:repo";
+const scoped = `${base}/environments/:name/secrets`;
+const defaults = `${base}/actions/permissions/workflow`;
 const forks = `${base}/actions/permissions/fork-pr-contributor-approval`;
 
 /** Secrets, labels and the approval of workflows from forks. */
@@ -22,6 +25,16 @@ export const settingsRoutes: readonly Route[] = [
   },
   { method: "GET", path: `${base}/actions/secrets/public-key`, needs: ["secrets=read"], handle: readKey },
   { method: "PUT", path: `${base}/actions/secrets/:name`, needs: ["secrets=write"], handle: writeSecret },
+  {
+    method: "GET",
+    path: scoped,
+    needs: ["environments=read"],
+    handle: (call) => listSecrets(call, environmentOf(call).secrets ?? {}),
+  },
+  { method: "GET", path: `${scoped}/public-key`, needs: ["environments=read"], handle: readKey },
+  { method: "PUT", path: `${scoped}/:secret`, needs: ["environments=write"], handle: writeEnvironmentSecret },
+  { method: "GET", path: defaults, needs: ["administration=read"], handle: readDefaults },
+  { method: "PUT", path: defaults, needs: ["administration=write"], handle: writeDefaults },
   { method: "GET", path: forks, needs: ["administration=read"], handle: readForkApproval },
   { method: "PUT", path: forks, needs: ["administration=write"], handle: writeForkApproval },
   { method: "GET", path: `${base}/labels/:name`, needs: ["issues=read"], handle: readLabel },
@@ -53,6 +66,25 @@ function writeSecret(call: Call): Answer {
   const answer = name in secrets ? { status: 204 } : { status: 201, body: {} };
   secrets[name] = unsealSecret(requiredText(call, "encrypted_value", "Secret"));
   return answer;
+}
+
+function writeEnvironmentSecret(call: Call): Answer {
+  const environment = environmentOf(call);
+  const { secret = "" } = call.parameters;
+  const secrets = { ...environment.secrets, [secret]: unsealSecret(requiredText(call, "encrypted_value", "Secret")) };
+
+  repositoryOf(call).environments.set(environment.name, { ...environment, secrets });
+  return { status: 201, body: {} };
+}
+
+function readDefaults(call: Call): Answer {
+  const approves = repositoryOf(call).workflowsApprovePulls;
+  return { status: 200, body: { default_workflow_permissions: "read", can_approve_pull_request_reviews: approves } };
+}
+
+function writeDefaults(call: Call): Answer {
+  repositoryOf(call).workflowsApprovePulls = call.body["can_approve_pull_request_reviews"] === true;
+  return { status: 204 };
 }
 
 function readForkApproval(call: Call): Answer {

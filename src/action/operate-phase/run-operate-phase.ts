@@ -21,6 +21,7 @@ import type { Job } from "../job/open-job.ts";
 import type { PhaseOutcome } from "../job/outputs.ts";
 import type { Publisher } from "../job/publisher.ts";
 import type { RunLog } from "../job/run-log.ts";
+import { relayAbort } from "./relay-abort.ts";
 import {
   isSuccess,
   type OperateOutcome,
@@ -100,6 +101,11 @@ export async function executeCommand(
       ...queuePorts(verified, publisher),
       ...(verified.ports ?? { ...(await signingPort(verified)), ...(await newerMergePort(verified, publisher)) }),
     };
+    const ended = new AbortController();
+    const relaying = relayAbort(
+      { cluster, context, publisher, lock: opened.write.lock },
+      { pace: opened.pace, signal: ended.signal },
+    );
     try {
       const result =
         command.name === "continue"
@@ -112,6 +118,9 @@ export async function executeCommand(
       if (state === undefined || !(error instanceof UserError)) throw error;
       log.failure(error);
       return { state, error };
+    } finally {
+      ended.abort();
+      await relaying;
     }
   });
 }

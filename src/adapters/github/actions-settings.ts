@@ -73,3 +73,11 @@ export async function readForkApproval(github: GitHub, options: CallOptions): Pr
   const call = request("GET /repos/{owner}/{repo}/actions/permissions/fork-pr-contributor-approval", repo);
   return lookUp(call, "read the approval policy for forks", (data) => data.approval_policy);
 }
+
+/** Lists the paths of the workflows that were turned off, by a person or after 60 idle days. */
+export async function listDisabledWorkflows(github: GitHub, options: CallOptions): Promise<Lookup<readonly string[]>> {
+  const { rest, repo } = await openApi(github, options);
+  return lookUp(rest.actions.listRepoWorkflows({ ...repo, per_page: 100 }), "list the workflows", ({ workflows }) =>
+    workflows.filter(({ state }) => state.startsWith("disabled")).map(({ path }) => path),
+  );
+}

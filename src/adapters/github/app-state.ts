@@ -18,6 +18,7 @@ export interface App extends Grants {
 export interface Installation extends Grants {
   readonly id: number;
   readonly suspended: boolean;
+  readonly isPersonal?: boolean;
   /** Installed on all current and future repositories. */
   readonly onAll: boolean;
   readonly url: string;
@@ -51,6 +52,7 @@ export async function readInstallation(app: GitHub, options: CallOptions): Promi
   return lookUp(rest.apps.getRepoInstallation(repo), "find the App's installation", (data) => ({
     id: data.id,
     suspended: data.suspended_at !== null,
+    isPersonal: data.target_type === "User",
     onAll: data.repository_selection === "all",
     url: data.html_url,
     permissions: accessLevels(data.permissions),

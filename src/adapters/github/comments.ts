@@ -51,6 +51,25 @@ export async function listRecentComments(
     .toSorted((a, b) => a.id - b.id);
 }
 
+/** Lists the unedited comments that people wrote on any pull request after that second, oldest first. */
+export async function listNewComments(
+  github: GitHub,
+  since: string,
+  options: CallOptions,
+): Promise<readonly ReadComment[]> {
+  const { rest, repo, paginate } = await openApi(github, options);
+  const call = paginate(rest.issues.listCommentsForRepo, { ...repo, since, per_page: 100 });
+  const listed = await awaitApi(call, "read the comments", "pull-requests: read");
+
+  return listed.flatMap(({ id, body = "", user, performed_via_github_app: app, created_at: createdAt, ...comment }) => {
+    const number = Number(/\/pull\/(\d+)#/.exec(comment.html_url)?.[1]);
+    const isNew = comment.updated_at === createdAt && Date.parse(createdAt) > Date.parse(since);
+    if (!number || !isNew || user?.type !== "User" || app) return [];
+
+    return { id, body, author: { login: user.login, id: user.id }, createdAt, edited: false, number };
+  });
+}
+
 /** Whether this is the first part of the App's comment with that key. */
 export function isOwnComment({ author, appId, body }: RecentComment, own: { appId: number; key: string }): boolean {
   return author.isBot && appId === own.appId && body.startsWith(`${commentMarker(own.key, 1)}\n`);

@@ -16,14 +16,15 @@ export async function protectEnvironment(
   options: CallOptions,
 ) {
   const { rest, repo } = await openApi(github, options);
+  // Plans without reviewers refuse these fields even if they are empty.
+  const review = reviewers.length > 0 ? { reviewers: [...reviewers], prevent_self_review: preventsSelfReview } : {};
   const call = rest.repos.createOrUpdateEnvironment({
     ...repo,
     environment_name: name,
-    reviewers: [...reviewers],
-    prevent_self_review: preventsSelfReview,
+    ...review,
     deployment_branch_policy: { protected_branches: false, custom_branch_policies: true },
   });
-  await awaitApi(call, `set the reviewers of ${name}`, "administration: write");
+  await awaitApi(call, `protect the environment ${name}`, "administration: write");
 }
 
 export async function allowBranch(github: GitHub, environment: string, name: string, options: CallOptions) {
@@ -45,7 +46,24 @@ export async function requireForkApproval(github: GitHub, options: CallOptions) 
   await awaitApi(call, "require approval for forks", "administration: write");
 }
 
-/** Includes those of the organization, which a new repository secret would override. A workflow gets at most 100 of each. */
+/** Turns off "Allow GitHub Actions to create and approve pull requests". */
+export async function forbidWorkflowApprovals(github: GitHub, options: CallOptions) {
+  const { rest, repo } = await openApi(github, options);
+  const call = rest.actions.setGithubActionsDefaultWorkflowPermissionsRepository({
+    ...repo,
+    can_approve_pull_request_reviews: false,
+  });
+  await awaitApi(call, "change the default workflow permissions", "administration: write");
+}
+
+/** Lists the names of an environment's secrets. */
+export async function listEnvironmentSecrets(github: GitHub, environment: string, options: CallOptions) {
+  const { rest, repo } = await openApi(github, options);
+  const call = rest.actions.listEnvironmentSecrets({ ...repo, environment_name: environment, per_page: 100 });
+  return lookUp(call, `list the secrets of ${environment}`, ({ secrets }) => secrets.map(({ name }) => name));
+}
+
+/** Lists the secrets that every branch gets, from the repository and its organization. A workflow gets at most 100 of each. */
 export async function listSecretNames(github: GitHub, options: CallOptions) {
   const { rest, repo } = await openApi(github, options);
   const page = { ...repo, per_page: 100 };
@@ -56,16 +74,39 @@ export async function listSecretNames(github: GitHub, options: CallOptions) {
   });
 }
 
-export async function writeSecret(github: GitHub, name: string, value: string, options: CallOptions) {
-  const { rest, repo } = await openApi(github, options);
+interface NewSecret {
+  readonly name: string;
+  readonly value: string;
+  /** Undefined for a repository secret, which every branch can read. */
+  readonly environment: string | undefined;
+}
+
+/** Encrypts and stores a secret. */
+export async function writeSecret(github: GitHub, { name, value, environment }: NewSecret, options: CallOptions) {
+  const {
+    rest: { actions },
+    repo,
+  } = await openApi(github, options);
   const what = `store the secret ${name}`;
-  const { key, key_id } = (await awaitApi(rest.actions.getRepoPublicKey(repo), what, "secrets: write")).data;
+  const scope = environment === undefined ? undefined : { ...repo, environment_name: environment };
+
+  const reading = scope ? actions.getEnvironmentPublicKey(scope) : actions.getRepoPublicKey(repo);
+  const { key, key_id } = (await awaitApi(reading, what, "secrets: write")).data;
   const encrypted_value = sealSecret(value, Buffer.from(key, "base64")).toString("base64");
-  await awaitApi(
-    rest.actions.createOrUpdateRepoSecret({ ...repo, secret_name: name, key_id, encrypted_value }),
-    what,
-    "secrets: write",
-  );
+
+  const secret = { ...repo, secret_name: name, key_id, encrypted_value };
+  const writing = scope
+    ? actions.createOrUpdateEnvironmentSecret({ ...scope, ...secret })
+    : actions.createOrUpdateRepoSecret(secret);
+  await awaitApi(writing, what, "secrets: write");
+}
+
+/** Tells whether a classic token can't push workflows. GitHub doesn't list the permissions of other tokens. */
+export async function lacksWorkflowScope(github: GitHub, options: CallOptions): Promise<boolean> {
+  const { rest, repo } = await openApi(github, options);
+  const scopes = (await awaitApi(rest.repos.get(repo), "read the repository")).headers["x-oauth-scopes"] ?? "";
+
+  return scopes !== "" && !scopes.split(/, */).includes("workflow");
 }
 
 export async function findLabel(github: GitHub, name: string, options: CallOptions) {

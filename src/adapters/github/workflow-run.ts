@@ -24,6 +24,7 @@ export interface WorkflowRun {
 export interface RunJob extends RequestJob {
   readonly id: number;
   readonly name: string;
+  readonly startedAt: string;
 }
 
 /** @returns undefined if the run was deleted */
@@ -65,6 +66,7 @@ export async function listJobs(github: GitHub, runId: number, options: CallOptio
     .map((job) => ({
       id: job.id,
       name: job.name,
+      startedAt: job.started_at,
       url: job.html_url ?? "",
       status: job.status,
       conclusion: job.conclusion ?? undefined,

@@ -1,21 +1,24 @@
 /** Compares the repository with what the chosen mode needs, asks once, then changes what is out of date. */
+
 import { findSetupBranch } from "../../adapters/github/setup-pull-request.ts";
 import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.ts";
 import { UserError } from "../../errors.ts";
 import { withSettings } from "../../init/propose-settings.ts";
 import { logLine, paint, wrapText } from "../../report/text/terminal.ts";
+import { writersAreAdmins } from "../doctor/examine-credentials.ts";
 import { renderFindings } from "../doctor/finding.ts";
 import type { CommandCall, ExitCode } from "../io/command.ts";
 import { confirm } from "../io/confirm.ts";
 import { openRepository } from "../io/open-repository.ts";
 import { chooseMode, chooseRunner, currentMode, currentRunner } from "../setup/choose.ts";
+import { editSettings } from "../setup/edit-settings.ts";
 import { findAction } from "../setup/find-action.ts";
 import { planFiles } from "../setup/plan-files.ts";
 import { planRepository } from "../setup/plan-repository.ts";
-import { planSecrets } from "../setup/plan-secrets.ts";
-import { applyMode, findLayout } from "../setup/plan-settings.ts";
+import { neededSecrets, planSecrets } from "../setup/plan-secrets.ts";
+import { findLayout } from "../setup/plan-settings.ts";
 import { planWorkflows } from "../setup/plan-workflows.ts";
-import { readSetupState, type SetupState } from "../setup/setup-state.ts";
+import { hasEnvironments, readSetupState, type SetupState } from "../setup/setup-state.ts";
 import type { SetupStep } from "../setup/setup-step.ts";
 import { examine } from "./doctor.ts";
 
@@ -37,22 +40,43 @@ export async function run(call: CommandCall): Promise<ExitCode> {
 async function planSetup(call: CommandCall, state: SetupState): Promise<readonly SetupStep[]> {
   const action = await findAction(call, state);
   const layout = await findLayout(call, state);
-  const modeBefore = currentMode(state, layout.clusters);
-  const mode = await chooseMode(call, modeBefore);
+  const mode = await chooseMode(call, currentMode(state, layout.clusters));
   const runner = mode === "diff" ? "" : await chooseRunner(call, currentRunner(state));
-  const text = mode === modeBefore ? layout.text : applyMode(layout, mode);
+  const { text, snapshotKey } = await editSettings(call, state, layout, mode);
   const settings = await readSettings(withSettings(text, state.local.files));
-  const workflows = await planWorkflows(call, state, { mode, settings, action, runner, paths: layout.paths });
+
+  const values = { mode, settings, action, runner, paths: layout.paths, secrets: neededSecrets(layout) };
+  const workflows = await planWorkflows(call, state, values);
   const steps = [
     ...(mode === "diff" ? [] : await planRepository(call, state, settings, runner)),
-    ...(mode === "diff" ? [] : await planSecrets(call, state, layout)),
+    ...(mode === "diff" ? [] : await planSecrets(call, state, { ...layout, clusters: settings.clusters })),
+    ...(snapshotKey ? [snapshotKey.step] : []),
     // Last, so that no workflow exists before its protection.
     ...(await planFiles(call, state, new Map([[defaultSettingsPath, text], ...workflows]))),
   ];
+
+  showFiles(call, steps);
   call.output.say(
     `\nRepository  ${describeRepository(state)}\nMode        ${mode}\nAction      ${action.owner}/talos-chatops@${action.ref}\n`,
   );
+  if (mode !== "diff" && !hasEnvironments(state)) {
+    call.output.say(
+      wrapText(`warning: ${writersAreAdmins.message}. ${writersAreAdmins.hint}\n`, call.output.terminal.width, ""),
+    );
+  }
   return steps;
+}
+
+function showFiles({ output }: CommandCall, steps: readonly SetupStep[]): void {
+  for (const { path, text } of steps.flatMap(({ files = [] }) => files)) {
+    if (text === undefined) continue;
+
+    const lines = text
+      .trimEnd()
+      .split("\n")
+      .map((line) => `  | ${logLine(line)}`);
+    output.say(`\n${paint(logLine(path), "bold", output.terminal)}\n${lines.join("\n")}`);
+  }
 }
 
 function describeRepository({ clients: { repository }, remote }: SetupState): string {

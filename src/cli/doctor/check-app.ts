@@ -41,12 +41,14 @@ export function* checkInstallation(lookup: Lookup<Installation>, app: App, repos
     const fix = `Install it at ${app.url}/installations/new`;
     return yield error("installation_missing", `${app.slug} is not installed on ${repository}`, fix);
   }
-  const { suspended, permissions, onAll, url } = lookup.value;
+  const { suspended, permissions, onAll, isPersonal, url } = lookup.value;
   if (suspended) {
     return yield error("installation_suspended", `${app.slug} is suspended on ${repository}`, `Unsuspend it at ${url}`);
   }
   yield ok("installation_found", `${app.slug} is installed on ${repository}`);
-  if (permissionNeeds.some(({ name }) => app.permissions[name] && permissions[name] !== app.permissions[name])) {
+  // Only organizations have members.
+  const needs = permissionNeeds.filter(({ name }) => !isPersonal || name !== "members");
+  if (needs.some(({ name }) => app.permissions[name] && permissions[name] !== app.permissions[name])) {
     yield error("installation_outdated", "The App's new permissions aren't accepted yet", `Accept them at ${url}`);
   }
   if (onAll) {

@@ -33,13 +33,11 @@ export function checkEnvironment(cluster: Cluster, environment: string, facts: E
 const settingsPage = "Open Settings, Environments";
 
 function checkReviewers(
-  { name, approvals }: Cluster,
+  { name }: Cluster,
   environment: string,
   { reviewers, preventsSelfReview }: EnvironmentRules,
   { isPrivate }: EnvironmentFacts,
 ): readonly Finding[] {
-  if (!Object.values(approvals).includes("environment"))
-    return [ok("approval_comment", `${name} is approved by comment`)];
   const page = `${settingsPage}, ${environment}`;
   if (reviewers.length > 0) {
     const found = ok(
@@ -56,19 +54,20 @@ function checkReviewers(
   return [error("reviewers_unavailable", `${message}. Private repositories need GitHub Enterprise for them`, fix)];
 }
 
-function checkBranches(
+/** Checks that only the default branch can use the environment. */
+export function checkBranches(
   environment: string,
   { branches }: EnvironmentRules,
-  { defaultBranch, isPrivate }: EnvironmentFacts,
+  { defaultBranch }: Pick<EnvironmentFacts, "defaultBranch">,
 ): readonly Finding[] {
   const fix = `${settingsPage}, ${environment}: Deployment branches and tags, Selected, ${defaultBranch}.`;
   if (branches === "all") {
     const message = `A workflow on any branch can use ${environment} and read its secrets`;
-    return [isPrivate ? warning("branches_open", message, fix) : error("branches_open", message, fix)];
+    return [error("branches_open", message, fix)];
   }
   if (branches === "protected") {
     const message = `A workflow on any protected branch can use ${environment}, not only on ${defaultBranch}`;
-    return [warning("branches_protected", message, fix)];
+    return [error("branches_protected", message, fix)];
   }
   const others = branches.filter((pattern) => pattern !== defaultBranch);
   if (others.length > 0) {

@@ -16,7 +16,17 @@ export function* checkSettings({ path, clusters, bot }: Settings): Findings {
   }
 }
 
-export function isSolo({ approvals }: Pick<Cluster, "approvals">): boolean {
+/** Returns the environment whose reviewers approve the cluster's commands, if they do. */
+export function reviewedEnvironment({ approvals, environment }: Cluster): string | undefined {
+  return Object.values(approvals).includes("environment") ? environment : undefined;
+}
+
+/** Tells whether the cluster's snapshots outlive the job that takes them. */
+export function hasBackups({ snapshots: { artifact, directory, s3 } }: Cluster): boolean {
+  return Boolean(artifact || directory || s3);
+}
+
+function isSolo({ approvals }: Pick<Cluster, "approvals">): boolean {
   return approvals.change === "none" && approvals.destroy === "cli";
 }
 

@@ -2,7 +2,7 @@ import type { WorkflowPermissions } from "../../adapters/github/actions-settings
 import type { Lookup } from "../../adapters/github/github-error.ts";
 import type { BotSettings } from "../../cluster/cluster.ts";
 import { type Finding, type Findings, findingsOf } from "./finding.ts";
-import { isOurs, type Workflow } from "./read-workflow.ts";
+import { isOurs, isSelfHosted, type Workflow } from "./read-workflow.ts";
 
 const { ok, unknown, warning, error } = findingsOf("workflow");
 
@@ -73,14 +73,18 @@ function* checkBotWorkflow({ path, triggers, dispatchInputs, runName, uses }: Wo
 /** A tag can be moved, and these jobs have the talosconfig. */
 const pinned = /^\.\/|@(?!0{40})[0-9a-f]{40}$|@sha256:[0-9a-f]{64}$/;
 
-function* checkWorkflow({ path, uses, triggers }: Workflow, hasBot: boolean): Findings {
+function* checkWorkflow({ path, uses, triggers, labels }: Workflow, hasBot: boolean): Findings {
   for (const name of uses.filter((name) => !pinned.test(name))) {
     const fix = "Put the full commit SHA after the @, and the version in a comment.";
     yield error("uses_unpinned", `${path} uses ${name}, which is not pinned to a commit`, fix);
   }
   if (triggers.includes("pull_request_target")) {
     const message = `${path} uses pull_request_target: it runs with secrets for anyone's pull request`;
-    yield error("pull_request_target", message, "Use `pull_request`, and let the bot start jobs that need secrets.");
+    yield error("pull_request_target", message, "Use `pull_request`, and `workflow_run` for jobs that need secrets.");
+  }
+  if (triggers.includes("pull_request") && labels.some(isSelfHosted)) {
+    const message = `${path} runs a pull request's own workflow on your runner`;
+    yield error("pull_request_runner", message, "Delete it, and run talos-chatops setup.");
   }
   if (hasBot && triggers.includes("issue_comment")) {
     const message = `Both ${path} and the bot answer comments: every command would run twice`;
@@ -109,6 +113,23 @@ export function* checkDefaults(lookup: Lookup<WorkflowPermissions>): Findings {
   else yield ok("defaults_read", "Workflows get read-only access by default");
   if (lookup.value.approvesPullRequests) {
     const hint = `Turn off "Allow GitHub Actions to create and approve pull requests" ${page}.`;
-    yield warning("defaults_approve", "Workflows can approve pull requests", hint);
+    yield error("defaults_approve", "Workflows can approve pull requests, so a writer can approve their own", hint);
+  }
+}
+
+/** Reports our workflows that GitHub no longer starts. */
+export function* checkDisabled(disabled: Lookup<readonly string[]>, workflows: readonly Workflow[]): Findings {
+  if (disabled.kind !== "found") {
+    return yield unknown(
+      "disabled_unknown",
+      "The token can't see disabled workflows",
+      "Use a token with Actions: read.",
+    );
+  }
+
+  const fix = "Enable it under Actions. In a public repository, GitHub disables schedules after 60 idle days.";
+  for (const { path, uses } of workflows) {
+    if (uses.some(isOurs) && disabled.value.includes(path))
+      yield error("workflow_disabled", `${path} is disabled`, fix);
   }
 }

@@ -1,6 +1,11 @@
 /** The repository on GitHub: its settings, workflows, environments and runners. */
 
-import { listRunners, readForkApproval, readWorkflowPermissions } from "../../adapters/github/actions-settings.ts";
+import {
+  listDisabledWorkflows,
+  listRunners,
+  readForkApproval,
+  readWorkflowPermissions,
+} from "../../adapters/github/actions-settings.ts";
 import { type DefaultBranch, readDefaultBranch } from "../../adapters/github/commits.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import { readEnvironmentRules } from "../../adapters/github/environment.ts";
@@ -10,8 +15,23 @@ import type { Cluster, Settings } from "../../cluster/cluster.ts";
 import { readSettings } from "../../cluster/read-settings.ts";
 import { checkEnvironment } from "./check-environment.ts";
 import { checkForkApproval, checkRunners } from "./check-runners.ts";
-import { checkBranchSettings, checkPeople, checkSettings, isSolo, type NamedPeople } from "./check-settings.ts";
-import { checkDefaults, checkWorkflows, diffsOnly, showsOnlyDiffs, workflowPath } from "./check-workflows.ts";
+import {
+  checkBranchSettings,
+  checkPeople,
+  checkSettings,
+  hasBackups,
+  type NamedPeople,
+  reviewedEnvironment,
+} from "./check-settings.ts";
+import {
+  checkDefaults,
+  checkDisabled,
+  checkWorkflows,
+  diffsOnly,
+  showsOnlyDiffs,
+  workflowPath,
+} from "./check-workflows.ts";
+import { examineCredentials } from "./examine-credentials.ts";
 import { type Finding, findingsOf, tryCheck } from "./finding.ts";
 import { isOurs, isSelfHosted, readWorkflows, type Workflow } from "./read-workflow.ts";
 
@@ -80,11 +100,16 @@ export async function examineRepository(
     tryCheck("workflow", async () => checkDefaults(await readWorkflowPermissions(github, { signal }))),
     ...settings.clusters.map((cluster) =>
       tryCheck("environment", async () => {
-        if (cluster.environment === undefined || isSolo(cluster)) return [];
-        const lookup = await readEnvironmentRules(github, cluster.environment, { signal });
+        const environment = reviewedEnvironment(cluster);
+        if (environment === undefined) return [];
+        const lookup = await readEnvironmentRules(github, environment, { signal });
         const facts = { lookup, isPrivate: !branch.isPublic, defaultBranch: branch.name };
-        return checkEnvironment(cluster, cluster.environment, facts);
+        return checkEnvironment(cluster, environment, facts);
       }),
+    ),
+    tryCheck("workflow", async () => checkDisabled(await listDisabledWorkflows(github, { signal }), workflows)),
+    tryCheck("credentials", () =>
+      examineCredentials(github, { ...settings, workflows, defaultBranch: branch.name }, { signal }),
     ),
     tryCheck("runners", async () =>
       checkRunners(await listRunners(github, { signal }), requiredLabels(workflows, settings)),
@@ -94,14 +119,21 @@ export async function examineRepository(
     ),
   ]);
   const snapshots = branch.isPublic ? settings.clusters.flatMap(checkPublicSnapshots) : [];
-  return [...workflowFindings, ...found.flat(), ...snapshots];
+  return [...workflowFindings, ...found.flat(), ...snapshots, ...settings.clusters.flatMap(checkBackups)];
+}
+
+function checkBackups(cluster: Cluster): readonly Finding[] {
+  if (hasBackups(cluster)) return [];
+
+  const message = `${cluster.name} has no backup: its etcd snapshots go away with the job`;
+  return [findingsOf("settings").warning("backup_missing", message, "Run talos-chatops setup --backups artifact.")];
 }
 
 function checkPublicSnapshots({ name, snapshots }: Cluster): readonly Finding[] {
   if (!snapshots.beforeControlPlanes || snapshots.recipients.length > 0) return [];
 
   const message = `Control plane nodes of ${name} can't be rebooted or upgraded: their snapshot would be unencrypted in a public repository`;
-  const hint = "Add age recipients to `snapshots.recipients` in the settings.";
+  const hint = "Run talos-chatops setup, or add age recipients to `snapshots.recipients` in the settings.";
   return [findingsOf("settings").warning("snapshot_unencrypted", message, hint)];
 }
 

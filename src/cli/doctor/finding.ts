@@ -9,7 +9,7 @@ import {
   wrapText,
 } from "../../report/text/terminal.ts";
 
-export const areas = ["settings", "workflow", "environment", "runners", "app", "talosconfig"] as const;
+export const areas = ["settings", "workflow", "environment", "credentials", "runners", "app", "talosconfig"] as const;
 
 export type Area = (typeof areas)[number];
 

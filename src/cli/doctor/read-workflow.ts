@@ -14,6 +14,10 @@ export interface Workflow {
   readonly uses: readonly string[];
   /** The runner labels of each job that uses talos-chatops. */
   readonly labels: readonly (readonly string[])[];
+  /** The environments with the secrets for jobs that need no review. */
+  readonly environments: readonly string[];
+  /** The names of the secrets that it uses. */
+  readonly secrets: readonly string[];
   readonly setsPermissions: boolean;
   /** What the reusable workflow needs and its caller doesn't grant, such as `id-token: write`. */
   readonly missingPermissions: readonly string[];
@@ -36,6 +40,7 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
   const jobs = Object.values(toMap(root["jobs"])).map(toMap);
   if (jobs.length === 0) return undefined;
   const on = root["on"];
+  const calls = jobs.filter(({ uses }) => isOurs(textOf(uses)));
   return {
     path,
     text,
@@ -45,10 +50,10 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
     runName: textOf(root["run-name"]),
     uses: jobs.flatMap(usesOf),
     labels: jobs.flatMap(labelsOf),
+    environments: calls.flatMap((job) => textOf(toMap(job["with"])["environment"] ?? secretsEnvironment) || []),
+    secrets: JSON.stringify(jobs).match(/(?<=\bsecrets\.)\w+/g) ?? [],
     setsPermissions: "permissions" in root,
-    missingPermissions: jobs
-      .filter(({ uses }) => isOurs(textOf(uses)))
-      .flatMap((job) => findMissingPermissions(job["permissions"] ?? root["permissions"])),
+    missingPermissions: calls.flatMap((job) => findMissingPermissions(job["permissions"] ?? root["permissions"])),
   };
 }
 
@@ -81,6 +86,9 @@ function findMissingPermissions(granted: unknown): readonly string[] {
 }
 
 export const defaultRunner = "talos";
+
+/** The default of the reusable workflow's input `environment`. */
+export const secretsEnvironment = "talos-chatops";
 
 function labelsOf(job: Fields): readonly (readonly string[])[] {
   if (!usesOf(job).some(isOurs)) return [];

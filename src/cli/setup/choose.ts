@@ -12,7 +12,7 @@ export type Mode = (typeof modes)[number];
 
 const modeMenu = `
   diff      Show diffs only. Needs no secret and no self-hosted runner.
-  approval  With approval: a reviewer approves each change. Private repositories need GitHub Enterprise.
+  approval  With approval: a reviewer approves each change. Private repositories need the bot or GitHub Enterprise.
   solo      I work alone: changes need no second person. Destructive commands run only from the CLI.
 `;
 
@@ -52,6 +52,50 @@ export function chooseRunner(call: CommandCall, preset: string): Promise<string>
   });
 }
 
+const mergeMenu = `
+  plan  A merge changes nothing. You comment /talos sync.
+  ask   A merge plans a sync, and asks for approval.
+  sync  A merge approves the plan in its pull request.
+`;
+
+/** Chooses what a merge does. */
+export function chooseOnMerge(call: CommandCall, preset: Cluster["onMerge"]): Promise<string> {
+  const parse = (text: string) => /^(plan|ask|sync)$/.exec(text)?.[0];
+  return choose(call, {
+    flag: "on-merge",
+    menu: mergeMenu,
+    label: "On merge",
+    preset,
+    parse,
+    hint: "Use plan, ask or sync.",
+  });
+}
+
+const backupMenu = `
+  artifact  Save etcd every night as an encrypted workflow artifact. For a bucket, see docs/snapshots.md.
+  none      No backup: if you lose the control plane, there is nothing to restore.
+`;
+
+/** Chooses whether clusters without a backup get one. */
+export async function chooseBackups(call: CommandCall, preset: "artifact" | "none"): Promise<boolean> {
+  const parse = (text: string) => /^(artifact|none)$/.exec(text)?.[0];
+  const hint = "Use artifact or none.";
+  return (await choose(call, { flag: "backups", menu: backupMenu, label: "Backups", preset, parse, hint })) !== "none";
+}
+
+/** Chooses the bot's App ID, or undefined for no bot. */
+export async function chooseBot(call: CommandCall, preset: number | undefined): Promise<number | undefined> {
+  const answer = await choose(call, {
+    flag: "bot",
+    menu: "\n  The bot is optional. It adds labels as commands, and approval by comment. See docs/bot.md.\n",
+    label: "App ID of your bot",
+    preset: String(preset ?? "none"),
+    parse: (text) => /^(none|[1-9]\d{0,14})$/.exec(text)?.[0],
+    hint: "Use the number APP_ID from the bot's setup, or none.",
+  });
+  return answer === "none" ? undefined : Number(answer);
+}
+
 export function chooseReviewers(call: CommandCall, environment: string, preset: string): Promise<readonly string[]> {
   return choose(call, {
     flag: "reviewers",
@@ -78,7 +122,7 @@ interface Choice<Value> {
 
 async function choose<Value>(call: CommandCall, { flag, menu, label, preset, hint, parse }: Choice<Value>) {
   const { options, output } = call;
-  const given = options.text(flag);
+  const given = options.text(flag.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase()));
   const asks = given === undefined && !options.flag("yes") && output.isLive && call.stdin.isTTY;
   if (asks && menu) output.say(menu);
   for (;;) {

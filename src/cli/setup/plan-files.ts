@@ -1,7 +1,9 @@
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
+import { lacksWorkflowScope } from "../../adapters/github/configure-repository.ts";
 import { type ProposedFiles, proposeFiles } from "../../adapters/github/setup-pull-request.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
+import { UserError } from "../../errors.ts";
 import type { CommandCall } from "../io/command.ts";
 import type { SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
@@ -29,7 +31,7 @@ export async function planFiles(
   const manual = "See docs/action.md.";
   if (remote === undefined) {
     return [
-      { title: "Write the files", details, manual, apply: () => writeFiles(local.root, files) },
+      { title: "Write the files", details, files, manual, apply: () => writeFiles(local.root, files) },
       {
         title: `Merge the files into ${defaultBranch}`,
         manual: "Commit .github on a new branch, and open a pull request.",
@@ -37,10 +39,19 @@ export async function planFiles(
     ];
   }
   const { github, base } = remote;
+  if (await lacksWorkflowScope(github, call)) {
+    throw new UserError("Nothing was changed: the token lacks the scope workflow", {
+      code: "github_failed",
+      hint: "Add it to the token. With gh, run gh auth refresh -s workflow.",
+    });
+  }
+
   const apply = async () => {
     await proposeFiles(github, base, { command: "setup", title, body, files }, call);
   };
-  return [{ title: base.pullRequest ? `Update ${base.pullRequest}` : "Open a pull request", details, manual, apply }];
+  return [
+    { title: base.pullRequest ? `Update ${base.pullRequest}` : "Open a pull request", details, files, manual, apply },
+  ];
 }
 
 async function writeFiles(root: string, files: ProposedFiles["files"]): Promise<void> {

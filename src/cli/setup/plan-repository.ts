@@ -1,38 +1,59 @@
 /** The repository settings that commands need. What the token can't read becomes a step for the user. */
-import { listRunners, readForkApproval } from "../../adapters/github/actions-settings.ts";
+import { listRunners, readForkApproval, readWorkflowPermissions } from "../../adapters/github/actions-settings.ts";
+import { protectDefaultBranch } from "../../adapters/github/branch-rules.ts";
 import {
-  allowBranch,
   createLabel,
   findLabel,
-  protectEnvironment,
+  forbidWorkflowApprovals,
   requireForkApproval,
 } from "../../adapters/github/configure-repository.ts";
 import { driftLabel } from "../../adapters/github/drift-issue.ts";
-import { readEnvironmentRules } from "../../adapters/github/environment.ts";
-import { failureStatus } from "../../adapters/github/github-error.ts";
-import { findTeam, findUserId } from "../../adapters/github/people.ts";
 import type { Settings } from "../../cluster/cluster.ts";
-import { UserError } from "../../errors.ts";
 import { hasLabel } from "../doctor/check-runners.ts";
 import type { CommandCall } from "../io/command.ts";
-import { chooseReviewers } from "./choose.ts";
-import type { Remote, SetupState } from "./setup-state.ts";
+import { planEnvironments } from "./plan-environments.ts";
+import type { SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 
 type Steps = Promise<readonly SetupStep[]>;
 
 export async function planRepository(call: CommandCall, state: SetupState, settings: Settings, runner: string): Steps {
-  const steps = [...(await planForks(call, state))];
-  const reviewed = settings.clusters.filter(({ approvals }) => Object.values(approvals).includes("environment"));
-  for (const name of new Set(reviewed.flatMap(({ environment }) => environment ?? []))) {
-    steps.push(...(await planEnvironment(call, state, name)));
-  }
   return [
-    ...steps,
+    ...(await planForks(call, state)),
+    ...(await planEnvironments(call, state, settings)),
+    ...planRuleset(call, state),
+    ...(await planWorkflowApprovals(call, state)),
     ...(await planLabels(call, state, settings)),
     ...(await planRunner(call, state, runner)),
-    ...planSnapshots(state, settings),
   ];
+}
+
+function planRuleset(call: CommandCall, { remote, defaultBranch }: SetupState): readonly SetupStep[] {
+  if (remote !== undefined && remote.rules.kind !== "open") return [];
+
+  const step = {
+    title: `Require a reviewed pull request for changes to ${defaultBranch}`,
+    details: [
+      "Workflows on that branch get the credentials. Repository admins can still push and merge alone.",
+      "Apps such as Renovate can no longer merge by themselves, unless you add them to the ruleset's bypass list.",
+    ],
+    manual: "Open Settings, Rules, Rulesets. Require one approval, also of the most recent push.",
+    apply: remote && (() => protectDefaultBranch(remote.github, call)),
+  };
+  return [step];
+}
+
+async function planWorkflowApprovals(call: CommandCall, { remote }: SetupState): Steps {
+  const found = remote && (await readWorkflowPermissions(remote.github, call));
+  if (found?.kind === "found" && !found.value.approvesPullRequests) return [];
+
+  const step = {
+    title: 'Turn off "Allow GitHub Actions to create and approve pull requests"',
+    details: ["With it, a writer's workflow can approve their own pull request."],
+    manual: "Open Settings, Actions, General.",
+    apply: remote && found?.kind === "found" ? () => forbidWorkflowApprovals(remote.github, call) : undefined,
+  };
+  return [step];
 }
 
 async function planForks(call: CommandCall, { remote }: SetupState): Steps {
@@ -49,54 +70,6 @@ async function planForks(call: CommandCall, { remote }: SetupState): Steps {
   return [
     remote && policy?.kind === "found" ? { ...step, apply: () => requireForkApproval(remote.github, call) } : step,
   ];
-}
-
-/** An environment that has reviewers keeps its rules. `doctor` checks them. */
-async function planEnvironment(call: CommandCall, { remote, defaultBranch }: SetupState, name: string): Steps {
-  const manual = "Open Settings, Environments.";
-  const protect = { title: `Create the environment ${name} with required reviewers`, manual };
-  const limit = { title: `Limit ${name} to the branch ${defaultBranch}`, manual };
-  const found = remote && (await readEnvironmentRules(remote.github, name, call));
-  if (remote === undefined || found?.kind === "forbidden") return [protect, limit];
-  const { reviewers = [], branches = [] } = found?.kind === "found" ? found.value : {};
-  const allow = { ...limit, apply: () => allowBranch(remote.github, name, defaultBranch, call) };
-  const isListed = typeof branches !== "string" && branches.includes(defaultBranch);
-  if (reviewers.length === 0)
-    return [{ ...protect, ...(await planReviewers(call, remote, name)) }, ...(isListed ? [] : [allow])];
-  if (call.options.text("reviewers")) call.output.say(`note: ${name} keeps its reviewers: ${reviewers.join(", ")}`);
-  return isListed || typeof branches === "string" ? [] : [allow];
-}
-
-async function planReviewers(call: CommandCall, remote: Remote, name: string) {
-  const names = await chooseReviewers(call, name, remote.login);
-  const reviewers = await Promise.all(names.map((reviewer) => findReviewer(call, remote, reviewer)));
-  const preventsSelfReview = names.join().toLowerCase() !== remote.login.toLowerCase();
-  const rule = preventsSelfReview ? "Nobody can approve their own command." : "You approve your own changes.";
-  return {
-    details: [`Reviewers: ${names.join(", ")}. ${rule}`],
-    apply: () =>
-      protectEnvironment(remote.github, { name, reviewers, preventsSelfReview }, call).catch((error: unknown) => {
-        if (remote.branch.isPublic || !(error instanceof UserError) || failureStatus(error.cause) !== 422) throw error;
-        throw new UserError(
-          `Cannot set the reviewers of ${name}: a private repository needs GitHub Enterprise for them`,
-          {
-            code: "approval_unavailable",
-            hint: "Use --mode solo, or approve by comment with the bot (docs/bot.md).",
-          },
-        );
-      }),
-  };
-}
-
-async function findReviewer(call: CommandCall, { github }: Remote, name: string) {
-  const team = name.includes("/") ? await findTeam(github, name, call) : undefined;
-  if (team?.kind === "found") return { type: "Team", id: team.value.id } as const;
-  const id = team ? undefined : await findUserId(github, name, call);
-  if (id !== undefined) return { type: "User", id } as const;
-  throw new UserError(`Unknown reviewer ${name}`, {
-    code: "input_invalid",
-    hint: "Check the name. For a team, the token needs the scope read:org.",
-  });
 }
 
 /** Only the bot takes labels as commands. */
@@ -119,16 +92,4 @@ async function planRunner(call: CommandCall, { remote }: SetupState, label: stri
   return [
     { title: `Start a runner with the label ${label}, or a scale set with that name`, manual: "See docs/runners.md." },
   ];
-}
-
-function planSnapshots({ remote }: SetupState, { clusters }: Settings): readonly SetupStep[] {
-  return clusters
-    .filter(
-      ({ snapshots }) =>
-        remote?.branch.isPublic !== false && snapshots.beforeControlPlanes && snapshots.recipients.length === 0,
-    )
-    .map(({ name }) => ({
-      title: `Add an age public key to snapshots.recipients of ${name} in the settings`,
-      manual: "In a public repository, etcd snapshots must be encrypted before a control plane node can reboot.",
-    }));
 }

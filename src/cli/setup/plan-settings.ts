@@ -1,5 +1,4 @@
 import { posix } from "node:path";
-import { parseDocument } from "yaml";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { defaultSettingsPath } from "../../cluster/read-settings.ts";
 import { recordReads } from "../../cluster/repository-files.ts";
@@ -8,7 +7,6 @@ import { UserError } from "../../errors.ts";
 import { proposeSettings, readProposed } from "../../init/propose-settings.ts";
 import { checkCluster, describeFinding, formatFinding } from "../io/check-cluster.ts";
 import type { CommandCall } from "../io/command.ts";
-import type { Mode } from "./choose.ts";
 import type { SetupState } from "./setup-state.ts";
 
 export interface Layout {
@@ -23,7 +21,14 @@ export interface Layout {
 /** Uses the settings on GitHub, else the local ones, else new ones. Shows whether each node renders. */
 export async function findLayout(call: CommandCall, { files, local }: SetupState): Promise<Layout> {
   const { output, signal } = call;
-  const existing = (await files.read(defaultSettingsPath, call)) ?? (await local.files.read(defaultSettingsPath, call));
+  const localText = await local.files.read(defaultSettingsPath, call);
+  const existing = (await files.read(defaultSettingsPath, call)) ?? localText;
+  if (localText !== undefined && localText !== existing) {
+    output.say(
+      `note: setup uses ${defaultSettingsPath} from GitHub, and your copy differs. To use your edits, merge them first.`,
+    );
+  }
+
   const text = existing ?? (await proposeSettings(await openRenderContext(local.files, { signal })));
   const clusters = await readProposed(text, local.files);
   const used = new Map<string, string | undefined>();
@@ -54,20 +59,4 @@ function toPatterns(paths: readonly string[]): ReadonlySet<string> {
       return path.startsWith(".") ? path : `*${posix.extname(path)}`;
     }),
   );
-}
-
-/** Changes only `approvals` and `environment`, and keeps comments. */
-export function applyMode({ text, clusters }: Layout, mode: Mode): string {
-  const document = parseDocument(text);
-  const format = () => document.toString({ lineWidth: 0, nullStr: "" });
-  const before = format();
-  for (const { name, approvals, environment } of clusters) {
-    const set = (key: string, value: unknown) =>
-      document.setIn(["clusters", name, key], document.createNode(value, { flow: true }));
-    if (mode === "solo") set("approvals", { change: "none", destroy: "cli" });
-    if (mode === "approval" && approvals.change === "none")
-      set("approvals", { change: "environment", destroy: "environment" });
-    if (mode === "approval" && approvals.change !== "comment" && !environment) set("environment", `talos-${name}`);
-  }
-  return format() === before ? text : format();
 }

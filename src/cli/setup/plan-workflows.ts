@@ -2,20 +2,23 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import type { Settings } from "../../cluster/cluster.ts";
+import { type Settings, usesSyncWorkflow } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import { logLine } from "../../report/text/terminal.ts";
+import { hasBackups } from "../doctor/check-settings.ts";
 import { readWorkflow, type Workflow } from "../doctor/read-workflow.ts";
 import type { CommandCall } from "../io/command.ts";
 import type { Mode } from "./choose.ts";
 import { type ActionSource, packageRoot } from "./find-action.ts";
-import type { SetupState } from "./setup-state.ts";
+import { hasEnvironments, type SetupState } from "./setup-state.ts";
 
 export interface WorkflowValues {
   readonly mode: Mode;
   readonly settings: Settings;
   readonly action: ActionSource;
   readonly runner: string;
+  /** The names of the secrets that the settings need. */
+  readonly secrets: readonly string[];
   readonly paths: readonly string[];
 }
 
@@ -40,6 +43,7 @@ export async function planWorkflows(
     const own = edited.find((workflow) => purposeOf(workflow) === purpose);
     // Two workflows with one purpose would answer everything twice.
     if (own !== undefined && !(own.isOffline && values.mode !== "diff")) continue;
+    // The live diff needs the name and the paths of the offline one.
     if (own !== undefined) desired.set(own.path, undefined);
     const isReplaced = desired.has(path) && desired.get(path) === undefined;
     if (!isReplaced && (await state.files.read(path)) !== undefined) {
@@ -48,7 +52,7 @@ export async function planWorkflows(
         hint: "Rename that file.",
       });
     }
-    desired.set(path, `${marker}\n${fillIn(text, state.defaultBranch, values)}`);
+    desired.set(path, `${marker}\n${fillIn(text, state, values)}`);
   }
   for (const { path } of edited.filter(({ path }) => desired.get(path)?.includes(marker) === false)) {
     output.say(`note: setup updates only the pins in ${logLine(path)}. To have it replaced, delete it.`);
@@ -67,19 +71,44 @@ function chooseExamples({ mode, settings: { bot } }: WorkflowValues): Readonly<R
 }
 
 function purposeOf(workflow: Workflow | undefined): string {
-  const { text = "", triggers = [] } = workflow ?? {};
-  const mode = /^ +mode: ["']?(drift|snapshot|sync)\b/m.exec(text)?.[1];
-  if (mode !== undefined) return mode;
-  if (triggers.includes("pull_request") || triggers.includes("push")) return "diff";
-  return triggers.includes("schedule") ? "drift" : "commands";
+  return ["pull_request", "schedule"].find((trigger) => workflow?.triggers.includes(trigger)) ?? "commands";
 }
 
-function fillIn(text: string, branch: string, { action, runner, paths }: WorkflowValues): string {
+function fillIn(example: string, state: SetupState, values: WorkflowValues): string {
+  const { action, runner, paths } = values;
   const list = (items: readonly string[]) => `[${items.map((item) => JSON.stringify(item)).join(", ")}]`;
-  return pin(text, action)
+  const text = keepSchedules(keepSecrets(example, values), values.settings);
+
+  return pin(hasEnvironments(state) ? text : withoutEnvironment(text), action)
     .replace(/(?<=(?:runs-on|runner): )talos\b/g, stringify(runner).trim())
-    .replace(/(?<=branches: )\[.*\]/g, () => list([branch]))
+    .replace(/(?<=branches: )\[.*\]/g, () => list([state.defaultBranch]))
     .replace(/(?<=paths: )\[.*\]/g, () => list(paths));
+}
+
+/** The snapshot key stays if a comment can start a restore, so that you only have to add the secret on that day. */
+function keepSecrets(text: string, { secrets, settings: { clusters } }: WorkflowValues): string {
+  const canRestore = clusters.some((cluster) => hasBackups(cluster) && cluster.approvals.destroy !== "cli");
+  const kept = canRestore ? [...secrets, "TALOS_SNAPSHOT_KEY"] : secrets;
+
+  return text.replace(/^ +(\w+): .* secrets\..*\n/gm, (line, name) => (kept.includes(name) ? line : ""));
+}
+
+function keepSchedules(text: string, { clusters }: Settings): string {
+  const hasWindows = clusters.some(({ windows }) => windows.length > 0);
+
+  return text
+    .replace(/.*# snapshot:.*\n/, (line) => (clusters.some(hasBackups) ? line : ""))
+    .replace(/.*# sync:.*\n/, (line) => (clusters.some(usesSyncWorkflow) ? line : ""))
+    .replace(/".*"(?= # sync:)/, (daily) => (hasWindows ? '"7,37 * * * *"' : daily));
+}
+
+function withoutEnvironment(text: string): string {
+  return text
+    .replace(
+      /^( +)runner: .*\n/m,
+      '$&$1environment: "" # your GitHub plan has none, so every writer is a cluster admin\n',
+    )
+    .replace(/.*\n(?= +secrets:\n)/, "");
 }
 
 /** A comment after an old pin names the old version, so it goes too. */

@@ -1,6 +1,8 @@
 /** What a repository already has: on GitHub if there is a token, otherwise in the working tree. */
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { type BranchRules, readBranchRules } from "../../adapters/github/branch-rules.ts";
 import { type DefaultBranch, readDefaultBranch } from "../../adapters/github/commits.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import { readIdentity } from "../../adapters/github/own-comments.ts";
@@ -31,6 +33,7 @@ export interface Remote {
   /** The token's user. */
   readonly login: string;
   readonly branch: DefaultBranch;
+  readonly rules: BranchRules;
   /** The open pull request of an earlier `setup`, or else the default branch. */
   readonly base: SetupBranch;
 }
@@ -44,6 +47,11 @@ export async function readSetupState(call: CommandCall): Promise<SetupState> {
   const workflows = (await readWorkflows(files, call)).filter(({ uses }) => uses.some(isOurs));
   const defaultBranch = remote?.branch.name ?? (await guessDefaultBranch(local.root));
   return { local, clients, remote, defaultBranch, files, workflows };
+}
+
+/** Tells whether the repository's GitHub plan has environments. Without a token, it assumes so. */
+export function hasEnvironments({ remote }: SetupState): boolean {
+  return remote?.rules.kind !== "unavailable";
 }
 
 function requireUsualPlaces(call: CommandCall, { root }: Repository): void {
@@ -63,5 +71,6 @@ function requireUsualPlaces(call: CommandCall, { root }: Repository): void {
 async function readRemote(github: GitHub, call: CommandCall): Promise<Remote> {
   const branch = await readDefaultBranch(github, call);
   const { login } = await readIdentity(github, call);
-  return { github, login, branch, base: (await findSetupBranch(github, login, call)) ?? branch };
+  const rules = await readBranchRules(github, branch.name, call);
+  return { github, login, branch, rules, base: (await findSetupBranch(github, login, call)) ?? branch };
 }

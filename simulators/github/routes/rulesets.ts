@@ -1,0 +1,56 @@
+import { fullName } from "../present.ts";
+import { type Answer, type Call, Refusal, type Route, repositoryOf } from "../route.ts";
+import type { Ruleset } from "../state.ts";
+
+const base = "/repos/:owner/:repo";
+const roleIds: Readonly<Record<string, number>> = { maintain: 2, write: 4, admin: 5 };
+
+/** Rulesets for the default branch. */
+export const rulesetRoutes: readonly Route[] = [
+  { method: "GET", path: `${base}/rules/branches/:branch`, needs: ["metadata=read"], handle: listRules },
+  { method: "GET", path: `${base}/rulesets/:id`, needs: ["metadata=read"], handle: readRuleset },
+  { method: "POST", path: `${base}/rulesets`, needs: ["administration=write"], handle: createRuleset },
+];
+
+/** Refuses a push to a branch that takes only pull requests, unless the pusher's role may bypass that. */
+export function enforceRules(call: Call, branch: string): void {
+  const { rulesets, roles, defaultBranch } = repositoryOf(call);
+  const roleId = roleIds[roles.get(call.token.actor.id) ?? ""];
+  const binding = rulesets.filter(({ bypass_actors }) => !bypass_actors.some(({ actor_id }) => actor_id === roleId));
+  const needsPull = binding.some(({ rules }) => rules.some(({ type }) => type === "pull_request"));
+
+  if (branch === defaultBranch && needsPull) throw new Refusal(422, "Repository rule violations found");
+}
+
+function rulesetsOf(call: Call): Ruleset[] {
+  const { rulesets, isPrivate, plan } = repositoryOf(call);
+  if (!isPrivate || plan !== "free") return rulesets;
+
+  throw new Refusal(403, "Upgrade to GitHub Pro or make this repository public to enable this feature.");
+}
+
+function listRules(call: Call): Answer {
+  const rules = rulesetsOf(call).flatMap(({ id, rules }) => rules.map((rule) => ({ ...rule, ruleset_id: id })));
+  return { list: call.parameters["branch"] === repositoryOf(call).defaultBranch ? rules : [] };
+}
+
+function readRuleset(call: Call): Answer {
+  const ruleset = rulesetsOf(call).find(({ id }) => id === Number(call.parameters["id"]));
+  if (ruleset === undefined) throw new Refusal(404, "Not Found");
+
+  return { status: 200, body: presentRuleset(call, ruleset) };
+}
+
+function createRuleset(call: Call): Answer {
+  const ruleset: Ruleset = { id: call.state.nextId(), bypass_actors: [], ...Object(call.body) };
+  if (rulesetsOf(call).some(({ name }) => name === ruleset.name)) throw new Refusal(422, "Name must be unique");
+
+  rulesetsOf(call).push(ruleset);
+  return { status: 201, body: presentRuleset(call, ruleset) };
+}
+
+/** Only those who can change a ruleset see who may bypass it. */
+function presentRuleset(call: Call, { bypass_actors, ...ruleset }: Ruleset) {
+  const visible = { ...ruleset, enforcement: "active", source: fullName(repositoryOf(call)) };
+  return call.token.permissions["administration"] === "write" ? { ...visible, bypass_actors } : visible;
+}

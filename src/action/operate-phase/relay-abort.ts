@@ -1,0 +1,68 @@
+/** An operation may occupy the only runner, where the job of `/talos abort` would wait for its end. So it reads that comment itself. */
+import { listNewComments, type ReadComment } from "../../adapters/github/comments.ts";
+import { listJobs } from "../../adapters/github/workflow-run.ts";
+import { authorizeCommand } from "../../chatops/authorize-command.ts";
+import { findCommandLines } from "../../chatops/find-command-lines.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
+import type { ClusterLock } from "../../lifecycle/cluster-lock.ts";
+import type { Timing } from "../../lifecycle/poll.ts";
+import { type CommandContext, openCommand } from "../command/command-context.ts";
+import { commandIn } from "../command/verify-command.ts";
+import type { Publisher } from "../job/publisher.ts";
+
+interface Relay {
+  readonly cluster: Cluster;
+  readonly context: Pick<CommandContext, "repository">;
+  readonly lock: Pick<ClusterLock, "requestAbort">;
+  readonly publisher: Pick<Publisher, "log" | "react">;
+}
+
+/** A workflow's token has 1,000 API calls per hour. */
+const pollEveryMs = 15_000;
+
+/** Passes the first permitted abort since the job's start to the cluster lock. It ends with `signal`, and never throws. */
+export async function relayAbort(relay: Relay, { pace, signal }: Timing): Promise<void> {
+  const { github } = relay.context.repository;
+  const ignored = new Set<number>();
+  let since: string | undefined;
+
+  while (!signal.aborted) {
+    try {
+      await pace.sleep(pollEveryMs, signal);
+      since ??= await readJobStart(relay, signal);
+      const comments = since === undefined ? [] : await listNewComments(github, since, { signal });
+
+      for (const comment of comments.filter(({ id }) => !ignored.has(id))) {
+        if (!(await isPermittedAbort(comment, relay))) ignored.add(comment.id);
+        else if (await deliver(comment, relay, signal)) return;
+      }
+    } catch {
+      if (!signal.aborted) relay.publisher.log.info("Cannot check for `/talos abort` now. Trying again soon.");
+    }
+  }
+}
+
+/** By GitHub's clock, which also dates the comments. */
+async function readJobStart({ context: { repository } }: Relay, signal: AbortSignal): Promise<string | undefined> {
+  const jobs = await listJobs(repository.github, Number(repository.run.id), { signal });
+  return jobs.find(({ status }) => status === "in_progress")?.startedAt;
+}
+
+async function isPermittedAbort({ author, body }: ReadComment, { cluster, context }: Relay): Promise<boolean> {
+  const commands = findCommandLines(body).flatMap(({ text }) => commandIn(text) ?? []);
+  const abort = commands.find(
+    (command) => command.name === "abort" && (command.cluster ?? cluster.name) === cluster.name,
+  );
+  if (abort === undefined) return false;
+
+  // A new context, because one remembers a failed lookup.
+  const rights = await openCommand({ author, lines: [] }, context.repository).rightsOf(author, cluster);
+  return authorizeCommand(abort, cluster, rights).kind === "allowed";
+}
+
+/** Returns false if the operation doesn't hold the lock yet. */
+async function deliver({ id, author }: ReadComment, { lock, publisher }: Relay, signal: AbortSignal): Promise<boolean> {
+  const isReceived = await lock.requestAbort(author.login, { signal });
+  if (isReceived) await publisher.react(id, "+1");
+  return isReceived;
+}

@@ -1,0 +1,70 @@
+/** The rulesets that keep a writer from changing the default branch alone. */
+import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { awaitApi, failureStatus, lookUp } from "./github-error.ts";
+
+export type BranchRules =
+  /** `exempt` lists who can bypass the review, besides admins. It is undefined if the token can't see that. */
+  | { readonly kind: "reviewed"; readonly exempt: readonly string[] | undefined }
+  | { readonly kind: "open" }
+  /** A private repository on GitHub Free, which has no environments either. */
+  | { readonly kind: "unavailable" };
+
+const roleIds = { write: 4, admin: 5 };
+
+/** Reads whether a second person has to approve each change to the branch, including the last push. */
+export async function readBranchRules(github: GitHub, branch: string, options: CallOptions): Promise<BranchRules> {
+  const { rest, repo, paginate } = await openApi(github, options);
+  const call = paginate(rest.repos.getBranchRules, { ...repo, branch, per_page: 100 });
+  const rules = await awaitApi(call.catch(ignorePlanLimit), `read the rules of ${branch}`);
+  if (rules === undefined) return { kind: "unavailable" };
+
+  for (const rule of rules) {
+    const review = rule.type === "pull_request" ? rule.parameters : undefined;
+    if (!review?.required_approving_review_count || !review.require_last_push_approval) continue;
+
+    const found = await readExemptions(github, rule.ruleset_id ?? 0, options);
+    if (found.kind === "reviewed") return found;
+  }
+  return { kind: "open" };
+}
+
+/** Only its text tells this answer from a missing permission, which must never lead to repository secrets. */
+function ignorePlanLimit(error: unknown): undefined {
+  if (failureStatus(error) !== 403 || !String(error).includes("Upgrade to GitHub")) throw error;
+}
+
+async function readExemptions(github: GitHub, id: number, options: CallOptions): Promise<BranchRules> {
+  const { rest, repo } = await openApi(github, options);
+  const call = rest.repos.getRepoRuleset({ ...repo, ruleset_id: id });
+  const found = await lookUp(call, "read the ruleset", ({ bypass_actors }) => bypass_actors);
+  if (found.kind !== "found" || found.value === undefined) return { kind: "reviewed", exempt: undefined };
+
+  const exempt = found.value
+    .filter(({ actor_type }) => actor_type !== "OrganizationAdmin")
+    .map(({ actor_type, actor_id }) => `${actor_type} ${actor_id ?? ""}`.trim())
+    .filter((actor) => actor !== `RepositoryRole ${roleIds.admin}`);
+  return exempt.includes(`RepositoryRole ${roleIds.write}`) ? { kind: "open" } : { kind: "reviewed", exempt };
+}
+
+/** Adds a ruleset that requires a review. Admins may bypass it: they could delete it anyway, and may work alone. */
+export async function protectDefaultBranch(github: GitHub, options: CallOptions): Promise<void> {
+  const { rest, repo } = await openApi(github, options);
+  const parameters = {
+    required_approving_review_count: 1,
+    dismiss_stale_reviews_on_push: true,
+    require_code_owner_review: true,
+    require_last_push_approval: true,
+    required_review_thread_resolution: false,
+  };
+
+  const call = rest.repos.createRepoRuleset({
+    ...repo,
+    name: "talos-chatops: the default branch",
+    target: "branch",
+    enforcement: "active",
+    conditions: { ref_name: { include: ["~DEFAULT_BRANCH"], exclude: [] } },
+    rules: [{ type: "deletion" }, { type: "non_fast_forward" }, { type: "pull_request", parameters }],
+    bypass_actors: [{ actor_type: "RepositoryRole", actor_id: roleIds.admin, bypass_mode: "always" }],
+  });
+  await awaitApi(call, "create the ruleset", "administration: write");
+}

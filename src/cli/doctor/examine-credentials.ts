@@ -1,0 +1,109 @@
+/** Checks that only workflows of the protected default branch get the cluster's credentials. */
+import { type BranchRules, readBranchRules } from "../../adapters/github/branch-rules.ts";
+import { listEnvironmentSecrets, listSecretNames } from "../../adapters/github/configure-repository.ts";
+import type { CallOptions, GitHub } from "../../adapters/github/connect-github.ts";
+import { readEnvironmentRules } from "../../adapters/github/environment.ts";
+import type { Lookup } from "../../adapters/github/github-error.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
+import { checkBranches } from "./check-environment.ts";
+import { reviewedEnvironment } from "./check-settings.ts";
+import { type Finding, type Findings, findingsOf } from "./finding.ts";
+import { isOurs, secretsEnvironment, type Workflow } from "./read-workflow.ts";
+
+interface Subject {
+  readonly clusters: readonly Cluster[];
+  readonly workflows: readonly Workflow[];
+  readonly defaultBranch: string;
+}
+
+const { ok, unknown, warning, error } = findingsOf("credentials");
+const runSetup = "Run talos-chatops setup.";
+
+/** What `setup` and `doctor` say about a private repository on GitHub Free. */
+export const writersAreAdmins = {
+  message:
+    "Everyone with write access is a cluster admin: your GitHub plan has no environments or branch rules for private repositories, so any branch can read the secrets",
+  hint: "Give write access only to people and Apps that may own the cluster. Or upgrade to GitHub Pro or Team, and run setup again.",
+};
+
+/** Reads the branch rules, the environments and the names of the secrets. */
+export async function examineCredentials(github: GitHub, subject: Subject, options: CallOptions): Promise<Findings> {
+  const { clusters, defaultBranch } = subject;
+  const rules = await readBranchRules(github, defaultBranch, options);
+  if (rules.kind === "unavailable") {
+    // An approval would be a false promise.
+    const report = clusters.every(({ approvals }) => approvals.change === "none") ? warning : error;
+    return [report("writers_are_admins", writersAreAdmins.message, writersAreAdmins.hint)];
+  }
+
+  const ours = subject.workflows.filter(({ uses }) => uses.some(isOurs));
+  const named = ours.flatMap(({ environments }) => environments);
+  const unreviewed = new Set(named.length > 0 ? named : [secretsEnvironment]);
+  const findings = [checkRules(rules, defaultBranch), checkExposed(await listSecretNames(github, options), ours)];
+
+  for (const name of unreviewed) findings.push(...(await examineEnvironment(github, name, subject, options)));
+  for (const name of new Set([...unreviewed, ...clusters.flatMap((cluster) => reviewedEnvironment(cluster) ?? [])])) {
+    findings.push(...checkTalosconfig(await listEnvironmentSecrets(github, name, options), name));
+  }
+  return [...findings, ...checkOidc(subject)];
+}
+
+function checkRules(rules: BranchRules, branch: string): Finding {
+  const page = "Check the bypass list in Settings, Rules, Rulesets.";
+  if (rules.kind !== "reviewed") {
+    const message = `No ruleset makes writers get their last push reviewed, so they can add a workflow to ${branch} that reads the credentials`;
+    return error("branch_unprotected", message, runSetup);
+  }
+  if (rules.exempt === undefined)
+    return unknown("exempt_unknown", `The token can't see who may bypass the review of ${branch}`, page);
+  if (rules.exempt.length > 0) {
+    return warning(
+      "branch_exempt",
+      `These can change ${branch} alone, so they are cluster admins: ${rules.exempt.join(", ")}`,
+      page,
+    );
+  }
+
+  return ok("branch_protected", `Only admins can change ${branch} without a review`);
+}
+
+function checkExposed(listed: Lookup<readonly string[]>, workflows: readonly Workflow[]): Finding {
+  if (listed.kind !== "found")
+    return unknown("secrets_unknown", "The token can't list the secrets", "Use a repository admin's token.");
+
+  const credentials = ["TALOSCONFIG", "TALOS_SNAPSHOT_KEY", ...workflows.flatMap(({ secrets }) => secrets)];
+  const exposed = listed.value.filter((name) => credentials.includes(name));
+  if (exposed.length === 0) return ok("secrets_scoped", "No credential is a repository or organization secret");
+
+  const fix = "Let setup store them in the environments. Then remove them in Settings, Secrets and variables, Actions.";
+  return error(
+    "secrets_exposed",
+    `Any branch can read these repository or organization secrets: ${exposed.join(", ")}`,
+    fix,
+  );
+}
+
+async function examineEnvironment(github: GitHub, name: string, subject: Subject, options: CallOptions) {
+  const lookup = await readEnvironmentRules(github, name, options);
+  if (lookup.kind === "found") return checkBranches(name, lookup.value, subject);
+  if (lookup.kind === "missing")
+    return [error("environment_missing", `There is no environment ${name} for the secrets`, runSetup)];
+
+  return [
+    unknown("environment_unknown", `The token can't read the rules of ${name}`, "Use a token with Actions: read."),
+  ];
+}
+
+function* checkTalosconfig(listed: Lookup<readonly string[]>, environment: string): Findings {
+  if (listed.kind !== "found" || listed.value.includes("TALOSCONFIG")) return;
+
+  const fix = `${runSetup} Don't keep a talosconfig on the runner: any branch can read it there.`;
+  yield error("secret_missing", `The environment ${environment} has no secret TALOSCONFIG`, fix);
+}
+
+function* checkOidc({ clusters, defaultBranch }: Subject): Findings {
+  if (!clusters.some(({ secrets }) => secrets.akeyless?.accessType === "github")) return;
+
+  const fix = `Make its role require the claims repository, environment and ref=refs/heads/${defaultBranch}.`;
+  yield unknown("oidc_unknown", "Cannot tell whether Akeyless accepts logins from other branches", fix);
+}
