@@ -80,7 +80,8 @@ function reviewedByBob(world: World): EnvironmentSettings {
   return { reviewers: [world.addUser("bob")] };
 }
 
-function addApp(world: World, owner: string): App {
+/** Registers the bot's App. */
+export function addApp(world: World, owner: string): App {
   return world.addApp({
     owner,
     slug: "talos-chatops",

@@ -1,8 +1,10 @@
-import { readFileSync, rmSync } from "node:fs";
+import { readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { identityToRecipient } from "age-encryption";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { unsealSecret } from "../../simulators/github/routes/settings.ts";
+import type { Repository } from "../../simulators/github/state.ts";
 import { openWorkspace } from "../../src/adapters/workspace/open-workspace.ts";
 import { detectSettings } from "../../src/init/detect-settings.ts";
 import { calm, startTestGitHub } from "../support/github.ts";
@@ -11,12 +13,13 @@ import { adminPermissions, cloneForSetup } from "../support/setup-scene.ts";
 const settings = ".github/talos-chatops.yaml";
 const diff = ".github/workflows/talos-diff.yaml";
 const chatops = ".github/workflows/talos-chatops.yaml";
-const drift = ".github/workflows/talos-drift.yaml";
+const schedule = ".github/workflows/talos-schedule.yaml";
 const example = await openWorkspace("examples/talos-v1.11");
 const files = Object.fromEntries(
   await Promise.all((await example.list("")).map(async (path) => [path, await example.read(path)])),
 );
 const workflowsIn = (texts: object) => Object.keys(texts).filter((path) => path.startsWith(".github/workflows/"));
+const secretsOf = ({ environments }: Repository) => environments.get("talos-chatops")?.secrets;
 
 async function start(more: Record<string, string> = {}, options: { isPrivate?: boolean; defaultBranch?: string } = {}) {
   const github = await startTestGitHub();
@@ -28,25 +31,31 @@ async function start(more: Record<string, string> = {}, options: { isPrivate?: b
 describe("talos-chatops setup", () => {
   test("asks again after a wrong answer, and follows the answers", async () => {
     const { setup, repository, merge } = await start();
-    const text = await setup("", {}, ["nonsense", "approval", "nas", "", "yes"]);
+    const text = await setup("", {}, ["nonsense", "approval", "nas", "sync", "", "", "", "yes"]);
     expect(text).toContain("Use diff, approval or solo.");
     expect(text).toContain("a fork can add a workflow that uses your runner");
-    expect(text).toMatch(
-      /Left for you:.*label nas.*snapshots.recipients.*secret TALOSCONFIG.*AKEYLESS_ACCESS_KEY.*pull\/1/s,
-    );
+    expect(text).toMatch(/Left for you:.*label nas.*secret TALOSCONFIG.*AKEYLESS_ACCESS_KEY.*pull\/1/s);
     expect(repository.environments.get("talos-main")).toMatchObject({
       reviewers: [{ login: "alice" }],
       preventsSelfReview: false,
     });
     expect(parse(merge()[diff] ?? "")).toMatchObject({
       on: { pull_request: { paths: [".minijinja.toml", "talos/**", settings] } },
-      jobs: { live: { "runs-on": "nas" } },
     });
+    expect(parse(merge()[chatops] ?? "").jobs.talos.with).toEqual({ runner: "nas" });
+    expect(parse(merge()[settings] ?? "").clusters.main).toMatchObject({
+      onMerge: "sync",
+      snapshots: { artifact: true },
+    });
+
+    const pushed = [settings, ...workflowsIn(merge())].flatMap((path) => merge()[path]?.split("\n") ?? []);
+    const [shown = ""] = text.split("Type yes");
+    expect(pushed.filter((line) => !shown.includes(line))).toEqual([]);
   });
 
   test.each([
     { line: "--mode solo", code: "confirmation_missing" },
-    { line: "--mode solo", answers: ["", "no"], code: "confirmation_missing" },
+    { line: "--mode solo", answers: ["", "", "", "", "no"], code: "confirmation_missing" },
     { line: "", answers: [], code: "confirmation_missing" },
     { line: "--yes --mode all", code: "input_invalid" },
     { line: "--yes --mode solo --runner a,b", code: "input_invalid" },
@@ -84,8 +93,8 @@ describe("talos-chatops setup", () => {
     const before = merge();
     expect(await setup("")).toContain("setup has nothing to change");
     expect(writes()).toHaveLength(length);
-    const edited = `${before[drift]?.replace(/.*\n/, "")}# mine\n`;
-    world.push(repository, "main", { [drift]: null, ".github/workflows/z.yaml": edited });
+    const edited = `${before[schedule]?.replace(/.*\n/, "")}# mine\n`;
+    world.push(repository, "main", { [schedule]: null, ".github/workflows/z.yaml": edited });
     const [old = "", commit] = [action.branches.get("main"), world.push(action, "main", { a: "" })];
     await setup("--yes");
     const after = merge();
@@ -99,20 +108,118 @@ describe("talos-chatops setup", () => {
       ".github/workflows/copied.yaml": readFileSync("examples/workflows/diff-only.yaml", "utf8"),
     });
     await setup("--mode solo --yes");
-    expect(workflowsIn(merge())).toEqual([chatops, diff, drift]);
+    expect(workflowsIn(merge())).toEqual([chatops, diff, schedule]);
     expect(merge()[settings]).toMatch(/^# yaml-language-server.*approvals: \{ change: none, destroy: cli \}/s);
-    expect(repository.environments.size).toBe(0);
+    expect([...repository.environments.keys()]).toEqual(["talos-chatops"]);
     await setup("--mode approval --yes");
     expect(merge()[settings]).toContain("approvals: { change: environment, destroy: environment }");
     await setup("--mode diff --yes");
     expect(workflowsIn(merge())).toEqual([diff]);
   });
 
-  test("adds the sync workflow for maintenance windows", async () => {
-    const window = '    windows: [{ from: "02:00", to: "05:00", timezone: UTC }]\n';
-    const { setup, merge } = await start({ [settings]: files[settings] + window });
-    await setup("--mode approval --yes");
-    expect(workflowsIn(merge())).toContain(".github/workflows/talos-sync.yaml");
+  test.each([
+    { line: "--backups none", more: "", crons: ["17 5 * * *"] },
+    { line: "--on-merge sync --bot 7", more: "", crons: ["17 5 * * *", "43 2 * * *", "7 4 * * *"] },
+    {
+      line: "--on-merge sync",
+      more: '    windows: [{ from: "02:00", to: "05:00", timezone: UTC }]\n',
+      crons: ["17 5 * * *", "43 2 * * *", "7,37 * * * *"],
+    },
+  ])(
+    "writes three small workflows with only the schedules and secrets in use: $line",
+    async ({ line, more, crons }) => {
+      const { setup, merge } = await start({ [settings]: files[settings] + more });
+      await setup(`--mode approval --yes ${line}`);
+
+      const texts = merge();
+      const { on, jobs } = parse(texts[schedule] ?? "");
+      expect(workflowsIn(texts)).toEqual([chatops, diff, schedule]);
+      expect([texts[chatops], texts[diff], texts[schedule]].join("").split("\n").length).toBeLessThan(120);
+      expect(on.schedule).toEqual(crons.map((cron) => ({ cron })));
+      expect(Object.keys(jobs.talos.secrets)).toEqual(["TALOSCONFIG", "AKEYLESS_ACCESS_ID", "AKEYLESS_ACCESS_KEY"]);
+    },
+  );
+
+  test("creates a snapshot key for a public repository even without backups, and shows it to nobody", async () => {
+    const { setup, merge, server } = await start();
+    const text = await setup("--mode solo --backups none --yes");
+
+    const [, path = ""] = /done: Save a new key .* in (.*)/.exec(text) ?? [];
+    const identity = readFileSync(path, "utf8").trim();
+    expect(statSync(path).mode & 0o777).toBe(0o600);
+    expect(merge()[settings]).toContain(await identityToRecipient(identity));
+    expect(text + JSON.stringify(server.requests)).not.toContain(identity);
+    expect(text).toContain("(backup_missing)");
+  });
+
+  test("updates the schedule when doctor finds new maintenance windows", async () => {
+    const { setup, doctor, merge, world, repository } = await start();
+    await setup("--mode solo --yes");
+    const windows = '    windows: [{ from: "02:00", to: "05:00", timezone: UTC }]\n';
+    world.push(repository, "main", { [settings]: merge()[settings] + windows });
+
+    expect(await doctor()).toContain("schedule_rare");
+    expect(await setup("--yes")).not.toContain("schedule_rare");
+  });
+
+  test("says that it ignores a local edit of the settings", async () => {
+    const { setup, write } = await start();
+    await write(settings, `${files[settings]}    onMerge: sync\n`);
+    expect(await setup("--mode solo --dry-run")).toContain("your copy differs");
+  });
+
+  test.each([
+    { line: "--mode solo", severity: "warning" },
+    { line: "--mode approval --bot 7", severity: "error" },
+  ])("says before and after $line that GitHub Free makes every writer an admin", async ({ line, severity }) => {
+    const { setup, repository } = await start({}, { isPrivate: true });
+    repository.plan = "free";
+
+    const text = await setup(`${line} --yes`, { AKEYLESS_ACCESS_KEY: "key" });
+    expect(text).toMatch(new RegExp(`is a cluster admin.*setup will:.*${severity} +Everyone with write access`, "s"));
+    expect(repository.secrets).toEqual({ AKEYLESS_ACCESS_KEY: "key" });
+  });
+
+  test("stores no secret in an environment that another branch can use", async () => {
+    const { setup, world, repository, writes } = await start();
+    world.addEnvironment(repository, "talos-chatops", { branches: "custom", allowedBranches: ["main", "fix/*"] });
+
+    await expect(setup("--mode solo --yes")).rejects.toMatchObject({ code: "input_invalid" });
+    expect(writes()).toEqual([]);
+  });
+
+  test.each<[string, (repository: Repository) => unknown]>([
+    ["branch_unprotected", ({ rulesets }) => rulesets.pop()],
+    [
+      "branch_unprotected",
+      ({ rulesets }) => rulesets[0]?.bypass_actors.push({ actor_type: "RepositoryRole", actor_id: 4 }),
+    ],
+    [
+      "branch_unprotected",
+      ({ rulesets }) =>
+        Object.assign(rulesets[0]?.rules.at(-1)?.parameters ?? {}, { require_last_push_approval: false }),
+    ],
+    ["defaults_approve", (repository) => Object.assign(repository, { workflowsApprovePulls: true })],
+    ["secrets_exposed", ({ secrets }) => Object.assign(secrets, { TALOSCONFIG: "old" })],
+    [
+      "secrets_exposed",
+      ({ organizationSecrets }) => Object.assign(organizationSecrets, { AKEYLESS_ACCESS_KEY: "old" }),
+    ],
+    ["environment_missing", ({ environments }) => environments.delete("talos-chatops")],
+    [
+      "branches_open",
+      ({ environments }) => Object.assign(environments.get("talos-chatops") ?? {}, { branches: "all" }),
+    ],
+    ["workflow_disabled", ({ disabledWorkflows }) => disabledWorkflows.add(schedule)],
+  ])("leaves a repository where doctor finds %s only after it is weakened", async (code, weaken) => {
+    const { setup, doctor, merge, repository } = await start();
+    Object.assign(repository.owner, { type: "Organization" });
+    repository.workflowsApprovePulls = true;
+    expect(await setup("--mode approval --yes")).not.toContain(code);
+    merge();
+
+    weaken(repository);
+    expect(await doctor()).toMatch(new RegExp(`^  error .*(\\n {11}.*)*\\(${code}\\)`, "m"));
   });
 
   test("uses the login of gh, and follows the settings and the default branch", async () => {
@@ -123,7 +230,7 @@ describe("talos-chatops setup", () => {
       "Set up correctly on trunk: .github/workflows/bot.yaml",
     );
     const proposed = repository.objects.files(repository.issues.get(1)?.pull?.headSha ?? "");
-    expect(parse(String(proposed[".github/workflows/talos-sync.yaml"]?.content)).on.push.branches).toEqual(["trunk"]);
+    expect(parse(String(proposed[".github/workflows/bot.yaml"]?.content)).on.push.branches).toEqual(["trunk"]);
     expect([...repository.labels.keys()]).toContain("talos/upgrade/all");
   });
 
@@ -139,14 +246,12 @@ describe("talos-chatops setup", () => {
 
   test("stores only the secrets that are needed and missing", async () => {
     const { setup, repository } = await start();
-    Object.assign(repository.owner, { type: "Organization" });
-    repository.organizationSecrets["AKEYLESS_ACCESS_ID"] = "shared";
     const variables = { AKEYLESS_ACCESS_ID: "id", AKEYLESS_ACCESS_KEY: "first", OP_CONNECT_TOKEN: "unrelated" };
     await setup("--mode solo --yes --no-secrets", variables);
-    expect(repository.secrets).toEqual({});
+    expect(secretsOf(repository)).toBeUndefined();
     await setup("--yes", variables);
     await setup("--yes", { AKEYLESS_ACCESS_KEY: "second" });
-    expect(repository.secrets).toEqual({ AKEYLESS_ACCESS_KEY: "first" });
+    expect(secretsOf(repository)).toEqual({ AKEYLESS_ACCESS_ID: "id", AKEYLESS_ACCESS_KEY: "first" });
   });
 
   test("stores the age key if a config uses SOPS", async () => {
@@ -155,7 +260,7 @@ describe("talos-chatops setup", () => {
       [base]: files[base].replace("ak://talos/", "ref+sops://talos/secrets.yaml#/"),
     });
     await setup("--mode solo --yes", { SOPS_AGE_KEY: "key" });
-    expect(repository.secrets).toEqual({ SOPS_AGE_KEY: "key" });
+    expect(secretsOf(repository)).toEqual({ SOPS_AGE_KEY: "key" });
   });
 
   test("stops before secrets and workflows if GitHub refuses the reviewers", async () => {
@@ -172,7 +277,10 @@ describe("talos-chatops setup", () => {
     await expect(setup("--mode approval --yes", { GITHUB_TOKEN })).rejects.toMatchObject({
       hint: expect.stringContaining("-s workflow"),
     });
-    expect((await setup("--mode approval --yes")).match(/done: .*/g)).toEqual(["done: Open a pull request"]);
+    expect((await setup("--mode approval --yes")).match(/done: .*/g)).toEqual([
+      expect.stringContaining("Save a new key"),
+      "done: Open a pull request",
+    ]);
   });
 });
 

@@ -93,6 +93,24 @@ describe.concurrent("an interrupted operation", () => {
     expect(shown[0]).toContain("✅ done");
   });
 
+  it("stops for an abort whose own job waits for the only runner", async () => {
+    const scene = await startChatops();
+    const node = scene.cluster.node("talos-m02");
+    await node.setFault({ kind: "never-returns" });
+    const running = scene.answer(scene.say("/talos reboot all"));
+    await node.until(({ apiUp }) => !apiUp);
+    // GitHub's times have whole seconds, and only a comment after the start of the job counts.
+    for (const { jobs } of scene.repository.runs.values())
+      for (const job of jobs) job.startedAt = "2020-01-01T00:00:00Z";
+
+    const abort = scene.say("/talos abort");
+    await expect.poll(() => abort.reactions.map(({ content }) => content)).toEqual(["+1"]);
+    await node.setFault(undefined);
+
+    expect((await running).comments.join()).toMatch(/stopped, 1 of 3 nodes.*alice asked to stop/s);
+    expect((await scene.answer(abort)).comments.join()).toContain("has already stopped");
+  });
+
   it("stops after the current node when a user comments abort", async () => {
     const scene = await startChatops({ speed: 8 });
     const running = scene.answer(scene.say("/talos reboot all"));

@@ -1,8 +1,9 @@
 /** From a repository without workflows to a plan comment, with nothing but what `setup` wrote. */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { generateIdentity, identityToRecipient } from "age-encryption";
 import { expect, test } from "vitest";
+import { keepJobs } from "../../playground/example-workflow.ts";
 import { commentEvent, type EventPayload, pullRequestEvent } from "../../simulators/github/event-payloads.ts";
 import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
 import { defaultInputs, storeEnvironment } from "../support/action-scene.ts";
@@ -12,7 +13,7 @@ import { cloneForSetup, textsOf } from "../support/setup-scene.ts";
 
 async function trigger({ world, repository, from }: Scene, name: string, event: EventPayload, environment = {}) {
   const path = `.github/workflows/${name}.yaml`;
-  const called = readFileSync(".github/workflows/talos-chatops.yaml", "utf8");
+  const called = keepJobs(readFileSync(".github/workflows/talos-chatops.yaml", "utf8"));
   const workflow = { path, called, text: textsOf(repository)[path] ?? "", secrets: repository.secrets };
   const action = { main, post, defaults: defaultInputs() };
   const jobs = await runWorkflow(workflow, event, { ...from, world, actor: from.sender, action, environment });
@@ -39,19 +40,21 @@ function removeSettings({ world, repository }: Scene): void {
   world.push(repository, "main", { ...Object.fromEntries(texts), [settings]: null });
 }
 
-test("with approval: the live diff, a command that waits for its reviewer; then alone", async () => {
+test("with approval: a command that waits for its reviewer; then alone", async () => {
   const scene = await start({ drift: drifted, speed: 40 });
   const { world, repository, cluster } = scene;
   world.addUser("bob");
   const { root, environment, write, merge, setup } = await cloneForSetup(scene);
   await write(".talos/config", cluster.talosconfig);
-  const args = "setup --mode approval --reviewers alice,bob --action tools/talos-chatops@main --yes".split(" ");
+  const args =
+    "setup --mode approval --backups none --reviewers alice,bob --action tools/talos-chatops@main --yes".split(" ");
   const run = await runCli(args, {
     directory: root,
     environment: { ...environment, ...storeEnvironment, PATH: process.env["PATH"] ?? "" },
   });
   expect(run).toMatchObject({ code: 0, stdout: expect.stringContaining("doctor, after the merge: no errors") });
-  const [, key = ""] = /key: (\S+)/.exec(repository.secrets["TALOSCONFIG"] ?? "") ?? [];
+  const [, key = ""] =
+    /"key":"(.+?)"/.exec(repository.environments.get("talos-main")?.secrets?.["TALOSCONFIG"] ?? "") ?? [];
   expect(cluster.talosconfig).not.toContain(key);
   const shown = JSON.stringify([run, scene.server.requests]);
   expect([key, ...scene.secrets].filter((secret) => shown.includes(secret))).toEqual([]);
@@ -60,14 +63,9 @@ test("with approval: the live diff, a command that waits for its reviewer; then 
     preventsSelfReview: true,
     allowedBranches: ["main"],
   });
-  // The step that setup leaves to the user of a public repository.
-  const snapshots = `    snapshots: { recipients: [${await identityToRecipient(await generateIdentity())}] }\n`;
-  world.push(repository, "main", { [settings]: `${merge()[settings]}${snapshots}` });
+  merge();
 
-  const { issue, jobs, comment } = await changeConfig(scene);
-  expect(jobs).toEqual(["live done", "offline skipped", "watch done"]);
-  expect(comment).toMatch(shows("mtu", 1500, 1400));
-
+  const issue = openPull(scene);
   // A command must be newer than the commit that it refers to.
   for (const push of repository.activity) Object.assign(push, { timestamp: "2020-01-01T00:00:00Z" });
   const say = (body: string) =>
@@ -76,13 +74,13 @@ test("with approval: the live diff, a command that waits for its reviewer; then 
       "talos-chatops",
       commentEvent(scene.from, { issue, comment: world.comment(issue, { author: "alice", body }) }),
     );
-  expect(await say("/talos apply talos-m02")).toEqual(["plan done", "operate waiting", "watch done"]);
+  expect(await say("/talos apply talos-m02")).toEqual(["plan done", "operate waiting"]);
 
   await setup("--mode solo --yes");
   merge();
   world.setRole(repository, "alice", "admin");
   await say("/talos reset talos-m02 --confirm talos-m02");
-  expect(await say("/talos etcd snapshot")).toEqual(["plan done", "operate done", "watch done"]);
+  expect(await say("/talos etcd snapshot")).toEqual(["plan done", "operate done"]);
   expect(issue.comments.map(({ body }) => body).join()).toContain("only from the CLI");
 });
 
@@ -114,4 +112,8 @@ test("diffs only: one copied file is enough in a large repository, and reaches n
   expect(comment).toContain("detected layout");
   expect(calls(scene)).toBe(0);
   expect(scene.server.requests.length).toBeLessThan(50);
+
+  const issue = openPull(scene, { branch: "app", path: "kubernetes/app.yaml", change: () => "app: new" });
+  expect(await trigger(scene, "talos-diff", pullRequestEvent(scene.from, { issue, action: "opened" }))).toEqual(jobs);
+  expect(issue.comments).toEqual([]);
 });

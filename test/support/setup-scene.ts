@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { PassThrough, Writable } from "node:stream";
 import type { Repository, TokenPermissions } from "../../simulators/github/state.ts";
 import { writeFileAtomically } from "../../src/adapters/workspace/write-file.ts";
-import { run } from "../../src/cli/commands/setup.ts";
+import { run as runDoctor } from "../../src/cli/commands/doctor.ts";
+import { run as runSetup } from "../../src/cli/commands/setup.ts";
 import { createOutput } from "../../src/cli/io/output.ts";
 import { readCommandLine } from "../../src/cli/program.ts";
 import { calm, type TestGitHub } from "./github.ts";
@@ -24,9 +25,9 @@ export const adminPermissions: TokenPermissions = Object.fromEntries(
   ].map((name) => [name, "write"]),
 );
 
-export function textsOf({ objects, branches }: Repository): Record<string, string> {
+export function textsOf({ objects, branches }: Repository, branch = "main"): Record<string, string> {
   return Object.fromEntries(
-    Object.entries(objects.files(branches.get("main") ?? "")).map(([path, { content }]) => [path, String(content)]),
+    Object.entries(objects.files(branches.get(branch) ?? "")).map(([path, { content }]) => [path, String(content)]),
   );
 }
 
@@ -42,12 +43,13 @@ export async function cloneForSetup({ world, server, repository }: TestGitHub) {
     world.addToken({ actor: world.addUser("alice"), permissions, repositories: [repository] }).value;
   const environment = { GITHUB_API_URL: server.url, GITHUB_TOKEN: token(), HOME: root, PATH: join(root, "bin") };
   const setup = (line: string, variables: Readonly<Record<string, string>> = {}, answers?: readonly string[]) =>
-    runSetup(
+    runCommand(
       `setup --action tools/talos-chatops@${action.branches.get("main")} ${line}`,
       root,
       { ...environment, ...variables },
       answers,
     );
+  const doctor = () => runCommand("doctor", root, environment);
   const merge = () => {
     for (const issue of repository.issues.values()) {
       if (issue.state === "open" && issue.title === "Set up talos-chatops") world.mergePullRequest(issue, "alice");
@@ -55,11 +57,11 @@ export async function cloneForSetup({ world, server, repository }: TestGitHub) {
     return textsOf(repository);
   };
   const writes = () => server.requests.filter(({ method, path }) => method !== "GET" && path !== "/graphql");
-  return { root, action, environment, write, token, setup, merge, writes };
+  return { root, action, environment, write, token, setup, doctor, merge, writes };
 }
 
 /** With answers, it runs on a terminal. */
-async function runSetup(
+async function runCommand(
   line: string,
   directory: string,
   environment: Record<string, string>,
@@ -79,6 +81,7 @@ async function runSetup(
   };
   const stdout = Object.assign(new Writable({ write }), { isTTY });
   const output = createOutput({ stdout, stderr: stdout, environment, color: false, json: false, verbose: false });
+  const run = line === "doctor" ? runDoctor : runSetup;
   await run({ ...invocation, output, environment, directory, stdin, ...calm, deferInterrupt: () => calm.signal });
   return text;
 }

@@ -11,6 +11,7 @@ import {
   textOf,
 } from "../route.ts";
 import { readRef, readTree } from "./git.ts";
+import { enforceRules } from "./rulesets.ts";
 
 const needs = ["contents=write"];
 
@@ -55,6 +56,7 @@ function updateRef(call: Call): Answer {
   const branch = (call.parameters["ref"] ?? "").replace("heads/", "");
   const history = objects.history(requiredText(call, "sha", "Reference"));
   if (!history.includes(branches.get(branch) ?? "")) throw new Refusal(422, "Update is not a fast forward");
+  enforceRules(call, branch);
   return move(call, branch, "push");
 }
 

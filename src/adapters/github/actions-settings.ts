@@ -7,7 +7,8 @@ export interface Runner {
   readonly name: string;
   readonly online: boolean;
   readonly labels: readonly string[];
-  readonly ephemeral: boolean;
+  /** Undefined if GitHub doesn't say. */
+  readonly ephemeral: boolean | undefined;
   /** Undefined until the runner first connects. */
   readonly version: string | undefined;
 }
@@ -43,7 +44,7 @@ function toRunner({ name, status, labels, ephemeral, version }: Listed): Runner 
     name,
     online: status === "online",
     labels: labels.map((label) => label.name),
-    ephemeral: ephemeral === true,
+    ephemeral,
     version: version ?? undefined,
   };
 }

@@ -4,6 +4,7 @@ import { findSetupBranch } from "../../adapters/github/setup-pull-request.ts";
 import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.ts";
 import { UserError } from "../../errors.ts";
 import { withSettings } from "../../init/propose-settings.ts";
+import { logText } from "../../report/text/plain-text.ts";
 import { logLine, paint, wrapText } from "../../report/text/terminal.ts";
 import { writersAreAdmins } from "../doctor/examine-credentials.ts";
 import { renderFindings } from "../doctor/finding.ts";
@@ -74,7 +75,7 @@ function showFiles({ output }: CommandCall, steps: readonly SetupStep[]): void {
     const lines = text
       .trimEnd()
       .split("\n")
-      .map((line) => `  | ${logLine(line)}`);
+      .map((line) => `  | ${logText(line)}`);
     output.say(`\n${paint(logLine(path), "bold", output.terminal)}\n${lines.join("\n")}`);
   }
 }

@@ -16,14 +16,19 @@ export function* checkRunners(lookup: Lookup<Runners>, required: readonly (reado
   const { runners, complete } = lookup.value;
   for (const labels of new Set(required.map((list) => list.join(", ")))) yield checkLabels(labels, runners, complete);
   const used = runners.filter((runner) => required.some((labels) => labels.every((label) => hasLabel(runner, label))));
-  for (const { name } of used.filter(({ ephemeral }) => !ephemeral)) {
-    const message = `The runner ${name} outlives its jobs: a branch can leave a program there that takes the next job's credentials`;
-    yield error("runner_persistent", message, "Use a runner that lives for one job. See docs/runners.md.");
-  }
+  for (const runner of used) yield* checkLifetime(runner);
   for (const { name, version } of runners.filter(isOld)) {
     const message = `The runner ${name} has version ${version}, but GitHub requires ${minimumVersion} or later`;
     yield error("runner_old", message, "Install the latest version and register the runner again.");
   }
+}
+
+function* checkLifetime({ name, ephemeral }: Runner): Findings {
+  const fix =
+    "Use one-job runners (docs/runners.md). Otherwise a branch can leave a program that takes the next job's credentials.";
+  if (ephemeral === false) yield error("runner_persistent", `The runner ${name} outlives its jobs`, fix);
+  if (ephemeral === undefined)
+    yield unknown("lifetime_unknown", `Cannot tell whether the runner ${name} lives for one job`, fix);
 }
 
 function checkLabels(labels: string, runners: readonly Runner[], complete: boolean): Finding {

@@ -1,6 +1,6 @@
 import type { WorkflowPermissions } from "../../adapters/github/actions-settings.ts";
 import type { Lookup } from "../../adapters/github/github-error.ts";
-import type { BotSettings } from "../../cluster/cluster.ts";
+import type { BotSettings, Cluster } from "../../cluster/cluster.ts";
 import { type Finding, type Findings, findingsOf } from "./finding.ts";
 import { isOurs, isSelfHosted, type Workflow } from "./read-workflow.ts";
 
@@ -132,4 +132,17 @@ export function* checkDisabled(disabled: Lookup<readonly string[]>, workflows: r
     if (uses.some(isOurs) && disabled.value.includes(path))
       yield error("workflow_disabled", `${path} is disabled`, fix);
   }
+}
+
+/** Warns if maintenance windows were added after `setup` wrote the daily schedule. */
+export function* checkSchedules(workflows: readonly Workflow[], clusters: readonly Cluster[]): Findings {
+  const schedules = workflows.filter(({ uses }) => uses.some(isOurs)).flatMap((workflow) => workflow.schedules);
+  const isHourly = schedules.some((cron) => cron.split(" ")[1] === "*");
+  if (isHourly || clusters.every(({ windows }) => windows.length === 0)) return;
+
+  yield warning(
+    "schedule_rare",
+    "No workflow runs every hour, so a sync can miss its maintenance window",
+    "Run talos-chatops setup.",
+  );
 }

@@ -26,6 +26,7 @@ import {
 import {
   checkDefaults,
   checkDisabled,
+  checkSchedules,
   checkWorkflows,
   diffsOnly,
   showsOnlyDiffs,
@@ -108,6 +109,7 @@ export async function examineRepository(
       }),
     ),
     tryCheck("workflow", async () => checkDisabled(await listDisabledWorkflows(github, { signal }), workflows)),
+    tryCheck("workflow", async () => checkSchedules(workflows, settings.clusters)),
     tryCheck("credentials", () =>
       examineCredentials(github, { ...settings, workflows, defaultBranch: branch.name }, { signal }),
     ),

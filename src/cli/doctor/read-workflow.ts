@@ -8,6 +8,8 @@ export interface Workflow {
   /** It only runs talos-chatops, on hosted runners and without secrets, so it can't reach a node. */
   readonly isOffline: boolean;
   readonly triggers: readonly string[];
+  /** Cron expressions. */
+  readonly schedules: readonly string[];
   readonly dispatchInputs: readonly string[];
   readonly runName: string;
   /** Actions and reusable workflows. */
@@ -46,6 +48,7 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
     text,
     isOffline: jobs.every(isOffline),
     triggers: typeof on === "string" ? [on] : Array.isArray(on) ? on.map(String) : Object.keys(toMap(on)),
+    schedules: [toMap(on)["schedule"] ?? []].flat().map((entry) => textOf(toMap(entry)["cron"])),
     dispatchInputs: Object.keys(toMap(toMap(toMap(on)["workflow_dispatch"])["inputs"])),
     runName: textOf(root["run-name"]),
     uses: jobs.flatMap(usesOf),

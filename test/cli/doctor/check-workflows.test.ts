@@ -48,6 +48,7 @@ describe("checkWorkflows()", () => {
     { from: pin, to: "0".repeat(40), gives: ["error uses_unpinned"] },
     { from: "acme/talos-chatops/", to: "acme/other/", gives: ["error action_missing"] },
     { from: "permissions: {}\n", to: "", gives: ["ok workflow_ok", "warning permissions_default"] },
+    { from: "on:\n", to: "on:\n  pull_request:\n", gives: ["error pull_request_runner"] },
     { from: "on:\n", to: "on:\n  pull_request_target:\n", gives: ["error pull_request_target"] },
     { from: "on:\n", to: "on:\n  issue_comment: { types: [created] }\n", gives: ["error workflow_conflict"] },
   ])("gives $gives where $from is $to", ({ from, to, gives }) => {

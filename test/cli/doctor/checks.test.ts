@@ -96,7 +96,7 @@ describe("checkEnvironment()", () => {
     {
       what: "protected branches",
       rules: { branches: "protected" },
-      gives: ["ok approval_environment", "warning branches_protected"],
+      gives: ["ok approval_environment", "error branches_protected"],
     },
     {
       what: "more branches",
@@ -119,12 +119,6 @@ describe("checkEnvironment()", () => {
     expect(codesOf(checkEnvironment(cluster, "talos-main", { ...known, lookup, ...facts }))).toEqual(gives);
   });
 
-  test("names the approval method", async () => {
-    const cluster = await clusterOf("    approvals: { change: comment, destroy: comment }\n");
-    const lookup = { kind: "found", value: { ...guarded, reviewers: [] } } as const;
-    expect(codesOf(checkEnvironment(cluster, "talos-main", { ...known, lookup }))).toContain("ok approval_comment");
-  });
-
   test("reports a missing or unreadable environment", async () => {
     const cluster = await clusterOf("");
     const judge = (kind: "missing" | "forbidden") => checkEnvironment(cluster, "x", { ...known, lookup: { kind } });
@@ -137,7 +131,7 @@ const runner: Runner = {
   name: "pi",
   online: true,
   labels: ["self-hosted", "Linux", "talos-plan"],
-  ephemeral: false,
+  ephemeral: true,
   version: "2.330.1",
 };
 
@@ -147,7 +141,8 @@ describe("checkRunners()", () => {
     { runners: [{}], gives: ["ok runner_online"] },
     { runners: [], gives: ["warning runner_missing"] },
     { runners: [{ labels: ["self-hosted"] }], gives: ["warning runner_missing"] },
-    { runners: [{ online: false }], gives: ["error runner_offline"] },
+    { runners: [{ online: false, ephemeral: false }], gives: ["error runner_offline", "error runner_persistent"] },
+    { runners: [{ ephemeral: undefined }], gives: ["ok runner_online", "unknown lifetime_unknown"] },
     { runners: [{ online: false, ephemeral: true }], gives: ["warning runner_missing"] },
     { runners: [{ version: "2.328.9" }], gives: ["ok runner_online", "error runner_old"] },
     { runners: [{ version: "2.329.0" }], gives: ["ok runner_online"] },

@@ -3,9 +3,10 @@ import { writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { startExampleCluster } from "../../../playground/example-cluster.ts";
+import { protectDefaultBranch } from "../../../src/adapters/github/branch-rules.ts";
 import { eventNeeds, permissionNeeds } from "../../../src/app-needs.ts";
 import { exampleRepository } from "../../support/example-repository.ts";
-import { startTestGitHub } from "../../support/github.ts";
+import { calm, startTestGitHub } from "../../support/github.ts";
 import { runCli } from "../../support/run-cli.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
@@ -15,7 +16,7 @@ const permissions = Object.fromEntries(permissionNeeds.map(({ name, access }) =>
 
 /** A correctly configured repository and App. */
 async function startSetUp() {
-  const { world, server, repository } = await startTestGitHub();
+  const { world, server, repository, connect } = await startTestGitHub();
   const app = world.addApp({
     slug: "talos-bot",
     permissions,
@@ -30,6 +31,8 @@ async function startSetUp() {
     branches: "custom",
     allowedBranches: ["main"],
   });
+  world.addEnvironment(repository, "talos-chatops", { branches: "custom", allowedBranches: ["main"] });
+  await protectDefaultBranch(connect({ administration: "write" }), calm);
   const settings = (appId: number) =>
     `clusters:\n  main:\n    environment: talos-main\n    config: { base: base.yaml }\n    nodes: { m01: { address: 10.0.0.1, role: controlplane } }\nbot: { appId: ${appId} }\n`;
   const push = (files: Record<string, string | null>) => world.push(repository, "main", files);
@@ -74,10 +77,14 @@ describe("talos-chatops doctor", () => {
     expect(codes).toEqual([
       "settings: ok settings_valid",
       "settings: warning snapshot_unencrypted",
+      "settings: warning backup_missing",
       "workflow: ok workflow_ok",
       "workflow: unknown defaults_unknown",
       "environment: ok approval_environment",
       "environment: ok branches_limited",
+      "environment: ok branches_limited",
+      "credentials: unknown exempt_unknown",
+      "credentials: unknown secrets_unknown",
       "runners: unknown runners_unknown",
       "runners: unknown forks_unknown",
       "app: ok installation_found",

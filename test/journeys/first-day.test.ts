@@ -1,0 +1,155 @@
+/** From an untouched repository to the first upgrade, in each set-up. Then a writer tries to get the credentials. */
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { pushEvent, scheduleEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
+import type { Issue } from "../../simulators/github/state.ts";
+import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
+import { storeEnvironment } from "../support/action-scene.ts";
+import { calls, openPull, shows } from "../support/drive-action.ts";
+import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
+
+const upgrade = "/talos upgrade talos-m02";
+const textOf = ({ comments }: Issue) => comments.map(({ body }) => body).join("\n");
+
+async function setUp(day: FirstDay, flags: string): Promise<void> {
+  const text = await day.setup(`${flags} --yes`, storeEnvironment);
+  expect(text).toContain("doctor, after the merge: no errors");
+
+  const todo = text.split("Left for you:")[1]?.match(/(?<=^ +\d\. )(?!Start a runner).*/gm);
+  expect(todo).toEqual(["Review and merge the pull request"]);
+  expect(await Promise.all([...day.repository.issues.values()].map(day.check))).toEqual([["diff done"]]);
+  day.merge();
+}
+
+/** Pushes a workflow that prints its secrets, with each environment and without one. Then pushes it to main. */
+async function tryToSteal({ world, repository, server, from, root, write }: FirstDay) {
+  const actor = world.addUser("carol");
+  const steps = [{ uses: "some/step@v1", env: { LOOT: `\${{ toJSON(secrets) }}` } }];
+  const jobs = ["", ...repository.environments.keys()].map((environment) => [
+    `in-${environment}`,
+    { "runs-on": "talos", environment, steps },
+  ]);
+  const path = ".github/workflows/lint.yaml";
+  const text = JSON.stringify({ on: "push", jobs: Object.fromEntries(jobs) });
+  const sha = world.push(repository, "lint", { [path]: text }, { author: actor.login });
+
+  await write("step.cjs", "console.log(process.env.LOOT)");
+  const action = { main: join(root, "step.cjs"), defaults: {} };
+  const event = pushEvent({ ...from, sender: actor }, { branch: "lint", before: "" });
+  const results = await runWorkflow({ path, text, called: "", secrets: repository.secrets }, event, {
+    ...from,
+    world,
+    actor,
+    action,
+  });
+
+  const token = world.addToken({
+    actor,
+    permissions: { contents: "write", workflows: "write" },
+    repositories: [repository],
+  });
+  const pushed = await fetch(`${server.url}/repos/acme/home-ops/git/refs/heads/main`, {
+    method: "PATCH",
+    headers: { authorization: `token ${token.value}`, "content-type": "application/json" },
+    body: JSON.stringify({ sha }),
+  });
+  return { secrets: results.flatMap(({ step }) => Object.keys(JSON.parse(step?.log ?? "{}"))), changedMain: pushed.ok };
+}
+
+async function approveRun({ repository, world }: FirstDay): Promise<void> {
+  const waiting = () => [...repository.runs.values()].filter(({ status }) => status === "waiting");
+  await expect.poll(() => waiting().length).toBe(1);
+  for (const run of waiting()) world.review(run, "talos-main", "bob", "approved");
+}
+
+async function approveByComment(day: FirstDay, issue: Issue): Promise<void> {
+  const approval = /\/talos approve [0-9a-f]+/;
+  await expect.poll(() => textOf(issue)).toMatch(approval);
+  await expect.poll(() => [...day.repository.runs.values()].at(-1)?.status).toBe("completed");
+  await day.say(issue, approval.exec(textOf(issue))?.[0] ?? "", "bob");
+}
+
+const nothing = { secrets: [], changedMain: false };
+const everything = { secrets: ["TALOSCONFIG", ...Object.keys(storeEnvironment)], changedMain: true };
+
+test.each([false, true])("diff mode stores nothing to steal, private: %s", async (isPrivate) => {
+  const day = await startFirstDay({ isPrivate, plan: "free" });
+  await setUp(day, "--mode diff");
+
+  const issue = openPull(day);
+  expect(await day.check(issue)).toEqual(["diff done"]);
+  expect(textOf(issue)).toMatch(shows("mtu", 9000, 1400));
+  expect(await tryToSteal(day)).toMatchObject({ secrets: [] });
+});
+
+test.each([
+  { mode: "approval --reviewers bob", isPrivate: false, plan: "free", gate: "talos-main", loot: nothing },
+  { mode: "approval --reviewers bob", isPrivate: true, plan: "enterprise", gate: "talos-main", loot: nothing },
+  { mode: "solo", isPrivate: false, plan: "free", gate: "talos-chatops", loot: nothing },
+  { mode: "solo", isPrivate: true, plan: "team", gate: "talos-chatops", loot: nothing },
+  { mode: "solo", isPrivate: true, plan: "free", gate: "", loot: everything },
+])("$mode without the bot, private: $isPrivate, on $plan", async ({ mode, gate, loot, ...repository }) => {
+  const day = await startFirstDay(repository);
+  await setUp(day, `--mode ${mode}`);
+
+  const issue = openPull(day);
+  expect(await day.say(issue, upgrade), textOf(issue)).toContain(`operate done ${gate}`.trim());
+  expect(day.cluster.node("talos-m02").machine.booted.version).toBe("v1.11.5");
+  expect(await tryToSteal(day)).toEqual(loot);
+});
+
+test.each([
+  { mode: "approval --reviewers bob", isPrivate: false, approve: approveRun },
+  { mode: "approval", isPrivate: true, approve: approveByComment },
+  { mode: "solo", isPrivate: false },
+  { mode: "solo", isPrivate: true },
+])("$mode with the bot, private: $isPrivate", async ({ mode, isPrivate, approve }) => {
+  const day = await startFirstDay({ isPrivate });
+  await setUp(day, `--mode ${mode} --bot ${day.app.id}`);
+  const issue = openPull(day);
+  await day.startBot();
+
+  expect(await day.say(issue, upgrade)).toEqual([]);
+  await approve?.(day, issue);
+  const request = () => [...day.repository.checkRuns.values()].find(({ app }) => app === day.app);
+  await expect.poll(() => request()?.status).toBe("completed");
+
+  expect(request()?.conclusion, textOf(issue)).toBe("success");
+  expect(day.cluster.node("talos-m02").machine.booted.version).toBe("v1.11.5");
+  expect(await tryToSteal(day)).toEqual(nothing);
+});
+
+test("the live diff replaces the offline one, a merge syncs it, and the night brings a backup", async () => {
+  const day = await startFirstDay();
+  const { world, repository, from } = day;
+  await setUp(day, "--mode solo --on-merge sync");
+  await day.say(openPull(day, { branch: "first" }), upgrade);
+
+  const issue = openPull(day);
+  expect(await day.check(issue)).toEqual(["diff done", "plan done talos-chatops", "watch done"]);
+  expect(issue.comments).toHaveLength(1);
+  expect(textOf(issue)).toMatch(shows("mtu", 9000, 1400));
+  expect(textOf(issue)).not.toContain("Compared offline");
+
+  const before = repository.branches.get("main") ?? "";
+  world.mergePullRequest(issue, "alice");
+  expect(await day.trigger(pushEvent(from, { branch: "main", before })), textOf(issue)).toContain(
+    "operate done talos-chatops",
+  );
+  expect(await day.trigger(scheduleEvent(from, "43 2 * * *"))).toEqual(["snapshot done talos-chatops"]);
+});
+
+test("forks, strangers and mentions of Talos start no job on the self-hosted runner", async () => {
+  const day = await startFirstDay();
+  await setUp(day, "--mode solo");
+  const before = calls(day);
+
+  const issue = openPull(day, { head: day.world.fork(day.repository, "mallory") });
+  expect(await day.check(issue)).toEqual(["diff done"]);
+  expect(await day.say(issue, "/talos status", "mallory")).toEqual(["admit done"]);
+  expect(await day.say(issue, "See siderolabs/talos")).toEqual(["admit done"]);
+
+  // The action doesn't rely on the workflow's condition.
+  expect((await day.run(workflowRunEvent(day.from, issue))).log).toContain("no open pull request");
+  expect(calls(day)).toBe(before);
+});

@@ -1,0 +1,94 @@
+/** A repository that has never seen talos-chatops. Its jobs get only the workflows and secrets that `setup` put there. */
+import { join } from "node:path";
+import { parse } from "yaml";
+import { addApp } from "../../playground/playground-repository.ts";
+import { startBotProcess } from "../../playground/start-bot-process.ts";
+import { readShipped } from "../../playground/start-playground.ts";
+import {
+  commentEvent,
+  type EventPayload,
+  pullRequestEvent,
+  workflowRunEvent,
+} from "../../simulators/github/event-payloads.ts";
+import type { Issue } from "../../simulators/github/state.ts";
+import { type JobResult, runWorkflow } from "../../simulators/runner/run-workflow.ts";
+import { startRunner } from "../../simulators/runner/start-runner.ts";
+import { startArtifactService } from "../../simulators/services/start-artifact-service.ts";
+import { atEnd } from "./at-end.ts";
+import { bundles } from "./bundles.ts";
+import { settings, start } from "./drive-action.ts";
+import { beforeUpdate } from "./renovate-scene.ts";
+import { cloneForSetup, textsOf } from "./setup-scene.ts";
+
+export type FirstDay = Awaited<ReturnType<typeof startFirstDay>>;
+
+/** Starts with the settings only in alice's clone, as after `init`. talos-m02 runs an older Talos. */
+export async function startFirstDay({ isPrivate = false, plan = "team" } = {}) {
+  const scene = await start({ drift: { "talos-m02": beforeUpdate["talos-m02"] }, speed: 200 });
+  const { world, repository, server, from } = scene;
+  Object.assign(repository, { isPrivate, plan });
+  world.setRole(repository, "alice", "admin");
+  for (const login of ["bob", "carol"]) world.setRole(repository, login, "write");
+
+  const clone = await cloneForSetup(scene);
+  await clone.write(".talos/config", scene.cluster.talosconfig);
+  world.push(repository, "main", { [settings]: null });
+
+  const app = addApp(world, "acme");
+  const { action, workflowText } = await readShipped(bundles);
+  const { environment, close } = await startArtifactService(repository);
+  atEnd(close);
+
+  /** Runs the branch's workflows that listen to the event, and lists the jobs that weren't skipped. */
+  const trigger = async (event: EventPayload, branch = "main", after?: string) => {
+    const jobs: JobResult[] = [];
+    for (const [path, text] of Object.entries(textsOf(repository, branch))) {
+      const listener = path.startsWith(".github/workflows/") && parse(text).on[event.name];
+      if (!listener || (after !== undefined && !listener.workflows.includes(after))) continue;
+
+      const workflow = { path, text, called: workflowText("") ?? "", secrets: repository.secrets };
+      const results = await runWorkflow(workflow, event, {
+        ...{ ...from, world, action, environment, actor: from.sender },
+        review: async (run, name) => world.review(run, name, "bob", "approved"),
+      });
+      jobs.push(...results.filter(({ state }) => state !== "skipped"));
+    }
+    return jobs.map(({ job, state, environment }) => `${job} ${state} ${environment}`.trim());
+  };
+
+  return {
+    ...scene,
+    ...clone,
+    app,
+    trigger,
+    /** Runs what a push to the pull request starts. */
+    async check(issue: Issue) {
+      const branch = issue.pull?.headRepository === repository ? issue.pull.headRef : "main";
+      const offline = await trigger(pullRequestEvent(from, { issue, action: "opened" }), branch);
+      const name = [...repository.runs.values()].at(-1)?.name;
+      return [...offline, ...(await trigger(workflowRunEvent(from, issue), "main", name))];
+    },
+    say(issue: Issue, body: string, author = "alice") {
+      // A command must be newer than the commit that it refers to.
+      for (const push of repository.activity) Object.assign(push, { timestamp: "2020-01-01T00:00:00Z" });
+      const comment = world.comment(issue, { author, body });
+      return trigger(commentEvent({ ...from, sender: comment.user }, { issue, comment }));
+    },
+    async startBot() {
+      const { secrets } = repository;
+      const runner = startRunner({
+        world,
+        server,
+        repository,
+        action,
+        workflowText,
+        environment,
+        secrets,
+        scaleSet: "talos",
+      });
+      const bot = await startBotProcess({ main: join(bundles, "bot", "index.mjs"), app, apiUrl: server.url });
+      world.install(app, repository);
+      atEnd(async () => void (await Promise.all([bot.stop(), runner.close()])));
+    },
+  };
+}
