@@ -6,6 +6,7 @@ export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   [/^npm run (fuzz|bench)\b/, "they take minutes; test/fuzz/ runs fewer cases"],
   [/^node .*dist\/bot\/index\.mjs( setup .*)?$/, "they wait for a browser or for webhooks; test/bot/ starts both"],
   [/^(docker|helm|kubectl) |^charts=/, "they need a registry or a real cluster"],
+  [/^(while sleep 5; do|done)$/, "the loop registers runners with the real GitHub"],
   [/^age(-keygen)? /, "npm ci doesn't install age"],
   [/ rescued\b/, "they need talosctl and the files of a real etcd"],
   [/^npm (run|exec -- node script\.ts)$/, "they describe npm, and name no real script"],

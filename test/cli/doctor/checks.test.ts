@@ -170,7 +170,7 @@ describe("checkDefaults()", () => {
     const judge = (writes: boolean, approvesPullRequests: boolean) =>
       codesOf(checkDefaults({ kind: "found", value: { writes, approvesPullRequests } }));
     expect(judge(false, false)).toEqual(["ok defaults_read"]);
-    expect(judge(true, true)).toEqual(["warning defaults_write", "warning defaults_approve"]);
+    expect(judge(true, true)).toEqual(["warning defaults_write", "error defaults_approve"]);
     expect(codesOf(checkDefaults({ kind: "forbidden" }))).toEqual(["unknown defaults_unknown"]);
   });
 });
