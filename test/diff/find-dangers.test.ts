@@ -98,7 +98,7 @@ const harmless: readonly (readonly [live: string, desired: string])[] = [
   [root("cluster.network.cni.name", "none"), kind("KubeNetworkConfig", "dnsDomain: cluster.local")],
 ];
 
-const factory = (name = "metal", tag = "v1.13.9") => `factory.talos.dev/${name}-installer/${"b".repeat(64)}:${tag}`;
+const factory = (name = "metal", tag = "v1.13.8") => `factory.talos.dev/${name}-installer/${"b".repeat(64)}:${tag}`;
 const board = (name: string) => `overlay: {image: siderolabs/sbc, name: ${name}}`;
 const pi = { arch: "arm64", schematic: board("rpi_generic") };
 
@@ -108,13 +108,17 @@ const upgrades: readonly { changes: string[]; live?: Partial<CurrentNode>; image
   { changes: [], live: { ...pi, schematicId: "b".repeat(64) } },
   { changes: ["platform"], image: factory("digital-ocean") },
   { changes: ["architecture"], schematic: board("rpi_generic") },
-  { changes: ["architecture"], image: "own/talos-arm64:v1.13.9" },
+  { changes: ["architecture"], image: "own/talos-arm64:v1.13.8" },
   { changes: ["overlay"], live: pi, schematic: "customization: {}" },
   { changes: ["overlay"], live: pi, schematic: board("rock5b") },
   { changes: ["overlay"], live: pi },
   { changes: ["how Talos starts"], schematic: "customization: {extraKernelArgs: [talos.halt_if_installed=1]}" },
   { changes: ["custom installer"], live: { config: parse(root("machine.install.image", "own/talos:v1.13.8")) } },
   { changes: ["Kubernetes version"], image: factory("metal", "v1.14.0") },
+  { changes: ["Kubernetes version"], image: factory("metal", "v1.13.9") },
+  { changes: ["Kubernetes version"], live: { version: "v1.13.98" }, image: factory("metal", "v1.13.99") },
+  { changes: [], live: { version: "v1.13.99-own" }, image: factory("metal", "v1.13.99") },
+  { changes: [], live: { version: "v1.13.5" } },
 ];
 
 function generate(version: string, role: Role, secret: (name: string) => string): MachineConfig {

@@ -9,7 +9,7 @@ describe("operate() on simulated machines", () => {
     const cluster = await startCluster();
     const place = await placeOf(cluster);
     const operator = await openOperator(place, "laptop");
-    const request = operator.request(`upgrade all --image ${imageOf("v1.13.9")}`);
+    const request = operator.request(`upgrade all --image ${imageOf("v1.13.9")} --allow kubernetes-version`);
     const result = await operate(request, operator.ports, undefined, signals);
     operator.close();
     expect(result.progress.reason).toBeUndefined();

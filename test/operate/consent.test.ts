@@ -17,6 +17,11 @@ describe("consent by name", () => {
     { line: "sync", name: "downgrade", options: syncing({}, { kubernetes: "v1.34.0" }) },
     { line: "upgrade w1 --version v1.13.7", name: "downgrade", options: {} },
     { line: "upgrade w1", name: "hardware", options: { config: versionedConfig(), desired: otherPlatform } },
+    {
+      line: "sync",
+      name: "kubernetes-version",
+      options: { config: unpinned("v1.13.8"), desired: unpinned("v1.13.9") },
+    },
     { line: "upgrade w1 --version v1.14.0", name: "kubernetes-version", options: { config: unpinned("v1.13.8") } },
   ])("$line needs --allow $name", async ({ line, name, options }) => {
     const scene = await operateScene(options);

@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { renderTerminalResult } from "../../src/report/operation/render-terminal.ts";
 import { nextImage, operateScene, type Scene, type SceneOptions } from "../support/world/operate-scene.ts";
+import { versionedConfig } from "../support/world/sync-configs.ts";
 
 const upgrade = `upgrade all --image ${nextImage}`;
-const config = 'version: v1alpha1\nmachine:\n  type: worker\n  sysctls:\n    a.b: "1"\ncluster:\n  clusterName: main\n';
+const config = versionedConfig({ machine: '  sysctls:\n    a.b: "1"\n' });
 const changedConfig = { config, desired: config.replace('"1"', '"2"') };
 
 /** Runs a command and kills it right after the given write. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { operateScene } from "../support/world/operate-scene.ts";
+import { needsReboot, syncing } from "../support/world/sync-configs.ts";
 
 const powercycle = "    operations: { rebootMode: powercycle }\n";
 
@@ -16,8 +17,8 @@ describe.each([
     { name: "takes the node's mode", node: "rebootMode: powercycle", mode: "powercycle" },
     { name: "prefers the node's mode", settings: powercycle, node: "rebootMode: default", mode: "default" },
   ])("$name", async ({ flag = "", settings = "", node = "", mode }) => {
-    const desired = "machine:\n  env:\n    MARK: needs-reboot\n";
-    const scene = await operateScene({ version, desired, settings, nodeSettings: { w1: node } });
+    const configs = syncing({ talos: version }, { machine: needsReboot });
+    const scene = await operateScene({ ...configs, settings, nodeSettings: { w1: node } });
     const result = await scene.operate(`${line} ${flag}`);
     expect(result?.progress.state).toBe("succeeded");
     expect(scene.world.rebootModes).toEqual([mode]);

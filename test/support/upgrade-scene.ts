@@ -69,7 +69,7 @@ export async function expectResumesAfterKills(first: 1 | 2 | 3): Promise<void> {
   let killAfter = first;
   for (; ; killAfter += 3) {
     const version = (killAfter - first) % 2 === 0 ? "v1.13.9" : "v1.13.8";
-    const line = `upgrade all --image ${imageOf(version)}`;
+    const line = `upgrade all --image ${imageOf(version)} --allow downgrade,kubernetes-version`;
     const signal = await drive({ place, line, identity: `killed-${killAfter}`, killAfter });
     if (signal !== "SIGKILL") break;
 

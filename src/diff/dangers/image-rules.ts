@@ -1,5 +1,6 @@
+import { defaultKubernetes } from "../../config/images/default-kubernetes.ts";
 import { type ImageReference, isCustomInstaller, parseImageReference } from "../../config/images/image-reference.ts";
-import { minorDistance, parseTalosVersion } from "../../config/images/talos-version.ts";
+import { releaseOf } from "../../config/images/talos-version.ts";
 import type { Schematic } from "../../config/schematic/parse-schematic.ts";
 import type { MachineConfig } from "../../config/tree/machine-config.ts";
 import { added, type ConfigRule, lost, matching } from "./config-rule.ts";
@@ -77,13 +78,9 @@ export const imageRules: readonly ImageRule[] = [
   },
   {
     consent: "kubernetes-version",
-    change: "The new Talos also changes the Kubernetes version",
+    change: "The new Talos may also change the Kubernetes version",
     reason: "A component without an image follows Talos' default. Pin the running version, and apply that first.",
-    findInUpgrade: ({ live, image, unpinned }) => {
-      const [from, to] = [parseTalosVersion(live.version), parseTalosVersion(image.tag ?? "")];
-      const changesMinor = from !== undefined && to !== undefined && minorDistance(from, to) !== 0;
-      return changesMinor && unpinned.length > 0 ? `not set: ${unpinned.join(", ")}` : undefined;
-    },
+    findInUpgrade: findOtherKubernetes,
   },
 ];
 
@@ -128,4 +125,12 @@ function findOtherOverlay({ live, schematic }: ImagePair): string | undefined {
   const before = live.schematic.overlay.name;
   if (schematic === undefined) return before === "" ? undefined : `${before} → unknown`;
   return before === schematic.overlay.name ? undefined : `${before || "none"} → ${schematic.overlay.name || "none"}`;
+}
+
+function findOtherKubernetes({ live, image: { tag = "" }, unpinned }: ImagePair): string | undefined {
+  if (unpinned.length === 0 || releaseOf(live.version) === releaseOf(tag)) return undefined;
+
+  const [from, to] = [live.version, tag].map(defaultKubernetes);
+  if (from !== undefined && from === to) return undefined;
+  return `${from ?? "unknown"} → ${to ?? "unknown"}; not set: ${unpinned.join(", ")}`;
 }

@@ -27,7 +27,7 @@ import "../../../src/cluster/check-expression.ts";
 import { memoryFiles } from "../memory-files.ts";
 import { snapshotsInMemory } from "../snapshot.ts";
 import { openPorts } from "./open-ports.ts";
-import { type Process, World, type WorldOptions, type WorldRule } from "./world.ts";
+import { type Process, plainConfig, World, type WorldOptions, type WorldRule } from "./world.ts";
 
 export const nextImage = `factory.talos.dev/metal-installer/${"a".repeat(64)}:v1.13.9`;
 
@@ -168,7 +168,7 @@ export async function readCluster(world: World, { settings = "", nodeSettings = 
 }
 
 function desiredText({ desired, config }: SceneOptions): string {
-  return desired ?? config ?? "machine: {}\n";
+  return desired ?? config ?? plainConfig;
 }
 
 function operationOf(line: string): OperationCommand {

@@ -123,6 +123,15 @@ export const threeAndOne = [
   { name: "w1", role: "worker" },
 ] as const;
 
+/** Pins Kubernetes, so that upgrades need no consent. The world runs no pods for these images. */
+export const plainConfig = `machine: { kubelet: { image: pinned:v1.34.1 } }
+cluster:
+  apiServer: { image: pinned:v1.34.1 }
+  controllerManager: { image: pinned:v1.34.1 }
+  scheduler: { image: pinned:v1.34.1 }
+  proxy: { image: pinned:v1.34.1 }
+`;
+
 export class World {
   readonly time = new VirtualTime();
   readonly nodes: readonly WorldNode[];
@@ -178,7 +187,7 @@ export class World {
       badEntry: undefined,
       fallback: undefined,
       install: undefined,
-      config: Buffer.from(options.config ?? "machine: {}\n"),
+      config: Buffer.from(options.config ?? plainConfig),
       staged: undefined,
       endTry: undefined,
       memberId: role === "controlplane" ? `000000000000000${index + 1}` : undefined,
