@@ -19,7 +19,7 @@ inputs:
     required: false
     default: auto
   phase:
-    description: "`plan` answers commands and posts plans. `operate` executes one planned operation. `watch` reports a job that gets no runner. `admit` checks a comment's author."
+    description: "`plan` answers commands and posts plans. `operate` executes one planned operation. `watch` reports a job that gets no runner. `admit` checks a comment's author. `close` reports a rejected operation."
     required: false
     default: plan
   operation:

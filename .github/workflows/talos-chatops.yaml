@@ -258,3 +258,31 @@ jobs:
           S3_ACCESS_KEY_ID: ${{ secrets.S3_ACCESS_KEY_ID }}
           S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
           TALOS_SNAPSHOT_KEY: ${{ secrets.TALOS_SNAPSHOT_KEY }}
+
+  # Tells the pull request that a reviewer has rejected the operation. The bot does that for its own requests.
+  close:
+    needs: [plan, operate]
+    if: ${{ !cancelled() && needs.operate.result == 'failure' && !github.event.inputs.request-id }}
+    strategy:
+      matrix:
+        operation: ${{ fromJSON(fromJSON(format('"{0}"', needs.plan.outputs.operations))) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    continue-on-error: true
+    permissions:
+      actions: read
+      pull-requests: write
+    steps:
+      - name: Check out talos-chatops at the commit of this workflow
+        uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          repository: ${{ job.workflow_repository }}
+          # An empty ref would check out the caller's code. Fail instead.
+          ref: ${{ job.workflow_sha || 'this-server-has-no-job.workflow_sha' }}
+          path: .talos-chatops
+          sparse-checkout: dist/action
+          persist-credentials: false
+      - uses: ./.talos-chatops
+        with:
+          phase: close
+          operation: ${{ toJSON(matrix.operation) }}

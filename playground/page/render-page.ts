@@ -17,10 +17,10 @@ export function renderShell(model: PageModel, { style, script, nonce }: Shell): 
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
 <link rel="icon" href="data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 8 8'%3E%3Ccircle cx='4' cy='4' r='3' fill='%231f883d'/%3E%3C/svg%3E">
-<title>${escapeHtml(pull.title)} · #${pull.number} · ${escapeHtml(repository)}</title>
+<title>${escapeHtml(pull.title)} · #${pull.number} · ${escapeHtml(repository)} · talos-chatops</title>
 <style nonce="${nonce}">${style}</style></head>
 <body>
-<header><b>${escapeHtml(repository)}</b><span class="quiet">The bot and the action are real. GitHub, Talos and Kubernetes are simulated.</span></header>
+<header><b>talos-chatops · ${escapeHtml(repository)}</b><span class="quiet">The bot and the action are real. GitHub, Talos and Kubernetes are simulated.</span></header>
 <main>
 <section id="cluster" aria-label="Nodes">${parts.cluster}</section>
 <div class="side">

@@ -56,8 +56,8 @@ type Needs = Record<string, { readonly result: string; readonly outputs?: JobRes
 
 /** Without a status function in its condition, a job needs the success of all jobs before it, also indirect ones. */
 function mayFollow(job: JobText, { jobs }: WorkflowText, needs: Needs): boolean {
-  const hasSucceeded = (name: string | undefined): boolean =>
-    name === undefined || (needs[name]?.result === "success" && hasSucceeded(jobs[name]?.needs));
+  const hasSucceeded = (names: JobText["needs"] = []): boolean =>
+    [names].flat().every((name) => needs[name]?.result === "success" && hasSucceeded(jobs[name]?.needs));
 
   return job.if?.includes("cancelled()") || hasSucceeded(job.needs);
 }

@@ -20,7 +20,7 @@ export interface WorkflowText {
 export interface JobText {
   readonly name?: string;
   readonly if?: string;
-  readonly needs?: string;
+  readonly needs?: string | readonly string[];
   readonly environment?: string | { readonly name: string; readonly deployment?: boolean };
   readonly permissions?: Permissions;
   readonly concurrency?: Concurrency;

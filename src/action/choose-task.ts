@@ -79,7 +79,7 @@ function chooseBranch(payload: Fields): Task {
 async function chooseComment(payload: Fields): Promise<Task> {
   const { number: pullRequest, state, pull_request } = fieldsOf(payload["issue"]);
   const { id, body, user, performed_via_github_app: app } = fieldsOf(payload["comment"]);
-  if (typeof body !== "string" || !body.includes("/talos")) return ignored("the comment has no command");
+  if (typeof body !== "string" || !body.toLowerCase().includes("/talos")) return ignored("the comment has no command");
   // An edit could change a command that was already answered.
   if (payload["action"] !== "created") return ignored("only new comments are read");
   if (pull_request === undefined) return ignored("the comment is not on a pull request");

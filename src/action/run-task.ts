@@ -37,6 +37,7 @@ export async function runTask(task: ActiveTask, environment: NodeJS.ProcessEnv):
     const job = openJob(environment, { log, signal: cancel.signal, readOnly });
     const { phase } = job.inputs;
     if (phase === "watch") await (await import("./watch-runner.ts")).watchRunner(task, job, realPace);
+    else if (phase === "close") await (await import("./close-rejected.ts")).closeRejected(task, job);
     else if (phase === "admit") await (await import("./admit-author.ts")).admitAuthor(task, job);
     else if (job.inputs.mode === "snapshot") {
       const { takeScheduledSnapshots } = await import("./operate-phase/scheduled-snapshot.ts");

@@ -139,15 +139,21 @@ const ranks: Readonly<Record<RepositoryRole | "none", number>> = {
 /** A rule without conditions must not allow everyone. */
 const defaultRole: RepositoryRole = "write";
 
-/** Undefined if the rule names users or teams, but no role. */
-export function minRoleOf({ role, users, teams }: ResolvedRule): RepositoryRole | undefined {
-  return role ?? (users === undefined && teams === undefined ? defaultRole : undefined);
+/**
+ * Returns the role that a rule requires of this person.
+ *
+ * Anyone can register a login that was given up, so `users` alone isn't enough. Apps have no role, and teams are managed.
+ */
+export function minRoleOf({ role, users, teams }: ResolvedRule, person: Person): RepositoryRole | undefined {
+  const isApp = users !== undefined && person.login.endsWith("[bot]");
+  const goesByTeam = teams !== undefined && (users === undefined || teams.some((team) => person.teams.includes(team)));
+  return role ?? (isApp || goesByTeam ? undefined : defaultRole);
 }
 
 function unmetCondition(rule: ResolvedRule, person: Person): string | undefined {
   const { users, userIds = [], teams } = rule;
   const namesPeople = users !== undefined || teams !== undefined;
-  const minRole = minRoleOf(rule) ?? "none";
+  const minRole = minRoleOf(rule, person) ?? "none";
   if (ranks[person.role] < ranks[minRole]) {
     return `requires the role ${minRole}. Your role is ${person.role}`;
   }

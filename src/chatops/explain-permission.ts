@@ -66,7 +66,7 @@ function findDeciding(
   return rules.flatMap((rule, index): readonly DecidingRule[] => {
     const own = decisions.filter(({ decision }) => decision.rule === index + 1);
     if (own.length === 0) return [];
-    const role = minRoleOf(rule);
+    const role = minRoleOf(rule, person);
     return [
       {
         number: index + 1,

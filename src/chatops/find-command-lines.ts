@@ -11,12 +11,12 @@ export interface CommandLine {
 /** Each command is a separate request, so one comment can't start many. */
 export const maxCommands = 10;
 
-/** Finds the lines of visible prose that start with `/talos`. */
+/** Finds the lines of visible prose that start with `/talos`, in any case: phones capitalize it. */
 export function findCommandLines(comment: string): readonly CommandLine[] {
-  if (!comment.includes("/talos")) return [];
+  if (!comment.toLowerCase().includes("/talos")) return [];
   return plainSpaces(visibleText(comment))
     .split("\n")
-    .map((line) => line.trim())
+    .map((line) => line.trim().replace(/^\/talos/i, "/talos"))
     .filter((line) => /^\/talos(\s|$)/.test(line))
     .slice(0, maxCommands)
     .map((line) => ({ text: plainDashes(line) }));

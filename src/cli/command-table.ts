@@ -108,6 +108,7 @@ export const commandTable: readonly CommandSpec[] = [
   },
   {
     name: "diff",
+    aliases: ["plan"],
     summary: "compare the desired configs with the live nodes",
     description:
       "Read-only. Ignores key order, comments and different spellings of a value.\nExit code: 0 if nothing differs, 2 if something does, 1 for an error.",

@@ -80,7 +80,7 @@ function joinName(argv: readonly string[], place: number): readonly string[] {
 
 /** commander answers `help nonsense` with the general help. */
 function refuseUnknownTopic([first, topic]: readonly string[]): void {
-  const names = ["help", ...commandTable.map(({ name }) => name)];
+  const names = ["help", ...commandTable.flatMap(({ name, aliases = [] }) => [name, ...aliases])];
   if (first !== "help" || topic === undefined || topic.startsWith("-") || names.includes(topic)) return;
   const nearest = nearestName(topic, names) ?? names.find((name) => name.startsWith(`${topic} `));
   throw usageError(`Unknown command '${topic}'`, nearest);
@@ -104,6 +104,7 @@ function buildProgram(onCall: (invocation: Invocation) => void): Command {
 
 function buildCommand(spec: CommandSpec, onCall: (invocation: Invocation) => void): Command {
   const command = new Command(spec.name)
+    .aliases(spec.aliases ?? [])
     .summary(spec.summary)
     .description(spec.description)
     .configureHelp({ showGlobalOptions: true });

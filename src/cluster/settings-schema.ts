@@ -185,7 +185,7 @@ const permission = z.strictObject({
   nodes: optional(role, "Only for commands on nodes of this role (default: both roles)."),
   role: optional(
     z.enum(["read", "triage", "write", "maintain", "admin"]),
-    "Minimum role in the repository (default: any role).",
+    "Minimum role in the repository (default: write, but none for Apps and team members).",
   ),
   users: optional(z.array(nonEmpty), "Allowed logins (default: anyone)."),
   teams: optional(

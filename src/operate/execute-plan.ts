@@ -4,6 +4,7 @@ import { UserError } from "../errors.ts";
 import { isApiDown } from "../health/api-outage.ts";
 import { leaderIndex } from "../health/etcd-members.ts";
 import { errorsOf, type GateFinding } from "../health/gate.ts";
+import { findKubernetesNode } from "../health/kubernetes-objects.ts";
 import { observeCluster } from "../health/observe-cluster.ts";
 import { transientCodes } from "../lifecycle/await-gates.ts";
 import type { HeldLock } from "../lifecycle/cluster-lock.ts";
@@ -15,7 +16,7 @@ import { isFinal, type OperationProgress, type Reason } from "../lifecycle/opera
 import { hasStarted, type NodeRecord, type OperationRecord } from "../lifecycle/operation-record.ts";
 import { type ProgressRecorder, recordProgress } from "../lifecycle/record-progress.ts";
 import type { ExecutablePlan } from "./executable-plan.ts";
-import type { OperateOptions, OperatePorts, OperationResult, OperationSpec } from "./operation-spec.ts";
+import type { OperateOptions, OperatePorts, OperationPlan, OperationResult, OperationSpec } from "./operation-spec.ts";
 import { findAccepted, repairsApi } from "./plan-repair.ts";
 import { withRedactedLogs } from "./redact-logs.ts";
 
@@ -44,11 +45,19 @@ export function openOperation(context: Omit<OperationContext, "progress">): Oper
     ...(stages && { stages: stages.map(({ name }) => name) }),
     steps: [],
     nodes: nodes.map(({ node: { name, role } }) => ({ name, role, state: "waiting", steps: [] })),
-    // The outcome names the window, if it is still closed by then.
-    findings: findings.filter(({ code }) => code !== "outside_window"),
+    findings: findings.filter((finding) => !isLeftToOutcome(finding, plan.prepared)),
   };
   const onChange = (progress: OperationProgress) => ports.onOperation(redactor.data(progress));
   return { ...context, progress: recordProgress(initial, { pace: ports.pace, onChange }) };
+}
+
+/** The outcome names a closed window and our own cordons, if they still exist by then. */
+function isLeftToOutcome({ code, node: name }: GateFinding, { nodes, observation }: OperationPlan): boolean {
+  if (code !== "cordoned_by_other") return code === "outside_window";
+
+  const observed = observation.nodes.find(({ node }) => node.name === name);
+  const ownCordon = observed && findKubernetesNode(observed, observation.kubernetes)?.cordon;
+  return ownCordon !== undefined && nodes.some(({ node }) => node.name === name);
 }
 
 function headerOf({ id, request, startedAt, previous }: Omit<OperationContext, "progress">) {

@@ -53,7 +53,11 @@ export async function abortOperation(lock: ClusterLock, requester: string, optio
     await options.onCancel?.(waiting);
     return `Operation ${waiting.id} won't be resumed`;
   }
-  if (before.kind !== "operation") throw new UserError("No operation is running", { code: "nothing_to_continue" });
+  if (before.kind !== "operation")
+    throw new UserError("No operation is running", {
+      code: "nothing_to_continue",
+      hint: "If a merge was waiting for its sync, that won't start now.",
+    });
   const after = await watchLock(lock, options);
   if (after.kind !== "operation") return `The operation of ${before.holder.name} has ended`;
   const { name, identity } = after.holder;

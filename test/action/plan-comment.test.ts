@@ -15,7 +15,7 @@ async function plan(scene: ChatopsScene, issue = scene.issue, options = {}) {
 }
 
 describe.concurrent("the plan comment", () => {
-  it("separates the pull request's change from what is pending, and says that a merge approves both", async () => {
+  it("separates the pull request's change from what is pending", async () => {
     const hour = (hours: number) => new Date(Date.now() + hours * 3_600_000).toISOString().slice(11, 16);
     const scene = await startChatops({
       drift: { "talos-m02": { version: "v1.11.4", edits: [[":v1.11.5", ":v1.11.4"]] } },
@@ -29,7 +29,8 @@ describe.concurrent("the plan comment", () => {
     );
     expect(own).toMatch(shows("mtu", 9000, 1400));
     expect(own).toContain("\n/talos sync\n");
-    expect(own).not.toMatch(/v1\.11\.4` →|installer|\*\*yes|behind/);
+    expect(own).not.toMatch(/v1\.11\.4` →|installer|behind/);
+    expect(own).toContain("**yes**, for pending changes");
     expect(pending).toMatch(/\*\*yes\*\*, to upgrade.*^\+\s*image: .*talos-chatops signed/ms);
     expect(pending).not.toContain("mtu");
   });

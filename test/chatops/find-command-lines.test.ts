@@ -13,6 +13,7 @@ describe("findCommandLines()", () => {
     { name: "a no-break space", comment: "/talos\u00a0diff" },
     { name: "a byte order mark", comment: "\ufeff/talos diff" },
     { name: "a fence that is closed", comment: "```\n/talos plan\n```\n/talos diff" },
+    { name: "a capital letter", comment: "/Talos diff" },
     { name: "a longer fence", comment: "````\n```\n/talos plan\n````\n/talos diff" },
     { name: "a quote that ended", comment: "> /talos plan\n\n/talos diff" },
     { name: "a hidden text that ended", comment: "<!-- /talos plan -->\n/talos diff" },

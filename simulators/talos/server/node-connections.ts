@@ -6,6 +6,7 @@ export interface Peer {
   readonly address: string;
   readonly host: string;
   readonly port: number;
+  readonly machine: { readonly power: string };
 }
 
 const connectTimeoutMs = 20_000;
@@ -18,6 +19,8 @@ export function createConnections(authority: Authority, clocks: BackendOptions["
     connect: (nodes: readonly Peer[], from: Peer, target: string): Backend => {
       const to = nodes.find((node) => [node.address, node.host, node.name].includes(target));
       if (to === undefined) return createUnknownBackend(target);
+      // A closed port on loopback refuses connections, but a machine that is off doesn't answer at all.
+      if (to.machine.power === "off") return createUnknownBackend(to.address);
       const key = JSON.stringify([from.name, to.name]);
       const trusted = { authority: authority.certificate, client, clocks, connectTimeoutMs, maxBackOffMs };
       const backend = backends.get(key) ?? createBackend({ ...trusted, host: to.host, port: to.port, target });

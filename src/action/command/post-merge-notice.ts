@@ -39,7 +39,7 @@ export async function postMergeNotice(post: Post, repository: Repository, publis
   // The progress comment shows the result.
   if (kind === "succeeded") return;
   const earlierProblems = problems.length;
-  const place = placeOf(pull.number, cluster);
+  const place = mergeNoticePlace(pull.number, cluster);
   if (plan === undefined || kind === "unchanged") await publisher.comment(place, [text]);
   else {
     const next = { kind: "notice", ...describeNotice(notice, context) } as const;
@@ -52,7 +52,7 @@ export async function postMergeNotice(post: Post, repository: Repository, publis
 
 /** When a sync starts, its progress replaces the notice. A failure then gets a new comment, which notifies people. */
 export async function removeMergeNotice(number: number, cluster: Cluster, { post }: Publisher): Promise<void> {
-  await post((github, waiting) => removeStickyComment(github, placeOf(number, cluster), waiting));
+  await post((github, waiting) => removeStickyComment(github, mergeNoticePlace(number, cluster), waiting));
 }
 
 /** The environment whose reviewers can approve a sync in this run, if any. */
@@ -62,6 +62,6 @@ export async function findReviewers({ approvals, environment }: Cluster, { githu
   return protection.kind === "found" && protection.reviewers > 0 ? environment : undefined;
 }
 
-function placeOf(number: number, { name }: Cluster) {
+export function mergeNoticePlace(number: number, { name }: Pick<Cluster, "name">) {
   return { number, key: `sync ${name}` };
 }

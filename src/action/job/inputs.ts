@@ -33,7 +33,7 @@ export function readInputs(environment: NodeJS.ProcessEnv) {
     token: text("github-token") || refuse("github-token", "must not be empty"),
     teamToken: text("team-token") || undefined,
     mode: choice("mode", ["auto", "plan", "drift", "snapshot", "sync"]),
-    phase: choice("phase", ["plan", "operate", "watch", "admit"]),
+    phase: choice("phase", ["plan", "operate", "watch", "admit", "close"]),
     operation: text("operation"),
     planDigest: text("plan-digest"),
     cluster: text("cluster") || undefined,

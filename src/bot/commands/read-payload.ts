@@ -93,7 +93,7 @@ function mentionsUs(payload: unknown): boolean {
   const parts = z.safeParse(bodies, payload);
   if (!parts.success) return false;
   const { comment, changes } = parts.data;
-  return [comment.body, changes?.body?.from].some((body) => body?.includes("/talos"));
+  return [comment.body, changes?.body?.from].some((body) => body?.toLowerCase().includes("/talos"));
 }
 
 const bodies = z.object({

@@ -4,6 +4,7 @@ import { readPullRequest } from "../../adapters/github/pull-request.ts";
 import { cancelRun, isPlanJob, listJobs } from "../../adapters/github/workflow-run.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
 import type { Repository } from "../github/repository.ts";
+import { showEnd } from "../requests/close-plan-comment.ts";
 import type { Dispatcher } from "../requests/dispatcher.ts";
 import { commentOf, findRequests, pushedHeads } from "../requests/find-requests.ts";
 import type { ChangedComment } from "./read-payload.ts";
@@ -33,4 +34,5 @@ async function withdraw(repo: Repository, request: BotRequest, dispatcher: Dispa
   // End it first, so that the cancelled run can't change the outcome.
   await dispatcher.end(repo, request, "comment_changed");
   if (runId !== undefined) await cancelRun(repo.github, runId, repo);
+  await showEnd(repo, request, "cancelled, because its comment was edited or deleted");
 }

@@ -7,11 +7,16 @@ import { commandTitle, replaceStatus } from "../../report/operation/command-stat
 import { bold } from "../../report/text/escape-markdown.ts";
 import type { Repository } from "../github/repository.ts";
 
-export async function closePlanComment(repo: Repository, { id, record }: BotRequest, progress: RequestProgress) {
+export async function closePlanComment(repo: Repository, request: BotRequest, progress: RequestProgress) {
   if (progress.kind !== "ended" || progress.begun) return;
   const { outcome, by } = progress;
   if (outcome !== "rejected" && outcome !== "cancelled" && outcome !== "expired") return;
-  const status = `## ${commandTitle(record)}: 🛑 ${outcome}${by ? ` by ${bold(by)}` : ""}\n\nNothing was changed.`;
+  await showEnd(repo, request, by ? `${outcome} by ${bold(by)}` : outcome);
+}
+
+/** Replaces the status of a request that has changed nothing. @param state Markdown */
+export async function showEnd(repo: Repository, { id, record }: BotRequest, state: string): Promise<void> {
+  const status = `## ${commandTitle(record)}: 🛑 ${state}\n\nNothing was changed.`;
   const place = { number: record.pullRequest, key: `request check-${id} 1`, since: record.requestedAt };
   try {
     await editBotComment(repo.github, place, (comment) => replaceStatus(comment, status), repo);

@@ -56,6 +56,7 @@ export interface OptionSpec {
 
 export interface CommandSpec {
   readonly name: string;
+  readonly aliases?: readonly string[];
   readonly summary: string;
   readonly description: string;
   /** `<node>`, `[nodes...]` */

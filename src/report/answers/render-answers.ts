@@ -5,7 +5,7 @@ import { encodeYaml } from "../../config/tree/encode-yaml.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import type { SafeError, SafeText, SafeTree } from "../../redaction/redacted.ts";
 import { renderErrorComment } from "../render-error.ts";
-import { codeSpan, escapeMarkdown, hintText, htmlText } from "../text/escape-markdown.ts";
+import { codeSpan, hintText, htmlText } from "../text/escape-markdown.ts";
 import {
   codeBlock,
   codeFence,
@@ -79,7 +79,7 @@ function composeAnswer(answer: Exclude<SafeAnswer, { kind: "problem" }>, context
     case "help":
       return [paragraph(helpText(answer.topic), "help")];
     case "said":
-      return [paragraph(`${escapeMarkdown(answer.message)} ${hintText(answer.hint ?? "")}`.trimEnd(), "an answer")];
+      return [paragraph(`${hintText(answer.message)} ${hintText(answer.hint ?? "")}`.trimEnd(), "an answer")];
     case "rights":
       return [paragraph(rightsText(answer), "your permissions")];
     case "permission":

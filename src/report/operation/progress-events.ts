@@ -91,3 +91,16 @@ export function canResume({ state, reason }: Safe<OperationProgress>): boolean {
   if (state !== "failed" && state !== "cancelled") return false;
   return !isFinal(reason) && !lastingFailures.includes(reason?.code ?? "");
 }
+
+/** Removes what the operation's own reason says already: the failed node's reason, and the forecast of a blocked drain. */
+export function withoutRepeats(progress: Safe<OperationProgress>): Safe<OperationProgress> {
+  const { reason, state } = progress;
+  const nodes = progress.nodes.map((node) => {
+    const { reason: own, ...rest } = node;
+    return own && reason?.message.startsWith(own.message) ? rest : node;
+  });
+
+  const isOver = state === "failed" || state === "succeeded";
+  const findings = progress.findings.filter(({ code }) => !(isOver && code === "budget_blocks_drain"));
+  return { ...progress, nodes, findings };
+}

@@ -28,7 +28,7 @@ import { durationText, plural, visibleText } from "../text/plain-text.ts";
 import { logLine } from "../text/terminal.ts";
 import { approvalText, commandTitle } from "./command-status.ts";
 import { composeTimeline } from "./compose-timeline.ts";
-import { canResume, resumesByRerun, totalMs } from "./progress-events.ts";
+import { canResume, resumesByRerun, totalMs, withoutRepeats } from "./progress-events.ts";
 import { composeStageProgress } from "./render-stages.ts";
 
 export interface ProgressContext extends ReportContext {
@@ -44,7 +44,8 @@ export interface ProgressContext extends ReportContext {
 type Progress = Safe<OperationProgress>;
 type Step = Safe<StepProgress>;
 
-export function renderProgress(progress: Progress, context: ProgressContext): string {
+export function renderProgress(whole: Progress, context: ProgressContext): string {
+  const progress = withoutRepeats(whole);
   const pieces = [
     paragraph(leadText(progress, context), "the introduction"),
     ...composeReason(progress),

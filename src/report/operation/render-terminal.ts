@@ -16,7 +16,7 @@ import {
   wrapText,
 } from "../text/terminal.ts";
 import { consequencesTitle, describeScope, type OperationPlanView } from "./operation-plan.ts";
-import { canResume, resumesByRerun, totalMs } from "./progress-events.ts";
+import { canResume, resumesByRerun, totalMs, withoutRepeats } from "./progress-events.ts";
 import { stageCells, terminalStagePlan } from "./render-stages.ts";
 import { nodeStates } from "./terminal-progress.ts";
 
@@ -70,7 +70,7 @@ export function renderTerminalResult(
   extras: { readonly lines: readonly string[] },
   options: TerminalOptions,
 ): string {
-  const { reason, state, nodes, findings } = progress;
+  const { reason, state, nodes, findings } = withoutRepeats(progress);
   // The plan showed all other warnings.
   const shown = findings.filter((finding) => (isBlocking(finding) ? state === "refused" : repeated.has(finding.code)));
   return joinSections([

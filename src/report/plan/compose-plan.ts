@@ -16,16 +16,17 @@ import {
   type SharedNote,
 } from "./summarize-plan.ts";
 
-export function composeTable(plan: SafePlan): readonly Piece[] {
+/** @param pending the collapsed part of the plan. Its reboots are named here too. */
+export function composeTable(plan: SafePlan, pending?: SafePlan): readonly Piece[] {
   const columns = plan.mode === "offline" ? 3 : 5;
-  const rows = plan.nodes.map((node) => nodeCells(node).slice(0, columns));
+  const rows = plan.nodes.map((node) => nodeCells(node, pending).slice(0, columns));
   return tablePieces(["Node", "Role", "Config", "Reboot", "Image"].slice(0, columns), rows);
 }
 
-function nodeCells(node: SafeNodeDiff): readonly string[] {
+function nodeCells(node: SafeNodeDiff, pending: SafePlan | undefined): readonly string[] {
   const role = "role" in node ? roleText(node.role) : "–";
   const image = "image" in node && node.image ? imageCell(node.image) : "–";
-  return [codeSpan(node.name), role, stateCell(node), rebootCell(node), image];
+  return [codeSpan(node.name), role, stateCell(node), rebootCell(node, pending), image];
 }
 
 function stateCell(node: SafeNodeDiff): string {
@@ -45,9 +46,11 @@ function stateCell(node: SafeNodeDiff): string {
   }
 }
 
-function rebootCell(node: SafeNodeDiff): string {
+function rebootCell(node: SafeNodeDiff, pending: SafePlan | undefined): string {
   const cause = rebootCause(node);
   if (cause !== undefined) return cause === "upgrade" ? "**yes**, to upgrade" : "**yes**, after a drain";
+  if (pending?.nodes.some((other) => other.name === node.name && rebootCause(other)))
+    return "**yes**, for pending changes";
   return node.kind === "changed" ? "no" : "–";
 }
 

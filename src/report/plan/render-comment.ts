@@ -50,7 +50,7 @@ function renderPages(
   const { forecast, isBehind } = context;
   const { own, pending } = splitPlan(plan);
   const compose = (part: SafePlan) => [
-    ...composeTable(part),
+    ...composeTable(part, pending),
     ...composeRemarks(part, context),
     ...composeDiffs(part, context, layout.maxLineLength),
   ];

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { MergeMethod } from "../../../simulators/github/merges.ts";
-import { listMerges } from "../../../src/adapters/github/merges.ts";
+import { awaitMergeLink, listMerges } from "../../../src/adapters/github/merges.ts";
 import { calm, startTestGitHub } from "../../support/github.ts";
 
 it("listMerges() lists each merge that changed one of the paths, newest first", async () => {
@@ -32,4 +32,21 @@ it("listMerges() lists each merge that changed one of the paths, newest first", 
   merge("squash", "talos/b");
   expect([await listAfterPushes(29), warnings]).toEqual([[5, 3, 2, 1], []]);
   expect([await listAfterPushes(1), warnings]).toEqual([[2, 1], [expect.stringContaining("talos start no sync")]]);
+});
+
+it("awaitMergeLink() waits for the pull request of a merge, but not of a direct push", async () => {
+  const { world, repository, connect } = await startTestGitHub();
+  world.push(repository, "change", { "talos/a": "1" });
+  const issue = world.openPullRequest({ base: repository, branch: "change", author: "alice" });
+  world.mergePullRequest(issue, "bob", "squash");
+  repository.issues.delete(issue.number);
+
+  let pauses = 0;
+  const sleep = async () => void (++pauses === 2 && repository.issues.set(issue.number, issue));
+  const timing = { ...calm, pace: { now: Date.now, sleep } };
+  const wait = () => awaitMergeLink(connect(), { name: "main", sha: repository.branches.get("main") ?? "" }, timing);
+  expect([await wait(), pauses]).toEqual([true, 2]);
+
+  world.push(repository, "main", { "talos/a": "2" });
+  expect([await wait(), pauses]).toEqual([true, 2]);
 });

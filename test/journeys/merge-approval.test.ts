@@ -1,0 +1,133 @@
+/** Attempts to change nodes against their owner's intent, through the shipped workflow. carol can write, but not sync. */
+import { describe, expect, it } from "vitest";
+import { commentEvent, pushEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
+import type { Issue } from "../../simulators/github/state.ts";
+import { type AnswerOptions, startChatops } from "../support/chatops-scene.ts";
+import { settings } from "../support/drive-action.ts";
+
+const template = "talos/machineconfig.yaml.j2";
+const rules = "    onMerge: sync\n    permissions: [{ commands: [sync], users: [bob] }, { role: write }]\n";
+const last = (issue: Issue) => issue.comments.at(-1)?.body;
+
+async function start() {
+  const scene = await startChatops({ settings: (text) => `${text}${rules}` });
+  const { world, repository } = scene;
+  for (const login of ["bob", "carol"]) world.setRole(repository, login, "write");
+  const origin = { ...scene.origin, sender: world.addUser("bob") };
+  const head = () => repository.branches.get("main") ?? "";
+  const read = (path: string) => repository.objects.files(head())[path]?.content.toString() ?? "";
+  const plan = (issue: Issue) => scene.dispatch({}, { event: workflowRunEvent(origin, issue) });
+  const rejects: AnswerOptions = {
+    jobs: ["plan", "operate", "close"],
+    review: async (run, environment) => world.review(run, environment, "bob", "rejected"),
+  };
+
+  return {
+    ...scene,
+    ...{ read, plan, rejects },
+    label: (before = "") => ({ [template]: read(template).replace("  nodeLabels:\n", `${before}$&    a: planted\n`) }),
+    async open(files: Readonly<Record<string, string>>) {
+      const branch = `change-${repository.issues.size}`;
+      world.push(repository, branch, files, { author: "carol" });
+      const issue = world.openPullRequest({ base: repository, branch, author: "carol" });
+      await plan(issue);
+      return issue;
+    },
+    merge(issue: Issue, by: string, options?: AnswerOptions) {
+      const before = head();
+      world.mergePullRequest(issue, by, "squash");
+      const event = pushEvent(origin, { branch: "main", before });
+      return scene.dispatch({}, { event, approver: undefined, ...options });
+    },
+    command(issue: Issue, body: string, options?: AnswerOptions) {
+      // A comment must be newer than the commit that it refers to.
+      for (const push of repository.activity) Object.assign(push, { timestamp: new Date(0).toISOString() });
+      const comment = world.comment(issue, { author: "bob", body });
+      return scene.answer(comment, { event: commentEvent(origin, { issue, comment }), ...options });
+    },
+  };
+}
+
+describe("a merge", () => {
+  it("doesn't approve a change that a reviewer has rejected", async () => {
+    const { open, label, merge, rejects, cluster } = await start();
+    const bad = await open(label());
+    await merge(bad, "carol", rejects);
+    expect(last(bad)).toContain("rejected by **bob**");
+    expect(last(bad)).not.toContain("needs approval");
+
+    const docs = await open({ "talos/README.md": "A typo less.\n" });
+    await merge(docs, "bob");
+    expect(last(docs)).toMatch(/needs approval.*Other changes are pending/s);
+    expect(cluster.writes()).toEqual([]);
+  });
+
+  it("doesn't grant its own permission", async () => {
+    const { open, label, merge, read, cluster } = await start();
+    const pull = await open({ ...label(), [settings]: read(settings).replace("[bob]", "[bob, carol]") });
+    await merge(pull, "carol");
+    expect([last(pull), cluster.writes()]).toEqual([expect.stringContaining("settings have changed"), []]);
+  });
+
+  it.each([
+    { newPlans: [], text: "The plan comment was edited" },
+    { newPlans: [1], text: "done, 3 of 3 nodes" },
+  ])("needs a new plan after an edit that was undone ($text)", async ({ newPlans, text }) => {
+    const { open, label, merge, plan, world } = await start();
+    const pull = await open(label());
+    for (const comment of pull.comments) {
+      for (const body of ["Harmless", comment.body]) world.editComment(comment, body, { person: "carol" });
+    }
+    for (const _ of newPlans) await plan(pull);
+    await merge(pull, "bob");
+    expect(last(pull)).toContain(text);
+  });
+
+  it("doesn't approve a plan that was cut off", async () => {
+    const { open, label, merge, cluster } = await start();
+    const padding = '  sysfs:\n{% for i in range(330) %}\n    note{{ i }}: {{ "some words " * 80 }}end\n{% endfor %}\n';
+    const pull = await open(label(padding));
+    expect(pull.comments.map(({ body }) => body).join()).not.toMatch(/talos-chatops signed|Merging approves/);
+    await merge(pull, "bob");
+    expect(cluster.writes()).toEqual([]);
+  });
+
+  it("stays aborted when its check run expires", async () => {
+    const { open, label, command, dispatch, world, repository, issue, cluster } = await start();
+    const pull = await open(label());
+    world.mergePullRequest(pull, "bob");
+    await command(issue, "/talos abort");
+    const notice = last(pull);
+    expect(notice).toContain("bob has aborted it");
+
+    repository.checkRuns.clear();
+    await dispatch({});
+    expect([last(pull), cluster.writes()]).toEqual([notice, []]);
+  });
+});
+
+describe("a command", () => {
+  it("is refused until its pull request has the default branch's config changes", async () => {
+    const { label, command, plan, rejects, world, repository, issue, cluster } = await start();
+    const change = label();
+    world.push(repository, "main", { ...change, "talos/README.md": "Not a config" });
+    await plan(issue);
+    expect(last(issue)).toContain("behind the default branch");
+    await command(issue, "/talos sync");
+    expect(last(issue)).toMatch(/machineconfig.*Update branch/s);
+
+    world.push(repository, issue.pull?.headRef ?? "", change);
+    await command(issue, "/talos sync", rejects);
+    expect([last(issue), cluster.writes()]).toEqual([expect.stringContaining("rejected by **bob**"), []]);
+  });
+
+  it.each([
+    { state: "open", mergers: [] },
+    { state: "merged", mergers: ["bob"] },
+  ])("is refused if a config changes while it waits for approval ($state)", async ({ mergers }) => {
+    const { label, command, world, repository, issue, cluster } = await start();
+    for (const by of mergers) world.mergePullRequest(issue, by);
+    await command(issue, "/talos apply talos-m02", { meanwhile: () => void world.push(repository, "main", label()) });
+    expect([last(issue), cluster.writes()]).toEqual([expect.stringContaining("branch_outdated"), []]);
+  });
+});
