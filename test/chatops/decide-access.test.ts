@@ -3,7 +3,9 @@ import { decideAccess } from "../../src/chatops/authorize-command.ts";
 import type { RepositoryRole, ResolvedRule } from "../../src/chatops/permission.ts";
 
 const writers: readonly ResolvedRule[] = [{ role: "write" }];
-const operators: readonly ResolvedRule[] = [{ commands: ["upgrade"], nodes: "worker", userIds: [7], users: ["alice"] }];
+const operators: readonly ResolvedRule[] = [
+  { commands: ["upgrade"], nodes: "worker", role: "read", userIds: [7], users: ["alice"] },
+];
 
 function rightsOf(role: RepositoryRole | "none", ...rules: readonly (readonly ResolvedRule[])[]) {
   return rules.map((ofCluster) => ({ person: { id: 7, login: "alice", role, teams: [] }, rules: ofCluster }));

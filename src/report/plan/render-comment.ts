@@ -5,7 +5,7 @@ import type { SafePlan } from "../../redaction/redacted.ts";
 import { composeObjects } from "../render-objects.ts";
 import { codeSpan } from "../text/escape-markdown.ts";
 import { footerLine, link, linkRevision, paragraph, type ReportContext } from "../text/markdown.ts";
-import { commentLimits, type PageLayout, type Piece, paginate, summaryLimits } from "../text/pack-pieces.ts";
+import { commentLimits, isCutOff, type PageLayout, type Piece, paginate, summaryLimits } from "../text/pack-pieces.ts";
 import { composeDiffs } from "./compose-diffs.ts";
 import { composeForecast, composeLosses, type SyncForecast } from "./compose-forecast.ts";
 import { composeRemarks, composeTable } from "./compose-plan.ts";
@@ -25,8 +25,13 @@ export interface CommentContext extends ReportContext, ReviewContext {
 }
 
 export function renderComment(plan: SafePlan, context: CommentContext): readonly string[] {
-  const { maxParts = commentLimits.maxParts, runUrl } = context;
-  return renderPages(plan, context, { ...commentLimits, maxParts, fullText: link("the job summary", runUrl) });
+  const { maxParts = commentLimits.maxParts, runUrl, forecast } = context;
+  const layout = { ...commentLimits, maxParts, fullText: link("the job summary", runUrl) };
+  const parts = renderPages(plan, context, layout);
+  if (forecast?.onMerge !== "sync" || !isCutOff(parts)) return parts;
+
+  // A merge can't approve what the comment doesn't show.
+  return renderPages(plan, { ...context, forecast: { ...forecast, onMerge: "ask" } }, layout);
 }
 
 export function renderSummary(plan: SafePlan, context: CommentContext): string {

@@ -54,10 +54,17 @@ export function paginate(pieces: readonly Piece[], layout: PageLayout): readonly
   });
 }
 
+const omissionStart = "> [!IMPORTANT]\n> Too long to show here.";
+
+/** Checks whether `paginate` has left anything out. */
+export function isCutOff(parts: readonly string[]): boolean {
+  return parts.some((part) => part.includes(omissionStart));
+}
+
 export function omissionNotice(omitted: readonly Piece[], fullText: string): string {
   if (omitted.length === 0) return "";
   const names = [...new Set(omitted.map((piece) => piece.name))].map(escapeMarkdown);
-  return `> [!IMPORTANT]\n> Too long to show here. See ${fullText} for ${shortList(names, 10, "; ")}.\n\n`;
+  return `${omissionStart} See ${fullText} for ${shortList(names, 10, "; ")}.\n\n`;
 }
 
 /** Fills as few parts as possible. Each part closes its wrappers. */
