@@ -20,6 +20,7 @@ jobs:
     timeout-minutes: 45
     permissions:
       contents: read
+      actions: read
     outputs:
       version: ${{ steps.tag.outputs.version }}
       registry: ${{ steps.tag.outputs.registry }}
@@ -31,6 +32,7 @@ jobs:
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: 24
+          package-manager-cache: false
       - name: Check the tag
         id: tag
         env:
@@ -44,11 +46,19 @@ jobs:
           git merge-base --is-ancestor HEAD "origin/$BRANCH" || fail "its commit isn't on $BRANCH"
           echo "version=$version" >> "$GITHUB_OUTPUT"
           echo "registry=ghcr.io/${GITHUB_REPOSITORY%/*}" | tr '[:upper:]' '[:lower:]' >> "$GITHUB_OUTPUT"
+      # GitHub would create a missing environment without any protection.
+      - name: Check the environment
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          rules=$(gh api "repos/$GITHUB_REPOSITORY/environments/release" --jq '.protection_rules[].type' || true)
+          grep -qx required_reviewers <<< "$rules" || { echo "::error::Add required reviewers to the environment release"; exit 1; }
       # Tests, builds, and compares the build with dist/. The other jobs publish that dist/.
       - run: bash .ci/run
 
   image-and-chart:
     needs: verify
+    environment: release
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     permissions:
@@ -110,6 +120,7 @@ jobs:
   # After the image, because npm never accepts a version twice.
   npm:
     needs: image-and-chart
+    environment: release
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
@@ -123,6 +134,7 @@ jobs:
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: 24
+          package-manager-cache: false
       - run: npm pack
       - uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
         with:
@@ -137,6 +149,7 @@ jobs:
 
   major-tag:
     needs: npm
+    environment: release
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     permissions:
@@ -145,6 +158,8 @@ jobs:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
         with:
           fetch-depth: 0
+          # The tag ruleset lets this deploy key move the tag. It can't exempt one workflow's token.
+          ssh-key: ${{ secrets.RELEASE_KEY }}
       - name: Move the major tag
         run: |
           major=${GITHUB_REF_NAME%%.*}

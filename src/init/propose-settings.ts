@@ -39,7 +39,7 @@ export async function proposeSettings(context: RenderContext, paths?: readonly s
   if (proposals.length === 0) {
     throw new UserError("Cannot find the nodes: no recipe or folder has a Talos config file for each node", {
       code: "layout_unknown",
-      hint: `Write ${defaultSettingsPath} by hand. Start from the example in docs/settings.md, or in docs/topf.md for talosctl gen config.`,
+      hint: `Add new files with git add, or write ${defaultSettingsPath} by hand. Start from the example in docs/settings.md, or in docs/topf.md for talosctl gen config.`,
     });
   }
   return formatSettings(

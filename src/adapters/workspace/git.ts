@@ -1,4 +1,6 @@
 import { execFile } from "node:child_process";
+import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { systemErrorCode, UserError } from "../../errors.ts";
@@ -35,7 +37,7 @@ export async function openRevision(folder: string, revision: string): Promise<Re
 }
 
 /** Returns undefined if git exits with an error. */
-async function runGit(folder: string, args: readonly string[], maxBuffer = maxListBytes, signal?: AbortSignal) {
+export async function runGit(folder: string, args: readonly string[], maxBuffer = maxListBytes, signal?: AbortSignal) {
   try {
     // Take no locks, because the user may be working in this tree.
     return (await run("git", ["--no-optional-locks", "-C", folder, ...args], { maxBuffer, signal })).stdout;
@@ -76,6 +78,24 @@ export async function guessDefaultBranch(folder: string): Promise<string> {
     (await git("symbolic-ref", "--short", "refs/remotes/origin/HEAD")) ??
     (await git("branch", "--format=%(refname:short)", "--list", "main", "master"));
   return names?.split("\n")[0]?.replace(/^origin\//, "") || "main";
+}
+
+/** Looks for `.git` itself, so that a failing git can't make a repository pass for a plain folder. */
+export function isInRepository(folder: string): boolean {
+  if (existsSync(join(folder, ".git"))) return true;
+  return folder !== dirname(folder) && isInRepository(dirname(folder));
+}
+
+/** Opens the local and the remote default branch. Returns undefined on that branch, and outside a repository. */
+export async function openDefaultBranches(folder: string): Promise<readonly RepositoryFiles[] | undefined> {
+  if (!isInRepository(folder)) return undefined;
+
+  const name = await guessDefaultBranch(folder);
+  const current = await runGit(folder, ["symbolic-ref", "--quiet", "HEAD"]);
+  if (current?.trim() === `refs/heads/${name}`) return undefined;
+
+  const refs = [`refs/heads/${name}`, `refs/remotes/origin/${name}`];
+  return (await Promise.all(refs.map((ref) => openRevision(folder, ref)))).filter((files) => files !== undefined);
 }
 
 export interface Remote {

@@ -11,6 +11,7 @@ import { renderTerminal } from "../../report/plan/render-terminal.ts";
 import { resultJson } from "../../report/plan/result-json.ts";
 import { isInvalid, needsUpgrade } from "../../report/plan/summarize-plan.ts";
 import type { CommandCall, ExitCode } from "../io/command.ts";
+import { confirmBranch } from "../io/confirm-branch.ts";
 import { clusterOptions, openRepository, type Repository, readCluster } from "../io/open-repository.ts";
 import { progressLine } from "../io/output.ts";
 
@@ -19,6 +20,8 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const repository = await openRepository(call);
   const cluster = await readCluster(call, repository, args);
   const base = await openBase(call, repository);
+  if (base === undefined) await confirmBranch(call, repository, cluster);
+
   const selectors = args.length === 0 ? ["all"] : args;
   const request = { cluster, files: repository.files, selectors, command: `diff ${selectors.join(" ")}` };
   const ports = {

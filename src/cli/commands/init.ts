@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import pMap from "p-map";
+import { onlyTracked } from "../../adapters/workspace/tracked-files.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
 import { openRenderContext } from "../../config/open-render-context.ts";
 import { UserError } from "../../errors.ts";
@@ -14,7 +15,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const repository = await openRepository(call);
   const { root, files } = repository;
   const path = settingsPath(call, root);
-  const text = await proposeSettings(await openRenderContext(files, { signal }));
+  const text = await proposeSettings(await openRenderContext(await onlyTracked(root, files), { signal }));
   const clusters = await readProposed(text, files);
   const isDryRun = options.flag("dryRun");
   if (!isDryRun && !(await writeFileAtomically(join(root, path), text, { replace: options.flag("force") }))) {

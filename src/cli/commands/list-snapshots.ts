@@ -2,12 +2,15 @@ import { openSnapshots } from "../../adapters/snapshots/open-snapshots.ts";
 import { createRedactor } from "../../redaction/create-redactor.ts";
 import { renderSnapshotsTerminal } from "../../report/answers/snapshot-list.ts";
 import type { CommandCall, ExitCode } from "../io/command.ts";
+import { confirmBranch } from "../io/confirm-branch.ts";
 import { clusterOptions, openRepository, readCluster } from "../io/open-repository.ts";
 
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { output } = call;
   const repository = await openRepository(call);
   const cluster = await readCluster(call, repository, []);
+  await confirmBranch(call, repository, cluster);
+
   const source = await openSnapshots(cluster, clusterOptions(call, repository));
   const snapshots = await source.list(call);
   if (output.json) output.writeJson({ version: 1, kind: "snapshots", cluster: cluster.name, snapshots });

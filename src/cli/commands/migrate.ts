@@ -1,4 +1,5 @@
 /** Converts in memory, proves the result, and only then writes it. */
+
 import { rm, stat } from "node:fs/promises";
 import { join, relative, resolve, sep } from "node:path";
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
@@ -21,6 +22,7 @@ import { resultJson } from "../../report/plan/result-json.ts";
 import { logText } from "../../report/text/plain-text.ts";
 import { openGitHub } from "../doctor/open-github.ts";
 import type { CommandCall, ExitCode } from "../io/command.ts";
+import { confirmBranch } from "../io/confirm-branch.ts";
 import { clusterOptions, openRepository, type Repository, readCluster, settingsPath } from "../io/open-repository.ts";
 import { formatNote, showNotes } from "../io/show-error.ts";
 
@@ -142,6 +144,7 @@ async function compareLive(call: CommandCall, repository: Repository, conversion
   const openAccess = () => openPlanAccess(cluster, files, clusterOptions(call, repository));
   const ports = { factory: await openFactory(cluster), openAccess };
   try {
+    await confirmBranch(call, repository, cluster);
     return (await planChanges({ cluster, files, selectors: ["all"], command: "diff all" }, ports, call)).safe;
   } catch (error) {
     if (!(error instanceof UserError) || call.signal.aborted) throw error;

@@ -2,6 +2,7 @@ import { resolveDesired } from "../../config/desire-nodes.ts";
 import { encodeMachineConfig } from "../../config/tree/machine-config.ts";
 import { openStores } from "../../open-cluster.ts";
 import type { CommandCall, ExitCode } from "../io/command.ts";
+import { confirmBranch } from "../io/confirm-branch.ts";
 import { writeResult } from "../io/files.ts";
 import { clusterOptions } from "../io/open-repository.ts";
 import { renderOneNode, requireBuilt } from "../io/render-one-node.ts";
@@ -11,6 +12,8 @@ import { redactConfig } from "./redact.ts";
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { args, options, output, signal } = call;
   const { repository, cluster, rendered, templateNotes } = await renderOneNode(call, args[0] ?? "");
+  if (!options.flag("keepReferences")) await confirmBranch(call, repository, cluster);
+
   const resolved = options.flag("keepReferences")
     ? rendered
     : await resolveDesired(

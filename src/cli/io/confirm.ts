@@ -6,14 +6,16 @@ import type { CommandCall } from "./command.ts";
 export interface Question {
   /** The name to type. Default: "yes" or "y". */
   readonly name?: string;
+  /** How to answer without a terminal. Default: with `--yes`. */
+  readonly hint?: string;
 }
 
 /** @throws UserError `confirmation_missing` for any other answer, or without a terminal */
-export async function confirm(call: CommandCall, { name }: Question): Promise<void> {
+export async function confirm(call: CommandCall, { name, hint }: Question): Promise<void> {
   if (!call.stdin.isTTY || !call.output.isLive) {
     throw new UserError("Nothing was changed: there is no terminal to confirm on", {
       code: "confirmation_missing",
-      hint: name === undefined ? "Add --yes." : `Add --yes --confirm ${name}.`,
+      hint: hint ?? (name === undefined ? "Add --yes." : `Add --yes --confirm ${name}.`),
     });
   }
   const answer = await ask(call, `Type ${name ?? "yes"} to continue: `);

@@ -1,4 +1,5 @@
 /** Opens the repository and the cluster for a command that changes something. */
+
 import { randomUUID } from "node:crypto";
 import { hostname, userInfo } from "node:os";
 import { resolve } from "node:path";
@@ -11,6 +12,7 @@ import { openCluster } from "../../open-cluster.ts";
 import type { OperatePorts } from "../../operate.ts";
 import { realPace } from "../../real-pace.ts";
 import type { CommandCall, ExitCode } from "./command.ts";
+import { confirmBranch } from "./confirm-branch.ts";
 import { clusterOptions, openRepository, type Repository, readCluster } from "./open-repository.ts";
 import { progressLine } from "./output.ts";
 import { commandError, type GivenCommand } from "./read-command.ts";
@@ -33,6 +35,8 @@ export async function withCluster(
   const cluster = await readCluster(call, repository, selectors);
   const unknown = checkNodes(given, [cluster]);
   if (unknown !== undefined) throw commandError(call, given.line, unknown);
+  await confirmBranch(call, repository, cluster);
+
   const options = clusterOptions(call, repository);
   const { read, write, factory, close } = await openCluster(withOutput(cluster, call), repository.files, options);
   const ports: ClusterSession["ports"] = {

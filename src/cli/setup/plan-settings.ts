@@ -1,4 +1,5 @@
 import { posix } from "node:path";
+import { onlyTracked } from "../../adapters/workspace/tracked-files.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { defaultSettingsPath } from "../../cluster/read-settings.ts";
 import { recordReads } from "../../cluster/repository-files.ts";
@@ -29,7 +30,9 @@ export async function findLayout(call: CommandCall, { files, local }: SetupState
     );
   }
 
-  const text = existing ?? (await proposeSettings(await openRenderContext(local.files, { signal })));
+  const text =
+    existing ??
+    (await proposeSettings(await openRenderContext(await onlyTracked(local.root, local.files), { signal })));
   const clusters = await readProposed(text, local.files);
   const used = new Map<string, string | undefined>();
   for (const cluster of clusters) {

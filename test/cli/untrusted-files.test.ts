@@ -1,0 +1,95 @@
+import { execFileSync } from "node:child_process";
+import { existsSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { editFile } from "../support/example-repository.ts";
+import { readFolder } from "../support/render-repository.ts";
+import { runCli } from "../support/run-cli.ts";
+import { temporaryFolder } from "../support/temporary-folder.ts";
+
+async function commit(files: Readonly<Record<string, string>>) {
+  const root = await temporaryFolder(files);
+  const git = (line: string) =>
+    execFileSync("git", ["-c", "user.name=a", "-c", "user.email=a@example.com", ...line.split(" ")], { cwd: root });
+  for (const line of ["init -q -b main", "add -A", "commit -qm first"]) git(line);
+  return { root, git };
+}
+
+describe("talos-chatops init", () => {
+  const token = "canary.0123456789abcdef";
+  const exported = `export JOIN_TOKEN=${token}\n`;
+  const templates = Object.entries(readFolder("examples/talos-v1.11"))
+    .filter(([path]) => /^talos\/(nodes|machine)/.test(path))
+    .map(([path, text]) => [path, text.replace("ak://talos/MACHINE_TOKEN", "{{ ENV.JOIN_TOKEN }}")]);
+  const script = `#!/bin/bash
+source ./secrets.sh
+talosctl machineconfig patch <(minijinja-cli --env talos/machineconfig.yaml.j2) -p @<(minijinja-cli --env talos/nodes/$1.yaml.j2) | talosctl apply-config -n $1 -f /dev/stdin
+`;
+  const files = { ...Object.fromEntries(templates), "apply.sh": script };
+  const propose = async (root: string) => (await runCli(["init", "--dry-run", "--root", root])).stdout;
+
+  test.each([
+    { name: "no ignored file", more: { ".gitignore": "secrets.sh\n" }, isCopied: false },
+    { name: "no untracked file", more: {}, isCopied: false },
+    { name: "no local edit", more: { "secrets.sh": "export JOIN_TOKEN=fill-in\n" }, isCopied: false },
+    { name: "a committed file", more: { "secrets.sh": exported }, isCopied: true },
+  ])("takes values from $name", async ({ more, isCopied }) => {
+    const { root } = await commit({ ...files, ...more });
+    writeFileSync(join(root, "secrets.sh"), exported);
+
+    const text = await propose(root);
+    expect(text).toContain("JOIN_TOKEN");
+    expect(text.includes(token)).toBe(isCopied);
+  });
+
+  test("follows no link to an ignored file", async () => {
+    const { root, git } = await commit({ ...files, ".gitignore": "local.sh\n", "local.sh": exported });
+    symlinkSync("local.sh", join(root, "secrets.sh"));
+    git("add secrets.sh");
+    expect(await propose(root)).toMatch(/JOIN_TOKEN:(?!.*canary)/);
+  });
+});
+
+describe("the CLI on another branch", () => {
+  const settings = ".github/talos-chatops.yaml";
+  const trusted = "commands: { ak: [sh, store.sh] }";
+
+  async function checkOut(path: string, edit: (text: string) => string) {
+    const text = readFileSync(`examples/talos-v1.11/${settings}`, "utf8").replace(/akeyless:.*/, trusted);
+    const { root, git } = await commit({
+      ...readFolder("examples/talos-v1.11"),
+      [settings]: text,
+      "store.sh": "touch ran\n",
+    });
+    git("checkout -qb stranger");
+    await editFile(join(root, path), edit);
+    git("commit -qam change");
+
+    return async (line: string) => {
+      const { stderr } = await runCli([...line.split(" "), "--root", root]);
+      return { asks: stderr.includes("add --trust-branch"), ran: existsSync(join(root, "ran")) };
+    };
+  }
+
+  const program = (text: string) => text.replace("store.sh", '-c, "touch ran"');
+  const host = (text: string) => text.replace(trusted, "akeyless: { gateway: https://127.0.0.1:1 }");
+  const comment = (text: string) => `${text}# changed\n`;
+
+  test.each([
+    { name: "a program", path: settings, edit: program, line: "render talos-m01" },
+    { name: "a program", path: settings, edit: program, line: "diff" },
+    { name: "a program", path: settings, edit: program, line: "apply all --yes" },
+    { name: "a host", path: settings, edit: host, line: "render talos-m01" },
+    { name: "a script", path: "store.sh", edit: comment, line: "render talos-m01" },
+  ])("asks before $line uses $name of that branch", async ({ path, edit, line }) => {
+    expect(await (await checkOut(path, edit))(line)).toEqual({ asks: true, ran: false });
+  });
+
+  test.each([
+    { edit: comment, line: "render talos-m01", ran: true },
+    { edit: program, line: "render talos-m01 --trust-branch", ran: true },
+    { edit: program, line: "diff --base main", ran: false },
+  ])("doesn't ask for $line", async ({ edit, line, ran }) => {
+    expect(await (await checkOut(settings, edit))(line)).toEqual({ asks: false, ran });
+  });
+});
