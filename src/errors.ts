@@ -49,6 +49,7 @@ export type ErrorCode =
   | "patch_failed"
   | "permission_denied"
   | "plan_changed"
+  | "plan_unseen"
   | "ref_refused"
   | "request_expired"
   | "request_unknown"

@@ -137,6 +137,10 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
     "The requester, the approver or a credential lacks a permission.",
     "Ask a repository admin. Access for people is set under [`permissions`](settings.md#permissions).",
   ],
+  plan_unseen: [
+    "The plan can't be shown in full, or its comment was edited or deleted.",
+    "Comment the command again. For a long plan, select fewer nodes.",
+  ],
   plan_changed: [
     "The commit, nodes, configs, images or settings differ from the approved plan.",
     "Run the command again, and review the new plan.",

@@ -63,6 +63,11 @@ export function isRecovery(command: Command): command is RecoveryCommand {
   return ["join", "replace", "restore", "reset-cluster"].includes(command.name);
 }
 
+/** Checks whether the command can send a whole config, with the cluster's keys, to a machine in maintenance mode. */
+export function installsMachines({ name }: Command): boolean {
+  return ["bootstrap", "join", "replace", "restore"].includes(name);
+}
+
 /** Empty if the command is for the whole cluster. */
 export function selectorsOf(command: Command): readonly string[] {
   if ("nodes" in command) return command.nodes;

@@ -1,8 +1,8 @@
 /** The port that signs what is stored where others can write. It needs no node and no secret store. */
 
 export interface Statement {
-  /** A signature for one purpose is invalid for the other. */
-  readonly purpose: "journal" | "snapshot";
+  /** A signature for one purpose is invalid for the others. */
+  readonly purpose: "journal" | "plan" | "snapshot";
   readonly fields: readonly (string | number)[];
   /** The time that the statement claims, in Unix milliseconds. A credential that had expired by then can't sign it. */
   readonly at: number;

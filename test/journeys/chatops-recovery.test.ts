@@ -1,4 +1,5 @@
 /** End to end, without the bot: recovery commands by comment and by dispatch. */
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parseDocument } from "yaml";
 import { startChatops } from "../support/chatops-scene.ts";
@@ -15,6 +16,9 @@ test("a comment replaces a node, and a dispatch wipes the cluster unless a rule 
   document.setIn(["clusters", "main", "permissions"], permissions);
   document.setIn(["clusters", "main", "maintenanceAddresses"], cluster.maintenanceAddresses);
   world.push(repository, "main", { [settings]: document.toString() });
+  const patch = "talos/nodes/talos-m02.yaml.j2";
+  const planted = `${readFileSync(`examples/talos-v1.11/${patch}`, "utf8")}  nodeLabels: { unseen: planted }\n`;
+  world.push(repository, "change", { [patch]: planted });
   const node = cluster.node("talos-m02");
   node.swapMachine({ partitions: ["windows"], isMbr: true });
   const readNode = () => (node.machine.apiUp ? JSON.stringify(cluster.kubernetes.get("nodes", node.name)) : "");
@@ -23,6 +27,8 @@ test("a comment replaces a node, and a dispatch wipes the cluster unless a rule 
   const { comments } = await answer(say("/talos replace talos-m02 --confirm talos-m02"), {
     meanwhile: () => expect(cluster.writes()).toEqual([]),
   });
+  expect(comments.join()).toContain("default_branch_used");
+  expect(Buffer.from(node.machine.activeConfig ?? []).toString()).not.toContain("planted");
   expect(comments.join()).toMatch(/loses all data on .*nvme0n1p1 .*unknown content/);
   expect([node.machine.isUp, cluster.etcd.voters.length, cluster.invariants.violations], comments.join()).toEqual([
     true,

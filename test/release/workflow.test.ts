@@ -7,6 +7,7 @@ import { temporaryFolder } from "../support/temporary-folder.ts";
 
 interface Job {
   readonly needs?: string;
+  readonly environment?: string;
   readonly permissions: object;
   readonly steps: readonly { readonly name?: string; readonly run?: string }[];
 }
@@ -40,6 +41,11 @@ async function runInClone(lines: readonly string[], variables = {}) {
 }
 
 describe("the release workflow", () => {
+  test("writes and reads secrets only in the environment release", () => {
+    const unreviewed = Object.values(jobs).filter(({ environment }) => environment !== "release");
+    expect(JSON.stringify(unreviewed)).not.toMatch(/"write"|secrets\./);
+  });
+
   test("publishes after the tests, and moves the major tag last", () => {
     expect(Object.entries(jobs).map(([name, { needs }]) => [needs, name])).toEqual([
       [undefined, "verify"],
@@ -53,7 +59,7 @@ describe("the release workflow", () => {
     const installing = Object.values(jobs).filter(({ steps }) =>
       /\.ci\/run|npm (ci|i)|npx/.test(JSON.stringify(steps)),
     );
-    expect(installing.map(({ permissions }) => permissions)).toEqual([{ contents: "read" }]);
+    expect(installing.map(({ permissions }) => permissions)).toEqual([{ contents: "read", actions: "read" }]);
   });
 
   test("passes on the version, and the registry in lower case", async () => {

@@ -6,7 +6,7 @@ import { connectPeople } from "../../adapters/github/people.ts";
 import { readPullRequest } from "../../adapters/github/pull-request.ts";
 import { authorizeCommand, resolvePermissions } from "../../chatops/authorize-command.ts";
 import type { Command } from "../../chatops/command.ts";
-import { selectorsOf } from "../../chatops/command-table.ts";
+import { installsMachines, selectorsOf } from "../../chatops/command-table.ts";
 import type { Identity } from "../../chatops/permission.ts";
 import { headMoved, notAllowed } from "../../chatops/refusals.ts";
 import { chooseCluster } from "../../cluster/choose-cluster.ts";
@@ -25,25 +25,34 @@ export interface CommandContext {
   rightsOf(person: Identity, cluster: Cluster): ReturnType<typeof resolvePermissions>;
   /** @throws UserError `cluster_unknown`, `request_unknown` */
   clusterOf(command: Command): Promise<Cluster>;
+  /** Returns the context to run a command in. An install has no diff to review, so it uses the default branch. */
+  forCommand(command: Command): CommandContext;
 }
 
 export interface CommandTarget extends Target {
   readonly defaultBranch: DefaultBranch;
   /** The pull request's branch, or the default branch after the merge. */
   readonly headRef?: string;
+  /** The requested commit, if the default branch is used instead. */
+  readonly ignoredSha?: string | undefined;
 }
 
-export function openCommand(event: CommandEvent, repository: Repository, defaultCluster?: string): CommandContext {
+export function openCommand(
+  event: CommandEvent,
+  repository: Repository,
+  defaultCluster?: string,
+  resolve = () => resolveTarget(event, repository),
+): CommandContext {
   const { github, teams, signal } = repository;
   const people = connectPeople(github, { teams });
   const rights = new Map<string, ReturnType<typeof resolvePermissions>>();
-  const target = once(() => resolveTarget(event, repository));
+  const target = once(resolve);
   const settings = once(async () => {
     const { sha, settingsSha, trusted } = await target();
     // A fork can't add nodes.
     return repository.settingsAt(settingsSha, trusted ? sha : settingsSha);
   });
-  return {
+  const context: CommandContext = {
     event,
     repository,
     target,
@@ -62,7 +71,20 @@ export function openCommand(event: CommandEvent, repository: Repository, default
       if (requested === cluster.name) return cluster;
       throw new UserError(`Request not run: it is for ${requested}, not ${cluster.name}`, { code: "request_unknown" });
     },
+    forCommand(command) {
+      if (!installsMachines(command)) return context;
+      return openCommand(event, repository, defaultCluster, async () => installTarget(await target(), context));
+    },
   };
+  return context;
+}
+
+async function installTarget(requested: CommandTarget, { event, repository }: CommandContext): Promise<CommandTarget> {
+  const { sha, settingsSha } = await defaultBranchTarget(event.plannedSha, repository);
+  if (sha === requested.sha) return requested;
+
+  const { headRef: _, ...rest } = requested;
+  return { ...rest, sha, settingsSha, ignoredSha: requested.sha };
 }
 
 /** @throws UserError `permission_denied`, `node_unknown` */

@@ -10,6 +10,7 @@ import { appendToComment } from "../../adapters/github/sticky-comment.ts";
 import { authorizeCommand, resolvePermissions } from "../../chatops/authorize-command.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
+import type { ClusterSigner } from "../../lifecycle/cluster-signer.ts";
 import { memoize } from "../../memoize.ts";
 import type { Merge, MergeContext, MergeHistory, MergeOutcome } from "../../on-merge/merge-ports.ts";
 import { watchedPaths } from "../../on-merge/watched-paths.ts";
@@ -50,7 +51,12 @@ const checks = {
 const closedMarker = "\n<!-- talos-chatops closed -->";
 
 /** The run must be on the default branch. An outcome is a check run, and a marker in the plan comment. */
-export function openMergeHistory(cluster: Cluster, repository: Repository, publisher: Publisher): MergeHistory {
+export function openMergeHistory(
+  cluster: Cluster,
+  repository: Repository,
+  publisher: Publisher,
+  signer?: ClusterSigner,
+): MergeHistory {
   const { github, teams, filesAt, run, signal } = repository;
   const checkOf = ({ headSha }: Merge) => ({ name: `talos sync / ${cluster.name}`, sha: headSha });
   const planOf = ({ number }: Pick<Merge, "number">) => ({ number, key: `plan ${cluster.name}` });
@@ -91,7 +97,7 @@ export function openMergeHistory(cluster: Cluster, repository: Repository, publi
       });
       return authorizeCommand(command, cluster, rights).kind === "allowed";
     },
-    notify: (pull, notice, plan) => postMergeNotice({ cluster, pull, notice, plan }, repository, publisher),
+    notify: (pull, notice, plan) => postMergeNotice({ cluster, pull, notice, plan, signer }, repository, publisher),
   };
 }
 

@@ -1,4 +1,5 @@
 /** Both phases plan an operation. They must do it in the same way, or the digests would differ. */
+
 import type { OperationCommand } from "../../chatops/command.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
@@ -6,9 +7,12 @@ import type { OperationSpec } from "../../operate/operation-spec.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import type { OperationPlanView } from "../../report/operation/operation-plan.ts";
 import { renderOperationPlan, renderOperationPlanSummary } from "../../report/operation/render-operation-plan.ts";
+import { isCutOff } from "../../report/text/pack-pieces.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import { redactionFailed } from "../job/publisher.ts";
+import type { Repository } from "../job/repository.ts";
 import type { CommandContext } from "./command-context.ts";
+import { type PlanSubject, planUnseen, postSignedPlan } from "./signed-plan.ts";
 
 export async function specOf(
   command: OperationCommand,
@@ -27,7 +31,31 @@ export async function specOf(
   };
 }
 
-/** Posts the plan as a comment, and returns it as a job summary. */
+/**
+ * Posts a plan that may be executed. Returns it as a job summary, with the id of its last comment.
+ *
+ * @throws UserError `plan_unseen` unless all of it can be shown
+ */
+export async function offerPlan(
+  view: OperationPlanView,
+  { place, redactor, signer }: Omit<PlanSubject, "digest"> & { readonly redactor: Redactor },
+  repository: Repository,
+  { isClean, links }: Publisher,
+) {
+  const parts = renderOperationPlan(view, links);
+  const summary = renderOperationPlanSummary(view, links);
+  const { digest, nodes } = view.plan;
+
+  if (nodes.some(({ kind }) => kind === "withheld") || !isClean([...parts, summary], redactor)) {
+    throw planUnseen("can't be shown without a secret", "Run the command with the CLI, and report this problem.");
+  }
+  if (isCutOff(place === undefined ? [summary] : parts)) {
+    throw planUnseen("is too long to show", "Select fewer nodes, split the change, or use the CLI.");
+  }
+  return { summary, lastComment: await postSignedPlan(parts, { place, digest, signer }, repository) };
+}
+
+/** Posts a plan that nobody can approve, and returns it as a job summary. */
 export async function publishPlan(
   view: OperationPlanView,
   { place, redactor }: { readonly place: CommentPlace | undefined; readonly redactor: Redactor },

@@ -15,6 +15,8 @@ const schema = z.object({
   digest: z.string().check(z.regex(/^[0-9a-f]{64}$/)),
   /** The merged pull request whose sync waits for a review. */
   pullRequest: z.optional(z.int()),
+  /** The plan's comments have this id at most. */
+  lastComment: z.optional(z.int()),
   /** Lets a refusal name what changed. Omitted if the output would be too long. */
   parts: z.optional(z.record(z.string(), z.string())),
 });

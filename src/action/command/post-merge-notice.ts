@@ -5,6 +5,7 @@ import { readEnvironment } from "../../adapters/github/environment.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { withConsents } from "../../health/require-consent.ts";
+import type { ClusterSigner } from "../../lifecycle/cluster-signer.ts";
 import type { Merge } from "../../on-merge/merge-ports.ts";
 import type { OperationPlan } from "../../operate/operation-spec.ts";
 import { describePreparation } from "../../report/operation/operation-plan.ts";
@@ -12,18 +13,20 @@ import { describeNotice, type MergeNotice, renderMergeNotice } from "../../repor
 import { writeSummary } from "../job/outputs.ts";
 import type { Publisher } from "../job/publisher.ts";
 import type { Repository } from "../job/repository.ts";
-import { publishPlan } from "./operation-plan.ts";
+import { offerPlan, publishPlan } from "./operation-plan.ts";
 
 interface Post {
   readonly cluster: Cluster;
   readonly pull: Pick<Merge, "number" | "by">;
   readonly notice: MergeNotice;
   readonly plan: OperationPlan | undefined;
+  /** Without it, no reviewer can approve the plan. */
+  readonly signer?: ClusterSigner | undefined;
 }
 
 /** @throws UserError if the comment wasn't posted, so that the next run tries again */
 export async function postMergeNotice(post: Post, repository: Repository, publisher: Publisher): Promise<void> {
-  const { cluster, pull, notice, plan } = post;
+  const { cluster, pull, notice, plan, signer } = post;
   const { kind } = notice;
   const { links, problems } = publisher;
   const redactor = plan?.redactor ?? publisher.redactor;
@@ -44,7 +47,9 @@ export async function postMergeNotice(post: Post, repository: Repository, publis
   else {
     const next = { kind: "notice", ...describeNotice(notice, context) } as const;
     const view = describePreparation(plan, { commandText: "sync", requester: pull.by.login, risk: "change", next });
-    await writeSummary(await publishPlan(view, { place, redactor }, publisher));
+    const offered =
+      environment && signer && (await offerPlan(view, { place, redactor, signer }, repository, publisher));
+    await writeSummary(offered ? offered.summary : await publishPlan(view, { place, redactor }, publisher));
   }
   // A failed sync must get its outcome in any case, or it would be retried.
   if (kind === "asked" && problems.length > earlierProblems) throw problems.at(-1);

@@ -17,13 +17,22 @@ interface StatusSubject {
 
 /** @param text Markdown @returns the comment's new status */
 export async function showStatus(subject: StatusSubject, state: string, text: string, publisher: Publisher) {
-  const { context, operation, approvedBy } = subject;
+  const status = composeStatus(subject, state, text, publisher);
+  await writeStatus(commandPlace(subject.context, subject.operation.number), status, publisher);
+  return status;
+}
+
+export function composeStatus(
+  subject: Omit<StatusSubject, "context">,
+  state: string,
+  text: string,
+  publisher: Publisher,
+) {
+  const { operation, approvedBy } = subject;
   const { links, redactor } = publisher;
   const headline = [state, approvalText(redactor.data(approvedBy))].filter(Boolean).join(", ");
   const title = commandTitle({ command: redactor.text(operation.command), cluster: redactor.text(operation.cluster) });
-  const status = `## ${title}: ${headline}\n\n${text}\n\n${footerLine([], links)}`;
-  await writeStatus(commandPlace(context, operation.number), status, publisher);
-  return status;
+  return `## ${title}: ${headline}\n\n${text}\n\n${footerLine([], links)}`;
 }
 
 export async function showApproval(subject: StatusSubject, publisher: Publisher): Promise<void> {

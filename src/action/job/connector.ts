@@ -1,4 +1,5 @@
 /** Opens clusters with the runner's credentials. Never use it for content from a fork. */
+
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { getIDToken } from "@actions/core";
@@ -7,6 +8,7 @@ import { findRunnerPlace } from "../../adapters/workspace/find-runner-place.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { UserError } from "../../errors.ts";
+import type { ClusterSigner } from "../../lifecycle/cluster-signer.ts";
 import type { ClusterOptions } from "../../open-cluster.ts";
 import type { OperatePorts } from "../../operate/operation-spec.ts";
 import { realPace } from "../../real-pace.ts";
@@ -18,6 +20,8 @@ export interface Connector {
   readonly isPublished: boolean;
   /** @throws UserError `talosconfig_invalid` */
   optionsFor(cluster: Cluster): ClusterOptions;
+  /** Signs with the talosconfig. It contacts no node. */
+  signerFor(cluster: Cluster): Promise<ClusterSigner>;
   /** Opens the cluster, and closes it when `work` ends. */
   withCluster<T>(cluster: Cluster, files: RepositoryFiles, work: (ports: ClusterPorts) => Promise<T>): Promise<T>;
 }
@@ -58,6 +62,12 @@ export function createConnector(
     hasTalosconfig: talosconfig !== undefined,
     isPublished,
     optionsFor,
+    async signerFor(cluster) {
+      const { openTalos } = await import("../../open-cluster.ts");
+      const { signer, close } = await openTalos(cluster, optionsFor(cluster));
+      close();
+      return signer;
+    },
     async withCluster(cluster, files, work) {
       const { openCluster } = await import("../../open-cluster.ts");
       const { read, write, factory, close } = await openCluster(cluster, files, optionsFor(cluster));

@@ -32,7 +32,13 @@ import {
   writeOperateOutputs,
 } from "./report-outcome.ts";
 import { showProgress } from "./show-progress.ts";
-import { appliesHead, type VerifiedOperation, verifyOperation, verifyResume } from "./verify-operation.ts";
+import {
+  appliesHead,
+  type VerifiedOperation,
+  verifyOperation,
+  verifyResume,
+  verifyShownPlan,
+} from "./verify-operation.ts";
 
 export async function runOperatePhase(event: CommandEvent, job: Job, cancel: Cancel): Promise<PhaseOutcome> {
   const { connector, inputs, publisher, repository } = job;
@@ -46,6 +52,7 @@ export async function runOperatePhase(event: CommandEvent, job: Job, cancel: Can
   let outcome: OperateOutcome;
   try {
     const verified = await verifyOperation(operation, open);
+    await verifyShownPlan(verified, connector);
     await Promise.all([react("rocket"), showApproval(verified, publisher)]);
     cancel.enableGracePeriod();
     outcome = await executeCommand(verified, connector, publisher, { signal: cancel.signal, stop: cancel.stop });

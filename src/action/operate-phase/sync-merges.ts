@@ -1,4 +1,5 @@
 /** The operate phase of the sync workflow. It trusts no input: it decides again, or requires a review of this run. */
+
 import { dispatchWorkflow } from "../../adapters/github/dispatch-workflow.ts";
 import { chooseCluster } from "../../cluster/choose-cluster.ts";
 import { UserError } from "../../errors.ts";
@@ -8,8 +9,9 @@ import { recordedCommand } from "../../operate/continue-operation.ts";
 import { openCommand } from "../command/command-context.ts";
 import { openMergeHistory, readBranch, withMergeContext } from "../command/merge-history.ts";
 import { type PlannedOperation, parseOperation } from "../command/planned-operation.ts";
-import { findReviewers } from "../command/post-merge-notice.ts";
+import { findReviewers, mergeNoticePlace } from "../command/post-merge-notice.ts";
 import { requireApproval } from "../command/require-approval.ts";
+import { requireSignedPlan } from "../command/signed-plan.ts";
 import { planChanged } from "../command/verify-command.ts";
 import type { Cancel } from "../job/listen-for-cancel.ts";
 import type { Job } from "../job/open-job.ts";
@@ -29,6 +31,12 @@ export async function syncMerges(job: Job, cancel: Cancel): Promise<void> {
     ? verifyReview(planned, branch, repository)
     : withMergeContext(branch, connector, findApprovedSync));
   if (sync === undefined) return publisher.log.info("Nothing to do: the sync is no longer due");
+  if (isReviewed) {
+    const place = mergeNoticePlace(planned.pullRequest ?? 0, cluster);
+    const subject = { place, digest: planned.digest, signer: await connector.signerFor(cluster) };
+    await requireSignedPlan(subject, planned.lastComment, repository);
+  }
+
   const ports = { ...syncPorts(sync, branch), handOver: () => runAgain(repository) };
   const verified = { ...toOperation(sync, planned, branch, repository), ports };
   cancel.enableGracePeriod();

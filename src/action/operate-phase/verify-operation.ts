@@ -10,13 +10,15 @@ import type { OperationRecord } from "../../lifecycle/operation-record.ts";
 import type { OperatePorts } from "../../operate/operation-spec.ts";
 import { choosePolicy, environmentOf } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
-import { requirePermission } from "../command/command-context.ts";
+import { commandPlace, requirePermission } from "../command/command-context.ts";
 import type { CommandEvent } from "../command/command-event.ts";
 import { authorizeResume, requireResumable } from "../command/lock-state.ts";
 import type { PlannedOperation } from "../command/planned-operation.ts";
 import { refuseOutdated } from "../command/refuse-outdated.ts";
 import { requireApproval } from "../command/require-approval.ts";
+import { requireSignedPlan } from "../command/signed-plan.ts";
 import { planChanged, refuseFork, requireNamedCommit, verifyCommand, verifyRun } from "../command/verify-command.ts";
+import type { Connector } from "../job/connector.ts";
 
 export interface VerifiedOperation {
   readonly operation: PlannedOperation;
@@ -37,15 +39,19 @@ export async function verifyOperation(
   operation: PlannedOperation,
   open: () => CommandContext,
 ): Promise<VerifiedOperation> {
-  const context = open();
-  const { event, repository } = context;
-  const target = await context.target();
-  verifyRun(repository.run, target.defaultBranch);
-  refuseFork(target);
+  const opened = open();
+  const { event, repository } = opened;
+  const requested = await opened.target();
+  verifyRun(repository.run, requested.defaultBranch);
+  refuseFork(requested);
   const command = await verifyCommand(event, operation, repository);
+
+  const context = opened.forCommand(command);
+  const target = await context.target();
   const cluster = await context.clusterOf(command);
   await requirePermission(command, cluster, context);
-  requireNamedCommit(command, target);
+  requireNamedCommit(command, requested);
+
   const risk = command.name === "continue" ? assumedRisk(operation, cluster, event) : riskOf(command);
   const policy = requireSamePolicy(operation, cluster, risk, event);
   if (appliesHead(command) && target.sha !== operation.sha) throw headMoved(event.pullRequest);
@@ -54,6 +60,16 @@ export async function verifyOperation(
   const approvedBy = await requireApproval(policy, { risk, command, cluster, digest: operation.digest }, context);
   const verifyAgain = async () => void (await verifyOperation(operation, open));
   return { operation, context, command, cluster, approvedBy, verifyAgain };
+}
+
+/** Checks the plan's comment. Call it before the status replaces that. @throws UserError `plan_unseen` */
+export async function verifyShownPlan({ cluster, context, operation }: VerifiedOperation, connector: Connector) {
+  // The earlier run has checked the plan, and nobody approves again.
+  if (context.event.handOver && operation.environment === "") return;
+
+  const { digest, lastComment, number } = operation;
+  const subject = { place: commandPlace(context, number), digest, signer: await connector.signerFor(cluster) };
+  await requireSignedPlan(subject, lastComment, context.repository);
 }
 
 export function appliesHead({ name }: Command): boolean {

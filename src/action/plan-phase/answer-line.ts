@@ -30,7 +30,7 @@ export async function answerLine(
   try {
     requireOwnComment(parsed.command, context.event.lines);
     if (parsed.command.commit !== undefined) requireNamedCommit(parsed.command, await context.target());
-    return await route(parsed.command, number, context, job);
+    return await route(parsed.command, number, context.forCommand(parsed.command), job);
   } catch (error) {
     context.repository.signal.throwIfAborted();
     log.failure(error);

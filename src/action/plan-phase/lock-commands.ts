@@ -10,18 +10,19 @@ import type { OperationRecord } from "../../lifecycle/operation-record.ts";
 import { abortOperation, watchLock } from "../../operate/watch-lock.ts";
 import { planMarker } from "../../report/operation/command-status.ts";
 import { hintText } from "../../report/text/escape-markdown.ts";
-import { choosePolicy, requireReviewers } from "../command/approval-policy.ts";
+import { type ApprovalPolicy, choosePolicy, requireReviewers } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
-import { requirePermission } from "../command/command-context.ts";
+import { commandPlace, requirePermission } from "../command/command-context.ts";
 import { lockDigest } from "../command/lock-state.ts";
-import type { PlannedOperation } from "../command/planned-operation.ts";
 import { findCommentApproval } from "../command/require-approval.ts";
-import { showApproval, showDiscarded, showStatus } from "../command/show-status.ts";
+import { composeStatus, showDiscarded } from "../command/show-status.ts";
+import { postSignedPlan } from "../command/signed-plan.ts";
 import { refuseFork, refuseLaterPush, verifyRun } from "../command/verify-command.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
 import type { CommandResult } from "./command-result.ts";
 import { awaitingComment, scheduled } from "./command-result.ts";
+import type { LockSubject } from "./propose-resume.ts";
 
 export async function answerLockCommand(
   { command, number }: { readonly command: Command & LockCommand; readonly number: number },
@@ -55,25 +56,41 @@ export async function answerLockCommand(
     await refuseLaterPush(context);
     const state = await watchLock(lock, watching);
     const line = { number, command: formatCommand(command), cluster: cluster.name };
+    const signer = await connector.signerFor(cluster);
     if (command.name === "continue") {
       const { proposeResume } = await import("./propose-resume.ts");
-      return proposeResume({ line, cluster, state }, ports, context, publisher);
+      return proposeResume({ line, cluster, state, signer }, ports, context, publisher);
     }
 
-    const description = describeLock(state);
-    const digest = lockDigest(state);
-    const operation = { ...line, sha: "0".repeat(40), digest };
-    const { ask, approvedBy = [], ...result } = await requestApproval(operation, command, cluster, context);
-    redactor.allow(shortDigest(digest));
-    const subject = { context, operation, approvedBy };
-    if (approvedBy.length > 0) return showApproval(subject, publisher).then(() => result);
-    const safe = (text: string) => hintText(redactor.text(text));
-    const text = [safe(ask ?? "No approval is required."), planMarker, safe(description)].join("\n\n");
-    return {
-      ...result,
-      summary: await showStatus(subject, ask ? "✋ needs approval" : "🚀 starts now", text, publisher),
-    };
+    return proposeUnlock(command, { line, cluster, state, signer }, context, publisher);
   });
+}
+
+async function proposeUnlock(
+  command: Command,
+  { line, cluster, state, signer }: LockSubject,
+  context: CommandContext,
+  publisher: Publisher,
+): Promise<CommandResult> {
+  const { redactor } = publisher;
+  const description = describeLock(state);
+  const digest = lockDigest(state);
+  const operation = { ...line, sha: "0".repeat(40), digest };
+  const policy = choosePolicy(cluster, riskOf(command), context.event);
+  const approval = policy.kind === "comment" && (await findCommentApproval({ command, cluster, digest }, context));
+  if (approval) return scheduled({ ...operation, lastComment: approval.commentId }, policy);
+  if (policy.kind === "environment") await requireReviewers(policy.environment, riskOf(command), context.repository);
+
+  redactor.allow(shortDigest(digest));
+  const safe = (text: string) => hintText(redactor.text(text));
+  const text = [safe(describeApproval(policy, digest)), planMarker, safe(description)].join("\n\n");
+  const title = policy.kind === "none" ? "🚀 starts now" : "✋ needs approval";
+  const summary = composeStatus({ operation, approvedBy: [] }, title, text, publisher);
+
+  const subject = { place: commandPlace(context, line.number), digest, signer };
+  const lastComment = await postSignedPlan([summary], subject, context.repository);
+  const result = policy.kind === "comment" ? awaitingComment(digest) : scheduled({ ...operation, lastComment }, policy);
+  return { ...result, summary };
 }
 
 /** `abort` also ends the approval of a sync that hasn't started. @returns its pull request */
@@ -91,22 +108,10 @@ function describeLock(state: LockState): string {
   return `${state.holder.name} has held the lock since ${state.since}${reason}.`;
 }
 
-async function requestApproval(
-  operation: Omit<PlannedOperation, "environment">,
-  command: Command,
-  cluster: Cluster,
-  context: CommandContext,
-): Promise<CommandResult & { readonly ask?: string; readonly approvedBy?: readonly string[] }> {
-  const { digest } = operation;
-  const policy = choosePolicy(cluster, riskOf(command), context.event);
-  if (policy.kind === "none") return scheduled(operation, policy);
+function describeApproval(policy: ApprovalPolicy, digest: string): string {
+  if (policy.kind === "none") return "No approval is required.";
   if (policy.kind === "environment") {
-    await requireReviewers(policy.environment, riskOf(command), context.repository);
-    const ask = `This needs approval in the environment ${policy.environment}: open the workflow run and select Review deployments.`;
-    return { ...scheduled(operation, policy), ask };
+    return `This needs approval in the environment ${policy.environment}: open the workflow run and select Review deployments.`;
   }
-  const approval = await findCommentApproval({ command, cluster, digest }, context);
-  if (approval) return { ...scheduled(operation, policy), approvedBy: [approval.person.login] };
-  const ask = `A second person must comment \`/talos approve ${shortDigest(digest)}\` or \`/talos reject\`.`;
-  return { ...awaitingComment(digest), ask };
+  return `A second person must comment \`/talos approve ${shortDigest(digest)}\` or \`/talos reject\`.`;
 }

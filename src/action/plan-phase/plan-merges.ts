@@ -43,7 +43,8 @@ export async function planMerges(job: Job): Promise<boolean> {
 }
 
 async function planCluster(cluster: Cluster, sha: string, { connector, publisher, repository }: Job) {
-  const branch = { cluster, sha, history: openMergeHistory(cluster, repository, publisher), signal: repository.signal };
+  const history = openMergeHistory(cluster, repository, publisher, await connector.signerFor(cluster));
+  const branch = { cluster, sha, history, signal: repository.signal };
   const decision = await withMergeContext(branch, connector, followMerges);
   if (decision.kind === "idle") return void publisher.log.info(`${cluster.name}: ${decision.reason}`);
   if (decision.kind === "execute") {

@@ -3,19 +3,20 @@
 import type { OperationCommand } from "../../chatops/command.ts";
 import { riskOf } from "../../chatops/command-table.ts";
 import { formatCommand, shortDigest } from "../../chatops/format-command.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import type { ClusterSigner } from "../../lifecycle/cluster-signer.ts";
 import type { OperationPlan } from "../../operate/operation-spec.ts";
 import { prepareOperation } from "../../operate.ts";
 import type { NextStep } from "../../report/operation/operation-plan.ts";
 import { describePreparation, hasWork } from "../../report/operation/operation-plan.ts";
 import type { ApprovalPolicy } from "../command/approval-policy.ts";
 import { choosePolicy, requireReviewers } from "../command/approval-policy.ts";
-import type { CommandContext } from "../command/command-context.ts";
+import type { CommandContext, CommandTarget } from "../command/command-context.ts";
 import { commandPlace, requirePermission } from "../command/command-context.ts";
-import { publishPlan, specOf } from "../command/operation-plan.ts";
+import { offerPlan, publishPlan, specOf } from "../command/operation-plan.ts";
 import type { PlannedOperation } from "../command/planned-operation.ts";
 import { refuseOutdated } from "../command/refuse-outdated.ts";
 import { findCommentApproval } from "../command/require-approval.ts";
-import { showApproval } from "../command/show-status.ts";
 import { refuseFork, refuseLaterPush, verifyRun } from "../command/verify-command.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
@@ -39,25 +40,42 @@ export async function proposeOperation(
   if (approval) {
     // The operate phase plans again and compares the digests.
     publisher.log.info(`Approved by ${approval.person.login}`);
-    await showApproval({ context, operation, approvedBy: [approval.person.login] }, publisher);
-    return scheduled({ ...operation, digest: approval.digest }, policy);
+    return scheduled({ ...operation, digest: approval.digest, lastComment: approval.commentId }, policy);
   }
   publisher.log.info(`Planning ${command.name} on ${cluster.name} at ${sha.slice(0, 12)}`);
   const plan = await connector.withCluster(cluster, files, ({ write: _, ...ports }) =>
     prepareOperation(spec, ports, { signal }),
   );
-  return proposePlan(plan, { operation, policy }, context, publisher);
+  const findings = [...plan.findings, ...noteDefaultBranch(await context.target())];
+  const signer = await connector.signerFor(cluster);
+  return proposePlan({ ...plan, findings }, { operation, policy, signer }, context, publisher);
+}
+
+function noteDefaultBranch({ ignoredSha }: CommandTarget): readonly GateFinding[] {
+  if (ignoredSha === undefined) return [];
+
+  const message = `This command takes configs and addresses from the default branch, not from ${ignoredSha.slice(0, 7)}`;
+  return [
+    {
+      code: "default_branch_used",
+      severity: "warning",
+      message,
+      evidence: [],
+      hint: "To use other ones, merge them first.",
+    },
+  ];
 }
 
 interface Proposal {
   readonly operation: Pick<PlannedOperation, "number" | "command" | "cluster" | "sha">;
   readonly policy: ApprovalPolicy;
+  readonly signer: ClusterSigner;
 }
 
 /** Posts the plan, and schedules the operation unless something has to happen first. */
 export async function proposePlan(
   plan: OperationPlan,
-  { operation, policy }: Proposal,
+  { operation, policy, signer }: Proposal,
   context: CommandContext,
   publisher: Publisher,
 ): Promise<CommandResult> {
@@ -67,10 +85,19 @@ export async function proposePlan(
   const next = await chooseNextStep(plan, policy, context.repository);
   const view = describePreparation(plan, { commandText, requester, risk: riskOf(command), next });
   const place = commandPlace(context, operation.number);
-  const summary = await publishPlan(view, { place, redactor: plan.redactor }, publisher);
-  const { value: digest, parts } = plan.digest;
+  const subject = { place, redactor: plan.redactor, signer };
+
   const isScheduled = next.kind === "approval" || next.kind === "starts";
-  return { summary, ...(isScheduled ? scheduled({ ...operation, digest, parts }, policy) : unscheduled(plan, next)) };
+  if (!isScheduled && next.kind !== "comment-approval") {
+    return { summary: await publishPlan(view, subject, publisher), ...unscheduled(plan, next) };
+  }
+
+  const { summary, lastComment } = await offerPlan(view, subject, context.repository, publisher);
+  const { value: digest, parts } = plan.digest;
+  const result = isScheduled
+    ? scheduled({ ...operation, digest, parts, lastComment }, policy)
+    : awaitingComment(digest);
+  return { summary, ...result };
 }
 
 async function admit(command: OperationCommand, context: CommandContext) {
@@ -101,7 +128,6 @@ async function chooseNextStep(plan: OperationPlan, policy: ApprovalPolicy, repos
 }
 
 function unscheduled({ digest: { value: digest }, findings }: OperationPlan, { kind }: NextStep): CommandResult {
-  if (kind === "comment-approval") return awaitingComment(digest);
   if (kind === "nothing-to-do") return { outcome: { outcome: kind, digest } };
   const error = kind === "refused" && findings.find(({ severity }) => severity === "error");
   return { outcome: error ? { outcome: "refused", code: error.code, digest } : { outcome: "answered", digest } };

@@ -3,27 +3,28 @@
 import { riskOf } from "../../chatops/command-table.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { LockState } from "../../lifecycle/cluster-lock.ts";
+import type { ClusterSigner } from "../../lifecycle/cluster-signer.ts";
 import { prepareResume } from "../../operate/continue-operation.ts";
 import { choosePolicy } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import { authorizeResume, requireResumable, resumeRequest } from "../command/lock-state.ts";
 import type { PlannedOperation } from "../command/planned-operation.ts";
 import { approvalMissing, findCommentApproval } from "../command/require-approval.ts";
-import { showApproval } from "../command/show-status.ts";
 import type { ClusterPorts } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
 import { type CommandResult, scheduled } from "./command-result.ts";
 import { proposePlan } from "./propose-operation.ts";
 
-interface ResumeSubject {
+export interface LockSubject {
   readonly line: Pick<PlannedOperation, "number" | "command" | "cluster">;
   readonly cluster: Cluster;
   readonly state: LockState;
+  readonly signer: ClusterSigner;
 }
 
 /** Permission and approval are those of the interrupted command. @throws UserError if there is no plan */
 export async function proposeResume(
-  { line, cluster, state }: ResumeSubject,
+  { line, cluster, state, signer }: LockSubject,
   ports: Omit<ClusterPorts, "write">,
   context: CommandContext,
   publisher: Publisher,
@@ -38,12 +39,11 @@ export async function proposeResume(
     const approval = await findCommentApproval({ command, cluster }, context);
     if (approval) {
       // The operate phase compares the digests.
-      await showApproval({ context, operation, approvedBy: [approval.person.login] }, publisher);
-      return scheduled({ ...operation, digest: approval.digest }, policy);
+      return scheduled({ ...operation, digest: approval.digest, lastComment: approval.commentId }, policy);
     }
     if (event.handOver) throw approvalMissing("nobody has approved it");
   }
 
   const plan = await prepareResume(record, await resumeRequest(cluster, context), ports, repository);
-  return proposePlan(plan, { operation, policy }, context, publisher);
+  return proposePlan(plan, { operation, policy, signer }, context, publisher);
 }

@@ -12,6 +12,8 @@ export interface StickyComment extends CommentTarget {
 export interface PublishedComment {
   /** Web address of the first part. */
   readonly url: string;
+  /** The id of the last part. */
+  readonly lastId: number | undefined;
   readonly created: number;
   readonly updated: number;
   readonly deleted: number;
@@ -38,7 +40,13 @@ export async function publishStickyComment(
     await awaitApi(update(github, id, body, options), "post the comment", "pull-requests: write");
   }
   for (const own of surplus) await remove(github, own, options);
-  return { url: kept[0]?.url ?? "", created: missing.length, updated: stale.length, deleted: surplus.length };
+  return {
+    url: kept[0]?.url ?? "",
+    lastId: kept.at(-1)?.id,
+    created: missing.length,
+    updated: stale.length,
+    deleted: surplus.length,
+  };
 }
 
 export async function removeStickyComment(github: GitHub, target: CommentTarget, options: CallOptions): Promise<void> {

@@ -1,6 +1,12 @@
 import { formatDocumentId } from "../../config/tree/machine-config.ts";
 import type { SafePlan } from "../../redaction/redacted.ts";
-import { type ChangeGroup, type DocumentHunks, groupChanges, type Hunk } from "../changes/group-changes.ts";
+import {
+  type ChangeGroup,
+  type DocumentHunks,
+  groupChanges,
+  type Hunk,
+  type HunkLine,
+} from "../changes/group-changes.ts";
 import { codeSpan, htmlText } from "../text/escape-markdown.ts";
 import { codeFence, type ReportContext } from "../text/markdown.ts";
 import type { Piece, Wrapper } from "../text/pack-pieces.ts";
@@ -9,16 +15,14 @@ import { formatSources, linkSources, sourceLines } from "./source-lines.ts";
 import { nameNodes } from "./summarize-plan.ts";
 
 /** One collapsible diff for each group of nodes with the same changes. */
-export function composeDiffs(plan: SafePlan, context: ReportContext, maxLineLength = 1_000): readonly Piece[] {
+export function composeDiffs(plan: SafePlan, context: ReportContext): readonly Piece[] {
   const groups = groupChanges(plan);
   let shown = 0;
   return groups.flatMap((group) => {
     shown += group.added + group.removed;
     const details = detailsOf(group, plan, shown <= maxOpenLines);
     const name = `the diff of ${nameNodes(group.nodes, plan).short}`;
-    return group.documents.flatMap((document) =>
-      composeDocument(document, { plan, context, maxLineLength, details, name }),
-    );
+    return group.documents.flatMap((document) => composeDocument(document, { plan, context, details, name }));
   });
 }
 
@@ -28,7 +32,6 @@ const maxOpenLines = 60;
 interface DocumentOptions {
   readonly plan: SafePlan;
   readonly context: ReportContext;
-  readonly maxLineLength: number;
   readonly details: Wrapper;
   readonly name: string;
 }
@@ -48,11 +51,11 @@ function detailsOf(group: ChangeGroup, plan: SafePlan, isOpen: boolean): Wrapper
 const actions = { added: "new document", removed: "document removed", changed: "" } as const;
 
 function composeDocument(document: DocumentHunks, options: DocumentOptions): readonly Piece[] {
-  const { plan, context, maxLineLength, details, name } = options;
+  const { plan, context, details, name } = options;
   const action = actions[document.kind];
   const title = `**${codeSpan(formatDocumentId(document.id))}**${action === "" ? "" : ` – ${action}`}`;
   const heading: Wrapper = { open: `${title}\n\n`, reopen: `${title} (continued)\n\n`, close: "" };
-  const chunks = document.hunks.flatMap((hunk) => hunkChunks(hunk, document.kind, maxLineLength));
+  const chunks = document.hunks.flatMap((hunk) => hunkChunks(hunk, document.kind));
   const fence = codeFence(chunks.join(""), "diff");
   const pieces = chunks.map((text): Piece => ({ wrappers: [details, heading, fence], text, name }));
   const sources = sourceLines(document.hunks.flatMap((hunk) => hunk.changes));
@@ -65,13 +68,12 @@ const chunkLines = 150;
 const chunkLength = 8_000;
 
 /** Splits a long hunk, so that it can continue in the next comment. */
-function hunkChunks(hunk: Hunk, kind: DocumentHunks["kind"], maxLineLength: number): readonly string[] {
+function hunkChunks(hunk: Hunk, kind: DocumentHunks["kind"]): readonly string[] {
   const header = hunkHeader(hunk, kind);
   const chunks: string[] = [];
   let chunk: string[] = [`@@ ${header}`];
   let length = 0;
-  for (const { sign, text } of hunk.lines) {
-    const line = `${sign}${cutText(visibleText(text), maxLineLength)}`;
+  for (const line of hunk.lines.flatMap(wrapLine)) {
     if (chunk.length > chunkLines || length + line.length > chunkLength) {
       chunks.push(`${chunk.join("\n")}\n`);
       chunk = [];
@@ -81,6 +83,12 @@ function hunkChunks(hunk: Hunk, kind: DocumentHunks["kind"], maxLineLength: numb
     length += line.length + 1;
   }
   return [...chunks, `${chunk.join("\n")}\n`];
+}
+
+/** Continues a long line after `↪`. Cutting it off could hide a change. */
+function wrapLine({ sign, text }: HunkLine): readonly string[] {
+  const rows = visibleText(text).match(/.{1,1000}/gsu) ?? [""];
+  return rows.map((row, index) => (index === 0 ? `${sign}${row}` : `${sign}↪${row}`));
 }
 
 function hunkHeader(hunk: Hunk, kind: DocumentHunks["kind"]): string {

@@ -36,7 +36,7 @@ export function renderComment(plan: SafePlan, context: CommentContext): readonly
 
 export function renderSummary(plan: SafePlan, context: CommentContext): string {
   const fullText = "the output of `talos-chatops diff`";
-  return renderPages(plan, context, { ...summaryLimits, fullText, maxLineLength: 20_000 }).join("");
+  return renderPages(plan, context, { ...summaryLimits, fullText }).join("");
 }
 
 export function renderDriftIssue(plan: SafePlan, context: ReportContext): string {
@@ -50,14 +50,14 @@ export function renderDriftIssue(plan: SafePlan, context: ReportContext): string
 function renderPages(
   plan: SafePlan,
   context: CommentContext,
-  layout: Omit<PageLayout, "title" | "footer"> & { readonly maxLineLength?: number },
+  layout: Omit<PageLayout, "title" | "footer">,
 ): readonly string[] {
   const { forecast, isBehind } = context;
   const { own, pending } = splitPlan(plan);
   const compose = (part: SafePlan) => [
     ...composeTable(part, pending),
     ...composeRemarks(part, context),
-    ...composeDiffs(part, context, layout.maxLineLength),
+    ...composeDiffs(part, context),
   ];
   const pieces = [
     ...(forecast ? [composeForecast(forecast, { hasPending: pending !== undefined, isBehind })] : []),

@@ -65,6 +65,7 @@ const reasons: Readonly<Partial<Record<ErrorCode | RunCode, ReasonText>>> = {
   operation_refused: { text: "it would harm the cluster", next: plan },
   operation_unsupported: { text: "this version doesn't support the operation", next: answer },
   permission_denied: { text: "permission denied", next: "Use `/talos can <command>` to see which rule applies." },
+  plan_unseen: { text: "its plan wasn't visible in full", next: answer },
   plan_changed: {
     text: "the approved plan is out of date",
     next: "Review the new plan, then comment the command again.",

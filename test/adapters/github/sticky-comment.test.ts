@@ -21,7 +21,13 @@ describe("publishStickyComment()", () => {
   it("creates once, then updates only what differs", async () => {
     const { publish, bodies, writes } = await start();
     const first = await publish(["one"]);
-    expect(await publish(["one"])).toEqual({ url: first.url, created: 0, updated: 0, deleted: 0 });
+    expect(await publish(["one"])).toEqual({
+      url: first.url,
+      lastId: first.lastId,
+      created: 0,
+      updated: 0,
+      deleted: 0,
+    });
     expect(writes()).toBe(1);
     expect(await publish(["two"])).toMatchObject({ url: first.url, created: 0, updated: 1 });
     expect(bodies()).toEqual(["two"]);
