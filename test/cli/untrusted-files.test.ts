@@ -52,14 +52,14 @@ talosctl machineconfig patch <(minijinja-cli --env talos/machineconfig.yaml.j2) 
 
 describe("the CLI on another branch", () => {
   const settings = ".github/talos-chatops.yaml";
-  const trusted = "commands: { ak: [sh, store.sh] }";
+  const trusted = "commands: { ak: [/bin/sh, store.sh] }";
 
   async function checkOut(path: string, edit: (text: string) => string) {
     const text = readFileSync(`examples/talos-v1.11/${settings}`, "utf8").replace(/akeyless:.*/, trusted);
     const { root, git } = await commit({
       ...readFolder("examples/talos-v1.11"),
       [settings]: text,
-      "store.sh": "touch ran\n",
+      "store.sh": ": > ran\n",
     });
     git("checkout -qb stranger");
     await editFile(join(root, path), edit);
@@ -71,7 +71,7 @@ describe("the CLI on another branch", () => {
     };
   }
 
-  const program = (text: string) => text.replace("store.sh", '-c, "touch ran"');
+  const program = (text: string) => text.replace("store.sh", '-c, ": > ran"');
   const host = (text: string) => text.replace(trusted, "akeyless: { gateway: https://127.0.0.1:1 }");
   const comment = (text: string) => `${text}# changed\n`;
 
