@@ -144,9 +144,10 @@ const defaultRole: RepositoryRole = "write";
  *
  * Anyone can register a login that was given up, so `users` alone isn't enough. Apps have no role, and teams are managed.
  */
-export function minRoleOf({ role, users, teams }: ResolvedRule, person: Person): RepositoryRole | undefined {
+export function minRoleOf({ role, users, userIds, teams }: ResolvedRule, person: Person): RepositoryRole | undefined {
   const isApp = users !== undefined && person.login.endsWith("[bot]");
-  const goesByTeam = teams !== undefined && (users === undefined || teams.some((team) => person.teams.includes(team)));
+  const isListed = userIds?.includes(person.id) === true;
+  const goesByTeam = teams !== undefined && (!isListed || teams.some((team) => person.teams.includes(team)));
   return role ?? (isApp || goesByTeam ? undefined : defaultRole);
 }
 

@@ -14,7 +14,7 @@ function rightsOf(role: RepositoryRole | "none", ...rules: readonly (readonly Re
 describe("decideAccess()", () => {
   it.each([
     { name: "permission on one of two clusters", role: "read", rules: [writers, operators], access: "allowed" },
-    { name: "permission on some nodes only", role: "none", rules: [operators], access: "allowed" },
+    { name: "permission on some nodes only", role: "read", rules: [operators], access: "allowed" },
     { name: "a collaborator without permission", role: "triage", rules: [writers], access: "denied" },
     { name: "a reader without permission", role: "read", rules: [writers], access: "denied" },
     { name: "no access to the repository", role: "none", rules: [writers], access: "ignored" },

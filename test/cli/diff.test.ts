@@ -22,6 +22,10 @@ async function startMatching({ root }: ExampleRepository) {
 }
 
 describe("talos-chatops diff", () => {
+  test("is also called plan, as in comments", async () => {
+    expect((await runCli(["plan", "--help"])).stdout).toContain("talos-chatops diff|plan");
+  });
+
   test("exits with 0 when nothing differs, 2 when something does, and shows no secret", async () => {
     const repository = await exampleRepository("talos-v1.11");
     const { diff, cluster } = await startMatching(repository);

@@ -44,6 +44,7 @@ describe.concurrent("the bot refuses", () => {
     expect(await scene.concluded(second)).toBe("cancelled");
     await scene.settled();
     expect(second.check.output.summary).toContain("comment_changed");
+    expect(issue.comments.map(({ body }) => body).join()).not.toContain("needs approval");
 
     const other = scene.openPull("other", { "other.yaml": "1" });
     const seen = await scene.answered(say("/talos reboot talos-m02 @0123456", { on: other }));

@@ -139,6 +139,13 @@ describe("operate() while another operation is unfinished", () => {
     expect((await scene.continue())?.progress.state).toBe("succeeded");
   });
 
+  it("doesn't warn of the cordon that `continue` has removed", async () => {
+    const scene = await killedAfter("cordon w1", "reboot w1");
+    const result = await scene.continue();
+    expect(result?.prepared.findings.map(({ code }) => code)).toContain("cordoned_by_other");
+    expect(result?.progress).toMatchObject({ state: "succeeded", findings: [] });
+  });
+
   it("is refused while the other one is being handed over", async () => {
     const scene = await operateScene();
     await scene.operate("reboot w1", { runner: { inCluster: true, node: "w1" } });

@@ -64,9 +64,12 @@ describe("the demo page", () => {
     await button("Merge").tap();
     await page.getByRole("alert").getByText("mallory needs write access").waitFor();
 
-    scene().runner.online = false;
     await page.getByLabel("Act as").selectOption("alice");
     await button("Merge").tap();
+    // The nodes have manual changes, which a merge doesn't approve.
+    await button("Approve as bob").waitFor();
+    scene().runner.online = false;
+    await button("Approve as bob").tap();
     await page.locator("body").dispatchEvent("touchmove");
     scene().runner.online = true;
     await button("Compare Git and the nodes").waitFor();
