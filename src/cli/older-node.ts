@@ -1,5 +1,6 @@
 /** Adds what the CLI uses from Node.js 24 to Node.js 20 and 22. */
 import { X509Certificate } from "node:crypto";
+import { setMaxListeners } from "node:events";
 
 export function supportOlderNode(): void {
   addMissing(Map, "groupBy", { value: groupBy });
@@ -13,6 +14,8 @@ export function supportOlderNode(): void {
     });
   }
   keepCombinedSignals();
+  // Every call in flight listens to one abort signal. Node.js 24 has no limit for that, but these warn above ten.
+  setMaxListeners(0);
   hideExperimentalWarnings();
 }
 

@@ -104,6 +104,17 @@ describe.each(nodes)("the installed CLI on Node.js $version", ({ node }) => {
     expect(merge()[".github/workflows/talos-diff.yaml"]).toContain("uses: tools/talos-chatops@");
   });
 
+  test("doesn't warn of many listeners on one abort signal", async () => {
+    const contents = `import { supportOlderNode } from "./src/cli/older-node.ts";
+      supportOlderNode();
+      const { signal } = new AbortController();
+      for (let count = 0; count < 50; count++) signal.addEventListener("abort", () => {});
+      console.log("listening");`;
+    const outdir = await temporaryFolder();
+    await build({ ...buildOptions, stdin: { contents, resolveDir: "." }, outdir });
+    expect(await runScript(`"${node}" stdin.mjs`, outdir)).toEqual(quiet(0, "listening"));
+  });
+
   test("keeps a combined timeout through a garbage collection", async () => {
     const contents = `import { supportOlderNode } from "./src/cli/older-node.ts";
       supportOlderNode();

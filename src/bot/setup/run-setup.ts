@@ -159,7 +159,7 @@ async function readEnvFile(path: string): Promise<string> {
   if (readEnvValue(text, "APP_ID") === undefined) return text;
   throw new UserError(`Cannot set up the App: ${path} already has an APP_ID`, {
     code: "input_invalid",
-    hint: "Choose another file with --env-file, or remove APP_ID from this one.",
+    hint: "Choose another file with --output, or remove APP_ID from this one.",
   });
 }
 

@@ -11,7 +11,7 @@ Registers the bot's GitHub App in the browser, and saves its ID, key and secret 
   --url <address>        the bot's public URL, such as https://talos-bot.example.com
   --organization <name>  owner of the App (default: your account)
   --name <name>          name of the App (default: talos-chatops)
-  --env-file <file>      file to write (default: .env)
+  --output <file>        file to write (default: .env)
   --port <port>          port of the local setup page (default: a free port)
 
 For a GitHub Enterprise Server set GHE_HOST.
@@ -28,7 +28,7 @@ interface SetupCall {
 
 export async function runSetupCommand(call: SetupCall): Promise<FinishedSetup> {
   const { serverUrl, apiUrl, directory, say, signal } = call;
-  const { url, organization, name, port, "env-file": envFile = ".env" } = readArguments(call.args);
+  const { url, organization, name, port, output: envFile = ".env" } = readArguments(call.args);
   if (url === undefined) throw invalid("--url is missing");
   return runSetup({
     webUrl: serverUrl,
@@ -45,7 +45,8 @@ export async function runSetupCommand(call: SetupCall): Promise<FinishedSetup> {
 
 function readArguments(args: readonly string[]) {
   const option = { type: "string" } as const;
-  const options = { url: option, organization: option, name: option, "env-file": option, port: option };
+  // Not `--env-file`: Node.js reads that flag itself, even after the name of the script.
+  const options = { url: option, organization: option, name: option, output: option, port: option };
   try {
     return parseArgs({ args: [...args], options }).values;
   } catch (error) {
