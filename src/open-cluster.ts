@@ -2,6 +2,7 @@
  * Connects a cluster's settings to the adapters, for the action and the CLI. Never use it for content from a fork.
  * Adapters are imported on demand, and they connect on their first call.
  */
+
 import type { SecretStoresOptions } from "./adapters/secret-stores/create-secret-stores.ts";
 import type { SnapshotOptions } from "./adapters/snapshots/open-snapshots.ts";
 import type { TalosConnection, TalosOptions } from "./adapters/talos/connect-talos.ts";
@@ -15,6 +16,7 @@ import type { SecretStore } from "./config/secrets/secret-store.ts";
 import { UserError } from "./errors.ts";
 import type { ImageRegistry } from "./health/probes.ts";
 import type { InspectAccess } from "./inspect.ts";
+import type { ClusterSigner } from "./lifecycle/cluster-signer.ts";
 import type { SnapshotChecks, SnapshotSource, SnapshotStore } from "./lifecycle/snapshot-store.ts";
 import type { ReadAccess, WriteAccess } from "./operate.ts";
 import type { PlanAccess } from "./plan.ts";
@@ -51,7 +53,7 @@ export async function openCluster(
   // The plan reports nodes without a role or an address.
   const nodes = identified.flatMap((node) => ("error" in node ? [] : [node]));
   const { talos, kubernetes, close } = await connect(cluster, nodes, options);
-  const snapshots = lazySnapshots(cluster, options);
+  const snapshots = lazySnapshots(cluster, { ...options, signer: talos.signer });
   const registry = toRegistry(factory);
   const openHelmfile = async () =>
     (await import("./adapters/helmfile/create-helmfile.ts")).createHelmfile(options.environment);
@@ -90,6 +92,12 @@ export async function openInspectAccess(
 ): Promise<InspectAccess> {
   const { talos, kubernetes, close } = await connect(cluster, nodes, options);
   return { nodes: talos.nodes, kubernetes: kubernetes.probe, lock: kubernetes.lock, close };
+}
+
+/** Opens the stored snapshots. It reads the talosconfig, but calls no node. */
+export async function openSnapshotSource(cluster: Cluster, options: ClusterOptions): Promise<SnapshotSource> {
+  const { signer } = await openTalos(cluster, options);
+  return lazySnapshots(cluster, { ...options, signer });
 }
 
 export async function openFactory(cluster: Cluster): Promise<ImageFactory> {
@@ -192,10 +200,14 @@ async function fromControlPlane<T>(
   throw failure ?? new UserError(`Cannot get ${what}: no control plane node found`, { code: "settings_invalid" });
 }
 
-function lazySnapshots(cluster: Cluster, options: ClusterOptions): SnapshotStore & SnapshotSource & SnapshotChecks {
+function lazySnapshots(
+  cluster: Cluster,
+  options: ClusterOptions & { readonly signer: ClusterSigner },
+): SnapshotStore & SnapshotSource & SnapshotChecks {
   const open = async () => (await import("./adapters/snapshots/open-snapshots.ts")).openSnapshots(cluster, options);
   return {
     keep: async (...args) => (await open()).keep(...args),
+    discard: async (...args) => (await open()).discard(...args),
     whyNotSaved: async () => (await open()).whyNotSaved(),
     whyNotRestored: async (...args) => (await open()).whyNotRestored(...args),
     list: async (...args) => (await open()).list(...args),

@@ -207,7 +207,10 @@ const bucket = z.strictObject({
 
 const retention = z
   .strictObject({
-    last: optional(z.int().check(z.minimum(1, "must be at least 1")), "Keep this many of the newest snapshots."),
+    last: optional(
+      z.int().check(z.minimum(1, "must be at least 1")),
+      "Keep this many of the newest snapshots, but never fewer than two (default: 7).",
+    ),
     days: optional(z.int().check(z.minimum(1, "must be at least 1")), "Keep all snapshots of this many days."),
   })
   .check(z.refine(({ last, days }) => (last ?? days) !== undefined, "must have last or days"));

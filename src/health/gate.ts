@@ -77,6 +77,7 @@ export type GateCode =
   | "secure_boot_installer"
   | "services_unhealthy"
   | "snapshot_refused"
+  | "snapshot_unsigned"
   | "staged_config"
   | "staged_upgrade"
   | "rollback_unsafe"

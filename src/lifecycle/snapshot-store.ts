@@ -21,6 +21,8 @@ export interface KeptSnapshot {
   readonly encrypted: boolean;
   /** The file is in a folder that will be emptied. */
   readonly temporary?: boolean;
+  /** The temporary file was deleted when the operation ended. */
+  readonly discarded?: boolean;
   /** How many old snapshots were deleted. */
   readonly deleted?: number;
   /** Why old snapshots couldn't be deleted. */
@@ -30,14 +32,18 @@ export interface KeptSnapshot {
 export interface SnapshotStore {
   /** Stores nothing if the snapshot is truncated or damaged. @throws UserError `snapshot_invalid` */
   keep(request: SnapshotRequest, waiting: Waiting): Promise<KeptSnapshot>;
+  /** Deletes a temporary snapshot. */
+  discard(snapshot: KeptSnapshot): Promise<void>;
 }
 
 export interface StoredSnapshot {
   readonly name: string;
   /** A path or a URL. */
   readonly location: string;
-  /** ISO 8601. */
-  readonly takenAt: string;
+  /** ISO 8601. Undefined if the file's name has no time. */
+  readonly takenAt: string | undefined;
+  /** Whether a credential of this cluster has signed it. `find` and `fetch` also compare the content. */
+  readonly signed: boolean;
   /** Size of the stored file. */
   readonly bytes: number;
   readonly encrypted: boolean;

@@ -1,5 +1,6 @@
 /** Executes a plan under the lock, and always releases the lock. */
 
+import { riskOf } from "../chatops/command-table.ts";
 import { UserError } from "../errors.ts";
 import { isApiDown } from "../health/api-outage.ts";
 import { leaderIndex } from "../health/etcd-members.ts";
@@ -186,7 +187,7 @@ async function executeAndClose(
   progress.end(ended.state, ended.reason);
   if (ended.bug !== undefined) throw ended.bug;
   const { prepared } = plan;
-  const { snapshot } = execution;
+  const snapshot = await discardTemporary(ended, plan, execution);
   const suggested = ended.state === "succeeded" ? plan.suggestedChange : undefined;
   return {
     progress: prepared.redactor.data(progress.current()),
@@ -194,6 +195,19 @@ async function executeAndClose(
     ...(snapshot && { snapshot }),
     ...(suggested && { suggestedChange: prepared.redactor.data(suggested) }),
   };
+}
+
+/** Deletes a temporary snapshot, unless it was the purpose of the command, or may be the last copy of etcd's data. */
+async function discardTemporary({ state }: ExecutionResult, plan: ExecutablePlan, { snapshot, ports }: Execution) {
+  const wasPrecaution = plan.intent.nodes.length > 0 && riskOf(plan.prepared.command) !== "destroy";
+  const wentWell = state !== "failed" && state !== "cancelled";
+  if (!snapshot?.temporary || !wasPrecaution || !wentWell) return snapshot;
+
+  // If this fails, the report says where the file still is.
+  return ports.snapshots.discard(snapshot).then(
+    () => ({ ...snapshot, discarded: true }),
+    () => snapshot,
+  );
 }
 
 async function changeCluster(

@@ -34,7 +34,7 @@ async function start() {
     run,
     bootstrap: (endpoint: string) => openTalosApi(cluster, { endpoint }).machine.bootstrap({}),
     snapshot: () => run("etcd", "snapshot", "--yes", "--output", snapshots),
-    files: () => readdir(snapshots),
+    files: async () => (await readdir(snapshots)).filter((name) => !name.endsWith(".sig")),
     etcdCalls: () => cluster.nodes.flatMap(({ calls }) => calls.flatMap(({ method }) => /Etcd\w+/.exec(method) ?? [])),
   };
 }

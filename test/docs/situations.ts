@@ -132,6 +132,9 @@ async function lostQuorum(reader: Reader, line: string): Promise<void> {
   for (const node of nodes.slice(1, 3)) node.swapMachine();
   await expect.poll(() => nodes.every(({ machine }) => machine.apiUp)).toBe(true);
   await runFirst(reader, "etcd snapshot");
+  // A renamed snapshot loses its signature.
+  if (line.includes("latest")) return;
+
   const [saved] = await readdir(reader.path("snapshots"));
   const [name] = /main-\w+/.exec(line) ?? [placeholders["<name>"]];
   await rename(reader.path(`snapshots/${saved}`), reader.path(`snapshots/${name}.db`));

@@ -23,7 +23,7 @@ describe.concurrent("a command in a comment", () => {
     expect(live).not.toMatch(/needs approval|To approve/);
     expect(live).toContain("✅ done, 1 of 1 node");
     expect(live).toContain("approved by **bob**");
-    expect(live).toMatch(/The etcd snapshot .* is temporary/);
+    expect(live).toMatch(/The etcd snapshot .* was temporary, and is deleted/);
     expect(live).not.toContain("kept");
     expect(live).toContain("```mermaid\ngantt");
     const deployment = [...scene.repository.deployments.values()].find(({ task }) => task === "talos");

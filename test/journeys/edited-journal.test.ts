@@ -7,8 +7,8 @@ const inHours = (hours: number) => new Date(Date.now() + hours * 3_600_000).toIS
 
 async function pausedSync(): Promise<ChatopsScene> {
   const windows = `    windows: [{ from: "${inHours(3)}", to: "${inHours(5)}", timezone: UTC }]\n`;
-  const change = (text: string) => text.replace("nconnect=16", "nconnect=8");
-  const scene = await startChatops({ settings: (text) => text + windows, change });
+  const template = (text: string) => text.replace("nconnect=16", "nconnect=8");
+  const scene = await startChatops({ settings: (text) => text + windows, template });
 
   const { comments } = await scene.answer(scene.say("/talos sync"));
   expect(comments.join()).toContain("paused");

@@ -21,18 +21,25 @@ test("a scheduled run saves an artifact without an approval or an admin, and a c
   const secrets = { TALOSCONFIG: scene.cluster.createTalosconfig({ roles: ["os:reader", "os:etcd:backup"] }) };
   const options = { workflow, jobs: ["snapshot"], environment, secrets, approver: undefined };
 
-  await scene.dispatch({ mode: "snapshot" }, options);
-  expect([...artifacts.keys()], "a manual run deletes nothing").toEqual([1, 2]);
+  for (let count = 0; count < 3; count++) {
+    await scene.dispatch({ mode: "snapshot" }, options);
+    // Snapshots of the same second have the same name.
+    await expect.poll(() => Date()).not.toBe(Date());
+  }
+  expect([...artifacts.keys()], "a manual run deletes nothing").toEqual([1, 2, 3, 4, 5, 6, 7]);
 
   const { jobs, run } = await scene.dispatch({}, { ...options, event: scheduleEvent(scene.from, "43 2 * * *") });
   expect(jobs).toMatchObject([
-    { state: "done", step: { summary: expect.stringMatching(/main-\d+T\d+Z.* is saved at .*artifacts\/3.* Deleted/) } },
+    { state: "done", step: { summary: expect.stringMatching(/main-\d+T\d+Z.* is saved at .*artifacts\/8.* Deleted/) } },
   ]);
-  expect([artifacts.has(1), artifacts.has(3)]).toEqual([false, true]);
+  expect(
+    [1, 2, 8].filter((id) => artifacts.has(id)),
+    "a foreign file stays",
+  ).toEqual([1, 8]);
 
   const { comments } = await scene.answer(scene.say("/talos etcd snapshots"));
-  expect(comments[0]).toContain(artifacts.get(3)?.name.replace(".db.age", ""));
-  expect(comments[0]).toContain(`/actions/runs/${run.id}/artifacts/3)`);
+  expect(comments[0]).toContain(artifacts.get(8)?.name.replace(".db.age", ""));
+  expect(comments[0]).toContain(`/actions/runs/${run.id}/artifacts/8)`);
 });
 
 test("a run fails if its snapshot wouldn't outlive the job, or if a pull request started it", async () => {

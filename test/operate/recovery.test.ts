@@ -119,6 +119,14 @@ test.each([2, 3, 4, 5, 6, 7, 8, 9])("continue finishes a replace that was killed
 });
 
 describe("restore", () => {
+  test("takes a snapshot of talosctl by its name, with a warning", async () => {
+    const { world, operate } = await recoveryScene({ lost: ["m2", "m3"] });
+    world.snapshotFiles.set("db.snapshot", makeSnapshot(4));
+    const result = await operate(restore.replace("latest", "db.snapshot"));
+    expect(result?.prepared.findings).toContainEqual(expect.objectContaining({ code: "snapshot_unsigned" }));
+    expect(result?.progress.state).toBe("succeeded");
+  });
+
   test("changes nothing if the snapshot is damaged", async () => {
     const { world, operate } = await recoveryScene({ lost: ["m2", "m3"] });
     world.snapshotFiles.set(`${snapshotName}.db`, makeSnapshot(4).fill(1, 100, 101));

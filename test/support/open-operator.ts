@@ -3,7 +3,6 @@
 import { setTimeout } from "node:timers/promises";
 import { connectKubernetes } from "../../src/adapters/kubernetes/connect-kubernetes.ts";
 import type { Timers } from "../../src/adapters/kubernetes/lock/lease-clock.ts";
-import { createFolderStore } from "../../src/adapters/snapshots/folder-store.ts";
 import { openSnapshots } from "../../src/adapters/snapshots/open-snapshots.ts";
 import { connectTalos, type TalosConnection } from "../../src/adapters/talos/connect-talos.ts";
 import { formatCommand } from "../../src/chatops/format-command.ts";
@@ -57,6 +56,10 @@ export async function openOperator(
     kubernetes.close();
     talos.close();
   };
+  const store = await openSnapshots(
+    { name: "main", snapshots: { directory: snapshots, recipients: [], beforeControlPlanes: true } },
+    { root: snapshots, temporaryFolder: snapshots, environment: {}, signer: talos.signer },
+  );
   const ports: OperatePorts = {
     access: {
       liveNodes: talos.liveNodes,
@@ -67,10 +70,7 @@ export async function openOperator(
       stores: [],
       helmVersions: async () => undefined,
       registry: { architecturesOf: async () => [], hasImage: async () => true },
-      storedSnapshots: await openSnapshots(
-        { name: "main", snapshots: { recipients: [], beforeControlPlanes: true } },
-        { root: snapshots, temporaryFolder: snapshots, environment: {} },
-      ),
+      storedSnapshots: store,
       close,
     },
     write: {
@@ -78,7 +78,7 @@ export async function openOperator(
       nodes: talos.control,
       kubernetes: kubernetes.control,
       lock: kubernetes.lock,
-      snapshots: createFolderStore({ directory: snapshots, recipients: [] }),
+      snapshots: store,
     },
     holder: { name: identity, identity },
     runner: { inCluster: false },

@@ -1,11 +1,11 @@
 import { type Authority, createAuthority } from "../../simulators/certificates/authority.ts";
 import { createSigner } from "../../src/adapters/talos/talosconfig/create-signer.ts";
 
-export const authority = createAuthority();
+const authority = createAuthority();
 
 /** Returns the signer of a new talosconfig. */
 export function signerFor(roles = ["os:admin"], issuer: Authority = authority) {
-  const keys = { ...issuer.issueClient({ roles }), authorities: issuer.certificate };
+  const keys = { ...issuer.issueClient({ roles, notAfter: new Date("2090-01-01") }), authorities: issuer.certificate };
   return createSigner(() => keys);
 }
 

@@ -1,6 +1,8 @@
 import { createHash } from "node:crypto";
 import { type CheckOptions, createSnapshotChecks } from "../../src/adapters/snapshots/check-snapshots.ts";
+import { signSnapshot } from "../../src/adapters/snapshots/snapshot-signature.ts";
 import { createSnapshotSource } from "../../src/adapters/snapshots/snapshot-source.ts";
+import { signer } from "./signer.ts";
 
 /** A fake etcd snapshot: pages, followed by their hash. */
 export function makeSnapshot(pages: number, fill = 7): Buffer {
@@ -13,10 +15,19 @@ export async function* inChunks(bytes: Uint8Array, size: number): AsyncGenerator
   for (let start = 0; start < bytes.length; start += size) yield bytes.subarray(start, start + size);
 }
 
-/** @param files by name, such as `main-20261123T084026Z.db` */
+/** Returns the files and a signature for each. */
+export function withSignatures(files: Record<string, Uint8Array>, by = signer): Record<string, Uint8Array> {
+  const signatures = Object.entries(files).map(([name, content]) => {
+    const hash = createHash("sha256").update(content).digest("hex");
+    return [`${name}.sig`, Buffer.from(signSnapshot({ name, bytes: content.length, hash }, by))];
+  });
+  return { ...Object.fromEntries(signatures), ...files };
+}
+
+/** @param files by name, such as `main-20261123T084026Z.db`. All with such a name count as signed. */
 export function snapshotsInMemory(files: Map<string, Uint8Array>, options: CheckOptions = { environment: {} }) {
   const list = async () =>
-    [...files].map(([name, content]) => ({
+    Object.entries(withSignatures(Object.fromEntries(files))).map(([name, content]) => ({
       name,
       location: `/snapshots/${name}`,
       bytes: content.length,
@@ -25,6 +36,7 @@ export function snapshotsInMemory(files: Map<string, Uint8Array>, options: Check
     }));
   const source = createSnapshotSource({
     cluster: "main",
+    signer,
     destination: { location: "/snapshots", list },
     environment: {},
   });

@@ -1,5 +1,5 @@
-import { openSnapshots } from "../../adapters/snapshots/open-snapshots.ts";
 import type { Command } from "../../chatops/command.ts";
+import { openSnapshotSource } from "../../open-cluster.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import type { SafeAnswer } from "../../report/answers/render-answers.ts";
 import { composeSnapshots } from "../../report/answers/snapshot-list.ts";
@@ -15,7 +15,7 @@ export async function listSnapshots(
 ): Promise<SafeAnswer> {
   const cluster = await context.clusterOf(command);
   await requirePermission(command, cluster, context);
-  const source = await openSnapshots(cluster, connector.optionsFor(cluster));
+  const source = await openSnapshotSource(cluster, connector.optionsFor(cluster));
   const snapshots = redactor.data(await source.list(context.repository));
   return { kind: "pieces", pieces: composeSnapshots(snapshots, { hasLinks: cluster.snapshots.artifact === true }) };
 }

@@ -1,11 +1,14 @@
 /** Stores verified etcd snapshots in a folder. If recipients are set, no plaintext reaches the disk. */
+
 import { type FileHandle, mkdir, open, rename, unlink } from "node:fs/promises";
-import { join, resolve } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { systemErrorCode, UserError } from "../../errors.ts";
-import type { SnapshotRequest, SnapshotStore } from "../../lifecycle/snapshot-store.ts";
+import type { Waiting } from "../../health/probes.ts";
+import type { KeptSnapshot, SnapshotRequest } from "../../lifecycle/snapshot-store.ts";
 import { diskError } from "./folder.ts";
 import { type AgeSeal, sealAge } from "./seal-age.ts";
-import { type CheckedSnapshot, createBufferedWriter, createSnapshotCheck, inPieces } from "./snapshot-stream.ts";
+import { type FileFacts, signatureSuffix } from "./snapshot-signature.ts";
+import { createBufferedWriter, createSnapshotCheck, inPieces } from "./snapshot-stream.ts";
 
 export interface FolderStoreOptions {
   /** Created if missing, readable only by the owner. */
@@ -16,9 +19,14 @@ export interface FolderStoreOptions {
   readonly maxBytes?: number;
 }
 
+interface FolderStore {
+  /** `file` describes what was written. In a shared folder, reading it back could give another file. */
+  keep(request: SnapshotRequest, waiting: Waiting): Promise<KeptSnapshot & { readonly file: FileFacts }>;
+}
+
 const defaultMaxBytes = 64 * 1024 ** 3;
 
-export function createFolderStore({ maxBytes = defaultMaxBytes, ...options }: FolderStoreOptions): SnapshotStore {
+export function createFolderStore({ maxBytes = defaultMaxBytes, ...options }: FolderStoreOptions): FolderStore {
   const directory = resolve(options.directory);
   return {
     async keep(request, { signal }) {
@@ -26,12 +34,21 @@ export function createFolderStore({ maxBytes = defaultMaxBytes, ...options }: Fo
       const seal = options.recipients.length === 0 ? undefined : await sealAge(options.recipients);
       const path = join(directory, `${request.name}.db${seal === undefined ? "" : ".age"}`);
       signal.throwIfAborted();
-      const { bytes, sha256 } = await writeAtomically(path, directory, (file) =>
+      const { bytes, sha256, written } = await writeAtomically(path, directory, (file) =>
         writeChecked(file, request, { seal, maxBytes, signal }),
       );
-      return { name: request.name, location: path, bytes, sha256, encrypted: seal !== undefined };
+      const file = { name: basename(path), ...written };
+      return { file, name: request.name, location: path, bytes, sha256, encrypted: seal !== undefined };
     },
   };
+}
+
+/** Saves a signature beside the snapshot at `path`. */
+export function writeSignature(path: string, text: string): Promise<void> {
+  return writeAtomically(path + signatureSuffix, dirname(path), async (file) => {
+    await file.writeFile(text);
+    await file.sync();
+  });
 }
 
 /** The file gets its name only when it is complete. A failure leaves nothing behind. */
@@ -66,7 +83,7 @@ interface Writing {
   readonly signal: AbortSignal;
 }
 
-async function writeChecked(file: FileHandle, request: SnapshotRequest, writing: Writing): Promise<CheckedSnapshot> {
+async function writeChecked(file: FileHandle, request: SnapshotRequest, writing: Writing) {
   const { seal, maxBytes, signal } = writing;
   const check = createSnapshotCheck();
   const output = createBufferedWriter(file);
@@ -80,12 +97,12 @@ async function writeChecked(file: FileHandle, request: SnapshotRequest, writing:
     if (seal === undefined) await output.write(piece);
     else for (const bytes of seal.seal(piece, last)) await output.write(bytes).then(() => release(bytes));
   }
-  await output.flush();
+  const written = await output.finish();
   const checked = check.finish();
   if (checked.state === "truncated") throw invalid(request, `it is truncated after ${checked.bytes} bytes`);
   if (checked.state === "damaged") throw invalid(request, "its checksum doesn't match");
   await file.sync();
-  return checked;
+  return { ...checked, written };
 }
 
 /** Frees the buffer now. The garbage collector would let many of them pile up. */

@@ -15,14 +15,13 @@ export function openFolder(directory: string): Destination {
   };
 }
 
-export async function findFile(path: string): Promise<(StoredFile & { readonly modified: Date }) | undefined> {
+export async function findFile(path: string): Promise<StoredFile | undefined> {
   const status = await stat(path).catch(unlessMissing(path));
   if (!status?.isFile()) return undefined;
   return {
     name: basename(path),
     location: path,
     bytes: status.size,
-    modified: status.mtime,
     async *read({ signal }) {
       try {
         yield* createReadStream(path, { signal });

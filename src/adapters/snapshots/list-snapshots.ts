@@ -1,25 +1,51 @@
 import type { Waiting } from "../../health/probes.ts";
+import type { ClusterSigner } from "../../lifecycle/cluster-signer.ts";
 import type { Destination, StoredFile, StoredSnapshot } from "../../lifecycle/snapshot-store.ts";
+import { parseFileName } from "./parse-file-name.ts";
+import { readSignedHash, signatureSuffix } from "./snapshot-signature.ts";
+
+export interface SnapshotPlace {
+  readonly cluster: string;
+  readonly destination: Destination;
+  readonly signer: ClusterSigner;
+}
 
 export interface SnapshotFile {
   readonly snapshot: StoredSnapshot;
   readonly file: StoredFile;
+  /** Several artifacts can have the same name. */
+  readonly signatures: readonly StoredFile[];
+  readonly signedHash: string | undefined;
 }
 
-const fileName = /^((.+)-(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z(?:-before-restore)?)\.db(\.age)?$/;
+/** Yields the files that are named like this cluster's snapshots, newest first. Each costs one small download. */
+export async function* listSnapshots(place: SnapshotPlace, waiting: Waiting): AsyncGenerator<SnapshotFile> {
+  const files = await place.destination.list(waiting);
+  const named = files.filter(({ name }) => parseFileName(name)?.cluster === place.cluster);
+  for (const file of named.toSorted((a, b) => (a.name < b.name ? 1 : -1))) {
+    yield await examineFile(file, files, place.signer, waiting);
+  }
+}
 
-/** Newest first. Ignores all other files, so that clusters can share a destination. */
-export async function listSnapshots(
-  destination: Destination,
-  cluster: string,
+/** Describes a file, and looks for its signature among its neighbors. */
+export async function examineFile(
+  file: StoredFile,
+  neighbors: readonly StoredFile[],
+  signer: ClusterSigner,
   waiting: Waiting,
-): Promise<readonly SnapshotFile[]> {
-  const found = (await destination.list(waiting)).flatMap((file) => {
-    const [, name = "", owner, year, month, day, hour, minute, second, age] = fileName.exec(file.name) ?? [];
-    const takenAt = `${year}-${month}-${day}T${hour}:${minute}:${second}Z`;
-    if (owner !== cluster || Number.isNaN(Date.parse(takenAt))) return [];
-    const { location, bytes } = file;
-    return [{ file, snapshot: { name, location, takenAt, bytes, encrypted: age !== undefined } }];
-  });
-  return found.toSorted((a, b) => Date.parse(b.snapshot.takenAt) - Date.parse(a.snapshot.takenAt));
+): Promise<SnapshotFile> {
+  const signatures = neighbors.filter(({ name }) => name === file.name + signatureSuffix);
+  const signedHash = await readSignedHash(file, signatures, signer, waiting);
+
+  const { name = file.name, takenAt } = parseFileName(file.name) ?? {};
+  const { location, bytes } = file;
+  const snapshot = {
+    name,
+    location,
+    takenAt,
+    bytes,
+    encrypted: file.name.endsWith(".age"),
+    signed: signedHash !== undefined,
+  };
+  return { snapshot, file, signatures, signedHash };
 }

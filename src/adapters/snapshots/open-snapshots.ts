@@ -5,11 +5,14 @@ import { resolve, sep } from "node:path";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import type { Waiting } from "../../health/probes.ts";
+import type { ClusterSigner } from "../../lifecycle/cluster-signer.ts";
 import type { Destination, SnapshotChecks, SnapshotSource, SnapshotStore } from "../../lifecycle/snapshot-store.ts";
 import { type CheckOptions, createSnapshotChecks, refuseUnencrypted } from "./check-snapshots.ts";
+import { deleteOld } from "./delete-old.ts";
 import { openFolder } from "./folder.ts";
-import { createFolderStore } from "./folder-store.ts";
-import { listSnapshots } from "./list-snapshots.ts";
+import { createFolderStore, writeSignature } from "./folder-store.ts";
+import type { SnapshotPlace } from "./list-snapshots.ts";
+import { type FileFacts, signatureSuffix, signSnapshot } from "./snapshot-signature.ts";
 import { createSnapshotSource, type SnapshotSourceOptions } from "./snapshot-source.ts";
 
 export interface SnapshotOptions extends Pick<SnapshotSourceOptions, "currentFolder">, CheckOptions {
@@ -26,28 +29,52 @@ type SnapshotCluster = Pick<Cluster, "name" | "snapshots">;
 
 export async function openSnapshots(
   cluster: SnapshotCluster,
-  options: SnapshotOptions,
+  options: SnapshotOptions & { readonly signer: ClusterSigner },
 ): Promise<SnapshotStore & SnapshotSource & SnapshotChecks> {
-  const { directory: configured, recipients } = cluster.snapshots;
+  const { directory: configured, recipients, keep } = cluster.snapshots;
   const directory = resolve(options.root, configured ?? options.temporaryFolder);
   const isTemporary =
     configured === undefined ||
     options.jobFolders?.some((folder) => (directory + sep).startsWith(resolve(folder) + sep));
   const destination = (await openRemote(cluster, options)) ?? openFolder(directory);
-  const source = createSnapshotSource({ ...options, cluster: cluster.name, destination });
+  const place = { cluster: cluster.name, destination, signer: options.signer };
+  const source = createSnapshotSource({ ...options, ...place });
   return {
     ...source,
     ...createSnapshotChecks(cluster, source, options),
     async keep(request, waiting) {
       await refuseUnencrypted(cluster, options);
       if (destination.upload && recipients.length === 0) throw new Error("uploads must be encrypted");
-      const local = await createFolderStore({ directory, recipients }).keep(request, waiting);
-      const url = await destination.upload?.(local.location, waiting).finally(() => rm(local.location));
-      if (url === undefined && isTemporary) return { ...local, temporary: true };
-      const retention = request.keepsOld ? {} : await deleteOld(cluster, request.name, destination, waiting);
-      return { ...local, location: url ?? local.location, ...retention };
+      const { file, ...local } = await createFolderStore({ directory, recipients }).keep(request, waiting);
+      const location = await signAndUpload(local.location, file, place, waiting);
+      if (isTemporary && !destination.upload) return { ...local, temporary: true };
+
+      const retention = keep && !request.keepsOld ? await deleteOld(request.name, keep, place, waiting) : {};
+      return { ...local, location, ...retention };
     },
+    discard: ({ location }) => removeLocal(location),
   };
+}
+
+/** Returns where the snapshot is now. The signature goes last, so that only a complete file has one. */
+async function signAndUpload(
+  path: string,
+  file: FileFacts,
+  { destination, signer }: SnapshotPlace,
+  waiting: Waiting,
+): Promise<string> {
+  try {
+    await writeSignature(path, signSnapshot(file, signer));
+    const url = await destination.upload?.(path, waiting);
+    await destination.upload?.(path + signatureSuffix, waiting);
+    return url ?? path;
+  } finally {
+    if (destination.upload) await removeLocal(path);
+  }
+}
+
+async function removeLocal(path: string): Promise<void> {
+  for (const file of [path, path + signatureSuffix]) await rm(file, { force: true });
 }
 
 async function openRemote({ snapshots }: SnapshotCluster, options: SnapshotOptions): Promise<Destination | undefined> {
@@ -64,27 +91,3 @@ const unreachableArtifacts: Destination = {
     });
   },
 };
-
-const dayMs = 86_400_000;
-
-/** A failure is only a warning, because the new snapshot is safe. */
-async function deleteOld({ name, snapshots }: SnapshotCluster, saved: string, from: Destination, waiting: Waiting) {
-  if (snapshots.keep === undefined) return {};
-  const { last = 1, days = 0 } = snapshots.keep;
-  let deleted = 0;
-  try {
-    // Count from the new snapshot, so that a file with a future date can't push it out.
-    const listed = (await listSnapshots(from, name, waiting)).filter(({ snapshot }) => snapshot.name <= saved);
-    const newest = listed[0]?.snapshot;
-    if (newest?.name !== saved) return { deleted };
-    for (const { snapshot, file } of listed.slice(last).toReversed()) {
-      if (Date.parse(newest.takenAt) - Date.parse(snapshot.takenAt) <= days * dayMs) break;
-      await file.remove(waiting);
-      deleted += 1;
-    }
-    return { deleted };
-  } catch (error) {
-    if (!(error instanceof UserError)) throw error;
-    return { deleted, warning: error.message };
-  }
-}

@@ -1,50 +1,72 @@
 /** Finds stored snapshots and verifies them. Decrypted data never reaches the disk. */
+
 import { createHash, type Hash } from "node:crypto";
 import { resolve } from "node:path";
 import { UserError } from "../../errors.ts";
 import type { Waiting } from "../../health/probes.ts";
-import type { Destination, SnapshotSource, VerifiedSnapshot } from "../../lifecycle/snapshot-store.ts";
+import type { SnapshotSource, StoredSnapshot, VerifiedSnapshot } from "../../lifecycle/snapshot-store.ts";
 import { decryptAge, type Environment, readIdentities } from "./decrypt-age.ts";
 import { findFile } from "./folder.ts";
-import { listSnapshots, type SnapshotFile } from "./list-snapshots.ts";
+import { examineFile, listSnapshots, type SnapshotFile, type SnapshotPlace } from "./list-snapshots.ts";
+import { parseFileName } from "./parse-file-name.ts";
+import { hashFile, signatureSuffix } from "./snapshot-signature.ts";
 import { createSnapshotCheck } from "./snapshot-stream.ts";
 
-export interface SnapshotSourceOptions {
-  readonly cluster: string;
-  readonly destination: Destination;
+export interface SnapshotSourceOptions extends SnapshotPlace {
   readonly environment: Environment;
   /** Allows paths, relative to this folder. A comment must never choose a file on the runner. */
   readonly currentFolder?: string | undefined;
 }
 
 export function createSnapshotSource(options: SnapshotSourceOptions): SnapshotSource {
-  const { cluster, destination, environment } = options;
   return {
-    list: async (waiting) => (await listSnapshots(destination, cluster, waiting)).map(({ snapshot }) => snapshot),
-    async find(name, waiting) {
-      const { snapshot, file } = await find(name, options, waiting);
-      const hash = createHash("sha256");
-      for await (const chunk of file.read(waiting)) hash.update(chunk);
-      return { ...snapshot, fileHash: hash.digest("hex") };
+    async list(waiting) {
+      const snapshots: StoredSnapshot[] = [];
+      for await (const { snapshot } of listSnapshots(options, waiting)) snapshots.push(snapshot);
+      return snapshots;
     },
-    fetch: async (name, waiting) => verify(await find(name, options, waiting), environment, waiting),
+    async find(name, waiting) {
+      const found = await find(name, options, waiting);
+      return withHash(found, await hashFile(found.file, waiting));
+    },
+    fetch: async (name, waiting) => verify(await find(name, options, waiting), options.environment, waiting),
   };
 }
 
 async function find(name: string, options: SnapshotSourceOptions, waiting: Waiting): Promise<SnapshotFile> {
-  const { cluster, destination, currentFolder } = options;
+  if (name === "latest") return findLatest(options, waiting);
   // A local file must work while the bucket is down.
-  const local = currentFolder !== undefined && /[./]/.test(name) && (await findFile(resolve(currentFolder, name)));
-  if (local) {
-    const { location, bytes, modified } = local;
-    const encrypted = name.endsWith(".age");
-    return { file: local, snapshot: { name: location, location, bytes, encrypted, takenAt: modified.toISOString() } };
+  return (await findLocal(name, options, waiting)) ?? findNamed(name, options, waiting);
+}
+
+async function findLatest(place: SnapshotPlace, waiting: Waiting): Promise<SnapshotFile> {
+  for await (const found of listSnapshots(place, waiting)) {
+    // A second `restore latest` must choose the same snapshot as the first.
+    if (found.snapshot.signed && !found.snapshot.name.endsWith("-before-restore")) return found;
   }
-  const stored = await listSnapshots(destination, cluster, waiting);
-  // A second `restore latest` must choose the same snapshot as the first.
-  const found = stored.find(({ snapshot, file }) =>
-    name === "latest" ? !snapshot.name.endsWith("-before-restore") : [snapshot.name, file.name].includes(name),
-  );
+  throw new UserError(`Cannot find a snapshot that this cluster has signed in ${place.destination.location}`, {
+    code: "snapshot_unknown",
+    hint: "Run `etcd snapshots`. To restore a snapshot without a signature, give its name.",
+  });
+}
+
+async function findLocal(path: string, { currentFolder, signer }: SnapshotSourceOptions, waiting: Waiting) {
+  if (currentFolder === undefined || !/[./]/.test(path)) return undefined;
+  const file = await findFile(resolve(currentFolder, path));
+  if (file === undefined) return undefined;
+
+  const signature = await findFile(file.location + signatureSuffix);
+  const found = await examineFile(file, signature ? [signature] : [], signer, waiting);
+  return { ...found, snapshot: { ...found.snapshot, name: file.location } };
+}
+
+/** Prefers the signed file, so that a foreign `x.db` can't stand in for `x.db.age`. */
+async function findNamed(name: string, { destination, signer }: SnapshotPlace, waiting: Waiting) {
+  const files = await destination.list(waiting);
+  const named = files.filter((file) => file.name === name || parseFileName(file.name)?.name === name);
+  const candidates = await Promise.all(named.map((file) => examineFile(file, files, signer, waiting)));
+
+  const found = candidates.find(({ snapshot }) => snapshot.signed) ?? candidates[0];
   if (found !== undefined) return found;
   throw new UserError(`Cannot find the snapshot ${name} in ${destination.location}`, {
     code: "snapshot_unknown",
@@ -52,11 +74,13 @@ async function find(name: string, options: SnapshotSourceOptions, waiting: Waiti
   });
 }
 
-async function verify(
-  { snapshot, file }: SnapshotFile,
-  environment: Environment,
-  waiting: Waiting,
-): Promise<VerifiedSnapshot> {
+function withHash({ snapshot, signedHash }: SnapshotFile, fileHash: string) {
+  if (snapshot.signed && fileHash !== signedHash) throw invalid(snapshot.name, "it has changed since it was signed");
+  return { ...snapshot, fileHash };
+}
+
+async function verify(found: SnapshotFile, environment: Environment, waiting: Waiting): Promise<VerifiedSnapshot> {
+  const { snapshot, file } = found;
   const { name, encrypted } = snapshot;
   const identities = encrypted ? await readIdentities(name, environment) : [];
   let sha256 = "";
@@ -79,7 +103,7 @@ async function verify(
   const hash = createHash("sha256");
   for await (const _ of plaintextOf(hashed(file.read(waiting), hash), waiting));
   const chunks = (reading: Waiting) => plaintextOf(file.read(reading), reading);
-  return { ...snapshot, fileHash: hash.digest("hex"), sha256, chunks };
+  return { ...withHash(found, hash.digest("hex")), sha256, chunks };
 }
 
 async function* hashed(chunks: AsyncIterable<Uint8Array>, hash: Hash) {

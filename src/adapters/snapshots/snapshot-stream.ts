@@ -70,7 +70,8 @@ export async function* inPieces(
 export interface BufferedWriter {
   /** Copies the bytes, so the caller can reuse them. */
   write(bytes: Uint8Array): Promise<void>;
-  flush(): Promise<void>;
+  /** Writes the rest. Returns the size and the SHA-256 of all that was written. */
+  finish(): Promise<{ readonly bytes: number; readonly hash: string }>;
 }
 
 const bufferBytes = 1024 * 1024;
@@ -80,6 +81,8 @@ export function createBufferedWriter(file: FileHandle): BufferedWriter {
   let filling = Buffer.allocUnsafe(bufferBytes);
   let spare = Buffer.allocUnsafe(bufferBytes);
   let used = 0;
+  let total = 0;
+  const hash = createHash("sha256");
   let writing: Promise<unknown> | undefined;
 
   const swap = async () => {
@@ -94,6 +97,8 @@ export function createBufferedWriter(file: FileHandle): BufferedWriter {
 
   return {
     async write(bytes) {
+      hash.update(bytes);
+      total += bytes.length;
       for (let taken = 0; taken < bytes.length; ) {
         if (used === filling.length) await swap();
         const taking = Math.min(filling.length - used, bytes.length - taken);
@@ -102,9 +107,10 @@ export function createBufferedWriter(file: FileHandle): BufferedWriter {
         taken += taking;
       }
     },
-    async flush() {
+    async finish() {
       if (used > 0) await swap();
       await writing;
+      return { bytes: total, hash: hash.digest("hex") };
     },
   };
 }

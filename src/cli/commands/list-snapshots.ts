@@ -1,4 +1,4 @@
-import { openSnapshots } from "../../adapters/snapshots/open-snapshots.ts";
+import { openSnapshotSource } from "../../open-cluster.ts";
 import { createRedactor } from "../../redaction/create-redactor.ts";
 import { renderSnapshotsTerminal } from "../../report/answers/snapshot-list.ts";
 import type { CommandCall, ExitCode } from "../io/command.ts";
@@ -11,7 +11,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const cluster = await readCluster(call, repository, []);
   await confirmBranch(call, repository, cluster);
 
-  const source = await openSnapshots(cluster, clusterOptions(call, repository));
+  const source = await openSnapshotSource(cluster, clusterOptions(call, repository));
   const snapshots = await source.list(call);
   if (output.json) output.writeJson({ version: 1, kind: "snapshots", cluster: cluster.name, snapshots });
   else output.write(renderSnapshotsTerminal(createRedactor().data(snapshots), output.terminal));

@@ -9,7 +9,7 @@ import { findEtcdStart, firstControlPlane } from "../../lifecycle/bootstrap-etcd
 import { hasStarted, type OperationRecord } from "../../lifecycle/operation-record.ts";
 import { gateRestore, restoreEtcd, waitForNodes } from "../../lifecycle/recovery/restore-etcd.ts";
 import type { HashedSnapshot, SnapshotSource, StoredSnapshot } from "../../lifecycle/snapshot-store.ts";
-import { gateSnapshot } from "../gate-snapshots.ts";
+import { gateSnapshot, gateUnsigned } from "../gate-snapshots.ts";
 import { planInstalls } from "../plan-installs.ts";
 import { type PlannedWipe, planWipe } from "../plan-wipe.ts";
 import { plannedWork, type RecoveryPlan, type RecoverySource } from "./recovery-plan.ts";
@@ -42,6 +42,7 @@ export async function planRestore(name: string, source: RecoverySource): Promise
     findings: [
       ...missing.map((finding) => explainMissing(finding, controlPlanes)),
       ...gateSnapshot(unusable),
+      ...gateUnsigned(snapshot),
       ...unknown,
       ...findings,
     ],
@@ -116,7 +117,7 @@ function explainMissing(finding: GateFinding, controlPlanes: readonly Node[]): G
 }
 
 function describeLosses(
-  { name, takenAt }: StoredSnapshot,
+  { name, takenAt, signed }: StoredSnapshot,
   survivors: readonly PlannedWipe[],
   { observation }: RecoverySource,
 ): readonly string[] {
@@ -127,8 +128,9 @@ function describeLosses(
     etcdSources(observation.nodes).length > 0
       ? "take an etcd snapshot first and restore that"
       : "copy /var/lib/etcd/member/snap/db from there first";
+  const time = signed && takenAt ? `${takenAt.slice(0, 16).replace("T", " ")} UTC, the time` : "the state";
   return [
-    `All Kubernetes objects go back to ${takenAt.slice(0, 16).replace("T", " ")} UTC, the time of ${name}.`,
+    `All Kubernetes objects go back to ${time} of ${name}.`,
     onEphemeral &&
       `Wipes EPHEMERAL on ${onEphemeral}, with the pods' local data: host paths, local volumes and container images.`,
     names && `The etcd data on ${names} is lost too. If it is newer than the snapshot, ${save}.`,

@@ -9,7 +9,7 @@ import { alignColumns, type TerminalOptions } from "../text/terminal.ts";
 
 type Snapshots = readonly Safe<StoredSnapshot>[];
 
-const header = ["Snapshot", "Taken (UTC)", "Size", "Encrypted"];
+const header = ["Snapshot", "Taken (UTC)", "Size", "Encrypted", "Signed"];
 const none = "There are no snapshots. To take one, run `etcd snapshot`.";
 const maxRows = 50;
 
@@ -30,6 +30,11 @@ export function renderSnapshotsTerminal(snapshots: Snapshots, options: TerminalO
   return `${alignColumns(cells, options)}\n`;
 }
 
-function factsOf({ takenAt, bytes, encrypted }: Safe<StoredSnapshot>): readonly string[] {
-  return [takenAt.slice(0, 16).replace("T", " "), bytesText(bytes), encrypted ? "yes" : "no"];
+function factsOf({ takenAt, bytes, encrypted, signed }: Safe<StoredSnapshot>): readonly string[] {
+  return [
+    takenAt?.slice(0, 16).replace("T", " ") ?? "",
+    bytesText(bytes),
+    encrypted ? "yes" : "no",
+    signed ? "yes" : "no",
+  ];
 }

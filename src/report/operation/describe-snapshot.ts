@@ -8,12 +8,15 @@ export function describeSnapshot({
   bytes,
   encrypted,
   temporary,
+  discarded,
   deleted,
   warning,
 }: KeptSnapshot): string {
   const snapshot = `The etcd snapshot ${name} (${bytesText(bytes)}, ${encrypted ? "encrypted" : "not encrypted"})`;
+  const advice = "To keep snapshots, choose a destination under snapshots in the settings.";
+  if (discarded) return `${snapshot} was temporary, and is deleted. ${advice}`;
   if (temporary) {
-    return `${snapshot} is temporary: ${location} will be deleted. To keep snapshots, choose a destination under snapshots in the settings.`;
+    return `${snapshot} is temporary: it stays at ${location} until you delete it or that folder is emptied. ${advice}`;
   }
   return [
     `${snapshot} is saved at ${location}.`,

@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
-import { readdir } from "node:fs/promises";
+import { readdir, writeFile } from "node:fs/promises";
 import { delimiter, join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
@@ -17,6 +17,7 @@ import { readSettings } from "../../../src/cluster/read-settings.ts";
 import { atEnd } from "../../support/at-end.ts";
 import { startTestGitHub } from "../../support/github.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
+import { signer } from "../../support/signer.ts";
 import { inChunks, makeSnapshot } from "../../support/snapshot.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
@@ -34,12 +35,12 @@ const nameOf = (day: number) => `main-202611${day}T020000Z`;
 async function open(settings: Partial<SnapshotSettings>, options: Partial<SnapshotOptions> = {}) {
   const root = await temporaryFolder();
   const cluster = { name: "main", snapshots: { recipients, beforeControlPlanes: true, ...settings } };
-  const store = await openSnapshots(cluster, { root, temporaryFolder: root, environment, ...options });
+  const store = await openSnapshots(cluster, { root, temporaryFolder: root, environment, signer, ...options });
   return {
     root,
     save: (day: number, bytes = makeSnapshot(4), keepsOld = false) =>
       store.keep({ keepsOld, name: nameOf(day), chunks: inChunks(bytes, 65_536) }, waiting),
-    days: async () => (await store.list(waiting)).map(({ takenAt }) => new Date(takenAt).getUTCDate()),
+    days: async () => (await store.list(waiting)).map(({ takenAt }) => new Date(takenAt ?? "").getUTCDate()),
     readLatest: async () => buffer((await store.fetch("latest", waiting)).chunks(waiting)),
   };
 }
@@ -57,15 +58,24 @@ test.each([
 });
 
 describe("a folder", () => {
-  const folderWith = (...days: number[]) =>
-    temporaryFolder(
-      Object.fromEntries([...days.map(nameOf), "main-eu-20200101T000000Z"].map((name) => [`${name}.db`, ""])),
-    );
+  async function folderWith(...days: number[]) {
+    const directory = await temporaryFolder({ "main-eu-20200101T000000Z.db": "" });
+    const { save } = await open({ directory });
+    for (const day of days) await save(day);
+    return directory;
+  }
+
+  test("keep() neither counts nor deletes foreign files", async () => {
+    const directory = await folderWith(11, 12);
+    for (const day of [10, 13, 14]) await writeFile(join(directory, `${nameOf(day)}.db`), "");
+    const { save } = await open({ directory, keep: { last: 3 } });
+    expect(await save(20)).toMatchObject({ deleted: 0 });
+  });
 
   test.each([
     { settings: {}, left: [29, 20, 19, 18, 10] },
-    { settings: { keep: { last: 1 } }, left: [29, 20] },
-    { settings: { keep: { days: 1 } }, left: [29, 20, 19] },
+    { settings: { keep: { last: 1 } }, left: [29, 20, 19] },
+    { settings: { keep: { days: 1 } }, left: [29, 20, 19, 18, 10] },
     { settings: { keep: { last: 3, days: 1 } }, left: [29, 20, 19, 18] },
     { settings: { keep: { last: 2, days: 5 } }, left: [29, 20, 19, 18] },
   ])("keep() with $settings leaves $left, and other clusters' files", async ({ settings, left }) => {
@@ -73,7 +83,7 @@ describe("a folder", () => {
     const { save, days } = await open({ directory, ...settings });
     await save(20);
     expect(await days()).toEqual(left);
-    expect(await readdir(directory)).toHaveLength(left.length + 1);
+    expect(await readdir(directory)).toHaveLength(2 * left.length + 1);
   });
 
   test("keep() deletes nothing before a restore", async () => {
@@ -183,6 +193,7 @@ describe("artifacts", () => {
 
   test("fetch() ignores artifacts that expired, or come from a fork or a branch", async () => {
     const { repository, save, days, readLatest } = await openOnGitHub("write");
+    await save(18);
     await save(19, makeSnapshot(1));
     await save(20);
     const own = {
@@ -200,14 +211,23 @@ describe("artifacts", () => {
     ]) {
       repository.artifacts.set(other.id, { ...own, ...other });
     }
-    expect(await days()).toEqual([20]);
+    expect(await days()).toEqual([20, 19]);
     expect(await readLatest()).toEqual(makeSnapshot(4));
+  });
+
+  test("keep() counts the copies of an artifact once", async () => {
+    const { repository, save } = await openOnGitHub("write");
+    await save(19);
+    for (const one of [...repository.artifacts.values()])
+      repository.artifacts.set(one.id + 100, { ...one, id: one.id + 100 });
+    expect(await save(20)).toMatchObject({ deleted: 0 });
   });
 
   test("keep() warns if it may not delete old snapshots", async () => {
     const { save, days } = await openOnGitHub("read");
+    await save(18);
     await save(19);
     expect(await save(20)).toMatchObject({ deleted: 0, warning: expect.stringContaining("Cannot delete") });
-    expect(await days()).toEqual([20, 19]);
+    expect(await days()).toEqual([20, 19, 18]);
   });
 });

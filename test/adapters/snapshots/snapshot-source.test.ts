@@ -3,9 +3,11 @@ import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { Encrypter, generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect, test } from "vitest";
+import { createAuthority } from "../../../simulators/certificates/authority.ts";
 import { openFolder } from "../../../src/adapters/snapshots/folder.ts";
 import { createSnapshotSource } from "../../../src/adapters/snapshots/snapshot-source.ts";
-import { makeSnapshot } from "../../support/snapshot.ts";
+import { signer, signerFor } from "../../support/signer.ts";
+import { makeSnapshot, withSignatures } from "../../support/snapshot.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
 const waiting = new AbortController();
@@ -19,7 +21,12 @@ const encrypted = await encrypter.encrypt(whole);
 async function setUp(files: Record<string, Uint8Array>, key = `# created: today\n${identity}\n`) {
   const folder = await temporaryFolder();
   for (const [file, content] of Object.entries(files)) await writeFile(join(folder, file), content);
-  const options = { cluster: "main", destination: openFolder(folder), environment: { TALOS_SNAPSHOT_KEY: key } };
+  const options = {
+    cluster: "main",
+    signer,
+    destination: openFolder(folder),
+    environment: { TALOS_SNAPSHOT_KEY: key },
+  };
   return { folder, options, source: createSnapshotSource(options) };
 }
 
@@ -34,7 +41,9 @@ test("list() returns this cluster's complete snapshots, newest first", async () 
 });
 
 test.each(["latest", name, `${name}.db.age`])("fetch() decrypts %s", async (given) => {
-  const { source } = await setUp({ [`${name}.db.age`]: encrypted, "main-20250101T000000Z.db": makeSnapshot(1) });
+  const { source } = await setUp(
+    withSignatures({ [`${name}.db.age`]: encrypted, "main-20250101T000000Z.db": makeSnapshot(1) }),
+  );
   const verified = await source.fetch(given, waiting);
   expect(verified).toMatchObject({ name, sha256: whole.subarray(-32).toString("hex") });
   expect(whole.equals(await buffer(verified.chunks(waiting)))).toBe(true);
@@ -80,4 +89,38 @@ test("chunks() fails if the snapshot was replaced after it was verified", async 
   const verified = await source.fetch(name, waiting);
   await writeFile(verified.location, makeSnapshot(300, 8));
   await expect(buffer(verified.chunks(waiting))).rejects.toMatchObject({ code: "snapshot_invalid" });
+});
+
+const own = withSignatures({ [`${name}.db.age`]: encrypted }, signerFor(["os:etcd:backup"]));
+const later = "main-20800101T000000Z.db.age";
+
+test.each([
+  { what: "no signature", files: { [later]: encrypted } },
+  { what: "a malformed signature", files: { [later]: encrypted, [`${later}.sig`]: Buffer.from("a b.c") } },
+  {
+    what: "another cluster's signature",
+    files: withSignatures({ [later]: encrypted }, signerFor(["os:admin"], createAuthority())),
+  },
+  { what: "a reader's signature", files: withSignatures({ [later]: encrypted }, signerFor(["os:reader"])) },
+  { what: "a date after its signer expires", files: withSignatures({ "main-20990101T000000Z.db": whole }) },
+  {
+    what: "the signature of an older name",
+    files: { [later]: encrypted, [`${later}.sig`]: own[`${name}.db.age.sig`] ?? whole },
+  },
+  { what: "the same time and no encryption", files: { [`${name}.db`]: whole } },
+])("find() skips a file with $what", async ({ files }) => {
+  const { source } = await setUp({ ...own, ...files });
+  expect(await source.find("latest", waiting)).toMatchObject({ name, signed: true, encrypted: true });
+  expect(await source.find(name, waiting)).toMatchObject({ signed: true, encrypted: true });
+});
+
+test.each(["find", "fetch"] as const)("%s() refuses other content under a valid signature", async (method) => {
+  const { source } = await setUp({ ...own, [`${name}.db.age`]: await encrypter.encrypt(makeSnapshot(300, 8)) });
+  await expect(source[method]("latest", waiting)).rejects.toMatchObject({ code: "snapshot_invalid" });
+});
+
+test.each(["db.snapshot", `${name}.db`])("fetch() takes the unsigned %s only by its name", async (file) => {
+  const { source } = await setUp({ [file]: whole });
+  await expect(source.fetch("latest", waiting)).rejects.toMatchObject({ code: "snapshot_unknown" });
+  expect(await source.fetch(file, waiting)).toMatchObject({ signed: false });
 });

@@ -113,6 +113,7 @@ export function openPorts(world: World, process: Process): WorldPorts {
     kubernetesControl: kubernetesControl(world, changing, read),
     lock: lockOf(world, process, read, write),
     snapshots: {
+      discard: async ({ name }) => void world.snapshotFiles.delete(`${name}.db`),
       keep: async ({ name, chunks }) => {
         for await (const _ of chunks);
         return write(`keep ${name}`, () => {

@@ -1,0 +1,49 @@
+/** Retention. It counts and deletes only snapshots that this cluster has signed. */
+import type { SnapshotSettings } from "../../cluster/cluster.ts";
+import { UserError } from "../../errors.ts";
+import type { Waiting } from "../../health/probes.ts";
+import { listSnapshots, type SnapshotFile, type SnapshotPlace } from "./list-snapshots.ts";
+
+type Retention = NonNullable<SnapshotSettings["keep"]>;
+
+const dayMs = 86_400_000;
+/** With only `days`, the first snapshot after a long outage would delete all earlier ones. */
+const defaultLast = 7;
+/** The new snapshot may be that of an empty cluster. */
+const minLast = 2;
+
+/** Deletes the snapshots that have expired. A failure is only a warning, because the new snapshot is safe. */
+export async function deleteOld(saved: string, keep: Retention, place: SnapshotPlace, waiting: Waiting) {
+  let deleted = 0;
+  try {
+    for (const { file, signatures } of await findExpired(saved, keep, place, waiting)) {
+      for (const one of [file, ...signatures]) await one.remove(waiting);
+      deleted += 1;
+    }
+    return { deleted };
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return { deleted, warning: error.message };
+  }
+}
+
+/** Oldest first. Counts from the new snapshot, so that one from a wrong clock can't push it out. */
+async function findExpired(
+  saved: string,
+  { last = defaultLast, days = 0 }: Retention,
+  place: SnapshotPlace,
+  waiting: Waiting,
+) {
+  // By name, so that copies of an artifact count once.
+  const own = new Map<string, SnapshotFile>();
+  for await (const one of listSnapshots(place, waiting)) {
+    if (one.snapshot.signed && one.snapshot.name <= saved) own.set(one.snapshot.name, one);
+  }
+
+  const newest = own.get(saved);
+  if (newest === undefined) return [];
+
+  const timeOf = ({ snapshot }: SnapshotFile) => Date.parse(snapshot.takenAt ?? "");
+  const older = [...own.values()].slice(Math.max(last, minLast));
+  return older.filter((one) => timeOf(newest) - timeOf(one) > days * dayMs).toReversed();
+}

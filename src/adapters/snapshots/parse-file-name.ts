@@ -1,0 +1,8 @@
+const pattern = /^((.+)-(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z(?:-before-restore)?)\.db(?:\.age)?$/;
+
+/** Reads a name such as `main-20261123T084026Z.db.age`. Returns undefined for any other form. */
+export function parseFileName(fileName: string) {
+  const [, name = "", cluster, year, month, day, hour, minute, second] = pattern.exec(fileName) ?? [];
+  const takenAt = `${year}-${month}-${day}T${hour}:${minute}:${second}Z`;
+  return Number.isNaN(Date.parse(takenAt)) ? undefined : { name, cluster, takenAt };
+}

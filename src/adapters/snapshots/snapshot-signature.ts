@@ -1,0 +1,54 @@
+/** A signature covers a snapshot's name, size and content. It has its own file, so that talosctl can read the snapshot. */
+import { createHash } from "node:crypto";
+import type { Waiting } from "../../health/probes.ts";
+import type { ClusterSigner, Statement } from "../../lifecycle/cluster-signer.ts";
+import type { StoredFile } from "../../lifecycle/snapshot-store.ts";
+import { parseFileName } from "./parse-file-name.ts";
+
+export const signatureSuffix = ".sig";
+/** Enough for an RSA certificate. */
+const maxSignatureBytes = 16_384;
+
+export interface FileFacts extends Pick<StoredFile, "name" | "bytes"> {
+  /** SHA-256 of the file as it is stored. */
+  readonly hash: string;
+}
+
+/** Returns the text of the signature file. */
+export function signSnapshot(file: FileFacts, signer: ClusterSigner): string {
+  return `${file.hash} ${signer.sign(statementOf(file))}\n`;
+}
+
+/** Returns the hash that the file must have, or undefined if this cluster didn't sign it. Doesn't read the snapshot. */
+export async function readSignedHash(
+  file: StoredFile,
+  signatures: readonly StoredFile[],
+  signer: ClusterSigner,
+  waiting: Waiting,
+): Promise<string | undefined> {
+  for (const stored of signatures) {
+    const [hash = "", signature = ""] = (await readSignature(stored, waiting)).split(" ");
+    if (signer.verify(statementOf({ ...file, hash }), signature)) return hash;
+  }
+  return undefined;
+}
+
+/** Returns the SHA-256 of the file as it is stored. */
+export async function hashFile(file: StoredFile, waiting: Waiting): Promise<string> {
+  const hash = createHash("sha256");
+  for await (const chunk of file.read(waiting)) hash.update(chunk);
+  return hash.digest("hex");
+}
+
+async function readSignature(file: StoredFile, waiting: Waiting): Promise<string> {
+  let text = "";
+  for await (const chunk of file.read(waiting)) {
+    text += Buffer.from(chunk).toString();
+    if (text.length > maxSignatureBytes) return "";
+  }
+  return text.trim();
+}
+
+function statementOf({ name, bytes, hash }: FileFacts): Statement {
+  return { purpose: "snapshot", at: Date.parse(parseFileName(name)?.takenAt ?? ""), fields: [name, bytes, hash] };
+}

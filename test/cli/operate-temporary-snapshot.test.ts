@@ -1,0 +1,18 @@
+import { existsSync } from "node:fs";
+import { expect, test } from "vitest";
+import { start } from "../support/cli-scene.ts";
+import { runCli } from "../support/run-cli.ts";
+import { temporaryFolder } from "../support/temporary-folder.ts";
+
+test.each([
+  { line: "reboot k8s-1", stays: false },
+  { line: "etcd snapshot", stays: true },
+])("after $line, the temporary snapshot stays: $stays", async ({ line, stays }) => {
+  const { reach } = await start();
+  const environment = { TMPDIR: await temporaryFolder() };
+  const { stdout } = await runCli([...line.split(" "), "--yes", "--json", ...reach], { environment });
+
+  const { location } = JSON.parse(stdout).snapshot;
+  const files = [location, `${location}.sig`];
+  expect(files.map(existsSync)).toEqual([stays, stays]);
+});
