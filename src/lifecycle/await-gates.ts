@@ -1,5 +1,6 @@
 import type { Node } from "../cluster/cluster.ts";
 import { UserError } from "../errors.ts";
+import { isApiDown } from "../health/api-outage.ts";
 import { errorsOf, type GateCode, type GateFinding } from "../health/gate.ts";
 import { gateNode } from "../health/gates/gate-node.ts";
 import type { OperationIntent } from "../health/intent.ts";
@@ -61,7 +62,10 @@ export async function awaitGates(execution: Execution, node: Node, options: Gate
 
 function gateTurn(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
   const findings = gateNode(observation, node, intent);
-  if (isRepair(observation, node.name, intent)) return excuseDamage(findings, observation, [node.name]);
+  if (isRepair(observation, node.name, intent)) {
+    const unanswered = findings.filter(({ code }) => code === "kubernetes_unreadable" && !isApiDown(observation));
+    return [...excuseDamage(findings, observation, [node.name]), ...unanswered];
+  }
   if (intent.repairs === undefined || errorsOf(findings).length > 0) return findings;
 
   const others = observation.nodes.filter((one) => one.node.name !== node.name);

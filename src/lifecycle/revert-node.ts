@@ -5,8 +5,10 @@ import { parseLiveConfig } from "../diff/compare-node.ts";
 import { sha256 } from "../diff/digest-plan.ts";
 import type { LiveNode } from "../diff/live-nodes.ts";
 import { UserError } from "../errors.ts";
+import { isApiDown } from "../health/api-outage.ts";
 import { errorsOf } from "../health/gate.ts";
 import { isMissingAnswer, type Symptom } from "../health/node-symptoms.ts";
+import type { ClusterObservation } from "../health/observation.ts";
 import { observeCluster } from "../health/observe-cluster.ts";
 import { refuse } from "./await-gates.ts";
 import { keyOf, readLive } from "./baseline.ts";
@@ -166,7 +168,7 @@ async function restore({ work, failure, previous }: Revert, execution: Execution
 async function startTurn(work: NodeWork, execution: Execution): Promise<NodeTurn> {
   const { node } = work.intent;
   const observe = async () => {
-    const view = viewOf(node.name, await observeCluster(execution.nodes, execution.ports.probes, execution), undefined);
+    const view = viewOf(node.name, await observeWithKubernetes(execution), undefined);
     const { stage } = factsOf(node, view.reading);
     if (stage === "running" || stage === "booting") return view;
     throw new UserError("It hasn't finished its reboot", { code: "node_busy" });
@@ -178,6 +180,16 @@ async function startTurn(work: NodeWork, execution: Execution): Promise<NodeTurn
   const repair = { ...execution, intent: { ...execution.intent, nodes: [intent] } };
   // The change has taken its snapshot. A new one would only hold the damage.
   return { ...createTurn({ ...work, intent }, view, {}, repair), snapshot: async () => undefined };
+}
+
+/** Without Kubernetes, the revert skips the drain and the uncordon. So a lost answer mustn't pass for an outage. */
+async function observeWithKubernetes(execution: Execution): Promise<ClusterObservation> {
+  const observe = () => observeCluster(execution.nodes, execution.ports.probes, execution);
+  const attempt = async () => {
+    const observation = await observe();
+    return observation.kubernetes.kind === "read" || isApiDown(observation) ? observation : undefined;
+  };
+  return (await poll(attempt, execution, apiSeconds)) ?? observe();
 }
 
 function needsReboot(node: Node, live: LiveNode, config: Uint8Array): boolean {

@@ -4,7 +4,7 @@ import { UserError } from "../errors.ts";
 import { matchesName } from "../health/gates/gate-identity.ts";
 import { findKubernetesNode } from "../health/kubernetes-objects.ts";
 import { hasRebooted } from "../health/node-state.ts";
-import { findSymptoms, kubernetesSilent, type Symptom } from "../health/node-symptoms.ts";
+import { findSymptoms, isMissingAnswer, kubernetesSilent, type Symptom } from "../health/node-symptoms.ts";
 import type { NodeFacts, NodeReading } from "../health/observation.ts";
 import type { BasicTurn } from "./node-work.ts";
 import type { Baseline } from "./operation-record.ts";
@@ -57,10 +57,15 @@ async function watchNode(turn: NodeWatch, detail: Detail): Promise<readonly Symp
   const { node, limits, ports, pace, signal } = turn;
   const seconds = watchSeconds(node, limits);
   let first: { readonly facts: NodeFacts; readonly at: number } | undefined;
+  let lostAnswers = 0;
 
   for (;;) {
     const reading = await ports.probes.nodes.observe(node, { signal });
     const symptoms = await readSymptoms(turn, reading);
+
+    // One lost answer is asked for again. A restart in between would still show.
+    lostAnswers = symptoms.some(isMissingAnswer) ? lostAnswers + 1 : 0;
+    if (first !== undefined && lostAnswers === 1) continue;
     if (symptoms.length > 0 || reading.kind !== "read") return symptoms;
 
     // The turn began without the Kubernetes API, and this node may have brought it back.

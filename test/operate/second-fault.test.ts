@@ -88,6 +88,30 @@ it.each([
   expect(await outcomeOf(scene, "sync", { process })).toBe(outcome);
 });
 
+describe.each([2, 3, 4])("if one in %i answers of Kubernetes is lost", (period) => {
+  function lossyAfter({ world }: Scene, write: string) {
+    const process = world.process("lossy");
+    let reads = 0;
+    process.failsRead = (api) => api === "kubernetes" && world.log.includes(write) && ++reads % period === 0;
+    return { process };
+  }
+
+  it("a good change isn't reverted", async () => {
+    const scene = await operateScene(sysctl);
+    expect(await outcomeOf(scene, "sync w1", lossyAfter(scene, "apply-try w1"))).toBe("succeeded");
+  });
+
+  it("a revert still cordons and uncordons its node", async () => {
+    const scene = await operateScene(
+      syncing({}, { machine: `${needsReboot}    B: breaks-kube-scheduler-after-25s\n` }),
+    );
+    expect(await outcomeOf(scene, "sync m2", lossyAfter(scene, "uncordon m2"))).toBe("canary_failed");
+
+    const cordons = scene.world.log.filter((line) => /^(un)?cordon /.test(line));
+    expect(cordons).toEqual(["cordon m2", "uncordon m2", "cordon m2", "uncordon m2"]);
+  });
+});
+
 it("the same sync doesn't reach one more node each time while a check fails", async () => {
   const scene = await operateScene({
     ...sysctl,
