@@ -1,6 +1,7 @@
 /** A bad change in a cluster that has another problem: a damaged node, an interrupted operation or a stale status. */
 import { describe, expect, it } from "vitest";
 import { UserError } from "../../src/errors.ts";
+import { mergeScene } from "../support/world/merge-scene.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
 import { podStatusOf } from "../support/world/world.ts";
@@ -18,7 +19,7 @@ async function outcomeOf(scene: Scene, ...run: Parameters<Scene["operate"]>) {
   return reason?.code ?? state;
 }
 
-function killedAfter({ world }: Scene, write: string) {
+function killedAfter({ world }: Pick<Scene, "world">, write: string) {
   const process = world.process("killed");
   process.afterWrite = (what) => Object.assign(process, { dead: what === write });
   return { process };
@@ -110,6 +111,28 @@ describe.each([2, 3, 4])("if one in %i answers of Kubernetes is lost", (period) 
     const cordons = scene.world.log.filter((line) => /^(un)?cordon /.test(line));
     expect(cordons).toEqual(["cordon m2", "uncordon m2", "cordon m2", "uncordon m2"]);
   });
+});
+
+it.each([
+  { change: { talos: "v1.13.9" }, write: "reboot w1" },
+  { change: { sysctl: 7 }, write: "apply-try w1" },
+])("the schedule reverts a bad merge whose run was killed after $write", async ({ change, write }) => {
+  const scene = await mergeScene();
+  const { world } = scene;
+  const good = String(world.at("w1").config);
+  world.defects = ({ runs, config }) => {
+    const isBad = change.talos ? runs.version === change.talos : String(config) !== good;
+    return isBad ? [{ part: "kubelet" }] : [];
+  };
+  scene.merge(await scene.open(change));
+  await scene.run(killedAfter(scene, write).process);
+
+  await world.time.elapse(120_000);
+  await scene.run();
+  await scene.run();
+  expect(world.log.filter((line) => /^(reboot|apply-try) /.test(line))).toEqual([write]);
+  expect(world.at("w1").broken.size).toBe(0);
+  expect(world.violations).toEqual([]);
 });
 
 it("the same sync doesn't reach one more node each time while a check fails", async () => {

@@ -20,10 +20,10 @@ export function requirePlan(ports: OperatePorts, world: World, process: Process)
 
   return {
     ...ports,
-    // Each new operation passes its plan to this port before the first write.
+    // Each new operation passes its plan to this port before the first write. A resumed one passes what is left.
     signApproval: (record, plan) => {
       const details = { commandText: record.command, requester: "", risk: "change", next: { kind: "starts" } } as const;
-      world.plans.set(record.id, plannedJson(describePreparation(plan, details)));
+      if (!world.plans.has(record.id)) world.plans.set(record.id, plannedJson(describePreparation(plan, details)));
       return ports.signApproval?.(record, plan);
     },
     onOperation: (progress) => {
