@@ -212,7 +212,7 @@ jobs:
       fail-fast: false
       matrix:
         # The output is escaped, so that the runner can't mistake a part of it for a secret. The inner call unescapes it.
-        operation: ${{ fromJSON(fromJSON(format('"{0}"', needs.plan.outputs.operations))) }}
+        operation: ${{ fromJSON(fromJSON(format('"{0}"', needs.plan.outputs.operations || '[]'))) }}
     # The operation names an environment if its reviewers have to approve.
     environment: ${{ matrix.operation.environment || inputs.environment }}
     # Don't add `concurrency`: a job holds its group while it waits for a reviewer. Operations queue for the cluster lock.
@@ -265,7 +265,7 @@ jobs:
     if: ${{ !cancelled() && needs.operate.result == 'failure' && !github.event.inputs.request-id }}
     strategy:
       matrix:
-        operation: ${{ fromJSON(fromJSON(format('"{0}"', needs.plan.outputs.operations))) }}
+        operation: ${{ fromJSON(fromJSON(format('"{0}"', needs.plan.outputs.operations || '[]'))) }}
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     continue-on-error: true

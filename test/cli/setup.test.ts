@@ -162,6 +162,14 @@ describe("talos-chatops setup", () => {
     expect(await setup("--yes")).not.toContain("schedule_rare");
   });
 
+  test("keeps an edited diff workflow", async () => {
+    const { setup, merge, world, repository } = await start();
+    await setup("--mode solo --yes");
+    world.push(repository, "main", { [diff]: `${merge()[diff]?.replace(/.*\n/, "")}# mine\n` });
+
+    expect(await setup("--yes")).toContain("setup has nothing to change");
+  });
+
   test("says that it ignores a local edit of the settings", async () => {
     const { setup, write } = await start();
     await write(settings, `${files[settings]}    onMerge: sync\n`);

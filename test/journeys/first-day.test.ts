@@ -120,10 +120,9 @@ test.each([
 });
 
 test("the live diff replaces the offline one, a merge syncs it, and the night brings a backup", async () => {
-  const day = await startFirstDay();
+  const day = await startFirstDay({ hasOldNode: false });
   const { world, repository, from } = day;
   await setUp(day, "--mode solo --on-merge sync");
-  await day.say(openPull(day, { branch: "first" }), upgrade);
 
   const issue = openPull(day);
   expect(await day.check(issue)).toEqual(["diff done", "plan done talos-chatops", "watch done"]);

@@ -22,9 +22,10 @@ import { cloneForSetup, textsOf } from "./setup-scene.ts";
 
 export type FirstDay = Awaited<ReturnType<typeof startFirstDay>>;
 
-/** Starts with the settings only in alice's clone, as after `init`. talos-m02 runs an older Talos. */
-export async function startFirstDay({ isPrivate = false, plan = "team" } = {}) {
-  const scene = await start({ drift: { "talos-m02": beforeUpdate["talos-m02"] }, speed: 200 });
+/** Starts with the settings only in alice's clone, as after `init`. The old node is talos-m02. */
+export async function startFirstDay({ isPrivate = false, plan = "team", hasOldNode = true } = {}) {
+  const drift = hasOldNode ? { "talos-m02": beforeUpdate["talos-m02"] } : {};
+  const scene = await start({ drift, speed: 200 });
   const { world, repository, server, from } = scene;
   Object.assign(repository, { isPrivate, plan });
   world.setRole(repository, "alice", "admin");

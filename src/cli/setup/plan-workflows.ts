@@ -36,13 +36,14 @@ export async function planWorkflows(
   );
   const desired = new Map<string, string | undefined>(written.map(({ path }) => [path, undefined]));
   for (const { path, text } of edited) desired.set(path, pin(text, values.action));
+  const leavesDiffMode = values.mode !== "diff" && state.workflows.every(({ isOffline }) => isOffline);
   for (const [example, name] of Object.entries(chooseExamples(values))) {
     const path = `.github/workflows/${name}`;
     const text = await readFile(join(packageRoot, "examples/workflows", `${example}.yaml`), "utf8");
     const purpose = purposeOf(readWorkflow(path, text));
     const own = edited.find((workflow) => purposeOf(workflow) === purpose);
     // Two workflows with one purpose would answer everything twice.
-    if (own !== undefined && !(own.isOffline && values.mode !== "diff")) continue;
+    if (own !== undefined && !leavesDiffMode) continue;
     // The live diff needs the name and the paths of the offline one.
     if (own !== undefined) desired.set(own.path, undefined);
     const isReplaced = desired.has(path) && desired.get(path) === undefined;
