@@ -53,6 +53,10 @@ export async function abortOperation(lock: ClusterLock, requester: string, optio
     await options.onCancel?.(waiting);
     return `Operation ${waiting.id} won't be resumed`;
   }
+  if (before.kind === "free" && waiting?.state === "cancelled") {
+    // With one runner, the operation reads the comment before the abort gets its own job.
+    return `Operation ${waiting.id} has already stopped. If a merge was waiting for its sync, that won't start now`;
+  }
   if (before.kind !== "operation")
     throw new UserError("No operation is running", {
       code: "nothing_to_continue",
