@@ -23,6 +23,8 @@ export interface InstallRecord extends TalosSystem {
    * `at-once`: before Talos 1.13, the node installs only on its way down.
    */
   readonly state: "started" | "installed" | "at-once";
+  /** The stored record can't be read, and this one stands in for it. */
+  readonly isDamaged?: true;
 }
 
 export interface BootFacts extends Pick<TalosSystem, "entry"> {
@@ -30,15 +32,6 @@ export interface BootFacts extends Pick<TalosSystem, "entry"> {
   readonly bootId?: string | undefined;
   /** The last install by talos-chatops. */
   readonly install?: InstallRecord | undefined;
-}
-
-/** The `version` of an install whose record was damaged. */
-export const unknownVersion = "an unknown Talos";
-
-/** Stands in for a damaged record. It assumes the worst: an installer ran in this boot, and may have failed. */
-export function unknownInstall({ version, schematicId, entry, bootId = "" }: TalosSystem & BootFacts): InstallRecord {
-  const previous = { version, schematicId, entry };
-  return { version: unknownVersion, imageHash: "", previous, bootId, startedAt: 0, state: "started" };
 }
 
 /** Returns the install that ran in the current boot. Another one would delete the running system. */

@@ -1,6 +1,6 @@
 /** The steps that change a node's boot entries. Each leaves it a working entry, and a fallback to that. */
 import type { RebootMode } from "../cluster/cluster.ts";
-import { hashImage, type InstallRecord, pendingInstall, unknownVersion } from "../diff/install-record.ts";
+import { hashImage, type InstallRecord, pendingInstall } from "../diff/install-record.ts";
 import { UserError } from "../errors.ts";
 import type { NodeTarget } from "../health/intent.ts";
 import type { NodeFacts } from "../health/observation.ts";
@@ -68,7 +68,7 @@ export async function awaitInstaller(turn: NodeTurn, before: NodeFacts, pending:
     if (!isInstalled && leftMs > 0) await pace.sleep(leftMs, signal);
 
     await readSameBoot(turn, before);
-    if (pending.version !== unknownVersion) return;
+    if (!pending.isDamaged) return;
 
     // A damaged record would count in the next boot too.
     await turn.holdLock();

@@ -3,7 +3,6 @@
 import { createClient } from "@connectrpc/connect";
 import * as z from "zod/mini";
 import type { Node, Role } from "../../../cluster/cluster.ts";
-import { unknownInstall } from "../../../diff/install-record.ts";
 import type { MachineStage, NodeFacts, NodeReading, ServiceFacts } from "../../../health/observation.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import { bootTimeCall, describeImage, extensionsCall, hostnameCall, securityCall, versionCall } from "./node-calls.ts";
@@ -19,7 +18,7 @@ import {
   resourceCall,
 } from "./query-node.ts";
 import { readEtcd } from "./read-etcd.ts";
-import { metaCall } from "./read-meta.ts";
+import { metaCall, unknownInstall } from "./read-meta.ts";
 import { readStaticPods } from "./read-static-pods.ts";
 
 export interface ObserveOptions extends Omit<QueryOptions, "neededRole"> {

@@ -2,13 +2,13 @@
 
 import { fromBinary } from "@bufbuild/protobuf";
 import type { Node } from "../../../cluster/cluster.ts";
-import { type BootFacts, unknownInstall } from "../../../diff/install-record.ts";
+import type { BootFacts } from "../../../diff/install-record.ts";
 import type { LiveNode, LiveReading } from "../../../diff/live-nodes.ts";
 import { MachineConfigSpecSchema } from "../proto/resource/config/config_pb.ts";
 import { bootTimeCall, describeImage, extensionsCall, hostnameCall, securityCall, versionCall } from "./node-calls.ts";
 import { readEntry, statusCall } from "./observe-node.ts";
 import { type ApiCall, type CallApi, getResource, ifPresent, type QueryOptions, queryNode } from "./query-node.ts";
-import { type Meta, metaCall } from "./read-meta.ts";
+import { type Meta, metaCall, unknownInstall } from "./read-meta.ts";
 
 /** Only admins can read the machine config. */
 const neededRole = "os:admin";

@@ -1,6 +1,6 @@
 /** Reads machined's copy of the META partition. The role os:reader is enough. */
 import * as z from "zod/mini";
-import { type InstallRecord, unknownVersion } from "../../../diff/install-record.ts";
+import type { BootFacts, InstallRecord, TalosSystem } from "../../../diff/install-record.ts";
 import { parseJson } from "../../../untrusted-json.ts";
 import { type ApiCall, listResources, parseSpec } from "./query-node.ts";
 
@@ -15,6 +15,8 @@ export const fallbackKey = 0x06;
 /** Talos reserves these for users. Other tools tend to start with the lowest. */
 const userKeys = [0x0e, 0x0d, 0x0c];
 const recordPrefix = "talos-chatops ";
+/** The `version` of an install whose record was damaged. */
+const unknownVersion = "an unknown Talos";
 
 export const metaCall: ApiCall<Meta> = {
   action: "read the META keys",
@@ -66,4 +68,10 @@ export function formatRecord(record: InstallRecord): string {
 /** A damaged record must not pass for "nothing is installed". */
 function parseRecord(value: string): InstallRecord | "damaged" {
   return recordSchema.safeParse(parseJson(value.slice(recordPrefix.length))).data ?? "damaged";
+}
+
+/** Stands in for a damaged record. It assumes the worst: an installer ran in this boot, and may have failed. */
+export function unknownInstall({ version, schematicId, entry, bootId = "" }: TalosSystem & BootFacts): InstallRecord {
+  const previous = { version, schematicId, entry };
+  return { version: unknownVersion, imageHash: "", previous, bootId, startedAt: 0, state: "started", isDamaged: true };
 }
