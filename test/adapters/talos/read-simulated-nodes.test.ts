@@ -41,6 +41,7 @@ test.each(["v1.11.6", "v1.12.11", "v1.13.9", "v1.14.0"])("read() understands a n
       schematic: schematic.text,
       extensions: [{ name: "iscsi-tools", version: "v0.2.0" }],
       secureBoot: true,
+      arch: "amd64",
       bootTime: expect.any(Number),
     },
   });
