@@ -49,7 +49,7 @@ export default {
     {
       name: "redaction-imports-only-types",
       comment:
-        "redaction/ may import types of cluster … lifecycle, and code only of itself, errors.ts and the files that define what is secret",
+        "redaction/ may import types of cluster … lifecycle, and code only of itself, errors.ts and the files that define what is secret and what is equal",
       severity: "error",
       from: { path: "^src/redaction/" },
       to: {
@@ -57,7 +57,8 @@ export default {
         pathNot: [
           "^src/errors\\.ts$",
           "^src/redaction/",
-          "^src/config/(fields/find-field|secrets/find-references|tree/secret)\\.ts$",
+          "^src/config/(fields/find-field|secrets/find-references|tree/(config-node|secret))\\.ts$",
+          "^src/diff/compare-(configs|trees)\\.ts$",
         ],
         dependencyTypesNot: ["type-only"],
       },
