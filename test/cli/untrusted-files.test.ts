@@ -59,6 +59,7 @@ describe("the CLI on another branch", () => {
     const { root, git } = await commit({
       ...readFolder("examples/talos-v1.11"),
       [settings]: text,
+      ".minijinja.toml": readFileSync("examples/talos-v1.11/.minijinja.toml", "utf8"),
       "store.sh": ": > ran\n",
     });
     git("checkout -qb stranger");
