@@ -116,8 +116,9 @@ async function verifyResume(journal: SignedJournal, sha: string, latest: Operati
   const plan = sha === context.sha && command === "sync" ? latest : await tryPlanSync({ ...context, sha }, command);
   if (plan === undefined || openSigner(plan.evidence)?.state.desired !== approval.desired)
     return "The desired state has changed";
-  if (changedSince(journal, plan.digest).some((part) => part !== "revision"))
-    return "A node has changed or is unreachable";
+  // These parts differ for each commit. The desired state covers the secrets.
+  const isPerCommit = (part: string) => part === "revision" || part.startsWith("secrets/");
+  if (!changedSince(journal, plan.digest).every(isPerCommit)) return "A node has changed or is unreachable";
   if (approval.kind === "review" || (await context.history.mayRun(approval.requester, plan.command))) return undefined;
   return `${approval.requester.login} no longer has permission`;
 }

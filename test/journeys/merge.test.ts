@@ -106,7 +106,7 @@ describe.concurrent("Renovate's pull request", () => {
     // A comment must be newer than the commit that it refers to.
     Object.assign(scene.repository.activity[0] ?? {}, { timestamp: new Date(0).toISOString() });
     await pull.say("/talos sync talos-m02", { ...beforeWindow, review });
-    await pull.say("/talos abort\n/talos status");
+    await pull.say("/talos abort\n/talos status", beforeWindow);
     expect(lastComment()).toMatch(/won't be resumed.*v1\.11\.4/s);
     expect(pull.issue.comments.map(({ body }) => body).join()).not.toContain("paused");
     await pull.say("/talos continue", { ...beforeWindow, review });

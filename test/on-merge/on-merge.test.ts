@@ -239,10 +239,6 @@ describe("a sync that waits for its window", () => {
           say: String,
         }),
     ],
-    [
-      "its journal claims a review",
-      ({ permitted, world }) => [permitted.clear(), Object.assign(world.record?.approval ?? {}, { kind: "review" })],
-    ],
   ])("isn't resumed if %s", async (_, interfere) => {
     const { scene } = await pausedAfterOneNode();
     await interfere(scene);

@@ -39,6 +39,7 @@ describe("the journal", () => {
   });
 
   test.each([
+    { approval: { kind: "review", at: 1, requester: { login: "alice", id: 1 }, approvedBy: ["bob"], desired: "" } },
     { rounds: [{ kind: "talos", version: "v1.11.0", nodes: ["m1"] }] },
     { revision: "fork" },
     { command: "upgrade m1" },
