@@ -79,17 +79,22 @@ export async function prepareResume(
   const { prepared } = withFindings(plan, findings);
   for (const hash of [digest.value, ...Object.values(digest.parts)]) prepared.redactor.allow(hash);
   const safe = { ...prepared.safe, digest: digest.value, digestParts: digest.parts };
-  return { ...prepared, digest, safe, nodes: markDone(prepared, record), resumes: record };
+  return { ...prepared, digest, safe, nodes: prepared.nodes.map((one) => withProgress(one, record)), resumes: record };
 }
 
-/** Only the journal shows that a node has had its reboot. In a sync, `done` is only about the current round. */
-function markDone({ nodes }: OperationPlan, record: OperationRecord): OperationPlan["nodes"] {
-  if (record.rounds !== undefined) return nodes;
+/** Adds what only the journal shows: that a node has had its turn, or that its change may still be reverted. */
+function withProgress(planned: OperationPlan["nodes"][number], { nodes, rounds }: OperationRecord) {
+  const left = nodes.find(({ name }) => name === planned.node.name);
 
-  return nodes.map((one) => {
-    const isDone = record.nodes.some(({ name, state }) => name === one.node.name && state === "done");
-    return isDone ? { ...one, summary: "already done", disruptive: false, unchanged: true } : one;
-  });
+  // In a sync, `done` is only about the current round.
+  if (left?.state === "done" && rounds === undefined) {
+    return { ...planned, summary: "already done", disruptive: false, unchanged: true };
+  }
+
+  const isUnverified = left?.before !== undefined || left?.failure !== undefined;
+  if (!isUnverified || !planned.unchanged) return planned;
+  const summary = "has an unverified change; if it has failed, a revert can drain and reboot the node";
+  return { ...planned, summary, unchanged: false };
 }
 
 /** Explains why the lock has no journal to resume. */

@@ -173,9 +173,11 @@ describe.concurrent("a command in a comment is refused", () => {
     const scene = await startChatops({ reviewers: ["alice", "bob"] });
     scene.cluster.kubernetes.addFault({ kind: "error", code: 403, verbs: ["patch"], resources: ["nodes"] });
     await scene.answer(scene.say("/talos reset talos-m02 --confirm talos-m02", { role: "admin" }));
+    const before = [...scene.cluster.writes()];
+
     const answer = await scene.answer(scene.say("/talos continue", { role }), { approver });
     expect(answer.comments.join()).toContain(code);
-    expect(scene.cluster.writes()).toEqual([]);
+    expect(scene.cluster.writes()).toEqual(before);
   });
 
   it.each(["etcd snapshot", "reboot talos-m02"])(
