@@ -28,6 +28,7 @@ export async function startFirstDay({ isPrivate = false, plan = "team", hasOldNo
   const scene = await start({ drift, speed: 200 });
   const { world, repository, server, from } = scene;
   Object.assign(repository, { isPrivate, plan });
+  Object.assign(repository.owner, { type: "Organization" });
   world.setRole(repository, "alice", "admin");
   for (const login of ["bob", "carol"]) world.setRole(repository, login, "write");
 

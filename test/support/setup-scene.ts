@@ -37,6 +37,7 @@ export async function cloneForSetup({ world, server, repository }: TestGitHub) {
     writeFileAtomically(join(root, path), text, { replace: true, mode: 0o755 });
   await Promise.all(Object.entries(textsOf(repository)).map(([path, text]) => write(path, text)));
   execFileSync("git", ["init", "-q", root]);
+  execFileSync("git", ["-C", root, "add", "."]);
   execFileSync("git", ["-C", root, "remote", "add", "origin", `git@github.com:acme/${repository.name}.git`]);
   const action = world.addRepository("tools/talos-chatops");
   const token = (permissions = adminPermissions) =>
