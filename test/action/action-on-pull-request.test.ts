@@ -115,7 +115,7 @@ parent: ak://talos/CLUSTER_ETCD_CA_KEY
     const run = await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }));
     expectNoSecrets(scene, run);
     const body = issue.comments[0]?.body ?? "";
-    expect(body).toMatch(/hostname: <old secret>\n\+hostname: <secret ak:/);
+    expect(body).toMatch(/hostname: talos-m02\n\+hostname: <secret ak:/);
     expect(body).toContain("| `talos-m02` |");
   });
 
