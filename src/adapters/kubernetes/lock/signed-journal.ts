@@ -1,7 +1,7 @@
 /** Signs the whole journal, and accepts one only if it is authentic and current. */
 import * as z from "zod/mini";
 import type { ClusterSigner, Statement } from "../../../lifecycle/cluster-signer.ts";
-import { isStopped, type OperationRecord } from "../../../lifecycle/operation-record.ts";
+import type { OperationRecord } from "../../../lifecycle/operation-record.ts";
 import type { Checkpoint } from "./checkpoint-store.ts";
 import { readAnnotation, type SignedJournal } from "./lease.ts";
 import { recordSchema } from "./record-schema.ts";
@@ -54,7 +54,8 @@ export function withAbort(
   journal: VerifiedJournal | undefined,
   { abortedAt }: Checkpoint,
 ): OperationRecord | undefined {
-  if (journal === undefined || journal.knownAbort === abortedAt || isStopped(journal.record)) return journal?.record;
+  if (journal === undefined || journal.knownAbort === abortedAt || journal.record.state === "failed")
+    return journal?.record;
   return { ...journal.record, state: "cancelled" };
 }
 
