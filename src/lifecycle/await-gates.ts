@@ -64,7 +64,10 @@ function gateTurn(observation: ClusterObservation, node: Node, intent: Operation
   const findings = gateNode(observation, node, intent);
   if (isRepair(observation, node.name, intent)) {
     const unanswered = findings.filter(({ code }) => code === "kubernetes_unreadable" && !isApiDown(observation));
-    return [...excuseDamage(findings, observation, [node.name]), ...unanswered];
+    // A revert brings back a config that has worked. Any other one may be what broke the missing member.
+    const isRevert = intent.nodes.some(({ repairs }) => repairs);
+    const quorum = isRevert ? [] : gateLastMembers(observation, node, intent);
+    return [...excuseDamage(findings, observation, [node.name]), ...unanswered, ...quorum];
   }
   if (intent.repairs === undefined || errorsOf(findings).length > 0) return findings;
 

@@ -47,17 +47,19 @@ export function gateDamage(plan: ExecutablePlan, findings: readonly GateFinding[
   const { observation } = prepared;
   const { repairs } = intent;
   if (repairs === undefined || prepared.nodes.every(({ unchanged }) => unchanged)) return findings;
-  if (repairs.length === 0) return gateHealthyNodes(plan, findings);
+
+  const withQuorum = protectQuorum(plan, findings);
+  if (repairs.length === 0) return [...withQuorum, ...gateSpread(observation, intent)];
 
   const planned = intent.nodes.map(({ node }) => node.name);
-  const excused = excuseDamage(findings, observation, planned).map((finding) =>
+  const excused = excuseDamage(withQuorum, observation, planned).map((finding) =>
     isQuorumAfterRepair(finding, observation, repairs) ? asWarning(finding) : finding,
   );
   return [describeRepair(plan, repairs), ...excused];
 }
 
-/** Adds the gates for a plan that repairs nothing. They replace the warnings about the same members. */
-function gateHealthyNodes({ intent, prepared }: ExecutablePlan, findings: readonly GateFinding[]) {
+/** Adds the gates for etcd members that change without a reboot. They replace the warnings about the same members. */
+function protectQuorum({ intent, prepared }: ExecutablePlan, findings: readonly GateFinding[]) {
   const { observation, nodes } = prepared;
   const staysUp = (name: string) => !intent.nodes.some(({ node, disrupts }) => node.name === name && disrupts);
   const members = nodes
@@ -66,7 +68,7 @@ function gateHealthyNodes({ intent, prepared }: ExecutablePlan, findings: readon
 
   const isReplaced = ({ code, node, severity }: GateFinding) =>
     severity === "warning" && members.some((member) => member.code === code && member.node === node);
-  return [...findings.filter((finding) => !isReplaced(finding)), ...gateSpread(observation, intent), ...members];
+  return [...findings.filter((finding) => !isReplaced(finding)), ...members];
 }
 
 /** A healthy member goes down only after the repairs, and its own gate counts the votes again then. */

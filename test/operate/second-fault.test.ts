@@ -35,6 +35,15 @@ describe("a second etcd member doesn't get the config", () => {
     expect(findings.filter(({ severity }) => severity === "error")).toEqual([]);
   });
 
+  it("even if its node is damaged in another way", async () => {
+    const scene = await operateScene({ ...labelled("breaks-etcd"), settings: withoutRevert });
+    await scene.operate("sync m2");
+    scene.world.at("m3").kubeletReady = false;
+
+    expect((await scene.operate("sync m3"))?.progress.state).toBe("refused");
+    expect(changedIn(scene)).toEqual(["m2"]);
+  });
+
   it("if a member goes silent after the plan", async () => {
     const scene = await operateScene(sysctl);
     scene.world.onTry = () => scene.world.unreachable.add("m1");
