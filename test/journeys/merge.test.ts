@@ -11,6 +11,9 @@ const window = `    windows: [{ from: "${clockIn(-1)}", to: "${clockIn(2)}", tim
 const beforeWindow = {
   environment: { NODE_OPTIONS: `--import=data:text/javascript,const{now}=Date;Date.now=()=>now()-${3 * hourMs}` },
 };
+const afterWindow = {
+  environment: { NODE_OPTIONS: `--import=data:text/javascript,const{now}=Date;Date.now=()=>now()+${3 * hourMs}` },
+};
 const states = (jobs: readonly JobResult[]) => jobs.map(({ job, state }) => `${job} ${state}`);
 
 async function start(settings = "") {
@@ -106,10 +109,10 @@ describe.concurrent("Renovate's pull request", () => {
     // A comment must be newer than the commit that it refers to.
     Object.assign(scene.repository.activity[0] ?? {}, { timestamp: new Date(0).toISOString() });
     await pull.say("/talos sync talos-m02", { ...beforeWindow, review });
-    await pull.say("/talos abort\n/talos status", beforeWindow);
+    await pull.say("/talos abort\n/talos status");
     expect(lastComment()).toMatch(/won't be resumed.*v1\.11\.4/s);
     expect(pull.issue.comments.map(({ body }) => body).join()).not.toContain("paused");
-    await pull.say("/talos continue", { ...beforeWindow, review });
+    await pull.say("/talos continue", { ...afterWindow, review });
     expect(scene.cluster.writes()).toEqual([]);
     await pull.schedule();
     expect(pull.issue.comments.map(({ body }) => body).join()).toMatch(/done, 1 of 1 node.*approved by \*\*bob\*\*/s);
