@@ -4,7 +4,7 @@ import type { RebootMode } from "../../cluster/cluster.ts";
 import type { DesiredNode } from "../../config/desired-node.ts";
 import { type Component, imageOf, imagePlace } from "../../config/images/kubernetes-images.ts";
 import { formatPath } from "../../config/tree/config-node.ts";
-import { encodeMachineConfig, type MachineConfig, parseMachineConfig } from "../../config/tree/machine-config.ts";
+import { encodeMachineConfig, type MachineConfig } from "../../config/tree/machine-config.ts";
 import { Secret } from "../../config/tree/secret.ts";
 import { addsUnknownNames, findNewErrors } from "../../config/validation/find-new-errors.ts";
 import { compareConfigs, forecastReboot } from "../../diff/compare-configs.ts";
@@ -19,7 +19,7 @@ import { findKubernetesNode, runningComponents } from "../../health/kubernetes-o
 import { runsTarget } from "../../health/node-state.ts";
 import type { ClusterObservation, NodeFacts } from "../../health/observation.ts";
 import { factsOf, viewOf } from "../node-work.ts";
-import { patchImage } from "../upgrade-kubernetes/patch-image.ts";
+import { withImage } from "../upgrade-kubernetes/patch-image.ts";
 import type { UpgradeTarget } from "../upgrade-node.ts";
 import type { ConfigChange } from "../verify-config.ts";
 
@@ -69,21 +69,20 @@ function canRestoreImages(node: DesiredNode, config: MachineConfig, observation:
   });
 }
 
+/** Changes the tree, not its text. Parsed again, a secret would be plain text that any message can quote. */
 function keepKubernetes(desired: DesiredNode, live: MachineConfig, observation: ClusterObservation): MachineConfig {
   const { name } = desired.node;
-  const changes = compareKubernetes(desired, live);
-  if (changes.length === 0) return desired.config;
-  let text = encodeMachineConfig(desired.config, { secrets: "reveal" });
-  for (const { component, desired: version } of changes) {
+  let { config } = desired;
+  for (const { component, desired: version } of compareKubernetes(desired, live)) {
     const image = imageIn(desired.config, component);
     if (image === undefined) throw unpinned(desired, component);
     const running = runningVersion(desired, component, observation);
     const pinned = running === version ? image : running && imageOf(component, running, image);
     const kept = imageIn(live, component) ?? pinned;
     if (kept === undefined) throw new UserError(`Cannot read the version of ${component} on ${name}`, unanswered);
-    text = patchImage(text, component, kept, name);
+    config = withImage(config, component, kept);
   }
-  return parseMachineConfig(text, { file: `the config of ${name}` });
+  return config;
 }
 
 const unanswered = {

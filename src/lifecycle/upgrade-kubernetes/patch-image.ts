@@ -3,7 +3,7 @@
 import { type Document, isMap, isScalar, type LineCounter, type Scalar, type YAMLMap } from "yaml";
 import { type Component, type ImagePlace, imagePlace } from "../../config/images/kubernetes-images.ts";
 import { type ConfigNode, equalNodes, type MapNode } from "../../config/tree/config-node.ts";
-import { parseMachineConfig } from "../../config/tree/machine-config.ts";
+import { type MachineConfig, parseMachineConfig } from "../../config/tree/machine-config.ts";
 import { parseDocuments } from "../../config/tree/parse-yaml.ts";
 import { UserError } from "../../errors.ts";
 
@@ -14,11 +14,8 @@ export function patchImage(text: string, component: Component, image: string, no
   const place = imagePlace(before, component);
   const patched = place.node?.text === image ? text : writeImage(text, place, image);
   const after = patched === undefined ? undefined : parseMachineConfig(patched, { file });
-  const isRight = after?.documents.every(({ id, root }, index) => {
-    const old = before.documents[index]?.root;
-    const desired = id.kind === place.kind && old !== undefined ? withValue(old, place.path, image) : old;
-    return equalNodes(root, desired);
-  });
+  const expected = withImage(before, component, image).documents;
+  const isRight = after?.documents.every(({ root }, index) => equalNodes(root, expected[index]?.root));
   if (patched !== undefined && isRight === true && after?.documents.length === before.documents.length) return patched;
   throw new UserError(`Cannot set ${place.title} in the config of ${node} without changing other values`, {
     code: "config_invalid",
@@ -26,7 +23,15 @@ export function patchImage(text: string, component: Component, image: string, no
   });
 }
 
-/** The expected tree. */
+/** Sets a component's image in a parsed config. */
+export function withImage(config: MachineConfig, component: Component, image: string): MachineConfig {
+  const { kind, path } = imagePlace(config, component);
+  const documents = config.documents.map((document) =>
+    document.id.kind === kind ? { ...document, root: withValue(document.root, path, image) } : document,
+  );
+  return { documents };
+}
+
 function withValue(root: MapNode, [key = "", ...rest]: readonly string[], value: string): MapNode {
   const inner = root.entries.get(key);
   const map: MapNode = inner?.kind === "map" ? inner : { kind: "map", entries: new Map() };
