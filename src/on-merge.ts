@@ -120,8 +120,8 @@ function successNotice(findings: SyncEnd["findings"] = []): MergeNotice {
 /** Ends the approvals of all merges that haven't been synced. It needs no cluster. @returns the latest of them */
 export async function cancelOpenMerge(requester: string, branch: Branch): Promise<number | undefined> {
   const { history, sha } = branch;
-  const latest = await findOpenMerge(branch);
-  if (latest === undefined) return undefined;
+  const latest = await findLatestMerge(branch);
+  if (latest === undefined || (await isClosed(latest, branch))) return undefined;
 
   // The sync of a superseded merge may still be waiting for its window.
   for await (const merge of history.list(sha)) {
@@ -133,9 +133,14 @@ export async function cancelOpenMerge(requester: string, branch: Branch): Promis
   return latest.number;
 }
 
-async function mayStillApprove(merge: Merge, latest: Merge, { history }: Branch): Promise<boolean> {
-  if (latest.at - merge.at > approvalMs || !(await history.expectsSync(merge))) return false;
-  return !(await history.hasOutcome(merge)) || (await history.readPlanComment(merge))?.isEdited === false;
+async function mayStillApprove(merge: Merge, latest: Merge, branch: Branch): Promise<boolean> {
+  if (latest.at - merge.at > approvalMs || !(await branch.history.expectsSync(merge))) return false;
+  return !(await isClosed(merge, branch));
+}
+
+/** An outcome alone proves nothing: a branch's workflow can create that check run, and rename it later. */
+async function isClosed(merge: Merge, { history }: Branch): Promise<boolean> {
+  return (await history.hasOutcome(merge)) && (await history.readPlanComment(merge))?.isEdited !== false;
 }
 
 /** The outcome is saved last, so that a kill can't lose a notice. */

@@ -123,8 +123,10 @@ async function verifyResume(journal: SignedJournal, sha: string, latest: Operati
   return `${approval.requester.login} no longer has permission`;
 }
 
-async function hasIntactPlan({ pullRequest: number }: StoredApproval, { history }: MergeContext): Promise<boolean> {
-  return number !== undefined && (await history.readPlanComment({ number }))?.isEdited === false;
+/** A writer can delete a closed plan and post it again, but can't backdate the copy. */
+async function hasIntactPlan({ pullRequest: number, at }: StoredApproval, { history }: MergeContext): Promise<boolean> {
+  const comment = number === undefined ? undefined : await history.readPlanComment({ number });
+  return comment !== undefined && !comment.isEdited && comment.postedAt <= at;
 }
 
 /** @param newer a merge that has to wait for the operation */

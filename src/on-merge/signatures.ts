@@ -14,10 +14,12 @@ export interface Signer {
   sign(...fields: readonly unknown[]): string;
 }
 
-/** @returns undefined if no node with a token was read */
+/** @returns undefined if no control plane node with a token was read */
 export function openSigner(evidence: readonly NodeEvidence[]): Signer | undefined {
   const nodes = evidence.toSorted((a, b) => (a.name < b.name ? -1 : 1));
-  const key = findSecret(nodes, "machine.ca.key") ?? findSecret(nodes, "machine.token");
+  // Whoever owns a worker can make it report any key.
+  const controlPlanes = nodes.filter(({ desired }) => desired?.node.role === "controlplane");
+  const key = findSecret(controlPlanes, "machine.ca.key") ?? findSecret(controlPlanes, "machine.token");
   if (key === undefined) return undefined;
   const sign: Signer["sign"] = (...fields) =>
     createHmac("sha256", key)

@@ -21,7 +21,7 @@ export async function verifyMerge(
 ): Promise<string | undefined> {
   if (context.cluster.onMerge !== "sync") return "The settings require a separate approval (`onMerge: ask`)";
   const signer = openSigner(plan.evidence);
-  if (signer === undefined) return "The plan can't be verified, because the nodes have no `machine.token`";
+  if (signer === undefined) return "The plan can't be verified, because no control plane node gave its key";
 
   const shown = await readApproval(merge, signer, context);
   if (typeof shown === "string") return shown;

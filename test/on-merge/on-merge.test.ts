@@ -227,6 +227,21 @@ describe("a sync that waits for its window", () => {
     ["its approval expires", ({ world }) => world.time.elapse(14 * dayMs)],
     ["only the cluster knows of an abort", (scene) => scene.abort()],
     ["only GitHub knows of an abort", (scene) => cancelOpenMerge("bob", scene.contextOf(scene.process()))],
+    [
+      "a writer posts its plan again after such an abort",
+      async (scene) => {
+        await cancelOpenMerge("bob", scene.contextOf(scene.process()));
+        Object.assign(scene.pulls[0]?.comment ?? {}, { isEdited: false, postedAt: scene.world.time.now() });
+      },
+    ],
+    [
+      "a writer hides it from such an abort with a forged check run",
+      async (scene) => {
+        Object.assign(scene.pulls[0] ?? {}, { outcome: "succeeded" });
+        await cancelOpenMerge("bob", scene.contextOf(scene.process()));
+        scene.expireChecks();
+      },
+    ],
     ["a waiting node changes", (scene) => scene.drift("m1")],
     ["the person loses permission", (scene) => scene.permitted.clear()],
     ["onMerge is turned off", (scene) => Object.assign(scene.cluster, { onMerge: "plan" })],

@@ -9,6 +9,7 @@ function evidenceFor({
   secret = "one",
   address = "10.0.0.1",
   name = "m1",
+  isWorker = false,
   image = "installer:v1.13.8",
 } = {}) {
   const value = new Secret(secret, ["ak://key"]);
@@ -17,7 +18,7 @@ function evidenceFor({
     entries: new Map([["key", { kind: "scalar", value, text: "", quoted: false }]]),
   };
   const desired = {
-    node: { name, role: "worker", address },
+    node: { name, role: isWorker ? "worker" : "controlplane", address },
     config: { documents: [{ id: {}, root }] },
     image,
     notes: [],
@@ -54,6 +55,14 @@ describe("a signed plan", () => {
 
   it("can't be made with what a worker knows", () => {
     expect(verifyComment(parts, subject, signerFor({ caKey: "a2V5" }))).toBe("edited");
+  });
+
+  it("can't be made with a key that a worker reports as its own", () => {
+    const worker = { name: "a-worker", caKey: "bWluZQ==" };
+    const forged = signComment(["No changes"], subject, signerFor(worker), shown);
+    const signer = openSigner([...evidenceFor({ ...worker, isWorker: true }), ...evidenceFor({ caKey: "a2V5" })]);
+
+    expect(signer && verifyComment(forged, subject, signer)).toBe("edited");
   });
 
   it("needs all of its parts", () => {

@@ -82,7 +82,7 @@ export function openMergeHistory(
       return {
         parts: own.toSorted((a, b) => a.part - b.part).map(({ body }) => body.slice(body.indexOf("-->") + 3)),
         postedAt: Math.max(...own.map(({ createdAt }) => Date.parse(createdAt))),
-        isEdited: own.some(({ createdAt, updatedAt }) => createdAt !== updatedAt),
+        isEdited: own.some(({ body, createdAt, updatedAt }) => createdAt !== updatedAt || body.endsWith(closedMarker)),
       };
     },
     readSettings: (sha) => filesAt(sha).read(repository.settingsPath, { signal }),

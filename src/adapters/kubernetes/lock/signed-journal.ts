@@ -59,7 +59,9 @@ export function withAbort(
   return { ...journal.record, state: "cancelled" };
 }
 
-function statementOf(text: string, { startedAt }: OperationRecord, position: Position): Statement {
+function statementOf(text: string, { startedAt, approval }: OperationRecord, position: Position): Statement {
   const { version, replaces, knownAbort = "" } = position;
-  return { purpose: "journal", at: startedAt, fields: [version, replaces, knownAbort, text] };
+  // An expired certificate could backdate the start. A backdated approval expires.
+  const at = Math.max(startedAt, approval?.at ?? 0);
+  return { purpose: "journal", at, fields: [version, replaces, knownAbort, text] };
 }

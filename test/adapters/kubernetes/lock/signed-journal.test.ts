@@ -65,6 +65,15 @@ describe("the journal", () => {
     expect(await read()).toEqual(ignored);
   });
 
+  test("is ignored if an expired certificate backdates it, and adds a fresh approval", async () => {
+    const { leave, read } = scene();
+    const at = Date.parse("2091-01-01");
+    const requester = { login: "alice", id: 1 };
+
+    await leave({ ...paused, approval: { kind: "review", at, requester, approvedBy: ["bob"], desired: "" } });
+    expect(await read()).toEqual(ignored);
+  });
+
   test.each([
     { end: "failed", later: { ...paused, state: "failed" } as const },
     { end: "succeeded", later: undefined },
