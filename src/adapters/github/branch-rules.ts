@@ -11,7 +11,7 @@ export type BranchRules =
 
 const roleIds = { write: 4, admin: 5 };
 
-/** Reads whether a second person has to approve each change to the branch, including the last push. */
+/** Reads whether a second person and the code owners have to approve each change to the branch, including the last push. */
 export async function readBranchRules(github: GitHub, branch: string, options: CallOptions): Promise<BranchRules> {
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.repos.getBranchRules, { ...repo, branch, per_page: 100 });
@@ -21,6 +21,7 @@ export async function readBranchRules(github: GitHub, branch: string, options: C
   for (const rule of rules) {
     const review = rule.type === "pull_request" ? rule.parameters : undefined;
     if (!review?.required_approving_review_count || !review.require_last_push_approval) continue;
+    if (!review.require_code_owner_review) continue;
 
     const found = await readExemptions(github, rule.ruleset_id ?? 0, options);
     if (found.kind === "reviewed") return found;

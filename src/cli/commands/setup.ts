@@ -6,6 +6,7 @@ import { UserError } from "../../errors.ts";
 import { withSettings } from "../../init/propose-settings.ts";
 import { logText } from "../../report/text/plain-text.ts";
 import { logLine, paint, wrapText } from "../../report/text/terminal.ts";
+import { readCodeOwners, withOwner } from "../doctor/code-owners.ts";
 import { writersAreAdmins } from "../doctor/examine-credentials.ts";
 import { renderFindings } from "../doctor/finding.ts";
 import type { CommandCall, ExitCode } from "../io/command.ts";
@@ -48,12 +49,13 @@ async function planSetup(call: CommandCall, state: SetupState): Promise<readonly
 
   const values = { mode, settings, action, runner, paths: layout.paths, secrets: neededSecrets(layout) };
   const workflows = await planWorkflows(call, state, values);
+  const owners = mode === "diff" ? [] : await planOwners(call, state);
   const steps = [
     ...(mode === "diff" ? [] : await planRepository(call, state, settings, runner)),
     ...(mode === "diff" ? [] : await planSecrets(call, state, { ...layout, clusters: settings.clusters })),
     ...(snapshotKey ? [snapshotKey.step] : []),
     // Last, so that no workflow exists before its protection.
-    ...(await planFiles(call, state, new Map([[defaultSettingsPath, text], ...workflows]))),
+    ...(await planFiles(call, state, new Map([[defaultSettingsPath, text], ...owners, ...workflows]))),
   ];
 
   showFiles(call, steps);
@@ -66,6 +68,14 @@ async function planSetup(call: CommandCall, state: SetupState): Promise<readonly
     );
   }
   return steps;
+}
+
+/** Makes the token's user the code owner of .github, unless it has one. */
+async function planOwners(call: CommandCall, state: SetupState): Promise<readonly [path: string, text: string][]> {
+  if (state.remote === undefined || !hasEnvironments(state)) return [];
+
+  const owners = await readCodeOwners(state.files, call);
+  return [[owners.path, withOwner(owners, state.remote.login)]];
 }
 
 function showFiles({ output }: CommandCall, steps: readonly SetupStep[]): void {

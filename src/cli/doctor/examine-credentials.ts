@@ -5,8 +5,10 @@ import type { CallOptions, GitHub } from "../../adapters/github/connect-github.t
 import { readEnvironmentRules } from "../../adapters/github/environment.ts";
 import type { Lookup } from "../../adapters/github/github-error.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
+import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { checkBranches } from "./check-environment.ts";
 import { reviewedEnvironment } from "./check-settings.ts";
+import { type CodeOwners, readCodeOwners } from "./code-owners.ts";
 import { type Finding, type Findings, findingsOf } from "./finding.ts";
 import { isOurs, secretsEnvironment, type Workflow } from "./read-workflow.ts";
 
@@ -14,6 +16,7 @@ interface Subject {
   readonly clusters: readonly Cluster[];
   readonly workflows: readonly Workflow[];
   readonly defaultBranch: string;
+  readonly files: RepositoryFiles;
 }
 
 const { ok, unknown, warning, error } = findingsOf("credentials");
@@ -39,7 +42,11 @@ export async function examineCredentials(github: GitHub, subject: Subject, optio
   const ours = subject.workflows.filter(({ uses }) => uses.some(isOurs));
   const named = ours.flatMap(({ environments }) => environments);
   const unreviewed = new Set(named.length > 0 ? named : [secretsEnvironment]);
-  const findings = [checkRules(rules, defaultBranch), checkExposed(await listSecretNames(github, options), ours)];
+  const findings = [
+    checkRules(rules, defaultBranch),
+    ...checkOwners(await readCodeOwners(subject.files, options)),
+    checkExposed(await listSecretNames(github, options), ours),
+  ];
 
   for (const name of unreviewed) findings.push(...(await examineEnvironment(github, name, subject, options)));
   for (const name of new Set([...unreviewed, ...clusters.flatMap((cluster) => reviewedEnvironment(cluster) ?? [])])) {
@@ -51,7 +58,7 @@ export async function examineCredentials(github: GitHub, subject: Subject, optio
 function checkRules(rules: BranchRules, branch: string): Finding {
   const page = "Check the bypass list in Settings, Rules, Rulesets.";
   if (rules.kind !== "reviewed") {
-    const message = `No ruleset makes writers get their last push reviewed, so they can add a workflow to ${branch} that reads the credentials`;
+    const message = `No ruleset requires a review of the last push and by code owners, so writers can add a workflow to ${branch} that reads the credentials`;
     return error("branch_unprotected", message, runSetup);
   }
   if (rules.exempt === undefined)
@@ -65,6 +72,13 @@ function checkRules(rules: BranchRules, branch: string): Finding {
   }
 
   return ok("branch_protected", `Only admins can change ${branch} without a review`);
+}
+
+function* checkOwners({ path, unowned }: CodeOwners): Findings {
+  if (unowned.length === 0) return;
+
+  const message = `${unowned.join(" and ")} may have no code owner, so any writer can approve a workflow that reads the credentials`;
+  yield error("owners_missing", message, `${runSetup} Or name an owner at the end of ${path}.`);
 }
 
 function checkExposed(listed: Lookup<readonly string[]>, workflows: readonly Workflow[]): Finding {

@@ -111,7 +111,7 @@ export async function examineRepository(
     tryCheck("workflow", async () => checkDisabled(await listDisabledWorkflows(github, { signal }), workflows)),
     tryCheck("workflow", async () => checkSchedules(workflows, settings.clusters)),
     tryCheck("credentials", () =>
-      examineCredentials(github, { ...settings, workflows, defaultBranch: branch.name }, { signal }),
+      examineCredentials(github, { ...settings, workflows, files, defaultBranch: branch.name }, { signal }),
     ),
     tryCheck("runners", async () =>
       checkRunners(await listRunners(github, { signal }), requiredLabels(workflows, settings)),

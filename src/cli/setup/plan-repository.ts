@@ -37,7 +37,8 @@ function planRuleset(call: CommandCall, { remote, defaultBranch }: SetupState): 
       "Workflows on that branch get the credentials. Repository admins can still push and merge alone.",
       "Apps such as Renovate can no longer merge by themselves, unless you add them to the ruleset's bypass list.",
     ],
-    manual: "Open Settings, Rules, Rulesets. Require one approval, also of the most recent push.",
+    manual:
+      "Open Settings, Rules, Rulesets. Require one approval, also of the most recent push and by code owners. Give /.github/ an owner in CODEOWNERS.",
     apply: remote && (() => protectDefaultBranch(remote.github, call)),
   };
   return [step];

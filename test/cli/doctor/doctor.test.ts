@@ -38,6 +38,7 @@ async function startSetUp() {
   const push = (files: Record<string, string | null>) => world.push(repository, "main", files);
   push({
     ".github/talos-chatops.yaml": settings(app.id),
+    ".github/CODEOWNERS": "* @ann\n",
     ".github/workflows/talos-chatops.yaml": workflow,
   });
   const root = await temporaryFolder();
