@@ -1,17 +1,6 @@
 /** What can go wrong during the demo's upgrade, and how a person repairs it. */
 import { asObject } from "../../simulators/kubernetes/objects/json.ts";
-import type { Scene } from "./start-scene.ts";
-
-export interface Accident {
-  readonly title: string;
-  /** What to watch for. */
-  readonly story: string;
-  /** Called when the plan waits for approval. */
-  cause(scene: Scene): void;
-  readonly repairLabel: string;
-  /** @returns the command that finishes the upgrade */
-  repair(scene: Scene): string;
-}
+import type { Accident } from "./scene.ts";
 
 export const upgradeCommand = "/talos upgrade talos-m02";
 

@@ -6,7 +6,7 @@ import type { Machine } from "../../simulators/talos/state/machine.ts";
 import { stageNames } from "../../src/chatops/command.ts";
 import type { PageCheck, PageComment, PageModel, PageNode, PageRun, PageStep } from "../page/page-model.ts";
 import { accidents, badFlag } from "./accidents.ts";
-import type { Scene } from "./start-scene.ts";
+import type { Scene } from "./scene.ts";
 import { suggestNext } from "./suggest-next.ts";
 
 export function describeScene(scene: Scene, labels: readonly string[]): PageModel {

@@ -5,7 +5,8 @@ import { parseCommand } from "../../src/chatops/parse-command.ts";
 import { formatLabel } from "../../src/chatops/parse-label.ts";
 import { type Page, type PageActions, startPage } from "../page/start-page.ts";
 import { describeScene } from "./describe-scene.ts";
-import { type Scene, type SceneOptions, startScene } from "./start-scene.ts";
+import type { Scene } from "./scene.ts";
+import { type SceneOptions, startScene } from "./start-scene.ts";
 import { suggestNext } from "./suggest-next.ts";
 
 export interface DemoOptions extends SceneOptions {

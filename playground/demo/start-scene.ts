@@ -3,27 +3,15 @@
 import { workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import { waitUntil } from "../../simulators/github/runs/repository-changes.ts";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
-import type { SimulatedNode } from "../../simulators/talos/simulated-node.ts";
 import { quickOperations } from "../copy-example.ts";
 import { exampleDrift } from "../example-drift.ts";
 import { runExampleWorkflow } from "../example-workflow.ts";
 import { type Playground, type PlaygroundOptions, startPlayground } from "../start-playground.ts";
-import { type Accident, accidents, badFlag, upgradeCommand } from "./accidents.ts";
-import { type Jobs, watchJobs } from "./watch-jobs.ts";
+import { accidents, badFlag, upgradeCommand } from "./accidents.ts";
+import type { Accident, Scene } from "./scene.ts";
+import { watchJobs } from "./watch-jobs.ts";
 
 export type SceneOptions = Pick<PlaygroundOptions, "bundles" | "speed">;
-
-export interface Scene extends Playground {
-  readonly isEmpty: boolean;
-  readonly hasBadFlag: boolean;
-  readonly accident: Accident | undefined;
-  /** The node that runs an older version. */
-  readonly node: SimulatedNode;
-  readonly jobs: Jobs;
-  /** Makes these time limits short enough to watch. The others get their defaults. */
-  shortenTimeouts(...names: readonly string[]): void;
-  merge(person: string): void;
-}
 
 const settingsFile = ".github/talos-chatops.yaml";
 const syncFile = ".github/workflows/talos-chatops.yaml";

@@ -1,7 +1,7 @@
 /** Tells a visitor what is happening, and what to try next. */
 import type { PageGuide } from "../page/page-model.ts";
 import { badFlag, upgradeCommand } from "./accidents.ts";
-import type { Scene } from "./start-scene.ts";
+import type { Scene } from "./scene.ts";
 
 export interface Suggestion extends PageGuide {
   /** What the button does. Returns the command to comment, if there is one. */

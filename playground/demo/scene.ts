@@ -1,0 +1,26 @@
+import type { SimulatedNode } from "../../simulators/talos/simulated-node.ts";
+import type { Playground } from "../start-playground.ts";
+import type { Jobs } from "./watch-jobs.ts";
+
+export interface Scene extends Playground {
+  readonly isEmpty: boolean;
+  readonly hasBadFlag: boolean;
+  readonly accident: Accident | undefined;
+  /** The node that runs an older version. */
+  readonly node: SimulatedNode;
+  readonly jobs: Jobs;
+  /** Makes these time limits short enough to watch. The others get their defaults. */
+  shortenTimeouts(...names: readonly string[]): void;
+  merge(person: string): void;
+}
+
+export interface Accident {
+  readonly title: string;
+  /** What to watch for. */
+  readonly story: string;
+  /** Called when the plan waits for approval. */
+  cause(scene: Scene): void;
+  readonly repairLabel: string;
+  /** @returns the command that finishes the upgrade */
+  repair(scene: Scene): string;
+}
