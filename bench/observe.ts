@@ -1,4 +1,5 @@
 /** Observes a whole cluster: nodes, etcd and Kubernetes. */
+
 import { join } from "node:path";
 import { connectKubernetes } from "../src/adapters/kubernetes/connect-kubernetes.ts";
 import { connectTalos } from "../src/adapters/talos/connect-talos.ts";
@@ -9,6 +10,7 @@ import { readSettings } from "../src/cluster/read-settings.ts";
 import { gateOperation } from "../src/health/gates/gate-operation.ts";
 import type { ClusterObservation } from "../src/health/observation.ts";
 import { observeCluster } from "../src/health/observe-cluster.ts";
+import { rebootOperation } from "../src/operations/reboot/definition.ts";
 import { measureBareNode, report, summarise } from "./measure.ts";
 import { startFleet } from "./start-fleet.ts";
 
@@ -73,7 +75,7 @@ async function observe(root: string, nodes: readonly Node[]): Promise<ClusterObs
 
 function runGates(observation: ClusterObservation): void {
   gateOperation(observation, {
-    kind: "reboot",
+    traits: rebootOperation.traits,
     nodes: observation.nodes.map(({ node }) => ({ node, disrupts: true, drains: true, leavesEtcd: false })),
     consents: { acceptDowntime: false, withoutLock: false },
   });

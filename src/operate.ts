@@ -18,6 +18,7 @@ import type {
 } from "./operate/operation-spec.ts";
 import { repairsApi } from "./operate/plan-repair.ts";
 import { prepare } from "./operate/prepare.ts";
+import { definitionOf } from "./operations/table.ts";
 
 export { type ContinueRequest, continueOperation } from "./operate/continue-operation.ts";
 export type * from "./operate/operation-spec.ts";
@@ -28,7 +29,7 @@ export async function prepareOperation(
   ports: PreparePorts,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<OperationPlan> {
-  return (await prepare(request, ports, { signal })).prepared;
+  return (await prepare(definitionOf(request.command), request, ports, { signal })).prepared;
 }
 
 /** Every outcome is returned, including a refusal. @param approval undefined if none is required */
@@ -57,12 +58,13 @@ export async function operate(
 
 /** The lock comes first: a plan made while another operation runs is out of date when that one ends. */
 async function lockAndPlan(request: OperationSpec, ports: OperatePorts, options: OperateOptions) {
-  const lock = await acquireLock(request, ports, options);
-  if (lock.kind !== "held") return { lock, plan: await prepare(request, ports, options) };
+  const definition = definitionOf(request.command);
+  const lock = await acquireLock(request, definition.traits, ports, options);
+  if (lock.kind !== "held") return { lock, plan: await prepare(definition, request, ports, options) };
 
   try {
     const found = { kind: "free", record: lock.held.previous } as const;
-    return { lock, plan: await prepare(request, ports, { signal: options.signal, lock: found }) };
+    return { lock, plan: await prepare(definition, request, ports, { signal: options.signal, lock: found }) };
   } catch (error) {
     await releaseUnused(lock.held);
     throw error;

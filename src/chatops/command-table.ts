@@ -1,6 +1,6 @@
 /** All commands. The parser, help, permissions, CLI, shell completion and docs/commands.md come from this table. */
 
-import type { Command, CommandName, CredentialCommand, RecoveryCommand, Risk } from "./command.ts";
+import type { Command, CommandName, CredentialCommand, Risk } from "./command.ts";
 import type { CommandSpec, CommandTable, FlagSpec } from "./command-spec.ts";
 import { approvalCommands, lockCommands } from "./control-commands.ts";
 import { credentialCommands } from "./credential-commands.ts";
@@ -57,10 +57,6 @@ export function isApprovable(command: Command): boolean {
 
 export function isCredentialCommand(command: Command): command is Command & CredentialCommand {
   return command.name in credentialCommands;
-}
-
-export function isRecovery(command: Command): command is RecoveryCommand {
-  return ["join", "replace", "restore", "reset-cluster"].includes(command.name);
 }
 
 /** Checks whether the command can send a whole config, with the cluster's keys, to a machine in maintenance mode. */

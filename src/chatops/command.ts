@@ -113,7 +113,9 @@ export type OperationCommand = WriteFlags &
     | { readonly name: "shutdown"; readonly node: string; readonly force: boolean; readonly confirm?: string }
   );
 
-export type RecoveryCommand = Extract<OperationCommand, { name: "join" | "replace" | "restore" | "reset-cluster" }>;
+export type OperationName = OperationCommand["name"];
+
+export type OperationCommandOf<Name extends OperationName> = Extract<OperationCommand, { readonly name: Name }>;
 
 export type LockCommand =
   | { readonly name: "lock"; readonly reason?: string }

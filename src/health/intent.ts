@@ -5,23 +5,11 @@ import type { DesiredNode } from "../config/desired-node.ts";
 import { readInstallImage } from "../config/images/image-reference.ts";
 import type { ConsentName } from "../consents.ts";
 import { UserError } from "../errors.ts";
+import type { GateFinding } from "./gate.ts";
+import type { ClusterObservation } from "./observation.ts";
 
 export interface OperationIntent {
-  readonly kind:
-    | "apply"
-    | "bootstrap"
-    | "etcd-snapshot"
-    | "join"
-    | "reboot"
-    | "replace"
-    | "reset"
-    | "reset-cluster"
-    | "restore"
-    | "rollback"
-    | "shutdown"
-    | "sync"
-    | "upgrade"
-    | "upgrade-k8s";
+  readonly traits: OperationTraits;
   /** In execution order. */
   readonly nodes: readonly NodeIntent[];
   readonly consents: Consents;
@@ -31,6 +19,46 @@ export interface OperationIntent {
   readonly removedMember?: string;
   /** Target of `upgrade-k8s`, `v1.34.1`. */
   readonly kubernetesVersion?: string;
+}
+
+/** How an operation differs from others. The engine and the gates read these, and never a command's name. */
+export interface OperationTraits {
+  /**
+   * How it uses the cluster lock.
+   *
+   * - `none`: it changes nothing.
+   * - `late`: for a cluster without a Kubernetes API. It acquires the lock as soon as there is one.
+   * - `optional`: its command has `--without-lock`.
+   */
+  readonly lock: "none" | "late" | "optional" | "required";
+  /** The Talos roles that may run it besides os:admin, from the method rules of Talos 1.13. */
+  readonly otherRoles?: readonly string[];
+  /** It sends nodes a config or an image that the repository describes. */
+  readonly deploysRepository?: boolean;
+  /** It applies the repository's config to running nodes, so it can repair damaged ones. */
+  readonly appliesConfig?: boolean;
+  /** Its approval is bound to all nodes, even if the command names one. */
+  readonly bindsAllNodes?: boolean;
+  /** It chooses the boot entry itself, so a pending install doesn't start by accident. */
+  readonly choosesBootEntry?: boolean;
+  /** It takes a node out of a running cluster and wipes it. */
+  readonly removesNode?: boolean;
+  /** Its nodes may never come back. */
+  readonly nodesMayStayDown?: boolean;
+  /** It doesn't uncordon the nodes that an earlier operation left cordoned. */
+  readonly keepsCordons?: boolean;
+  /** Its plan leaves out a node that can't be read. */
+  readonly omitsUnreadableNodes?: boolean;
+  /** The setting `acceptDowntime` applies to it. */
+  readonly hasDowntimeSetting?: boolean;
+  /** It destroys etcd's data, so its snapshot must not displace an older one. */
+  readonly keepsOldSnapshots?: boolean;
+  /** Appended to the name of its snapshot. */
+  readonly snapshotSuffix?: string;
+  /** Checks whether the node's own etcd member has to be healthy before this work. */
+  readonly needsHealthyMember?: (planned: NodeIntent) => boolean;
+  /** Checks the whole cluster, before the gates of each node. */
+  readonly gate?: (observation: ClusterObservation, intent: OperationIntent) => readonly GateFinding[];
 }
 
 export interface NodeIntent {

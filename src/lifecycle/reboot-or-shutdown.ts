@@ -1,9 +1,8 @@
-/** Reboots or shuts down one node. */
+/** Reboots one node. */
 import type { Node, RebootMode } from "../cluster/cluster.ts";
 import { disruptNode } from "./disrupt-node.ts";
 import { factsOf, type NodeTurn, type NodeWork, rebootedSince } from "./node-work.ts";
-import { hasStarted } from "./operation-record.ts";
-import { waitUntilBack, waitUntilGone } from "./wait-for-node.ts";
+import { waitUntilBack } from "./wait-for-node.ts";
 
 export function rebootNode(node: Node, mode: RebootMode): NodeWork {
   return {
@@ -32,25 +31,4 @@ export async function drainAndReboot(turn: NodeTurn, mode: RebootMode, prepare?:
         detail("up again");
       }),
   });
-}
-
-export function shutdownNode(node: Node, { force }: { readonly force: boolean }): NodeWork {
-  return {
-    intent: { node, disrupts: true, drains: !force, leavesEtcd: false, staysAway: true },
-    unchanged: false,
-    summary: force ? "shuts down without a drain" : "shuts down",
-    status: async (view) => {
-      // A node that was switched on again since isn't shut down twice.
-      const isDone = view.reading.kind === "problem" || rebootedSince(view);
-      return hasStarted(view.started, "shutdown") && isDone ? "done" : "pending";
-    },
-    run: async (turn) => {
-      factsOf(node, turn.reading);
-      await disruptNode(turn, {
-        act: () =>
-          turn.write("shutdown", () => turn.ports.nodeControl.shutdown(node, { force }, { signal: turn.signal })),
-        wait: () => waitUntilGone(turn),
-      });
-    },
-  };
 }

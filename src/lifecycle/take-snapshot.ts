@@ -31,12 +31,12 @@ async function saveFromFirst(
     hint: "Run `etcd status`.",
   });
   for (const node of nodes) {
-    const name = `${cluster.name}-${compactTime(pace.now())}${intent.kind === "restore" ? "-before-restore" : ""}`;
+    const name = `${cluster.name}-${compactTime(pace.now())}${intent.traits.snapshotSuffix ?? ""}`;
     detail(`from ${node.name}`);
     try {
       const chunks = ports.nodeControl.snapshot(node, { signal });
       const kept = await ports.snapshots.keep(
-        { name, chunks, keepsOld: intent.kind === "restore" || intent.kind === "reset-cluster" },
+        { name, chunks, keepsOld: intent.traits.keepsOldSnapshots === true },
         { signal },
       );
       detail(`${name} from ${node.name}${kept.temporary ? ", temporary" : ""}`);

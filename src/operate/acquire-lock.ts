@@ -1,8 +1,9 @@
 import { UserError } from "../errors.ts";
+import type { OperationTraits } from "../health/intent.ts";
 import type { ClusterObservation } from "../health/observation.ts";
 import type { HeldLock } from "../lifecycle/cluster-lock.ts";
 import { poll } from "../lifecycle/poll.ts";
-import { lockUse, unavailableHint } from "./gate-lock.ts";
+import { unavailableHint } from "./gate-lock.ts";
 import type { OperateOptions, OperatePorts, OperationSpec } from "./operation-spec.ts";
 
 export type LockResult =
@@ -22,18 +23,18 @@ const outageSeconds = 60;
 /** Queues behind other operations, but not behind a person's lock. @throws UserError `cancelled`, or as `onDequeued` */
 export async function acquireLock(
   request: OperationSpec,
+  traits: OperationTraits,
   ports: OperatePorts,
   options: OperateOptions,
 ): Promise<LockResult> {
-  const use = lockUse[request.command.name];
-  if (use === "none") return { kind: "without" };
+  if (traits.lock === "none") return { kind: "without" };
   const lock = await tryLock(ports, options.signal);
   if (lock.kind !== "refused") return lock;
   const { error } = lock;
   if (error.code === "lock_held") return (await queueForLock(request, ports, options)) ?? lock;
   if (error.code !== "kubernetes_unreachable") return lock;
-  if (request.command.withoutLock || use === "late") return { kind: "without" };
-  const hint = unavailableHint(request.command);
+  if (request.command.withoutLock || traits.lock === "late") return { kind: "without" };
+  const hint = unavailableHint(traits);
   return { kind: "unreachable", error: new UserError(error.message, { code: error.code, hint, cause: error }) };
 }
 

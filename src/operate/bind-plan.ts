@@ -1,5 +1,4 @@
 /** Computes what an approval is bound to: the commit, command and nodes, and the diff if the operation uses it. */
-import type { OperationCommand } from "../chatops/command.ts";
 import type { Node } from "../cluster/cluster.ts";
 import { digestPlan, extendDigest, type NodeEvidence } from "../diff/digest-plan.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
@@ -18,17 +17,12 @@ export interface BoundPlan {
   readonly evidence: ReadonlyMap<string, NodeEvidence>;
 }
 
-export function appliesConfig({ name }: OperationCommand): boolean {
-  return name === "apply" || name === "sync";
-}
+/** The diff of a node that could be read and rendered. */
+export type ComparedNode = Extract<SafeNodeDiff, { readonly kind: "changed" | "unchanged" }>;
 
-export function usesDesiredConfig(command: OperationCommand): boolean {
-  if (appliesConfig(command)) return true;
-  return command.name === "upgrade" && command.version === undefined && command.image === undefined;
-}
-
+/** Compares the selected nodes with the repository, and binds the approval to that diff. */
 export async function planFromRepository(
-  { cluster, files, earlier, command, commandText, diff }: OperationSpec,
+  { cluster, files, earlier, commandText, diff }: OperationSpec,
   selectors: readonly string[],
   { access, runner: _, ...ports }: PreparePorts,
   signal: AbortSignal,
@@ -39,7 +33,7 @@ export async function planFromRepository(
   const request = { cluster, files, ...(earlier && { earlier }), selectors, command: commandText };
   const { plan, safe, evidence, redactor } = diff ?? (await planChanges(request, { ...ports, openAccess }, { signal }));
   return {
-    safe: { ...safe, nodes: safe.nodes.map((node) => limitTo(command, withoutGatedNotes(node), redactor)) },
+    safe: { ...safe, nodes: safe.nodes.map(withoutGatedNotes) },
     digest: plan.digest,
     redactor,
     diffs: new Map(plan.nodes.map((diff) => [diff.node.name, diff])),
@@ -81,23 +75,12 @@ function withoutGatedNotes(node: SafeNodeDiff): SafeNodeDiff {
   return { ...node, notes: node.notes.filter(({ code }) => !gatedNotes.includes(code)) };
 }
 
-/** These notes assume a single step. The gates of `sync` check each of its steps instead. */
-const plannedBySync = ["kubernetes_change", "version_path_refused", "version_skips_minor"];
-
-/** Shows only what the command does. A note names what it leaves undone. */
-function limitTo({ name }: OperationCommand, node: SafeNodeDiff, { text }: Redactor): SafeNodeDiff {
-  if (node.kind !== "changed" && node.kind !== "unchanged") return node;
-  const withNote = (code: string, message: string) => {
-    const hint = text("Run `sync` to change both Talos and the config.");
-    return [...node.notes, { code, severity: "info" as const, message: text(message), hint }];
+/** Creates the note for a difference that the command leaves as it is. */
+export function leftUndoneNote(code: string, message: string, { text }: Redactor): SafeNodeDiff["notes"][number] {
+  return {
+    code,
+    severity: "info",
+    message: text(message),
+    hint: text("Run `sync` to change both Talos and the config."),
   };
-  if (name === "sync") return { ...node, notes: node.notes.filter(({ code }) => !plannedBySync.includes(code)) };
-  if (name === "apply" && node.image && node.image.upgrade !== "none") {
-    const message = "apply doesn't upgrade Talos, so the version or schematic will still differ from the repository";
-    return { ...node, image: { ...node.image, upgrade: "none" }, notes: withNote("image_not_installed", message) };
-  }
-  if (name !== "upgrade" || node.kind !== "changed") return node;
-  const { documents: _, reboot: __, ...rest } = node;
-  const message = "upgrade doesn't apply the config, so it will still differ from the repository";
-  return { ...rest, kind: "unchanged", notes: withNote("config_not_applied", message) };
 }

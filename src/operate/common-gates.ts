@@ -28,7 +28,7 @@ export async function withCommonGates(
   const verified = { ...plan, prepared: { ...prepared, verification: request.cluster.operations } };
   return withFindings(verified, [
     ...gateUnidentified(revision.nodes),
-    ...gateRole(observation.access, intent.kind),
+    ...gateRole(observation.access, prepared.command.name, intent.traits),
     ...gateDamage(plan, prepared.findings),
     ...gateLock(plan, inputs.lock),
     ...(await gateDangers(plan, inputs, ports)),

@@ -16,6 +16,7 @@ import { bootSecondsLeft, settled } from "../lifecycle/observe-settled.ts";
 import type { Reason } from "../lifecycle/operation.ts";
 import type { OperationRecord } from "../lifecycle/operation-record.ts";
 import { poll } from "../lifecycle/poll.ts";
+import { definitionOf } from "../operations/table.ts";
 import { openRevision } from "../plan/open-revision.ts";
 import { changedParts, changedSince, planChanged } from "./compare-digests.ts";
 import { type ExecutablePlan, withFindings } from "./executable-plan.ts";
@@ -179,12 +180,14 @@ async function planRest(record: OperationRecord, request: ContinueRequest, ports
   };
   await waitForBoots(record, spec, ports, options);
   // The lock and the journal are this operation's own.
-  const plan = await prepare(spec, ports, { signal: options.signal, lock: { kind: "free" } });
+  const plan = await prepare(definitionOf(spec.command), spec, ports, {
+    signal: options.signal,
+    lock: { kind: "free" },
+  });
   const digest = extendDigest(plan.prepared.digest.parts, { journal: JSON.stringify(record) });
 
-  // `upgrade-k8s` plans nothing for a node that it can't read.
   const missing = record.nodes.find(({ name }) => !plan.intent.nodes.some(({ node }) => node.name === name));
-  if (missing !== undefined && spec.command.name === "upgrade-k8s")
+  if (missing !== undefined && plan.intent.traits.omitsUnreadableNodes)
     return { spec, plan, digest, refusal: unplanned(missing.name) };
   return { spec, plan, digest, refusal: planChanged(changedSince(record, plan.prepared.digest)) };
 }
@@ -204,8 +207,7 @@ async function waitForBoots(
   const started = new Map(
     nodes.filter(({ state, disruptedAt }) => state !== "done" && disruptedAt).map((one) => [one.name, one]),
   );
-  // These nodes may never come back.
-  if (started.size === 0 || command.name === "shutdown" || command.name === "reset") return;
+  if (started.size === 0 || definitionOf(command).traits.nodesMayStayDown) return;
   const ports = { ...(factory && { factory }) };
   const revision = await openRevision(cluster, files, ports, signal);
   const settle = async (node: IdentifiedNode) => {

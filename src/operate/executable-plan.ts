@@ -4,7 +4,7 @@ import type { OperationCommand } from "../chatops/command.ts";
 import type { Node } from "../cluster/cluster.ts";
 import type { IdentifiedNode } from "../config/identify-nodes.ts";
 import { errorsFirst, type GateFinding } from "../health/gate.ts";
-import type { DrainPolicy, OperationIntent } from "../health/intent.ts";
+import type { DrainPolicy, OperationIntent, OperationTraits } from "../health/intent.ts";
 import type { ClusterObservation } from "../health/observation.ts";
 import type { Execution, ExecutionResult } from "../lifecycle/execution.ts";
 import type { PlannedWork } from "../lifecycle/node-work.ts";
@@ -37,6 +37,7 @@ export interface ExecutablePlan {
 
 /** What was read from the repository and the cluster. */
 export interface PlanInputs {
+  readonly traits: OperationTraits;
   readonly revision: Revision;
   /** All nodes of the cluster. */
   readonly nodes: readonly Node[];
@@ -55,12 +56,13 @@ export function isNode(node: IdentifiedNode): node is Node {
 
 export function intentOf(
   command: OperationCommand,
+  traits: OperationTraits,
   works: readonly PlannedWork[],
   drain?: DrainPolicy,
 ): OperationIntent {
   const { acceptDowntime, allow = [], allowExtensionChange, withoutLock } = command;
   return {
-    kind: command.name === "etcd snapshot" ? "etcd-snapshot" : command.name,
+    traits,
     nodes: works.map(({ intent }) => intent),
     consents: { acceptDowntime, allow: allowExtensionChange ? [...allow, "extensions"] : allow, withoutLock, drain },
   };

@@ -133,7 +133,8 @@ export function blockingErrors(plan: ExecutablePlan, previous: OperationRecord |
   if (previous === undefined) return errors;
 
   // After a reset, etcd lacks a member. If the node wasn't reset after all, its own gates still run.
-  if (plan.intent.kind === "reset" && previous.nodes.some((node) => hasStarted(node, "leave-etcd", "reset"))) return [];
+  if (plan.intent.traits.removesNode && previous.nodes.some((node) => hasStarted(node, "leave-etcd", "reset")))
+    return [];
   // The canary was chosen at the start. A drained or broken node has to be finished before the checks can pass.
   return errors.filter(({ code }) => !transientCodes.has(code) && !/^(canary|check)_/.test(code));
 }

@@ -13,7 +13,6 @@ import { runningComponents } from "../health/kubernetes-objects.ts";
 import { requireConsent } from "../health/require-consent.ts";
 import { memoize } from "../memoize.ts";
 import { concurrencyOf } from "../plan/open-revision.ts";
-import { appliesConfig } from "./bind-plan.ts";
 import { unread } from "./choose-works.ts";
 import type { ExecutablePlan, PlanInputs } from "./executable-plan.ts";
 import { unplannable } from "./gate-plan.ts";
@@ -65,7 +64,7 @@ async function dangersOf(
   architecturesOf: (image: string) => Promise<readonly string[] | undefined>,
 ) {
   const { desired, live: known } = bound.evidence.get(node.name) ?? {};
-  const config = known && appliesConfig(plan.prepared.command) ? desired?.config : undefined;
+  const config = known && plan.intent.traits.appliesConfig ? desired?.config : undefined;
   if (config === undefined && target?.image === undefined) return [];
 
   const reading: LiveReading = known

@@ -3,16 +3,6 @@ import type { Trigger } from "../diff/delayed-changes.ts";
 import { describeInactive } from "../diff/describe-inactive.ts";
 import type { GateFinding } from "../health/gate.ts";
 import type { Forecast } from "../lifecycle/sync/plan-rounds.ts";
-import type { BoundPlan } from "./bind-plan.ts";
-
-export function gateInactiveApply(diffs: BoundPlan["diffs"]): readonly GateFinding[] {
-  return [...diffs.values()].flatMap((diff) => {
-    if (diff.kind !== "changed") return [];
-
-    const notes = describeInactive(diff.documents, { role: diff.node.role, version: diff.image?.liveVersion ?? "" });
-    return notes.map((note) => ({ ...note, evidence: [] }));
-  });
-}
 
 /** @param forecasts the rounds of one node */
 export function gateInactiveSync(forecasts: readonly Forecast[]): readonly GateFinding[] {

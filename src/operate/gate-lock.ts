@@ -1,7 +1,8 @@
 /** Shows in the plan what the cluster lock and its journal would say to the operation. */
-import type { OperationCommand } from "../chatops/command.ts";
+
 import { UserError } from "../errors.ts";
 import type { GateFinding } from "../health/gate.ts";
+import type { OperationTraits } from "../health/intent.ts";
 import type { ClusterObservation } from "../health/observation.ts";
 import type { Waiting } from "../health/probes.ts";
 import type { LockState } from "../lifecycle/cluster-lock.ts";
@@ -11,30 +12,6 @@ import type { ReadAccess } from "./operation-spec.ts";
 import { repairsApi } from "./plan-repair.ts";
 
 export type LockReading = LockState | { readonly kind: "unreadable"; readonly cause: string };
-
-/**
- * How each command uses the lock.
- *
- * - `none`: a snapshot changes nothing. It is needed most when etcd, which stores the lock, has no quorum.
- * - `late`: for a cluster without a Kubernetes API. The command acquires the lock as soon as there is one.
- * - `optional`: the command has `--without-lock`.
- */
-export const lockUse: Readonly<Record<OperationCommand["name"], "none" | "late" | "optional" | "required">> = {
-  apply: "optional",
-  bootstrap: "late",
-  "etcd snapshot": "none",
-  join: "required",
-  reboot: "optional",
-  replace: "required",
-  reset: "optional",
-  "reset-cluster": "late",
-  restore: "late",
-  rollback: "optional",
-  shutdown: "optional",
-  sync: "optional",
-  upgrade: "optional",
-  "upgrade-k8s": "optional",
-};
 
 /** Reads the lock, unless the observation shows that the call would only wait for its timeout. */
 export async function readLock(
@@ -63,7 +40,7 @@ export const invalidJournal = {
 
 /** Reports a lock that can't be acquired, and an unfinished operation. A running operation only delays the start. */
 export function gateLock(plan: ExecutablePlan, lock: LockReading): readonly GateFinding[] {
-  if (lockUse[plan.prepared.command.name] === "none") return [];
+  if (plan.intent.traits.lock === "none") return [];
   if (lock.kind === "unreadable") return gateUnreadable(plan, lock.cause);
   if (lock.kind === "operation" && !lock.expired) return [];
   if (lock.kind !== "person") return lock.hasInvalidJournal ? [invalidJournal] : gateUnfinished(plan, lock.record);
@@ -75,7 +52,7 @@ export function gateLock(plan: ExecutablePlan, lock: LockReading): readonly Gate
 function gateUnreadable(plan: ExecutablePlan, cause: string): readonly GateFinding[] {
   const { command } = plan.prepared;
   const finding = { code: "lock_unavailable", evidence: [cause] } as const;
-  if (lockUse[command.name] === "late") return [];
+  if (plan.intent.traits.lock === "late") return [];
 
   if (command.withoutLock) {
     return [{ ...finding, severity: "warning", message: "This operation runs without the cluster lock" }];
@@ -87,12 +64,12 @@ function gateUnreadable(plan: ExecutablePlan, cause: string): readonly GateFindi
   }
 
   const message = "The cluster lock needs the Kubernetes API, which doesn't answer";
-  return [{ ...finding, severity: "error", message, hint: unavailableHint(command) }];
+  return [{ ...finding, severity: "error", message, hint: unavailableHint(plan.intent.traits) }];
 }
 
 /** Says what to do if the command can't reach the lock. */
-export function unavailableHint({ name }: OperationCommand): string {
+export function unavailableHint({ lock }: OperationTraits): string {
   const check = "Check that this machine reaches the Kubernetes API.";
-  if (lockUse[name] !== "optional") return check;
+  if (lock !== "optional") return check;
   return `${check} If no one else is changing the cluster, you can add \`--without-lock\`.`;
 }

@@ -8,7 +8,6 @@ import type { GateFinding } from "../health/gate.ts";
 import type { NodeIntent, OperationIntent } from "../health/intent.ts";
 import type { ClusterObservation, NodeFacts } from "../health/observation.ts";
 import { factsIn } from "../health/observe-cluster.ts";
-import type { BoundPlan } from "./bind-plan.ts";
 import { chooseRebootMode } from "./choose-works.ts";
 import type { OperationSpec } from "./operation-spec.ts";
 import type { RunnerNode } from "./order-nodes.ts";
@@ -22,22 +21,6 @@ export function unplannable(node: string, { code: cause, message, hint }: UserEr
   return { code, severity: "error", message, evidence: [], ...(hint && { hint }), node };
 }
 
-/** Up to Talos 1.13 a node refuses a change that needs a reboot. Later versions accept it and delay part of it. */
-export function gateApplyMode(mode: string, diffs: BoundPlan["diffs"]): readonly GateFinding[] {
-  if (mode !== "no-reboot" && mode !== "try") return [];
-  return [...diffs.values()].flatMap((diff): readonly GateFinding[] => {
-    if (diff.kind !== "changed" || diff.reboot.kind === "none") return [];
-    const { name } = diff.node;
-    const isRefused = diff.reboot.kind === "automatic";
-    const message = isRefused
-      ? `${name} needs a reboot for this config`
-      : `Part of this config takes effect on ${name} only after a reboot`;
-    const hint = "Apply with `--mode auto`. It drains and reboots the node.";
-    const severity = isRefused ? "error" : "warning";
-    return [{ code: "reboot_needed", severity, message, evidence: diff.reboot.paths, hint, node: name }];
-  });
-}
-
 /** A run that takes down its own node is interrupted. */
 export function gateRunnerNode({ nodes }: OperationIntent, place: RunnerNode): readonly GateFinding[] {
   const disrupted = nodes.filter(({ disrupts }) => disrupts).length;
@@ -48,20 +31,29 @@ export function gateRunnerNode({ nodes }: OperationIntent, place: RunnerNode): r
   return [{ code: "runner_place_unknown", severity: disrupted > 1 ? "error" : "warning", message, evidence, hint }];
 }
 
+/** The limits of Talos that apply only to one operation. */
+export interface TalosLimits {
+  /** Checks a node that changes. */
+  readonly gateNode?: ((intent: NodeIntent, facts: NodeFacts) => readonly GateFinding[]) | undefined;
+  /** Talos reboots the node by itself, so no power cycle can be requested. */
+  readonly ignoresRebootMode?: boolean;
+}
+
 /** Finds work that Talos would refuse or do differently, before any node is drained. */
 export function gateTalosLimits(
   { command, cluster }: OperationSpec,
   planned: readonly NodeIntent[],
   observation: ClusterObservation,
+  limits: TalosLimits = {},
 ): readonly GateFinding[] {
   return planned.flatMap((intent) => {
     const facts = factsIn(observation, intent.node.name);
     if (facts === undefined) return [];
     return [
       ...gateContainer(intent, facts),
-      ...(command.name === "apply" && command.mode === "try" ? gateTry(intent, facts) : []),
+      ...(limits.gateNode?.(intent, facts) ?? []),
       ...(chooseRebootMode(command, intent.node, cluster) === "powercycle"
-        ? gatePowerCycle(intent, command, facts)
+        ? gatePowerCycle(intent, command, facts, limits)
         : []),
     ];
   });
@@ -74,26 +66,15 @@ function gateContainer({ node, disrupts, target }: NodeIntent, { platform }: Nod
   return [{ code: "platform_unsupported", severity: "error", message, evidence: [], hint, node: node.name }];
 }
 
-/** A second try would revert to the first try's config, not to the one on disk. */
-function gateTry({ node }: NodeIntent, { stagedConfig }: NodeFacts): readonly GateFinding[] {
-  if (!stagedConfig) return [];
-  const message = `Cannot try a config on ${node.name}: it has a staged config or a running try`;
-  const hint = "Wait for the try to end, or apply without `--mode try`.";
-  return [{ code: "staged_config", severity: "error", message, evidence: [], hint, node: node.name }];
-}
-
-/** Rollback and reset calls have no reboot mode. Nor has the second reboot of a staged upgrade before Talos 1.13. */
+/** Warns if the node can't get the power cycle that was asked for. */
 function gatePowerCycle(
   { node, disrupts, target }: NodeIntent,
   command: OperationCommand,
   facts: NodeFacts,
+  { ignoresRebootMode }: TalosLimits,
 ): readonly GateFinding[] {
   const discards = target !== undefined && pendingInstall(facts) !== undefined && !isStaged(facts, target);
-  const usesKexec =
-    discards ||
-    command.name === "rollback" ||
-    (command.name === "reset" && command.reboot) ||
-    (command.name === "upgrade" && command.stage && disrupts);
+  const usesKexec = discards || (ignoresRebootMode && disrupts);
   if (!usesKexec) return [];
   const message = `${node.name} may reboot with kexec: Talos has no power cycle option for this ${command.name}`;
   const hint =

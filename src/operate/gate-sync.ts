@@ -1,4 +1,5 @@
 /** The gates that look ahead to all rounds of a sync. Each round runs its own gates again when it starts. */
+
 import type { Cluster } from "../cluster/cluster.ts";
 import { nextWindow } from "../cluster/windows.ts";
 import { encodeMachineConfig } from "../config/tree/machine-config.ts";
@@ -12,6 +13,7 @@ import type { Waiting } from "../health/probes.ts";
 import type { Forecast } from "../lifecycle/sync/plan-rounds.ts";
 import { checkRemoved, gateUpgrade } from "../lifecycle/upgrade-kubernetes/gate-upgrade.ts";
 import { lowestVersion } from "../lifecycle/upgrade-kubernetes/plan-kubernetes.ts";
+import { kubernetesTraits } from "../operations/upgrade-kubernetes/traits.ts";
 import type { ReadAccess } from "./operation-spec.ts";
 
 export function gateTalosRounds(
@@ -44,7 +46,7 @@ export async function gateKubernetesRounds(
     // Without nodes, it checks only the path. Their Talos versions change until then.
     ...gateKubernetesVersion({ ...observation, nodes: [] }, first.to),
     ...gateUpgrade(observation, { from, to: first.to, nodes: [] }),
-    ...gateOperation(observation, { kind: "upgrade-k8s", nodes, consents }),
+    ...gateOperation(observation, { traits: kubernetesTraits, nodes, consents }),
   ];
   for (const [to, group] of Map.groupBy(steps, (step) => step.to)) {
     const known = group.map(async ({ gap: { desired, documents } }) => ({

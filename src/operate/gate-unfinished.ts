@@ -37,8 +37,7 @@ function gateLeftovers(
     return { ...finding, severity: "error", message, hint: "Try again when it answers." };
   }
   const leftovers = nodes.flatMap((node) => leftoversOf(node, observation));
-  // `upgrade-k8s` includes every node, but uncordons none.
-  const included = intent.kind === "upgrade-k8s" ? [] : intent.nodes.map(({ node }) => node.name);
+  const included = intent.traits.keepsCordons ? [] : intent.nodes.map(({ node }) => node.name);
   const orphans = leftovers.filter(({ node, needsOwner }) => needsOwner && !included.includes(node));
   if (orphans.length > 0 && !isRepair) {
     const names = [...new Set(orphans.map(({ node }) => node))].join(", ");

@@ -1,23 +1,18 @@
 /** Lists the Kubernetes objects that an upgrade writes, for the approver and for the digest. */
 
 import type { Node } from "../cluster/cluster.ts";
-import { imageOf, versionOf } from "../config/images/kubernetes-images.ts";
-import { atLeast } from "../config/images/talos-version.ts";
-import { parseLiveConfig } from "../diff/compare-node.ts";
 import { UserError } from "../errors.ts";
 import type { GateFinding } from "../health/gate.ts";
 import { runningComponents } from "../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../health/observation.ts";
 import type { Waiting } from "../health/probes.ts";
-import { imageIn } from "../lifecycle/sync/node-goal.ts";
-import type { Forecast } from "../lifecycle/sync/plan-rounds.ts";
 import {
   type ChangesBefore,
   forecastManifests,
   isProxy,
   manifestSource,
 } from "../lifecycle/upgrade-kubernetes/forecast-manifests.ts";
-import { inventorySince, usesInventory } from "../lifecycle/upgrade-kubernetes/inventory.ts";
+import { usesInventory } from "../lifecycle/upgrade-kubernetes/inventory.ts";
 import { isWritten, type ObjectChange, objectTitle, partName } from "../lifecycle/upgrade-kubernetes/object-change.ts";
 import type { KubernetesPlan } from "../lifecycle/upgrade-kubernetes/plan-kubernetes.ts";
 import { type PlannedObject, planManifests } from "../lifecycle/upgrade-kubernetes/plan-manifests.ts";
@@ -51,25 +46,6 @@ export function sourceOfUpgrade(
   const proxyImage = source.targets.find(({ component }) => component === "kube-proxy")?.image;
   const passes = [{ proxyImage, applies: usesInventory(observation) }];
   return { node: source.intent.node, config: source.config, version: to, passes };
-}
-
-/** Each Kubernetes round applies the manifests as the rounds before it have left them. */
-export function sourceOfSync(forecasts: readonly Forecast[]): ManifestSource | undefined {
-  const steps = forecasts.flatMap(({ round, gap }) => (round.kind === "kubernetes" ? [{ ...gap, ...round }] : []));
-  const source = manifestSource(steps, ({ desired }) => desired.node);
-  if (source === undefined) return undefined;
-
-  const { desired, live } = source;
-  const configs = { live: parseLiveConfig(desired.node, live).config, desired: desired.config };
-  const image = imageIn(desired.config, "kube-proxy");
-  const own = steps.filter((step) => step.desired === desired);
-  const passes = own.map(({ version, facts, documents }) => ({
-    proxyImage: versionOf(image) === version ? image : imageOf("kube-proxy", version, image),
-    upgradesTalos: facts.version !== live.version,
-    configs: documents.length === 0 ? configs : undefined,
-    applies: steps.every((step) => step.version !== version || atLeast(step.facts.version, inventorySince)),
-  }));
-  return { node: desired.node, config: live.config, version: (own.at(-1) ?? source).version, passes };
 }
 
 /** A failed read is a finding. @param source undefined if no manifests are applied */

@@ -12,16 +12,16 @@ import type { MachineProbe } from "../health/bare-machine.ts";
 import type { GateFinding } from "../health/gate.ts";
 import type { ClusterObservation } from "../health/observation.ts";
 import type { ComponentProbe, ImageRegistry, KubernetesProbe, NodeProbe, ObjectProbe } from "../health/probes.ts";
-import type { KubeconfigFile } from "../lifecycle/bootstrap/plan-kubeconfig.ts";
-import type { PlannedStage } from "../lifecycle/bootstrap/stage.ts";
 import type { ClusterLock, LockHolder } from "../lifecycle/cluster-lock.ts";
 import type { WorkKind } from "../lifecycle/durations.ts";
 import type { Helmfile, HelmVersions } from "../lifecycle/helmfile.ts";
+import type { KubeconfigFile } from "../lifecycle/kubeconfig-file.ts";
 import type { KubernetesControl } from "../lifecycle/kubernetes-control.ts";
 import type { NodeControl } from "../lifecycle/node-control.ts";
 import type { OperationProgress, Reason, SuggestedChange } from "../lifecycle/operation.ts";
 import type { OperationRecord, StoredApproval } from "../lifecycle/operation-record.ts";
 import type { Pace } from "../lifecycle/pace.ts";
+import type { PlannedStage } from "../lifecycle/planned-stage.ts";
 import type { KeptSnapshot, SnapshotChecks, SnapshotSource, SnapshotStore } from "../lifecycle/snapshot-store.ts";
 import type { ObjectChange } from "../lifecycle/upgrade-kubernetes/object-change.ts";
 import type { PlanProgress, PlanResult } from "../plan.ts";
@@ -31,13 +31,13 @@ import type { SafePlan } from "../redaction/redacted.ts";
 
 export type { SuggestedChange } from "../lifecycle/operation.ts";
 
-export interface OperationSpec {
+export interface OperationSpec<Command extends OperationCommand = OperationCommand> {
   readonly cluster: Cluster;
   /** The desired state, at its pinned revision. */
   readonly files: RepositoryFiles;
   /** The default branch, if `files` is another revision. `bootstrap` executes only this one. */
   readonly earlier?: RepositoryFiles;
-  readonly command: OperationCommand;
+  readonly command: Command;
   /** `formatCommand(command)`; part of the digest. */
   readonly commandText: string;
   readonly requester: string;

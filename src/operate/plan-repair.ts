@@ -1,16 +1,17 @@
 /** Plans the repair of damaged nodes, for the commands that apply the repository's config. */
+
 import { isApiDown } from "../health/api-outage.ts";
 import { etcdMembers } from "../health/etcd-members.ts";
 import { asWarning, type GateFinding } from "../health/gate.ts";
-import type { NodeIntent, OperationIntent } from "../health/intent.ts";
+import type { NodeIntent, OperationIntent, OperationTraits } from "../health/intent.ts";
 import type { ClusterObservation } from "../health/observation.ts";
 import { canDrain, excuseDamage, findDamaged, gateLastMembers, gateSpread } from "../health/repair.ts";
 import type { ExecutablePlan } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
 
 /** Names the damaged nodes that the command may repair. A resumed operation keeps to those that were approved. */
-export function findRepairable({ command, previous }: OperationSpec, observation: ClusterObservation) {
-  if (command.name !== "sync" && command.name !== "apply") return undefined;
+export function findRepairable({ previous }: OperationSpec, traits: OperationTraits, observation: ClusterObservation) {
+  if (!traits.appliesConfig) return undefined;
   return findDamaged(observation).filter((name) => previous === undefined || `repair/${name}` in previous.digestParts);
 }
 

@@ -1,5 +1,4 @@
 /** Chooses the partitions to wipe by what the node has. Since Talos 1.14, parts of /var can have their own. */
-import type { OperationCommand } from "../chatops/command.ts";
 import type { Node } from "../cluster/cluster.ts";
 import { UserError } from "../errors.ts";
 import type { MachineProbe, NodeVolume } from "../health/bare-machine.ts";
@@ -12,19 +11,6 @@ export interface PlannedWipe extends Wipe {
 }
 
 const partsOfEphemeral = ["ETCD", "CRI", "KUBELET", "LOG"];
-
-/** Replaces the partitions of a command, if it names any, by those that are wiped. */
-export async function planReset(
-  command: OperationCommand,
-  [node]: readonly Node[],
-  machines: MachineProbe,
-  waiting: Waiting,
-): Promise<{ readonly command: OperationCommand; readonly refusals: readonly GateFinding[] }> {
-  if (!("partitions" in command) || node === undefined) return { command, refusals: [] };
-
-  const { partitions, findings } = await planWipe(node, command.partitions, machines, waiting);
-  return { command: { ...command, partitions }, refusals: findings };
-}
 
 /** A node that can't be read is a finding. @param wanted labels, or the partition that holds etcd's data */
 export async function planWipe(

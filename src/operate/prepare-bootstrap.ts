@@ -1,5 +1,6 @@
 /** Plans the selected stages of `bootstrap`. All files and secrets are read before the first machine changes. */
 
+import type { OperationCommandOf } from "../chatops/command.ts";
 import { type StageName, stageNames } from "../chatops/command.ts";
 import type { SecretStore } from "../config/secrets/secret-store.ts";
 import { UserError } from "../errors.ts";
@@ -13,19 +14,20 @@ import { planKubeconfig } from "../lifecycle/bootstrap/plan-kubeconfig.ts";
 import { planTalos } from "../lifecycle/bootstrap/plan-talos.ts";
 import { planWait } from "../lifecycle/bootstrap/plan-wait.ts";
 import { needsApi, runStages, type SelectedStage } from "../lifecycle/bootstrap/run-stages.ts";
-import type { PlannedStage, Stage, StageSource } from "../lifecycle/bootstrap/stage.ts";
+import type { Stage, StageSource } from "../lifecycle/bootstrap/stage.ts";
 import { findEtcdStart } from "../lifecycle/bootstrap-etcd.ts";
+import type { PlannedStage } from "../lifecycle/planned-stage.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
 import { bindParts } from "./bind-plan.ts";
 import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "./executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
 import { planInstalls } from "./plan-installs.ts";
 
-type BootstrapSpec = OperationSpec & { readonly command: { readonly name: "bootstrap" } };
+type BootstrapSpec = OperationSpec<OperationCommandOf<"bootstrap">>;
 
 export async function prepareBootstrap(
   spec: BootstrapSpec,
-  { revision, nodes, bound, observation }: PlanInputs,
+  { traits, revision, nodes, bound, observation }: PlanInputs,
   ports: PreparePorts,
   { signal }: Waiting,
 ): Promise<ExecutablePlan> {
@@ -53,7 +55,7 @@ export async function prepareBootstrap(
     stages.push({ name, stage, done });
   }
   const pending = stages.filter(({ done }) => done === undefined);
-  const intent = intentOf(command, []);
+  const intent = intentOf(command, traits, []);
   const findings = [
     ...observation.nodes.flatMap((node) => gateIdentity(observation, node, intent)),
     ...gateFirstStage(pending[0]?.name, observation),

@@ -1,6 +1,7 @@
 /** Plans `upgrade-k8s` and runs its gates. */
 
 import pMap from "p-map";
+import type { OperationCommandOf } from "../chatops/command.ts";
 import type { Node } from "../cluster/cluster.ts";
 import { type Desired, desireNodes } from "../config/desire-nodes.ts";
 import { formatTalosVersion, parseTalosVersion } from "../config/images/talos-version.ts";
@@ -15,10 +16,10 @@ import { observeCluster } from "../health/observe-cluster.ts";
 import { refuse, transientCodes } from "../lifecycle/await-gates.ts";
 import type { Execution } from "../lifecycle/execution.ts";
 import { poll } from "../lifecycle/poll.ts";
-import type { KubernetesRound } from "../lifecycle/sync/run-rounds.ts";
 import { desiredKubernetesVersion } from "../lifecycle/upgrade-kubernetes/desired-version.ts";
 import { checkRemoved, gateUpgrade } from "../lifecycle/upgrade-kubernetes/gate-upgrade.ts";
 import { isWritten } from "../lifecycle/upgrade-kubernetes/object-change.ts";
+import type { KubernetesRound } from "../lifecycle/upgrade-kubernetes/plan-kubernetes.ts";
 import {
   type KubernetesNodePlan,
   type KubernetesPlan,
@@ -29,6 +30,7 @@ import {
 } from "../lifecycle/upgrade-kubernetes/plan-kubernetes.ts";
 import { outdatedImages, type Repository, suggestChange } from "../lifecycle/upgrade-kubernetes/suggest-change.ts";
 import { upgradeKubernetes } from "../lifecycle/upgrade-kubernetes/upgrade-kubernetes.ts";
+import { kubernetesTraits } from "../operations/upgrade-kubernetes/traits.ts";
 import { openRevision, type Revision } from "../plan/open-revision.ts";
 import { bindParts } from "./bind-plan.ts";
 import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "./executable-plan.ts";
@@ -37,7 +39,7 @@ import { listObjects, sourceOfUpgrade } from "./list-objects.ts";
 import type { OperationSpec, PreparePorts, ReadAccess } from "./operation-spec.ts";
 import { orderNodes, type RunnerNode } from "./order-nodes.ts";
 
-type KubernetesRequest = OperationSpec & { readonly command: { readonly name: "upgrade-k8s" } };
+type KubernetesRequest = OperationSpec<OperationCommandOf<"upgrade-k8s">>;
 
 const readConcurrency = 16;
 
@@ -52,7 +54,7 @@ export async function prepareKubernetes(
   const { revision, nodes, ordered, observation, place } = inputs;
   const desired = await desire(revision);
   const version = command.version ?? desiredKubernetesVersion(desired.map(requireBuilt));
-  const { consents } = intentOf(command, []);
+  const { consents } = intentOf(command, inputs.traits, []);
   const { plan, intent, gates } = await planAndGate({ version }, ordered, observation, { access, consents, signal });
   const { suggestion, notes, repositoryNote } = await compareWithRepository(plan, request, desired, ports, signal);
   const listed = await listObjects(sourceOfUpgrade(plan, observation), request, { access, observation, signal });
@@ -122,7 +124,7 @@ async function planAndGate(
 ) {
   const { plan, failed, known } = await planCluster(target, ordered, observation, access, signal);
   const nodes = plan.nodes.map((work) => work.intent);
-  const intent = { kind: "upgrade-k8s", nodes, consents, kubernetesVersion: target.version } as const;
+  const intent = { traits: kubernetesTraits, nodes, consents, kubernetesVersion: target.version } as const;
   const components = known.map(({ node, facts }) => ({ node: node.name, facts }));
   const gates = [
     ...gateKubernetesApi(observation, "error"),

@@ -1,5 +1,6 @@
 /** Plans `sync`: what each node lacks, in which rounds it gets that, and the gates. */
 
+import type { OperationCommandOf } from "../chatops/command.ts";
 import { selectNodes } from "../chatops/select-nodes.ts";
 import type { Node } from "../cluster/cluster.ts";
 import { atLeast } from "../config/images/talos-version.ts";
@@ -18,29 +19,23 @@ import { type Forecast, forecastWorks, nodesFirst, planRounds } from "../lifecyc
 import { runRounds, type SyncPlan } from "../lifecycle/sync/run-rounds.ts";
 import { desiredKubernetesVersion } from "../lifecycle/upgrade-kubernetes/desired-version.ts";
 import type { DesiredImage } from "../lifecycle/upgrade-kubernetes/plan-kubernetes.ts";
+import { sourceOfSync } from "../operations/sync/source-of-sync.ts";
+import { desiredUpgrade } from "../operations/upgrade/upgrade-target.ts";
 import { bindParts } from "./bind-plan.ts";
-import {
-  blockedNode,
-  type ChosenWork,
-  chooseDrain,
-  chooseRebootMode,
-  desiredUpgrade,
-  extraParts,
-  unread,
-} from "./choose-works.ts";
+import { blockedNode, type ChosenWork, chooseDrain, chooseRebootMode, extraParts, unread } from "./choose-works.ts";
 import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "./executable-plan.ts";
 import { gateConfigs } from "./gate-configs.ts";
 import { gateInactiveSync } from "./gate-inactive.ts";
 import { gateRunnerNode, gateTalosLimits, unplannable } from "./gate-plan.ts";
 import { needsSnapshot } from "./gate-snapshots.ts";
 import { gateCanary, gateKubernetesRounds, gateTalosRounds, gateWindow } from "./gate-sync.ts";
-import { listObjects, sourceOfSync } from "./list-objects.ts";
+import { listObjects } from "./list-objects.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
 import { orderNodes } from "./order-nodes.ts";
 import { withRepairs } from "./plan-repair.ts";
 import { planKubernetesRound } from "./prepare-kubernetes.ts";
 
-type SyncRequest = OperationSpec & { readonly command: { readonly name: "sync" } };
+type SyncRequest = OperationSpec<OperationCommandOf<"sync">>;
 
 export async function prepareSync(
   request: SyncRequest,
@@ -64,7 +59,11 @@ export async function prepareSync(
   const works = [...planned, ...blocked];
   const steps = forecasts.flatMap(({ work }) => (work?.unchanged === false ? [work.intent] : []));
   const accepted = cluster.acceptDowntime ? { ...command, acceptDowntime: true } : command;
-  const intent = withRepairs(intentOf(accepted, works, chooseDrain(command, cluster)), steps, inputs.repairable);
+  const intent = withRepairs(
+    intentOf(accepted, inputs.traits, works, chooseDrain(command, cluster)),
+    steps,
+    inputs.repairable,
+  );
   const targets = steps.flatMap(({ target }) => target ?? []);
   for (const token of publicTokens(observation, targets)) bound.redactor.allow(token);
   const isDisruptive = kubernetes.target !== undefined || steps.some(({ disrupts }) => disrupts);
@@ -93,6 +92,7 @@ export async function prepareSync(
     saving.map(({ desired }) => desired),
   );
   const sync: SyncPlan = {
+    traits: intent.traits,
     goals,
     repairs: intent.repairs,
     order: (some, observed) => orderNodes(some, observed, place, intent.repairs),

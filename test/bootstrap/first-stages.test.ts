@@ -4,8 +4,6 @@ import { parseCommand } from "../../src/chatops/parse-command.ts";
 import { UserError } from "../../src/errors.ts";
 import { hasWork } from "../../src/report/operation/operation-plan.ts";
 import { terminalProgress } from "../../src/report/operation/terminal-progress.ts";
-// Loaded ahead: the virtual clock would jump while the operation waits for this import.
-import "../../src/operate/prepare-bootstrap.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 
 const nodes = (["m2", "m1", "m3"] as const).map((name) => ({ name, role: "controlplane" as const }));

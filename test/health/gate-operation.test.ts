@@ -48,8 +48,8 @@ describe("gateOperation()", () => {
 
   test("allows a snapshot of an unhealthy etcd that still answers", () => {
     const changes: ClusterChanges = { readings: { "talos-m02": silent, "talos-m03": silent } };
-    expect(codes(changes, intent("etcd-snapshot", []))).toEqual([]);
-    expect(codes({ readings: { ...changes.readings, "talos-m01": silent } }, intent("etcd-snapshot", []))).toEqual([
+    expect(codes(changes, intent("etcd snapshot", []))).toEqual([]);
+    expect(codes({ readings: { ...changes.readings, "talos-m01": silent } }, intent("etcd snapshot", []))).toEqual([
       "error etcd_unreadable",
     ]);
   });
@@ -91,7 +91,7 @@ describe("gateOperation()", () => {
         "shutdown",
         "upgrade",
         "upgrade-k8s",
-        "etcd-snapshot",
+        "etcd snapshot",
       ),
       version: fc.constantFrom("v1.13.9", "v1.14.0", "latest", ""),
       leavesEtcd: fc.boolean(),

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { gateBootEntries } from "../../src/health/gates/gate-boot-entries.ts";
 import { factsOf, viewOf } from "../../src/lifecycle/node-work.ts";
+import { upgradeOperation } from "../../src/operations/upgrade/definition.ts";
 import { nextImage, operateScene, type Scene } from "../support/world/operate-scene.ts";
 import { needsReboot, since112, syncing, versionedConfig } from "../support/world/sync-configs.ts";
 
@@ -195,7 +196,7 @@ test.each([
     const planned = { node, disrupts: true, drains: true, leavesEtcd: false, target };
     const consents = { acceptDowntime: false, withoutLock: false, allow };
 
-    const findings = gateBootEntries(facts, planned, { kind: "upgrade", nodes: [planned], consents });
+    const findings = gateBootEntries(facts, planned, { traits: upgradeOperation.traits, nodes: [planned], consents });
 
     expect(findings.map(({ severity }) => severity)).toEqual(severities);
   },

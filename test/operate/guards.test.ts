@@ -2,7 +2,6 @@
 import { describe, expect, it } from "vitest";
 import type { OperationProgress, StepName } from "../../src/lifecycle/operation.ts";
 import { operate as operateWith, prepareOperation } from "../../src/operate.ts";
-import "../../src/operate/prepare-bootstrap.ts";
 import { operateScene, portsOf } from "../support/world/operate-scene.ts";
 import { recoveryScene } from "../support/world/recovery-scene.ts";
 import { needsNoReboot, syncing } from "../support/world/sync-configs.ts";

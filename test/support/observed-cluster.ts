@@ -1,4 +1,5 @@
 /** Builds observations of a healthy cluster, with optional faults. */
+import type { OperationName } from "../../src/chatops/command.ts";
 import type { Node, Role } from "../../src/cluster/cluster.ts";
 import type { NodeIntent, OperationIntent } from "../../src/health/intent.ts";
 import type {
@@ -9,6 +10,7 @@ import type {
   NodeFacts,
   ObservedNode,
 } from "../../src/health/observation.ts";
+import { definitionOf } from "../../src/operations/table.ts";
 
 export function node(name: string, role: Role = name.includes("-m") ? "controlplane" : "worker"): Node {
   const number = Number(name.replace(/\D/g, ""));
@@ -129,12 +131,12 @@ export function nodeIntent(name: string, changes: Partial<NodeIntent> = {}): Nod
 }
 
 export function intent(
-  kind: OperationIntent["kind"],
+  name: OperationName,
   nodes: readonly (NodeIntent | string)[],
   changes: Partial<OperationIntent["consents"]> = {},
 ): OperationIntent {
   return {
-    kind,
+    traits: definitionOf({ name }).traits,
     nodes: nodes.map((one) => (typeof one === "string" ? nodeIntent(one) : one)),
     consents: { acceptDowntime: false, withoutLock: false, ...changes },
   };

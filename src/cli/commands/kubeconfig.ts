@@ -2,7 +2,7 @@
 import { homedir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
 import { mergeKubeconfig, readKubeconfigFile } from "../../adapters/workspace/merge-kubeconfig.ts";
-import type { KubeconfigFile } from "../../lifecycle/bootstrap/plan-kubeconfig.ts";
+import type { KubeconfigFile } from "../../lifecycle/kubeconfig-file.ts";
 import type { CommandCall, ExitCode } from "../io/command.ts";
 import { readCommand } from "../io/read-command.ts";
 import { type ClusterSession, withCluster } from "../io/with-cluster.ts";

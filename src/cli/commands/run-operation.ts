@@ -1,9 +1,11 @@
 /** Runs a command that changes the cluster: plan, confirmation, progress, outcome. */
+
 import type { OperationCommand } from "../../chatops/command.ts";
 import { nameToConfirm } from "../../chatops/command-table.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
 import { UserError } from "../../errors.ts";
 import { operate, prepareOperation } from "../../operate.ts";
+import { definitionOf } from "../../operations/table.ts";
 import { plannedJson } from "../../report/operation/operation-json.ts";
 import { hasWork } from "../../report/operation/operation-plan.ts";
 import { renderTerminalOperation } from "../../report/operation/render-terminal.ts";
@@ -34,7 +36,7 @@ async function planAndExecute(call: CommandCall, given: GivenCommand, session: C
   const ports = { ...session.ports, ...(await kubeconfigPort(call, command, session)) };
   const requester = requesterOf(call);
   const spec = { cluster, files: repository.files, command, commandText: formatCommand(command), requester };
-  if (isChanged && ["apply", "bootstrap", "join", "replace", "restore", "sync", "upgrade"].includes(command.name)) {
+  if (isChanged && definitionOf(command).traits.deploysRepository) {
     output.say("note: the plan includes changes that are not committed");
   }
   const prepared = await prepareOperation(spec, ports, { signal });

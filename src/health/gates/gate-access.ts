@@ -1,26 +1,24 @@
 import type { GateFinding } from "../gate.ts";
-import type { OperationIntent } from "../intent.ts";
+import type { OperationTraits } from "../intent.ts";
 import type { ObservedNode, TalosAccess } from "../observation.ts";
 
 /** Warn early, so that the certificate doesn't expire during an operation. */
 const warnDays = 14;
 
-/** From the method rules of Talos 1.13. Other operations need os:admin. */
-const allowedRoles: Readonly<Partial<Record<OperationIntent["kind"], readonly string[]>>> = {
-  "etcd-snapshot": ["os:admin", "os:operator", "os:etcd:backup"],
-  reboot: ["os:admin", "os:operator"],
-  shutdown: ["os:admin", "os:operator"],
-};
-
 /** Every operation observes the nodes first. */
 const readingRoles = ["os:admin", "os:operator", "os:reader"];
 
-export function gateRole({ roles }: TalosAccess, kind: OperationIntent["kind"]): readonly GateFinding[] {
-  const needed = allowedRoles[kind] ?? ["os:admin"];
+/** Checks that the talosconfig has a role that may run the command. */
+export function gateRole(
+  { roles }: TalosAccess,
+  commandName: string,
+  { otherRoles = [] }: OperationTraits,
+): readonly GateFinding[] {
+  const needed = ["os:admin", ...otherRoles];
   const isAllowed = roles.some((role) => needed.includes(role));
   if (isAllowed && roles.some((role) => readingRoles.includes(role))) return [];
   const missing = isAllowed ? "os:reader too" : needed.join(" or ");
-  const message = `${kind} needs the role ${missing}, but the talosconfig has ${roles.join(", ") || "none"}`;
+  const message = `${commandName} needs the role ${missing}, but the talosconfig has ${roles.join(", ") || "none"}`;
   const hint = "Use a talosconfig with that role.";
   return [{ code: "credential_role", severity: "error", message, evidence: roles, hint }];
 }

@@ -31,7 +31,7 @@ export function gateBootEntries(
     return [{ ...finding, severity: "error", message: `${message}. ${loss}`, hint }];
   }
 
-  if (target !== undefined || !disrupts || intent.kind === "rollback") return [];
+  if (target !== undefined || !disrupts || intent.traits.choosesBootEntry) return [];
   const hint = `Run \`sync ${node.name}\` first. It verifies that version, or discards it if the repository has another.`;
   return [{ ...finding, severity: "warning", hint }];
 }

@@ -46,12 +46,12 @@ function gateLoss(
   return leavesEtcd && left <= quorumOf(voters.length - 1) ? [noneToSpare(node, left, evidence)] : [];
 }
 
-function gateDowntime(node: Node, { kind, consents }: OperationIntent): readonly GateFinding[] {
+function gateDowntime(node: Node, { traits, consents }: OperationIntent): readonly GateFinding[] {
   const message = `${node.name} is the only control plane node: etcd and the Kubernetes API go down with it`;
   const evidence = [`${node.name}: 1 of 1 members`];
   if (consents.acceptDowntime)
     return [{ code: "downtime_not_accepted", severity: "warning", message, evidence, node: node.name }];
-  const setting = kind === "sync" ? " For every sync, set `acceptDowntime: true` in the settings." : "";
+  const setting = traits.hasDowntimeSetting ? " For every sync, set `acceptDowntime: true` in the settings." : "";
   const hint = `Add --accept-downtime to proceed.${setting}`;
   return [{ code: "downtime_not_accepted", severity: "error", message, evidence, hint, node: node.name }];
 }

@@ -9,7 +9,7 @@ import type { ClusterObservation, KubernetesNode, NodeFacts, ObservedNode } from
 export function gateIdentity(
   { nodes, kubernetes }: ClusterObservation,
   observed: ObservedNode,
-  { kind }: OperationIntent,
+  { traits }: OperationIntent,
 ): readonly GateFinding[] {
   const { node, reading } = observed;
   if (reading.kind !== "read") return [];
@@ -26,7 +26,7 @@ export function gateIdentity(
     (found && `is ${found.node.name}`) ??
     (twin && `is the same machine as at ${twin.node.address}, the address of ${twin.node.name}`) ??
     (holder && "is the current holder of the cluster's virtual IP") ??
-    (kind === "reset" ? describeMismatch(node, facts, findKubernetesNode(observed, kubernetes)) : undefined);
+    (traits.removesNode ? describeMismatch(node, facts, findKubernetesNode(observed, kubernetes)) : undefined);
   if (what === undefined) return [];
   const message = `${node.name}: the machine at ${node.address} ${what}`;
   const evidence = [`${node.address} has the hostname ${facts.hostname}`];

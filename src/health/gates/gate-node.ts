@@ -59,7 +59,7 @@ function gateDisruption(
 
 /** A config can take a node off the network without a reboot. This only warns, because it can also be the repair. */
 function gateLiveApply({ nodes }: ClusterObservation, planned: NodeIntent, intent: OperationIntent) {
-  if (intent.kind !== "apply" && intent.kind !== "sync") return [];
+  if (!intent.traits.appliesConfig) return [];
   const isAboutLoss = ({ code }: GateFinding) =>
     ["etcd_no_leader", "etcd_quorum", "etcd_quorum_lost", "etcd_split", "etcd_two_members"].includes(code);
   return gateEtcdLoss(nodes, planned, intent).filter(isAboutLoss).map(asWarning);
@@ -78,7 +78,7 @@ function gatePlannedNode(
   observation: ClusterObservation,
   observed: ObservedNode,
   planned: NodeIntent,
-  { kind }: Pick<OperationIntent, "kind">,
+  { traits }: OperationIntent,
 ): readonly GateFinding[] {
   const isBusy = observed.reading.kind === "read" && busy.has(observed.reading.facts.stage);
   const isFatal = ({ code }: GateFinding) => code === "node_unreachable" || (code === "node_not_ready" && isBusy);
@@ -86,8 +86,8 @@ function gatePlannedNode(
     ...gateNodeHealth([observed], observation).map((finding) =>
       isFatal(finding) ? { ...finding, severity: "error" as const } : asWarning(finding),
     ),
-    ...(kind === "upgrade" || (kind === "sync" && planned.target) ? gateOwnEtcd(observation, observed) : []),
-    ...(planned.disrupts && kind !== "apply" && kind !== "sync" ? gateStaged(observed) : []),
+    ...(traits.needsHealthyMember?.(planned) ? gateOwnEtcd(observation, observed) : []),
+    ...(planned.disrupts && !traits.appliesConfig ? gateStaged(observed) : []),
   ];
 }
 

@@ -1,42 +1,19 @@
 /** The gates for a whole operation. They run before the approval, and again under the lock. */
-import { etcdMembers, etcdSources } from "../etcd-members.ts";
-import { findEtcdOutage } from "../etcd-outage.ts";
+import { etcdMembers } from "../etcd-members.ts";
 import { errorsFirst, type GateFinding } from "../gate.ts";
 import type { NodeIntent, OperationIntent } from "../intent.ts";
 import type { ClusterObservation, ObservedNode } from "../observation.ts";
-import { gateEtcdHealth } from "./gate-etcd-health.ts";
 import { gateNode } from "./gate-node.ts";
-import { gateNodeHealth } from "./gate-node-health.ts";
-import { gateKubernetesVersion } from "./gate-versions.ts";
 
 /** Checks each node in order, against the cluster as the nodes before it will leave it. */
 export function gateOperation(observation: ClusterObservation, intent: OperationIntent): readonly GateFinding[] {
   let now = observation;
-  const findings: GateFinding[] = [...gateKind(observation, intent)];
+  const findings: GateFinding[] = [...(intent.traits.gate?.(observation, intent) ?? [])];
   for (const planned of intent.nodes) {
     findings.push(...gateNode(now, planned.node, intent));
     now = without(now, planned);
   }
   return errorsFirst([...new Map(findings.map((one) => [`${one.severity} ${one.code} ${one.message}`, one])).values()]);
-}
-
-function gateKind(observation: ClusterObservation, intent: OperationIntent): readonly GateFinding[] {
-  const { nodes } = observation;
-  if (intent.kind === "etcd-snapshot") return gateSnapshot(nodes);
-  if (intent.kind !== "upgrade-k8s") return [];
-  const version = gateKubernetesVersion(observation, intent.kubernetesVersion);
-  return [...gateEtcdHealth(nodes), ...gateNodeHealth(nodes, observation), ...version];
-}
-
-/** Any member that gives its status can give a snapshot, also without a quorum. */
-function gateSnapshot(nodes: readonly ObservedNode[]): readonly GateFinding[] {
-  const outage = findEtcdOutage(nodes);
-  if (outage === undefined) return [];
-  const { code, message, evidence } = outage;
-  if (etcdSources(nodes).length > 0) return [{ code, severity: "warning", message, evidence }];
-  if (code !== "etcd_quorum_lost") return [outage];
-  const hint = "Copy the database file instead: `talosctl copy /var/lib/etcd/member/snap/db .`";
-  return [{ ...outage, message: `${message}, and no member can give a snapshot`, hint }];
 }
 
 /** Predicts the cluster after a node has left it. */

@@ -1,18 +1,9 @@
 /** The stage `kubeconfig` waits until the Kubernetes API accepts a kubeconfig, and saves it. */
+
 import type { UserError } from "../../errors.ts";
-import type { Waiting } from "../../health/probes.ts";
-import type { AdminKubeconfig } from "../kubernetes-control.ts";
+import type { KubeconfigFile } from "../kubeconfig-file.ts";
 import { retry } from "../poll.ts";
 import type { Stage, StageSource } from "./stage.ts";
-
-/** The user's own kubeconfig. Both methods can throw a UserError. */
-export interface KubeconfigFile {
-  readonly path: string;
-  /** Whether it has a valid certificate for this cluster, and the best server that answers now. */
-  isCurrent(waiting: Waiting): Promise<boolean>;
-  /** @returns what was saved where */
-  save(kubeconfig: AdminKubeconfig): Promise<string>;
-}
 
 export function planKubeconfig({ cluster }: StageSource, file: KubeconfigFile | undefined): Stage {
   const unsaved = "the Kubernetes API answers; to get a kubeconfig, run talos-chatops kubeconfig";

@@ -1,5 +1,6 @@
 /** One stage of `bootstrap`. It is planned from the repository, and the cluster shows whether it is done. */
-import type { Cluster, StageName } from "../../cluster/cluster.ts";
+
+import type { Cluster } from "../../cluster/cluster.ts";
 import type { RenderContext } from "../../config/open-render-context.ts";
 import type { SecretStore } from "../../config/secrets/secret-store.ts";
 import type { GateFinding } from "../../health/gate.ts";
@@ -8,6 +9,7 @@ import type { ClusterProbes } from "../../health/observe-cluster.ts";
 import type { Waiting } from "../../health/probes.ts";
 import type { Execution } from "../execution.ts";
 import type { HelmVersions } from "../helmfile.ts";
+import type { GraphEntry } from "../planned-stage.ts";
 import type { Detail } from "../record-progress.ts";
 
 export interface Stage {
@@ -35,23 +37,6 @@ export interface Stage {
   whyDone(view: StageView): Promise<string | undefined>;
   /** Must be safe to repeat after a kill. @returns the result: `12 namespaces applied` @throws UserError */
   run(turn: StageTurn): Promise<string>;
-}
-
-/** A stage as the approver sees it. */
-export interface PlannedStage {
-  readonly name: StageName;
-  /** What it does, or why it is skipped. */
-  readonly summary: string;
-  readonly details: readonly string[];
-  readonly unchanged: boolean;
-  readonly graph: readonly GraphEntry[];
-  readonly consequences: readonly string[];
-}
-
-export interface GraphEntry {
-  readonly name: string;
-  /** Names of other entries. */
-  readonly needs: readonly string[];
 }
 
 /** What a stage is planned from. */

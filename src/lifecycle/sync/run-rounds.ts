@@ -1,7 +1,7 @@
 /** Executes the rounds of a sync. Each round reads the nodes again and has its own gates. */
 
 import type { Node } from "../../cluster/cluster.ts";
-import type { OperationIntent } from "../../health/intent.ts";
+import type { OperationIntent, OperationTraits } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { type Execution, type ExecutionResult, fail } from "../execution.ts";
 import { type NodeWork, unplanned } from "../node-work.ts";
@@ -9,7 +9,7 @@ import type { NodeState } from "../operation.ts";
 import type { Round } from "../operation-record.ts";
 import type { ProgressRecorder } from "../record-progress.ts";
 import { rollNodes } from "../roll-nodes.ts";
-import type { KubernetesPlan } from "../upgrade-kubernetes/plan-kubernetes.ts";
+import type { KubernetesRound } from "../upgrade-kubernetes/plan-kubernetes.ts";
 import { upgradeKubernetes } from "../upgrade-kubernetes/upgrade-kubernetes.ts";
 import { chooseWork } from "./choose-work.ts";
 import { compareAgain } from "./compare-again.ts";
@@ -17,6 +17,8 @@ import type { NodeGoal } from "./node-goal.ts";
 import { readGaps, recordConfigs, requireKnownConfig } from "./read-gaps.ts";
 
 export interface SyncPlan {
+  /** For the rounds of nodes. A Kubernetes round has its own. */
+  readonly traits: OperationTraits;
   readonly goals: readonly NodeGoal[];
   /** The damaged nodes that it changes first. */
   readonly repairs: OperationIntent["repairs"];
@@ -25,12 +27,6 @@ export interface SyncPlan {
   readonly stayUp: readonly string[];
   /** @throws UserError `gate_refused` */
   planKubernetes(version: string, execution: Execution): Promise<KubernetesRound>;
-}
-
-export interface KubernetesRound {
-  readonly plan: KubernetesPlan;
-  readonly intent: OperationIntent;
-  readonly observation: ClusterObservation;
 }
 
 /** Takes the rounds from the journal, so that a resumed sync follows the approved order. Never rejects. */
@@ -67,7 +63,7 @@ async function runRound(round: Round, sync: SyncPlan, execution: Execution): Pro
   }
   const works = await planWorks(round, sync, execution);
   execution.intent = {
-    kind: "sync",
+    traits: sync.traits,
     consents: execution.intent.consents,
     repairs: sync.repairs,
     nodes: works.map(({ intent }) => intent),

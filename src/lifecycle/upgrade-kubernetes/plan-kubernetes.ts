@@ -1,4 +1,5 @@
 /** Plans which images change on each node. */
+
 import type { Node } from "../../cluster/cluster.ts";
 import {
   type Component,
@@ -10,8 +11,9 @@ import {
 } from "../../config/images/kubernetes-images.ts";
 import { compareTalosVersions, parseTalosVersion } from "../../config/images/talos-version.ts";
 import { parseMachineConfig } from "../../config/tree/machine-config.ts";
+import type { OperationIntent } from "../../health/intent.ts";
 import { componentOf, runningComponents } from "../../health/kubernetes-objects.ts";
-import type { KubernetesFacts, KubernetesNode } from "../../health/observation.ts";
+import type { ClusterObservation, KubernetesFacts, KubernetesNode } from "../../health/observation.ts";
 import type { ComponentFacts } from "../../health/probes.ts";
 import type { PlannedWork } from "../node-work.ts";
 import { patchImage } from "./patch-image.ts";
@@ -129,4 +131,10 @@ function summarize(changed: readonly ComponentTarget[], waiting: readonly Compon
     ([from, targets]) => `${targets.map(({ component }) => component).join(", ")}: ${from} → ${to}`,
   );
   return changes.join("; ");
+}
+
+export interface KubernetesRound {
+  readonly plan: KubernetesPlan;
+  readonly intent: OperationIntent;
+  readonly observation: ClusterObservation;
 }

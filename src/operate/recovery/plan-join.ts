@@ -1,5 +1,5 @@
 /** Plans `join` and `replace`. */
-import type { RecoveryCommand } from "../../chatops/command.ts";
+import type { OperationCommandOf } from "../../chatops/command.ts";
 import { selectNodes } from "../../chatops/select-nodes.ts";
 import type { Node } from "../../cluster/cluster.ts";
 import { whyUnhealthy } from "../../health/etcd-members.ts";
@@ -15,7 +15,7 @@ import type { Install } from "../../lifecycle/send-first-config.ts";
 import { planInstalls } from "../plan-installs.ts";
 import { plannedWork, type RecoveryPlan, type RecoverySource } from "./recovery-plan.ts";
 
-type JoinCommand = Extract<RecoveryCommand, { readonly node: string }>;
+type JoinCommand = OperationCommandOf<"join" | "replace">;
 
 export async function planJoin(command: JoinCommand, source: RecoverySource): Promise<RecoveryPlan> {
   const { observation, previous } = source;

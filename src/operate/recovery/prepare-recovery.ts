@@ -1,6 +1,5 @@
 /** Plans the commands that bring nodes or a cluster back, or wipe it for a new start. Read-only. */
 
-import type { RecoveryCommand } from "../../chatops/command.ts";
 import { etcdSources } from "../../health/etcd-members.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { gateIdentity, gateNodeRole } from "../../health/gates/gate-identity.ts";
@@ -11,20 +10,18 @@ import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "../e
 import { gateRunnerNode, gateTalosLimits } from "../gate-plan.ts";
 import type { OperationSpec, PreparePorts } from "../operation-spec.ts";
 import type { RunnerNode } from "../order-nodes.ts";
-import { planJoin } from "./plan-join.ts";
-import { planResetCluster } from "./plan-reset-cluster.ts";
-import { planRestore } from "./plan-restore.ts";
 import type { RecoveryPlan, RecoverySource } from "./recovery-plan.ts";
 
 export async function prepareRecovery(
-  spec: OperationSpec & { readonly command: RecoveryCommand },
-  { revision, nodes, bound, observation, place }: PlanInputs,
+  spec: OperationSpec,
+  { traits, revision, nodes, bound, observation, place }: PlanInputs,
   { access }: PreparePorts,
+  planRecovery: (source: RecoverySource) => Promise<RecoveryPlan>,
 ): Promise<ExecutablePlan> {
   const { command, previous } = spec;
-  const plan = await planRecovery(command, { revision, access, redactor: bound.redactor, observation, previous });
+  const plan = await planRecovery({ revision, access, redactor: bound.redactor, observation, previous });
   const { works, consequences } = plan;
-  const intent = intentOf(command, works);
+  const intent = intentOf(command, traits, works);
   // A control plane node that the repository calls a worker would keep its etcd data through a restore.
   const involved = observation.nodes.filter(
     ({ node, reading }) =>
@@ -50,11 +47,6 @@ export async function prepareRecovery(
     needsChecks: false,
     changeNodes: (execution) => runRecovery(execution, () => plan.run(execution)),
   };
-}
-
-function planRecovery(command: RecoveryCommand, source: RecoverySource): Promise<RecoveryPlan> {
-  if (command.name === "restore") return planRestore(command.snapshot, source);
-  return command.name === "reset-cluster" ? planResetCluster(source) : planJoin(command, source);
 }
 
 /** No other run can take over, because there is no Kubernetes API to start it. */

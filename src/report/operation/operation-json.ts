@@ -1,7 +1,7 @@
 import type { Risk } from "../../chatops/command.ts";
 import type { GateFinding } from "../../health/gate.ts";
-import type { PlannedStage } from "../../lifecycle/bootstrap/stage.ts";
 import type { OperationProgress, OperationState, Reason, StepProgress } from "../../lifecycle/operation.ts";
+import type { PlannedStage } from "../../lifecycle/planned-stage.ts";
 import type { KeptSnapshot } from "../../lifecycle/snapshot-store.ts";
 import type { ObjectChange } from "../../lifecycle/upgrade-kubernetes/object-change.ts";
 import type { Safe } from "../../redaction/redact-data.ts";

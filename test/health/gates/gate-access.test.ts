@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
+import type { OperationName } from "../../../src/chatops/command.ts";
 import { gateAccess, gateRole } from "../../../src/health/gates/gate-access.ts";
-import type { OperationIntent } from "../../../src/health/intent.ts";
+import { definitionOf } from "../../../src/operations/table.ts";
 import { observedCluster } from "../../support/observed-cluster.ts";
 
 const { nodes } = observedCluster(["talos-m01", "talos-m02"], {
@@ -36,17 +37,17 @@ describe("gateAccess()", () => {
 });
 
 describe("gateRole()", () => {
-  test.each<[OperationIntent["kind"], readonly string[], readonly string[]]>([
+  test.each<[OperationName, readonly string[], readonly string[]]>([
     ["reboot", ["os:operator"], []],
     ["reboot", ["os:reader"], ["error credential_role"]],
     ["upgrade", ["os:operator"], ["error credential_role"]],
     ["apply", ["os:reader", "os:admin"], []],
-    ["etcd-snapshot", ["os:reader", "os:etcd:backup"], []],
-    ["etcd-snapshot", ["os:etcd:backup"], ["error credential_role"]],
-    ["etcd-snapshot", ["os:reader"], ["error credential_role"]],
+    ["etcd snapshot", ["os:reader", "os:etcd:backup"], []],
+    ["etcd snapshot", ["os:etcd:backup"], ["error credential_role"]],
+    ["etcd snapshot", ["os:reader"], ["error credential_role"]],
     ["shutdown", [], ["error credential_role"]],
-  ])("%s with %j", (kind, roles, expected) => {
-    const findings = gateRole({ endpoints: [], daysLeft: 300, roles }, kind);
+  ])("%s with %j", (name, roles, expected) => {
+    const findings = gateRole({ endpoints: [], daysLeft: 300, roles }, name, definitionOf({ name }).traits);
     expect(findings.map(({ code, severity }) => `${severity} ${code}`)).toEqual(expected);
   });
 });

@@ -20,9 +20,7 @@ import {
 } from "../../../src/operate.ts";
 import { assertHintsFit } from "../hint-flags.ts";
 import { requirePlan } from "./require-plan.ts";
-// Loaded ahead: the virtual clock would jump while the operation waits for these imports.
-import "../../../src/operate/prepare-sync.ts";
-import "../../../src/operate/recovery/prepare-recovery.ts";
+// Loaded ahead: the virtual clock would jump while the operation waits for this import.
 import "../../../src/cluster/check-expression.ts";
 import { memoryFiles } from "../memory-files.ts";
 import { snapshotsInMemory } from "../snapshot.ts";

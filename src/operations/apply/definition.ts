@@ -1,0 +1,68 @@
+import type { OperationCommandOf } from "../../chatops/command.ts";
+import type { Node } from "../../cluster/cluster.ts";
+import { encodeMachineConfig } from "../../config/tree/machine-config.ts";
+import { gateKubernetesChange } from "../../health/gates/gate-kubernetes.ts";
+import { applyConfig } from "../../lifecycle/apply-config.ts";
+import type { ConfigChange } from "../../lifecycle/verify-config.ts";
+import type { ComparedNode } from "../../operate/bind-plan.ts";
+import { leftUndoneNote } from "../../operate/bind-plan.ts";
+import { chooseDrain, unread } from "../../operate/choose-works.ts";
+import { gateConfigs } from "../../operate/gate-configs.ts";
+import type { OperationDefinition } from "../../operate/operation-definition.ts";
+import type { NodeInputs } from "../../operate/plan-nodes.ts";
+import { planNodes } from "../../operate/plan-nodes.ts";
+import type { Redactor } from "../../redaction/create-redactor.ts";
+import type { SafeNodeDiff } from "../../redaction/redacted.ts";
+import { gateApplyMode, gateInactiveApply, gateTry } from "./gate-apply.ts";
+
+const tryRevertSeconds = 60;
+
+/** Applies the repository's config. It doesn't upgrade Talos. */
+export const applyOperation: OperationDefinition<OperationCommandOf<"apply">> = {
+  traits: { lock: "optional", deploysRepository: true, appliesConfig: true },
+  usesDiff: () => true,
+  limitDiff: withoutUpgrade,
+
+  async plan(spec, inputs, ports, waiting) {
+    const { command, cluster } = spec;
+    const { bound, observation } = inputs;
+
+    return planNodes(spec, inputs, ports, waiting, {
+      planNode: (node, known) =>
+        applyConfig(node, configChange(node, known), {
+          mode: command.mode === "powercycle" ? "auto" : command.mode,
+          rebootMode: known.rebootMode,
+          skipsDrain: chooseDrain(command, cluster)?.skip,
+          revertAfterSeconds: command.revertAfterSeconds ?? tryRevertSeconds,
+        }),
+      gateNode: command.mode === "try" ? gateTry : undefined,
+      findings: [
+        ...gateKubernetesChange(observation, bound.diffs, command),
+        ...gateApplyMode(command.mode, bound.diffs),
+        ...gateInactiveApply(bound.diffs),
+        ...(await gateConfigs(bound, { upgrades: false })),
+      ],
+    });
+  },
+};
+
+function configChange(node: Node, known: NodeInputs): ConfigChange {
+  const { diff, evidence } = known;
+  if (evidence?.desired === undefined || evidence.live === undefined) throw unread(node);
+  return {
+    config: Buffer.from(encodeMachineConfig(evidence.desired.config, { secrets: "reveal" })),
+    live: evidence.live.config,
+    unchanged: diff?.kind === "unchanged",
+    unsaved: diff?.kind === "unchanged" && known.facts?.stagedConfig === true,
+    reboot: diff?.kind === "changed" ? diff.reboot : { kind: "none" as const },
+    changes: diff?.kind === "changed" ? diff.documents.reduce((sum, { changes }) => sum + changes.length, 0) : 0,
+  };
+}
+
+function withoutUpgrade(node: ComparedNode, redactor: Redactor): SafeNodeDiff {
+  if (!node.image || node.image.upgrade === "none") return node;
+
+  const message = "apply doesn't upgrade Talos, so the version or schematic will still differ from the repository";
+  const notes = [...node.notes, leftUndoneNote("image_not_installed", message, redactor)];
+  return { ...node, image: { ...node.image, upgrade: "none" }, notes };
+}

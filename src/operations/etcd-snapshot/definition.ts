@@ -1,0 +1,47 @@
+import type { OperationCommandOf } from "../../chatops/command.ts";
+import { etcdSources } from "../../health/etcd-members.ts";
+import { findEtcdOutage } from "../../health/etcd-outage.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import { gateOperation } from "../../health/gates/gate-operation.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { takeSnapshot } from "../../lifecycle/take-snapshot.ts";
+import { bindParts } from "../../operate/bind-plan.ts";
+import { extraParts } from "../../operate/choose-works.ts";
+import { intentOf, toPrepared } from "../../operate/executable-plan.ts";
+import type { OperationDefinition } from "../../operate/operation-definition.ts";
+
+/** Saves a snapshot of etcd. */
+export const snapshotOperation: OperationDefinition<OperationCommandOf<"etcd snapshot">> = {
+  // A snapshot is needed most when etcd, which stores the lock, has no quorum.
+  traits: { lock: "none", otherRoles: ["os:operator", "os:etcd:backup"], gate: gateSource },
+
+  async plan(spec, { traits, nodes, bound, observation, place }) {
+    const intent = intentOf(spec.command, traits, []);
+    const findings = gateOperation(observation, intent);
+    const parts = extraParts(spec, intent, []);
+
+    return {
+      prepared: toPrepared(spec.command, bindParts(bound, parts), { observation, works: [], findings }),
+      intent,
+      nodes,
+      own: place.name,
+      takesSnapshot: true,
+      needsChecks: false,
+      async changeNodes(execution) {
+        await takeSnapshot(observation, execution);
+        return { state: "succeeded" };
+      },
+    };
+  },
+};
+
+/** Any member that gives its status can give a snapshot, also without a quorum. */
+function gateSource({ nodes }: ClusterObservation): readonly GateFinding[] {
+  const outage = findEtcdOutage(nodes);
+  if (outage === undefined) return [];
+  const { code, message, evidence } = outage;
+  if (etcdSources(nodes).length > 0) return [{ code, severity: "warning", message, evidence }];
+  if (code !== "etcd_quorum_lost") return [outage];
+  const hint = "Copy the database file instead: `talosctl copy /var/lib/etcd/member/snap/db .`";
+  return [{ ...outage, message: `${message}, and no member can give a snapshot`, hint }];
+}

@@ -1,0 +1,10 @@
+import type { OperationCommandOf } from "../../chatops/command.ts";
+import type { OperationDefinition } from "../../operate/operation-definition.ts";
+import { planJoin } from "../../operate/recovery/plan-join.ts";
+import { prepareRecovery } from "../../operate/recovery/prepare-recovery.ts";
+
+/** Installs a machine and adds it to the cluster. `replace` first removes the node that it replaces. */
+export const joinOperation: OperationDefinition<OperationCommandOf<"join" | "replace">> = {
+  traits: { lock: "required", deploysRepository: true, bindsAllNodes: true },
+  plan: (spec, inputs, ports) => prepareRecovery(spec, inputs, ports, (source) => planJoin(spec.command, source)),
+};

@@ -1,0 +1,23 @@
+import type { OperationCommandOf } from "../../chatops/command.ts";
+import { resetNode } from "../../lifecycle/reset-node.ts";
+import type { OperationDefinition } from "../../operate/operation-definition.ts";
+import { planNodes } from "../../operate/plan-nodes.ts";
+import { planWipe } from "../../operate/plan-wipe.ts";
+
+/** Takes a node out of the cluster and wipes it. */
+export const resetOperation: OperationDefinition<OperationCommandOf<"reset">> = {
+  traits: { lock: "optional", removesNode: true, nodesMayStayDown: true },
+
+  async plan(spec, inputs, ports, waiting) {
+    const [selected] = inputs.ordered;
+    const wipe = selected && (await planWipe(selected, spec.command.partitions, ports.access.machines, waiting));
+    // The plan names the partitions that are really wiped, which depend on the node.
+    const command = { ...spec.command, partitions: wipe?.partitions ?? spec.command.partitions };
+
+    return planNodes({ ...spec, command }, inputs, ports, waiting, {
+      planNode: (node) => resetNode(node, command),
+      findings: wipe?.findings ?? [],
+      ignoresRebootMode: command.reboot,
+    });
+  },
+};

@@ -1,0 +1,27 @@
+import { imageOf, versionOf } from "../../config/images/kubernetes-images.ts";
+import { atLeast } from "../../config/images/talos-version.ts";
+import { parseLiveConfig } from "../../diff/compare-node.ts";
+import { imageIn } from "../../lifecycle/sync/node-goal.ts";
+import type { Forecast } from "../../lifecycle/sync/plan-rounds.ts";
+import { manifestSource } from "../../lifecycle/upgrade-kubernetes/forecast-manifests.ts";
+import { inventorySince } from "../../lifecycle/upgrade-kubernetes/inventory.ts";
+import type { ManifestSource } from "../../operate/list-objects.ts";
+
+/** Each Kubernetes round applies the manifests as the rounds before it have left them. */
+export function sourceOfSync(forecasts: readonly Forecast[]): ManifestSource | undefined {
+  const steps = forecasts.flatMap(({ round, gap }) => (round.kind === "kubernetes" ? [{ ...gap, ...round }] : []));
+  const source = manifestSource(steps, ({ desired }) => desired.node);
+  if (source === undefined) return undefined;
+
+  const { desired, live } = source;
+  const configs = { live: parseLiveConfig(desired.node, live).config, desired: desired.config };
+  const image = imageIn(desired.config, "kube-proxy");
+  const own = steps.filter((step) => step.desired === desired);
+  const passes = own.map(({ version, facts, documents }) => ({
+    proxyImage: versionOf(image) === version ? image : imageOf("kube-proxy", version, image),
+    upgradesTalos: facts.version !== live.version,
+    configs: documents.length === 0 ? configs : undefined,
+    applies: steps.every((step) => step.version !== version || atLeast(step.facts.version, inventorySince)),
+  }));
+  return { node: desired.node, config: live.config, version: (own.at(-1) ?? source).version, passes };
+}

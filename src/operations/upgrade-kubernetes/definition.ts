@@ -1,0 +1,10 @@
+import type { OperationCommandOf } from "../../chatops/command.ts";
+import type { OperationDefinition } from "../../operate/operation-definition.ts";
+import { prepareKubernetes } from "../../operate/prepare-kubernetes.ts";
+import { kubernetesTraits } from "./traits.ts";
+
+/** Upgrades Kubernetes, component by component. */
+export const kubernetesOperation: OperationDefinition<OperationCommandOf<"upgrade-k8s">> = {
+  traits: kubernetesTraits,
+  plan: prepareKubernetes,
+};

@@ -1,0 +1,41 @@
+import type { OperationCommandOf } from "../../chatops/command.ts";
+import { upgradeNode } from "../../lifecycle/upgrade-node.ts";
+import type { ComparedNode } from "../../operate/bind-plan.ts";
+import { leftUndoneNote } from "../../operate/bind-plan.ts";
+import { unread } from "../../operate/choose-works.ts";
+import type { OperationDefinition } from "../../operate/operation-definition.ts";
+import { planNodes } from "../../operate/plan-nodes.ts";
+import type { Redactor } from "../../redaction/create-redactor.ts";
+import type { SafeNodeDiff } from "../../redaction/redacted.ts";
+import { upgradeTarget } from "./upgrade-target.ts";
+
+/** Upgrades Talos. It doesn't apply the config. */
+export const upgradeOperation: OperationDefinition<OperationCommandOf<"upgrade">> = {
+  traits: { lock: "optional", deploysRepository: true, needsHealthyMember: () => true },
+  usesDiff: ({ version, image }) => version === undefined && image === undefined,
+  limitDiff: withoutConfig,
+
+  plan: (spec, inputs, ports, waiting) =>
+    planNodes(spec, inputs, ports, waiting, {
+      planNode(node, { facts, evidence, rebootMode }) {
+        if (facts === undefined) throw unread(node);
+
+        const target = upgradeTarget(node, spec.command, spec.cluster, facts, evidence);
+        return upgradeNode(node, target, { ...spec.command, mode: rebootMode, facts });
+      },
+      // Before Talos 1.13, a staged upgrade reboots a second time by itself.
+      ignoresRebootMode: spec.command.stage,
+    }),
+};
+
+function withoutConfig(node: ComparedNode, redactor: Redactor): SafeNodeDiff {
+  if (node.kind !== "changed") return node;
+
+  const { documents: _documents, reboot: _reboot, ...rest } = node;
+  const message = "upgrade doesn't apply the config, so it will still differ from the repository";
+  return {
+    ...rest,
+    kind: "unchanged",
+    notes: [...node.notes, leftUndoneNote("config_not_applied", message, redactor)],
+  };
+}

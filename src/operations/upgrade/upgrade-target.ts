@@ -1,0 +1,73 @@
+/** Chooses the image that a node is upgraded to. */
+
+import type { Cluster, Node } from "../../cluster/cluster.ts";
+import type { DesiredNode } from "../../config/desired-node.ts";
+import { installerImage, isSchematicId, parseImageReference } from "../../config/images/image-reference.ts";
+import { formatTalosVersion, parseTalosVersion } from "../../config/images/talos-version.ts";
+import { schematicId } from "../../config/schematic/schematic-id.ts";
+import type { NodeEvidence } from "../../diff/digest-plan.ts";
+import { UserError } from "../../errors.ts";
+import type { NodeFacts } from "../../health/observation.ts";
+import type { UpgradeTarget } from "../../lifecycle/boot-entries.ts";
+
+/** Uses `--image`, else `--version` with the node's schematic, else the image in the desired config. */
+export function upgradeTarget(
+  { name }: Node,
+  { version, image }: { readonly version?: string; readonly image?: string },
+  cluster: Pick<Cluster, "factory">,
+  facts: NodeFacts,
+  evidence: NodeEvidence | undefined,
+): UpgradeTarget {
+  const given = image ?? (version === undefined ? undefined : ownImage(version, cluster.factory, facts));
+  if (given !== undefined) return targetOf(given, `The image for ${name}`, facts.schematic, facts.schematicId);
+  const target = evidence?.desired && desiredUpgrade(evidence.desired);
+  if (target === undefined) {
+    throw new UserError(`Cannot upgrade ${name}: its config has no install image`, {
+      code: "config_invalid",
+      hint: "Set machine.install.image, or add a version: --version v1.13.9.",
+    });
+  }
+  return target;
+}
+
+/** Undefined if the config has no install image. */
+export function desiredUpgrade({ node, image, schematic }: DesiredNode): UpgradeTarget | undefined {
+  if (image === undefined) return undefined;
+  return targetOf(image, `The install image of ${node.name}`, schematic?.text, schematic?.id);
+}
+
+/** Keeps the node's schematic, and so its extensions. */
+function ownImage(version: string, factory: string, { platform, secureBoot, schematicId: booted }: NodeFacts): string {
+  const parsed = parseTalosVersion(version);
+  if (parsed === undefined) {
+    throw new UserError("Cannot upgrade: invalid version", { code: "input_invalid", hint: "Write it as v1.13.9." });
+  }
+  const schematic = booted ?? plainSchematic();
+  return installerImage({ factory, schematic, platform, secureBoot, version: formatTalosVersion(parsed) });
+}
+
+/** Talos without extensions. */
+function plainSchematic(): string {
+  const identity = schematicId("customization: {}\n", { file: "schematic" });
+  if (identity.kind === "needs-factory") throw new Error("the empty schematic has an id");
+  return identity.id;
+}
+
+function targetOf(image: string, what: string, text: string | undefined, textId: string | undefined): UpgradeTarget {
+  const reference = parseImageReference(image);
+  const version = parseTalosVersion(reference?.tag ?? "");
+  if (reference === undefined || version === undefined) {
+    throw new UserError(`${what} has no Talos version in its tag`, {
+      code: "config_invalid",
+      hint: "Add a tag such as v1.13.9. A digest can follow it.",
+    });
+  }
+  const schematic = reference.installer?.schematic;
+  const id = schematic !== undefined && isSchematicId(schematic) ? schematic : undefined;
+  return {
+    image,
+    version: formatTalosVersion(version),
+    ...(id !== undefined && { schematicId: id }),
+    ...(id !== undefined && id === textId && text !== undefined && { schematic: text }),
+  };
+}
