@@ -71,11 +71,11 @@ export function commandsPage(): string {
     "There is no such command. Did you mean upgrade?",
     "```",
     "",
-    `Every command except \`can\` also takes \`${flagForm(clusterFlag)}\`: ${clusterFlag.description.replaceAll("<", "&lt;")}.`,
+    `Every command also takes \`${flagForm(clusterFlag)}\`: ${clusterFlag.description.replaceAll("<", "&lt;")}.`,
     "",
     `Commands that use the pull request's commit also take \`${commitForm}\` after their name: ${commitDescription}.`,
     "This protects you from a push that you haven't seen: `/talos upgrade all @3f9a1c2`.",
-    "`help`, `whoami`, `can`, `approve`, `reject`, `etcd snapshots` and the lock commands don't accept a commit. Approvals name a plan by its digest.",
+    "`help`, `whoami`, `approve`, `reject`, `etcd snapshots` and the lock commands don't accept a commit. Approvals name a plan by its digest.",
     "",
     ...commandTable.flatMap(section),
   ].join("\n")}`.trimEnd()}\n`;

@@ -1,4 +1,4 @@
-/** Decides whether a person may run a command on the nodes that it selects. The bot, the action and `/talos can` all ask here. */
+/** Decides whether a person may run a command on the nodes that it selects. The bot and the action both ask here. */
 import type { Command } from "./command.ts";
 import { selectorsOf } from "./command-table.ts";
 import { decidePermission, type PermissionDecision } from "./decide-permission.ts";

@@ -8,8 +8,8 @@ type FieldOf<Name extends CommandName> = Exclude<keyof CommandOf<Name>, "name">;
 
 export interface ArgumentSpec<Field extends PropertyKey = string> {
   readonly field: Field;
-  /** `nodes`: any number of selectors. `command`: a command's name. `line`: a whole command. `plan`: a digest prefix. */
-  readonly kind: "command" | "line" | "node" | "nodes" | "plan" | "snapshot" | "stages" | "version";
+  /** `nodes`: any number of selectors. `command`: a command's name. `plan`: a digest prefix. */
+  readonly kind: "command" | "node" | "nodes" | "plan" | "snapshot" | "stages" | "version";
   readonly required: boolean;
   readonly description: string;
 }

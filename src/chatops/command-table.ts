@@ -27,9 +27,9 @@ export const clusterFlag: FlagSpec = {
   description: "cluster name (default: the only cluster, or the one in <cluster>/<node>)",
 };
 
-/** Every command accepts `--cluster`. After `can`, the flag belongs to the inner command. */
-export function flagsOf({ args, flags }: CommandSpec): readonly FlagSpec[] {
-  return args.some(({ kind }) => kind === "line") ? flags : [...flags, clusterFlag];
+/** Lists a command's flags, including `--cluster`, which every command accepts. */
+export function flagsOf({ flags }: CommandSpec): readonly FlagSpec[] {
+  return [...flags, clusterFlag];
 }
 
 /** Finds a command by its name or an alias. */

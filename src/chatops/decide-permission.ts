@@ -44,7 +44,7 @@ export interface RoleDecision {
   readonly decision: PermissionDecision;
 }
 
-export function decideEach(
+function decideEach(
   subject: RuledCommand,
   person: Person,
   rules: readonly ResolvedRule[],
@@ -144,7 +144,7 @@ const defaultRole: RepositoryRole = "write";
  *
  * Anyone can register a login that was given up, so `users` alone isn't enough. Apps have no role, and teams are managed.
  */
-export function minRoleOf({ role, users, userIds, teams }: ResolvedRule, person: Person): RepositoryRole | undefined {
+function minRoleOf({ role, users, userIds, teams }: ResolvedRule, person: Person): RepositoryRole | undefined {
   const isApp = users !== undefined && person.login.endsWith("[bot]");
   const isListed = userIds?.includes(person.id) === true;
   const goesByTeam = teams !== undefined && (!isListed || teams.some((team) => person.teams.includes(team)));

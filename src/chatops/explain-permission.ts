@@ -1,36 +1,15 @@
-/** Explains permissions and required approvals, for `/talos can` and `/talos whoami`. */
-import type { Command, CommandName } from "./command.ts";
-import { commandTable, isApprovable, riskOf } from "./command-table.ts";
-import { decideEach, decidePermission, minRoleOf, type PermissionDecision } from "./decide-permission.ts";
-import { isRuled, type NodeRole, type Person, type RepositoryRole, type ResolvedRule } from "./permission.ts";
-
-export interface PermissionExplanation {
-  readonly decision: PermissionDecision;
-  readonly rules: readonly DecidingRule[];
-  readonly approval: NeededApproval;
-}
-
-export interface DecidingRule {
-  /** Position in the settings, from 1. */
-  readonly number: number;
-  /** The node roles that this rule decides. Empty if the command has no nodes. */
-  readonly nodes: readonly NodeRole[];
-  /** Whether it allows this person. */
-  readonly lets: boolean;
-  /** The minimum repository role. */
-  readonly role?: RepositoryRole;
-  readonly users: readonly string[];
-  readonly teams: readonly string[];
-}
+/** Explains permissions and required approvals, for `/talos whoami`. */
+import type { CommandName } from "./command.ts";
+import { commandTable } from "./command-table.ts";
+import { decidePermission } from "./decide-permission.ts";
+import { isRuled, type Person, type ResolvedRule } from "./permission.ts";
 
 export type NeededApproval =
   | { readonly kind: "none" }
   | { readonly kind: "cli" }
   /** `byAnother`: the requester can't approve. */
   | { readonly kind: "environment"; readonly environment?: string; readonly byAnother: boolean }
-  | { readonly kind: "comment"; readonly byAnother: true }
-  /** The same approval as the operation that is resumed. */
-  | { readonly kind: "as-before" };
+  | { readonly kind: "comment"; readonly byAnother: true };
 
 export interface ClusterRules {
   readonly rules: readonly ResolvedRule[];
@@ -39,51 +18,6 @@ export interface ClusterRules {
     readonly destroy: "environment" | "comment" | "cli";
   };
   readonly environment?: string;
-}
-
-export function explainPermission(
-  command: Command,
-  person: Person,
-  cluster: ClusterRules,
-  nodeRoles: readonly (NodeRole | undefined)[],
-): PermissionExplanation {
-  return {
-    decision: decidePermission(command, person, cluster.rules, nodeRoles),
-    rules: findDeciding(command, person, cluster.rules, nodeRoles),
-    approval: approvalOf(command, cluster),
-  };
-}
-
-function findDeciding(
-  command: Command,
-  person: Person,
-  rules: readonly ResolvedRule[],
-  nodeRoles: readonly (NodeRole | undefined)[],
-): readonly DecidingRule[] {
-  const subject = { name: command.name, risk: riskOf(command) };
-  if (!isRuled(subject)) return [];
-  const decisions = decideEach(subject, person, rules, nodeRoles);
-  return rules.flatMap((rule, index): readonly DecidingRule[] => {
-    const own = decisions.filter(({ decision }) => decision.rule === index + 1);
-    if (own.length === 0) return [];
-    const role = minRoleOf(rule, person);
-    return [
-      {
-        number: index + 1,
-        nodes: own.flatMap(({ nodes }) => (nodes === undefined ? [] : [nodes])),
-        lets: own.every(({ decision }) => decision.kind === "allowed"),
-        ...(role !== undefined && { role }),
-        users: rule.users ?? [],
-        teams: rule.teams ?? [],
-      },
-    ];
-  });
-}
-
-function approvalOf(command: Command, cluster: ClusterRules): NeededApproval {
-  if (command.name === "continue") return { kind: "as-before" };
-  if (!isApprovable(command)) return { kind: "none" };
-  return neededApproval(riskOf(command) === "destroy" ? "destroy" : "change", cluster);
 }
 
 function neededApproval(risk: "change" | "destroy", { approvals, environment }: ClusterRules): NeededApproval {

@@ -53,7 +53,7 @@ export function usageOf({ name, args, flags }: CommandSpec): string {
 
 /** `<node>`, `[nodes…]` */
 export function argumentForm({ field, kind, required }: ArgumentSpec): string {
-  const what = kind === "nodes" || kind === "stages" ? `${field}…` : kind === "line" ? "command…" : field;
+  const what = kind === "nodes" || kind === "stages" ? `${field}…` : field;
   return required ? `<${what}>` : `[${what}]`;
 }
 

@@ -42,7 +42,7 @@ function readCommand(all: readonly Word[]): ValidCommand {
   if (spec === undefined) throw unknownCommand(first, second);
   const rest = words.slice(subcommand ? 2 : 1);
   const nameSpan = spanOf(first, subcommand && second);
-  return spec.name === "can" ? readCan(rest, nameSpan) : readFields(spec, rest, nameSpan);
+  return readFields(spec, rest, nameSpan);
 }
 
 function unknownCommand(first: Word, second: Word | undefined): ParseError {
@@ -54,19 +54,6 @@ function unknownCommand(first: Word, second: Word | undefined): ParseError {
   const nearest = nearestName(first.text, commandTable.flatMap(namesOf));
   const advice = nearest ? { nearest } : { hint: "Run /talos help to list the commands." };
   return new ParseError("command_unknown", "There is no such command", first, advice);
-}
-
-/** The rest of the line is another command. It doesn't run, so it needs no confirmation. */
-function readCan(words: readonly Word[], nameSpan: Span): ValidCommand {
-  const [first] = words;
-  if (first === undefined || (first.text === "/talos" && words.length === 1)) {
-    const hint = "Add the command to check: /talos can upgrade all.";
-    throw new ParseError("argument_missing", "can needs a command", nameSpan, { hint });
-  }
-  const { command, selectors } = readCommand(words);
-  if (command.name !== "can")
-    return { kind: "command", command: { name: "can", line: formatCommand(command) }, selectors };
-  throw new ParseError("value_invalid", "can needs a different command", first, { hint: "Remove this word." });
 }
 
 function readFields(spec: CommandSpec, words: readonly Word[], nameSpan: Span): ValidCommand {
@@ -140,7 +127,7 @@ function readArguments({ args: [spec], name }: CommandSpec, all: readonly Word[]
   if (spec?.kind === "stages") return { fields: { [spec.field]: readStages(words) }, selectors: [] };
   if (first === undefined) return { fields: {}, selectors: [] };
   if (spec === undefined) throw surplus(`${name} takes no arguments`, first);
-  if (spec.kind === "command" || spec.kind === "line") {
+  if (spec.kind === "command") {
     return { fields: { [spec.field]: readTopic(words, spanOf(first, words.at(-1))) }, selectors: [] };
   }
   const value = valueReaders[spec.kind](first);

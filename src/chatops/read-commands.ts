@@ -43,21 +43,6 @@ export const readCommands: Pick<CommandTable, ReadCommand["name"]> = {
     description: "Shows your repository role and the commands that you can run on each cluster.",
     examples: [{ line: "whoami", does: "your role and permissions" }],
   },
-  can: {
-    name: "can",
-    aliases: [],
-    risk: "none",
-    usesCommit: false,
-    sources: ["comment"],
-    args: [{ field: "line", kind: "line", required: true, description: "the command to check, with its arguments" }],
-    flags: [],
-    summary: "check whether you can run a command",
-    description: "Shows the matching rule, who else it allows, and the required approval. The command doesn't run.",
-    examples: [
-      { line: "can upgrade all", does: "check an upgrade of every node" },
-      { line: "can reset talos-w01", does: "check a destructive command; needs no --confirm" },
-    ],
-  },
   status: {
     name: "status",
     aliases: [],

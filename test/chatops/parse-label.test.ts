@@ -52,7 +52,6 @@ describe("parseLabel()", () => {
     { label: "talos/approve", code: "label_refused", at: "approve", hint: "Comment instead: /talos approve <plan>" },
     { label: "talos/unlock", code: "label_refused", at: "unlock" },
     { label: "talos/upgrade-k8s/v1.34.1", code: "label_refused", at: "upgrade-k8s" },
-    { label: "talos/can/upgrade", code: "label_refused", at: "can" },
   ])("points at what is wrong in $label", ({ label, code, at, nearest, hint }) => {
     const parsed = parseLabel(label);
     const problem = parsed?.kind === "problem" ? parsed.problem : undefined;

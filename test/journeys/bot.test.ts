@@ -45,7 +45,6 @@ describe.concurrent("the bot", () => {
     const help = await answer("/talos help");
     expect(help).toContain("/talos upgrade");
     expect(await answer("/talos whoami")).toContain("**alice**, write in this repository");
-    expect(await answer("/talos can reset talos-m02", { author: "carol" })).toContain("carol");
     const typo = await answer("/talos upgade talos-m02");
     expect(typo).toContain("/talos upgade talos-m02\n       ^^^^^^");
     expect(typo).toContain("upgrade");

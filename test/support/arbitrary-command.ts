@@ -3,7 +3,6 @@
 import fc from "fast-check";
 import { type Command, stageNames } from "../../src/chatops/command.ts";
 import { commandNames, commandTable } from "../../src/chatops/command-table.ts";
-import { formatCommand } from "../../src/chatops/format-command.ts";
 import { consentReasons } from "../../src/consents.ts";
 
 const name = fc.stringMatching(/^[a-z][a-z0-9]{0,6}(-[a-z0-9]{1,4})?$/).filter((text) => !groups.includes(text));
@@ -57,8 +56,7 @@ const confirmed = (kind: "join" | "replace" | "reset" | "shutdown", fields: Reco
 
 const plan = fc.stringMatching(/^[0-9a-f]{32,64}$/);
 
-/** Every command except `can`, which contains another command. */
-const arbitraryPlain: fc.Arbitrary<Command> = fc.oneof(
+export const arbitraryCommand: fc.Arbitrary<Command> = fc.oneof(
   command("help", {}, some(fc.constantFrom(...commandNames), "topic")),
   ...(["whoami", "kubeconfig", "health", "etcd status", "unlock", "continue", "abort"] as const).map((one) =>
     command(one, {}),
@@ -113,9 +111,4 @@ const arbitraryPlain: fc.Arbitrary<Command> = fc.oneof(
     reboot: fc.boolean(),
   }),
   confirmed("shutdown", { force: fc.boolean() }),
-);
-
-export const arbitraryCommand: fc.Arbitrary<Command> = fc.oneof(
-  { arbitrary: arbitraryPlain, weight: 9 },
-  { arbitrary: arbitraryPlain.map((asked): Command => ({ name: "can", line: formatCommand(asked) })), weight: 1 },
 );

@@ -47,8 +47,7 @@ async function route(command: Command, number: number, context: CommandContext, 
     case "help":
       return { answers: [{ kind: "help", ...(command.topic !== undefined && { topic: command.topic }) }] };
     case "whoami":
-    case "can":
-      return { answers: await (await readOnly()).describePermissions(command, context, redactor) };
+      return { answers: await (await readOnly()).describePermissions(context, redactor) };
     case "render":
     case "schematic":
       return { answers: [await (await readOnly()).describeNode(command, context, redactor)] };

@@ -2,9 +2,7 @@
 
 import type { Command } from "../../chatops/command.ts";
 import { selectorsOf } from "../../chatops/command-table.ts";
-import { parseCommand } from "../../chatops/parse-command.ts";
 import { selectNodes } from "../../chatops/select-nodes.ts";
-import { chooseClusters } from "../../cluster/choose-cluster.ts";
 import type { Cluster, Node } from "../../cluster/cluster.ts";
 import { desireNodes } from "../../config/desire-nodes.ts";
 import type { DesiredNode } from "../../config/desired-node.ts";
@@ -14,7 +12,7 @@ import { UserError } from "../../errors.ts";
 import { inspectCluster } from "../../inspect.ts";
 import { openFactory, openInspectAccess } from "../../open-cluster.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
-import { answerCan, answerRights } from "../../report/answers/answer-permission.ts";
+import { answerRights } from "../../report/answers/answer-permission.ts";
 import type { SafeAnswer } from "../../report/answers/render-answers.ts";
 import { composeEtcd, composeHealth, composeStatus } from "../../report/health/compose-health.ts";
 import { type CommandContext, requirePermission } from "../command/command-context.ts";
@@ -23,22 +21,10 @@ import type { Selection } from "../job/repository.ts";
 
 type Named<Name extends Command["name"]> = Command & { readonly name: Name };
 
-export async function describePermissions(
-  query: Named<"whoami" | "can">,
-  context: CommandContext,
-  redactor: Redactor,
-): Promise<readonly SafeAnswer[]> {
+export async function describePermissions(context: CommandContext, redactor: Redactor): Promise<readonly SafeAnswer[]> {
   const settings = await context.settings();
   const rightsIn = (cluster: Cluster) => context.rightsOf(context.event.author, cluster);
-  if (query.name !== "can") {
-    return Promise.all(settings.clusters.map(async (each) => answerRights(each, await rightsIn(each), redactor)));
-  }
-  const parsed = parseCommand(query.line);
-  if (parsed.kind === "problem") throw new Error("the parser accepted `can` with an invalid command");
-  const { command } = parsed;
-  const name = command.cluster;
-  const clusters = chooseClusters(settings, { ...(name !== undefined && { name }), selectors: nodesOf(command) });
-  return Promise.all(clusters.map(async (each) => answerCan(command, each, await rightsIn(each), redactor)));
+  return Promise.all(settings.clusters.map(async (each) => answerRights(each, await rightsIn(each), redactor)));
 }
 
 /** Reads neither secrets nor nodes. */

@@ -5,7 +5,6 @@ import type { ApprovalCommand, Command } from "../../chatops/command.ts";
 import { isCredentialCommand, riskOf, selectorsOf } from "../../chatops/command-table.ts";
 import { decidePermission } from "../../chatops/decide-permission.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
-import { parseCommand } from "../../chatops/parse-command.ts";
 import type { CommandProblem } from "../../chatops/parsed-command.ts";
 import type { NodeRole } from "../../chatops/permission.ts";
 import { commitDiffers, fromFork, headMoved, notAllowed, onlyInTerminal } from "../../chatops/refusals.ts";
@@ -16,7 +15,7 @@ import { chooseCluster, chooseClusters } from "../../cluster/choose-cluster.ts";
 import type { BotSettings, Cluster, Settings } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
-import { answerCan, answerRights } from "../../report/answers/answer-permission.ts";
+import { answerRights } from "../../report/answers/answer-permission.ts";
 import { explainProblem, type SafeAnswer } from "../../report/answers/render-answers.ts";
 import { describeDestruction } from "../../report/operation/describe-consequences.ts";
 import { commentOf } from "../requests/find-requests.ts";
@@ -57,7 +56,6 @@ function decide({ line, parsed, origin }: EventLine, input: CommandInput): Comma
   if (isCredentialCommand(command)) throw onlyInTerminal(formatCommand(command));
   if (settings instanceof UserError) throw settings;
   if (command.name === "whoami") return replyToWhoami(settings, input);
-  if (command.name === "can") return replyToCan(command.line, settings, input);
   if (settings.bot === undefined) throw botNotConfigured(settings.path);
   if (command.name === "approve" || command.name === "reject") return toApproval(command, origin, settings, input);
   requireOwnComment(
@@ -84,13 +82,6 @@ function reply(answers: readonly SafeAnswer[]): Reply {
 
 function replyToWhoami({ clusters }: Settings, input: CommandInput): Reply {
   return reply(clusters.map((cluster) => answerRights(cluster, rightsIn(cluster, input), input.redactor)));
-}
-
-function replyToCan(line: string, settings: Settings, input: CommandInput): Reply {
-  const parsed = parseCommand(line);
-  if (parsed.kind === "problem") throw new Error("the argument of `can` must be a valid command");
-  const clusters = chooseClusters(settings, selectionOf(parsed.command, ["all"]));
-  return reply(clusters.map((cluster) => answerCan(parsed.command, cluster, rightsIn(cluster, input), input.redactor)));
 }
 
 function botNotConfigured(path: string): UserError {

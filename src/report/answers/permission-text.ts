@@ -1,10 +1,5 @@
-/** The answers to `whoami` and `can` as Markdown. */
-import type {
-  AllowedCommands,
-  DecidingRule,
-  NeededApproval,
-  PermissionExplanation,
-} from "../../chatops/explain-permission.ts";
+/** The answer to `whoami` as Markdown. */
+import type { AllowedCommands, NeededApproval } from "../../chatops/explain-permission.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import type { SafeText } from "../../redaction/redacted.ts";
 import { bold, codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
@@ -22,13 +17,6 @@ interface PersonInCluster {
 export interface RightsAnswer extends PersonInCluster {
   readonly kind: "rights";
   readonly rights: Safe<AllowedCommands>;
-}
-
-export interface PermissionAnswer extends PersonInCluster {
-  readonly kind: "permission";
-  /** The command to check, in canonical form. */
-  readonly line: SafeText;
-  readonly explanation: Safe<PermissionExplanation>;
 }
 
 const risks = { change: "changes", destroy: "destructive commands" } as const;
@@ -51,33 +39,9 @@ export function rightsText({ rights, ...person }: RightsAnswer): string {
   ].join("\n\n");
 }
 
-export function permissionText({ line, explanation, ...person }: PermissionAnswer): string {
-  const { decision, rules, approval } = explanation;
-  const answer = decision.kind === "allowed" ? "✅ You can" : "⛔ You can't";
-  const rows = [
-    ["you", personText(person)],
-    ...rules.map((rule) => [`rule ${rule.number}`, ruleText(rule)]),
-    ...(rules.length === 0 ? [] : [["approval", approvalText(approval)]]),
-  ];
-  const command = `${codeSpan(`/talos ${line}`)} on ${codeSpan(person.cluster)}`;
-  return `${answer} run ${command}. ${escapeMarkdown(decision.reason)}.\n\n${tableText(["", ""], rows)}`;
-}
-
 function personText({ login, role, teams }: PersonInCluster): string {
   const text = `${bold(login)}, ${role === "none" ? "no role" : role} in this repository`;
   return teams.length === 0 ? text : `${text}, in ${listNames(teams)}`;
-}
-
-const places = { controlplane: "control plane nodes", worker: "workers" } as const;
-
-function ruleText(rule: Safe<DecidingRule>): string {
-  const scope = rule.nodes.length === 0 ? "" : `for ${rule.nodes.map((node) => places[node]).join(" and ")}: `;
-  return `${scope}allows ${allowedPeople(rule)}; this ${rule.lets ? "includes" : "doesn't include"} you`;
-}
-
-function allowedPeople({ role, users, teams }: Safe<DecidingRule>): string {
-  const named = [listNames(users), teams.length > 0 && `members of ${listNames(teams)}`].filter(Boolean).join(" or ");
-  return role === undefined ? named || "nobody" : `${named || "anyone"} with the ${role} role or higher`;
 }
 
 function approvalText(approval: Safe<NeededApproval>): string {
@@ -86,8 +50,6 @@ function approvalText(approval: Safe<NeededApproval>): string {
       return "not required";
     case "cli":
       return "not possible on GitHub; use the CLI";
-    case "as-before":
-      return "the same as for the interrupted operation";
     case "comment":
       return "a second person with permission comments `/talos approve`";
     case "environment": {

@@ -18,7 +18,7 @@ import {
 import { commentLimits, omissionNotice, type Piece, packPieces, type Wrapper } from "../text/pack-pieces.ts";
 import { cutText, underlineWord, visibleText } from "../text/plain-text.ts";
 import { helpText } from "./help-text.ts";
-import { type PermissionAnswer, permissionText, type RightsAnswer, rightsText } from "./permission-text.ts";
+import { type RightsAnswer, rightsText } from "./permission-text.ts";
 
 export type SafeAnswer =
   | { readonly kind: "config"; readonly node: SafeText; readonly documents: readonly SafeTree[] }
@@ -31,7 +31,6 @@ export type SafeAnswer =
   | { readonly kind: "help"; readonly topic?: CommandName }
   | { readonly kind: "said"; readonly message: SafeText; readonly hint?: SafeText }
   | RightsAnswer
-  | PermissionAnswer
   /** Markdown from another report. */
   | { readonly kind: "pieces"; readonly pieces: readonly Piece[] }
   | { readonly kind: "problem"; readonly problem: SafeProblem }
@@ -82,8 +81,6 @@ function composeAnswer(answer: Exclude<SafeAnswer, { kind: "problem" }>, context
       return [paragraph(`${hintText(answer.message)} ${hintText(answer.hint ?? "")}`.trimEnd(), "an answer")];
     case "rights":
       return [paragraph(rightsText(answer), "your permissions")];
-    case "permission":
-      return [paragraph(permissionText(answer), "the permission check")];
     case "pieces":
       return answer.pieces;
     case "error":

@@ -64,7 +64,7 @@ const reasons: Readonly<Partial<Record<ErrorCode | RunCode, ReasonText>>> = {
   nothing_to_continue: { text: "there is nothing to continue", next: "Check the nodes with `/talos status`." },
   operation_refused: { text: "it would harm the cluster", next: plan },
   operation_unsupported: { text: "this version doesn't support the operation", next: answer },
-  permission_denied: { text: "permission denied", next: "Use `/talos can <command>` to see which rule applies." },
+  permission_denied: { text: "permission denied", next: "Use `/talos whoami` to see what you can run." },
   plan_unseen: { text: "its plan wasn't visible in full", next: answer },
   plan_changed: {
     text: "the approved plan is out of date",

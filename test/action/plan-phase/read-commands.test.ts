@@ -11,8 +11,8 @@ async function answer(line: string, cluster?: string) {
 }
 
 describe("answerLine()", () => {
-  it("answers `can` for a destructive command without --confirm", async () => {
-    const { answers, outcome } = await answer("can reset talos-m02");
+  it("answers `whoami`", async () => {
+    const { answers, outcome } = await answer("whoami");
     expect(outcome).toBeUndefined();
     expect(answers).toHaveLength(1);
   });

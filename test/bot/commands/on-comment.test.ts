@@ -36,7 +36,6 @@ describe("onComment()", () => {
     { name: "help", body: "/talos help", text: "upgrade" },
     { name: "talosconfig", body: "/talos talosconfig", text: "in a terminal" },
     { name: "whoami", body: "/talos whoami", text: "**alice**" },
-    { name: "can", body: "/talos can upgrade talos-m01", text: "talos-m01" },
   ])("answers $name without a run", async ({ body, text }) => {
     const scene = await startRequestsScene();
     await scene.say(body);
