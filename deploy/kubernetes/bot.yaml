@@ -147,7 +147,6 @@ spec:
         - { port: 53, protocol: TCP }
         - { port: 443, protocol: TCP } # GitHub
         - { port: 8443, protocol: TCP } # GitHub Enterprise Server behind a load balancer
-        - { port: 6379, protocol: TCP } # Redis
         - { port: 6380, protocol: TCP }
         - { port: 3128, protocol: TCP } # HTTP proxies
         - { port: 8080, protocol: TCP }

@@ -1,11 +1,13 @@
 /** Assembles one bot process: HTTP server → queue → Probot → handlers, and two background loops. */
+
 import { once } from "node:events";
 import type { Server } from "node:http";
-import type { Context, Probot } from "probot";
+import type { Probot } from "probot";
 import { UserError } from "../errors.ts";
 import type { Pace } from "../lifecycle/pace.ts";
+import { createApp } from "./create-app.ts";
 import { createHandlers, filterFor, type HandlerTable } from "./create-handlers.ts";
-import { type Delivery, logFor, readScope } from "./deliveries/delivery.ts";
+import type { Delivery } from "./deliveries/delivery.ts";
 import {
   createDeliveryJournal,
   createDeliveryQueue,
@@ -14,7 +16,6 @@ import {
 } from "./deliveries/delivery-queue.ts";
 import { sweepDeliveries } from "./deliveries/sweep-deliveries.ts";
 import { authenticateApp, createProbot } from "./github/create-probot.ts";
-import { connectRedis } from "./github/create-throttle.ts";
 import { createHttpServer } from "./http/create-http-server.ts";
 import type { BotOptions } from "./options/bot-options.ts";
 import type { BotLog } from "./telemetry/create-log.ts";
@@ -86,7 +87,7 @@ export async function startBot(options: BotOptions, runtime: Runtime): Promise<R
     server.close();
     const inTime = await within(stopWithinMs, Promise.all([queue.idle(), loops]), pace);
     server.closeAllConnections();
-    await close();
+    close();
     if (inTime) log.info("stopped");
     else log.warn("stopped before all work was done", { queued: queue.length, working: queue.working });
   }
@@ -97,34 +98,18 @@ async function startWorkers(options: BotOptions, runtime: Runtime, metrics: Metr
   const { handlers: defaultHandlers, follower } = createHandlers(options.settingsPath, metrics, runtime.pace);
   const { log, pace, secondMs = 1_000, handlers = defaultHandlers } = runtime;
   const stopped = new AbortController();
-  const redis = options.redisUrl === undefined ? undefined : await connectRedis(options.redisUrl, log);
-  const probot = await createProbot(options, { log, metrics, redis, secondMs });
-  for (const [event, handler] of handlers) {
-    probot.on(event, async (context) => {
-      const repo = repositoryOf(context, options, log, stopped.signal);
-      if (repo !== undefined) await handler(context, repo);
-    });
-  }
+  const probot = await createProbot(options, { log, metrics, secondMs });
+  const { appId, serverUrl } = options;
+  await probot.load(createApp(handlers, { appId, serverUrl, log, signal: stopped.signal }));
+
   // Probot's types trust the payload. The handlers parse it themselves.
   const receive = ({ id, name, payload }: Delivery) =>
     probot.receive({ id, name, payload } as Parameters<Probot["receive"]>[0]);
   const journal = createDeliveryJournal(20_000);
   const work = (delivery: Delivery) => workOnDelivery(delivery, { receive, journal, metrics, log, now: pace.now });
   const queue = createDeliveryQueue(work, runtime.queue ?? defaultQueue);
-  const close = async () => {
-    stopped.abort(new Error("the bot has stopped"));
-    await redis?.disconnect();
-  };
+  const close = () => stopped.abort(new Error("the bot has stopped"));
   return { probot, queue, journal, isWanted: filterFor(handlers), follower, close };
-}
-
-function repositoryOf(context: Context, { appId, serverUrl }: BotOptions, log: BotLog, signal: AbortSignal) {
-  const scope = readScope(context.payload);
-  if (scope === undefined) return undefined;
-  const { owner, repo } = scope;
-  const { octokit } = context;
-  const github = { octokit: async () => octokit, at: { owner, repo } };
-  return { github, url: `${serverUrl}/${owner}/${repo}`, appId, log: logFor(context, log), signal };
 }
 
 async function listen(server: Server, { host, port }: BotOptions): Promise<number> {

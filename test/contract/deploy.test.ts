@@ -156,8 +156,8 @@ describe("the chart", () => {
     expect(find("PodDisruptionBudget")?.["spec"]).toEqual({ maxUnavailable: 1, selector: expect.anything() });
   });
 
-  test("allows egress to GitHub, Redis and proxies", () => {
-    const ports = expect.arrayContaining([443, 8443, 6379, 3128].map((port) => ({ port, protocol: "TCP" })));
+  test("allows egress to GitHub and proxies", () => {
+    const ports = expect.arrayContaining([443, 8443, 3128].map((port) => ({ port, protocol: "TCP" })));
     expect(find("NetworkPolicy")).toMatchObject({ spec: { egress: [{ ports }] } });
   });
 

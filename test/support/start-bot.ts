@@ -112,7 +112,6 @@ function optionsFor(app: App, server: GitHubServer, given: Partial<BotOptions> =
     apiUrl: server.url,
     serverUrl: "https://github.com",
     logLevel: "debug",
-    redisUrl: undefined,
     settingsPath: ".github/talos-chatops.yaml",
     ...given,
   };

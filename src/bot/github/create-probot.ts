@@ -1,4 +1,3 @@
-import type Bottleneck from "bottleneck";
 import { pino } from "pino";
 import { Probot, ProbotOctokit } from "probot";
 import packageJson from "../../../package.json" with { type: "json" };
@@ -14,13 +13,12 @@ import { createThrottle } from "./create-throttle.ts";
 export interface ProbotOptions {
   readonly log: BotLog;
   readonly metrics: Metrics;
-  readonly redis: Bottleneck.IORedisConnection | undefined;
   readonly secondMs: number;
 }
 
 export async function createProbot(options: BotOptions, clientOptions: ProbotOptions): Promise<Probot> {
-  const { log, metrics, redis, secondMs } = clientOptions;
-  const throttle = createThrottle({ log, connection: redis, secondMs });
+  const { log, metrics, secondMs } = clientOptions;
+  const throttle = createThrottle({ log, secondMs });
   // This must be a function. Probot's own defaults would override an object.
   const Octokit = ProbotOctokit.defaults((given: ClientOptions) => ({
     ...given,

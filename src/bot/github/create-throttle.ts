@@ -1,10 +1,8 @@
 import Bottleneck from "bottleneck";
-import { UserError } from "../../errors.ts";
 import type { BotLog } from "../telemetry/create-log.ts";
 
 export interface ThrottleOptions {
   readonly log: Pick<BotLog, "warn">;
-  readonly connection: Bottleneck.IORedisConnection | undefined;
   /** Tests use less than 1,000 to wait less. */
   readonly secondMs: number;
 }
@@ -18,8 +16,7 @@ const maxRetries = 2;
  * writes per minute, so this allows a burst and then one write per second.
  * https://docs.github.com/en/rest/using-the-rest-api/rate-limits-for-the-rest-api#about-secondary-rate-limits
  */
-export function createThrottle({ log, connection, secondMs }: ThrottleOptions) {
-  const common = { timeout: 120_000, ...(connection === undefined ? {} : { connection }) };
+export function createThrottle({ log, secondMs }: ThrottleOptions) {
   const burst = (id: string, max: number) =>
     new Bottleneck.Group({
       id: `talos-chatops-${id}`,
@@ -28,7 +25,7 @@ export function createThrottle({ log, connection, secondMs }: ThrottleOptions) {
       reservoirIncreaseInterval: 1_000,
       reservoirIncreaseAmount: 1,
       reservoirIncreaseMaximum: max,
-      ...common,
+      timeout: 120_000,
     });
   const pause = (kind: string) => (seconds: number, options: unknown, _octokit: unknown, retryCount: number) => {
     const wait = seconds <= maxPauseSeconds && retryCount < maxRetries;
@@ -42,7 +39,6 @@ export function createThrottle({ log, connection, secondMs }: ThrottleOptions) {
     onRateLimit: pause("primary"),
     onSecondaryRateLimit: pause("secondary"),
     retryAfterBaseValue: secondMs,
-    ...(connection === undefined ? {} : { connection, Bottleneck }),
   };
 }
 
@@ -51,26 +47,4 @@ function routeOf(options: unknown): { readonly method?: string; readonly route?:
   if (typeof options !== "object" || options === null) return {};
   const { method, url } = options as { readonly method?: unknown; readonly url?: unknown };
   return typeof method === "string" && typeof url === "string" && url.includes("{") ? { method, route: url } : {};
-}
-
-/** Lets replicas share one rate limit. The bundle doesn't include the Redis client. */
-export async function connectRedis(url: string, log: BotLog): Promise<Bottleneck.IORedisConnection> {
-  const connection = new Bottleneck.IORedisConnection({ client: new (await loadClient())(url) });
-  connection.on("error", (error: unknown) => log.failure("Redis failed", error));
-  return connection;
-}
-
-async function loadClient(): Promise<new (url: string) => object> {
-  // The variable keeps the bundler from resolving the package.
-  const name = "ioredis";
-  try {
-    const { Redis } = await import(name);
-    return Redis;
-  } catch (cause) {
-    throw new UserError("Cannot connect to Redis: the package ioredis is not installed", {
-      code: "input_invalid",
-      hint: "Install ioredis next to the bot, or unset REDIS_URL.",
-      cause,
-    });
-  }
 }

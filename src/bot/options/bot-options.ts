@@ -12,7 +12,6 @@ export interface BotOptions {
   readonly apiUrl: string;
   readonly serverUrl: string;
   readonly logLevel: LogLevel;
-  readonly redisUrl: string | undefined;
   readonly settingsPath: string;
 }
 

@@ -50,11 +50,6 @@ export const optionTable = [
   },
   { name: "LOG_LEVEL", about: "debug, info, warn or error (default: info)", hint: "Use debug, info, warn or error." },
   {
-    name: "REDIS_URL",
-    about: "Redis for sharing GitHub's rate limit between replicas; needs ioredis",
-    hint: "Use a redis:// or rediss:// URL.",
-  },
-  {
     name: "SETTINGS_PATH",
     about: "settings file in each repository (default: .github/talos-chatops.yaml)",
     hint: "Use a path relative to the repository root.",

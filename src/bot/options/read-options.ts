@@ -33,7 +33,6 @@ export function readOptions(environment: NodeJS.ProcessEnv, readFile: (path: str
       port: data.PORT,
       ...findAddresses(data.GITHUB_API_URL, data.GHE_HOST),
       logLevel: data.LOG_LEVEL,
-      redisUrl: data.REDIS_URL,
       settingsPath: data.SETTINGS_PATH,
     },
   };
@@ -68,7 +67,6 @@ const schema = z.object({
   GHE_HOST: z.optional(matching(/^[A-Za-z0-9.-]+(:\d{1,5})?$/, "is not a host name")),
   GITHUB_API_URL: z.optional(text.check(z.refine(isAddress, { error: "is not a secure URL" }))),
   LOG_LEVEL: z._default(z.enum(logLevels, "is not a log level"), "info"),
-  REDIS_URL: z.optional(matching(/^rediss?:\/\/\S+$/, "is not a Redis URL")),
   SETTINGS_PATH: z._default(
     matching(/^(?!\/)(?!.*\.\.)\S+\.ya?ml$/, "is not the path of a YAML file in a repository"),
     ".github/talos-chatops.yaml",

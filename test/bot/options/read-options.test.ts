@@ -36,7 +36,6 @@ describe("readOptions()", () => {
       apiUrl: "https://api.github.com",
       serverUrl: "https://github.com",
       logLevel: "info",
-      redisUrl: undefined,
       settingsPath: ".github/talos-chatops.yaml",
     });
   });
@@ -113,7 +112,6 @@ describe("readOptions()", () => {
     { name: "GITHUB_API_URL", value: "http://git.example.com/api/v3" },
     { name: "GITHUB_API_URL", value: "https://me@git.example.com" },
     { name: "LOG_LEVEL", value: "loud" },
-    { name: "REDIS_URL", value: "https://redis.example.com" },
     { name: "SETTINGS_PATH", value: "../outside.yaml" },
     { name: "WEBHOOK_PATH", value: "hooks" },
   ])("refuses $name = $value by its name, never by its value", ({ name, value }) => {
