@@ -2,7 +2,7 @@
 import type { Command } from "./command.ts";
 import { selectorsOf } from "./command-table.ts";
 import { decidePermission, type PermissionDecision } from "./decide-permission.ts";
-import type { Identity, NodeRole, People, PermissionRule, Person, RepositoryRole, ResolvedRule } from "./permission.ts";
+import type { Identity, People, PermissionRule, Person, RepositoryRole, ResolvedRule } from "./permission.ts";
 import { type Selectable, selectNodes } from "./select-nodes.ts";
 
 interface ClusterNodes {
@@ -11,24 +11,19 @@ interface ClusterNodes {
   readonly defaultBranchNodes: readonly Selectable[];
 }
 
-export interface Authorization extends PermissionDecision {
-  /** One per selected node. Undefined means that permission for both roles is needed. */
-  readonly nodeRoles: readonly (NodeRole | undefined)[];
-}
-
 /**
  * A pull request controls its file names, so a role counts only if the default branch agrees. It can control addresses too.
  * The gate `node_role` covers that: it refuses to change a live node that has another role.
  *
  * @throws UserError `node_unknown`
  */
-export function authorizeCommand(command: Command, cluster: ClusterNodes, { person, rules }: Rights): Authorization {
+export function authorizeCommand(command: Command, cluster: ClusterNodes, { person, rules }: Rights): PermissionDecision {
   const selectors = selectorsOf(command);
   const byDefault = "nodes" in command ? cluster.nodes : [];
   const nodes = selectors.length === 0 ? byDefault : selectNodes(cluster.name, cluster.nodes, selectors);
   const trustedRoles = new Map(cluster.defaultBranchNodes.map(({ name, role }) => [name, role]));
   const nodeRoles = nodes.map(({ name, role }) => (trustedRoles.get(name) === role ? role : undefined));
-  return { ...decidePermission(command, person, rules, nodeRoles), nodeRoles };
+  return decidePermission(command, person, rules, nodeRoles);
 }
 
 /**

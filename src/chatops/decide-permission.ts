@@ -34,26 +34,8 @@ export function decidePermission(
   const subject = { name: command.name, risk: riskOf(command) };
   if (subject.risk === "none") return decideOpen(person, rules);
   if (!isRuled(subject)) return needsRequest(subject.name);
-  const decisions = decideEach(subject, person, rules, nodeRoles).map(({ decision }) => decision);
+  const decisions = rolesToCheck(subject.name, nodeRoles).map((role) => decideFor(subject, person, rules, role));
   return decisions.find(({ kind }) => kind === "denied") ?? decisions[0] ?? noRuleMatches(subject.name);
-}
-
-export interface RoleDecision {
-  /** Undefined if the command has no nodes. */
-  readonly nodes: NodeRole | undefined;
-  readonly decision: PermissionDecision;
-}
-
-function decideEach(
-  subject: RuledCommand,
-  person: Person,
-  rules: readonly ResolvedRule[],
-  nodeRoles: readonly (NodeRole | undefined)[],
-): readonly RoleDecision[] {
-  return rolesToCheck(subject.name, nodeRoles).map((nodes) => ({
-    nodes,
-    decision: decideFor(subject, person, rules, nodes),
-  }));
 }
 
 function needsRequest(name: CommandName): PermissionDecision {
