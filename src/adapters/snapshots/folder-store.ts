@@ -5,10 +5,10 @@ import { basename, dirname, join, resolve } from "node:path";
 import { systemErrorCode, UserError } from "../../errors.ts";
 import type { Waiting } from "../../health/probes.ts";
 import type { KeptSnapshot, SnapshotRequest } from "../../lifecycle/snapshot-store.ts";
+import { type EncryptStream, encryptAge } from "./encrypt-age.ts";
 import { diskError } from "./folder.ts";
-import { type AgeSeal, sealAge } from "./seal-age.ts";
 import { type FileFacts, signatureSuffix } from "./snapshot-signature.ts";
-import { createBufferedWriter, createSnapshotCheck, inPieces } from "./snapshot-stream.ts";
+import { createBufferedWriter, createSnapshotCheck } from "./snapshot-stream.ts";
 
 export interface FolderStoreOptions {
   /** Created if missing, readable only by the owner. */
@@ -31,14 +31,14 @@ export function createFolderStore({ maxBytes = defaultMaxBytes, ...options }: Fo
   return {
     async keep(request, { signal }) {
       if (!/^\w[\w.-]*$/.test(request.name)) throw new RangeError(`invalid file name: ${request.name}`);
-      const seal = options.recipients.length === 0 ? undefined : await sealAge(options.recipients);
-      const path = join(directory, `${request.name}.db${seal === undefined ? "" : ".age"}`);
+      const encrypt = options.recipients.length === 0 ? undefined : await encryptAge(options.recipients);
+      const path = join(directory, `${request.name}.db${encrypt === undefined ? "" : ".age"}`);
       signal.throwIfAborted();
       const { bytes, sha256, written } = await writeAtomically(path, directory, (file) =>
-        writeChecked(file, request, { seal, maxBytes, signal }),
+        writeChecked(file, request, { encrypt, maxBytes, signal }),
       );
       const file = { name: basename(path), ...written };
-      return { file, name: request.name, location: path, bytes, sha256, encrypted: seal !== undefined };
+      return { file, name: request.name, location: path, bytes, sha256, encrypted: encrypt !== undefined };
     },
   };
 }
@@ -78,36 +78,37 @@ async function writeAtomically<Value>(
 }
 
 interface Writing {
-  readonly seal: AgeSeal | undefined;
+  readonly encrypt: EncryptStream | undefined;
   readonly maxBytes: number;
   readonly signal: AbortSignal;
 }
 
 async function writeChecked(file: FileHandle, request: SnapshotRequest, writing: Writing) {
-  const { seal, maxBytes, signal } = writing;
+  const { encrypt, maxBytes, signal } = writing;
   const check = createSnapshotCheck();
-  const output = createBufferedWriter(file);
-  let left = maxBytes;
-  if (seal !== undefined) await output.write(seal.header);
-  for await (const { piece, last } of inPieces(request.chunks)) {
+
+  async function* readPlaintext() {
+    let bytes = 0;
+    for await (const chunk of request.chunks) {
+      signal.throwIfAborted();
+      bytes += chunk.length;
+      if (bytes > maxBytes) throw invalid(request, `it is larger than ${maxBytes} bytes`);
+      check.update(chunk);
+      yield chunk;
+    }
     signal.throwIfAborted();
-    left -= piece.length;
-    if (left < 0) throw invalid(request, `it is larger than ${maxBytes} bytes`);
-    check.update(piece);
-    if (seal === undefined) await output.write(piece);
-    else for (const bytes of seal.seal(piece, last)) await output.write(bytes).then(() => release(bytes));
   }
+
+  const content = encrypt === undefined ? readPlaintext() : encrypt(readPlaintext());
+  const output = createBufferedWriter(file);
+  for await (const chunk of content) await output.write(chunk);
   const written = await output.finish();
+
   const checked = check.finish();
   if (checked.state === "truncated") throw invalid(request, `it is truncated after ${checked.bytes} bytes`);
   if (checked.state === "damaged") throw invalid(request, "its checksum doesn't match");
   await file.sync();
   return { ...checked, written };
-}
-
-/** Frees the buffer now. The garbage collector would let many of them pile up. */
-function release({ buffer, byteLength }: Uint8Array): void {
-  if (buffer instanceof ArrayBuffer && buffer.byteLength === byteLength) buffer.transfer(0);
 }
 
 /** Makes the rename survive a crash. */

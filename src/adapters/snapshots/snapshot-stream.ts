@@ -1,6 +1,5 @@
 import { createHash } from "node:crypto";
 import type { FileHandle } from "node:fs/promises";
-import { agePieceBytes } from "./seal-age.ts";
 
 const pageBytes = 512;
 const tailBytes = 32;
@@ -43,28 +42,6 @@ export function createSnapshotCheck(): SnapshotCheck {
       return { bytes: length, sha256: digest.toString("hex"), state };
     },
   };
-}
-
-/** Regroups chunks into pieces of one size. Each piece is only valid until the next one is read. */
-export async function* inPieces(
-  chunks: AsyncIterable<Uint8Array>,
-): AsyncGenerator<{ readonly piece: Uint8Array; readonly last: boolean }> {
-  const piece = Buffer.allocUnsafe(agePieceBytes);
-  let used = 0;
-  for await (const chunk of chunks) {
-    for (let taken = 0; taken < chunk.length; ) {
-      // A full piece waits for more data, because it may be the last.
-      if (used === piece.length) {
-        yield { piece, last: false };
-        used = 0;
-      }
-      const taking = Math.min(piece.length - used, chunk.length - taken);
-      piece.set(chunk.subarray(taken, taken + taking), used);
-      used += taking;
-      taken += taking;
-    }
-  }
-  yield { piece: piece.subarray(0, used), last: true };
 }
 
 export interface BufferedWriter {
