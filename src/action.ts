@@ -1,10 +1,10 @@
-/** The action's entry point. Most events, such as unrelated comments, end here without loading anything else. */
-import { chooseTask, readEvent } from "./action/choose-task.ts";
+/** The action's entry point. Most events are unrelated comments, and end here without loading any library. */
+import { screenEvent } from "./action/screen-comment.ts";
 
-const task = await chooseTask(readEvent(process.env));
-if (task.kind === "ignored") {
-  process.stdout.write(`Nothing to do: ${task.reason}\n`);
+const reason = screenEvent(process.env);
+if (reason === undefined) {
+  const { runMainStep } = await import("./action/main.ts");
+  await runMainStep();
 } else {
-  const { runTask } = await import("./action/run-task.ts");
-  await runTask(task, process.env);
+  process.stdout.write(`Nothing to do: ${reason}\n`);
 }

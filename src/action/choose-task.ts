@@ -1,9 +1,11 @@
-/** Decides what to do about an event. It imports almost nothing, so that unrelated comments exit quickly. */
+/** Decides what to do about an event. */
 
-import { readFileSync } from "node:fs";
+import { isFork } from "../adapters/github/pull-request.ts";
 import type { Identity } from "../chatops/permission.ts";
 import type { CommandTask, RequestTask } from "./command/command-event.ts";
+import { type Fields, fieldsOf, isBot } from "./payload.ts";
 import type { DiffTask } from "./plan-phase/diff-event.ts";
+import { screenComment } from "./screen-comment.ts";
 
 export type Task =
   | { readonly kind: "ignored"; readonly reason: string }
@@ -54,7 +56,7 @@ function choosePush(event: RunEvent): Task {
 
 const contentActions = new Set<unknown>(["opened", "synchronize", "reopened", "ready_for_review"]);
 
-async function choosePullRequest(payload: Fields): Promise<Task> {
+function choosePullRequest(payload: Fields): Task {
   const hasNewBase = payload["action"] === "edited" && fieldsOf(payload["changes"])["base"] !== undefined;
   if (!hasNewBase && !contentActions.has(payload["action"])) return ignored("the pull request's content is unchanged");
   const pull = fieldsOf(payload["pull_request"]);
@@ -64,7 +66,6 @@ async function choosePullRequest(payload: Fields): Promise<Task> {
   if (typeof number !== "number" || !isSha(head["sha"]) || !isSha(base["sha"])) {
     return ignored("the event has no pull request");
   }
-  const { isFork } = await import("../adapters/github/pull-request.ts");
   const fork = isFork(fieldsOf(head["repo"])["id"], fieldsOf(base["repo"])["id"]);
   return { kind: "pull-request", number, headSha: head["sha"], baseSha: base["sha"], fork };
 }
@@ -77,17 +78,13 @@ function chooseBranch(payload: Fields): Task {
 }
 
 async function chooseComment(payload: Fields): Promise<Task> {
-  const { number: pullRequest, state, pull_request } = fieldsOf(payload["issue"]);
-  const { id, body, user, performed_via_github_app: app } = fieldsOf(payload["comment"]);
-  if (typeof body !== "string" || !body.toLowerCase().includes("/talos")) return ignored("the comment has no command");
-  // An edit could change a command that was already answered.
-  if (payload["action"] !== "created") return ignored("only new comments are read");
-  if (pull_request === undefined) return ignored("the comment is not on a pull request");
-  if (state !== "open" && !fieldsOf(pull_request)["merged_at"]) return ignored("the pull request is closed");
-  if (app || isBot(user) || isBot(payload["sender"])) return ignored("a bot or an app wrote the comment");
-  // Unrelated comments must not wait for the Markdown parser to load.
+  const reason = screenComment(payload);
+  if (reason !== undefined) return ignored(reason);
+
+  const { number: pullRequest } = fieldsOf(payload["issue"]);
+  const { id, body, user } = fieldsOf(payload["comment"]);
   const { findCommandLines } = await import("../chatops/find-command-lines.ts");
-  const lines = findCommandLines(body).map(({ text }) => text);
+  const lines = findCommandLines(String(body)).map(({ text }) => text);
   if (lines.length === 0) return ignored("the comment has no command");
   const author = readAuthor(user);
   if (!author || typeof pullRequest !== "number" || typeof id !== "number") return ignored("the event is incomplete");
@@ -129,10 +126,6 @@ function readAuthor(user: unknown): Identity | undefined {
   return typeof login === "string" && typeof id === "number" ? { login, id } : undefined;
 }
 
-function isBot(user: unknown): boolean {
-  return fieldsOf(user)["type"] === "Bot";
-}
-
 function isDefaultBranch({ ref, payload }: RunEvent): boolean {
   const name = fieldsOf(payload["repository"])["default_branch"];
   return typeof name === "string" && ref === `refs/heads/${name}`;
@@ -146,8 +139,6 @@ function ignored(reason: string): Task {
   return { kind: "ignored", reason };
 }
 
-type Fields = Readonly<Record<string, unknown>>;
-
 export interface RunEvent {
   /** `push`, `issue_comment` … */
   readonly name: string;
@@ -156,27 +147,4 @@ export interface RunEvent {
   readonly sha: string;
   /** The ref that the workflow runs on, `refs/heads/main`. */
   readonly ref: string;
-}
-
-/** Reads the event that started the run. It uses no library, because most runs end right after this. */
-export function readEvent(environment: NodeJS.ProcessEnv): RunEvent {
-  return {
-    name: environment["GITHUB_EVENT_NAME"] ?? "",
-    payload: readPayload(environment["GITHUB_EVENT_PATH"]),
-    sha: environment["GITHUB_SHA"] ?? "",
-    ref: environment["GITHUB_REF"] ?? "",
-  };
-}
-
-/** Empty if the value isn't an object. */
-export function fieldsOf(value: unknown): Fields {
-  return typeof value === "object" && value !== null && !Array.isArray(value) ? { ...value } : {};
-}
-
-function readPayload(path = ""): Fields {
-  try {
-    return fieldsOf(JSON.parse(readFileSync(path, "utf8")));
-  } catch {
-    return {};
-  }
 }

@@ -1,5 +1,5 @@
 /** The action's post step. The main step leaves state behind only if it was cancelled or killed. */
 if (process.env["STATE_note"] || process.env["STATE_held"]) {
-  const { cleanUp } = await import("./operate-phase/clean-up.ts");
-  await cleanUp(process.env);
+  const { runPostStep } = await import("./main.ts");
+  await runPostStep();
 }

@@ -9,7 +9,7 @@ import type { CommandEvent, RequestTask } from "./command/command-event.ts";
 import type { RefusedRequest } from "./command/verify-request.ts";
 import type { Cancel } from "./job/listen-for-cancel.ts";
 import { listenForCancel } from "./job/listen-for-cancel.ts";
-import type { Job } from "./job/open-job.ts";
+import type { Job, Runner } from "./job/open-job.ts";
 import { openJob } from "./job/open-job.ts";
 import type { PhaseOutcome } from "./job/outputs.ts";
 import {
@@ -28,20 +28,20 @@ import type { DiffTask } from "./plan-phase/diff-event.ts";
 type ActiveTask = Exclude<Task, { readonly kind: "ignored" }>;
 
 /** Never throws: failures are reported and set the exit code. */
-export async function runTask(task: ActiveTask, environment: NodeJS.ProcessEnv): Promise<void> {
+export async function runTask(task: ActiveTask, runner: Runner): Promise<void> {
   const log = createRunLog((text) => process.stdout.write(text));
   const cancel = listenForCancel(log);
   // GitHub gives pull requests from forks and from Dependabot a read-only token.
-  const readOnly = task.kind === "pull-request" && (task.fork || environment["GITHUB_ACTOR"] === "dependabot[bot]");
+  const readOnly = task.kind === "pull-request" && (task.fork || runner.context.actor === "dependabot[bot]");
   try {
-    const job = openJob(environment, { log, signal: cancel.signal, readOnly });
+    const job = openJob(runner, { log, signal: cancel.signal, readOnly });
     const { phase } = job.inputs;
     if (phase === "watch") await (await import("./watch-runner.ts")).watchRunner(task, job, realPace);
     else if (phase === "close") await (await import("./close-rejected.ts")).closeRejected(task, job);
     else if (phase === "admit") await (await import("./admit-author.ts")).admitAuthor(task, job);
     else if (job.inputs.mode === "snapshot") {
       const { takeScheduledSnapshots } = await import("./operate-phase/scheduled-snapshot.ts");
-      await takeScheduledSnapshots(environment["GITHUB_EVENT_NAME"], job);
+      await takeScheduledSnapshots(runner.context.eventName, job);
     } else if (task.kind === "command") await runPhase(task.event, job, cancel);
     else if (task.kind === "request") await runRequest(task, phase, job, cancel);
     else if (task.kind === "branch") await (await import("./plan-phase/diff-event.ts")).diffBranch(task.branch, job);

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { inputDefaults, readInputs } from "../../src/action/job/inputs.ts";
 import { outputNames } from "../../src/action/job/outputs.ts";
+import { withVariables } from "../support/quiet-job.ts";
 
 interface ActionFile {
   readonly inputs: Readonly<Record<string, { readonly description: string; readonly default: string }>>;
@@ -43,11 +44,13 @@ describe("readInputs()", () => {
 
   it("accepts the defaults from action.yml", () => {
     const given = Object.fromEntries(Object.entries(action.inputs).map(([name, input]) => [name, input.default]));
-    expect(readInputs(environment({ ...given, "github-token": "t" }))).toEqual(readInputs(environment({})));
+    expect(withVariables(environment({ ...given, "github-token": "t" }), readInputs)).toEqual(
+      withVariables(environment({}), readInputs),
+    );
   });
 
   it("splits the nodes", () => {
-    expect(readInputs(environment({ nodes: " a, b\nc " })).selectors).toEqual(["a", "b", "c"]);
+    expect(withVariables(environment({ nodes: " a, b\nc " }), readInputs).selectors).toEqual(["a", "b", "c"]);
   });
 
   it.each([
@@ -55,7 +58,7 @@ describe("readInputs()", () => {
     { name: "comment", value: "yes" },
     { name: "github-token", value: "" },
   ])("refuses $name: '$value' without repeating it", ({ name, value }) => {
-    const read = () => readInputs(environment({ [name]: value }));
+    const read = () => withVariables(environment({ [name]: value }), readInputs);
     expect(read).toThrow(expect.objectContaining({ code: "input_invalid" }));
     expect(read).toThrow(expect.not.objectContaining({ message: expect.stringContaining(`"${value}"`) }));
   });

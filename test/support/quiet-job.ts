@@ -1,3 +1,4 @@
+import { context } from "@actions/github";
 import { type Job, openJob } from "../../src/action/job/open-job.ts";
 import { createRunLog } from "../../src/action/job/run-log.ts";
 
@@ -9,5 +10,22 @@ export function quietJob(environment: NodeJS.ProcessEnv = {}): Job {
     GITHUB_REPOSITORY: "acme/home-ops",
   };
   const log = createRunLog(() => undefined);
-  return openJob({ ...defaults, ...environment }, { log, signal: new AbortController().signal });
+  const variables = { ...defaults, ...environment };
+  return withVariables(variables, () =>
+    openJob({ context: new Context(), environment: variables }, { log, signal: new AbortController().signal }),
+  );
+}
+
+// The toolkit exports only an instance, which has read the variables already.
+const Context = context.constructor as new () => typeof context;
+
+/** Sets variables during one call, because the Actions toolkit reads only `process.env`. */
+export function withVariables<Value>(variables: NodeJS.ProcessEnv, read: () => Value): Value {
+  const original = process.env;
+  process.env = variables;
+  try {
+    return read();
+  } finally {
+    process.env = original;
+  }
 }

@@ -1,6 +1,6 @@
 /** Opens clusters with the runner's credentials. Never use it for content from a fork. */
 
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { getIDToken } from "@actions/core";
 import { talosconfigPlaces } from "../../adapters/talos/talosconfig/find-talosconfig.ts";
@@ -12,6 +12,7 @@ import type { ClusterSigner } from "../../lifecycle/cluster-signer.ts";
 import type { ClusterOptions } from "../../open-cluster.ts";
 import type { OperatePorts } from "../../operate/operation-spec.ts";
 import { realPace } from "../../real-pace.ts";
+import type { Inputs } from "./inputs.ts";
 import type { RunLog } from "./run-log.ts";
 
 export interface Connector {
@@ -28,19 +29,19 @@ export interface Connector {
 
 export type ClusterPorts = Omit<OperatePorts, "holder" | "onOperation">;
 
+interface ConnectorOptions extends Required<Pick<ClusterOptions, "signal" | "openArtifacts" | "workflow">> {
+  readonly log: RunLog;
+  /** Whether anyone can read what the job posts. */
+  readonly isPublished: boolean;
+}
+
 /** @param input the input `talosconfig` */
 export function createConnector(
-  input: string | undefined,
+  inputs: Inputs,
   environment: NodeJS.ProcessEnv,
-  {
-    log,
-    signal,
-    openArtifacts,
-    workflow,
-  }: { readonly log: RunLog } & Required<Pick<ClusterOptions, "signal" | "openArtifacts" | "workflow">>,
+  { log, signal, openArtifacts, workflow, isPublished }: ConnectorOptions,
 ): Connector {
-  const talosconfig = locateTalosconfig(input, environment);
-  const isPublished = !isPrivateRepository(environment);
+  const talosconfig = locateTalosconfig(inputs.talosconfig, environment);
   const optionsFor = (cluster: Cluster): ClusterOptions => {
     if (talosconfig === undefined) throw talosconfigMissing(cluster);
     return {
@@ -54,7 +55,7 @@ export function createConnector(
       getIdToken: getIDToken,
       onSecret: log.addSecret,
       // The runner masks the job summary too. Before approval, that would confirm a guess or hide a change.
-      onResolved: environment["INPUT_PHASE"] === "operate" ? log.addSecret : log.redactor.learnValue,
+      onResolved: inputs.phase === "operate" ? log.addSecret : log.redactor.learnValue,
       signal,
     };
   };
@@ -91,10 +92,6 @@ export function talosconfigMissing({ name }: Cluster): UserError {
 /** The runner empties this folder between jobs. */
 export function temporaryFolder(): string {
   return join(process.env["RUNNER_TEMP"] ?? ".", "talos-chatops");
-}
-
-function isPrivateRepository({ GITHUB_EVENT_PATH: path = "" }: NodeJS.ProcessEnv): boolean {
-  return existsSync(path) && JSON.parse(readFileSync(path, "utf8")).repository?.private === true;
 }
 
 function locateTalosconfig(input: string | undefined, { TALOSCONFIG, TALOS_HOME, HOME }: NodeJS.ProcessEnv) {

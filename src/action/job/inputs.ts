@@ -1,4 +1,5 @@
 /** The action's inputs. action.yml describes them, and a contract test keeps both in sync. */
+import { getInput } from "@actions/core";
 import { UserError } from "../../errors.ts";
 
 export const inputDefaults = {
@@ -24,8 +25,8 @@ type InputName = keyof typeof inputDefaults;
 export type Inputs = Readonly<ReturnType<typeof readInputs>>;
 
 /** @throws UserError `input_invalid`, which names the input but never its value */
-export function readInputs(environment: NodeJS.ProcessEnv) {
-  const text = (name: InputName) => environment[`INPUT_${name.toUpperCase()}`]?.trim() || inputDefaults[name];
+export function readInputs() {
+  const text = (name: InputName) => getInput(name) || inputDefaults[name];
   const choice = <const Value extends string>(name: InputName, values: readonly Value[]) =>
     values.find((value) => value === text(name)) ?? refuse(name, `must be one of ${values.join(", ")}`);
   const flag = (name: InputName) => choice(name, ["true", "false"]) === "true";

@@ -1,7 +1,8 @@
 /** Connects the action to the runner's environment. Nothing is called yet. */
 
+import type { context } from "@actions/github";
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
-import { connectGitHub } from "../../adapters/github/connect-github.ts";
+import { connectToolkit } from "../../adapters/github/connect-toolkit.ts";
 import type { Connector } from "./connector.ts";
 import { createConnector } from "./connector.ts";
 import type { Inputs } from "./inputs.ts";
@@ -20,26 +21,40 @@ export interface Job {
   readonly connector: Connector;
 }
 
-/** @throws UserError `input_invalid` */
-export function openJob(environment: NodeJS.ProcessEnv, options: PublisherOptions): Job {
+/** What the runner tells a step. */
+export interface Runner {
+  readonly context: typeof context;
+  readonly environment: NodeJS.ProcessEnv;
+}
+
+/**
+ * Reads the inputs, and prepares the connections to GitHub and the clusters.
+ *
+ * @throws UserError `input_invalid`
+ */
+export function openJob({ context, environment }: Runner, options: PublisherOptions): Job {
   const { log, signal } = options;
-  const inputs = readInputs(environment);
+  const inputs = readInputs();
   redactCredentials(inputs, log);
-  const { GITHUB_API_URL: apiUrl = "https://api.github.com", GITHUB_REPOSITORY: name = "" } = environment;
-  const connect = (token: string) => connectGitHub({ token, apiUrl, repository: name, log });
+
+  const { apiUrl, serverUrl, repo, payload } = context;
+  const name = `${repo.owner}/${repo.repo}`;
+  const connect = (token: string) => connectToolkit({ token, apiUrl, repository: name, log });
   const github = connect(inputs.token);
   const teams = inputs.teamToken === undefined ? undefined : connect(inputs.teamToken);
-  const run = readCurrentRun(environment);
-  const repositoryUrl = `${environment["GITHUB_SERVER_URL"] ?? "https://github.com"}/${name}`;
+  const run = readCurrentRun({ context, environment });
+  const repositoryUrl = `${serverUrl}/${name}`;
   const links = { repositoryUrl, runUrl: `${repositoryUrl}/actions/runs/${run.id}` };
   const openArtifacts = async () =>
     (await import("../../adapters/github/artifacts.ts")).openArtifacts(github, { ...links, environment });
   const workflow = { isPublic: async () => (await readDefaultBranch(github, { signal })).isPublic };
+  const isPublished = payload.repository?.["private"] !== true;
+
   return {
     inputs,
     repository: openRepository({ github, teams, run, signal }, inputs),
     publisher: createPublisher(github, links, options),
-    connector: createConnector(inputs.talosconfig, environment, { ...options, openArtifacts, workflow }),
+    connector: createConnector(inputs, environment, { ...options, isPublished, openArtifacts, workflow }),
   };
 }
 
@@ -51,8 +66,7 @@ function redactCredentials({ token, teamToken, talosconfig = "" }: Inputs, log: 
   for (const [, key = ""] of keys) log.addSecret(key);
 }
 
-function readCurrentRun(environment: NodeJS.ProcessEnv): CurrentRun {
-  const { GITHUB_RUN_ID: id = "", GITHUB_RUN_ATTEMPT: attempt = "", GITHUB_REF: ref = "" } = environment;
+function readCurrentRun({ context, environment }: Runner): CurrentRun {
   const workflow = /\/\.github\/workflows\/([^/@]+)@/.exec(environment["GITHUB_WORKFLOW_REF"] ?? "")?.[1];
-  return { id, attempt, ref, workflow };
+  return { id: String(context.runId), attempt: String(context.runAttempt), ref: context.ref, workflow };
 }

@@ -8,7 +8,7 @@ import { resumesByRerun } from "../../report/operation/progress-events.ts";
 import { renderProgress } from "../../report/operation/render-progress.ts";
 import type { Connector } from "../job/connector.ts";
 import { listenForCancel } from "../job/listen-for-cancel.ts";
-import { openJob } from "../job/open-job.ts";
+import { openJob, type Runner } from "../job/open-job.ts";
 import { cancelledOutcome, writeRunNote } from "../job/outputs.ts";
 import type { Publisher } from "../job/publisher.ts";
 import { redactionFailed } from "../job/publisher.ts";
@@ -20,7 +20,7 @@ import { readProgress, readSavedState, removePartialFiles, removeProgress } from
 import { openProgressComment, updateDeployment } from "./show-progress.ts";
 
 /** Failures are only logged, because the lock expires by itself. */
-export async function cleanUp(environment: NodeJS.ProcessEnv): Promise<void> {
+export async function cleanUp(runner: Runner): Promise<void> {
   const { held, note } = readSavedState();
   const operation = held?.operation;
   if (note)
@@ -29,7 +29,7 @@ export async function cleanUp(environment: NodeJS.ProcessEnv): Promise<void> {
   const log = createRunLog((text) => process.stdout.write(text));
   const cancel = listenForCancel(log);
   try {
-    const { connector, publisher, repository } = openJob(environment, { log, signal: cancel.signal });
+    const { connector, publisher, repository } = openJob(runner, { log, signal: cancel.signal });
     log.info("The operation was interrupted: cleaning up");
     await publisher.post(() => releaseLock(held, repository, connector, log));
     await showInterrupted(held, publisher);

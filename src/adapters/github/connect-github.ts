@@ -1,7 +1,7 @@
 import type { RepositoryClient } from "./create-client.ts";
 import type { GitHubConnection } from "./github-connection.ts";
 
-/** The part of Octokit that both our client and Probot's provide. */
+/** The part of Octokit that @octokit/rest, @actions/github and Probot all provide. */
 export type GitHubClient = Pick<RepositoryClient, "graphql" | "paginate" | "request" | "rest">;
 
 /** One repository, accessed with one token. */
@@ -14,7 +14,7 @@ export interface CallOptions {
   readonly signal: AbortSignal | undefined;
 }
 
-/** Octokit is loaded by the first call, so that unrelated events exit fast. */
+/** Connects to one repository. The first call loads Octokit. */
 export function connectGitHub(connection: GitHubConnection): GitHub {
   const [owner = "", repo = ""] = connection.repository.split("/");
   let client: Promise<GitHubClient> | undefined;

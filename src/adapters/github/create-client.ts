@@ -14,14 +14,18 @@ const maxPauseSeconds = 120;
 const maxLimitRetries = 2;
 
 export function createClient(connection: GitHubConnection): RepositoryClient {
-  const { token, apiUrl, log, retryUnitMs = 1000, paced = true } = connection;
+  return new Client({ auth: connection.token, ...clientOptions(connection) });
+}
+
+/** Returns Octokit's options for a client that has the plugins `retry` and `throttling`. */
+export function clientOptions(connection: GitHubConnection) {
+  const { apiUrl, log, retryUnitMs = 1000, paced = true } = connection;
   const pause = (kind: string) => (seconds: number, _options: unknown, _octokit: unknown, retryCount: number) => {
     const wait = seconds <= maxPauseSeconds && retryCount < maxLimitRetries;
     log.warn(`GitHub's ${kind} rate limit is exceeded: ${wait ? `waiting ${seconds} s` : `${seconds} s is too long`}`);
     return wait;
   };
-  return new Client({
-    auth: token,
+  return {
     baseUrl: apiUrl.replace(/\/+$/, ""),
     userAgent: "talos-chatops",
     // Octokit's messages can quote untrusted text.
@@ -34,7 +38,7 @@ export function createClient(connection: GitHubConnection): RepositoryClient {
       onRateLimit: pause("primary"),
       onSecondaryRateLimit: pause("secondary"),
     },
-  });
+  };
 }
 
 function ignore(): void {}

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { fieldsOf } from "../../../src/action/choose-task.ts";
+import { fieldsOf } from "../../../src/action/payload.ts";
 import { parseRecord } from "../../../src/chatops/request-record.ts";
 import type { WebhookEvent } from "../../support/follow-scene.ts";
 import { dyingAfter, type RequestsScene, startRequestsScene } from "../../support/requests-scene.ts";

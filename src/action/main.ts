@@ -1,0 +1,22 @@
+/** The action's two steps. Both entry points load this file only if there may be work to do. */
+import { info } from "@actions/core";
+import { context } from "@actions/github";
+import { chooseTask } from "./choose-task.ts";
+
+const runner = { context, environment: process.env };
+
+/** Runs the task that the workflow's event asks for. */
+export async function runMainStep(): Promise<void> {
+  const { eventName: name, payload, sha, ref } = context;
+  const task = await chooseTask({ name, payload, sha, ref });
+  if (task.kind === "ignored") return info(`Nothing to do: ${task.reason}`);
+
+  const { runTask } = await import("./run-task.ts");
+  await runTask(task, runner);
+}
+
+/** Cleans up after a main step that was cancelled or killed. */
+export async function runPostStep(): Promise<void> {
+  const { cleanUp } = await import("./operate-phase/clean-up.ts");
+  await cleanUp(runner);
+}

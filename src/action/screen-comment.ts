@@ -1,0 +1,32 @@
+/** Recognizes comments that can't be commands. It imports no library, so that their runs end quickly. */
+import { readFileSync } from "node:fs";
+import { type Fields, fieldsOf, isBot } from "./payload.ts";
+
+/** Returns the reason to ignore the run's event, if it is a comment that can't be a command. */
+export function screenEvent(environment: NodeJS.ProcessEnv): string | undefined {
+  if (environment["GITHUB_EVENT_NAME"] !== "issue_comment") return undefined;
+
+  return screenComment(readPayload(environment["GITHUB_EVENT_PATH"]));
+}
+
+/** Returns the reason to ignore an `issue_comment` payload, or undefined if it may hold a command. */
+export function screenComment(payload: Fields): string | undefined {
+  const { state, pull_request } = fieldsOf(payload["issue"]);
+  const { body, user, performed_via_github_app: app } = fieldsOf(payload["comment"]);
+
+  if (typeof body !== "string" || !body.toLowerCase().includes("/talos")) return "the comment has no command";
+  // An edit could change a command that was already answered.
+  if (payload["action"] !== "created") return "only new comments are read";
+  if (pull_request === undefined) return "the comment is not on a pull request";
+  if (state !== "open" && !fieldsOf(pull_request)["merged_at"]) return "the pull request is closed";
+  if (app || isBot(user) || isBot(payload["sender"])) return "a bot or an app wrote the comment";
+  return undefined;
+}
+
+function readPayload(path = ""): Fields {
+  try {
+    return fieldsOf(JSON.parse(readFileSync(path, "utf8")));
+  } catch {
+    return {};
+  }
+}

@@ -1,0 +1,14 @@
+import { getOctokit } from "@actions/github";
+import { retry } from "@octokit/plugin-retry";
+import { throttling } from "@octokit/plugin-throttling";
+import type { GitHub } from "./connect-github.ts";
+import { clientOptions } from "./create-client.ts";
+import type { GitHubConnection } from "./github-connection.ts";
+
+/** Connects a workflow job to its repository, with the client of the Actions toolkit. */
+export function connectToolkit(connection: GitHubConnection): GitHub {
+  const [owner = "", repo = ""] = connection.repository.split("/");
+  const client = getOctokit(connection.token, clientOptions(connection), retry, throttling);
+
+  return { octokit: async () => client, at: { owner, repo } };
+}
