@@ -245,8 +245,11 @@ export const commandTable: readonly CommandSpec[] = [
   {
     name: "completion",
     summary: "print a shell completion script",
-    description: "Completes commands, flags and their values.",
+    description: "Completes commands, flags, their values and node names.",
     args: [{ name: "<shell>", description: "bash, zsh or fish", choices: ["bash", "zsh", "fish"] }],
+    options: [
+      { flags: "--nodes <line>", description: "print the node names for a command line; the scripts call this" },
+    ],
     examples: [
       { line: "completion bash", does: "source the output in ~/.bashrc" },
       { line: "completion zsh", does: "save the output as _talos-chatops in your fpath" },

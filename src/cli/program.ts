@@ -4,6 +4,7 @@ import type { CommandSpec as ChatCommandSpec } from "../chatops/command-spec.ts"
 import { findCommand as findChatCommand } from "../chatops/command-table.ts";
 import { UserError } from "../errors.ts";
 import { nearestName } from "../nearest-name.ts";
+import { commandGroups } from "./command-groups.ts";
 import { commandTable, globalOptions } from "./command-table.ts";
 import { type CommandCall, type CommandSpec, commandOptions, type OptionSpec } from "./io/command.ts";
 
@@ -90,7 +91,6 @@ function buildProgram(onCall: (invocation: Invocation) => void): Command {
   const program = new Command("talos-chatops")
     .description("Manage Talos Linux clusters from a Git repository.")
     .usage("<command> [options]")
-    .helpCommand("help [command]", "show help for a command")
     .configureHelp({
       showGlobalOptions: true,
       // Not a real option: commander would also consume it in `upgrade all --version v1.13.9`.
@@ -98,8 +98,24 @@ function buildProgram(onCall: (invocation: Invocation) => void): Command {
     })
     .addHelpText("after", "\nSettings: docs/settings.md. Commands: docs/cli.md.");
   for (const option of globalOptions) program.addOption(toOption(option));
-  for (const spec of commandTable) program.addCommand(buildCommand(spec, onCall));
-  return program;
+
+  for (const [heading, specs] of groupCommands()) {
+    program.commandsGroup(`${heading}:`);
+    for (const spec of specs) program.addCommand(buildCommand(spec, onCall));
+  }
+  return program.helpCommand("help [command]", "show help for a command");
+}
+
+function groupCommands(): ReadonlyMap<string, readonly CommandSpec[]> {
+  const groups = new Map<string, readonly CommandSpec[]>();
+  for (const [heading, names] of Object.entries(commandGroups)) {
+    const specs = names.flatMap((name) => commandTable.filter((spec) => spec.name === name));
+    groups.set(heading, specs);
+  }
+
+  const grouped = [...groups.values()].flat();
+  const others = commandTable.filter((spec) => !grouped.includes(spec));
+  return groups.set("Other commands", others);
 }
 
 function buildCommand(spec: CommandSpec, onCall: (invocation: Invocation) => void): Command {

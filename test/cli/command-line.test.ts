@@ -9,6 +9,12 @@ describe("talos-chatops", () => {
     for (const { name } of commandTable) expect(stderr).toMatch(new RegExp(`^ {2}${name} `, "m"));
   });
 
+  test("groups the commands in its help", async () => {
+    const { stdout } = await runCli(["--help"]);
+    expect(stdout).toMatch(/^Change a cluster:\n {2}sync /m);
+    expect(stdout).toMatch(/^Other commands:\n {2}completion .*\n {2}version .*\n {2}help /m);
+  });
+
   test("shows help on stdout", async () => {
     const { code, stdout, stderr } = await runCli(["--help"]);
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });

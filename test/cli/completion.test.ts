@@ -2,14 +2,17 @@ import { execFileSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import { commandTable, globalOptions } from "../../src/cli/command-table.ts";
 import { completionScript, shells } from "../../src/cli/commands/completion.ts";
+import { bundles } from "../support/bundles.ts";
 import { runCli } from "../support/run-cli.ts";
+import { temporaryFolder } from "../support/temporary-folder.ts";
 
 const bash = completionScript("bash", commandTable, globalOptions);
 
 /** The completions of bash for the last word. */
 function complete(...words: readonly string[]): readonly string[] {
-  const ask = `COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); _talos_chatops; printf '%s\\n' "\${COMPREPLY[@]}"`;
-  const script = `${bash}\n${ask}`;
+  const ask = `COMP_LINE="$*"; COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); _talos_chatops; printf '%s\\n' "\${COMPREPLY[@]}"`;
+  const program = `talos-chatops() { "${process.execPath}" "${bundles}/cli/index.mjs" "$@"; }`;
+  const script = `${program}\n${bash}\n${ask}`;
   return execFileSync("bash", ["-c", script, "bash", "talos-chatops", ...words], { encoding: "utf8" }).split("\n");
 }
 
@@ -26,6 +29,20 @@ describe("completionScript()", () => {
     { words: ["completion", "f"], offers: ["fish"] },
   ])("offers $offers for $words in bash", ({ words, offers }) => {
     expect(complete(...words)).toEqual(expect.arrayContaining(offers));
+  });
+
+  test.each([
+    { words: ["upgrade", "lab/"], offers: ["lab/m2"] },
+    { words: ["reset", "--cluster", "prod", "m"], offers: ["m1"] },
+    { words: ["health", "--cluster", "prod", "m"], offers: [] },
+    { words: ["reboot", "--config", "missing.yaml", "w"], offers: ["workers"] },
+  ])("offers the nodes $offers for $words in bash", async ({ words, offers }) => {
+    const root = await temporaryFolder({
+      ".github/talos-chatops.yaml": `clusters:
+        prod: { config: { base: base.yaml }, nodes: { m1: { address: 192.0.2.1 } } }
+        lab: { config: { base: base.yaml }, nodes: { m2: { address: 192.0.2.2 } } }`,
+    });
+    expect(complete("--root", root, ...words).filter(Boolean)).toEqual(offers);
   });
 
   test.each(shells)("names every command and flag in %s", (shell) => {

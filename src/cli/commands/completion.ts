@@ -1,7 +1,9 @@
 /** Shell completion scripts. They contain only our own text, never untrusted input. */
+
 import { UserError } from "../../errors.ts";
 import { nearestName } from "../../nearest-name.ts";
 import type { CommandModule, CommandSpec, OptionSpec } from "../io/command.ts";
+import { completeNodes } from "./complete-nodes.ts";
 
 export const shells = ["bash", "zsh", "fish"] as const;
 export type Shell = (typeof shells)[number];
@@ -12,6 +14,7 @@ interface CompletedCommand {
   readonly flags: readonly CompletedFlag[];
   /** Suggested arguments. */
   readonly words: readonly string[];
+  readonly takesNodes: boolean;
 }
 
 interface CompletedFlag {
@@ -23,8 +26,12 @@ interface CompletedFlag {
 
 export function completionOf(commands: readonly CommandSpec[], globalOptions: readonly OptionSpec[]): CommandModule {
   return {
-    async run({ args: [name = ""], output }) {
-      output.write(completionScript(findShell(name), commands, globalOptions));
+    async run(call) {
+      const shell = findShell(call.args[0] ?? "");
+      const line = call.options.text("nodes");
+
+      if (line === undefined) call.output.write(completionScript(shell, commands, globalOptions));
+      else for (const name of await completeNodes(line, call)) call.output.write(`${name}\n`);
       return 0;
     },
   };
@@ -47,6 +54,7 @@ export function completionScript(
     name,
     summary,
     flags: [...options, ...globalOptions].map(describeFlag),
+    takesNodes: args.some((arg) => arg.name.includes("node")),
     words: args.flatMap((arg) => (/nodes/.test(arg.name) ? ["all", "controlplane", "workers"] : (arg.choices ?? []))),
   }));
   return { bash: bashScript, zsh: zshScript, fish: fishScript }[shell](completed);
@@ -84,6 +92,10 @@ function bashScript(commands: readonly CompletedCommand[]): string {
   const withValue = new Set(flags.filter((flag) => flag.takesValue).map((flag) => flag.name));
   const offer = (words: Iterable<string>) => `COMPREPLY=($(compgen -W '${[...words].join(" ")}' -- "$current"))`;
   return [
+    "_talos_chatops_nodes() {",
+    "  [[ $current == -* ]] && return",
+    `  COMPREPLY+=($(compgen -W "$(talos-chatops completion bash --nodes="$COMP_LINE" 2>/dev/null)" -- "$current"))`,
+    "}",
     "_talos_chatops() {",
     `  local current=\${COMP_WORDS[COMP_CWORD]} before=\${COMP_WORDS[COMP_CWORD-1]} name= word index`,
     "  COMPREPLY=()",
@@ -106,9 +118,10 @@ function bashScript(commands: readonly CompletedCommand[]): string {
     '  case "$name" in',
     `    ''|help) ${offer(firstWords(commands).keys())} ;;`,
     ...[...groups].map(([first, seconds]) => `    '${first}') ${offer(seconds)} ;;`),
-    ...commands.map(
-      ({ name, flags, words }) => `    '${name}') ${offer([...words, ...flags.map((flag) => flag.name)])} ;;`,
-    ),
+    ...commands.map(({ name, flags, words, takesNodes }) => {
+      const nodes = takesNodes ? "; _talos_chatops_nodes" : "";
+      return `    '${name}') ${offer([...words, ...flags.map((flag) => flag.name)])}${nodes} ;;`;
+    }),
     "  esac",
     "}",
     "complete -o default -F _talos_chatops talos-chatops",
@@ -135,6 +148,9 @@ function zshScript(commands: readonly CompletedCommand[]): string {
   );
   return [
     "#compdef talos-chatops",
+    "_talos_chatops_nodes() {",
+    '  compadd -- "$@" $(talos-chatops completion zsh --nodes="$BUFFER" 2>/dev/null) || _files',
+    "}",
     "_talos_chatops() {",
     "  local -a commands=(",
     ...firsts,
@@ -154,14 +170,18 @@ function zshScript(commands: readonly CompletedCommand[]): string {
   ].join("\n");
 }
 
-function zshArguments({ flags, words }: CompletedCommand): string {
-  const options = flags.map(({ name, description, takesValue, choices }) => {
+function zshArguments(command: CompletedCommand): string {
+  const options = command.flags.map(({ name, description, takesValue, choices }) => {
     const text = description.replace(/[[\]:\\]/g, (character) => `\\${character}`);
     const value = takesValue ? `:value:${choices.length > 0 ? `(${choices.join(" ")})` : "_files"}` : "";
     return quote(`${name}[${text}]${value}`);
   });
-  const rest = words.length > 0 ? [quote(`*:argument:(${words.join(" ")})`)] : [quote("*:file:_files")];
-  return [...options, ...rest].join(" ");
+  return [...options, quote(zshPositional(command))].join(" ");
+}
+
+function zshPositional({ words, takesNodes }: CompletedCommand): string {
+  if (takesNodes) return `*:node:{_talos_chatops_nodes ${words.join(" ")}}`;
+  return words.length > 0 ? `*:argument:(${words.join(" ")})` : "*:file:_files";
 }
 
 function fishScript(commands: readonly CompletedCommand[]): string {
@@ -179,7 +199,9 @@ function fishScript(commands: readonly CompletedCommand[]): string {
   ].join("\n");
 }
 
-function fishCommand({ name, flags, words }: CompletedCommand): readonly string[] {
+const fishNodes = "(talos-chatops completion fish --nodes=(commandline -p) 2>/dev/null)";
+
+function fishCommand({ name, flags, words, takesNodes }: CompletedCommand): readonly string[] {
   const when = name
     .split(" ")
     .map((word) => `__fish_seen_subcommand_from ${word}`)
@@ -187,6 +209,7 @@ function fishCommand({ name, flags, words }: CompletedCommand): readonly string[
   const begin = `complete -c talos-chatops -n ${fishQuote(when)}`;
   return [
     ...(words.length === 0 ? [] : [`${begin} -f -a ${fishQuote(words.join(" "))}`]),
+    ...(takesNodes ? [`${begin} -a ${fishQuote(fishNodes)}`] : []),
     ...flags.map(({ name: flag, description, takesValue, choices }) => {
       const value = takesValue ? (choices.length > 0 ? ` -x -a ${fishQuote(choices.join(" "))}` : " -r") : "";
       return `${begin} -l ${flag.slice(2)}${value} -d ${fishQuote(description)}`;

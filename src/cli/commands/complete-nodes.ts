@@ -1,0 +1,27 @@
+import { parseArgs } from "node:util";
+import { readSettings } from "../../cluster/read-settings.ts";
+import { type CommandCall, commandOptions } from "../io/command.ts";
+import { openRepository, settingsPath } from "../io/open-repository.ts";
+
+const text = { type: "string" } as const;
+
+/** Names come from the repository, and bash expands what it is offered. */
+const safeInShell = /^\w[\w./-]*$/;
+
+/** Lists the nodes that an unfinished command line can name. It reads only the repository. */
+export async function completeNodes(line: string, call: CommandCall): Promise<readonly string[]> {
+  const args = line.split(/\s+/);
+  const { values } = parseArgs({ args, strict: false, options: { root: text, config: text, cluster: text } });
+  const typed = { ...call, options: commandOptions(values) };
+
+  const { root, files } = await openRepository(typed);
+  const settings = await readSettings(files, { path: settingsPath(typed, root), signal: call.signal });
+  const chosen = typed.options.text("cluster");
+  const clusters = settings.clusters.filter(({ name }) => chosen === undefined || name === chosen);
+
+  const names = clusters.flatMap((cluster) => {
+    const prefix = clusters.length > 1 ? `${cluster.name}/` : "";
+    return cluster.nodes.map((node) => prefix + node.name);
+  });
+  return names.filter((name) => safeInShell.test(name));
+}
