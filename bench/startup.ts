@@ -141,11 +141,8 @@ async function finish(child: ReturnType<typeof spawn>, measured: Promise<number>
 
 function printSizes(): void {
   for (const name of ["action", "cli"]) {
-    const chunks = readdirSync(join(dist, name, "chunks")).map(
-      (file) => statSync(join(dist, name, "chunks", file)).size,
-    );
-    const entry = statSync(join(dist, name, "index.mjs")).size;
-    const kib = (bytes: number) => `${Math.round(bytes / 1024)} KiB`;
-    console.log(`  dist/${name}: entry ${kib(entry)}, ${chunks.length} chunks, largest ${kib(Math.max(...chunks))}`);
+    for (const file of readdirSync(join(dist, name))) {
+      console.log(`  dist/${name}/${file}: ${Math.round(statSync(join(dist, name, file)).size / 1024)} KiB`);
+    }
   }
 }

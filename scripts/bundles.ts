@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { builtinModules } from "node:module";
-import { join } from "node:path";
+import { basename, join, resolve } from "node:path";
 import { type BuildOptions, build, type Metafile, type Plugin } from "esbuild";
 import { collectLicences } from "./licences.ts";
 
@@ -10,13 +10,17 @@ export interface BundleSize {
   readonly bytes: number;
 }
 
+/**
+ * The files of each folder in dist/, and their sources. `index` and `post` are small, and load `main` only if needed.
+ * Files share no code: a module that two of them import is copied, so its classes and state must not pass between them.
+ */
 const bundles = [
-  { name: "action", entries: { index: "src/action.ts", post: "src/action/post.ts" } },
-  { name: "bot", entries: { index: "src/bot.ts" } },
-  { name: "cli", entries: { index: "src/cli.ts" } },
+  { name: "action", entries: { index: "./src/action.ts", post: "./src/action/post.ts", main: "./src/action/main.ts" } },
+  { name: "bot", entries: { index: "./src/bot.ts", main: "./src/bot/main.ts" } },
+  { name: "cli", entries: { index: "./src/cli.ts", main: "./src/cli/main.ts" } },
 ] as const;
 
-/** Bundles each entry point into `<outdir>/<name>/`, with lazily loaded chunks. */
+/** Bundles each program into `<outdir>/<name>/`. */
 export async function buildBundles(outdir: string): Promise<readonly BundleSize[]> {
   return Promise.all(bundles.map(({ name, entries }) => bundle(name, entries, outdir)));
 }
@@ -35,12 +39,35 @@ async function bundle(
   outdir: string,
 ): Promise<BundleSize> {
   const folder = join(outdir, name);
-  const { metafile } = await build({ ...buildOptions, entryPoints: { ...entries }, outdir: folder });
+  const plugins = [...buildOptions.plugins, linkEntries(entries)];
+  const { metafile } = await build({ ...buildOptions, plugins, entryPoints: { ...entries }, outdir: folder });
   checkInputs(name, metafile);
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, "THIRD_PARTY_LICENSES.txt"), collectLicences(Object.keys(metafile.inputs)));
   const outputs = Object.values(metafile.outputs);
   return { name, files: outputs.length, bytes: outputs.reduce((sum, output) => sum + output.bytes, 0) };
+}
+
+/** Makes an `import()` of an entry's source load that entry's file, instead of a copy. */
+function linkEntries(entries: Readonly<Record<string, string>>): Plugin {
+  const locate = (path: string, folder: string) => (path.startsWith(".") ? resolve(folder, path) : path);
+  const files = new Map(Object.entries(entries).map(([name, source]) => [locate(source, "."), `./${name}.mjs`]));
+  const filter = new RegExp(
+    Object.values(entries)
+      .map((source) => basename(source))
+      .join("|"),
+  );
+
+  return {
+    name: "link-entries",
+    setup({ onResolve }) {
+      onResolve({ filter }, ({ path, kind, resolveDir }) => {
+        const file = files.get(locate(path, resolveDir));
+        if (kind !== "dynamic-import" || file === undefined) return undefined;
+        return { path: file, external: true };
+      });
+    },
+  };
 }
 
 /**
@@ -64,7 +91,6 @@ const requiredBuiltins: Plugin = {
 export const buildOptions = {
   bundle: true,
   plugins: [requiredBuiltins],
-  splitting: true,
   format: "esm",
   platform: "node",
   // The oldest version that the CLI runs on.
@@ -75,7 +101,6 @@ export const buildOptions = {
   metafile: true,
   logLevel: "warning",
   outExtension: { ".js": ".mjs" },
-  chunkNames: "chunks/[name]-[hash]",
   // yaml's browser build has the same code as ES modules, which allows tree shaking.
   alias: {
     yaml: "./node_modules/yaml/browser/index.js",

@@ -19,7 +19,7 @@ describe("action bundle", () => {
     expect(text.length).toBeLessThan(30_000);
     expect(text).not.toMatch(/octokit|nunjucks|connectrpc|zod/i);
     // The rest is behind a lazy import.
-    expect(text).toMatch(/await import\("\.\/chunks\/run-task-/);
+    expect(text).toMatch(/await import\("\.\/main\.mjs/);
   });
 
   it("starts from a folder without packages", () => {
