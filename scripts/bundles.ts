@@ -15,7 +15,15 @@ export interface BundleSize {
  * Files share no code: a module that two of them import is copied, so its classes and state must not pass between them.
  */
 const bundles = [
-  { name: "action", entries: { index: "./src/action.ts", post: "./src/action/post.ts", main: "./src/action/main.ts" } },
+  {
+    name: "action",
+    entries: {
+      index: "./src/action.ts",
+      post: "./src/action/post.ts",
+      main: "./src/action/main.ts",
+      artifact: "@actions/artifact",
+    },
+  },
   { name: "bot", entries: { index: "./src/bot.ts", main: "./src/bot/main.ts" } },
   { name: "cli", entries: { index: "./src/cli.ts", main: "./src/cli/main.ts" } },
 ] as const;

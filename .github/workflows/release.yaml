@@ -135,7 +135,11 @@ jobs:
         with:
           node-version: 24
           package-manager-cache: false
-      - run: npm pack
+      # The bundles contain every dependency, so the published package must not install them again.
+      - name: Pack
+        run: |
+          npm pkg delete dependencies devDependencies overrides scripts
+          npm pack
       - uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
         with:
           subject-path: talos-chatops-*.tgz
@@ -145,7 +149,7 @@ jobs:
         run: |
           registry=$(npm config get registry)
           [ -z "$NPM_TOKEN" ] || npm config set "${registry#*:}:_authToken" "$NPM_TOKEN"
-          npm publish ./talos-chatops-*.tgz --provenance --access public --loglevel notice
+          npm publish ./talos-chatops-*.tgz --provenance --access public
 
   major-tag:
     needs: npm

@@ -5,6 +5,7 @@ import { type ServiceAnswer, type ServiceRequest, startHttpService } from "./sta
 
 const claims = { scp: "Actions.GenericRead:0 Actions.Results:run-1:job-1" };
 const token = `header.${Buffer.from(JSON.stringify(claims)).toString("base64url")}.signature`;
+const container = "/account/results";
 const methods = "/twirp/github.actions.results.api.v1.ArtifactService/";
 
 export async function startArtifactService(repository: Repository) {
@@ -12,7 +13,13 @@ export async function startArtifactService(repository: Repository) {
   const service = await startHttpService((request) =>
     request.path.startsWith(methods) ? answerCall(request, blobs, repository) : answerStorage(request, blobs),
   );
-  return { ...service, environment: { ACTIONS_RESULTS_URL: `${service.url}/`, ACTIONS_RUNTIME_TOKEN: token } };
+  const environment = {
+    ACTIONS_RESULTS_URL: `${service.url}/`,
+    ACTIONS_RUNTIME_TOKEN: token,
+    // @actions/artifact takes other hosts for GitHub Enterprise Server, which lacks this service.
+    GITHUB_SERVER_URL: "https://github.com",
+  };
+  return { ...service, environment };
 }
 
 function answerCall(
@@ -22,9 +29,9 @@ function answerCall(
 ): ServiceAnswer {
   const { workflow_run_backend_id: run, workflow_job_run_backend_id: job, name, size, hash } = JSON.parse(text);
   if (headers.authorization !== `Bearer ${token}` || run !== "run-1" || job !== "job-1") return { status: 401 };
-  const contentUrl = `http://${headers.host}/${name}?sig=secret-signature`;
+  const contentUrl = `http://${headers.host}${container}/${name}?sig=secret-signature`;
   if (path === `${methods}CreateArtifact`) return { status: 200, body: { ok: true, signed_upload_url: contentUrl } };
-  const blob = blobs.get(`/${name}`);
+  const blob = blobs.get(`${container}/${name}`);
   if (blob?.length !== Number(size) || hash !== `sha256:${createHash("sha256").update(blob).digest("hex")}`) {
     return { status: 200, body: { ok: false, artifact_id: "0" } };
   }
@@ -34,10 +41,21 @@ function answerCall(
   return { status: 200, body: { ok: true, artifact_id: String(id) } };
 }
 
-function answerStorage({ method, path, headers, bytes }: ServiceRequest, blobs: Map<string, Buffer>): ServiceAnswer {
+function answerStorage(
+  { method, path, query, headers, bytes, text }: ServiceRequest,
+  blobs: Map<string, Buffer>,
+): ServiceAnswer {
   if (headers.authorization !== undefined) return { status: 403 };
   if (method === "GET") return { status: blobs.has(path) ? 200 : 404, body: blobs.get(path) };
-  if (headers["x-ms-blob-type"] !== "BlockBlob" || headers["content-length"] === undefined) return { status: 400 };
-  blobs.set(path, bytes);
+
+  // https://learn.microsoft.com/rest/api/storageservices/put-block-list
+  if (query.get("comp") === "block") {
+    blobs.set(`${path}#${query.get("blockid")}`, bytes);
+    return { status: 201 };
+  }
+
+  const blocks = [...text.matchAll(/<Latest>(.*?)<\/Latest>/g)].map(([, id]) => blobs.get(`${path}#${id}`));
+  if (query.get("comp") !== "blocklist" || !blocks.every((block) => block !== undefined)) return { status: 400 };
+  blobs.set(path, Buffer.concat(blocks));
   return { status: 201 };
 }

@@ -1,11 +1,14 @@
 /** The npm package, installed in an empty folder and used with each Node.js on the PATH. */
+
 import { spawnSync } from "node:child_process";
-import { cp, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
+import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { build } from "esbuild";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { parse } from "yaml";
 import packageJson from "../../package.json" with { type: "json" };
+import lockFile from "../../package-lock.json" with { type: "json" };
 import { startExampleCluster } from "../../playground/example-cluster.ts";
 import { buildOptions } from "../../scripts/bundles.ts";
 import { loopbackFlag } from "../../simulators/process/spawn-node.ts";
@@ -30,12 +33,24 @@ beforeAll(async () => {
     await cp(path, join(folder, "clone", path), { recursive: true });
   }
   await cp(bundles, join(folder, "clone/dist"), { recursive: true });
-  const script = "npm pack ./clone; rm -r clone; npm install --prefix empty ./*.tgz";
+  const { jobs } = parse(await readFile(".github/workflows/release.yaml", "utf8"));
+  const pack = jobs.npm.steps.find((step: { name?: string }) => step.name === "Pack").run;
+  const script = `(cd clone; ${pack}); mv clone/*.tgz .; rm -r clone; npm install --prefix empty ./*.tgz`;
   const offline = { npm_config_offline: "true", npm_config_update_notifier: "false", npm_config_loglevel: "warn" };
   expect(await runScript(script, folder, offline)).toEqual(quiet(0, "added 1 package"));
 });
 
 afterAll(() => rm(folder, { recursive: true, force: true }));
+
+test.each(["action", "bot", "cli"])("a production audit sees every package in dist/%s", async (name) => {
+  const shipped = Object.entries(lockFile.packages)
+    .filter(([, entry]) => !("dev" in entry))
+    .map(([path, { version }]) => `${path.split("node_modules/").at(-1)} ${version}`);
+  const licences = await readFile(join(bundles, name, "THIRD_PARTY_LICENSES.txt"), "utf8");
+  const bundled = licences.match(/^\S+ \d+\.\d+\.\S+(?= \()/gm);
+
+  expect(bundled?.filter((one) => !shipped.includes(one))).toEqual([]);
+});
 
 describe("the npm package", () => {
   test("has only the files that a user needs, and no dependencies", async () => {

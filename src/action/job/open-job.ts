@@ -45,8 +45,7 @@ export function openJob({ context, environment }: Runner, options: PublisherOpti
   const run = readCurrentRun({ context, environment });
   const repositoryUrl = `${serverUrl}/${name}`;
   const links = { repositoryUrl, runUrl: `${repositoryUrl}/actions/runs/${run.id}` };
-  const openArtifacts = async () =>
-    (await import("../../adapters/github/artifacts.ts")).openArtifacts(github, { ...links, environment });
+  const openArtifacts = async () => (await import("../../adapters/github/artifacts.ts")).openArtifacts(github, links);
   const workflow = { isPublic: async () => (await readDefaultBranch(github, { signal })).isPublic };
   const isPublished = payload.repository?.["private"] !== true;
 

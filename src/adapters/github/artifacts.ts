@@ -1,12 +1,10 @@
 /** Snapshot files as workflow artifacts. Each artifact is one file, without a zip archive. */
-import { createHash } from "node:crypto";
-import { createReadStream, openAsBlob } from "node:fs";
-import { basename } from "node:path";
+import { addAbortListener } from "node:events";
+import { basename, dirname } from "node:path";
 import { UserError } from "../../errors.ts";
 import type { Waiting } from "../../health/probes.ts";
 import type { Destination, StoredFile } from "../../lifecycle/snapshot-store.ts";
-import { describeFailure, fetchRetrying, readText, transferTimeoutMs } from "../../network.ts";
-import { parseJson, textField } from "../../untrusted-json.ts";
+import { describeFailure, fetchRetrying, transferTimeoutMs } from "../../network.ts";
 import { readDefaultBranch } from "./commits.ts";
 import { type GitHub, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
@@ -14,14 +12,13 @@ import { awaitApi, ignoreStatus } from "./github-error.ts";
 export interface ArtifactOptions {
   readonly repositoryUrl: string;
   readonly runUrl: string;
-  readonly environment: NodeJS.ProcessEnv;
 }
 
-export function openArtifacts(github: GitHub, { repositoryUrl, runUrl, environment }: ArtifactOptions): Destination {
+export function openArtifacts(github: GitHub, { repositoryUrl, runUrl }: ArtifactOptions): Destination {
   return {
     location: "the workflow artifacts",
     list: (waiting) => list(github, repositoryUrl, waiting),
-    upload: async (path, waiting) => `${runUrl}/artifacts/${await upload(path, environment, waiting)}`,
+    upload: async (path, waiting) => `${runUrl}/artifacts/${await upload(path, waiting)}`,
   };
 }
 
@@ -44,7 +41,7 @@ async function* download(github: GitHub, id: number, waiting: Waiting): AsyncGen
   const request = { ...repo.request, redirect: "manual" } as const;
   const call = rest.actions.downloadArtifact({ ...repo, request, artifact_id: id, archive_format: "zip" });
   const { headers } = await awaitApi(call, "download the artifact", "actions: read");
-  const { body } = await send("download", headers.location ?? "", {}, waiting);
+  const { body } = await fetchContent(headers.location ?? "", waiting);
   try {
     yield* body ?? [];
   } catch (error) {
@@ -58,45 +55,47 @@ async function remove(github: GitHub, id: number, waiting: Waiting): Promise<voi
   await awaitApi(call, "delete an artifact", "actions: write");
 }
 
-/** The REST API can't upload. These are the calls of actions/upload-artifact v7 with `archive: false`. */
-async function upload(path: string, environment: NodeJS.ProcessEnv, waiting: Waiting): Promise<string> {
-  const call = connectResults(environment, waiting);
-  const [name, body, type] = [basename(path), await openAsBlob(path), "application/octet-stream"];
-  const hash = createHash("sha256");
-  for await (const chunk of createReadStream(path)) hash.update(chunk);
-  const url = await call("CreateArtifact", { name, version: 7, mime_type: type }, "signedUploadUrl");
-  // From this version, Azure accepts 5,000 MiB in one request.
-  const headers = { "content-type": type, "x-ms-blob-type": "BlockBlob", "x-ms-version": "2019-12-12" };
-  await send("upload", url, { method: "PUT", headers, body, redirect: "error", window: null }, waiting);
-  return call("FinalizeArtifact", { name, size: `${body.size}`, hash: `sha256:${hash.digest("hex")}` }, "artifactId");
+/** Uploads one file, and returns the artifact's ID. */
+async function upload(path: string, { signal }: Waiting): Promise<number> {
+  // The package is several megabytes, so it has a file of its own in the bundle.
+  const { default: client } = await import("@actions/artifact");
+  signal.throwIfAborted();
+
+  const uploading = client.uploadArtifact(basename(path), [path], dirname(path), { skipArchive: true });
+  const { id } = await untilAborted(uploading, signal).catch((error: unknown) => {
+    signal.throwIfAborted();
+    throw failed("upload", explainUploadError(error));
+  });
+
+  if (!id) throw failed("upload", "GitHub didn't accept it");
+  return id;
 }
 
-function connectResults(environment: NodeJS.ProcessEnv, waiting: Waiting) {
-  const { ACTIONS_RESULTS_URL: base, ACTIONS_RUNTIME_TOKEN: token = "" } = environment;
-  const claims = parseJson(Buffer.from(token.split(".")[1] ?? "", "base64url").toString());
-  const [, run, job] = /\bActions\.Results:([\w-]+):([\w-]+)/.exec(textField(claims, "scp") ?? "") ?? [];
-  if (!base || !job) throw failed("upload", "this runner has no artifact service");
-  const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
-  return async (method: string, fields: object, result: string): Promise<string> => {
-    const url = new URL(`/twirp/github.actions.results.api.v1.ArtifactService/${method}`, base).href;
-    const body = JSON.stringify({ workflow_run_backend_id: run, workflow_job_run_backend_id: job, ...fields });
-    const response = await send("upload", url, { method: "POST", headers, body }, waiting);
-    const answer = parseJson(await readText(response, 65_536).catch(() => undefined));
-    // Protobuf's JSON allows both spellings.
-    const value = textField(answer, result) ?? textField(answer, result.replace(/[A-Z]/g, "_$&").toLowerCase());
-    // A refusal leaves the field at its default.
-    if (!value || value === "0") throw failed("upload", "GitHub didn't accept it");
-    return value;
-  };
+/** The package takes no signal, so a cancelled job only stops waiting for it. */
+function untilAborted<Value>(work: Promise<Value>, signal: AbortSignal): Promise<Value> {
+  return new Promise((resolve, reject) => {
+    const listener = addAbortListener(signal, () => reject(signal.reason));
+    work.then(resolve, reject).finally(() => listener[Symbol.dispose]());
+  });
+}
+
+/** Never uses the error's message, because it can quote a signed URL. */
+function explainUploadError(error: unknown): string {
+  if (!(error instanceof Error)) return "the transfer failed";
+  if (error.name === "GHESNotSupportedError") return "this runner has no artifact service";
+  if (error.name === "InvalidResponseError") return "GitHub didn't accept it";
+  if (error.name === "UsageError") return "the storage quota is used up";
+  if ("statusCode" in error && typeof error.statusCode === "number") return `GitHub responded with ${error.statusCode}`;
+  return "the transfer failed";
 }
 
 /** Never shows the URL, because it can contain a signature. */
-async function send(action: string, url: string, init: RequestInit, { signal }: Waiting): Promise<Response> {
-  const response = await fetchRetrying(url, init, { signal, timeoutMs: transferTimeoutMs }).catch((error: unknown) => {
+async function fetchContent(url: string, { signal }: Waiting): Promise<Response> {
+  const response = await fetchRetrying(url, {}, { signal, timeoutMs: transferTimeoutMs }).catch((error: unknown) => {
     signal.throwIfAborted();
-    throw failed(action, describeFailure(error, transferTimeoutMs));
+    throw failed("download", describeFailure(error, transferTimeoutMs));
   });
-  if (!response.ok) throw failed(action, `GitHub responded with ${response.status}`);
+  if (!response.ok) throw failed("download", `GitHub responded with ${response.status}`);
   return response;
 }
 

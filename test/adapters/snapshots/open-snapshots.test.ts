@@ -6,7 +6,7 @@ import { delimiter, join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { S3mini } from "s3mini";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { startArtifactService } from "../../../simulators/services/start-artifact-service.ts";
 import { startHttpService } from "../../../simulators/services/start-http-service.ts";
 import { openArtifacts } from "../../../src/adapters/github/artifacts.ts";
@@ -184,7 +184,9 @@ describe("artifacts", () => {
       log: console,
       paced: false,
     });
-    const artifacts = openArtifacts(github, { repositoryUrl: "", runUrl: "", environment: service.environment });
+    const artifacts = openArtifacts(github, { repositoryUrl: "", runUrl: "" });
+    for (const [name, value] of Object.entries(service.environment)) vi.stubEnv(name, value);
+    atEnd(async () => void vi.unstubAllEnvs());
     return {
       repository,
       ...(await open({ artifact: true, keep: { last: 1 } }, { openArtifacts: async () => artifacts })),
@@ -214,6 +216,15 @@ describe("artifacts", () => {
     expect(await days()).toEqual([20, 19]);
     expect(await readLatest()).toEqual(makeSnapshot(4));
   });
+
+  test.each([{ ACTIONS_RUNTIME_TOKEN: "" }, { GITHUB_SERVER_URL: "https://github.example.com" }])(
+    "keep() fails if the upload does, with %o",
+    async (variables) => {
+      const { save } = await openOnGitHub("write");
+      for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
+      await expect(save(19)).rejects.toMatchObject({ code: "snapshot_store_failed" });
+    },
+  );
 
   test("keep() counts the copies of an artifact once", async () => {
     const { repository, save } = await openOnGitHub("write");
