@@ -96,9 +96,21 @@ const requiredBuiltins: Plugin = {
   },
 };
 
+/**
+ * Leaves out unzip-stream, because its dependency `buffers` has no licence: https://github.com/actions/toolkit/issues/2392.
+ * `@actions/artifact` needs it only for downloads, and we use that package only for uploads.
+ */
+const withoutUnzip: Plugin = {
+  name: "without-unzip",
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /^unzip-stream$/ }, ({ path }) => ({ path, namespace: "omitted" }));
+    onLoad({ filter: /.*/, namespace: "omitted" }, () => ({ contents: "export default undefined;" }));
+  },
+};
+
 export const buildOptions = {
   bundle: true,
-  plugins: [requiredBuiltins],
+  plugins: [requiredBuiltins, withoutUnzip],
   format: "esm",
   platform: "node",
   // The oldest version that the CLI runs on.
