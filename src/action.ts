@@ -1,7 +1,7 @@
 /** The action's entry point. Most events are unrelated comments, and end here without loading any library. */
-import { screenEvent } from "./action/screen-comment.ts";
+import { screenRun } from "./action/screen-comment.ts";
 
-const reason = screenEvent(process.env);
+const reason = screenRun(process.env);
 if (reason === undefined) {
   const { runMainStep } = await import("./action/main.ts");
   await runMainStep();

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { type Fields, fieldsOf, isBot } from "./payload.ts";
 
 /** Returns the reason to ignore the run's event, if it is a comment that can't be a command. */
-export function screenEvent(environment: NodeJS.ProcessEnv): string | undefined {
+export function screenRun(environment: NodeJS.ProcessEnv): string | undefined {
   if (environment["GITHUB_EVENT_NAME"] !== "issue_comment") return undefined;
 
   return screenComment(readPayload(environment["GITHUB_EVENT_PATH"]));

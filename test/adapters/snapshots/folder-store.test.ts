@@ -31,6 +31,7 @@ describe("without encryption", () => {
     const store = createFolderStore({ directory, recipients: [] });
     const kept = await store.keep({ name, chunks: inChunks(bytes, 1024) }, { signal });
     expect(kept).toEqual({
+      file: { name: `${name}.db`, bytes: bytes.length, hash: createHash("sha256").update(bytes).digest("hex") },
       name,
       location: join(directory, `${name}.db`),
       bytes: bytes.length,
