@@ -23,11 +23,12 @@ export function requirePlan(ports: OperatePorts, world: World, process: Process)
     // Each new operation passes its plan to this port before the first write. A resumed one passes what is left.
     signApproval: (record, plan) => {
       const details = { commandText: record.command, requester: "", risk: "change", next: { kind: "starts" } } as const;
-      if (!world.plans.has(record.id)) world.plans.set(record.id, plannedJson(describePreparation(plan, details)));
+      const key = keyOf(record);
+      if (!world.plans.has(key)) world.plans.set(key, plannedJson(describePreparation(plan, details)));
       return ports.signApproval?.(record, plan);
     },
     onOperation: (progress) => {
-      operation = progress.id;
+      operation = keyOf(progress);
       ports.onOperation(progress);
     },
     write: {
@@ -36,6 +37,11 @@ export function requirePlan(ports: OperatePorts, world: World, process: Process)
       kubernetes: checked(ports.write.kubernetes, kubernetesWrites(world), check),
     },
   };
+}
+
+/** On the virtual clock, two operations can start in the same millisecond, and then get the same id. */
+function keyOf({ id, command }: { readonly id: string; readonly command: string }): string {
+  return `${id} ${command}`;
 }
 
 /** What each call of a port writes. A new call doesn't compile until it is listed. */
