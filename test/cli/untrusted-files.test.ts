@@ -74,6 +74,7 @@ describe("the CLI on another branch", () => {
 
   const program = (text: string) => text.replace("store.sh", '-c, ": > ran"');
   const host = (text: string) => text.replace(trusted, "akeyless: { gateway: https://127.0.0.1:1 }");
+  const padded = (text: string) => text + "#".repeat(5_000_000);
   const comment = (text: string) => `${text}# changed\n`;
 
   test.each([
@@ -81,6 +82,7 @@ describe("the CLI on another branch", () => {
     { name: "a program", path: settings, edit: program, line: "diff" },
     { name: "a program", path: settings, edit: program, line: "apply all --yes" },
     { name: "a host", path: settings, edit: host, line: "render talos-m01" },
+    { name: "a script too large to read", path: "store.sh", edit: padded, line: "render talos-m01" },
     { name: "a script", path: "store.sh", edit: comment, line: "render talos-m01" },
   ])("asks before $line uses $name of that branch", async ({ path, edit, line }) => {
     expect(await (await checkOut(path, edit))(line)).toEqual({ asks: true, ran: false });

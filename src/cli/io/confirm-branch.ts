@@ -58,12 +58,26 @@ function describe(section: string, values: object): readonly string[] {
 
 /** A command such as `[sh, scripts/secrets.sh]` runs the branch's copy of that file. */
 async function describeScripts(args: readonly string[], files: RepositoryFiles): Promise<readonly string[]> {
+  const words = args.join(" ").match(/[\w./-]{1,200}/g) ?? [];
+  const paths = words.map((word) => posix.normalize(word)).filter((path) => !/^(\.\.)?\//.test(path));
+
   const lines: string[] = [];
-  for (const path of new Set(args.join(" ").match(/[\w./-]{1,200}/g))) {
-    const text = await files.read(posix.normalize(path)).catch(ignoreUserError);
-    if (text !== undefined) lines.push(`${path}, which secrets.commands uses (SHA-256 ${sha256(text)})`);
+  for (const path of new Set(paths)) {
+    const content = await identifyFile(path, files);
+    if (content !== undefined) lines.push(`${path}, which secrets.commands uses (${content})`);
   }
   return lines;
+}
+
+/** A shell also runs a file that is too large or isn't text. Such a file never equals that of another revision. */
+async function identifyFile(path: string, files: RepositoryFiles): Promise<string | undefined> {
+  try {
+    const text = await files.read(path);
+    return text === undefined ? undefined : `SHA-256 ${sha256(text)}`;
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return `can't be compared in ${files.revision}`;
+  }
 }
 
 function ignoreUserError(error: unknown): undefined {
