@@ -62,6 +62,21 @@ describe("a merge", () => {
     expect(cluster.writes()).toEqual([]);
   });
 
+  it("that asks needs its original plan, not a copy that was posted after the review began", async () => {
+    const { open, label, merge, world, cluster } = await start();
+    const pull = await open(label());
+
+    await merge(pull, "carol", {
+      async review(run, environment) {
+        const plan = pull.comments.pop() ?? expect.fail("no plan");
+        pull.comments.push({ ...plan, id: plan.id + 1000 });
+        world.review(run, environment, "bob", "approved");
+      },
+    });
+    expect(cluster.writes()).toEqual([]);
+    expect(last(pull)).toContain("was replaced");
+  });
+
   it("doesn't grant its own permission", async () => {
     const { open, label, merge, read, cluster } = await start();
     const pull = await open({ ...label(), [settings]: read(settings).replace("[bob]", "[bob, carol]") });

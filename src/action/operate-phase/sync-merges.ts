@@ -31,11 +31,7 @@ export async function syncMerges(job: Job, cancel: Cancel): Promise<void> {
     ? verifyReview(planned, branch, repository)
     : withMergeContext(branch, connector, findApprovedSync));
   if (sync === undefined) return publisher.log.info("Nothing to do: the sync is no longer due");
-  if (isReviewed) {
-    const place = mergeNoticePlace(planned.pullRequest ?? 0, cluster);
-    const subject = { place, digest: planned.digest, signer: await connector.signerFor(cluster) };
-    await requireSignedPlan(subject, planned.lastComment, repository);
-  }
+  if (isReviewed) await verifyNotice(planned, sync, branch, job);
 
   const ports = { ...syncPorts(sync, branch), handOver: () => runAgain(repository) };
   const verified = { ...toOperation(sync, planned, branch, repository), ports };
@@ -65,6 +61,25 @@ async function verifyReview(planned: PlannedOperation, branch: Branch, repositor
     validAt: sha,
     digest,
   };
+}
+
+/** Checks that the reviewed plan is still shown. If not, it tells the pull request. @throws UserError `plan_unseen` */
+async function verifyNotice(
+  planned: PlannedOperation,
+  { origin }: ApprovedSync,
+  { cluster, history }: Branch,
+  job: Job,
+) {
+  const { digest, lastComment, pullRequest: number = 0 } = planned;
+  const subject = { place: mergeNoticePlace(number, cluster), digest, signer: await job.connector.signerFor(cluster) };
+
+  try {
+    await requireSignedPlan(subject, lastComment, job.repository);
+  } catch (error) {
+    const pull = { number, by: origin.requester };
+    if (error instanceof UserError) await history.notify(pull, { kind: "outdated", reason: error.message });
+    throw error;
+  }
 }
 
 function toOperation(

@@ -1,5 +1,6 @@
 /** The plan phase of the sync workflow: follows the merges of each cluster, and outputs the syncs to execute. */
 import { awaitMergeLink } from "../../adapters/github/merges.ts";
+import { listOwnComments } from "../../adapters/github/own-comments.ts";
 import { chooseClusters } from "../../cluster/choose-cluster.ts";
 import { type Cluster, usesSyncWorkflow } from "../../cluster/cluster.ts";
 import { UserError } from "../../errors.ts";
@@ -7,7 +8,7 @@ import { followMerges } from "../../on-merge.ts";
 import { realPace } from "../../real-pace.ts";
 import { openMergeHistory, readBranch, withMergeContext } from "../command/merge-history.ts";
 import { encodeOperations, type PlannedOperation } from "../command/planned-operation.ts";
-import { findReviewers } from "../command/post-merge-notice.ts";
+import { findReviewers, mergeNoticePlace } from "../command/post-merge-notice.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeOutputs } from "../job/outputs.ts";
 
@@ -54,6 +55,9 @@ async function planCluster(cluster: Cluster, sha: string, { connector, publisher
   const { notice, plan, pull } = decision;
   const environment = notice.kind === "asked" && (await findReviewers(cluster, repository));
   if (!environment || plan === undefined) return undefined;
+
+  const posted = await listOwnComments(repository.github, mergeNoticePlace(pull.number, cluster), repository);
+  const lastComment = posted.at(-1)?.id ?? 0;
   const { value: digest, parts } = plan.digest;
-  return { command: "sync", digest, parts, sha, environment, pullRequest: pull.number };
+  return { command: "sync", digest, parts, sha, environment, pullRequest: pull.number, lastComment };
 }
