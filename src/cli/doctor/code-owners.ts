@@ -2,8 +2,8 @@
  * A required review alone doesn't protect the workflows: a writer can approve a pull request of their second account,
  * or one that their own workflow has pushed to. So .github needs a code owner.
  */
-import type { CallOptions } from "../../adapters/github/connect-github.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import type { Waiting } from "../../health/probes.ts";
 
 export interface CodeOwners {
   readonly path: string;
@@ -15,7 +15,7 @@ export interface CodeOwners {
 const preferredPath = ".github/CODEOWNERS";
 
 /** Reads the CODEOWNERS file that GitHub uses. It must cover .github and itself. */
-export async function readCodeOwners(files: RepositoryFiles, options: CallOptions): Promise<CodeOwners> {
+export async function readCodeOwners(files: RepositoryFiles, options: Waiting): Promise<CodeOwners> {
   for (const path of [preferredPath, "CODEOWNERS", "docs/CODEOWNERS"]) {
     const text = await files.read(path, options);
     if (text === undefined) continue;

@@ -6,6 +6,7 @@ import { readEnvironmentRules } from "../../adapters/github/environment.ts";
 import type { Lookup } from "../../adapters/github/github-error.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import type { Waiting } from "../../health/probes.ts";
 import { checkBranches } from "./check-environment.ts";
 import { reviewedEnvironment } from "./check-settings.ts";
 import { type CodeOwners, readCodeOwners } from "./code-owners.ts";
@@ -30,7 +31,7 @@ export const writersAreAdmins = {
 };
 
 /** Reads the branch rules, the environments and the names of the secrets. */
-export async function examineCredentials(github: GitHub, subject: Subject, options: CallOptions): Promise<Findings> {
+export async function examineCredentials(github: GitHub, subject: Subject, options: Waiting): Promise<Findings> {
   const { clusters, defaultBranch } = subject;
   const rules = await readBranchRules(github, defaultBranch, options);
   if (rules.kind === "unavailable") {
