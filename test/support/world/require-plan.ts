@@ -23,12 +23,13 @@ export function requirePlan(ports: OperatePorts, world: World, process: Process)
     // Each new operation passes its plan to this port before the first write. A resumed one passes what is left.
     signApproval: (record, plan) => {
       const details = { commandText: record.command, requester: "", risk: "change", next: { kind: "starts" } } as const;
-      const key = keyOf(record);
-      if (!world.plans.has(key)) world.plans.set(key, plannedJson(describePreparation(plan, details)));
+      // On the virtual clock, two operations can start in the same millisecond, and then get the same id.
+      const isResumed = world.plans.get(record.id)?.command === record.command;
+      if (!isResumed) world.plans.set(record.id, plannedJson(describePreparation(plan, details)));
       return ports.signApproval?.(record, plan);
     },
     onOperation: (progress) => {
-      operation = keyOf(progress);
+      operation = progress.id;
       ports.onOperation(progress);
     },
     write: {
@@ -37,11 +38,6 @@ export function requirePlan(ports: OperatePorts, world: World, process: Process)
       kubernetes: checked(ports.write.kubernetes, kubernetesWrites(world), check),
     },
   };
-}
-
-/** On the virtual clock, two operations can start in the same millisecond, and then get the same id. */
-function keyOf({ id, command }: { readonly id: string; readonly command: string }): string {
-  return `${id} ${command}`;
 }
 
 /** What each call of a port writes. A new call doesn't compile until it is listed. */
