@@ -51,6 +51,14 @@ export interface CommandSpec<Name extends CommandName = CommandName, Field exten
   readonly risk: Risk;
   /** Reads the pull request's commit, so it accepts `@<commit>`. */
   readonly usesCommit: boolean;
+  /** Selects no nodes but changes all of them, so it needs permission for both roles. */
+  readonly changesAllNodes?: boolean;
+  /** Can send a whole config, with the cluster's keys, to a machine in maintenance mode. */
+  readonly installsMachines?: boolean;
+  /** Its nodes are down already or go down together, instead of one at a time. */
+  readonly isRecovery?: boolean;
+  /** When it is resumed by running it again, because `continue` would find no Kubernetes API or no journal. */
+  readonly resumesByRerun?: "always" | "until-etcd-runs";
   readonly sources: readonly CommandSource[];
   readonly args: readonly ArgumentSpec<Field>[];
   readonly flags: readonly FlagSpec<Field>[];

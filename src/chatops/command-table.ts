@@ -37,6 +37,11 @@ export function findCommand(name: string): CommandSpec | undefined {
   return commandTable.find((spec) => namesOf(spec).includes(name));
 }
 
+/** Finds the command of a line in canonical form, such as `etcd snapshot --cluster main`. */
+export function findCommandOfLine(line: string): CommandSpec | undefined {
+  return commandTable.find(({ name }) => line === name || line.startsWith(`${name} `));
+}
+
 export function namesOf({ name, aliases }: CommandSpec): readonly string[] {
   return [name, ...aliases];
 }
@@ -61,7 +66,7 @@ export function isCredentialCommand(command: Command): command is Command & Cred
 
 /** Checks whether the command can send a whole config, with the cluster's keys, to a machine in maintenance mode. */
 export function installsMachines({ name }: Command): boolean {
-  return ["bootstrap", "join", "replace", "restore"].includes(name);
+  return entries[name].installsMachines === true;
 }
 
 /** Empty if the command is for the whole cluster. */

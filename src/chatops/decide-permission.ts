@@ -1,6 +1,7 @@
 /** Applies the permission rules. The first matching rule decides. If no rule matches, the command is denied. */
+
 import type { Command, CommandName } from "./command.ts";
-import { commandTable, riskOf } from "./command-table.ts";
+import { commandTable, findCommand, riskOf } from "./command-table.ts";
 import {
   isRuled,
   type NodeRole,
@@ -45,15 +46,12 @@ function needsRequest(name: CommandName): PermissionDecision {
 
 const bothRoles: readonly NodeRole[] = ["controlplane", "worker"];
 
-/** These select no nodes, but change all of them. */
-const clusterWide: readonly CommandName[] = ["bootstrap", "reset-cluster", "restore", "upgrade-k8s"];
-
 /** In the result, undefined stands for the rules without `nodes`. */
 export function rolesToCheck(
   name: CommandName,
   nodeRoles: readonly (NodeRole | undefined)[],
 ): readonly (NodeRole | undefined)[] {
-  if (clusterWide.includes(name)) return [undefined, ...bothRoles];
+  if (findCommand(name)?.changesAllNodes) return [undefined, ...bothRoles];
   if (nodeRoles.length === 0) return [undefined];
   return [...new Set(nodeRoles.flatMap((role) => (role === undefined ? bothRoles : [role])))];
 }

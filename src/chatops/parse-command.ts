@@ -1,8 +1,9 @@
 /** Parses one line from a comment, a label or a terminal into a command, or says which word is wrong. */
+
 import { nearestName } from "../nearest-name.ts";
 import { type Command, type CommandName, type DestroyCommand, type StageName, stageNames } from "./command.ts";
 import type { ArgumentSpec, CommandSpec } from "./command-spec.ts";
-import { commandNames, commandTable, findCommand, namesOf } from "./command-table.ts";
+import { commandNames, commandTable, findCommand, namesOf, nameToConfirm } from "./command-table.ts";
 import { formatCommand } from "./format-command.ts";
 import {
   catchProblem,
@@ -99,7 +100,7 @@ function checkConfirmation(command: DestroyCommand, selectors: readonly PlacedSe
     throw new ParseError("confirmation_wrong", "--confirm doesn't match the node's name", span, { nearest: bare });
   }
   const message = `${name} must be confirmed with the node's name`;
-  const hint = `Type: /talos ${formatCommand({ ...command, confirm: bare })}`;
+  const hint = `Type: ${confirmedLine(command)}`;
   const problem = { code: "confirmation_missing", message, ...spanOf(span), hint } as const;
   return { kind: "unconfirmed", command, selectors, problem };
 }
@@ -108,9 +109,15 @@ function checkConfirmation(command: DestroyCommand, selectors: readonly PlacedSe
 function checkClusterConfirmation(command: DestroyCommand, span: Span): ValidCommand {
   if (command.confirm !== undefined || command.dryRun) return { kind: "command", command, selectors: [] };
   const message = `${command.name} must be confirmed with the cluster's name`;
-  const hint = `Type: /talos ${formatCommand({ ...command, confirm: command.cluster ?? "<cluster>" })}`;
+  const hint = `Type: ${confirmedLine(command)}`;
   const problem = { code: "confirmation_missing", message, ...spanOf(span), hint } as const;
   return { kind: "unconfirmed", command, selectors: [], problem };
+}
+
+/** Writes the comment that runs a destructive command, with its `--confirm`. */
+export function confirmedLine(command: DestroyCommand): string {
+  const confirm = nameToConfirm(command, command.cluster ?? "<cluster>");
+  return `/talos ${formatCommand({ ...command, confirm })}`;
 }
 
 interface Arguments {

@@ -5,7 +5,7 @@ import type { Command } from "./command.ts";
 import type { CommandSpec } from "./command-spec.ts";
 import { commandTable, namesOf } from "./command-table.ts";
 import { formatCommand, labelForm, labelName, usageOf } from "./format-command.ts";
-import { parseWords } from "./parse-command.ts";
+import { confirmedLine, parseWords } from "./parse-command.ts";
 import { type ParsedCommand, spanOf } from "./parsed-command.ts";
 import type { Word } from "./split-words.ts";
 
@@ -38,7 +38,7 @@ function suggestCommand(typed: string, name: Word): ParsedCommand | undefined {
 }
 
 function suggestComment(spec: CommandSpec, parsed: ParsedCommand, name: Word): ParsedCommand {
-  const confirmed = parsed.kind === "unconfirmed" ? parsed.problem.hint?.replace(/^Type: /, "") : undefined;
+  const confirmed = parsed.kind === "unconfirmed" ? confirmedLine(parsed.command) : undefined;
   const hint = spec.sources.includes("comment")
     ? `Comment instead: ${confirmed ?? `/talos ${usageOf(spec)}`}`
     : `Run in a terminal: talos-chatops ${usageOf(spec)}`;

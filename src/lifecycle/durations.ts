@@ -7,9 +7,8 @@ export type WorkKind = "config" | "reboot" | "upgrade" | "kubernetes";
 /** Seconds per node, from the latest operation that did this kind of work. */
 export type Durations = Readonly<Partial<Record<WorkKind, number>>>;
 
-export function measureDurations({ command, nodes }: Pick<OperationProgress, "command" | "nodes">): Durations {
-  // A try waits on purpose, and a staged config isn't applied yet.
-  if (!/^(apply|reboot|sync|upgrade)\b/.test(command) || /\b(try|staged)\b/.test(command)) return {};
+/** Averages the time that the nodes took for each kind of work. */
+export function measureDurations({ nodes }: Pick<OperationProgress, "nodes">): Durations {
   const byKind = Map.groupBy(nodes.flatMap(measureNode), ({ kind }) => kind);
   return Object.fromEntries(
     [...byKind].map(([kind, all]) => [kind, Math.ceil(sum(all.map(({ ms }) => ms)) / all.length / 1000)]),

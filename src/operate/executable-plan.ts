@@ -27,6 +27,8 @@ export interface ExecutablePlan {
   /** The nodes on which it replaces the change of a failed operation. */
   readonly undone?: readonly string[] | undefined;
   readonly takesSnapshot: boolean;
+  /** Its durations are stored for later estimates. */
+  readonly isTimed?: boolean | undefined;
   readonly suggestedChange?: SuggestedChange;
   /** Only for `sync`. */
   readonly rounds?: readonly Round[];

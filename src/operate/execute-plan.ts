@@ -259,7 +259,7 @@ async function close(result: ExecutionResult, journal: Journal, context: Operati
     // A resumed operation may have seen only the end of a node's work.
     const isWhole =
       result.state === "succeeded" && !context.previous?.nodes.some(({ state, step }) => step && state !== "done");
-    const durations = isWhole ? measureDurations(context.progress.current()) : undefined;
+    const durations = isWhole && context.plan.isTimed ? measureDurations(context.progress.current()) : undefined;
     await journal.close(result.state, await isUnfinished(result, context), result.reason?.code, durations);
     if (result.state !== "handed-over") return result;
     await ports.handOver?.(id);

@@ -32,7 +32,8 @@ export async function prepare(
   requireClusterName(request);
 
   const inputs = await readInputs(definition, request, ports, waiting);
-  const plan = await definition.plan(request, inputs, ports, waiting);
+  const draft = await definition.plan(request, inputs, ports, waiting);
+  const plan = { ...draft, isTimed: definition.isTimed?.(request.command) };
   const lock = options.lock ?? (await readLock(inputs.observation, ports.access, waiting));
   return withCommonGates(await withNewSchematics(plan, inputs, ports), request, { ...inputs, lock }, ports);
 }

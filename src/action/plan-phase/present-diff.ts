@@ -23,7 +23,12 @@ export type ClusterDiff = DiffTexts & {
   /** Why the step must fail. */
   readonly failure?: string;
 } & (
-    | { readonly kind: "planned"; readonly result: PlanResult }
+    | {
+        readonly kind: "planned";
+        readonly result: PlanResult;
+        /** False if the texts have only counts, because redaction failed. */
+        readonly showsDetails: boolean;
+      }
     | { readonly kind: "failed"; readonly cluster: string | undefined; readonly error: unknown }
   );
 
@@ -49,11 +54,13 @@ export function presentDiff(
     summary: renderSummary(safe, { ...links, ...review }),
     issue: renderDriftIssue(safe, links),
   };
+  const showsDetails = isClean(listTexts(texts), redactor);
   const countsOnly = sameText(`${headline}.\n\n${redactionFailed}`, headline, texts.check.conclusion);
   return {
     kind: "planned",
     result,
-    ...(isClean(listTexts(texts), redactor) ? texts : countsOnly),
+    showsDetails,
+    ...(showsDetails ? texts : countsOnly),
     drift: differs ? "drifted" : unreachable + invalid > 0 ? "unknown" : "clean",
     ...((mustFail || invalid > 0) && { failure: `${safe.cluster}: ${headline}` }),
   };

@@ -2,7 +2,6 @@ import { openSigner, signComment } from "../../on-merge/signatures.ts";
 import type { SafePlan } from "../../redaction/redacted.ts";
 import { isInvalid } from "../../report/plan/summarize-plan.ts";
 import { isCutOff } from "../../report/text/pack-pieces.ts";
-import { redactionFailed } from "../job/publisher.ts";
 import type { Target } from "../job/repository.ts";
 import type { ClusterDiff } from "./present-diff.ts";
 
@@ -11,8 +10,7 @@ export function signPlan(diff: ClusterDiff, target: Target, writeIds: readonly s
   const { pullRequest, sha: headSha, settingsSha: base } = target;
   if (diff.kind !== "planned" || pullRequest === undefined) return diff;
   const { safe, evidence } = diff.result;
-  const isComplete =
-    findUncompared(safe).length === 0 && !diff.summary.includes(redactionFailed) && !isCutOff(diff.comment);
+  const isComplete = findUncompared(safe).length === 0 && diff.showsDetails && !isCutOff(diff.comment);
   const signer = isComplete && openSigner(evidence);
   if (!signer) return diff;
 

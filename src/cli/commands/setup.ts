@@ -1,5 +1,6 @@
 /** Compares the repository with what the chosen mode needs, asks once, then changes what is out of date. */
 
+import { isRefused } from "../../adapters/github/github-error.ts";
 import { findSetupBranch } from "../../adapters/github/setup-pull-request.ts";
 import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.ts";
 import { UserError } from "../../errors.ts";
@@ -146,7 +147,7 @@ function formatSteps({ output: { terminal } }: CommandCall, heading: string, ste
 
 /** The adapter's hints are about a workflow's token. */
 function withUserTokenHint(error: unknown): unknown {
-  if (!(error instanceof UserError) || !/permissions:|github-token|run's log/.test(error.hint ?? "")) return error;
+  if (!(error instanceof UserError) || error.code !== "github_failed" || !isRefused(error)) return error;
   const hint =
     "Use a repository admin's token with the scopes repo and workflow. With gh, run gh auth refresh -s workflow.";
   return new UserError(error.message, { code: error.code, hint, cause: error.cause });

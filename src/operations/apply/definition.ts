@@ -22,6 +22,8 @@ export const applyOperation: OperationDefinition<OperationCommandOf<"apply">> = 
   traits: { lock: "optional", deploysRepository: true, appliesConfig: true },
   usesDiff: () => true,
   limitDiff: withoutUpgrade,
+  // A try waits on purpose, and a staged config isn't applied yet.
+  isTimed: ({ mode }) => mode !== "try" && mode !== "staged",
 
   async plan(spec, inputs, ports, waiting) {
     const { command, cluster } = spec;

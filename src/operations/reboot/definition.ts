@@ -6,6 +6,7 @@ import { planNodes } from "../../operate/plan-nodes.ts";
 /** Drains and reboots nodes. */
 export const rebootOperation: OperationDefinition<OperationCommandOf<"reboot">> = {
   traits: { lock: "optional", otherRoles: ["os:operator"] },
+  isTimed: () => true,
 
   plan: (spec, inputs, ports, waiting) =>
     planNodes(spec, inputs, ports, waiting, {

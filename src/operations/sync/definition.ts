@@ -16,5 +16,6 @@ export const syncOperation: OperationDefinition<OperationCommandOf<"sync">> = {
   },
   usesDiff: () => true,
   limitDiff: (node) => ({ ...node, notes: node.notes.filter(({ code }) => !plannedBySync.includes(code)) }),
+  isTimed: () => true,
   plan: prepareSync,
 };

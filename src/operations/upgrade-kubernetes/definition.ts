@@ -6,5 +6,6 @@ import { kubernetesTraits } from "./traits.ts";
 /** Upgrades Kubernetes, component by component. */
 export const kubernetesOperation: OperationDefinition<OperationCommandOf<"upgrade-k8s">> = {
   traits: kubernetesTraits,
+  isTimed: () => true,
   plan: prepareKubernetes,
 };

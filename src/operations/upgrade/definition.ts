@@ -14,6 +14,7 @@ export const upgradeOperation: OperationDefinition<OperationCommandOf<"upgrade">
   traits: { lock: "optional", deploysRepository: true, needsHealthyMember: () => true },
   usesDiff: ({ version, image }) => version === undefined && image === undefined,
   limitDiff: withoutConfig,
+  isTimed: () => true,
 
   plan: (spec, inputs, ports, waiting) =>
     planNodes(spec, inputs, ports, waiting, {

@@ -1,4 +1,5 @@
 import type { OperationCommand, Risk } from "../../chatops/command.ts";
+import { findCommandOfLine } from "../../chatops/command-table.ts";
 import type { Node, Role } from "../../cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
@@ -136,8 +137,7 @@ export function describeScope({ command, nodes, stages }: OperationPlanView): st
   }
   const changing = nodes.filter((node) => !node.unchanged);
   if (changing.length === 0) return undefined;
-  // These nodes are down already, or go down together.
-  if (/^(join|replace|restore|reset-cluster)\b/.test(command)) return plural(changing.length, "node");
+  if (findCommandOfLine(command)?.isRecovery) return plural(changing.length, "node");
   const down = changing.filter((node) => node.disruptive).length;
   if (changing.length === 1) return `1 node, which ${down === 0 ? "stays up" : "goes down"}`;
   return `${changing.length} nodes, one at a time; ${down || "none"} ${down === 1 ? "goes" : "go"} down`;

@@ -1,5 +1,6 @@
 /** One log line for each event between two progress updates. */
 
+import { findCommandOfLine } from "../../chatops/command-table.ts";
 import type { ErrorCode } from "../../errors.ts";
 import type { NodeProgress, OperationProgress, StepProgress } from "../../lifecycle/operation.ts";
 import { isFinal } from "../../lifecycle/operation.ts";
@@ -73,7 +74,8 @@ export function resumesByRerun({ command, nodes, findings }: Safe<OperationProgr
   if (findings.some(({ code }) => code === "lock_unavailable")) return true;
 
   const isRestored = nodes.some(({ steps }) => steps.some(({ name }) => name === "wait"));
-  return /^(bootstrap|etcd snapshot|reset-cluster)\b/.test(command) || (command.startsWith("restore ") && !isRestored);
+  const when = findCommandOfLine(command)?.resumesByRerun;
+  return when === "always" || (when === "until-etcd-runs" && !isRestored);
 }
 
 /** Failures that the same command at the same commit would run into again. Their own hint names the next step. */

@@ -27,9 +27,11 @@ export interface CallFailure {
   readonly absent: boolean;
   /** The node may have received the call, but no response arrived. */
   readonly unanswered: boolean;
+  /** The problem's message already says which action failed. */
+  readonly namesAction?: boolean;
 }
 
-type Marks = Partial<Pick<CallFailure, "lost" | "elsewhere" | "absent" | "unanswered">>;
+type Marks = Partial<Pick<CallFailure, "lost" | "elsewhere" | "absent" | "unanswered" | "namesAction">>;
 
 export const aboutEndpoint = (problem: NodeProblem, marks: Marks = {}): CallFailure => ({
   ...{ problem, about: "endpoint", lost: false, elsewhere: true, absent: false, unanswered: false },
@@ -44,7 +46,7 @@ export const aboutNode = (problem: NodeProblem, marks: Marks = {}): CallFailure 
 export function timedOut({ node, endpoint, action, limitMs }: Attempt): CallFailure {
   const message = `Cannot ${action}: ${node.name} didn't respond through ${endpoint.label} within ${limitMs / 1000} s`;
   const hint = "Check the node's console. It may be frozen or overloaded.";
-  return aboutNode({ kind: "timeout", message, hint }, { elsewhere: true, unanswered: true });
+  return aboutNode({ kind: "timeout", message, hint }, { elsewhere: true, unanswered: true, namesAction: true });
 }
 
 export const checkEndpoint = "Check that the node is on and that the talosconfig's endpoints are correct.";

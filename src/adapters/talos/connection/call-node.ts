@@ -32,12 +32,14 @@ export class NodeCallError extends Error {
   readonly problem: NodeProblem;
   readonly absent: boolean;
   readonly unanswered: boolean;
+  readonly namesAction: boolean;
 
-  constructor({ problem, absent, unanswered }: CallFailure) {
+  constructor({ problem, absent, unanswered, namesAction = false }: CallFailure) {
     super(problem.message);
     this.problem = problem;
     this.absent = absent;
     this.unanswered = unanswered;
+    this.namesAction = namesAction;
   }
 }
 
@@ -172,13 +174,16 @@ function userErrorIn(error: unknown): UserError | undefined {
 
 /** The talosconfig was read again for a new connection, and is no longer valid. */
 function fromUserError({ message, hint }: UserError): CallFailure {
-  return aboutEndpoint({ kind: "credential", message, ...(hint === undefined ? {} : { hint }) });
+  return aboutEndpoint({ kind: "credential", message, ...(hint === undefined ? {} : { hint }) }, { namesAction: true });
 }
 
 function undecodable({ node, action }: Attempt): CallFailure {
-  return aboutNode({
-    kind: "unsupported",
-    message: `Cannot ${action}: ${node.name} sent an unexpected response`,
-    hint: "Update talos-chatops. This Talos version may be too new for it.",
-  });
+  return aboutNode(
+    {
+      kind: "unsupported",
+      message: `Cannot ${action}: ${node.name} sent an unexpected response`,
+      hint: "Update talos-chatops. This Talos version may be too new for it.",
+    },
+    { namesAction: true },
+  );
 }

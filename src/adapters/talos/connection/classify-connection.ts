@@ -31,7 +31,10 @@ export function classifyConnection(error: DialError | ConnectError, attempt: Att
 function classifyCall(error: ConnectError, attempt: Attempt): CallFailure {
   if (error.code === Code.DeadlineExceeded) return timedOut(attempt);
   if (error.code === Code.ResourceExhausted) {
-    return aboutNode({ kind: "refused", message: `Cannot ${attempt.action}: the response is too large` });
+    return aboutNode(
+      { kind: "refused", message: `Cannot ${attempt.action}: the response is too large` },
+      { namesAction: true },
+    );
   }
   if (isNotGrpc(error)) return endpointFailure(otherProtocol, attempt);
   const unanswered = { unanswered: true };

@@ -41,23 +41,29 @@ function classifyNodeError({ code }: ConnectError, { node, action }: Attempt): C
     case Code.Unimplemented:
       return aboutNode(
         { kind: "unsupported", message: `${cannot} doesn't support this call`, hint: "Check its Talos version." },
-        { absent: true },
+        { absent: true, namesAction: true },
       );
     case Code.NotFound:
       return aboutNode(
         { kind: "maintenance", message: `${cannot} has none`, hint: "Check whether it is in maintenance mode." },
-        { absent: true },
+        { absent: true, namesAction: true },
       );
     case Code.FailedPrecondition:
     case Code.ResourceExhausted:
     case Code.Aborted:
-      return aboutNode({
-        kind: "refused",
-        message: `${cannot} isn't ready (${Code[code]})`,
-        hint: "Try again in a moment.",
-      });
+      return aboutNode(
+        {
+          kind: "refused",
+          message: `${cannot} isn't ready (${Code[code]})`,
+          hint: "Try again in a moment.",
+        },
+        { namesAction: true },
+      );
     default:
-      return aboutNode({ kind: "refused", message: `${cannot} returned an error (${Code[code]})`, hint: readNodeLog });
+      return aboutNode(
+        { kind: "refused", message: `${cannot} returned an error (${Code[code]})`, hint: readNodeLog },
+        { namesAction: true },
+      );
   }
 }
 
@@ -70,7 +76,7 @@ function classifyDenial(error: ConnectError, attempt: Attempt): CallFailure {
       hint: "Use control plane nodes as the talosconfig's endpoints. Workers don't forward requests.",
     });
   }
-  return aboutNode({ kind: "credential", ...missingRole(attempt) }, { absent: true });
+  return aboutNode({ kind: "credential", ...missingRole(attempt) }, { absent: true, namesAction: true });
 }
 
 /** This endpoint couldn't reach the node, but another one might. */

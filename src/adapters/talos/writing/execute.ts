@@ -84,13 +84,11 @@ const codes: Readonly<Record<NodeProblem["kind"], ErrorCode>> = {
 };
 
 function failureOf(
-  { problem, unanswered }: NodeCallError,
+  { problem, unanswered, namesAction }: NodeCallError,
   node: Node,
   { action, once }: ControlCall<unknown>,
 ): UserError {
-  const cannot = problem.message.startsWith("Cannot ")
-    ? problem.message
-    : `Cannot ${action} on ${node.name}: ${problem.message}`;
+  const cannot = namesAction ? problem.message : `Cannot ${action} on ${node.name}: ${problem.message}`;
   const code = codes[problem.kind];
   if (once === true && unanswered) {
     const hint = "Check the node's state before you try again.";
