@@ -14,47 +14,43 @@ import {
   type ScalarNode,
 } from "../config/tree/config-node.ts";
 import { isPlainSecret } from "../config/tree/encode-yaml.ts";
-import {
-  type ConfigDocument,
-  type DocumentId,
-  type MachineConfig,
-  resolvedKey,
-} from "../config/tree/machine-config.ts";
+import { type ConfigDocument, type MachineConfig, resolvedKey } from "../config/tree/machine-config.ts";
 import { Secret } from "../config/tree/secret.ts";
 import { compareTrees, needsQuotes } from "./compare-trees.ts";
 import { findDelays } from "./delayed-changes.ts";
+import { hasProposal, matchItems } from "./limit-guesses.ts";
 import type { Change, DocumentDiff, RebootForecast } from "./node-diff.ts";
 
-/** Checks that a live value is no secret to the author of the desired config. */
-export type IsKnown = (id: DocumentId, path: ConfigPath, text: string) => boolean;
-
 /** Returns the changed documents in the desired order, then the removed ones. Reordering isn't a change. */
-export function compareConfigs(
-  desired: MachineConfig,
-  live: MachineConfig,
-  isKnown?: IsKnown,
-): readonly DocumentDiff[] {
-  const liveByKey = new Map(live.documents.map((document) => [resolvedKey(document), document]));
-  const desiredKeys = new Set(desired.documents.map((document) => resolvedKey(document)));
-  const kept = desired.documents.flatMap((document) =>
-    compareDocument(document, liveByKey.get(resolvedKey(document)), isKnown),
-  );
-  const removed = live.documents.filter((document) => !desiredKeys.has(resolvedKey(document)));
+export function compareConfigs(desired: MachineConfig, live: MachineConfig): readonly DocumentDiff[] {
+  const pairs = pairDocuments(desired, live);
+  const kept = desired.documents.flatMap((document) => compareDocument(document, pairs.get(document)));
+
+  const paired = new Set(pairs.values());
+  const removed = live.documents.filter((document) => !paired.has(document));
   return [...kept, ...removed.map(removedDocument)];
 }
 
-function compareDocument(
-  desired: ConfigDocument,
-  live: ConfigDocument | undefined,
-  isKnown?: IsKnown,
-): readonly DocumentDiff[] {
+/** Maps each desired document to the live one of the same kind and name. */
+export function pairDocuments(
+  desired: MachineConfig,
+  live: MachineConfig,
+): ReadonlyMap<ConfigDocument, ConfigDocument> {
+  return matchItems(desired.documents, live.documents, {
+    groupOf: ({ id }) => id.kind,
+    keyOf: resolvedKey,
+    isProposed: ({ root }) => hasProposal(root.entries.get("name")),
+  });
+}
+
+function compareDocument(desired: ConfigDocument, live: ConfigDocument | undefined): readonly DocumentDiff[] {
   const tree = normaliseDocument(desired);
   if (live === undefined) {
     const change = { kind: "added", path: [], desired: tree, origin: tree.origin } as const;
     return [{ id: desired.id, kind: "added", desired: tree, changes: [change] }];
   }
   const liveTree = normaliseDocument(live);
-  const changes = compareTrees(tree, liveTree, [], isKnown?.bind(undefined, desired.id));
+  const changes = compareTrees(tree, liveTree);
   if (changes.length === 0) return [];
   return [{ id: desired.id, kind: "changed", desired: tree, live: orderLike(liveTree, tree), changes }];
 }

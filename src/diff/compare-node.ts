@@ -5,7 +5,7 @@ import type { DesiredNode } from "../config/desired-node.ts";
 import { nodeAt } from "../config/tree/config-node.ts";
 import { type MachineConfig, parseMachineConfig, rootDocument } from "../config/tree/machine-config.ts";
 import type { Note } from "../errors.ts";
-import { compareConfigs, forecastReboot, type IsKnown } from "./compare-configs.ts";
+import { compareConfigs, forecastReboot } from "./compare-configs.ts";
 import { checkImageChange, compareImages } from "./compare-images.ts";
 import { compareKubernetes, describeKubernetesChanges } from "./compare-kubernetes.ts";
 import { warnOfDangers } from "./dangers/find-dangers.ts";
@@ -14,8 +14,8 @@ import { describePending, pendingInstall } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";
 import type { NodeDiff } from "./node-diff.ts";
 
-export function compareNode(desired: DesiredNode, live: LiveNode, liveConfig: LiveConfig, isKnown?: IsKnown): NodeDiff {
-  const documents = compareConfigs(desired.config, liveConfig.config, isKnown);
+export function compareNode(desired: DesiredNode, live: LiveNode, liveConfig: LiveConfig): NodeDiff {
+  const documents = compareConfigs(desired.config, liveConfig.config);
   const kubernetes = compareKubernetes(desired, liveConfig.config);
   // A new image may only pin the version that runs. The gate of `apply` asks Kubernetes about it.
   const versionNotes = describeKubernetesChanges(kubernetes.filter((change) => change.live !== undefined));
@@ -84,7 +84,8 @@ export function checkIdentity({ node, config }: DesiredNode, live: LiveNode): re
     {
       code: "hostname_differs",
       severity: "warning",
-      message: `${node.name} has the hostname ${live.hostname.slice(0, 253)}, but its config sets ${hostname}`,
+      // The live hostname may come from a secret.
+      message: `The config of ${node.name} sets the hostname ${hostname}, but the node has another`,
       hint: "Check its address, unless you are renaming it. This may be another node.",
     },
   ];

@@ -1,25 +1,13 @@
 import { diffArrays } from "diff";
 import { parseNumber } from "../config/fields/parse-scalar.ts";
 import type { ConfigNode, ConfigPath, ListNode, MapNode, ScalarNode } from "../config/tree/config-node.ts";
-import { childrenOf, mapScalars, withText } from "../config/tree/config-node.ts";
-import { Secret } from "../config/tree/secret.ts";
+import { hasProposal } from "./limit-guesses.ts";
 import type { Change } from "./node-diff.ts";
 
-type IsKnownAt = (path: ConfigPath, text: string) => boolean;
-
-/**
- * Compares two normalised trees. A branch that only one side has is a single change.
- *
- * @param isKnown limits the live values by which list items are paired. Otherwise a list could test many guesses.
- */
-export function compareTrees(
-  desired: ConfigNode,
-  live: ConfigNode,
-  path: ConfigPath = [],
-  isKnown?: IsKnownAt,
-): readonly Change[] {
-  if (desired.kind === "map" && live.kind === "map") return compareMaps(desired, live, path, isKnown);
-  if (desired.kind === "list" && live.kind === "list") return compareLists(desired, live, path, isKnown);
+/** Compares two normalised trees. A branch that only one side has is a single change. */
+export function compareTrees(desired: ConfigNode, live: ConfigNode, path: ConfigPath = []): readonly Change[] {
+  if (desired.kind === "map" && live.kind === "map") return compareMaps(desired, live, path);
+  if (desired.kind === "list" && live.kind === "list") return compareLists(desired, live, path);
   return canonicalText(desired) === canonicalText(live) ? [] : [{ ...added(desired, path), kind: "changed", live }];
 }
 
@@ -50,13 +38,13 @@ function withoutSecret(node: ScalarNode): unknown {
   return typeof node.value === "object" && node.value !== null ? [node.value.references] : plainValue(node);
 }
 
-function compareMaps(desired: MapNode, live: MapNode, path: ConfigPath, isKnown?: IsKnownAt): readonly Change[] {
+function compareMaps(desired: MapNode, live: MapNode, path: ConfigPath): readonly Change[] {
   const changes: Change[] = [];
   for (const [key, value] of desired.entries) {
     const other = live.entries.get(key);
     const below = [...path, key];
     if (other === undefined) changes.push(added(value, below));
-    else changes.push(...compareTrees(value, other, below, isKnown));
+    else changes.push(...compareTrees(value, other, below));
   }
   for (const [key, value] of live.entries) {
     if (!desired.entries.has(key)) changes.push({ kind: "removed", path: [...path, key], live: value });
@@ -65,27 +53,22 @@ function compareMaps(desired: MapNode, live: MapNode, path: ConfigPath, isKnown?
 }
 
 /** Pairs the items between equal ones by position, so that an insertion doesn't make all later items look changed. */
-function compareLists(desired: ListNode, live: ListNode, path: ConfigPath, isKnown?: IsKnownAt): readonly Change[] {
+function compareLists(desired: ListNode, live: ListNode, path: ConfigPath): readonly Change[] {
   if (canonicalText(desired) === canonicalText(live)) return [];
 
-  const desiredKeys = pairingKeys(desired, path, isKnown && (() => true));
-  const ranges = pairRanges(desired, live, [desiredKeys, pairingKeys(live, path, isKnown)]);
+  // An item of a pull request is paired only by its position. Otherwise a list could test many guesses.
+  const desiredKeys = desired.items.map((item) => (hasProposal(item) ? "proposed" : canonicalText(item)));
+  const liveKeys = live.items.map((item) => canonicalText(item));
+  const ranges = pairRanges(desired, live, [desiredKeys, liveKeys]);
   return ranges.flatMap(({ desiredStart, liveStart, inserted, deleted }) => [
     ...inserted.flatMap((item, offset) => {
       const [old, below] = [deleted[offset], [...path, desiredStart + offset]];
-      return old === undefined ? [added(item, below)] : compareTrees(item, old, below, isKnown);
+      return old === undefined ? [added(item, below)] : compareTrees(item, old, below);
     }),
     ...deleted
       .map((item, offset): Change => ({ kind: "removed", path: [...path, liveStart + offset], live: item }))
       .slice(inserted.length),
   ]);
-}
-
-/** With `isKnown`, all secrets and unknown values look alike. */
-function pairingKeys(list: ListNode, path: ConfigPath, isKnown: IsKnownAt | undefined): string[] {
-  const mask = (node: ScalarNode, at: ConfigPath) =>
-    node.value instanceof Secret || !isKnown?.(at, node.text) ? withText(node, "?") : node;
-  return [...childrenOf(isKnown ? mapScalars(list, mask, path) : list)].map(([, item]) => canonicalText(item));
 }
 
 /** `diffArrays` is quadratic in the number of edits. With more, the whole lists are paired by position. */

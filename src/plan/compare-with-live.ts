@@ -5,8 +5,8 @@ import { type Desired, desireNodes, resolveDesired } from "../config/desire-node
 import type { IdentifiedNode } from "../config/identify-nodes.ts";
 import { markReferences } from "../config/secrets/resolve-secrets.ts";
 import type { SecretStore } from "../config/secrets/secret-store.ts";
-import type { IsKnown } from "../diff/compare-configs.ts";
 import { compareNode, parseLiveConfig } from "../diff/compare-node.ts";
+import { createProposalMarker } from "../diff/limit-guesses.ts";
 import type { LiveNodes, LiveReading } from "../diff/live-nodes.ts";
 import { markPending } from "../diff/mark-pending.ts";
 import { UserError } from "../errors.ts";
@@ -40,14 +40,14 @@ export async function compareWithLive(
       ? await desireForRunning(request, { cluster, nodes, context }, forGit, readings)
       : forGit;
     const { stores } = await access;
-    const desired = await resolveDesired(built, stores, context.signal);
+    const marked = request.earlier ? markProposals(built, earlier?.built ?? []) : built;
+    const desired = await resolveDesired(marked, stores, context.signal);
 
     const source = request.earlier ? "proposed" : "trusted";
     for (const config of configsOf(built)) redactor.addSource(markReferences(config, stores), source);
     redactor.addVisible(built.flatMap(renderedTexts));
 
-    const isKnown = request.earlier && redactor.isKnown;
-    const compared = desired.map((one, index) => compareLiveNode(one, readings[index], redactor, isKnown));
+    const compared = desired.map((one, index) => compareLiveNode(one, readings[index], redactor));
     for (const config of configsOf(desired)) redactor.learnProposed(config);
     return earlier && request.marksPending ? await withPending(compared, built, earlier, request) : compared;
   } finally {
@@ -56,6 +56,14 @@ export async function compareWithLive(
 }
 
 const isBuilt = ({ kind }: Desired): boolean => kind === "built";
+
+function markProposals(heads: readonly Desired[], trusted: readonly Desired[]): readonly Desired[] {
+  const mark = createProposalMarker(configsOf(trusted));
+  return heads.map((one) => {
+    if (one.kind === "failed") return one;
+    return { ...one, desired: { ...one.desired, config: mark(one.desired.config) } };
+  });
+}
 
 /** Rendering reads no secret, so its messages can only quote the repository. */
 function renderedTexts(one: Desired): readonly string[] {
@@ -133,12 +141,7 @@ async function readLiveNodes(
   return pMap(nodes, read, { concurrency: concurrencyOf(ports), signal });
 }
 
-function compareLiveNode(
-  one: Desired,
-  reading: LiveReading | undefined,
-  redactor: Redactor,
-  isKnown?: IsKnown,
-): Compared {
+function compareLiveNode(one: Desired, reading: LiveReading | undefined, redactor: Redactor): Compared {
   if (one.kind === "failed") return invalid(one.name, one.error);
   const { name, desired } = one;
   if (reading === undefined) throw new Error(`${name} was not read`);
@@ -152,7 +155,7 @@ function compareLiveNode(
     for (const config of [liveConfig.config, liveConfig.persistent].filter((one) => one !== undefined)) {
       redactor.learn(config);
     }
-    return { diff: compareNode(desired, live, liveConfig, isKnown), evidence: { name, desired, live } };
+    return { diff: compareNode(desired, live, liveConfig), evidence: { name, desired, live } };
   } catch (error) {
     if (error instanceof UserError) return invalid(name, error);
     throw error;

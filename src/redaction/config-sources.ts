@@ -12,6 +12,8 @@ export type ConfigSource = "trusted" | "proposed";
 export class ConfigSources {
   /** Text that readers of a report can see anyway. */
   readonly visibleTexts = new Set<string>();
+  /** The part of it that no pull request chose. */
+  readonly trustedTexts = new Set<string>();
   readonly kinds = new Set<ConfigSource>();
   private readonly trustedValues = new Set<string>();
   private readonly trustedLines = new Set<string>();
@@ -21,7 +23,8 @@ export class ConfigSources {
     this.kinds.add(source);
     for (const document of documents) {
       visitPlaces(normaliseDocument(document), documentPlace(document.id), (node, place) => {
-        this.visibleTexts.add(place.key).add(node.origin?.file ?? "");
+        this.addVisible(place.key, source);
+        this.addVisible(node.origin?.file ?? "", source);
         if (node.kind === "scalar") this.addScalar(node, place, source);
       });
     }
@@ -41,11 +44,16 @@ export class ConfigSources {
     return this.referencePlaces.has(path);
   }
 
+  private addVisible(text: string, source: ConfigSource): void {
+    this.visibleTexts.add(text);
+    if (source === "trusted") this.trustedTexts.add(text);
+  }
+
   private addScalar(node: ScalarNode, place: Place, source: ConfigSource): void {
     const text = writtenText(node);
     const hasReference = node.value instanceof Secret;
     if (hasReference) this.referencePlaces.add(place.path);
-    if (hasReference || !isHidden(place)) this.visibleTexts.add(text);
+    if (hasReference || !isHidden(place)) this.addVisible(text, source);
     if (source === "proposed") return;
 
     this.trustedValues.add(valueKey(text, place));
@@ -53,6 +61,7 @@ export class ConfigSources {
   }
 }
 
+/** Identifies a text at a place, for use in a set. */
 export function valueKey(text: string, { path }: Place): string {
   return JSON.stringify([path, text]);
 }

@@ -2,15 +2,14 @@
 
 import type { MapNode } from "../config/tree/config-node.ts";
 import type { DocumentId, MachineConfig } from "../config/tree/machine-config.ts";
-import type { IsKnown } from "../diff/compare-configs.ts";
 import type { Plan } from "../diff/plan.ts";
-import { documentPlace, placeBelow } from "./classify-path.ts";
 import type { ConfigSource } from "./config-sources.ts";
 import { withoutMarkup } from "./encoded-forms.ts";
 import { KnownSecrets } from "./known-secrets.ts";
 import { allowImageDigests, learnConfig, learnProposed } from "./learn-config.ts";
 import { looksRandom } from "./looks-secret.ts";
 import { redactData, type Safe } from "./redact-data.ts";
+import { type LoggedConfigs, withoutConfigValues } from "./redact-log.ts";
 import { redactError, redactPlan } from "./redact-plan.ts";
 import { redactTree } from "./redact-tree.ts";
 import type { SafeError, SafePlan, SafeText, SafeTree } from "./redacted.ts";
@@ -20,8 +19,6 @@ export interface Redactor {
   addSource(config: MachineConfig, source: ConfigSource): void;
   /** Records text that was made without any secret, such as node names. No learned value hides it. */
   addVisible(texts: readonly string[]): void;
-  /** Checks that a trusted revision has a value in plain text. */
-  readonly isKnown: IsKnown;
   /** Learns the secrets of a live or approved config. Learn all configs before you show anything. */
   learn(config: MachineConfig): void;
   /** Learns a desired config, after the live ones. Values that its author can choose hide no message. */
@@ -31,10 +28,12 @@ export interface Redactor {
   allow(token: string): void;
   /** Redacts known secrets in any encoding, and anything that looks like a secret. */
   text(text: string): SafeText;
+  /** Redacts the log of a node's service or pod, which can quote these configs. */
+  log(text: string, configs: LoggedConfigs): string;
   tree(document: MapNode, id: DocumentId): SafeTree;
   /** Redacts every string in plain data. */
   data<T>(value: T): Safe<T>;
-  /** A node whose redaction fails is `withheld`; never throws. */
+  /** Redacts a plan, and never throws. A node whose redaction fails is `withheld`. */
   plan(plan: Plan): SafePlan;
   error(error: unknown): SafeError;
   /**
@@ -46,7 +45,11 @@ export interface Redactor {
   hasKey(text: string): boolean;
 }
 
-/** @param options.isPublished whether anyone can read the reports. Live text that Git lacks is then hidden. */
+/**
+ * Creates a redactor that knows no secret yet.
+ *
+ * @param options.isPublished whether anyone can read the reports. Live text that Git lacks is then hidden.
+ */
 export function createRedactor({ isPublished = false }: { readonly isPublished?: boolean | undefined } = {}): Redactor {
   const secrets = new KnownSecrets(isPublished);
   const { text } = secrets;
@@ -56,12 +59,12 @@ export function createRedactor({ isPublished = false }: { readonly isPublished?:
       allowImageDigests(config, secrets);
     },
     addVisible: (texts) => secrets.addVisible(texts),
-    isKnown: (id, path, value) => secrets.sources.hasValue(value, path.reduce(placeBelow, documentPlace(id))),
     learn: (config) => learnConfig(config, secrets),
     learnProposed: (config) => learnProposed(config, secrets),
     learnValue: (value) => secrets.addSecret(value, "secret"),
     allow: (token) => secrets.addPublic(token),
     text,
+    log: (log, configs) => withoutConfigValues(secrets.forLive.replace(log, "text"), configs),
     tree: (document, id) => redactTree(document, id, secrets),
     data: (value) => redactData(value, text),
     plan: (plan) => redactPlan(plan, secrets),

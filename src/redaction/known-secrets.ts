@@ -24,7 +24,8 @@ export class KnownSecrets implements Scrubber {
   readonly isPublished: boolean;
   private readonly index = new ValueIndex();
   private readonly proposed = new ValueIndex();
-  private formsInGit: ReadonlySet<string> | undefined;
+  /** Caches the forms that occur in a set of texts from Git. */
+  private readonly formsInGit = new Map<ReadonlySet<string>, ReadonlySet<string>>();
   private readonly kinds = new Map<string, PlaceholderKind>();
   private readonly short = new Set<string>();
   private readonly publicTokens = new Set<string>();
@@ -44,12 +45,12 @@ export class KnownSecrets implements Scrubber {
 
   addSource(config: MachineConfig, source: ConfigSource): void {
     this.sources.add(config, source);
-    this.formsInGit = undefined;
+    this.formsInGit.clear();
   }
 
   addVisible(texts: readonly string[]): void {
     for (const text of texts) this.sources.visibleTexts.add(text);
-    this.formsInGit = undefined;
+    this.formsInGit.clear();
   }
 
   /** Redacts a value everywhere. A word or a short value is redacted only as the whole value of the same key. */
@@ -98,13 +99,21 @@ export class KnownSecrets implements Scrubber {
     replace: (text, context, more = []) => replaceRanges(text, [...this.findShapes(text, context), ...more]),
   };
 
+  /** For text that only a node has. A secret in it stays hidden, even if a pull request has guessed it. */
+  readonly forLive: Scrubber = {
+    isPublic: this.isPublic,
+    replace: (text, context, more = []) =>
+      this.byShape.replace(text, context, [...this.find(text, this.sources.trustedTexts), ...more]),
+  };
+
   replace(text: string, context: Context, more: readonly ValueMatch[] = []): string {
-    const known = this.find(text).map((match) => ({ ...match, kind: this.kinds.get(match.value) }));
-    return this.byShape.replace(text, context, [...known, ...more]);
+    return this.byShape.replace(text, context, [...this.find(text), ...more]);
   }
 
-  find(text: string): readonly ValueMatch[] {
-    return this.index.find(text, (form) => !this.isInGit(form));
+  /** Finds the known secrets in a text, except those that occur in the `visible` texts. */
+  find(text: string, visible: ReadonlySet<string> = this.sources.visibleTexts): readonly SecretRange[] {
+    const matches = this.index.find(text, (form) => !this.formsIn(visible).has(form));
+    return matches.map((match) => ({ ...match, kind: this.kinds.get(match.value) }));
   }
 
   private findShapes(text: string, context: Context): readonly SecretRange[] {
@@ -113,14 +122,15 @@ export class KnownSecrets implements Scrubber {
     return shapes.map((shape) => ({ ...shape, value: text.slice(shape.start, shape.end) }));
   }
 
-  private isInGit(form: string): boolean {
-    this.formsInGit ??= this.index.findForms(this.sources.visibleTexts);
-    return this.formsInGit.has(form);
+  private formsIn(texts: ReadonlySet<string>): ReadonlySet<string> {
+    const forms = this.formsInGit.get(texts) ?? this.index.findForms(texts);
+    this.formsInGit.set(texts, forms);
+    return forms;
   }
 
   /** `part` is what may occur in a text, `value` the secret that it belongs to. */
   private addForms(index: ValueIndex, part: string, value: string): void {
-    this.formsInGit = undefined;
+    this.formsInGit.clear();
     for (const form of new Set([part.trim(), ...encodedForms(part), ...decodedForms(part)])) {
       const short = squeeze(form);
       if (short.length >= 6) index.add(short, value);

@@ -10,6 +10,7 @@ export interface ValueMatch {
 /** Characters that wrapping, indenting, quoting and escaping put into a text. */
 const dropped = /[ \t\n\r\\'"\u00a0\u2028\u2029\ufeff\u200b-\u200d\u2060]+/g;
 
+/** Removes whitespace, quotes and backslashes. */
 export function squeeze(text: string): string {
   return text.replace(dropped, "");
 }
@@ -46,17 +47,25 @@ export class ValueIndex {
     this.hashes[hashAt(form, 0)] = 1;
   }
 
-  /** @param counts whether to look for a form. */
+  /**
+   * Finds the forms in a text. Matches may overlap: a value that ends inside a secret must not uncover its rest.
+   *
+   * @param counts whether to look for a form.
+   */
   find(text: string, counts: (form: string) => boolean = () => true): readonly ValueMatch[] {
     if (this.forms.size === 0 || text.length < prefix) return [];
     const source = squeeze(text);
     const slices = new SliceHashes(source);
     const found: { from: number; length: number; value: string }[] = [];
+    let coveredUntil = 0;
     for (let index = 0; index <= source.length - prefix; index += 1) {
-      const entry = this.entryAt(source, index, slices, counts);
-      if (entry === undefined) continue;
+      // Inside a match, the hash is enough. Comparing there too would take quadratic time for repetitive text.
+      const isMatch = (form: string) => counts(form) && (index < coveredUntil || source.startsWith(form, index));
+      const entry = this.entryAt(source, index, slices, isMatch);
+      if (entry === undefined || index + entry.form.length <= coveredUntil) continue;
+
       found.push({ from: index, length: entry.form.length, value: entry.value });
-      index += entry.form.length - 1;
+      coveredUntil = index + entry.form.length;
     }
     if (found.length === 0) return [];
     const position = originalPositions(text);
@@ -67,14 +76,13 @@ export class ValueIndex {
     }));
   }
 
-  /** Every form that occurs in one of the texts, even inside another form. */
+  /** Finds every form that occurs in one of the texts, even inside another form. */
   findForms(texts: Iterable<string>): ReadonlySet<string> {
     const found = new Set<string>();
-    const isNew = (form: string) => !found.has(form);
     for (const text of [...texts].map(squeeze)) {
       const slices = new SliceHashes(text);
       for (let index = 0; index <= text.length - prefix; ) {
-        const entry = this.entryAt(text, index, slices, isNew);
+        const entry = this.entryAt(text, index, slices, (form) => !found.has(form) && text.startsWith(form, index));
         if (entry === undefined) index += 1;
         else found.add(entry.form);
       }
@@ -82,7 +90,8 @@ export class ValueIndex {
     return found;
   }
 
-  private entryAt(text: string, index: number, slices: SliceHashes, counts: (form: string) => boolean) {
+  /** Finds the longest entry that has the hash of the text at `index`, and that `isMatch` accepts. */
+  private entryAt(text: string, index: number, slices: SliceHashes, isMatch: (form: string) => boolean) {
     if (this.hashes[hashAt(text, index)] === 0) return undefined;
     const bucket = this.byPrefix.get(text.slice(index, index + prefix));
     if (bucket === undefined) return undefined;
@@ -90,7 +99,7 @@ export class ValueIndex {
     for (const [length, byHash] of bucket.byLength) {
       if (index + length > text.length) continue;
       const alike = byHash.get(slices.at(index, length));
-      const entry = alike?.find(({ form }) => counts(form) && text.startsWith(form, index));
+      const entry = alike?.find(({ form }) => isMatch(form));
       if (entry !== undefined) return entry;
     }
     return undefined;

@@ -6,6 +6,7 @@ import type { KnownSecrets } from "./known-secrets.ts";
 import { asOld, joinWritten, piecesOf, placeholder, scalarText, showPieces } from "./placeholders.ts";
 import { placeholderKind, redactText, redactUnknown, redactWritten } from "./redact-scalar.ts";
 
+/** Returns the text that a diff shows for the live value. */
 export function redactLive(
   live: ScalarNode,
   desired: ScalarNode | undefined,
@@ -28,13 +29,12 @@ export function redactLive(
   return secrets.hasProposed(shown) ? hidden : asOld(shown);
 }
 
-const quantity = /^-?\d{1,9}(\.\d{1,3})?(%|[KMGT]i?B?)?$|^(\d{1,4}(ms|s|m|h))+$/;
 const imageRelease = /(\/[\da-f]{64})?:v?\d+\.\d+\.\d+$/;
 const officialImage = /^(ghcr\.io\/siderolabs|registry\.k8s\.io|factory\.talos\.dev)\/[a-z-]+$/;
 
-/** Switches, quantities, and other releases of a known image. */
+/** Recognises switches and other releases of a known image. A number may be a PIN or a private port. */
 function isPlainSetting({ value, text }: ScalarNode, desired: ScalarNode | undefined): boolean {
-  if (value === null || /^(true|false|v1alpha1)$/.test(text) || quantity.test(text)) return true;
+  if (value === null || /^(true|false|v1alpha1)$/.test(text)) return true;
   if (!imageRelease.test(text)) return false;
 
   const image = text.replace(imageRelease, "");

@@ -17,8 +17,8 @@ export function redactWritten(node: ScalarNode, place: Place, { byShape }: Known
 export function redactUnknown(node: ScalarNode, place: Place, secrets: KnownSecrets): string {
   const text = scalarText(node);
   if (secrets.isWhole(text, place.key)) return placeholder("", placeholderKind(place));
-  if (isAlwaysShown(node, place)) return secrets.replace(text, "setting");
-  return place.class === "file" && !isReference(text) ? placeholder() : redactText(text, place, secrets);
+  if (isAlwaysShown(node, place)) return secrets.forLive.replace(text, "setting");
+  return place.class === "file" && !isReference(text) ? placeholder() : redactText(text, place, secrets.forLive);
 }
 
 function isAlwaysShown({ value }: ScalarNode, place: Place): boolean {
@@ -27,6 +27,7 @@ function isAlwaysShown({ value }: ScalarNode, place: Place): boolean {
   return value === null || typeof value === "boolean" || place.class === "opaque";
 }
 
+/** Redacts a text by the rule for its place. */
 export function redactText(text: string, place: Place, secrets: Scrubber): string {
   if (isReference(text)) return secrets.replace(text, "setting");
   switch (place.class) {
@@ -50,12 +51,12 @@ export function redactText(text: string, place: Place, secrets: Scrubber): strin
   }
 }
 
-/** Depends only on the place, so that both sides of a diff get the same placeholder. */
+/** Chooses the placeholder. It depends only on the place, so that both sides of a diff get the same. */
 export function placeholderKind(place: Place): PlaceholderKind {
   return place.class === "certificate" ? "certificate" : "secret";
 }
 
-/** The flag's name is `key`, or part of the text as in `--name=value`. */
+/** Finds the secrets in an argument. The flag's name is `key`, or part of the text as in `--name=value`. */
 export function argumentSecrets(text: string, key: string): readonly string[] {
   const { name, value } = splitArgument(text, key);
   return isNamedSecret(name, value) ? [value] : urlSecrets(value);

@@ -87,7 +87,7 @@ function toMap(map: MapNode, redact: (key: string, value: ConfigNode) => readonl
   return { kind: "map", entries };
 }
 
-/** Users choose the keys of registries, labels and unknown kinds. */
+/** Redacts a map key. Users choose the keys of registries, labels and unknown kinds. */
 export function redactKey(key: string, secrets: KnownSecrets): SafeText {
   return secrets.replace(key, "setting") as SafeText;
 }

@@ -308,7 +308,7 @@ describe("the log of what failed", () => {
   });
 
   it("has no value of the config if the command hasn't read the secret stores", async () => {
-    expect(await logAfter("reboot w1", "api.hidden.example")).toContain("cannot use api.<value> here");
+    expect(await logAfter("reboot w1", "api.hidden.example")).toContain("cannot use <value> here");
   });
 });
 

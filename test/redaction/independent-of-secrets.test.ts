@@ -140,8 +140,15 @@ describe("planChanges()", () => {
     const scene = { head: { sysctls: { a: "9000" } }, live };
     const { text } = await publish({ ...scene, isPublished: true });
     expect(text).not.toContain("family-name");
-    expect(text).toContain("1500");
+    expect(text).not.toContain("1500");
     expect((await publish(scene)).text).toContain("family-name");
+  });
+
+  it("keeps a guessed secret hidden in a value that only the node has", async () => {
+    const main = { token: sops("a") };
+    const live = { token: "summer2024", sysctls: { a: "copy of summer2024" } };
+    const head = { ...main, certSANs: ["summer2024"] };
+    expect((await publish({ head, main, live, values: { a: live.token } })).text).toContain("copy of <old secret>");
   });
 
   const values = { image: "registry.invalid/other/kubelet", words: "Review deployments" };

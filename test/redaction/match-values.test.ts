@@ -20,11 +20,12 @@ describe("ValueIndex.find()", () => {
       fc.property(fc.array(word, { minLength: 1 }), fc.array(word), (values, text) => {
         const source = text.join("");
         const expected: string[] = [];
+        let coveredUntil = 0;
         for (let at = 0; at < source.length; at += 1) {
           const longest = values.filter((value) => source.startsWith(value, at)).sort((a, b) => b.length - a.length)[0];
-          if (longest === undefined) continue;
+          if (longest === undefined || at + longest.length <= coveredUntil) continue;
           expected.push(longest);
-          at += longest.length - 1;
+          coveredUntil = at + longest.length;
         }
         expect(
           indexOf(values)

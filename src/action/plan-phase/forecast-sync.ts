@@ -23,7 +23,7 @@ const timeoutMs = 30_000;
 
 export async function forecastSync(
   diff: PlanResult,
-  { cluster, files, selectors, hasOthers }: Selection & { readonly cluster: Cluster },
+  { cluster, files, selectors, hasOthers, target }: Selection & { readonly cluster: Cluster },
   job: Job,
 ): Promise<Safe<SyncForecast>> {
   const command = recordedCommand({ command: "sync" });
@@ -35,7 +35,8 @@ export async function forecastSync(
   const known = { command: commandText, onMerge, blockers, delays: [] };
   if (blockers.length > 0) return diff.redactor.data(known);
   const isSame = !followsRunningVersion({ cluster, files, selectors, command: diff.plan.command });
-  const spec = { cluster, files, command, commandText, requester: "", ...(isSame && { diff }) };
+  const earlier = job.repository.filesAt(target.settingsSha);
+  const spec = { cluster, files, earlier, command, commandText, requester: "", ...(isSame && { diff }) };
   const planned = await planSync(spec, job);
   for (const id of planned.writeIds ?? []) diff.redactor.allow(id);
   return diff.redactor.data({ ...known, ...planned });

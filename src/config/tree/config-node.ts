@@ -18,6 +18,8 @@ export interface ScalarNode {
   readonly breaksYaml?: (secret: string) => boolean;
   /** The earlier URL, if a secret kept the two from being merged. */
   readonly replacedUrl?: ScalarNode;
+  /** A pull request wrote this text, so it may be a guess at a secret. */
+  readonly isProposed?: boolean;
   readonly origin?: Origin | undefined;
 }
 

@@ -1,5 +1,6 @@
 /** The functions that the rules for configs are written in. */
 import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import { hasProposal, matchItems } from "../limit-guesses.ts";
 import type { DangerRule } from "./danger.ts";
 import { valuesAt, type WatchedValue } from "./watched-value.ts";
 
@@ -37,17 +38,16 @@ export function matching(pattern: RegExp, ...places: readonly string[]): Read {
 
 /** Finds values that only the desired config has. */
 export function added(...reads: readonly Read[]): ConfigRule["find"] {
-  return ({ live, desired }) => reads.flatMap((read) => missingFrom(read(live), read(desired)));
+  return ({ live, desired }) => reads.flatMap((read) => compareValues(read(live), read(desired)).onlyDesired);
 }
 
 /** Finds live values that are removed or replaced. They get the line of their replacement. */
 export function lost(...reads: readonly Read[]): ConfigRule["find"] {
   return ({ live, desired }) =>
     reads.flatMap((read) => {
-      const [before, after] = [read(live), read(desired)];
-      const replacements = missingFrom(before, after);
-      return missingFrom(after, before).map((value) => {
-        return { ...value, origin: replacements.find(({ scope }) => scope === value.scope)?.origin };
+      const { onlyLive, onlyDesired } = compareValues(read(live), read(desired));
+      return onlyLive.map((value) => {
+        return { ...value, origin: onlyDesired.find(({ scope }) => scope === value.scope)?.origin };
       });
     });
 }
@@ -56,11 +56,24 @@ export function changed(...reads: readonly Read[]): ConfigRule["find"] {
   return (pair) => [...added(...reads)(pair), ...lost(...reads)(pair)];
 }
 
-function missingFrom(others: readonly WatchedValue[], values: readonly WatchedValue[]): readonly WatchedValue[] {
-  const scopes = new Set([undefined, ...others.map(({ scope }) => scope)]);
+function compareValues(live: readonly WatchedValue[], desired: readonly WatchedValue[]) {
   const keyOf = ({ scope, text }: WatchedValue) => `${scope}\n${text}`;
-  const known = new Set(others.map(keyOf));
-  return values.filter((value) => scopes.has(value.scope) && !known.has(keyOf(value)));
+  const matches = matchItems(desired, live, {
+    groupOf: ({ scope }) => scope,
+    keyOf,
+    isProposed: ({ node }) => hasProposal(node),
+  });
+
+  const kept = new Set([...matches.values()].map(keyOf));
+  return {
+    onlyLive: inScopesOf(desired, live).filter((value) => !kept.has(keyOf(value))),
+    onlyDesired: inScopesOf(live, desired).filter((value) => !matches.has(value)),
+  };
+}
+
+function inScopesOf(others: readonly WatchedValue[], values: readonly WatchedValue[]): readonly WatchedValue[] {
+  const scopes = new Set([undefined, ...others.map(({ scope }) => scope)]);
+  return values.filter(({ scope }) => scopes.has(scope));
 }
 
 export const apiServerFlag = (name: string) =>

@@ -6,6 +6,7 @@ import { imagePlace } from "../../config/images/kubernetes-images.ts";
 import { tryParseSchematic } from "../../config/schematic/parse-schematic.ts";
 import type { MachineConfig } from "../../config/tree/machine-config.ts";
 import type { Note } from "../../errors.ts";
+import { pairDocuments } from "../compare-configs.ts";
 import { componentsOf } from "../compare-kubernetes.ts";
 import { clusterRules } from "./cluster-rules.ts";
 import type { ConfigPair } from "./config-rule.ts";
@@ -65,7 +66,8 @@ export function warnOfBootDangers({ node, config }: Pick<DesiredNode, "node" | "
     .map((danger) => ({ ...describeDanger(danger), hint: danger.rule.reason }));
 }
 
-function findInConfig({ role }: Node, pair: ConfigPair): readonly Danger[] {
+function findInConfig({ role }: Node, configs: ConfigPair): readonly Danger[] {
+  const pair = { ...configs, live: withNamesFromGit(configs) };
   return configRules
     .filter(({ isControlPlaneOnly }) => role === "controlplane" || !isControlPlaneOnly)
     .flatMap((rule) => {
@@ -73,6 +75,16 @@ function findInConfig({ role }: Node, pair: ConfigPair): readonly Danger[] {
       const places = new Set(values.map(({ place }) => place));
       return values.length === 0 ? [] : [{ rule, place: [...places].join(", "), origin: values[0]?.origin }];
     });
+}
+
+/** Gives each live document the id of its desired one, or no name. A danger shows the id, and a name may be a secret. */
+function withNamesFromGit({ live, desired }: ConfigPair): MachineConfig {
+  const desiredIds = new Map([...pairDocuments(desired, live)].map(([{ id }, document]) => [document, id]));
+  const documents = live.documents.map((document) => {
+    const { name: _, ...unnamed } = document.id;
+    return { ...document, id: desiredIds.get(document) ?? unnamed };
+  });
+  return { documents };
 }
 
 function findInImage(node: Node, current: CurrentNode, change: NodeChange): readonly Danger[] {

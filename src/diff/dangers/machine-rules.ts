@@ -24,7 +24,7 @@ export const machineRules: readonly ConfigRule[] = [
     consent: "disks",
     change: "A volume is removed or renamed",
     reason: "Pods lose access to its data. A new name means a new, empty volume.",
-    find: lost((config) => valuesAt(config, ...dataVolumes).map((volume) => ({ ...volume, text: idOf(volume) }))),
+    find: lost((config) => valuesAt(config, ...dataVolumes).map(identify)),
   },
   {
     consent: "disks",
@@ -76,7 +76,8 @@ export const machineRules: readonly ConfigRule[] = [
   },
 ];
 
-const idOf = (volume: FoundValue) => `${textBelow(volume, "kind")} ${textBelow(volume, "name")}`;
+/** The place of a document is its kind and its name in Git. */
+const identify = ({ place, origin }: FoundValue): WatchedValue => ({ text: place, place, origin });
 
 /** These exist without a document too. */
 const systemVolumes = ["STATE", "EPHEMERAL", "ETCD", "CRI", "KUBELET", "LOG"];
@@ -98,7 +99,7 @@ function systemVolumeKeys(config: MachineConfig): readonly WatchedValue[] {
 
 function dataVolumeKeys(config: MachineConfig): readonly WatchedValue[] {
   return valuesAt(config, ...dataVolumes, "SwapVolumeConfig:").flatMap((volume) =>
-    describeKeys(valuesBelow(volume, "encryption.keys.*"), { scope: idOf(volume), place: volume.place }),
+    describeKeys(valuesBelow(volume, "encryption.keys.*"), { scope: volume.place, place: volume.place }),
   );
 }
 
@@ -108,7 +109,7 @@ function describeKeys(keys: readonly FoundValue[], volume: Omit<WatchedValue, "t
 
   return keys.map((key) => {
     const text = summarize(key, { slot: "0", static: "", nodeID: "", kms: "", lockToState: "false" });
-    return { ...volume, text, origin: key.origin };
+    return { ...volume, text, origin: key.origin, node: key.node };
   });
 }
 
@@ -129,7 +130,7 @@ const layout = {
 };
 
 function dataVolumeLayouts(config: MachineConfig): readonly WatchedValue[] {
-  return valuesAt(config, ...dataVolumes).map((one) => ({ ...one, scope: idOf(one), text: summarize(one, layout) }));
+  return valuesAt(config, ...dataVolumes).map((one) => ({ ...one, scope: one.place, text: summarize(one, layout) }));
 }
 
 function summarize(parent: FoundValue, defaults: Readonly<Record<string, string>>): string {
@@ -149,7 +150,7 @@ function systemVolumeDisks(config: MachineConfig): readonly WatchedValue[] {
 function wholeDisks(config: MachineConfig): readonly WatchedValue[] {
   const disks = valuesAt(config, "UserVolumeConfig:").filter((volume) => textBelow(volume, "volumeType") === "disk");
   const groups = valuesAt(config, "LVMVolumeGroupConfig:", "RAIDArrayConfig:");
-  return [...disks, ...groups].map((volume) => ({ ...volume, text: idOf(volume) }));
+  return [...disks, ...groups].map(identify);
 }
 
 /** A path, a selector and an expression can name the same disk, so each form is compared only with itself. */

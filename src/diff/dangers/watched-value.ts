@@ -13,6 +13,8 @@ export interface WatchedValue {
   /** Such as a volume. A value counts only if both configs have its scope. */
   readonly scope?: string;
   readonly origin?: Origin | undefined;
+  /** What the text was read from. */
+  readonly node?: ConfigNode;
 }
 
 export interface FoundValue extends WatchedValue {

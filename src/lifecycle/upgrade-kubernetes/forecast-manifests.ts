@@ -124,6 +124,9 @@ function withContents(manifest: Manifest, contents: ScalarNode | undefined): Exp
     return { ...manifest, unknownUntil: newConfig };
   }
 
+  // Comparing single objects would confirm a guess at one part of a secret manifest.
+  if (contents?.isProposed) return { ...manifest, objects, edited: objects };
+
   const edited = objects.filter((object) => !manifest.objects.some((old) => isDeepStrictEqual(old, object)));
   return { ...manifest, objects, edited };
 }

@@ -1,0 +1,68 @@
+/**
+ * Any text that a pull request adds may be a guess at a secret, and a comparison with a live value would confirm it.
+ * So such text is only compared with a value that it replaces. It is never searched for.
+ */
+import { type ConfigNode, mapScalars, type ScalarNode, scalarsOf } from "../config/tree/config-node.ts";
+import type { MachineConfig } from "../config/tree/machine-config.ts";
+
+/** Returns a function that marks the values which no trusted config has. All configs must be unresolved. */
+export function createProposalMarker(trusted: readonly MachineConfig[]): (config: MachineConfig) => MachineConfig {
+  const scalars = trusted.flatMap(({ documents }) => documents.flatMap(({ root }) => scalarsOf(root)));
+  const trustedTexts = new Set(scalars.map(withoutFilter));
+  const mark = (node: ScalarNode) => (trustedTexts.has(withoutFilter(node)) ? node : { ...node, isProposed: true });
+
+  return ({ documents }) => ({
+    documents: documents.map((document) => {
+      const root = mapScalars(document.root, mark);
+      return root.kind === "map" ? { ...document, root } : document;
+    }),
+  });
+}
+
+/** A key that moves out of the root document keeps its reference, but gets this filter. */
+function withoutFilter({ text }: ScalarNode): string {
+  return text.replace(/\|b64dec$/, "");
+}
+
+/** Checks whether a pull request wrote a value in this tree. */
+export function hasProposal(node: ConfigNode | undefined): boolean {
+  return node !== undefined && scalarsOf(node).some(({ isProposed }) => isProposed);
+}
+
+interface Matching<Item> {
+  /** Items match only within their group. */
+  groupOf(item: Item): string | undefined;
+  keyOf(item: Item): string;
+  isProposed(item: Item): boolean;
+}
+
+/**
+ * Maps desired items to the live items with the same key.
+ * Each live item that no trusted item matches allows one proposed item to be compared. The others count as new.
+ */
+export function matchItems<Item>(
+  desired: readonly Item[],
+  live: readonly Item[],
+  { groupOf, keyOf, isProposed }: Matching<Item>,
+): ReadonlyMap<Item, Item> {
+  const liveGroups = Map.groupBy(live, groupOf);
+  const matches = new Map<Item, Item>();
+  const match = (items: readonly Item[], candidates: readonly Item[]) => {
+    const byKey = new Map(candidates.map((item) => [keyOf(item), item]));
+    for (const item of items) {
+      const found = byKey.get(keyOf(item));
+      if (found !== undefined) matches.set(item, found);
+    }
+  };
+
+  for (const [group, items] of Map.groupBy(desired, groupOf)) {
+    const candidates = liveGroups.get(group) ?? [];
+    const trusted = items.filter((item) => !isProposed(item));
+    match(trusted, candidates);
+
+    const trustedKeys = new Set(trusted.map(keyOf));
+    const replaced = candidates.filter((item) => !trustedKeys.has(keyOf(item)));
+    match(items.filter(isProposed).slice(0, replaced.length), replaced);
+  }
+  return matches;
+}
