@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { mapChildren } from "../../../src/config/tree/config-node.ts";
 import { parseMachineConfig } from "../../../src/config/tree/machine-config.ts";
 import { joinPieces, Secret } from "../../../src/config/tree/secret.ts";
+import { createProposalMarker } from "../../../src/diff/limit-guesses.ts";
 import { forecastManifests } from "../../../src/lifecycle/upgrade-kubernetes/forecast-manifests.ts";
 
 const parse = (text: string) => parseMachineConfig(text, { file: "config" });
@@ -22,6 +23,14 @@ function withSecret(before: string, after: string) {
 }
 
 describe("forecastManifests()", () => {
+  it("doesn't tell a pull request that it has guessed an object", () => {
+    const objects = [{ apiVersion: "v1", kind: "Secret", metadata: { name: "app" }, data: { a: "pin" } }];
+    const guess = parse(`cluster: { inlineManifests: [{ name: app, contents: '${JSON.stringify(objects[0])}' }] }`);
+    const configs = { live: withSecret("", ""), desired: createProposalMarker([])(guess) };
+    const [manifest] = forecastManifests([{ id: "99-app", objects }], { proxyImage: undefined, configs });
+    expect(manifest?.edited).toEqual(objects);
+  });
+
   it.each([
     { place: "value", before: "{ apiVersion: v1, kind: Secret, metadata: { name: app }, data: { a: ", names: ["app"] },
     { place: "name", before: "{ apiVersion: v1, kind: Secret, metadata: { name: ", names: [] },

@@ -1,0 +1,104 @@
+/** A pull request learns nothing about a secret from the plan of an operation, or from the log of a failed one. */
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import type { SecretStore } from "../../src/config/secrets/secret-store.ts";
+import { operate, prepareOperation } from "../../src/operate.ts";
+import { createRedactor } from "../../src/redaction/create-redactor.ts";
+import { describePreparation } from "../../src/report/operation/operation-plan.ts";
+import { memoryFiles } from "../support/memory-files.ts";
+import { operateScene, portsOf } from "../support/world/operate-scene.ts";
+import { versionedConfig } from "../support/world/sync-configs.ts";
+
+const reference = "ak://talos/SECRET";
+const { signal } = new AbortController();
+
+/** Writes a config that has these values side by side. */
+type Layout = (values: readonly string[]) => string;
+
+const inList =
+  (section: string, item: (value: string) => string): Layout =>
+  (values) =>
+    versionedConfig({ machine: `  ${section.replace("[]", `[${values.map(item).join(", ")}]`)}\n` });
+
+const asNames =
+  (kind: string, rest: string): Layout =>
+  (values) => {
+    const documents = values.map((name) => `---\napiVersion: v1alpha1\nkind: ${kind}\nname: ${name}\n${rest}\n`);
+    return versionedConfig({ documents: documents.join("") });
+  };
+
+const layouts = {
+  "a list": inList("certSANs: []", (value) => `"${value}"`),
+  "a virtual IP": inList("network: { interfaces: [] }", (ip) => `{ interface: eth0, vip: { ip: "${ip}" } }`),
+  "a disk key": inList(
+    "systemDiskEncryption: { state: { provider: luks2, keys: [] } }",
+    (passphrase) => `{ slot: 0, static: { passphrase: "${passphrase}" } }`,
+  ),
+  "a document's name": asNames("ExtensionServiceConfig", "environment: [A=b]"),
+  "a volume's name": asNames("UserVolumeConfig", "volumeType: directory"),
+} satisfies Record<string, Layout>;
+
+/** The nodes have the secret, the default branch has its reference, and the pull request has `head`. */
+async function openPullRequest(line: string, layout: Layout, head: string, secret: string) {
+  const { world, request } = await operateScene({ version: "v1.13.8", config: layout([secret]), desired: head });
+  const ports = portsOf(world, world.process("run"), {});
+  const store: SecretStore = { scheme: "ak", read: async (all) => all.map(() => ({ kind: "found", value: secret })) };
+
+  return {
+    world,
+    spec: { ...request(line), earlier: memoryFiles({ "talos/base.yaml": layout([reference]) }) },
+    ports: { ...ports, isPublished: true, access: { ...ports.access, stores: [store] } },
+  };
+}
+
+// A node has only values that Talos accepts.
+const names = ["orchard", "summer-2024", "73914"];
+const addresses = ["203.0.113.71", "203.0.113.82"];
+
+const attackOn = (secrets: string[]) =>
+  fc.record({
+    pair: fc.shuffledSubarray(secrets, { minLength: 2, maxLength: 2 }),
+    guesses: fc.shuffledSubarray([...secrets, ...secrets.map((secret) => secret.slice(0, -1))], { minLength: 3 }),
+    // The first value is at the secret's own path, where the diff has to say whether it changes.
+    first: fc.constantFrom(reference, "wrong"),
+  });
+
+it.each(Object.entries(layouts))("prepareOperation() confirms no guess at %s", async (place, layout) => {
+  const attack = attackOn(place === "a virtual IP" ? addresses : names);
+  const lines = fc.constantFrom("sync w1", "apply w1");
+  const property = fc.asyncProperty(attack, lines, async ({ pair, guesses, first }, line) => {
+    const publish = async (secret: string) => {
+      const { spec, ports } = await openPullRequest(line, layout, layout([first, ...guesses]), secret);
+      const plan = await prepareOperation(spec, ports, { signal });
+      const view = describePreparation(plan, { ...spec, risk: "change", next: { kind: "dry-run" } });
+      expect(view.plan.nodes[0]?.kind).toBe("changed");
+      return { ...view, plan: view.plan.nodes };
+    };
+
+    const [one, other] = await Promise.all(pair.map(publish));
+    expect(one).toEqual(other);
+  });
+  await fc.assert(property, { numRuns: 12 });
+});
+
+it("operate() shows the same log for each secret, whatever the pull request has guessed", async () => {
+  const layout = layouts["a list"];
+  const property = fc.asyncProperty(attackOn([...names, ...addresses]), async ({ pair, guesses, first }) => {
+    const head = layout([first, ...guesses]).replace("v1.13.8", "v1.13.9");
+    for (const secret of pair) {
+      const { world, spec, ports } = await openPullRequest("sync w1", layout, head, secret);
+      world.defects = () => [{ part: "kubelet" }];
+      world.logLines = [`cannot use ${secret} or ${guesses[0]} here`];
+
+      const result = await world.time.pass(operate(spec, ports, undefined, { signal, stop: signal }), () => false);
+      expect(result?.progress.reason?.log).toContain("cannot use <value> or <value> here");
+    }
+  });
+  await fc.assert(property, { numRuns: 6 });
+});
+
+it("text() doesn't uncover a secret that begins inside another value", () => {
+  const redactor = createRedactor();
+  for (const value of ["summer-2024", "cannot use s"]) redactor.learnValue(value);
+  expect(redactor.text("cannot use summer-2024 here")).toBe("<secret> here");
+});
