@@ -43,8 +43,8 @@ export default {
     {
       name: "jinja-has-one-entry-point",
       severity: "error",
-      from: { path: "^src/", pathNot: "^src/jinja/" },
-      to: { path: "^src/jinja/(?!index)" },
+      from: { path: "^src/", pathNot: "^src/templates/jinja/" },
+      to: { path: "^src/templates/jinja/(?!index)" },
     },
     {
       name: "redaction-imports-only-types",
@@ -115,14 +115,14 @@ export default {
       name: "plan-never-writes",
       severity: "error",
       from: { path: "^src/plan(\\.ts$|/)" },
-      to: { path: "^src/lifecycle/" },
+      to: { path: "^src/operations/steps/" },
     },
     {
       name: "inspect-never-writes",
       comment: "It needs only the lock's type",
       severity: "error",
       from: { path: "^src/inspect(\\.ts$|/)" },
-      to: { path: "^src/lifecycle/", dependencyTypesNot: ["type-only"] },
+      to: { path: "^src/operations/steps/", dependencyTypesNot: ["type-only"] },
     },
     {
       name: "nothing-imports-an-entry-point",

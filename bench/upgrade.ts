@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { minimalConfig } from "../simulators/talos/state/minimal-config.ts";
 import { observeCluster } from "../src/health/observe-cluster.ts";
-import { type OperationResult, operate } from "../src/operate.ts";
+import { type OperationResult, operate } from "../src/operations/operate.ts";
 import { type Operator, openOperator } from "../test/support/open-operator.ts";
 import { measureBareNode, report, summarise } from "./measure.ts";
 import type { OwnTimes, Served } from "./serve-machines.ts";

@@ -1,7 +1,7 @@
 /** `npm run example`: plans the example repository against a simulated cluster and prints the comment a pull request would get. */
 import { join } from "node:path";
 import { connectTalos } from "../src/adapters/talos/connect-talos.ts";
-import { type PlanAccess, planChanges } from "../src/plan.ts";
+import { type PlanAccess, planChanges } from "../src/plan/plan-changes.ts";
 import { renderComment } from "../src/report/plan/render-comment.ts";
 import { startExampleCluster } from "./example-cluster.ts";
 import { exampleDrift } from "./example-drift.ts";

@@ -4,7 +4,7 @@ import { join, relative, sep } from "node:path";
 import type { App, Issue, Repository, User } from "../simulators/github/state.ts";
 import type { EnvironmentSettings } from "../simulators/github/world/runs.ts";
 import type { World } from "../simulators/github/world.ts";
-import { eventNeeds, permissionNeeds } from "../src/app-needs.ts";
+import { eventNeeds, permissionNeeds } from "../src/shared/app-needs.ts";
 
 export interface RepositoryOptions {
   /** The settings on the default branch, without the bot's section. */

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { createInterface } from "node:readline";
 import type { App } from "../simulators/github/state.ts";
 import { spawnNode } from "../simulators/process/spawn-node.ts";
-import { webhookPath } from "../src/app-needs.ts";
+import { webhookPath } from "../src/shared/app-needs.ts";
 
 export interface BotProcess {
   readonly url: string;

@@ -1,4 +1,4 @@
-import { ownerPlaceholder } from "../src/publisher.ts";
+import { ownerPlaceholder } from "../src/shared/publisher.ts";
 
 const repositoryOwner =
   /(?<=github(?:usercontent)?\.com[/:]|github:|uses: |--repo |repo (?:clone|fork) )[\w-]+(?=\/talos-chatops\b)/g;

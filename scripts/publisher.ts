@@ -1,7 +1,7 @@
 /** Checks that every file names the publisher in package.json, and no other placeholder. `--write` updates the files. */
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { publisher } from "../src/publisher.ts";
+import { publisher } from "../src/shared/publisher.ts";
 import { findPlaceholders, namePublisher } from "./name-publisher.ts";
 
 /** Generated files, test data, text written by other projects, and the rules themselves. */

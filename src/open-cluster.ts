@@ -13,13 +13,13 @@ import { identifyNodes } from "./config/identify-nodes.ts";
 import { openRenderContext } from "./config/open-render-context.ts";
 import type { ImageFactory } from "./config/schematic/image-factory.ts";
 import type { SecretStore } from "./config/secrets/secret-store.ts";
-import { UserError } from "./errors.ts";
 import type { ImageRegistry } from "./health/probes.ts";
-import type { InspectAccess } from "./inspect.ts";
-import type { ClusterSigner } from "./lifecycle/cluster-signer.ts";
-import type { SnapshotChecks, SnapshotSource, SnapshotStore } from "./lifecycle/snapshot-store.ts";
-import type { ReadAccess, WriteAccess } from "./operate.ts";
-import type { PlanAccess } from "./plan.ts";
+import type { InspectAccess } from "./inspect/inspect-cluster.ts";
+import type { ReadAccess, WriteAccess } from "./operations/operate.ts";
+import type { ClusterSigner } from "./operations/ports/cluster-signer.ts";
+import type { SnapshotChecks, SnapshotSource, SnapshotStore } from "./operations/ports/snapshot-store.ts";
+import type { PlanAccess } from "./plan/plan-changes.ts";
+import { UserError } from "./shared/errors.ts";
 
 export interface ClusterOptions extends SecretStoresOptions, SnapshotOptions {
   readonly talosconfig: TalosOptions["talosconfig"];

@@ -6,7 +6,7 @@ body:
     attributes:
       value: >
         If a secret was shown or an approval was bypassed, use *Security → Report a vulnerability* instead.
-        If your cluster is down, read `docs/recovery.md` first.
+        If your cluster is down, read `docs/guides/recovery.md` first.
   - type: textarea
     id: what
     attributes:

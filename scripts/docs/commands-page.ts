@@ -21,7 +21,7 @@ const risks: Readonly<Record<Risk, string>> = {
   destroy: "Is destructive. You must repeat the node's or the cluster's name with `--confirm`.",
 };
 
-/** The text of docs/commands.md. */
+/** The text of docs/reference/commands.md. */
 export function commandsPage(): string {
   const rows = commandTable.map(
     (entry) =>

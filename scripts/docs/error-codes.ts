@@ -1,6 +1,6 @@
 import type { CommandProblemCode } from "../../src/chatops/parsed-command.ts";
-import type { ErrorCode } from "../../src/errors.ts";
 import type { UnstartedReason } from "../../src/report/request/view-unstarted.ts";
+import type { ErrorCode } from "../../src/shared/errors.ts";
 
 type Explanations<Code extends string> = Readonly<Record<Code, readonly [cause: string, fix: string]>>;
 
@@ -20,7 +20,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
     "Comment the command again, and ask an approver.",
   ],
   approval_unavailable: [
-    "[Nobody can approve](security.md#who-has-to-approve) the command.",
+    "[Nobody can approve](../internals/security.md#who-has-to-approve) the command.",
     "Add required reviewers, change `approvals`, or use the CLI.",
   ],
   argument_missing: ["The command needs another argument.", "Add it. See [Commands](commands.md)."],
@@ -31,7 +31,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
     "Update the branch, read the new plan and repeat the command.",
   ],
   canary_failed: [
-    "A node failed with the change and was [reverted](operations.md#when-a-change-is-bad). No further node was changed.",
+    "A node failed with the change and was [reverted](../internals/operations.md#when-a-change-is-bad). No further node was changed.",
     "Fix or revert the commit, then run `sync`.",
   ],
   canary_not_reverted: [
@@ -82,7 +82,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   helmfile_failed: ["helmfile or one of its hooks failed.", "Read its log, fix the cause, and run `bootstrap` again."],
   helmfile_invalid: [
     "A helmfile can't be planned.",
-    "Fix the named line. See the [rules for helmfiles](bootstrap-apps.md#helmfiles).",
+    "Fix the named line. See the [rules for helmfiles](../guides/bootstrap-apps.md#helmfiles).",
   ],
   input_invalid: [
     "An option, an input of the action or the event can't be used.",
@@ -100,7 +100,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   ],
   line_too_long: ["The command's line is too long.", "Select nodes with a glob or a group."],
   lock_held: [
-    "A person or another operation holds [the lock](operations.md#the-lock).",
+    "A person or another operation holds [the lock](../internals/operations.md#the-lock).",
     "Run `status` to see who. Wait, or run `unlock`.",
   ],
   node_busy: ["The node is still busy, for example with a boot.", "Wait, then try again."],
@@ -115,7 +115,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   ],
   node_timeout: [
     "The node didn't become healthy in time.",
-    "Read its console, then run `continue`. If it hangs in kexec, change the [reboot mode](operations.md#reboot-mode).",
+    "Read its console, then run `continue`. If it hangs in kexec, change the [reboot mode](../internals/operations.md#reboot-mode).",
   ],
   node_unknown: ["No node matches the name.", "List the nodes with `status`."],
   not_dispatched: ["The bot couldn't start the workflow.", "Run `doctor`, then comment again."],
@@ -157,9 +157,12 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   schematic_invalid: ["The schematic isn't valid.", "Fix the named file, and check it with `schematic`."],
   secret_missing: [
     "A reference has no usable value.",
-    "Add the secret to its store, or correct the [reference](secrets.md).",
+    "Add the secret to its store, or correct the [reference](../guides/secrets.md).",
   ],
-  secret_store_failed: ["A secret store can't be read.", "Check its [settings and credentials](secrets.md#stores)."],
+  secret_store_failed: [
+    "A secret store can't be read.",
+    "Check its [settings and credentials](../guides/secrets.md#stores).",
+  ],
   self_approval: ["You tried to approve your own request.", "Ask a second person."],
   settings_invalid: ["The settings have an error.", "Run `validate`, and merge the fix into the default branch."],
   settings_missing: ["There is no settings file.", "Run `init`, and merge the file into the default branch."],
@@ -174,18 +177,21 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   ],
   snapshot_refused: [
     "The snapshot can't be kept safely, for example unencrypted in a public repository.",
-    "Set [a key and a destination](snapshots.md).",
+    "Set [a key and a destination](../guides/snapshots.md).",
   ],
   snapshot_store_failed: [
     "The snapshots' destination can't be read or written.",
-    "Check its [settings and credentials](snapshots.md#2-choose-a-destination).",
+    "Check its [settings and credentials](../guides/snapshots.md#2-choose-a-destination).",
   ],
   snapshot_unknown: ["The snapshot doesn't exist.", "List the names with `etcd snapshots`."],
   stage_timeout: [
     "A stage of `bootstrap` passed its deadline.",
-    "[Fix what it waits for](bootstrap.md#if-a-stage-doesnt-finish), then run it again.",
+    "[Fix what it waits for](../guides/bootstrap.md#if-a-stage-doesnt-finish), then run it again.",
   ],
-  superseded: ["A new commit paused the sync of a merge.", "Wait for [the next run](on-merge.md#what-happens-next)."],
+  superseded: [
+    "A new commit paused the sync of a merge.",
+    "Wait for [the next run](../guides/on-merge.md#what-happens-next).",
+  ],
   talosconfig_invalid: [
     "The talosconfig is missing or malformed, or lacks the context.",
     "Check `TALOSCONFIG` and the setting `context`.",
@@ -197,13 +203,13 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   ],
   template_unsupported: [
     "A template uses an unsupported feature.",
-    "Use the supported [Jinja](templates.md#supported-features) or [Go templates](topf.md#templates).",
+    "Use the supported [Jinja](templates.md#supported-features) or [Go templates](../guides/topf.md#templates).",
   ],
   timeout: [
     "A call or step took too long. It may still have taken effect.",
     "Check the nodes with `status`, then run `continue` or try again.",
   ],
-  too_many_requests: ["You sent the bot [too many commands](bot.md#limits).", "Wait ten minutes."],
+  too_many_requests: ["You sent the bot [too many commands](../guides/bot.md#limits).", "Wait ten minutes."],
   unreachable: ["A node doesn't answer.", "Check its power, the talosconfig's endpoints, and access to port 50000."],
   value_invalid: ["An argument or a flag has an invalid value.", "Use the form that the message shows."],
   value_missing: ["A flag has no value.", "Write the value after the flag."],

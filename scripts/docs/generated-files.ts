@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
-import { consentReasons } from "../../src/consents.ts";
 import { dangerRules } from "../../src/diff/dangers/find-dangers.ts";
+import { consentReasons } from "../../src/shared/consents.ts";
 import { commandsPage } from "./commands-page.ts";
 import { errorCodes } from "./error-codes.ts";
 import { fillTables, splitDefault, type Tables } from "./fill-tables.ts";
@@ -9,11 +9,11 @@ import { settingsJsonSchema } from "./settings-json-schema.ts";
 import { settingsTables } from "./settings-tables.ts";
 
 export const generatedFiles: Readonly<Record<string, () => string>> = {
-  "docs/action-reference.md": () => fillTables("docs/action-reference.md", actionTables()),
-  "docs/commands.md": commandsPage,
-  "docs/dangerous-changes.md": () => fillTables("docs/dangerous-changes.md", dangerTables()),
-  "docs/errors.md": () => fillTables("docs/errors.md", errorTables()),
-  "docs/settings.md": () => fillTables("docs/settings.md", settingsTables()),
+  "docs/reference/action-reference.md": () => fillTables("docs/reference/action-reference.md", actionTables()),
+  "docs/reference/commands.md": commandsPage,
+  "docs/guides/dangerous-changes.md": () => fillTables("docs/guides/dangerous-changes.md", dangerTables()),
+  "docs/reference/errors.md": () => fillTables("docs/reference/errors.md", errorTables()),
+  "docs/reference/settings.md": () => fillTables("docs/reference/settings.md", settingsTables()),
   "docs/settings.schema.json": settingsJsonSchema,
 };
 

@@ -1,6 +1,6 @@
 /**
  * `helmfile list`, `template` and `sync`, with hooks and Helm's release records. It ignores values and `wait`, and the
- * only template that it knows is `{{ .Release.Name }}`. test/bootstrap/helmfile.test.ts runs it next to the real one.
+ * only template that it knows is `{{ .Release.Name }}`. test/operations/bootstrap/helmfile.test.ts runs it next to the real one.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, globSync, readFileSync } from "node:fs";

@@ -1,6 +1,7 @@
 /** Invariant: nothing is written that the plan didn't list. */
-import type { OperationRecord } from "../../src/lifecycle/operation-record.ts";
-import { isApproved } from "../../src/lifecycle/upgrade-kubernetes/object-change.ts";
+
+import { isApproved } from "../../src/operations/state/object-change.ts";
+import type { OperationRecord } from "../../src/operations/state/operation-record.ts";
 import { asObject, asText, type JsonObject } from "../kubernetes/objects/json.ts";
 import type { RecordedRequest } from "../kubernetes/server/request-log.ts";
 import type { SimulatedKubernetes } from "../kubernetes/simulated-kubernetes.ts";

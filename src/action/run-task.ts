@@ -1,7 +1,7 @@
 /** Runs a task in the phase that the workflow selects. Each phase is loaded only when it is needed. */
 
 import { setFailed } from "@actions/core";
-import { realPace } from "../real-pace.ts";
+import { realPace } from "../adapters/clock/real-pace.ts";
 import { renderErrorComment } from "../report/render-error.ts";
 import { visibleText } from "../report/text/plain-text.ts";
 import type { Task } from "./choose-task.ts";

@@ -4,7 +4,7 @@ import { readRole } from "../adapters/github/people.ts";
 import { listBranchPulls } from "../adapters/github/pull-request.ts";
 import { removeStickyComment } from "../adapters/github/sticky-comment.ts";
 import { isPlanJob, listJobs, type RunJob } from "../adapters/github/workflow-run.ts";
-import type { Pace } from "../lifecycle/pace.ts";
+import type { Pace } from "../operations/ports/pace.ts";
 import { renderRunnerNotice, runnerWaitMs } from "../report/runner-notice.ts";
 import type { Task } from "./choose-task.ts";
 import type { Job } from "./job/open-job.ts";

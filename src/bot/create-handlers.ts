@@ -1,6 +1,6 @@
 /** Connects each webhook event to what the bot does about it. */
 import type { Probot } from "probot";
-import type { Pace } from "../lifecycle/pace.ts";
+import type { Pace } from "../operations/ports/pace.ts";
 import { fromComment, fromLabel } from "./commands/command-event.ts";
 import { createCommandHandler } from "./commands/handle-commands.ts";
 import { readCommentPayload, readLabelPayload } from "./commands/read-payload.ts";

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { setTimeout } from "node:timers/promises";
 import packageJson from "../../package.json" with { type: "json" };
-import { UserError } from "../errors.ts";
-import type { Pace } from "../lifecycle/pace.ts";
+import type { Pace } from "../operations/ports/pace.ts";
+import { UserError } from "../shared/errors.ts";
 import type { BotOptions } from "./options/bot-options.ts";
 import { formatProblems, formatUsage } from "./options/option-table.ts";
 import { findAddresses, readOptions } from "./options/read-options.ts";

@@ -3,8 +3,8 @@
 import { once } from "node:events";
 import type { Server } from "node:http";
 import type { Probot } from "probot";
-import { UserError } from "../errors.ts";
-import type { Pace } from "../lifecycle/pace.ts";
+import type { Pace } from "../operations/ports/pace.ts";
+import { UserError } from "../shared/errors.ts";
 import { createApp } from "./create-app.ts";
 import { createHandlers, filterFor, type HandlerTable } from "./create-handlers.ts";
 import type { Delivery } from "./deliveries/delivery.ts";

@@ -1,5 +1,5 @@
 /** Parsed commands. They are the same for comments, labels, dispatches and the CLI. */
-import type { ConsentName } from "../consents.ts";
+import type { ConsentName } from "../shared/consents.ts";
 
 /** `approval` changes nothing itself, and needs permission for the command that it decides. */
 export type Risk = "none" | "approval" | "read" | "change" | "destroy";

@@ -1,6 +1,6 @@
 /** Parses one line from a comment, a label or a terminal into a command, or says which word is wrong. */
 
-import { nearestName } from "../nearest-name.ts";
+import { nearestName } from "../shared/nearest-name.ts";
 import { type Command, type CommandName, type DestroyCommand, type StageName, stageNames } from "./command.ts";
 import type { ArgumentSpec, CommandSpec } from "./command-spec.ts";
 import { commandNames, commandTable, findCommand, namesOf, nameToConfirm } from "./command-table.ts";

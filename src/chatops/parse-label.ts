@@ -1,6 +1,6 @@
 /** Converts between pull request labels and commands. */
 
-import { nearestName } from "../nearest-name.ts";
+import { nearestName } from "../shared/nearest-name.ts";
 import type { Command } from "./command.ts";
 import type { CommandSpec } from "./command-spec.ts";
 import { commandTable, namesOf } from "./command-table.ts";

@@ -1,6 +1,6 @@
 /** Separates a command's flags from its other words, and reads their values. */
 
-import { nearestName } from "../nearest-name.ts";
+import { nearestName } from "../shared/nearest-name.ts";
 import type { WriteFlags } from "./command.ts";
 import type { CommandSpec, FlagSpec } from "./command-spec.ts";
 import { flagsOf } from "./command-table.ts";

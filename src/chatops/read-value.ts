@@ -1,7 +1,7 @@
 /** Validates one word as a version, image, duration, partition list or name. */
 
-import { type ConsentName, consentReasons, isConsentName } from "../consents.ts";
-import { nearestName } from "../nearest-name.ts";
+import { type ConsentName, consentReasons, isConsentName } from "../shared/consents.ts";
+import { nearestName } from "../shared/nearest-name.ts";
 import type { FlagValue } from "./command-spec.ts";
 import { ParseError } from "./parsed-command.ts";
 import type { Word } from "./split-words.ts";

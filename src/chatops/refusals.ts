@@ -1,5 +1,5 @@
 /** Refusals that the bot and the action share. */
-import { UserError } from "../errors.ts";
+import { UserError } from "../shared/errors.ts";
 
 export const retryHint = "Post the command again in a new comment.";
 

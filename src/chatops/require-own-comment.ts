@@ -1,4 +1,4 @@
-import { UserError } from "../errors.ts";
+import { UserError } from "../shared/errors.ts";
 import type { Command } from "./command.ts";
 import { isApprovable, riskOf } from "./command-table.ts";
 import { parseCommand } from "./parse-command.ts";

@@ -1,5 +1,5 @@
-import { UserError } from "../errors.ts";
-import { nearestName } from "../nearest-name.ts";
+import { UserError } from "../shared/errors.ts";
+import { nearestName } from "../shared/nearest-name.ts";
 import type { NodeRole } from "./permission.ts";
 
 export interface Selectable {

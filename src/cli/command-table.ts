@@ -1,5 +1,5 @@
 /** All CLI commands and options. A command's module is loaded only when it runs. */
-import type { CommandSpec, OptionSpec } from "./io/command.ts";
+import type { CommandSpec, OptionSpec } from "../terminal/command.ts";
 import { operationCommands } from "./operation-commands.ts";
 
 export const globalOptions: readonly OptionSpec[] = [

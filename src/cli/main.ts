@@ -1,7 +1,7 @@
+import { type CommandOptions, commandOptions, type ExitCode } from "../terminal/command.ts";
+import { createOutput, type Output } from "../terminal/output.ts";
+import { showError } from "../terminal/show-error.ts";
 import { type Interrupts, listenForInterrupts } from "./interrupts.ts";
-import { type CommandOptions, commandOptions, type ExitCode } from "./io/command.ts";
-import { createOutput, type Output } from "./io/output.ts";
-import { showError } from "./io/show-error.ts";
 import { readCommandLine } from "./program.ts";
 
 /** The exit code for SIGPIPE. A closed pipe needs no error message. */

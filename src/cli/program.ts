@@ -2,11 +2,11 @@ import { Command, CommanderError, Help, Option } from "commander";
 import packageJson from "../../package.json" with { type: "json" };
 import type { CommandSpec as ChatCommandSpec } from "../chatops/command-spec.ts";
 import { findCommand as findChatCommand } from "../chatops/command-table.ts";
-import { UserError } from "../errors.ts";
-import { nearestName } from "../nearest-name.ts";
+import { UserError } from "../shared/errors.ts";
+import { nearestName } from "../shared/nearest-name.ts";
+import { type CommandCall, type CommandSpec, commandOptions, type OptionSpec } from "../terminal/command.ts";
 import { commandGroups } from "./command-groups.ts";
 import { commandTable, globalOptions } from "./command-table.ts";
-import { type CommandCall, type CommandSpec, commandOptions, type OptionSpec } from "./io/command.ts";
 
 export type Invocation =
   | ({ readonly kind: "run"; readonly command: CommandSpec } & Pick<CommandCall, "args" | "options">)
@@ -96,7 +96,7 @@ function buildProgram(onCall: (invocation: Invocation) => void): Command {
       // Not a real option: commander would also consume it in `upgrade all --version v1.13.9`.
       visibleOptions: (command) => [versionOption, ...new Help().visibleOptions(command)],
     })
-    .addHelpText("after", "\nSettings: docs/settings.md. Commands: docs/cli.md.");
+    .addHelpText("after", "\nSettings: docs/reference/settings.md. Commands: docs/reference/cli.md.");
   for (const option of globalOptions) program.addOption(toOption(option));
 
   for (const [heading, specs] of groupCommands()) {

@@ -1,5 +1,5 @@
 import type { CommandProblem, ParsedCommand, PlacedSelector } from "../chatops/parsed-command.ts";
-import { nearestName } from "../nearest-name.ts";
+import { nearestName } from "../shared/nearest-name.ts";
 import { hasNodes, type KnownCluster } from "./choose-cluster.ts";
 
 /** Reports the first selector with an unknown cluster or node, and suggests the nearest name. */

@@ -1,6 +1,6 @@
 import { type Selectable, selectNodes } from "../chatops/select-nodes.ts";
-import { UserError } from "../errors.ts";
-import { nearestName } from "../nearest-name.ts";
+import { UserError } from "../shared/errors.ts";
+import { nearestName } from "../shared/nearest-name.ts";
 import type { Cluster, Settings } from "./cluster.ts";
 
 /** Uses the given name, the prefix of a `<cluster>/<node>` selector, or the only cluster. */

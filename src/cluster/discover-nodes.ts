@@ -1,4 +1,4 @@
-import { UserError } from "../errors.ts";
+import { UserError } from "../shared/errors.ts";
 import type { Cluster, ConfigSources, NodeEntry, PatchLayer, Role } from "./cluster.ts";
 import type { RepositoryFiles } from "./repository-files.ts";
 

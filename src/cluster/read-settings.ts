@@ -1,7 +1,7 @@
 /** Reads the settings file, applies defaults, and discovers nodes that it doesn't list. */
 import { isPair, LineCounter, parseDocument, visit } from "yaml";
 import * as z from "zod/mini";
-import { UserError } from "../errors.ts";
+import { UserError } from "../shared/errors.ts";
 import type { Cluster, ConfigSources, HealthCheck, NodeEntry, PatchLayer, Settings } from "./cluster.ts";
 import { discoverNodes } from "./discover-nodes.ts";
 import { findWrongRule } from "./find-wrong-rule.ts";

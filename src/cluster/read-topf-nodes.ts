@@ -1,6 +1,6 @@
 import { isNode, LineCounter, parseDocument } from "yaml";
 import * as z from "zod/mini";
-import { UserError } from "../errors.ts";
+import { UserError } from "../shared/errors.ts";
 import type { NodeEntry } from "./cluster.ts";
 import type { RepositoryFiles } from "./repository-files.ts";
 import { namePattern, usableName } from "./settings-schema.ts";
@@ -39,7 +39,7 @@ export async function readTopfNodes(
   const invalid = (reason: string, offset = 0) =>
     new UserError(`Cannot read the nodes in ${file}: ${reason}`, {
       code: "config_invalid",
-      hint: "Fix the file. See docs/topf.md.",
+      hint: "Fix the file. See docs/guides/topf.md.",
       location: { file, line: lineCounter.linePos(offset).line },
     });
   if (text === undefined)

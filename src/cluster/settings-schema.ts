@@ -1,4 +1,4 @@
-/** The schema of `.github/talos-chatops.yaml`. The JSON schema and the tables in docs/settings.md are generated from it. */
+/** The schema of `.github/talos-chatops.yaml`. The JSON schema and the tables in docs/reference/settings.md are generated from it. */
 
 import * as z from "zod/mini";
 import { rebootModes } from "../chatops/command.ts";

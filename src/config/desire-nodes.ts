@@ -2,7 +2,7 @@
 
 import pMap from "p-map";
 import type { Cluster } from "../cluster/cluster.ts";
-import { UserError } from "../errors.ts";
+import { UserError } from "../shared/errors.ts";
 import type { DesiredNode } from "./desired-node.ts";
 import type { IdentifiedNode } from "./identify-nodes.ts";
 import type { RenderContext } from "./open-render-context.ts";

@@ -1,5 +1,5 @@
 import type { Node } from "../cluster/cluster.ts";
-import type { Note } from "../errors.ts";
+import type { Note } from "../shared/errors.ts";
 import type { ConfigPatch } from "./merge/config-patch.ts";
 import type { MachineConfig } from "./tree/machine-config.ts";
 

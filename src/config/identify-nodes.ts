@@ -2,7 +2,7 @@
 import pMap from "p-map";
 import type { Cluster, Node, NodeEntry, Role } from "../cluster/cluster.ts";
 import { discoverNodes, layerPath, nodeSources } from "../cluster/discover-nodes.ts";
-import { UserError } from "../errors.ts";
+import { UserError } from "../shared/errors.ts";
 import { isIpAddress } from "./fields/parse-scalar.ts";
 import { findAddress } from "./find-address.ts";
 import { nodeVariables } from "./node-variables.ts";

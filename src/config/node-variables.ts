@@ -1,8 +1,8 @@
 /** The settings' variables and definitions in, the values that one node's templates see out. */
 import type { ConfigSources, Definition } from "../cluster/cluster.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
-import { UserError } from "../errors.ts";
-import { type InlineNames, type InlineValue, renderInline } from "../jinja/index.ts";
+import { UserError } from "../shared/errors.ts";
+import { type InlineNames, type InlineValue, renderInline } from "../templates/jinja/index.ts";
 import { parseDataFile, parseDefinitions } from "./parse-data-file.ts";
 
 /** What the templates of the settings' variables see, besides `files`. */

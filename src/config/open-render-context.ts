@@ -7,7 +7,7 @@ import {
   readTemplateSettings,
   renderTemplate,
   type TemplateSettings,
-} from "../jinja/index.ts";
+} from "../templates/jinja/index.ts";
 import type { ImageFactory } from "./schematic/image-factory.ts";
 
 /** Shared by all nodes of one revision. Each file is read once, and rendered once for equal values. */

@@ -1,7 +1,7 @@
 import { parseEnv } from "node:util";
 import { parse as parseToml, TomlError } from "smol-toml";
-import { UserError } from "../errors.ts";
-import { Float, type InlineNames, type InlineValue } from "../jinja/index.ts";
+import { UserError } from "../shared/errors.ts";
+import { Float, type InlineNames, type InlineValue } from "../templates/jinja/index.ts";
 import type { ConfigNode } from "./tree/config-node.ts";
 import { parseYaml } from "./tree/parse-yaml.ts";
 
@@ -11,7 +11,11 @@ import { parseYaml } from "./tree/parse-yaml.ts";
  */
 export function parseDataFile(text: string, file: string, { asText = false } = {}): InlineValue {
   if (text.includes("ENC[AES256_GCM,")) {
-    throw invalid(file, "it is encrypted with SOPS", "Use secret references for its values. See docs/secrets.md.");
+    throw invalid(
+      file,
+      "it is encrypted with SOPS",
+      "Use secret references for its values. See docs/guides/secrets.md.",
+    );
   }
   if (/\.env(\.\w+)?$/.test(file) && !/\.(ya?ml|json|toml)$/.test(file)) return parseEnv(text);
   if (file.endsWith(".toml")) return readToml(text, file);

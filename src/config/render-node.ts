@@ -2,8 +2,8 @@
 
 import type { Cluster, Node, PatchLayer } from "../cluster/cluster.ts";
 import { layerPath, type NodeSources, nodeSources } from "../cluster/discover-nodes.ts";
-import { type Note, UserError } from "../errors.ts";
-import type { RenderedText } from "../jinja/index.ts";
+import { type Note, UserError } from "../shared/errors.ts";
+import type { RenderedText } from "../templates/jinja/index.ts";
 import type { ConfigLayers, DesiredNode, DesiredSchematic } from "./desired-node.ts";
 import { type InstallImage, readInstallImage } from "./images/image-reference.ts";
 import { applyPatches } from "./merge/apply-patches.ts";

@@ -4,7 +4,7 @@ import { atLeast, checkVersionPath } from "../config/images/talos-version.ts";
 import { compareSchematics } from "../config/schematic/compare-schematics.ts";
 import { nodeAt } from "../config/tree/config-node.ts";
 import { rootDocument } from "../config/tree/machine-config.ts";
-import type { Note } from "../errors.ts";
+import type { Note } from "../shared/errors.ts";
 import { pendingInstall } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";
 import type { ImageComparison } from "./node-diff.ts";

@@ -11,7 +11,7 @@ import { atLeast, parseTalosVersion } from "../config/images/talos-version.ts";
 import type { Origin, ScalarNode } from "../config/tree/config-node.ts";
 import type { MachineConfig } from "../config/tree/machine-config.ts";
 import { Secret } from "../config/tree/secret.ts";
-import type { Note } from "../errors.ts";
+import type { Note } from "../shared/errors.ts";
 
 /** A version is undefined if the config names no image. Talos then uses its default. */
 export interface KubernetesChange {

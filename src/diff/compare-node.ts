@@ -4,7 +4,7 @@ import type { Node } from "../cluster/cluster.ts";
 import type { DesiredNode } from "../config/desired-node.ts";
 import { nodeAt } from "../config/tree/config-node.ts";
 import { type MachineConfig, parseMachineConfig, rootDocument } from "../config/tree/machine-config.ts";
-import type { Note } from "../errors.ts";
+import type { Note } from "../shared/errors.ts";
 import { compareConfigs, forecastReboot } from "./compare-configs.ts";
 import { checkImageChange, compareImages } from "./compare-images.ts";
 import { compareKubernetes, describeKubernetesChanges } from "./compare-kubernetes.ts";

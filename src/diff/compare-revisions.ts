@@ -2,7 +2,7 @@ import type { DesiredNode } from "../config/desired-node.ts";
 import { parseImageReference, readInstallImage } from "../config/images/image-reference.ts";
 import { parseTalosVersion } from "../config/images/talos-version.ts";
 import type { MachineConfig } from "../config/tree/machine-config.ts";
-import { type Note, UserError } from "../errors.ts";
+import { type Note, UserError } from "../shared/errors.ts";
 import { compareConfigs, forecastReboot } from "./compare-configs.ts";
 import { checkImageChange } from "./compare-images.ts";
 import { compareKubernetes, describeKubernetesChanges } from "./compare-kubernetes.ts";

@@ -1,4 +1,4 @@
-import type { Note } from "../errors.ts";
+import type { Note } from "../shared/errors.ts";
 import type { NodeDiff } from "./node-diff.ts";
 
 /** SHA-256 hashes that bind an approval to a plan. None of them allows guessing a secret. */

@@ -4,7 +4,7 @@
  * To add a gate, add its code here and to the docs, and write the function in `gates/`. Call it from `gateNode` (before
  * each node), `gateOperation` (once) or `gateCluster` (`health`). Gates that need the diff are in `operate/gate-plan.ts`.
  */
-import type { ConsentName } from "../consents.ts";
+import type { ConsentName } from "../shared/consents.ts";
 
 /** Part of the result JSON. Don't rename a code. */
 export type GateCode =

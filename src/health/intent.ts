@@ -3,8 +3,8 @@
 import type { Node } from "../cluster/cluster.ts";
 import type { DesiredNode } from "../config/desired-node.ts";
 import { readInstallImage } from "../config/images/image-reference.ts";
-import type { ConsentName } from "../consents.ts";
-import { UserError } from "../errors.ts";
+import type { ConsentName } from "../shared/consents.ts";
+import { UserError } from "../shared/errors.ts";
 import type { GateFinding } from "./gate.ts";
 import type { ClusterObservation } from "./observation.ts";
 

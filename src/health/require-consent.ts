@@ -1,4 +1,4 @@
-import type { ConsentName } from "../consents.ts";
+import type { ConsentName } from "../shared/consents.ts";
 import type { GateFinding } from "./gate.ts";
 import type { Consents } from "./intent.ts";
 

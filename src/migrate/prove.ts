@@ -9,7 +9,7 @@ import { formatPath, mapScalars, withText } from "../config/tree/config-node.ts"
 import { documentId, formatDocumentId, type MachineConfig } from "../config/tree/machine-config.ts";
 import { validateConfig } from "../config/validation/validate-config.ts";
 import { compareConfigs } from "../diff/compare-configs.ts";
-import type { Note } from "../errors.ts";
+import type { Note } from "../shared/errors.ts";
 import { type Remarks, refusal } from "./remarks.ts";
 
 export interface Conversion {

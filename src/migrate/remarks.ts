@@ -1,5 +1,5 @@
 import type { ConfigNode } from "../config/tree/config-node.ts";
-import { type Note, UserError } from "../errors.ts";
+import { type Note, UserError } from "../shared/errors.ts";
 
 export type Place = Pick<ConfigNode, "origin">;
 

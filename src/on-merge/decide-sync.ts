@@ -1,12 +1,17 @@
 /** Decides what a run does for one cluster. It reads everything anew and no event, so a lost run loses no merge. */
 
 import { isWindowOpen } from "../cluster/windows.ts";
-import { UserError } from "../errors.ts";
 import { errorsOf } from "../health/gate.ts";
-import { hasStarted, isStopped, type OperationRecord, type StoredApproval } from "../lifecycle/operation-record.ts";
-import { changedSince } from "../operate/compare-digests.ts";
-import type { OperationPlan } from "../operate/operation-spec.ts";
+import { changedSince } from "../operations/engine/planning/compare-digests.ts";
+import type { OperationPlan } from "../operations/engine/planning/operation-spec.ts";
+import {
+  hasStarted,
+  isStopped,
+  type OperationRecord,
+  type StoredApproval,
+} from "../operations/state/operation-record.ts";
 import type { MergeNotice } from "../report/operation/render-merge-notice.ts";
+import { UserError } from "../shared/errors.ts";
 import type { Merge, MergeContext } from "./merge-ports.ts";
 import { planSync, tryPlanSync } from "./plan-sync.ts";
 import { findEnd, isAborted, type SyncContext } from "./read-approval.ts";

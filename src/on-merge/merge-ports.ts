@@ -3,9 +3,9 @@ import type { Command } from "../chatops/command.ts";
 import type { Identity } from "../chatops/permission.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
-import type { ClusterLock } from "../lifecycle/cluster-lock.ts";
-import type { Pace } from "../lifecycle/pace.ts";
-import type { OperationPlan, PreparePorts } from "../operate/operation-spec.ts";
+import type { OperationPlan, PreparePorts } from "../operations/engine/planning/operation-spec.ts";
+import type { ClusterLock } from "../operations/ports/cluster-lock.ts";
+import type { Pace } from "../operations/ports/pace.ts";
 import type { MergeNotice } from "../report/operation/render-merge-notice.ts";
 
 /** A pull request that was merged into the default branch. */

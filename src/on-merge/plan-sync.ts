@@ -1,8 +1,8 @@
 import { clusterAt } from "../cluster/discover-nodes.ts";
-import { UserError } from "../errors.ts";
-import { recordedCommand } from "../operate/continue-operation.ts";
-import type { OperationPlan } from "../operate/operation-spec.ts";
-import { prepareOperation } from "../operate.ts";
+import { recordedCommand } from "../operations/continue-operation.ts";
+import type { OperationPlan } from "../operations/engine/planning/operation-spec.ts";
+import { prepareOperation } from "../operations/operate.ts";
+import { UserError } from "../shared/errors.ts";
 import type { MergeContext } from "./merge-ports.ts";
 
 export async function planSync(

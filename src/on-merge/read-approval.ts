@@ -1,7 +1,7 @@
 /** Reads what one merge has approved. The proof is its plan comment, so a lost record can only lose an approval. */
 
-import { isStopped, type OperationRecord } from "../lifecycle/operation-record.ts";
-import { recordedCommand } from "../operate/continue-operation.ts";
+import { recordedCommand } from "../operations/continue-operation.ts";
+import { isStopped, type OperationRecord } from "../operations/state/operation-record.ts";
 import type { Merge, MergeContext } from "./merge-ports.ts";
 import { type ShownPlan, type Signer, verifyComment } from "./signatures.ts";
 

@@ -7,7 +7,7 @@ import { scalarAt } from "../config/tree/config-node.ts";
 import { rootDocument } from "../config/tree/machine-config.ts";
 import { parseLiveConfig } from "../diff/compare-node.ts";
 import { digestPlan, type NodeEvidence, secretValues } from "../diff/digest-plan.ts";
-import type { PlanState, StoredApproval } from "../lifecycle/operation-record.ts";
+import type { PlanState, StoredApproval } from "../operations/state/operation-record.ts";
 
 export interface Signer {
   readonly state: PlanState;

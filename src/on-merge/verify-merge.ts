@@ -6,8 +6,8 @@
 import type { NodeEvidence } from "../diff/digest-plan.ts";
 import { type Difference, findDifferences, overlap } from "../diff/find-differences.ts";
 import type { LiveNode } from "../diff/live-nodes.ts";
-import { writeIds } from "../lifecycle/upgrade-kubernetes/object-change.ts";
-import type { OperationPlan } from "../operate/operation-spec.ts";
+import type { OperationPlan } from "../operations/engine/planning/operation-spec.ts";
+import { writeIds } from "../operations/state/object-change.ts";
 import type { Branch, Merge } from "./merge-ports.ts";
 import { tryPlanSync } from "./plan-sync.ts";
 import { readApproval, type SyncContext } from "./read-approval.ts";

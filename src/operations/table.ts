@@ -1,9 +1,9 @@
 /** All operations. A command without a definition, or with that of another command, doesn't compile. */
 
 import type { OperationCommandOf, OperationName } from "../chatops/command.ts";
-import type { OperationDefinition } from "../operate/operation-definition.ts";
 import { applyOperation } from "./apply/definition.ts";
 import { bootstrapOperation } from "./bootstrap/definition.ts";
+import type { OperationDefinition } from "./engine/planning/operation-definition.ts";
 import { snapshotOperation } from "./etcd-snapshot/definition.ts";
 import { joinOperation } from "./join/definition.ts";
 import { rebootOperation } from "./reboot/definition.ts";

@@ -1,7 +1,7 @@
 /** topf generates each config in the form of the Talos version that the node runs, not the one in Git. */
 import { type Desired, desireNodes } from "../config/desire-nodes.ts";
 import type { LiveReading } from "../diff/live-nodes.ts";
-import type { Note } from "../errors.ts";
+import type { Note } from "../shared/errors.ts";
 import type { Revision } from "./open-revision.ts";
 import type { PlanRequest } from "./plan-request.ts";
 

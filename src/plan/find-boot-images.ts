@@ -10,7 +10,7 @@ import { isSchematicId, parseImageReference } from "../config/images/image-refer
 import { openRenderContext } from "../config/open-render-context.ts";
 import type { ImageFactory } from "../config/schematic/image-factory.ts";
 import { parseSchematic } from "../config/schematic/parse-schematic.ts";
-import { UserError } from "../errors.ts";
+import { UserError } from "../shared/errors.ts";
 
 export interface BootImage {
   readonly url: string;

@@ -7,7 +7,7 @@ import { type IdentifiedNode, identifyNodes } from "../config/identify-nodes.ts"
 import { openRenderContext, type RenderContext } from "../config/open-render-context.ts";
 import type { NodeEvidence } from "../diff/digest-plan.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
-import type { UserError } from "../errors.ts";
+import type { UserError } from "../shared/errors.ts";
 import type { PlanPorts, PlanRequest } from "./plan-request.ts";
 
 export interface Revision {

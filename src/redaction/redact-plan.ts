@@ -1,7 +1,7 @@
 import { scalarAt } from "../config/tree/config-node.ts";
 import type { DocumentDiff, ImageComparison, NodeDiff } from "../diff/node-diff.ts";
 import type { Plan } from "../diff/plan.ts";
-import { type Note, type SourceLocation, UserError } from "../errors.ts";
+import { type Note, type SourceLocation, UserError } from "../shared/errors.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
 import { redactKey, redactLiveTree, redactTree } from "./redact-tree.ts";
 import type {

@@ -3,7 +3,7 @@
 import type { MapNode } from "../config/tree/config-node.ts";
 import type { DocumentId } from "../config/tree/machine-config.ts";
 import type { ImageComparison, RebootForecast } from "../diff/node-diff.ts";
-import type { ErrorCode, SourceLocation } from "../errors.ts";
+import type { ErrorCode, SourceLocation } from "../shared/errors.ts";
 import type { Safe, SafeText } from "./redact-data.ts";
 
 export type { SafeText };

@@ -1,7 +1,7 @@
 import { formatPath, type ScalarNode } from "../config/tree/config-node.ts";
 import { Secret } from "../config/tree/secret.ts";
 import type { DocumentDiff } from "../diff/node-diff.ts";
-import type { Note } from "../errors.ts";
+import type { Note } from "../shared/errors.ts";
 import { documentPlace, type Place, placeBelow, visitPlaces } from "./classify-path.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
 import { writtenText } from "./placeholders.ts";

@@ -1,5 +1,5 @@
-import { formatLocation } from "../errors.ts";
 import type { SafeError, SafeText } from "../redaction/redacted.ts";
+import { formatLocation } from "../shared/errors.ts";
 import { bold, codeSpan, hintText } from "./text/escape-markdown.ts";
 import { alertBlock, footerLine, link, type ReportContext } from "./text/markdown.ts";
 import { logText } from "./text/plain-text.ts";

@@ -1,5 +1,5 @@
 /** The Kubernetes objects that a plan writes or keeps. */
-import { type ObjectChange, objectTitle } from "../lifecycle/upgrade-kubernetes/object-change.ts";
+import { type ObjectChange, objectTitle } from "../operations/state/object-change.ts";
 import type { Safe } from "../redaction/redact-data.ts";
 import { codeSpan, escapeMarkdown } from "./text/escape-markdown.ts";
 import { tablePieces } from "./text/markdown.ts";

@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { eventNeeds } from "../../src/app-needs.ts";
 import type { HandlerTable } from "../../src/bot/create-handlers.ts";
 import { createLog } from "../../src/bot/telemetry/create-log.ts";
-import { UserError } from "../../src/errors.ts";
+import { eventNeeds } from "../../src/shared/app-needs.ts";
+import { UserError } from "../../src/shared/errors.ts";
 import { botHandlers, commentPayload, eventually, realPace, startTestBot } from "../support/start-bot.ts";
 
 const onComment = (handler: HandlerTable[number][1]): HandlerTable => [["issue_comment.created", handler]];

@@ -1,7 +1,7 @@
 import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import type { Note } from "../../src/errors.ts";
+import type { Note } from "../../src/shared/errors.ts";
 import { configWith } from "../config/validation/cases.ts";
 import { editFile, exampleRepository } from "../support/example-repository.ts";
 import { runCli } from "../support/run-cli.ts";

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { readSettings } from "../../src/cluster/read-settings.ts";
-import { UserError } from "../../src/errors.ts";
+import { UserError } from "../../src/shared/errors.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 
 const file = ".github/talos-chatops.yaml";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { imageOf, isProxyDisabled, versionOf } from "../../src/config/images/kubernetes-images.ts";
 import { parseMachineConfig } from "../../src/config/tree/machine-config.ts";
-import { objectKey, parseObjectKey } from "../../src/lifecycle/upgrade-kubernetes/inventory.ts";
+import { objectKey, parseObjectKey } from "../../src/operations/upgrade-kubernetes/inventory.ts";
 
 const digest = `@sha256:${"a".repeat(64)}`;
 

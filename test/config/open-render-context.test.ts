@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { openRenderContext } from "../../src/config/open-render-context.ts";
-import { Float } from "../../src/jinja/index.ts";
+import { Float } from "../../src/templates/jinja/index.ts";
 
 async function open() {
   const reads: string[] = [];

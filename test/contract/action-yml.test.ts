@@ -12,7 +12,7 @@ interface ActionFile {
 }
 
 const action: ActionFile = parse(readFileSync("action.yml", "utf8"));
-const docs = readFileSync("docs/action-reference.md", "utf8");
+const docs = readFileSync("docs/reference/action-reference.md", "utf8");
 
 const expression = (name: string) => ["$", `{{ ${name} }}`].join("");
 
@@ -31,9 +31,12 @@ describe("action.yml", () => {
     expect(action.runs).toEqual({ using: "node24", main: "dist/action/index.mjs", post: "dist/action/post.mjs" });
   });
 
-  it.each([...Object.keys(inputDefaults), ...outputNames])("is explained in docs/action-reference.md: %s", (name) => {
-    expect(docs).toContain(`| \`${name}\` |`);
-  });
+  it.each([...Object.keys(inputDefaults), ...outputNames])(
+    "is explained in docs/reference/action-reference.md: %s",
+    (name) => {
+      expect(docs).toContain(`| \`${name}\` |`);
+    },
+  );
 });
 
 describe("readInputs()", () => {

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { isScalar, parse, parseDocument, visit } from "yaml";
-import { defaultAppName, eventNeeds, permissionNeeds } from "../../src/app-needs.ts";
 import { appManifest } from "../../src/bot/setup/setup-pages.ts";
+import { defaultAppName, eventNeeds, permissionNeeds } from "../../src/shared/app-needs.ts";
 import { botHandlers } from "../support/start-bot.ts";
 
 const text = readFileSync("app.yml", "utf8");

@@ -7,7 +7,7 @@ import { evaluateText } from "../../simulators/runner/evaluate-expression.ts";
 import { inputDefaults } from "../../src/action/job/inputs.ts";
 import { outputNames } from "../../src/action/job/outputs.ts";
 import { requestOfTitle } from "../../src/adapters/github/dispatch-workflow.ts";
-import { readWorkflow } from "../../src/cli/doctor/read-workflow.ts";
+import { readWorkflow } from "../../src/onboarding/doctor/read-workflow.ts";
 
 type Permissions = Readonly<Record<string, "read" | "write">>;
 
@@ -35,7 +35,7 @@ const callers = ["examples/workflows/chatops.yaml", "examples/workflows/bot.yaml
   path,
   caller: parse(readFileSync(path, "utf8")) as WorkflowFile, // the tests below check the rest
 }));
-const docs = readFileSync("docs/action-reference.md", "utf8");
+const docs = readFileSync("docs/reference/action-reference.md", "utf8");
 const jobs = Object.entries(reusable.jobs);
 
 describe(".github/workflows/talos-chatops.yaml", () => {

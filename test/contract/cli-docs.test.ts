@@ -2,14 +2,14 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { commandTable } from "../../src/cli/command-table.ts";
 
-const page = readFileSync("docs/cli.md", "utf8");
+const page = readFileSync("docs/reference/cli.md", "utf8");
 
 function sectionOf(command: string): string {
   const [, section = ""] = page.split(`\n## ${command}\n`);
   return section.split("\n## ")[0] ?? "";
 }
 
-describe("docs/cli.md", () => {
+describe("docs/reference/cli.md", () => {
   test.each(commandTable.filter(({ name }) => name !== "version"))(
     "describes $name with every option",
     ({ name, options = [] }) => {

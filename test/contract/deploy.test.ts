@@ -4,9 +4,9 @@ import * as kubernetes from "@kubernetes/client-node";
 import { Ajv } from "ajv";
 import { describe, expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
-import { webhookPath } from "../../src/app-needs.ts";
 import { optionTable } from "../../src/bot/options/option-table.ts";
 import { readOptions } from "../../src/bot/options/read-options.ts";
+import { webhookPath } from "../../src/shared/app-needs.ts";
 import { renderChart } from "../support/render-chart.ts";
 
 const chart = "deploy/charts/talos-chatops-bot";

@@ -7,7 +7,7 @@ import { shortDigest } from "../../src/chatops/format-command.ts";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
 import { commandTable, globalOptions } from "../../src/cli/command-table.ts";
 import { readCommandLine } from "../../src/cli/program.ts";
-import { isConsentName } from "../../src/consents.ts";
+import { isConsentName } from "../../src/shared/consents.ts";
 import { looseFlags } from "../support/hint-flags.ts";
 
 /** Stands for a value that the code inserts. */

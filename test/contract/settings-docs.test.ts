@@ -4,7 +4,7 @@ import { parse } from "yaml";
 import { readSettings } from "../../src/cluster/read-settings.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 
-const page = readFileSync("docs/settings.md", "utf8");
+const page = readFileSync("docs/reference/settings.md", "utf8");
 const schema: unknown = JSON.parse(readFileSync("docs/settings.schema.json", "utf8"));
 
 /** All keys in the schema, at any depth. */
@@ -18,7 +18,7 @@ function keysOf(node: unknown): readonly string[] {
 
 const samples = [...page.matchAll(/```yaml\n([\s\S]*?)```/g)].map((match) => match[1] ?? "");
 
-describe("docs/settings.md", () => {
+describe("docs/reference/settings.md", () => {
   test.each([...new Set(keysOf(schema))])("describes %s", (key) => {
     expect(page).toMatch(new RegExp(`\\b${key}\\b`));
   });

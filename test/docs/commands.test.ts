@@ -2,11 +2,11 @@
 import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import packageJson from "../../package.json" with { type: "json" };
+import { realPace } from "../../src/adapters/clock/real-pace.ts";
 import { commandTable as commentTable } from "../../src/chatops/command-table.ts";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
 import { commandTable } from "../../src/cli/command-table.ts";
 import { readCommandLine } from "../../src/cli/program.ts";
-import { realPace } from "../../src/real-pace.ts";
 import { docPages } from "../support/doc-pages.ts";
 import { findCommands } from "./find-commands.ts";
 import { notRun } from "./not-run.ts";
@@ -14,7 +14,7 @@ import { openReader, splitWords } from "./reader-scene.ts";
 import { placeholders, situations } from "./situations.ts";
 
 const commandsOf = (page: string) => findCommands(readFileSync(page, "utf8"));
-const runbook = commandsOf("docs/recovery.md").map(fillIn);
+const runbook = commandsOf("docs/guides/recovery.md").map(fillIn);
 const documented = [...new Set(docPages.flatMap(commandsOf))];
 const runnable = documented.filter((line) => !notRun.some(([lines]) => lines.test(line))).map(fillIn);
 

@@ -1,4 +1,4 @@
-import { UserError } from "../../src/errors.ts";
+import { UserError } from "../../src/shared/errors.ts";
 import type { RunOptions } from "../support/world/operate-scene.ts";
 import type { World } from "../support/world/world.ts";
 import type { ProcessFaults } from "./create-schedule.ts";

@@ -5,8 +5,8 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import type { Defect, Part } from "../../simulators/defects.ts";
-import { UserError } from "../../src/errors.ts";
-import type { OperationProgress } from "../../src/lifecycle/operation.ts";
+import type { OperationProgress } from "../../src/operations/state/operation.ts";
+import { UserError } from "../../src/shared/errors.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing } from "../support/world/sync-configs.ts";
 import type { WorldNode } from "../support/world/world.ts";

@@ -4,9 +4,9 @@
  */
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import { UserError } from "../../src/errors.ts";
 import { errorsOf } from "../../src/health/gate.ts";
-import type { OperationProgress } from "../../src/lifecycle/operation.ts";
+import type { OperationProgress } from "../../src/operations/state/operation.ts";
+import { UserError } from "../../src/shared/errors.ts";
 import type { RunOptions, Scene } from "../support/world/operate-scene.ts";
 import { type RecoveryOptions, recoveryScene } from "../support/world/recovery-scene.ts";
 import type { Fault, World } from "../support/world/world.ts";

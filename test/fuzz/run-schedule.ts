@@ -6,8 +6,8 @@
 
 import assert from "node:assert/strict";
 import { pendingInstall } from "../../src/diff/install-record.ts";
-import { UserError } from "../../src/errors.ts";
-import type { OperationProgress } from "../../src/lifecycle/operation.ts";
+import type { OperationProgress } from "../../src/operations/state/operation.ts";
+import { UserError } from "../../src/shared/errors.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 import type { World, WorldNode } from "../support/world/world.ts";
 import { createSchedule, type ProcessFaults, type Schedule } from "./create-schedule.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { HealthCheck } from "../../src/cluster/cluster.ts";
-import { UserError } from "../../src/errors.ts";
 import { runChecks } from "../../src/health/gates/run-checks.ts";
+import { UserError } from "../../src/shared/errors.ts";
 import { FakePace } from "../support/fake-kubernetes.ts";
 
 const { signal } = new AbortController();

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { gateCluster } from "../../src/health/gates/gate-cluster.ts";
 import { gateOperation } from "../../src/health/gates/gate-operation.ts";
 import type { KubernetesPod } from "../../src/health/observation.ts";
-import { lowestVersion } from "../../src/lifecycle/upgrade-kubernetes/plan-kubernetes.ts";
+import { lowestVersion } from "../../src/operations/upgrade-kubernetes/plan-kubernetes.ts";
 import { renderHealthTerminal, renderStatusTerminal } from "../../src/report/health/render-health-terminal.ts";
 import { statusJson } from "../../src/report/health/status-json.ts";
 import { report } from "../report/health/cluster-cases.ts";

@@ -1,4 +1,4 @@
-/** One test for each cell of the table "Who has to approve" in docs/security.md. */
+/** One test for each cell of the table "Who has to approve" in docs/internals/security.md. */
 import { beforeAll, describe, expect, it } from "vitest";
 import { approvedBy, configure, reboot, refused, speed, started, watch } from "../support/approval-table.ts";
 import { startWhole, type WholeScene } from "../support/whole-scene.ts";

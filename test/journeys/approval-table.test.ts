@@ -1,4 +1,4 @@
-/** One test for each cell of the table "Who has to approve" in docs/security.md, and attempts to get around it. */
+/** One test for each cell of the table "Who has to approve" in docs/internals/security.md, and attempts to get around it. */
 import { beforeAll, describe, expect, it } from "vitest";
 import { approvedBy, configure, reboot, refused, shutdown, speed, started, watch } from "../support/approval-table.ts";
 import { type ChatopsScene, startChatops } from "../support/chatops-scene.ts";

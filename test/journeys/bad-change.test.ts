@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import type { SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
 import { minimalConfig } from "../../simulators/talos/state/minimal-config.ts";
-import { operate } from "../../src/operate.ts";
+import { operate } from "../../src/operations/operate.ts";
 import { openOperator } from "../support/open-operator.ts";
 import { startCluster } from "../support/start-cluster.ts";
 import { imageOf, placeOf, signals, versions } from "../support/upgrade-scene.ts";

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 import { errorsOf } from "../../src/health/gate.ts";
-import { operate, prepareOperation } from "../../src/operate.ts";
+import { operate, prepareOperation } from "../../src/operations/operate.ts";
 import { openOperator } from "../support/open-operator.ts";
 import { startCluster } from "../support/start-cluster.ts";
 import { imageOf, placeOf, signals } from "../support/upgrade-scene.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { operate } from "../../src/operate.ts";
+import { operate } from "../../src/operations/operate.ts";
 import { openOperator } from "../support/open-operator.ts";
 import { startCluster } from "../support/start-cluster.ts";
 import { cordoned, imageOf, placeOf, signals, versions } from "../support/upgrade-scene.ts";

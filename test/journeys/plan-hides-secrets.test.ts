@@ -4,7 +4,7 @@ import { chooseCluster } from "../../src/cluster/choose-cluster.ts";
 import { readSettings } from "../../src/cluster/read-settings.ts";
 import type { RepositoryFiles } from "../../src/cluster/repository-files.ts";
 import type { SecretStore } from "../../src/config/secrets/secret-store.ts";
-import { planChanges } from "../../src/plan.ts";
+import { planChanges } from "../../src/plan/plan-changes.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
 import { resultJson } from "../../src/report/plan/result-json.ts";
 import { memoryFiles } from "../support/memory-files.ts";

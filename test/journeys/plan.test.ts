@@ -5,7 +5,7 @@ import type { Cluster } from "../../src/cluster/cluster.ts";
 import { readSettings } from "../../src/cluster/read-settings.ts";
 import type { RepositoryFiles } from "../../src/cluster/repository-files.ts";
 import type { SecretStore } from "../../src/config/secrets/secret-store.ts";
-import { type PlanProgress, planChanges } from "../../src/plan.ts";
+import { type PlanProgress, planChanges } from "../../src/plan/plan-changes.ts";
 import { checkRunOutput } from "../../src/report/plan/check-run-output.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
 import { memoryFiles } from "../support/memory-files.ts";

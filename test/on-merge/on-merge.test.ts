@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { cancelOpenMerge } from "../../src/on-merge/on-merge.ts";
 import { planSync } from "../../src/on-merge/plan-sync.ts";
-import { cancelOpenMerge } from "../../src/on-merge.ts";
-import { abortOperation } from "../../src/operate/watch-lock.ts";
+import { abortOperation } from "../../src/operations/engine/watch-lock.ts";
 import { calm } from "../support/github.ts";
 import { type MergeScene, mergeScene, type Pull, type Values } from "../support/world/merge-scene.ts";
 import { portsOf } from "../support/world/operate-scene.ts";

@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { encodeYaml } from "../../src/config/tree/encode-yaml.ts";
 import { parseMachineConfig } from "../../src/config/tree/machine-config.ts";
 import type { NodeDiff } from "../../src/diff/node-diff.ts";
-import { UserError } from "../../src/errors.ts";
 import { createRedactor, type Redactor } from "../../src/redaction/create-redactor.ts";
+import { UserError } from "../../src/shared/errors.ts";
 import { changedNode, node, plan, revision, unchangedNode } from "../support/plans.ts";
 
 function redactYaml(yaml: string, redactor: Redactor = createRedactor()): string {

@@ -1,6 +1,5 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { UserError } from "../../src/errors.ts";
 import { createRedactor, type Redactor } from "../../src/redaction/create-redactor.ts";
 import type { SafePlan } from "../../src/redaction/redacted.ts";
 import { checkRunOutput } from "../../src/report/plan/check-run-output.ts";
@@ -8,6 +7,7 @@ import { renderComment, renderSummary } from "../../src/report/plan/render-comme
 import { renderTerminal } from "../../src/report/plan/render-terminal.ts";
 import { resultJson } from "../../src/report/plan/result-json.ts";
 import { renderErrorComment, renderErrorText } from "../../src/report/render-error.ts";
+import { UserError } from "../../src/shared/errors.ts";
 import { isUrl, nodeAt, plainSettings, type SecretPlan, secretPlan } from "../support/secret-plans.ts";
 
 const runs = 1_000;

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { SecretStore } from "../../src/config/secrets/secret-store.ts";
-import { operate, prepareOperation } from "../../src/operate.ts";
+import { operate, prepareOperation } from "../../src/operations/operate.ts";
 import { createRedactor } from "../../src/redaction/create-redactor.ts";
 import { describePreparation } from "../../src/report/operation/operation-plan.ts";
 import { memoryFiles } from "../support/memory-files.ts";

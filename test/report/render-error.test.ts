@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { UserError } from "../../src/errors.ts";
 import { createRedactor } from "../../src/redaction/create-redactor.ts";
 import { renderErrorComment, renderErrorText } from "../../src/report/render-error.ts";
+import { UserError } from "../../src/shared/errors.ts";
 
 const redactor = createRedactor();
 const runUrl = "https://github.com/example/home-ops/actions/runs/4711";

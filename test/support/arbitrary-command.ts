@@ -3,7 +3,7 @@
 import fc from "fast-check";
 import { type Command, stageNames } from "../../src/chatops/command.ts";
 import { commandNames, commandTable } from "../../src/chatops/command-table.ts";
-import { consentReasons } from "../../src/consents.ts";
+import { consentReasons } from "../../src/shared/consents.ts";
 
 const name = fc.stringMatching(/^[a-z][a-z0-9]{0,6}(-[a-z0-9]{1,4})?$/).filter((text) => !groups.includes(text));
 const groups = ["all", "controlplane", "workers"];

@@ -7,7 +7,7 @@ import { type GitHubServer, startGitHub } from "../../simulators/github/start-gi
 import type { App, Comment, Installation, Issue, Repository } from "../../simulators/github/state.ts";
 import { createWorld, type World } from "../../simulators/github/world.ts";
 import { type RunnerService, startRunner } from "../../simulators/runner/start-runner.ts";
-import { eventNeeds, permissionNeeds, webhookPath } from "../../src/app-needs.ts";
+import { eventNeeds, permissionNeeds, webhookPath } from "../../src/shared/app-needs.ts";
 import { busyBotMs, isBotIdle, readBotMetrics } from "./bot-metrics.ts";
 import { bundles } from "./bundles.ts";
 import { type Balancer, startBalancer } from "./delivery-balancer.ts";

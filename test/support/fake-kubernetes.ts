@@ -1,8 +1,9 @@
 /** An in-memory KubernetesControl with pods, budgets and grace periods. */
-import { UserError } from "../../src/errors.ts";
+
 import type { KubernetesPod } from "../../src/health/observation.ts";
-import type { Eviction, KubernetesControl } from "../../src/lifecycle/kubernetes-control.ts";
-import type { Pace } from "../../src/lifecycle/pace.ts";
+import type { Eviction, KubernetesControl } from "../../src/operations/ports/kubernetes-control.ts";
+import type { Pace } from "../../src/operations/ports/pace.ts";
+import { UserError } from "../../src/shared/errors.ts";
 
 /** A clock that advances only during sleep, without waiting. */
 export class FakePace implements Pace {

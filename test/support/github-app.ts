@@ -2,7 +2,7 @@
 import { createAppAuth } from "@octokit/auth-app";
 import { Octokit } from "@octokit/rest";
 import type { App, Installation } from "../../simulators/github/state.ts";
-import { eventNeeds, permissionNeeds } from "../../src/app-needs.ts";
+import { eventNeeds, permissionNeeds } from "../../src/shared/app-needs.ts";
 import { startTestGitHub, type TestGitHub, type TestGitHubOptions } from "./github.ts";
 import { type Receiver, startReceiver } from "./webhook-receiver.ts";
 

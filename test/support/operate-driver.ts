@@ -1,6 +1,6 @@
 /** Executes an operation and kills its own process after a number of steps, without any cleanup. */
 import { flushCompileCache } from "node:module";
-import { operate } from "../../src/operate.ts";
+import { operate } from "../../src/operations/operate.ts";
 import { type OperatorOptions, openOperator } from "./open-operator.ts";
 
 export interface DriverOptions {

@@ -6,7 +6,7 @@ import { Secret } from "../../src/config/tree/secret.ts";
 import type { NodeProblem } from "../../src/diff/live-nodes.ts";
 import type { Change, DocumentDiff, ImageComparison, NodeDiff, RebootForecast } from "../../src/diff/node-diff.ts";
 import type { Plan } from "../../src/diff/plan.ts";
-import { type ErrorCode, type Note, type SourceLocation, UserError } from "../../src/errors.ts";
+import { type ErrorCode, type Note, type SourceLocation, UserError } from "../../src/shared/errors.ts";
 
 export interface NodeOptions {
   readonly role?: Role;

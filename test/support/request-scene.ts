@@ -2,7 +2,7 @@
 import type { Comment, Issue } from "../../simulators/github/state.ts";
 import type { Job } from "../../src/action/job/open-job.ts";
 import type { BotRequest } from "../../src/chatops/request-record.ts";
-import type { Pace } from "../../src/lifecycle/pace.ts";
+import type { Pace } from "../../src/operations/ports/pace.ts";
 import { startTestGitHub, type TestGitHub } from "./github.ts";
 import { type InstalledBot, installBot } from "./install-bot.ts";
 import { quietJob } from "./quiet-job.ts";

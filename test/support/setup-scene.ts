@@ -6,8 +6,8 @@ import type { Repository, TokenPermissions } from "../../simulators/github/state
 import { writeFileAtomically } from "../../src/adapters/workspace/write-file.ts";
 import { run as runDoctor } from "../../src/cli/commands/doctor.ts";
 import { run as runSetup } from "../../src/cli/commands/setup.ts";
-import { createOutput } from "../../src/cli/io/output.ts";
 import { readCommandLine } from "../../src/cli/program.ts";
+import { createOutput } from "../../src/terminal/output.ts";
 import { calm, type TestGitHub } from "./github.ts";
 import { temporaryFolder } from "./temporary-folder.ts";
 

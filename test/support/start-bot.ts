@@ -11,7 +11,7 @@ import type { BotOptions } from "../../src/bot/options/bot-options.ts";
 import type { Runtime } from "../../src/bot/start-bot.ts";
 import { type RunningBot, startBot } from "../../src/bot/start-bot.ts";
 import { createLog } from "../../src/bot/telemetry/create-log.ts";
-import type { Pace } from "../../src/lifecycle/pace.ts";
+import type { Pace } from "../../src/operations/ports/pace.ts";
 
 export interface StartedBot {
   readonly bot: RunningBot;

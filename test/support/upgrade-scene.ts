@@ -5,7 +5,7 @@ import { expect } from "vitest";
 import { spawnNode } from "../../simulators/process/spawn-node.ts";
 import type { SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
 import { createTimers } from "../../src/adapters/kubernetes/lock/lease-clock.ts";
-import { continueOperation } from "../../src/operate.ts";
+import { continueOperation } from "../../src/operations/operate.ts";
 import { operateDriver } from "./bundles.ts";
 import { memoryFiles } from "./memory-files.ts";
 import { type OperatorOptions, openOperator } from "./open-operator.ts";

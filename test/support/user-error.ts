@@ -1,4 +1,4 @@
-import { UserError } from "../../src/errors.ts";
+import { UserError } from "../../src/shared/errors.ts";
 
 /** The UserError that `run` throws; anything else, or nothing, fails the test. */
 export function userError(run: () => unknown): UserError {

@@ -3,7 +3,7 @@
 import { readEnvironment } from "../../adapters/github/environment.ts";
 import type { Risk } from "../../chatops/command.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { Repository } from "../job/repository.ts";
 import type { CommandEvent } from "./command-event.ts";
 

@@ -11,7 +11,7 @@ import type { Identity } from "../../chatops/permission.ts";
 import { headMoved, notAllowed } from "../../chatops/refusals.ts";
 import { chooseCluster } from "../../cluster/choose-cluster.ts";
 import type { Cluster, Settings } from "../../cluster/cluster.ts";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { CommentPlace } from "../job/publisher.ts";
 import type { Repository, Target } from "../job/repository.ts";
 import { pullRequestTarget } from "../job/repository.ts";

@@ -2,10 +2,10 @@
 import { createHash } from "node:crypto";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { clusterAt } from "../../cluster/discover-nodes.ts";
-import { UserError } from "../../errors.ts";
-import type { LockState } from "../../lifecycle/cluster-lock.ts";
-import type { OperationRecord } from "../../lifecycle/operation-record.ts";
-import { type ContinueRequest, noJournal, recordedCommand } from "../../operate/continue-operation.ts";
+import { type ContinueRequest, noJournal, recordedCommand } from "../../operations/continue-operation.ts";
+import type { LockState } from "../../operations/ports/cluster-lock.ts";
+import type { OperationRecord } from "../../operations/state/operation-record.ts";
+import { UserError } from "../../shared/errors.ts";
 import { type CommandContext, requirePermission } from "./command-context.ts";
 import type { CommandEvent } from "./command-event.ts";
 import { commandIn } from "./verify-command.ts";

@@ -3,7 +3,7 @@
 import type { OperationCommand } from "../../chatops/command.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import type { OperationSpec } from "../../operate/operation-spec.ts";
+import type { OperationSpec } from "../../operations/engine/planning/operation-spec.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import type { OperationPlanView } from "../../report/operation/operation-plan.ts";
 import { renderOperationPlan, renderOperationPlanSummary } from "../../report/operation/render-operation-plan.ts";

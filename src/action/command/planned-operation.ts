@@ -1,6 +1,6 @@
 /** What the plan phase passes to the operate phase: an element of the output `operations`. */
 import * as z from "zod/mini";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 
 const schema = z.object({
   /** The command's position in its event, from 1. */

@@ -5,10 +5,10 @@ import { listFileIds } from "../../adapters/github/repository-files.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { clusterAt } from "../../cluster/discover-nodes.ts";
 import { recordReads } from "../../cluster/repository-files.ts";
-import { UserError } from "../../errors.ts";
 import { watchedPaths } from "../../on-merge/watched-paths.ts";
-import { planChanges } from "../../plan.ts";
+import { planChanges } from "../../plan/plan-changes.ts";
 import { shortList } from "../../report/text/plain-text.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { Repository, Target } from "../job/repository.ts";
 
 /** @throws UserError `branch_outdated` */

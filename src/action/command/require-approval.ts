@@ -7,7 +7,7 @@ import { authorizeCommand } from "../../chatops/authorize-command.ts";
 import type { Command, Risk } from "../../chatops/command.ts";
 import type { RequestRecord } from "../../chatops/request-record.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { Repository } from "../job/repository.ts";
 import type { ApprovalPolicy } from "./approval-policy.ts";
 import { environmentUnreadable } from "./approval-policy.ts";

@@ -1,6 +1,6 @@
 /** Updates a command's comment while no operation shows its progress there. */
 import { openLiveComment } from "../../adapters/github/sticky-comment.ts";
-import { isStopped, type OperationRecord } from "../../lifecycle/operation-record.ts";
+import { isStopped, type OperationRecord } from "../../operations/state/operation-record.ts";
 import { approvalText, commandTitle, replaceStatus } from "../../report/operation/command-status.ts";
 import { operationStates } from "../../report/operation/render-progress.ts";
 import { codeSpan } from "../../report/text/escape-markdown.ts";

@@ -5,9 +5,9 @@
 import { listOwnComments } from "../../adapters/github/own-comments.ts";
 import { publishStickyComment, removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import { retryHint } from "../../chatops/refusals.ts";
-import { UserError } from "../../errors.ts";
-import type { ClusterSigner, Statement } from "../../lifecycle/cluster-signer.ts";
+import type { ClusterSigner, Statement } from "../../operations/ports/cluster-signer.ts";
 import { planMarker } from "../../report/operation/command-status.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { CommentPlace } from "../job/publisher.ts";
 import type { Repository } from "../job/repository.ts";
 

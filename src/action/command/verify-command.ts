@@ -8,7 +8,7 @@ import { findCommandLines } from "../../chatops/find-command-lines.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
 import { parseCommand } from "../../chatops/parse-command.ts";
 import { commentDeleted, commitDiffers, fromFork, headMoved, retryHint } from "../../chatops/refusals.ts";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { CurrentRun, Repository, Target } from "../job/repository.ts";
 import type { CommandContext } from "./command-context.ts";
 import type { CommandComment, CommandEvent } from "./command-event.ts";

@@ -8,8 +8,8 @@ import { listRequests, readRequest } from "../../adapters/github/request-store.t
 import { retryHint } from "../../chatops/refusals.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
 import type { Settings } from "../../cluster/cluster.ts";
-import { UserError } from "../../errors.ts";
-import type { Pace } from "../../lifecycle/pace.ts";
+import type { Pace } from "../../operations/ports/pace.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { CurrentRun, Repository } from "../job/repository.ts";
 import { resolveTarget } from "./command-context.ts";
 import type { CommandEvent, RequestTask, VerifiedRequest } from "./command-event.ts";

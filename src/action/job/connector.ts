@@ -3,15 +3,15 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { getIDToken } from "@actions/core";
+import { realPace } from "../../adapters/clock/real-pace.ts";
 import { talosconfigPlaces } from "../../adapters/talos/talosconfig/find-talosconfig.ts";
 import { findRunnerPlace } from "../../adapters/workspace/find-runner-place.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { UserError } from "../../errors.ts";
-import type { ClusterSigner } from "../../lifecycle/cluster-signer.ts";
 import type { ClusterOptions } from "../../open-cluster.ts";
-import type { OperatePorts } from "../../operate/operation-spec.ts";
-import { realPace } from "../../real-pace.ts";
+import type { OperatePorts } from "../../operations/engine/planning/operation-spec.ts";
+import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { Inputs } from "./inputs.ts";
 import type { RunLog } from "./run-log.ts";
 

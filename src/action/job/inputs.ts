@@ -1,6 +1,6 @@
 /** The action's inputs. action.yml describes them, and a contract test keeps both in sync. */
 import { getInput } from "@actions/core";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 
 export const inputDefaults = {
   "github-token": "",

@@ -2,7 +2,7 @@
 import { notice, saveState, setOutput, summary } from "@actions/core";
 import type { RunNote } from "../../chatops/run-note.ts";
 import { formatRunNote, runNoteTitle } from "../../chatops/run-note.ts";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 
 export const outputNames = [
   "changed",

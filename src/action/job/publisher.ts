@@ -3,10 +3,10 @@ import { setFailed } from "@actions/core";
 import { reactToComment } from "../../adapters/github/comments.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import { publishStickyComment } from "../../adapters/github/sticky-comment.ts";
-import { UserError } from "../../errors.ts";
 import type { Waiting } from "../../health/probes.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import { visibleText } from "../../report/text/plain-text.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { RunLog } from "./run-log.ts";
 
 export interface Publisher {

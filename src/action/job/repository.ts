@@ -85,7 +85,9 @@ export function openRepository(access: RepositoryAccess, { settingsPath: path, r
       // Such as the pull request of `setup`.
       const addsSettings = isDetected && target.trusted && (await files.read(path, { signal })) !== undefined;
       const read =
-        isDetected && !addsSettings ? (await import("../../init/detect-settings.ts")).detectSettings : readSettings;
+        isDetected && !addsSettings
+          ? (await import("../../onboarding/init/detect-settings.ts")).detectSettings
+          : readSettings;
       const settings = await read(addsSettings ? files : settingsFiles, { path, nodesFrom: files, signal });
       const clusters = chooseClusters(settings, { ...(cluster !== undefined && { name: cluster }), selectors });
       return { target, selectors, files, clusters, isDetected, hasOthers: settings.clusters.length > 1 };

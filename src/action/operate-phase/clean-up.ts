@@ -2,7 +2,7 @@
 
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import { chooseCluster } from "../../cluster/choose-cluster.ts";
-import type { NodeState } from "../../lifecycle/operation.ts";
+import type { NodeState } from "../../operations/state/operation.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import { resumesByRerun } from "../../report/operation/progress-events.ts";
 import { renderProgress } from "../../report/operation/render-progress.ts";

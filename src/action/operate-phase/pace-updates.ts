@@ -1,5 +1,5 @@
 /** Limits how often a text is written. The newest text wins, and the last one is never lost. */
-import type { Pace } from "../../lifecycle/pace.ts";
+import type { Pace } from "../../operations/ports/pace.ts";
 
 export interface PacedUpdates {
   /** The text is rendered when it is written. */

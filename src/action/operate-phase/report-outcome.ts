@@ -1,14 +1,14 @@
 /** Reports how the operate phase ended: on the pull request, to the workflow and to the bot. */
 
 import { riskOf } from "../../chatops/command-table.ts";
-import type { UserError } from "../../errors.ts";
-import type { OperationResult } from "../../operate/operation-spec.ts";
+import type { OperationResult } from "../../operations/engine/planning/operation-spec.ts";
 import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
 import { operationJson } from "../../report/operation/operation-json.ts";
 import { describePreparation } from "../../report/operation/operation-plan.ts";
 import { operationStates } from "../../report/operation/render-progress.ts";
 import { renderRefusal } from "../../report/render-error.ts";
 import { link } from "../../report/text/markdown.ts";
+import type { UserError } from "../../shared/errors.ts";
 import { replyPlace } from "../command/command-context.ts";
 import { publishPlan } from "../command/operation-plan.ts";
 import { showStatus, writeStatus } from "../command/show-status.ts";

@@ -1,13 +1,13 @@
 /** The operate phase: verifies one planned operation again, executes it, and reports the outcome. */
 
 import { dispatchWorkflow } from "../../adapters/github/dispatch-workflow.ts";
-import { UserError } from "../../errors.ts";
-import type { LockHolder, LockState } from "../../lifecycle/cluster-lock.ts";
-import { continueOperation } from "../../operate/continue-operation.ts";
-import type { OperateOptions, OperatePorts } from "../../operate/operation-spec.ts";
-import { watchLock } from "../../operate/watch-lock.ts";
-import { operate } from "../../operate.ts";
+import { continueOperation } from "../../operations/continue-operation.ts";
+import type { OperateOptions, OperatePorts } from "../../operations/engine/planning/operation-spec.ts";
+import { watchLock } from "../../operations/engine/watch-lock.ts";
+import { operate } from "../../operations/operate.ts";
+import type { LockHolder, LockState } from "../../operations/ports/cluster-lock.ts";
 import { codeSpan } from "../../report/text/escape-markdown.ts";
+import { UserError } from "../../shared/errors.ts";
 import { commandPlace, openCommand } from "../command/command-context.ts";
 import type { CommandEvent } from "../command/command-event.ts";
 import { lockDigest, resumeRequest } from "../command/lock-state.ts";
@@ -198,7 +198,7 @@ async function newerMergePort(
   const { sha, settingsSha } = await context.target();
   if (cluster.onMerge === "plan" || sha !== settingsSha || !["sync", "continue"].includes(command.name)) return {};
   const { openMergeHistory } = await import("../command/merge-history.ts");
-  const { reasonToYield } = await import("../../on-merge.ts");
+  const { reasonToYield } = await import("../../on-merge/on-merge.ts");
   const history = openMergeHistory(cluster, context.repository, publisher);
   return { reasonToPause: () => reasonToYield({ cluster, history, sha }) };
 }

@@ -2,7 +2,7 @@
 import { globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { getState, saveState } from "@actions/core";
-import type { OperationProgress } from "../../lifecycle/operation.ts";
+import type { OperationProgress } from "../../operations/state/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { temporaryFolder } from "../job/connector.ts";
 import type { NoteSubject } from "../job/outputs.ts";

@@ -3,10 +3,10 @@ import { type DefaultBranch, readDefaultBranch } from "../../adapters/github/com
 import type { OperationCommand } from "../../chatops/command.ts";
 import { chooseClusters } from "../../cluster/choose-cluster.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { UserError } from "../../errors.ts";
-import { operate } from "../../operate.ts";
+import { operate } from "../../operations/operate.ts";
 import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
 import { escapeMarkdown } from "../../report/text/escape-markdown.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeOutputs, writeSummary } from "../job/outputs.ts";
 

@@ -1,11 +1,11 @@
 /** Shows a running operation in a live comment and a deployment, and saves its progress for the post step. */
 
+import { realPace } from "../../adapters/clock/real-pace.ts";
 import { createDeployment, setDeploymentStatus } from "../../adapters/github/deployment.ts";
 import type { LiveComment } from "../../adapters/github/sticky-comment.ts";
 import { openLiveComment } from "../../adapters/github/sticky-comment.ts";
-import type { LockHolder } from "../../lifecycle/cluster-lock.ts";
-import type { OperationState } from "../../lifecycle/operation.ts";
-import { realPace } from "../../real-pace.ts";
+import type { LockHolder } from "../../operations/ports/cluster-lock.ts";
+import type { OperationState } from "../../operations/state/operation.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import { replaceStatus } from "../../report/operation/command-status.ts";
 import { progressEvents } from "../../report/operation/progress-events.ts";

@@ -2,10 +2,10 @@
 
 import { dispatchWorkflow } from "../../adapters/github/dispatch-workflow.ts";
 import { chooseCluster } from "../../cluster/choose-cluster.ts";
-import { UserError } from "../../errors.ts";
 import type { ApprovedSync } from "../../on-merge/decide-sync.ts";
-import { type Branch, concludeSync, findApprovedSync, findLatestMerge, syncPorts } from "../../on-merge.ts";
-import { recordedCommand } from "../../operate/continue-operation.ts";
+import { type Branch, concludeSync, findApprovedSync, findLatestMerge, syncPorts } from "../../on-merge/on-merge.ts";
+import { recordedCommand } from "../../operations/continue-operation.ts";
+import { UserError } from "../../shared/errors.ts";
 import { openCommand } from "../command/command-context.ts";
 import { openMergeHistory, readBranch, withMergeContext } from "../command/merge-history.ts";
 import { type PlannedOperation, parseOperation } from "../command/planned-operation.ts";

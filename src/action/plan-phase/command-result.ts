@@ -1,5 +1,5 @@
-import type { UserError } from "../../errors.ts";
 import type { SafeAnswer } from "../../report/answers/render-answers.ts";
+import type { UserError } from "../../shared/errors.ts";
 import type { ApprovalPolicy } from "../command/approval-policy.ts";
 import { environmentOf } from "../command/approval-policy.ts";
 import type { PlannedOperation } from "../command/planned-operation.ts";

@@ -2,8 +2,8 @@
 
 import type { Cluster } from "../../cluster/cluster.ts";
 import { openFactory, openPlanAccess } from "../../open-cluster.ts";
+import { planChanges } from "../../plan/plan-changes.ts";
 import type { PlanProgress, PlanResult } from "../../plan/plan-request.ts";
-import { planChanges } from "../../plan.ts";
 import type { Connector } from "../job/connector.ts";
 import { talosconfigMissing } from "../job/connector.ts";
 import type { Repository, Selection } from "../job/repository.ts";

@@ -4,10 +4,10 @@ import { listChangedFiles, readDefaultBranch, readMergeBase } from "../../adapte
 import { listBranchPulls } from "../../adapters/github/pull-request.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { UserError } from "../../errors.ts";
-import type { PlanResult } from "../../plan.ts";
+import type { PlanResult } from "../../plan/plan-changes.ts";
 import type { ReviewContext } from "../../report/plan/render-comment.ts";
 import { differs } from "../../report/plan/summarize-plan.ts";
+import { UserError } from "../../shared/errors.ts";
 import { findMissingChanges } from "../command/refuse-outdated.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeSummary } from "../job/outputs.ts";

@@ -2,18 +2,18 @@
 
 import { formatCommand } from "../../chatops/format-command.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { UserError } from "../../errors.ts";
 import { withConsents } from "../../health/require-consent.ts";
-import type { LockState } from "../../lifecycle/cluster-lock.ts";
-import { type Durations, estimateMinutes } from "../../lifecycle/durations.ts";
-import { writeIds } from "../../lifecycle/upgrade-kubernetes/object-change.ts";
-import { recordedCommand } from "../../operate/continue-operation.ts";
-import { type OperationPlan, type OperationSpec, prepareOperation } from "../../operate.ts";
+import { recordedCommand } from "../../operations/continue-operation.ts";
+import { type OperationPlan, type OperationSpec, prepareOperation } from "../../operations/operate.ts";
+import type { LockState } from "../../operations/ports/cluster-lock.ts";
+import { type Durations, estimateMinutes } from "../../operations/state/durations.ts";
+import { writeIds } from "../../operations/state/object-change.ts";
 import { followsRunningVersion } from "../../plan/desire-for-running.ts";
-import type { PlanResult } from "../../plan.ts";
+import type { PlanResult } from "../../plan/plan-changes.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import type { SyncForecast } from "../../report/plan/compose-forecast.ts";
 import { isBlocking } from "../../report/render-findings.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { Job } from "../job/open-job.ts";
 import type { Selection } from "../job/repository.ts";
 import { findUncompared } from "./sign-plan.ts";

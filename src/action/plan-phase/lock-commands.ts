@@ -4,12 +4,12 @@ import type { Command, LockCommand } from "../../chatops/command.ts";
 import { riskOf } from "../../chatops/command-table.ts";
 import { formatCommand, shortDigest } from "../../chatops/format-command.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { UserError } from "../../errors.ts";
-import type { LockState } from "../../lifecycle/cluster-lock.ts";
-import type { OperationRecord } from "../../lifecycle/operation-record.ts";
-import { abortOperation, watchLock } from "../../operate/watch-lock.ts";
+import { abortOperation, watchLock } from "../../operations/engine/watch-lock.ts";
+import type { LockState } from "../../operations/ports/cluster-lock.ts";
+import type { OperationRecord } from "../../operations/state/operation-record.ts";
 import { planMarker } from "../../report/operation/command-status.ts";
 import { hintText } from "../../report/text/escape-markdown.ts";
+import { UserError } from "../../shared/errors.ts";
 import { type ApprovalPolicy, choosePolicy, requireReviewers } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import { commandPlace, requirePermission } from "../command/command-context.ts";
@@ -97,7 +97,7 @@ async function proposeUnlock(
 async function cancelMerge(cluster: Cluster, context: CommandContext, publisher: Publisher) {
   const { settingsSha: sha } = await context.target();
   const { openMergeHistory } = await import("../command/merge-history.ts");
-  const { cancelOpenMerge } = await import("../../on-merge.ts");
+  const { cancelOpenMerge } = await import("../../on-merge/on-merge.ts");
   const history = openMergeHistory(cluster, context.repository, publisher);
   return cancelOpenMerge(context.event.author.login, { cluster, sha, history });
 }

@@ -1,11 +1,12 @@
 /** The plan phase of the sync workflow: follows the merges of each cluster, and outputs the syncs to execute. */
+
+import { realPace } from "../../adapters/clock/real-pace.ts";
 import { awaitMergeLink } from "../../adapters/github/merges.ts";
 import { listOwnComments } from "../../adapters/github/own-comments.ts";
 import { chooseClusters } from "../../cluster/choose-cluster.ts";
 import { type Cluster, usesSyncWorkflow } from "../../cluster/cluster.ts";
-import { UserError } from "../../errors.ts";
-import { followMerges } from "../../on-merge.ts";
-import { realPace } from "../../real-pace.ts";
+import { followMerges } from "../../on-merge/on-merge.ts";
+import { UserError } from "../../shared/errors.ts";
 import { openMergeHistory, readBranch, withMergeContext } from "../command/merge-history.ts";
 import { encodeOperations, type PlannedOperation } from "../command/planned-operation.ts";
 import { findReviewers, mergeNoticePlace } from "../command/post-merge-notice.ts";

@@ -2,9 +2,9 @@
 
 import { riskOf } from "../../chatops/command-table.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import type { LockState } from "../../lifecycle/cluster-lock.ts";
-import type { ClusterSigner } from "../../lifecycle/cluster-signer.ts";
-import { prepareResume } from "../../operate/continue-operation.ts";
+import { prepareResume } from "../../operations/continue-operation.ts";
+import type { LockState } from "../../operations/ports/cluster-lock.ts";
+import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import { choosePolicy } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import { authorizeResume, requireResumable, resumeRequest } from "../command/lock-state.ts";

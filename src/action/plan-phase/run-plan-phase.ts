@@ -3,7 +3,7 @@
 import { readRole } from "../../adapters/github/people.ts";
 import { decideAccess } from "../../chatops/authorize-command.ts";
 import { notAllowedAnything } from "../../chatops/refusals.ts";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import { commandPlace, openCommand, replyPlace } from "../command/command-context.ts";
 import type { CommandEvent } from "../command/command-event.ts";

@@ -2,7 +2,7 @@
 
 import { createPrivateKey, type KeyObject } from "node:crypto";
 import { readFile } from "node:fs/promises";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 
 export interface AppCredentials {
   readonly appId: number;

@@ -1,10 +1,10 @@
 /** Snapshot files as workflow artifacts. Each artifact is one file, without a zip archive. */
 import { addAbortListener } from "node:events";
 import { basename, dirname } from "node:path";
-import { UserError } from "../../errors.ts";
 import type { Waiting } from "../../health/probes.ts";
-import type { Destination, StoredFile } from "../../lifecycle/snapshot-store.ts";
-import { describeFailure, fetchRetrying, transferTimeoutMs } from "../../network.ts";
+import type { Destination, StoredFile } from "../../operations/ports/snapshot-store.ts";
+import { UserError } from "../../shared/errors.ts";
+import { describeFailure, fetchRetrying, transferTimeoutMs } from "../../shared/network.ts";
 import { readDefaultBranch } from "./commits.ts";
 import { type GitHub, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";

@@ -1,4 +1,4 @@
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { AppCredentials } from "./app-credentials.ts";
 import { type CallOptions, connectGitHub, type GitHub, openApi } from "./connect-github.ts";
 import type { GitHubConnection } from "./github-connection.ts";

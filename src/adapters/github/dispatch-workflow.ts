@@ -1,4 +1,4 @@
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
 import { awaitApi, failureStatus, ignoreStatus } from "./github-error.ts";
 

@@ -1,6 +1,6 @@
 /** Turns failed API calls into errors that say how to fix them. */
 
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 
 /** A key of a workflow's `permissions:` with the access a call needs. */
 export type TokenPermission =

@@ -1,5 +1,5 @@
 /** Finds the pull requests that were merged into the default branch, by merge commit, squash or rebase. */
-import type { Timing } from "../../lifecycle/poll.ts";
+import type { Timing } from "../../operations/execution/poll.ts";
 import { type DefaultBranch, readLastPush } from "./commits.ts";
 import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";

@@ -1,6 +1,6 @@
 /** Reads the files of one commit through the API. There is no checkout, so a pull request's code never runs. */
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 

@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { dirname, join, sep } from "node:path";
 import { promisify } from "node:util";
 import * as z from "zod/mini";
-import { UserError } from "../../errors.ts";
-import type { Helmfile, HelmfileCall, HelmRelease, HelmVersions } from "../../lifecycle/helmfile.ts";
+import type { Helmfile, HelmfileCall, HelmRelease, HelmVersions } from "../../operations/ports/helmfile.ts";
+import { UserError } from "../../shared/errors.ts";
 import { spawnHelmfile } from "./spawn-helmfile.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;

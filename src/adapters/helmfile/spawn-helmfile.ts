@@ -4,7 +4,7 @@ import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import { stripVTControlCharacters } from "node:util";
-import { systemErrorCode, UserError } from "../../errors.ts";
+import { systemErrorCode, UserError } from "../../shared/errors.ts";
 
 interface SpawnOptions {
   /** Completes "Cannot …". */

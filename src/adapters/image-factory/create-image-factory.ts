@@ -1,9 +1,9 @@
 import { isIP } from "node:net";
 import * as z from "zod/mini";
 import type { ImageFactory } from "../../config/schematic/image-factory.ts";
-import { UserError } from "../../errors.ts";
-import { describeFailure, type Fetch, fetchRetrying, type RetryOptions, readText } from "../../network.ts";
-import { parseJson, textField } from "../../untrusted-json.ts";
+import { UserError } from "../../shared/errors.ts";
+import { describeFailure, type Fetch, fetchRetrying, type RetryOptions, readText } from "../../shared/network.ts";
+import { parseJson, textField } from "../../shared/untrusted-json.ts";
 
 export interface ImageFactoryOptions {
   /** `https://factory.talos.dev` */

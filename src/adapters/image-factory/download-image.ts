@@ -3,8 +3,8 @@ import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { type FileHandle, mkdir, open, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
-import { systemErrorCode, UserError } from "../../errors.ts";
-import { describeFailure, fetchRetrying, readText, transferTimeoutMs } from "../../network.ts";
+import { systemErrorCode, UserError } from "../../shared/errors.ts";
+import { describeFailure, fetchRetrying, readText, transferTimeoutMs } from "../../shared/network.ts";
 
 export interface Download {
   readonly url: string;

@@ -1,9 +1,9 @@
 /** Turns a kubeconfig into the probe, control and lock of a cluster. */
 
 import type { KubernetesProbe, ObjectProbe } from "../../health/probes.ts";
-import type { ClusterLock } from "../../lifecycle/cluster-lock.ts";
-import type { ClusterSigner } from "../../lifecycle/cluster-signer.ts";
-import type { KubernetesControl } from "../../lifecycle/kubernetes-control.ts";
+import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
+import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
+import type { KubernetesControl } from "../../operations/ports/kubernetes-control.ts";
 import { createCallApi } from "./connection/call-api.ts";
 import { createCredentials } from "./connection/credentials.ts";
 import { type CallLimits, defaultLimits } from "./connection/send-request.ts";

@@ -1,7 +1,7 @@
 import pMap from "p-map";
 import type { SecretLookup, SecretStore } from "../../config/secrets/secret-store.ts";
-import { UserError } from "../../errors.ts";
-import { field, textField } from "../../untrusted-json.ts";
+import { UserError } from "../../shared/errors.ts";
+import { field, textField } from "../../shared/untrusted-json.ts";
 import { findValues, missing, plainValue } from "./find-values.ts";
 import { type HttpOptions, type JsonServiceOptions, requestJson } from "./request-json.ts";
 

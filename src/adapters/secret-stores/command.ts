@@ -1,6 +1,6 @@
 import { delimiter, isAbsolute, resolve, sep } from "node:path";
 import type { SecretLookup, SecretReference, SecretStore } from "../../config/secrets/secret-store.ts";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import { exchangeReferences } from "./exchange-references.ts";
 import { missing } from "./find-values.ts";
 import { type ProgramResult, runProgram } from "./run-program.ts";

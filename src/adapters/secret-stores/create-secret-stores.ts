@@ -2,8 +2,8 @@
 import { join, resolve, sep } from "node:path";
 import type { SecretSettings } from "../../cluster/cluster.ts";
 import type { SecretLookup, SecretStore } from "../../config/secrets/secret-store.ts";
-import { UserError } from "../../errors.ts";
-import type { Fetch } from "../../network.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { Fetch } from "../../shared/network.ts";
 import { type AkeylessLogin, createAkeylessStore } from "./akeyless.ts";
 import { createCommandStore } from "./command.ts";
 import { createFileStore, type FileStoreOptions } from "./file.ts";

@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { parse } from "yaml";
 import type { SecretLookup, SecretReference } from "../../config/secrets/secret-store.ts";
-import { field, parseJson } from "../../untrusted-json.ts";
+import { field, parseJson } from "../../shared/untrusted-json.ts";
 import { missing, plainValue } from "./find-values.ts";
 
 export interface Exchange {

@@ -1,5 +1,5 @@
 import type { SecretLookup, SecretReference } from "../../config/secrets/secret-store.ts";
-import { field, parseJson } from "../../untrusted-json.ts";
+import { field, parseJson } from "../../shared/untrusted-json.ts";
 
 /** The result has an entry for every name. */
 export type ReadNames = (names: readonly string[]) => Promise<ReadonlyMap<string, SecretLookup>>;

@@ -1,6 +1,6 @@
 import type { SecretLookup, SecretReference, SecretStore } from "../../config/secrets/secret-store.ts";
-import { UserError } from "../../errors.ts";
-import { field, textField } from "../../untrusted-json.ts";
+import { UserError } from "../../shared/errors.ts";
+import { field, textField } from "../../shared/untrusted-json.ts";
 import { missing } from "./find-values.ts";
 import { type HttpOptions, type JsonServiceOptions, requestJson } from "./request-json.ts";
 

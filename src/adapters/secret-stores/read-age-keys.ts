@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { systemErrorCode, UserError } from "../../errors.ts";
+import { systemErrorCode, UserError } from "../../shared/errors.ts";
 
 /** The keys that SOPS would use, as the text of one key file. */
 export async function readAgeKeys(environment: Readonly<Record<string, string | undefined>>): Promise<string> {

@@ -1,6 +1,6 @@
-import { UserError } from "../../errors.ts";
-import { describeFailure, type Fetch, fetchRetrying, readText } from "../../network.ts";
-import { parseJson } from "../../untrusted-json.ts";
+import { UserError } from "../../shared/errors.ts";
+import { describeFailure, type Fetch, fetchRetrying, readText } from "../../shared/network.ts";
+import { parseJson } from "../../shared/untrusted-json.ts";
 
 export interface HttpOptions {
   readonly fetch?: Fetch | undefined;

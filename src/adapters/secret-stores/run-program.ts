@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { systemErrorCode } from "../../errors.ts";
+import { systemErrorCode } from "../../shared/errors.ts";
 
 export interface ProgramOptions {
   readonly input: string;

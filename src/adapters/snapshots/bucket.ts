@@ -3,10 +3,10 @@ import { openAsBlob } from "node:fs";
 import { basename } from "node:path";
 import { S3mini, S3ServiceError } from "s3mini";
 import type { BucketSettings } from "../../cluster/cluster.ts";
-import { systemErrorCode, UserError } from "../../errors.ts";
 import type { Waiting } from "../../health/probes.ts";
-import type { Destination, StoredFile } from "../../lifecycle/snapshot-store.ts";
-import { describeFailure, type Fetch, fetchRetrying, transferTimeoutMs, untilAborted } from "../../network.ts";
+import type { Destination, StoredFile } from "../../operations/ports/snapshot-store.ts";
+import { systemErrorCode, UserError } from "../../shared/errors.ts";
+import { describeFailure, type Fetch, fetchRetrying, transferTimeoutMs, untilAborted } from "../../shared/network.ts";
 import type { Environment } from "./decrypt-age.ts";
 
 interface Bucket extends BucketSettings {

@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -1,7 +1,7 @@
 /** Retention. It counts and deletes only snapshots that this cluster has signed. */
 import type { SnapshotSettings } from "../../cluster/cluster.ts";
-import { UserError } from "../../errors.ts";
 import type { Waiting } from "../../health/probes.ts";
+import { UserError } from "../../shared/errors.ts";
 import { listSnapshots, type SnapshotFile, type SnapshotPlace } from "./list-snapshots.ts";
 
 type Retention = NonNullable<SnapshotSettings["keep"]>;

@@ -1,4 +1,4 @@
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 
 export type EncryptStream = (plaintext: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
 

@@ -2,9 +2,9 @@
 
 import { type FileHandle, mkdir, open, rename, unlink } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
-import { systemErrorCode, UserError } from "../../errors.ts";
 import type { Waiting } from "../../health/probes.ts";
-import type { KeptSnapshot, SnapshotRequest } from "../../lifecycle/snapshot-store.ts";
+import type { KeptSnapshot, SnapshotRequest } from "../../operations/ports/snapshot-store.ts";
+import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import { type EncryptStream, encryptAge } from "./encrypt-age.ts";
 import { diskError } from "./folder.ts";
 import { type FileFacts, signatureSuffix } from "./snapshot-signature.ts";

@@ -1,8 +1,8 @@
 import { createReadStream } from "node:fs";
 import { readdir, rm, stat } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { systemErrorCode, UserError } from "../../errors.ts";
-import type { Destination, StoredFile } from "../../lifecycle/snapshot-store.ts";
+import type { Destination, StoredFile } from "../../operations/ports/snapshot-store.ts";
+import { systemErrorCode, UserError } from "../../shared/errors.ts";
 
 export function openFolder(directory: string): Destination {
   return {

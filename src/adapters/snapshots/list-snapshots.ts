@@ -1,6 +1,6 @@
 import type { Waiting } from "../../health/probes.ts";
-import type { ClusterSigner } from "../../lifecycle/cluster-signer.ts";
-import type { Destination, StoredFile, StoredSnapshot } from "../../lifecycle/snapshot-store.ts";
+import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
+import type { Destination, StoredFile, StoredSnapshot } from "../../operations/ports/snapshot-store.ts";
 import { parseFileName } from "./parse-file-name.ts";
 import { readSignedHash, signatureSuffix } from "./snapshot-signature.ts";
 

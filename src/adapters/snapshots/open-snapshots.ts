@@ -3,10 +3,15 @@
 import { rm } from "node:fs/promises";
 import { resolve, sep } from "node:path";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { UserError } from "../../errors.ts";
 import type { Waiting } from "../../health/probes.ts";
-import type { ClusterSigner } from "../../lifecycle/cluster-signer.ts";
-import type { Destination, SnapshotChecks, SnapshotSource, SnapshotStore } from "../../lifecycle/snapshot-store.ts";
+import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
+import type {
+  Destination,
+  SnapshotChecks,
+  SnapshotSource,
+  SnapshotStore,
+} from "../../operations/ports/snapshot-store.ts";
+import { UserError } from "../../shared/errors.ts";
 import { type CheckOptions, createSnapshotChecks, refuseUnencrypted } from "./check-snapshots.ts";
 import { deleteOld } from "./delete-old.ts";
 import { openFolder } from "./folder.ts";

@@ -1,8 +1,8 @@
 /** A signature covers a snapshot's name, size and content. It has its own file, so that talosctl can read the snapshot. */
 import { createHash } from "node:crypto";
 import type { Waiting } from "../../health/probes.ts";
-import type { ClusterSigner, Statement } from "../../lifecycle/cluster-signer.ts";
-import type { StoredFile } from "../../lifecycle/snapshot-store.ts";
+import type { ClusterSigner, Statement } from "../../operations/ports/cluster-signer.ts";
+import type { StoredFile } from "../../operations/ports/snapshot-store.ts";
 import { parseFileName } from "./parse-file-name.ts";
 
 export const signatureSuffix = ".sig";

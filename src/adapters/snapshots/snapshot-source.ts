@@ -2,9 +2,9 @@
 
 import { createHash, type Hash } from "node:crypto";
 import { resolve } from "node:path";
-import { UserError } from "../../errors.ts";
 import type { Waiting } from "../../health/probes.ts";
-import type { SnapshotSource, StoredSnapshot, VerifiedSnapshot } from "../../lifecycle/snapshot-store.ts";
+import type { SnapshotSource, StoredSnapshot, VerifiedSnapshot } from "../../operations/ports/snapshot-store.ts";
+import { UserError } from "../../shared/errors.ts";
 import { decryptAge, type Environment, readIdentities } from "./decrypt-age.ts";
 import { findFile } from "./folder.ts";
 import { examineFile, listSnapshots, type SnapshotFile, type SnapshotPlace } from "./list-snapshots.ts";

@@ -2,10 +2,10 @@
 import { createHash, X509Certificate } from "node:crypto";
 import type { TLSSocket } from "node:tls";
 import type { Node } from "../../cluster/cluster.ts";
-import { UserError } from "../../errors.ts";
 import type { MachineReading } from "../../health/bare-machine.ts";
 import type { Waiting } from "../../health/probes.ts";
-import type { FirstConfig } from "../../lifecycle/node-control.ts";
+import type { FirstConfig } from "../../operations/ports/node-control.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { CallLimits } from "./connection/call-limits.ts";
 import { type CallNode, createCallNode } from "./connection/call-node.ts";
 import { createConnection, DialError, dialUnverified, hasMaintenanceName } from "./connection/channel.ts";

@@ -2,7 +2,7 @@
 
 import type { Node } from "../../cluster/cluster.ts";
 import type { Waiting } from "../../health/probes.ts";
-import type { NodeControl } from "../../lifecycle/node-control.ts";
+import type { NodeControl } from "../../operations/ports/node-control.ts";
 import type { CallLimits } from "./connection/call-limits.ts";
 import type { CallNode } from "./connection/call-node.ts";
 import { apply } from "./writing/apply.ts";

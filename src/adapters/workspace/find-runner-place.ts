@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
-import type { RunnerPlace } from "../../operate/operation-spec.ts";
+import type { RunnerPlace } from "../../operations/engine/planning/operation-spec.ts";
 
 /** Tries the usual variable names of the downward API and of Actions Runner Controller. */
 export function findRunnerPlace(environment: NodeJS.ProcessEnv): RunnerPlace {

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { systemErrorCode, UserError } from "../../errors.ts";
+import { systemErrorCode, UserError } from "../../shared/errors.ts";
 
 const run = promisify(execFile);
 const maxBytes = 4 * 1024 * 1024;

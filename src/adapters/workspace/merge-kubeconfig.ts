@@ -3,7 +3,7 @@ import { X509Certificate } from "node:crypto";
 import { readFile, realpath } from "node:fs/promises";
 import { parseDocument } from "yaml";
 import * as z from "zod/mini";
-import { systemErrorCode, UserError } from "../../errors.ts";
+import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import { writeFileAtomically } from "./write-file.ts";
 
 export interface KubeconfigMerge {

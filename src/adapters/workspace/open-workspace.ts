@@ -2,7 +2,7 @@ import type { Dirent } from "node:fs";
 import { readdir, readFile, realpath, stat } from "node:fs/promises";
 import { isAbsolute, join, relative, resolve, sep } from "node:path";
 import type { ListOptions, RepositoryFiles } from "../../cluster/repository-files.ts";
-import { systemErrorCode, UserError } from "../../errors.ts";
+import { systemErrorCode, UserError } from "../../shared/errors.ts";
 
 export interface WorkspaceOptions {
   /** The size limit for one file (default: 4 MiB). */

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { posix } from "node:path";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import { isInRepository, runGit } from "./git.ts";
 
 interface IndexEntry {

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { link, mkdir, rename, unlink, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import { systemErrorCode } from "../../errors.ts";
+import { systemErrorCode } from "../../shared/errors.ts";
 
 /** Creates missing folders. Returns false if the file exists and `replace` is off. */
 export async function writeFileAtomically(

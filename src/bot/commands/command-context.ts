@@ -9,7 +9,7 @@ import {
   resolvePermissions,
 } from "../../chatops/authorize-command.ts";
 import type { Cluster, Settings } from "../../cluster/cluster.ts";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { Repository, SettingsCache } from "../github/repository.ts";
 import type { CommandEvent } from "./command-event.ts";
 

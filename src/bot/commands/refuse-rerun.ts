@@ -1,8 +1,8 @@
 import * as z from "zod/mini";
 import { readRequest } from "../../adapters/github/request-store.ts";
 import { retryHint } from "../../chatops/refusals.ts";
-import { UserError } from "../../errors.ts";
 import { createRedactor } from "../../redaction/create-redactor.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { Repository, SettingsCache } from "../github/repository.ts";
 import type { RequestMetrics } from "../telemetry/create-metrics.ts";
 import { readCommandContext } from "./command-context.ts";

@@ -1,7 +1,7 @@
 import { publishStickyComment } from "../../adapters/github/sticky-comment.ts";
-import type { UserError } from "../../errors.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import { renderAnswers, type SafeAnswer } from "../../report/answers/render-answers.ts";
+import type { UserError } from "../../shared/errors.ts";
 import type { Repository } from "../github/repository.ts";
 
 export interface Reply {

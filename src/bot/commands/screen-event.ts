@@ -5,7 +5,7 @@ import type { PullRequest } from "../../adapters/github/pull-request.ts";
 import { findCommandLines } from "../../chatops/find-command-lines.ts";
 import { notAllowedAnything, retryHint } from "../../chatops/refusals.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { Repository } from "../github/repository.ts";
 import { commentOf, findRequests, pushedHeads } from "../requests/find-requests.ts";
 import type { CommandContext } from "./command-context.ts";

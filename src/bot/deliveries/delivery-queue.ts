@@ -1,6 +1,6 @@
 /** A bounded queue. Deliveries in one lane run in order; lanes run in parallel. */
 import { LruMap } from "toad-cache";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { BotLog } from "../telemetry/create-log.ts";
 import type { Metrics } from "../telemetry/create-metrics.ts";
 import { type Delivery, logFor } from "./delivery.ts";

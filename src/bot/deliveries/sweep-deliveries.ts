@@ -6,7 +6,7 @@ import {
   listDeliveries,
   redeliver,
 } from "../../adapters/github/webhook-deliveries.ts";
-import type { Pace } from "../../lifecycle/pace.ts";
+import type { Pace } from "../../operations/ports/pace.ts";
 import type { BotLog } from "../telemetry/create-log.ts";
 import type { Metrics } from "../telemetry/create-metrics.ts";
 import type { DeliveryFilter } from "./delivery.ts";

@@ -4,7 +4,7 @@ import type { GitHub } from "../../adapters/github/connect-github.ts";
 import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
 import type { Settings } from "../../cluster/cluster.ts";
 import { readSettings } from "../../cluster/read-settings.ts";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { BotLog } from "../telemetry/create-log.ts";
 
 /** The App's access to one repository, for one webhook delivery. */

@@ -2,7 +2,7 @@
 
 import * as z from "zod/mini";
 import { parsePrivateKey } from "../../adapters/github/app-credentials.ts";
-import { webhookPath } from "../../app-needs.ts";
+import { webhookPath } from "../../shared/app-needs.ts";
 import { type BotOptions, logLevels, type OptionProblem } from "./bot-options.ts";
 import { type OptionName, optionTable } from "./option-table.ts";
 

@@ -6,7 +6,7 @@ import { actionsLogin } from "../../adapters/github/own-comments.ts";
 import { bindRun, readRequest } from "../../adapters/github/request-store.ts";
 import { cancelRun, type WorkflowRun } from "../../adapters/github/workflow-run.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
-import type { UserError } from "../../errors.ts";
+import type { UserError } from "../../shared/errors.ts";
 import type { Repository } from "../github/repository.ts";
 import { dispatchRun, type WorkflowRef } from "./start-run.ts";
 

@@ -2,9 +2,9 @@
 import { editBotComment } from "../../adapters/github/comments.ts";
 import type { RequestProgress } from "../../chatops/request-progress.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
-import { UserError } from "../../errors.ts";
 import { commandTitle, replaceStatus } from "../../report/operation/command-status.ts";
 import { bold } from "../../report/text/escape-markdown.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { Repository } from "../github/repository.ts";
 
 export async function closePlanComment(repo: Repository, request: BotRequest, progress: RequestProgress) {

@@ -10,7 +10,7 @@ import { cancelRun, type WorkflowRun } from "../../adapters/github/workflow-run.
 import { type RequestProgress, requestProgress } from "../../chatops/request-progress.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
 import type { RequestSnapshot } from "../../chatops/request-snapshot.ts";
-import type { Pace } from "../../lifecycle/pace.ts";
+import type { Pace } from "../../operations/ports/pace.ts";
 import { type RequestView, viewRequest } from "../../report/request/view-request.ts";
 import { viewUnstarted } from "../../report/request/view-unstarted.ts";
 import { type Repository, react } from "../github/repository.ts";

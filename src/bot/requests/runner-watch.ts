@@ -2,7 +2,7 @@ import { LruMap } from "toad-cache";
 import { publishStickyComment, removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
 import type { RequestJob } from "../../chatops/request-snapshot.ts";
-import type { Pace } from "../../lifecycle/pace.ts";
+import type { Pace } from "../../operations/ports/pace.ts";
 import { renderRunnerNotice, runnerWaitMs } from "../../report/runner-notice.ts";
 import type { Repository } from "../github/repository.ts";
 

@@ -5,7 +5,7 @@ import { isLost } from "../../adapters/github/github-error.ts";
 import { bindRun, readRequest } from "../../adapters/github/request-store.ts";
 import { cancelRun } from "../../adapters/github/workflow-run.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
-import type { Pace } from "../../lifecycle/pace.ts";
+import type { Pace } from "../../operations/ports/pace.ts";
 import type { Repository } from "../github/repository.ts";
 
 export interface WorkflowRef {

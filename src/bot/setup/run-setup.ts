@@ -11,8 +11,8 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from "node:net";
 import { connectApp, convertManifest, setWebhookSecret } from "../../adapters/github/connect-app.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
-import { defaultAppName, webhookPath } from "../../app-needs.ts";
-import { UserError } from "../../errors.ts";
+import { defaultAppName, webhookPath } from "../../shared/app-needs.ts";
+import { UserError } from "../../shared/errors.ts";
 import { readEnvValue, setEnvValues } from "./env-file.ts";
 import { appManifest, createdPage, refusedPage, startPage } from "./setup-pages.ts";
 

@@ -1,7 +1,7 @@
 /** The command line of `talos-chatops-bot setup`. */
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import { type FinishedSetup, runSetup } from "./run-setup.ts";
 
 export const setupUsage = `Usage: talos-chatops-bot setup --url <address> [options]

@@ -1,7 +1,7 @@
 /** The setup's pages and the App manifest. The pages have no scripts and load nothing. */
 
-import { eventNeeds, permissionNeeds } from "../../app-needs.ts";
-import { publisher } from "../../publisher.ts";
+import { eventNeeds, permissionNeeds } from "../../shared/app-needs.ts";
+import { publisher } from "../../shared/publisher.ts";
 
 export function startPage(form: {
   readonly action: string;

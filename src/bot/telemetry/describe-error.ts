@@ -1,5 +1,5 @@
-import { UserError } from "../../errors.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
+import { UserError } from "../../shared/errors.ts";
 
 export interface DescribedError {
   readonly code?: string;

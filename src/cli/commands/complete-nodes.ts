@@ -1,7 +1,7 @@
 import { parseArgs } from "node:util";
 import { readSettings } from "../../cluster/read-settings.ts";
-import { type CommandCall, commandOptions } from "../io/command.ts";
-import { openRepository, settingsPath } from "../io/open-repository.ts";
+import { type CommandCall, commandOptions } from "../../terminal/command.ts";
+import { openRepository, settingsPath } from "../../terminal/open-repository.ts";
 
 const text = { type: "string" } as const;
 

@@ -1,8 +1,8 @@
 /** Shell completion scripts. They contain only our own text, never untrusted input. */
 
-import { UserError } from "../../errors.ts";
-import { nearestName } from "../../nearest-name.ts";
-import type { CommandModule, CommandSpec, OptionSpec } from "../io/command.ts";
+import { UserError } from "../../shared/errors.ts";
+import { nearestName } from "../../shared/nearest-name.ts";
+import type { CommandModule, CommandSpec, OptionSpec } from "../../terminal/command.ts";
 import { completeNodes } from "./complete-nodes.ts";
 
 export const shells = ["bash", "zsh", "fish"] as const;

@@ -3,19 +3,19 @@
 import { openRevision } from "../../adapters/workspace/git.ts";
 import { nameToConfirm, riskOf } from "../../chatops/command-table.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { UserError } from "../../errors.ts";
-import type { OperationRecord } from "../../lifecycle/operation-record.ts";
-import { noJournal, prepareResume, recordedCommand } from "../../operate/continue-operation.ts";
-import { watchLock } from "../../operate/watch-lock.ts";
-import { continueOperation } from "../../operate.ts";
+import { noJournal, prepareResume, recordedCommand } from "../../operations/continue-operation.ts";
+import { watchLock } from "../../operations/engine/watch-lock.ts";
+import { continueOperation } from "../../operations/operate.ts";
+import type { OperationRecord } from "../../operations/state/operation-record.ts";
 import { plannedJson } from "../../report/operation/operation-json.ts";
 import { renderTerminalOperation } from "../../report/operation/render-terminal.ts";
-import type { CommandCall, ExitCode } from "../io/command.ts";
-import { confirm } from "../io/confirm.ts";
-import type { Repository } from "../io/open-repository.ts";
-import { readCommand } from "../io/read-command.ts";
-import { describeOperation, executeWithProgress } from "../io/show-operation.ts";
-import { type ClusterSession, requesterOf, withCluster } from "../io/with-cluster.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { CommandCall, ExitCode } from "../../terminal/command.ts";
+import { confirm } from "../../terminal/confirm.ts";
+import type { Repository } from "../../terminal/open-repository.ts";
+import { readCommand } from "../../terminal/read-command.ts";
+import { describeOperation, executeWithProgress } from "../../terminal/show-operation.ts";
+import { type ClusterSession, requesterOf, withCluster } from "../../terminal/with-cluster.ts";
 
 export async function runContinue(call: CommandCall): Promise<ExitCode> {
   return withCluster(call, readCommand(call, "continue"), async (session) => {

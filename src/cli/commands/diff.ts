@@ -3,17 +3,17 @@ import { isAbsolute, resolve } from "node:path";
 import { openRevision } from "../../adapters/workspace/git.ts";
 import { openWorkspace } from "../../adapters/workspace/open-workspace.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { UserError } from "../../errors.ts";
 import { openFactory, openPlanAccess } from "../../open-cluster.ts";
-import { planChanges } from "../../plan.ts";
+import { planChanges } from "../../plan/plan-changes.ts";
 import type { SafePlan } from "../../redaction/redacted.ts";
 import { renderTerminal } from "../../report/plan/render-terminal.ts";
 import { resultJson } from "../../report/plan/result-json.ts";
 import { isInvalid, needsUpgrade } from "../../report/plan/summarize-plan.ts";
-import type { CommandCall, ExitCode } from "../io/command.ts";
-import { confirmBranch } from "../io/confirm-branch.ts";
-import { clusterOptions, openRepository, type Repository, readCluster } from "../io/open-repository.ts";
-import { progressLine } from "../io/output.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { CommandCall, ExitCode } from "../../terminal/command.ts";
+import { confirmBranch } from "../../terminal/confirm-branch.ts";
+import { clusterOptions, openRepository, type Repository, readCluster } from "../../terminal/open-repository.ts";
+import { progressLine } from "../../terminal/output.ts";
 
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { args, output, signal } = call;

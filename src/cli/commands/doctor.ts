@@ -1,16 +1,16 @@
 import { chooseCluster } from "../../cluster/choose-cluster.ts";
 import type { Settings } from "../../cluster/cluster.ts";
 import { readSettings } from "../../cluster/read-settings.ts";
-import { checkSettings } from "../doctor/check-settings.ts";
-import { diffsOnly, showsOnlyDiffs } from "../doctor/check-workflows.ts";
-import { examineApp } from "../doctor/examine-app.ts";
-import { examineRepository, examineSettings } from "../doctor/examine-repository.ts";
-import { examineTalos } from "../doctor/examine-talos.ts";
-import { areas, type Finding, findingsOf, renderFindings, tryCheck } from "../doctor/finding.ts";
-import { type GitHubClients, openGitHub } from "../doctor/open-github.ts";
-import { readWorkflows } from "../doctor/read-workflow.ts";
-import type { CommandCall, ExitCode } from "../io/command.ts";
-import { openRepository, type Repository, settingsPath } from "../io/open-repository.ts";
+import { checkSettings } from "../../onboarding/doctor/check-settings.ts";
+import { diffsOnly, showsOnlyDiffs } from "../../onboarding/doctor/check-workflows.ts";
+import { examineApp } from "../../onboarding/doctor/examine-app.ts";
+import { examineRepository, examineSettings } from "../../onboarding/doctor/examine-repository.ts";
+import { examineTalos } from "../../onboarding/doctor/examine-talos.ts";
+import { areas, type Finding, findingsOf, renderFindings, tryCheck } from "../../onboarding/doctor/finding.ts";
+import { type GitHubClients, openGitHub } from "../../onboarding/doctor/open-github.ts";
+import { readWorkflows } from "../../onboarding/doctor/read-workflow.ts";
+import type { CommandCall, ExitCode } from "../../terminal/command.ts";
+import { openRepository, type Repository, settingsPath } from "../../terminal/open-repository.ts";
 
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { output, options } = call;

@@ -1,13 +1,13 @@
 import { resolve } from "node:path";
 import { downloadImage } from "../../adapters/image-factory/download-image.ts";
 import type { DownloadCommand } from "../../chatops/command.ts";
-import { UserError } from "../../errors.ts";
 import { openFactory } from "../../open-cluster.ts";
 import { type BootImage, findBootImages } from "../../plan/find-boot-images.ts";
 import { bytesText, shortList } from "../../report/text/plain-text.ts";
-import type { CommandCall, ExitCode } from "../io/command.ts";
-import { openRepository, readCluster } from "../io/open-repository.ts";
-import { readCommand } from "../io/read-command.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { CommandCall, ExitCode } from "../../terminal/command.ts";
+import { openRepository, readCluster } from "../../terminal/open-repository.ts";
+import { readCommand } from "../../terminal/read-command.ts";
 
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { directory, options, output, signal } = call;

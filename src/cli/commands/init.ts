@@ -3,12 +3,12 @@ import pMap from "p-map";
 import { onlyTracked } from "../../adapters/workspace/tracked-files.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
 import { openRenderContext } from "../../config/open-render-context.ts";
-import { UserError } from "../../errors.ts";
-import { proposeSettings, readProposed } from "../../init/propose-settings.ts";
+import { proposeSettings, readProposed } from "../../onboarding/init/propose-settings.ts";
 import { logText } from "../../report/text/plain-text.ts";
-import { checkCluster, describeFinding, formatFinding } from "../io/check-cluster.ts";
-import type { CommandCall, ExitCode } from "../io/command.ts";
-import { openRepository, settingsPath } from "../io/open-repository.ts";
+import { UserError } from "../../shared/errors.ts";
+import { checkCluster, describeFinding, formatFinding } from "../../terminal/check-cluster.ts";
+import type { CommandCall, ExitCode } from "../../terminal/command.ts";
+import { openRepository, settingsPath } from "../../terminal/open-repository.ts";
 
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { options, output, signal } = call;

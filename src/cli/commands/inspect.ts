@@ -1,6 +1,6 @@
 /** `status`, `health` and `etcd status`. They exit with 2 if something is unhealthy. */
 import type { ClusterReport } from "../../health/cluster-report.ts";
-import { inspectCluster } from "../../inspect.ts";
+import { inspectCluster } from "../../inspect/inspect-cluster.ts";
 import { openFactory, openInspectAccess } from "../../open-cluster.ts";
 import { createRedactor } from "../../redaction/create-redactor.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
@@ -11,8 +11,8 @@ import {
 } from "../../report/health/render-health-terminal.ts";
 import { etcdStatusJson, healthJson, statusJson } from "../../report/health/status-json.ts";
 import type { TerminalOptions } from "../../report/text/terminal.ts";
-import type { CommandCall, ExitCode } from "../io/command.ts";
-import { clusterOptions, openRepository, readCluster } from "../io/open-repository.ts";
+import type { CommandCall, ExitCode } from "../../terminal/command.ts";
+import { clusterOptions, openRepository, readCluster } from "../../terminal/open-repository.ts";
 
 export async function runStatus(call: CommandCall): Promise<ExitCode> {
   return inspect(call, { runsChecks: false, toJson: statusJson, toText: renderStatusTerminal });

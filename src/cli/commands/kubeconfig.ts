@@ -2,10 +2,10 @@
 import { homedir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
 import { mergeKubeconfig, readKubeconfigFile } from "../../adapters/workspace/merge-kubeconfig.ts";
-import type { KubeconfigFile } from "../../lifecycle/kubeconfig-file.ts";
-import type { CommandCall, ExitCode } from "../io/command.ts";
-import { readCommand } from "../io/read-command.ts";
-import { type ClusterSession, withCluster } from "../io/with-cluster.ts";
+import type { KubeconfigFile } from "../../operations/ports/kubeconfig-file.ts";
+import type { CommandCall, ExitCode } from "../../terminal/command.ts";
+import { readCommand } from "../../terminal/read-command.ts";
+import { type ClusterSession, withCluster } from "../../terminal/with-cluster.ts";
 
 export function run(call: CommandCall): Promise<ExitCode> {
   const { options, output } = call;

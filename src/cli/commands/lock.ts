@@ -1,11 +1,12 @@
 /** `lock`, `unlock` and `abort`. */
-import type { ClusterLock, LockState } from "../../lifecycle/cluster-lock.ts";
-import { abortOperation, type WatchOptions, watchLock } from "../../operate/watch-lock.ts";
+
+import { abortOperation, type WatchOptions, watchLock } from "../../operations/engine/watch-lock.ts";
+import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
 import { logText } from "../../report/text/plain-text.ts";
-import type { CommandCall, ExitCode } from "../io/command.ts";
-import { confirm } from "../io/confirm.ts";
-import { readCommand } from "../io/read-command.ts";
-import { holderOf, requesterOf, withCluster } from "../io/with-cluster.ts";
+import type { CommandCall, ExitCode } from "../../terminal/command.ts";
+import { confirm } from "../../terminal/confirm.ts";
+import { readCommand } from "../../terminal/read-command.ts";
+import { holderOf, requesterOf, withCluster } from "../../terminal/with-cluster.ts";
 
 interface LockResult {
   readonly text: string;

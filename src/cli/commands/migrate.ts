@@ -9,22 +9,28 @@ import { readAgeKeys } from "../../adapters/secret-stores/read-age-keys.ts";
 import { findIgnored } from "../../adapters/workspace/git.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
 import { readSettings } from "../../cluster/read-settings.ts";
-import { systemErrorCode, UserError } from "../../errors.ts";
-import { isCandidate } from "../../init/propose-settings.ts";
 import { convertToDocuments } from "../../migrate/documents/convert-to-documents.ts";
 import { type Conversion, type NodeProof, prove, withWrites } from "../../migrate/prove.ts";
 import { Remarks } from "../../migrate/remarks.ts";
 import { convertTalhelper } from "../../migrate/talhelper/convert-talhelper.ts";
+import { openGitHub } from "../../onboarding/doctor/open-github.ts";
+import { isCandidate } from "../../onboarding/init/propose-settings.ts";
 import { openFactory, openPlanAccess } from "../../open-cluster.ts";
-import { planChanges } from "../../plan.ts";
+import { planChanges } from "../../plan/plan-changes.ts";
 import { renderTerminal } from "../../report/plan/render-terminal.ts";
 import { resultJson } from "../../report/plan/result-json.ts";
 import { logText } from "../../report/text/plain-text.ts";
-import { openGitHub } from "../doctor/open-github.ts";
-import type { CommandCall, ExitCode } from "../io/command.ts";
-import { confirmBranch } from "../io/confirm-branch.ts";
-import { clusterOptions, openRepository, type Repository, readCluster, settingsPath } from "../io/open-repository.ts";
-import { formatNote, showNotes } from "../io/show-error.ts";
+import { systemErrorCode, UserError } from "../../shared/errors.ts";
+import type { CommandCall, ExitCode } from "../../terminal/command.ts";
+import { confirmBranch } from "../../terminal/confirm-branch.ts";
+import {
+  clusterOptions,
+  openRepository,
+  type Repository,
+  readCluster,
+  settingsPath,
+} from "../../terminal/open-repository.ts";
+import { formatNote, showNotes } from "../../terminal/show-error.ts";
 
 interface Destination extends Repository {
   /** Returns the URL of the pull request, if it opens one. */

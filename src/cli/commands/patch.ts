@@ -4,10 +4,10 @@ import { applyPatches } from "../../config/merge/apply-patches.ts";
 import type { ConfigPatch } from "../../config/merge/config-patch.ts";
 import { parsePatch } from "../../config/merge/parse-patch.ts";
 import { encodeMachineConfig, type MachineConfig, parseMachineConfig } from "../../config/tree/machine-config.ts";
-import { UserError } from "../../errors.ts";
-import type { CommandCall, ExitCode } from "../io/command.ts";
-import { readInput, writeResult } from "../io/files.ts";
-import { showNotes } from "../io/show-error.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { CommandCall, ExitCode } from "../../terminal/command.ts";
+import { readInput, writeResult } from "../../terminal/files.ts";
+import { showNotes } from "../../terminal/show-error.ts";
 
 /** Like talosctl, this doesn't redact the secrets of its input. */
 export async function run(call: CommandCall): Promise<ExitCode> {

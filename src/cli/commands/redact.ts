@@ -1,8 +1,8 @@
 import { encodeMachineConfig, type MachineConfig, parseMachineConfig } from "../../config/tree/machine-config.ts";
-import { UserError } from "../../errors.ts";
 import { createRedactor } from "../../redaction/create-redactor.ts";
-import type { CommandCall, ExitCode } from "../io/command.ts";
-import { readInput } from "../io/files.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { CommandCall, ExitCode } from "../../terminal/command.ts";
+import { readInput } from "../../terminal/files.ts";
 
 export async function run({ args, output, directory, signal }: CommandCall): Promise<ExitCode> {
   const [path = "-"] = args;

@@ -1,12 +1,12 @@
 import { resolveDesired } from "../../config/desire-nodes.ts";
 import { encodeMachineConfig } from "../../config/tree/machine-config.ts";
 import { openStores } from "../../open-cluster.ts";
-import type { CommandCall, ExitCode } from "../io/command.ts";
-import { confirmBranch } from "../io/confirm-branch.ts";
-import { writeResult } from "../io/files.ts";
-import { clusterOptions } from "../io/open-repository.ts";
-import { renderOneNode, requireBuilt } from "../io/render-one-node.ts";
-import { showNotes } from "../io/show-error.ts";
+import type { CommandCall, ExitCode } from "../../terminal/command.ts";
+import { confirmBranch } from "../../terminal/confirm-branch.ts";
+import { writeResult } from "../../terminal/files.ts";
+import { clusterOptions } from "../../terminal/open-repository.ts";
+import { renderOneNode, requireBuilt } from "../../terminal/render-one-node.ts";
+import { showNotes } from "../../terminal/show-error.ts";
 import { redactConfig } from "./redact.ts";
 
 export async function run(call: CommandCall): Promise<ExitCode> {

@@ -3,17 +3,17 @@
 import type { OperationCommand } from "../../chatops/command.ts";
 import { nameToConfirm } from "../../chatops/command-table.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
-import { UserError } from "../../errors.ts";
-import { operate, prepareOperation } from "../../operate.ts";
+import { operate, prepareOperation } from "../../operations/operate.ts";
 import { definitionOf } from "../../operations/table.ts";
 import { plannedJson } from "../../report/operation/operation-json.ts";
 import { hasWork } from "../../report/operation/operation-plan.ts";
 import { renderTerminalOperation } from "../../report/operation/render-terminal.ts";
-import type { CommandCall, ExitCode } from "../io/command.ts";
-import { confirm } from "../io/confirm.ts";
-import { type GivenCommand, readCommand } from "../io/read-command.ts";
-import { describeOperation, executeWithProgress } from "../io/show-operation.ts";
-import { type ClusterSession, requesterOf, withCluster } from "../io/with-cluster.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { CommandCall, ExitCode } from "../../terminal/command.ts";
+import { confirm } from "../../terminal/confirm.ts";
+import { type GivenCommand, readCommand } from "../../terminal/read-command.ts";
+import { describeOperation, executeWithProgress } from "../../terminal/show-operation.ts";
+import { type ClusterSession, requesterOf, withCluster } from "../../terminal/with-cluster.ts";
 
 export async function runOperation(call: CommandCall, name: OperationCommand["name"]): Promise<ExitCode> {
   const given = readCommand(call, name);

@@ -2,11 +2,11 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { compareSchematics } from "../../config/schematic/compare-schematics.ts";
 import { resolveSchematicId } from "../../config/schematic/schematic-id.ts";
-import { UserError } from "../../errors.ts";
-import type { CommandCall, ExitCode } from "../io/command.ts";
-import { readInput } from "../io/files.ts";
-import { renderOneNode, requireBuilt } from "../io/render-one-node.ts";
-import { showNotes } from "../io/show-error.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { CommandCall, ExitCode } from "../../terminal/command.ts";
+import { readInput } from "../../terminal/files.ts";
+import { renderOneNode, requireBuilt } from "../../terminal/render-one-node.ts";
+import { showNotes } from "../../terminal/show-error.ts";
 import { renderFile } from "./template.ts";
 
 interface NamedSchematic {

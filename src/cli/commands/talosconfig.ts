@@ -3,11 +3,11 @@ import { join, resolve } from "node:path";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
 import type { Command } from "../../chatops/command.ts";
 import { identifyNodes } from "../../config/identify-nodes.ts";
-import { systemErrorCode, UserError } from "../../errors.ts";
 import { issueTalosconfig } from "../../open-cluster.ts";
-import type { CommandCall, ExitCode } from "../io/command.ts";
-import { clusterOptions, openContext, openRepository, readCluster } from "../io/open-repository.ts";
-import { readCommand } from "../io/read-command.ts";
+import { systemErrorCode, UserError } from "../../shared/errors.ts";
+import type { CommandCall, ExitCode } from "../../terminal/command.ts";
+import { clusterOptions, openContext, openRepository, readCluster } from "../../terminal/open-repository.ts";
+import { readCommand } from "../../terminal/read-command.ts";
 
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { directory, environment, options, output } = call;

@@ -3,12 +3,12 @@ import { basename, dirname, relative, resolve, sep } from "node:path";
 import { openWorkspace } from "../../adapters/workspace/open-workspace.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { parseDataFile, parseDefinitions } from "../../config/parse-data-file.ts";
-import { UserError } from "../../errors.ts";
-import { type InlineNames, readTemplateSettings, renderTemplate } from "../../jinja/index.ts";
-import type { CommandCall, ExitCode } from "../io/command.ts";
-import { inputError, readInput, writeResult } from "../io/files.ts";
-import { findRoot, openRepository } from "../io/open-repository.ts";
-import { showNotes } from "../io/show-error.ts";
+import { UserError } from "../../shared/errors.ts";
+import { type InlineNames, readTemplateSettings, renderTemplate } from "../../templates/jinja/index.ts";
+import type { CommandCall, ExitCode } from "../../terminal/command.ts";
+import { inputError, readInput, writeResult } from "../../terminal/files.ts";
+import { findRoot, openRepository } from "../../terminal/open-repository.ts";
+import { showNotes } from "../../terminal/show-error.ts";
 
 export async function run(call: CommandCall): Promise<ExitCode> {
   const [file = "-", ...dataFiles] = call.args;

@@ -1,10 +1,17 @@
 import { chooseCluster } from "../../cluster/choose-cluster.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { readSettings } from "../../cluster/read-settings.ts";
-import type { Note } from "../../errors.ts";
-import { checkCluster, describeFinding, type Finding, formatFinding, hasFailed, notesOf } from "../io/check-cluster.ts";
-import type { CommandCall, ExitCode } from "../io/command.ts";
-import { openRepository, type Repository, settingsPath } from "../io/open-repository.ts";
+import type { Note } from "../../shared/errors.ts";
+import {
+  checkCluster,
+  describeFinding,
+  type Finding,
+  formatFinding,
+  hasFailed,
+  notesOf,
+} from "../../terminal/check-cluster.ts";
+import type { CommandCall, ExitCode } from "../../terminal/command.ts";
+import { openRepository, type Repository, settingsPath } from "../../terminal/open-repository.ts";
 
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { output, options } = call;

@@ -1,5 +1,5 @@
 import packageJson from "../../../package.json" with { type: "json" };
-import type { CommandCall, ExitCode } from "../io/command.ts";
+import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 
 export async function run({ output }: CommandCall): Promise<ExitCode> {
   const { version } = packageJson;

@@ -1,6 +1,6 @@
 /** A secrets bundle comes in. The config that `talosctl gen config --with-secrets` writes goes out. */
 import type { Role } from "../../cluster/cluster.ts";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import { parseTalosVersion } from "../images/talos-version.ts";
 import { buildMap, type MapData } from "../tree/build-map.ts";
 import { type Origin, type ScalarNode, withText } from "../tree/config-node.ts";

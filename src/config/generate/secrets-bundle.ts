@@ -1,4 +1,4 @@
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { ReferenceBase } from "../sops/adapt-references.ts";
 import { readWithReferences } from "../sops/read-with-references.ts";
 import { type ConfigNode, type ScalarNode, scalarAt } from "../tree/config-node.ts";

@@ -1,4 +1,4 @@
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { Origin, ScalarNode } from "../tree/config-node.ts";
 import { scalarAt } from "../tree/config-node.ts";
 import { type MachineConfig, rootDocument } from "../tree/machine-config.ts";

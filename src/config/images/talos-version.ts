@@ -1,5 +1,5 @@
 /** Parses and compares versions such as `v1.13.8`, `1.13` and `v1.14.0-rc.1`. */
-import type { Note } from "../../errors.ts";
+import type { Note } from "../../shared/errors.ts";
 
 export interface TalosVersion {
   readonly major: number;

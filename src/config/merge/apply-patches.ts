@@ -1,4 +1,4 @@
-import type { Note } from "../../errors.ts";
+import type { Note } from "../../shared/errors.ts";
 import { canonicalSpelling } from "../fields/canonical-spelling.ts";
 import type { Field } from "../fields/field.ts";
 import { childField, findField } from "../fields/find-field.ts";

@@ -1,4 +1,4 @@
-import { type Note, type SourceLocation, UserError } from "../../errors.ts";
+import { type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
 import type { Field, MergeMark } from "../fields/field.ts";
 import { findField } from "../fields/find-field.ts";
 import { atLeast } from "../images/talos-version.ts";

@@ -1,4 +1,4 @@
-import { nearestName } from "../../nearest-name.ts";
+import { nearestName } from "../../shared/nearest-name.ts";
 import type { ConfigNode, ConfigPath, MapNode } from "../tree/config-node.ts";
 import { isEmpty, mapChildren, scalarAt } from "../tree/config-node.ts";
 import { type DocumentId, documentId } from "../tree/machine-config.ts";

@@ -1,4 +1,4 @@
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import { equalNodes } from "../tree/config-node.ts";
 import { type Overlay, parseSchematic, type Schematic } from "./parse-schematic.ts";
 

@@ -1,5 +1,5 @@
-import { UserError } from "../../errors.ts";
-import { nearestName } from "../../nearest-name.ts";
+import { UserError } from "../../shared/errors.ts";
+import { nearestName } from "../../shared/nearest-name.ts";
 import { findReferences, knownSchemes } from "../secrets/find-references.ts";
 import type { ConfigNode, MapNode, Origin, ScalarNode } from "../tree/config-node.ts";
 import { isNull, nodeAt } from "../tree/config-node.ts";

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import { isSchematicId } from "../images/image-reference.ts";
 import type { ConfigNode, MapNode, ScalarNode } from "../tree/config-node.ts";
 import type { ParseOptions } from "../tree/parse-yaml.ts";

@@ -1,6 +1,6 @@
 /** Finds what stands for a secret but would reach a node as it is written. No store is contacted. */
 
-import type { Note } from "../../errors.ts";
+import type { Note } from "../../shared/errors.ts";
 import type { Field, Visibility } from "../fields/field.ts";
 import { childField, findField } from "../fields/find-field.ts";
 import { type ConfigNode, type ConfigPath, childrenOf, formatPath, type ScalarNode } from "../tree/config-node.ts";

@@ -1,5 +1,5 @@
 import type { SecretSettings } from "../../cluster/cluster.ts";
-import { memoize } from "../../memoize.ts";
+import { memoize } from "../../shared/memoize.ts";
 import type { SecretReference } from "./secret-store.ts";
 
 export interface FoundReference extends SecretReference {

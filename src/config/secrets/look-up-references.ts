@@ -1,4 +1,4 @@
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import { sopsValue } from "./check-references.ts";
 import { isReference } from "./find-references.ts";
 import type { SecretLookup, SecretReference, SecretStore } from "./secret-store.ts";

@@ -1,5 +1,5 @@
 import type { SecretSettings } from "../../cluster/cluster.ts";
-import { formatLocation, type Note, type SourceLocation, UserError } from "../../errors.ts";
+import { formatLocation, type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
 import { mergeUrls } from "../fields/merge-url.ts";
 import type { ConfigNode, ConfigPath, ScalarNode } from "../tree/config-node.ts";
 import { childrenOf, mapChildren } from "../tree/config-node.ts";

@@ -1,7 +1,7 @@
 /** Handles the references of vals that need no program: `ref+sops://`, `ref+file://` and `ref+envsubst://`. */
 import { posix } from "node:path";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import { type FoundReference, findReferences } from "../secrets/find-references.ts";
 import { type ConfigNode, mapScalars, type ScalarNode, scalarsOf, withText } from "../tree/config-node.ts";
 import { parseSopsFile, scalarBelow, withReferences } from "./sops-file.ts";

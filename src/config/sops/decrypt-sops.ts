@@ -1,7 +1,7 @@
 /** A SOPS file and age keys come in. Its documents go out, after the MAC is verified. */
 import { createDecipheriv, createHash } from "node:crypto";
 import { armor, Decrypter } from "age-encryption";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import {
   type ConfigNode,
   type ConfigPath,

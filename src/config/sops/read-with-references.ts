@@ -1,6 +1,6 @@
 /** Reads a YAML file without decrypting it. Each secret becomes a reference, which is resolved after merging. */
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import { childField, documentFields } from "../fields/find-field.ts";
 import { type ConfigNode, type MapNode, mapScalars, withText } from "../tree/config-node.ts";
 import { adaptReferences, type ReferenceBase } from "./adapt-references.ts";

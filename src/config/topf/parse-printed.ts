@@ -2,7 +2,7 @@
  * topf prints a secret and then parses the YAML. We parse first, so that a secret can't be cut into keys and values.
  * Where the results could differ, the secret is refused. That depends only on its kinds of characters, so it confirms no guess.
  */
-import { print } from "../../go-template/values.ts";
+import { print } from "../../templates/go/values.ts";
 import { type ConfigNode, mapScalars, type ScalarNode, withText } from "../tree/config-node.ts";
 import { goScalar, isGoTime } from "../tree/go-scalar.ts";
 import { type ParseOptions, parseYaml } from "../tree/parse-yaml.ts";

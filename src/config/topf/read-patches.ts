@@ -1,6 +1,6 @@
 /** Finds and reads a node's patches in topf's order: all, its role, its classes, the node itself. */
 import { posix } from "node:path";
-import { compareBytes, print } from "../../go-template/values.ts";
+import { compareBytes, print } from "../../templates/go/values.ts";
 import type { ConfigPatch } from "../merge/config-patch.ts";
 import { readPatchDocument } from "../merge/read-patch-document.ts";
 import { adaptReferences } from "../sops/adapt-references.ts";

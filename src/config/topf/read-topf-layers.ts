@@ -1,9 +1,9 @@
 /** topf.yaml comes in. One node's generated config and its patches go out. */
 import type { Cluster, Node } from "../../cluster/cluster.ts";
 import { nodeSources } from "../../cluster/discover-nodes.ts";
-import type { Note } from "../../errors.ts";
-import { renderGoTemplate } from "../../go-template/render-go-template.ts";
-import { Placeholder, type Value } from "../../go-template/values.ts";
+import type { Note } from "../../shared/errors.ts";
+import { renderGoTemplate } from "../../templates/go/render-go-template.ts";
+import { Placeholder, type Value } from "../../templates/go/values.ts";
 import type { ConfigLayers, DesiredSchematic } from "../desired-node.ts";
 import { generateConfig } from "../generate/generate-config.ts";
 import { readSecretsBundle } from "../generate/secrets-bundle.ts";

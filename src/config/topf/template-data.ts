@@ -1,6 +1,6 @@
 /** topf.yaml as its templates see it. Secrets are placeholders, so a template can't encode one past the redaction. */
 
-import { compareBytes, Placeholder, Struct, type Value } from "../../go-template/values.ts";
+import { compareBytes, Placeholder, Struct, type Value } from "../../templates/go/values.ts";
 import { canonicalSpelling } from "../fields/canonical-spelling.ts";
 import { findReferences } from "../secrets/find-references.ts";
 import { type ConfigNode, nodeAt, type ScalarNode, scalarAt } from "../tree/config-node.ts";

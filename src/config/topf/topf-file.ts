@@ -1,8 +1,8 @@
 /** Reads topf.yaml: https://postfinance.github.io/topf/main/configuration/ */
 import { posix } from "node:path";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { type Note, UserError } from "../../errors.ts";
-import { nearestName } from "../../nearest-name.ts";
+import { type Note, UserError } from "../../shared/errors.ts";
+import { nearestName } from "../../shared/nearest-name.ts";
 import { parseBoolean } from "../fields/parse-scalar.ts";
 import type { ReferenceBase } from "../sops/adapt-references.ts";
 import { readWithReferences } from "../sops/read-with-references.ts";

@@ -1,5 +1,5 @@
 /** An immutable YAML tree. Each value keeps its source text and its template line. */
-import type { SourceLocation } from "../../errors.ts";
+import type { SourceLocation } from "../../shared/errors.ts";
 import { Secret } from "./secret.ts";
 
 /** The template file and line that wrote a value. */

@@ -1,6 +1,6 @@
 /** A Talos machine configuration: the v1alpha1 root document and any number of typed documents. */
 
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { MapNode, Origin } from "./config-node.ts";
 import { scalarAt } from "./config-node.ts";
 import { encodeYaml } from "./encode-yaml.ts";

@@ -11,8 +11,8 @@ import {
   type Scalar,
   type YAMLMap,
 } from "yaml";
-import { UserError } from "../../errors.ts";
-import { memoize } from "../../memoize.ts";
+import { UserError } from "../../shared/errors.ts";
+import { memoize } from "../../shared/memoize.ts";
 import type { ConfigNode, MapNode, Origin, ScalarNode, ScalarValue } from "./config-node.ts";
 import { describeYamlProblem } from "./yaml-problem.ts";
 

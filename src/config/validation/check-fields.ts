@@ -1,6 +1,6 @@
 /** Compares a document with the field table: names, versions, types and required fields. */
 
-import { nearestName } from "../../nearest-name.ts";
+import { nearestName } from "../../shared/nearest-name.ts";
 import type { Field } from "../fields/field.ts";
 import { existsIn, findField, firstUnknownVersion, talosPatches } from "../fields/find-field.ts";
 import { parseNumber } from "../fields/parse-scalar.ts";

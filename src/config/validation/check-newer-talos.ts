@@ -1,4 +1,4 @@
-import type { Note } from "../../errors.ts";
+import type { Note } from "../../shared/errors.ts";
 import { firstUnknownVersion } from "../fields/find-field.ts";
 import { atLeast, parseTalosVersion } from "../images/talos-version.ts";
 import { kubernetesRange } from "./kubernetes-matrix.ts";

@@ -1,4 +1,4 @@
-import type { Note } from "../../errors.ts";
+import type { Note } from "../../shared/errors.ts";
 import type { Field } from "../fields/field.ts";
 import { childField, existsIn, findField } from "../fields/find-field.ts";
 import { parseBoolean, parseDuration, parseNumber } from "../fields/parse-scalar.ts";

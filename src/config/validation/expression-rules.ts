@@ -1,7 +1,7 @@
 /** Type-checks CEL expressions with the variables that Talos declares. Nothing is evaluated. */
 
 import { type ASTNode, Environment } from "@marcbachmann/cel-js";
-import { nearestName } from "../../nearest-name.ts";
+import { nearestName } from "../../shared/nearest-name.ts";
 import { requireVersion } from "./check-fields.ts";
 import type { ConfigValue, ExpressionScope } from "./config-value.ts";
 

@@ -1,4 +1,4 @@
-import type { Note } from "../../errors.ts";
+import type { Note } from "../../shared/errors.ts";
 import type { MachineConfig } from "../tree/machine-config.ts";
 import { validateConfig } from "./validate-config.ts";
 

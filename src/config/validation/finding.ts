@@ -1,4 +1,4 @@
-import type { Note } from "../../errors.ts";
+import type { Note } from "../../shared/errors.ts";
 import type { Origin } from "../tree/config-node.ts";
 
 const refusalCodes = [

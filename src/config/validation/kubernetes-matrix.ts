@@ -1,4 +1,4 @@
-import type { Note } from "../../errors.ts";
+import type { Note } from "../../shared/errors.ts";
 import { parseImageReference } from "../images/image-reference.ts";
 import { componentPlaces } from "../images/kubernetes-images.ts";
 import { parseTalosVersion } from "../images/talos-version.ts";

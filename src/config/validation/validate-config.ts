@@ -1,7 +1,7 @@
 /** A merged config comes in. What `talosctl validate --mode metal` would report goes out, with template lines. */
 import type { Role } from "../../cluster/cluster.ts";
-import { type Note, UserError } from "../../errors.ts";
-import { nearestName } from "../../nearest-name.ts";
+import { type Note, UserError } from "../../shared/errors.ts";
+import { nearestName } from "../../shared/nearest-name.ts";
 import { documentFields } from "../fields/find-field.ts";
 import { type InstallImage, readInstallImage } from "../images/image-reference.ts";
 import { atLeast, parseTalosVersion } from "../images/talos-version.ts";

@@ -1,9 +1,9 @@
 /** A danger is a change that Talos accepts, but whose harm a health check sees too late, or a revert can't undo. */
 import type { Origin } from "../../config/tree/config-node.ts";
-import type { ConsentName } from "../../consents.ts";
-import type { Note } from "../../errors.ts";
+import type { ConsentName } from "../../shared/consents.ts";
+import type { Note } from "../../shared/errors.ts";
 
-/** A row of the table in docs/dangerous-changes.md. */
+/** A row of the table in docs/guides/dangerous-changes.md. */
 export interface DangerRule {
   readonly consent: ConsentName;
   /** What happens, as a sentence without a full stop. */

@@ -5,7 +5,7 @@ import { parseImageReference } from "../../config/images/image-reference.ts";
 import { imagePlace } from "../../config/images/kubernetes-images.ts";
 import { tryParseSchematic } from "../../config/schematic/parse-schematic.ts";
 import type { MachineConfig } from "../../config/tree/machine-config.ts";
-import type { Note } from "../../errors.ts";
+import type { Note } from "../../shared/errors.ts";
 import { pairDocuments } from "../compare-configs.ts";
 import { componentsOf } from "../compare-kubernetes.ts";
 import { clusterRules } from "./cluster-rules.ts";

@@ -1,7 +1,7 @@
 import pMap from "p-map";
 import type { CheckSelector, HealthCheck } from "../../cluster/cluster.ts";
 import { durationSeconds } from "../../cluster/operation-settings.ts";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { GateCode, GateFinding } from "../gate.ts";
 import { matchesLabels } from "../kubernetes-objects.ts";
 import type { KubernetesProbe, Waiting } from "../probes.ts";

@@ -31,7 +31,7 @@ export async function convertToDocuments(
     throw refusal(
       base,
       `Cannot migrate ${cluster.name}: its base is generated`,
-      "To keep its patches on Talos 1.14, see docs/migrate.md#upgrade-to-talos-114.",
+      "To keep its patches on Talos 1.14, see docs/guides/migrate.md#upgrade-to-talos-114.",
     );
   const own = await renderAll(cluster, files, signal);
   const foreign = (await Promise.all(others.map((other) => renderAll(other, files, signal)))).flat();

@@ -5,7 +5,7 @@ import { decryptSops } from "../../config/sops/decrypt-sops.ts";
 import { parseSopsFile } from "../../config/sops/sops-file.ts";
 import { meaning, type ScalarNode, scalarsOf } from "../../config/tree/config-node.ts";
 import { parseYaml } from "../../config/tree/parse-yaml.ts";
-import { UserError } from "../../errors.ts";
+import { UserError } from "../../shared/errors.ts";
 import { refusal } from "../remarks.ts";
 import { aescbcVariable } from "./field-patches.ts";
 import { isEncrypted, readText, type Talconfig } from "./talconfig.ts";
@@ -60,7 +60,7 @@ export async function checkEncrypted(
     if (file === bundleFile) continue;
     try {
       const values = (await decryptSops(source, await readKeys())).flatMap(scalarsOf);
-      const hint = "Change the secret first. See docs/migrate.md#secrets.";
+      const hint = "Change the secret first. See docs/guides/migrate.md#secrets.";
       for (const node of values.filter((value) => isInterpreted(value, variables)))
         remarks.refuse(refusal(node, "talhelper may change this secret, because it has special characters", hint));
     } catch (error) {

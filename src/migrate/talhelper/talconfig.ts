@@ -14,7 +14,7 @@ import {
 } from "../../config/tree/config-node.ts";
 import { goScalar } from "../../config/tree/go-scalar.ts";
 import { parseYaml } from "../../config/tree/parse-yaml.ts";
-import { print } from "../../go-template/values.ts";
+import { print } from "../../templates/go/values.ts";
 import { type Remarks, refusal } from "../remarks.ts";
 import { checkSource } from "./check-reencoding.ts";
 import { Comments } from "./comments.ts";

@@ -4,7 +4,7 @@ import { describeInactive } from "../../diff/describe-inactive.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { NodeIntent } from "../../health/intent.ts";
 import type { NodeFacts } from "../../health/observation.ts";
-import type { BoundPlan } from "../../operate/bind-plan.ts";
+import type { BoundPlan } from "../engine/planning/bind-plan.ts";
 
 /** Up to Talos 1.13 a node refuses a change that needs a reboot. Later versions accept it and delay part of it. */
 export function gateApplyMode(mode: string, diffs: BoundPlan["diffs"]): readonly GateFinding[] {

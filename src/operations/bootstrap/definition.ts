@@ -1,6 +1,6 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
-import type { OperationDefinition } from "../../operate/operation-definition.ts";
-import { prepareBootstrap } from "../../operate/prepare-bootstrap.ts";
+import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
+import { prepareBootstrap } from "./prepare-bootstrap.ts";
 
 /** Builds a cluster from machines in maintenance mode. */
 export const bootstrapOperation: OperationDefinition<OperationCommandOf<"bootstrap">> = {

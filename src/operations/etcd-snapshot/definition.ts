@@ -4,11 +4,11 @@ import { findEtcdOutage } from "../../health/etcd-outage.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { gateOperation } from "../../health/gates/gate-operation.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { takeSnapshot } from "../../lifecycle/take-snapshot.ts";
-import { bindParts } from "../../operate/bind-plan.ts";
-import { extraParts } from "../../operate/choose-works.ts";
-import { intentOf, toPrepared } from "../../operate/executable-plan.ts";
-import type { OperationDefinition } from "../../operate/operation-definition.ts";
+import { bindParts } from "../engine/planning/bind-plan.ts";
+import { extraParts } from "../engine/planning/choose-works.ts";
+import { intentOf, toPrepared } from "../engine/planning/executable-plan.ts";
+import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
+import { takeSnapshot } from "../steps/take-snapshot.ts";
 
 /** Saves a snapshot of etcd. */
 export const snapshotOperation: OperationDefinition<OperationCommandOf<"etcd snapshot">> = {

@@ -1,7 +1,7 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
-import type { OperationDefinition } from "../../operate/operation-definition.ts";
-import { planJoin } from "../../operate/recovery/plan-join.ts";
-import { prepareRecovery } from "../../operate/recovery/prepare-recovery.ts";
+import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
+import { prepareRecovery } from "../engine/prepare-recovery.ts";
+import { planJoin } from "./plan-join.ts";
 
 /** Installs a machine and adds it to the cluster. `replace` first removes the node that it replaces. */
 export const joinOperation: OperationDefinition<OperationCommandOf<"join" | "replace">> = {

@@ -1,7 +1,7 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
-import { rebootNode } from "../../lifecycle/reboot-or-shutdown.ts";
-import type { OperationDefinition } from "../../operate/operation-definition.ts";
-import { planNodes } from "../../operate/plan-nodes.ts";
+import { planNodes } from "../engine/plan-nodes.ts";
+import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
+import { rebootNode } from "../steps/reboot-node.ts";
 
 /** Drains and reboots nodes. */
 export const rebootOperation: OperationDefinition<OperationCommandOf<"reboot">> = {

@@ -1,7 +1,7 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
-import type { OperationDefinition } from "../../operate/operation-definition.ts";
-import { planResetCluster } from "../../operate/recovery/plan-reset-cluster.ts";
-import { prepareRecovery } from "../../operate/recovery/prepare-recovery.ts";
+import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
+import { prepareRecovery } from "../engine/prepare-recovery.ts";
+import { planResetCluster } from "./plan-reset-cluster.ts";
 
 /** Wipes all nodes. */
 export const resetClusterOperation: OperationDefinition<OperationCommandOf<"reset-cluster">> = {

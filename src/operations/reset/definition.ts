@@ -1,8 +1,8 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
-import { resetNode } from "../../lifecycle/reset-node.ts";
-import type { OperationDefinition } from "../../operate/operation-definition.ts";
-import { planNodes } from "../../operate/plan-nodes.ts";
-import { planWipe } from "../../operate/plan-wipe.ts";
+import { planNodes } from "../engine/plan-nodes.ts";
+import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
+import { planWipe } from "../engine/planning/plan-wipe.ts";
+import { resetNode } from "./reset-node.ts";
 
 /** Takes a node out of the cluster and wipes it. */
 export const resetOperation: OperationDefinition<OperationCommandOf<"reset">> = {

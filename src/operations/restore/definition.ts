@@ -1,7 +1,7 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
-import type { OperationDefinition } from "../../operate/operation-definition.ts";
-import { planRestore } from "../../operate/recovery/plan-restore.ts";
-import { prepareRecovery } from "../../operate/recovery/prepare-recovery.ts";
+import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
+import { prepareRecovery } from "../engine/prepare-recovery.ts";
+import { planRestore } from "./plan-restore.ts";
 
 /** Restores etcd from a snapshot. */
 export const restoreOperation: OperationDefinition<OperationCommandOf<"restore">> = {

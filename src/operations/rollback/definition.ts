@@ -1,8 +1,8 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
-import { rollbackNode } from "../../lifecycle/rollback-node.ts";
-import { gateRollbacks } from "../../operate/gate-rollbacks.ts";
-import type { OperationDefinition } from "../../operate/operation-definition.ts";
-import { planNodes } from "../../operate/plan-nodes.ts";
+import { planNodes } from "../engine/plan-nodes.ts";
+import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
+import { rollbackNode } from "../steps/rollback-node.ts";
+import { gateRollbacks } from "./gate-rollbacks.ts";
 
 /** Boots a node's previous Talos. */
 export const rollbackOperation: OperationDefinition<OperationCommandOf<"rollback">> = {

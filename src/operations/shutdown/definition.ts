@@ -1,12 +1,12 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
 import type { Node } from "../../cluster/cluster.ts";
-import { disruptNode } from "../../lifecycle/disrupt-node.ts";
-import type { NodeWork } from "../../lifecycle/node-work.ts";
-import { factsOf, rebootedSince } from "../../lifecycle/node-work.ts";
-import { hasStarted } from "../../lifecycle/operation-record.ts";
-import { waitUntilGone } from "../../lifecycle/wait-for-node.ts";
-import type { OperationDefinition } from "../../operate/operation-definition.ts";
-import { planNodes } from "../../operate/plan-nodes.ts";
+import { planNodes } from "../engine/plan-nodes.ts";
+import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
+import type { NodeWork } from "../execution/node-work.ts";
+import { factsOf, rebootedSince } from "../execution/node-work.ts";
+import { hasStarted } from "../state/operation-record.ts";
+import { disruptNode } from "../steps/disrupt-node.ts";
+import { waitUntilGone } from "../steps/wait-for-node.ts";
 
 /** Powers a node off. */
 export const shutdownOperation: OperationDefinition<OperationCommandOf<"shutdown">> = {

@@ -1,6 +1,6 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
-import type { OperationDefinition } from "../../operate/operation-definition.ts";
-import { prepareSync } from "../../operate/prepare-sync.ts";
+import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
+import { prepareSync } from "./prepare-sync.ts";
 
 /** These notes assume a single step. The gates of `sync` check each of its steps instead. */
 const plannedBySync = ["kubernetes_change", "version_path_refused", "version_skips_minor"];

@@ -1,11 +1,11 @@
 import { imageOf, versionOf } from "../../config/images/kubernetes-images.ts";
 import { atLeast } from "../../config/images/talos-version.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
-import { imageIn } from "../../lifecycle/sync/node-goal.ts";
-import type { Forecast } from "../../lifecycle/sync/plan-rounds.ts";
-import { manifestSource } from "../../lifecycle/upgrade-kubernetes/forecast-manifests.ts";
-import { inventorySince } from "../../lifecycle/upgrade-kubernetes/inventory.ts";
-import type { ManifestSource } from "../../operate/list-objects.ts";
+import { manifestSource } from "../upgrade-kubernetes/forecast-manifests.ts";
+import { inventorySince } from "../upgrade-kubernetes/inventory.ts";
+import type { ManifestSource } from "../upgrade-kubernetes/list-objects.ts";
+import { imageIn } from "./node-goal.ts";
+import type { Forecast } from "./plan-rounds.ts";
 
 /** Each Kubernetes round applies the manifests as the rounds before it have left them. */
 export function sourceOfSync(forecasts: readonly Forecast[]): ManifestSource | undefined {

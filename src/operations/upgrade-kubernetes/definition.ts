@@ -1,6 +1,6 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
-import type { OperationDefinition } from "../../operate/operation-definition.ts";
-import { prepareKubernetes } from "../../operate/prepare-kubernetes.ts";
+import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
+import { prepareKubernetes } from "./prepare-kubernetes.ts";
 import { kubernetesTraits } from "./traits.ts";
 
 /** Upgrades Kubernetes, component by component. */

@@ -1,12 +1,12 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
-import { upgradeNode } from "../../lifecycle/upgrade-node.ts";
-import type { ComparedNode } from "../../operate/bind-plan.ts";
-import { leftUndoneNote } from "../../operate/bind-plan.ts";
-import { unread } from "../../operate/choose-works.ts";
-import type { OperationDefinition } from "../../operate/operation-definition.ts";
-import { planNodes } from "../../operate/plan-nodes.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import type { SafeNodeDiff } from "../../redaction/redacted.ts";
+import { planNodes } from "../engine/plan-nodes.ts";
+import type { ComparedNode } from "../engine/planning/bind-plan.ts";
+import { leftUndoneNote } from "../engine/planning/bind-plan.ts";
+import { unread } from "../engine/planning/choose-works.ts";
+import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
+import { upgradeNode } from "./upgrade-node.ts";
 import { upgradeTarget } from "./upgrade-target.ts";
 
 /** Upgrades Talos. It doesn't apply the config. */

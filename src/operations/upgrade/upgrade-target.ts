@@ -6,9 +6,9 @@ import { installerImage, isSchematicId, parseImageReference } from "../../config
 import { formatTalosVersion, parseTalosVersion } from "../../config/images/talos-version.ts";
 import { schematicId } from "../../config/schematic/schematic-id.ts";
 import type { NodeEvidence } from "../../diff/digest-plan.ts";
-import { UserError } from "../../errors.ts";
 import type { NodeFacts } from "../../health/observation.ts";
-import type { UpgradeTarget } from "../../lifecycle/boot-entries.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { UpgradeTarget } from "../steps/boot-entries.ts";
 
 /** Uses `--image`, else `--version` with the node's schematic, else the image in the desired config. */
 export function upgradeTarget(

@@ -1,5 +1,5 @@
 /** The answer to `etcd snapshots`. */
-import type { StoredSnapshot } from "../../lifecycle/snapshot-store.ts";
+import type { StoredSnapshot } from "../../operations/ports/snapshot-store.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { codeSpan } from "../text/escape-markdown.ts";
 import { paragraph, safeLink, tablePieces } from "../text/markdown.ts";

@@ -1,5 +1,5 @@
 /** The steps of an operation over time, as a Mermaid Gantt chart. */
-import type { OperationProgress, StepProgress } from "../../lifecycle/operation.ts";
+import type { OperationProgress, StepProgress } from "../../operations/state/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { durationText } from "../text/plain-text.ts";
 

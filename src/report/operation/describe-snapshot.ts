@@ -1,4 +1,4 @@
-import type { KeptSnapshot } from "../../lifecycle/snapshot-store.ts";
+import type { KeptSnapshot } from "../../operations/ports/snapshot-store.ts";
 import { bytesText, plural } from "../text/plain-text.ts";
 
 /** Says where a new snapshot is, and never calls a temporary one saved. */

@@ -1,9 +1,9 @@
 import type { Risk } from "../../chatops/command.ts";
 import type { GateFinding } from "../../health/gate.ts";
-import type { OperationProgress, OperationState, Reason, StepProgress } from "../../lifecycle/operation.ts";
-import type { PlannedStage } from "../../lifecycle/planned-stage.ts";
-import type { KeptSnapshot } from "../../lifecycle/snapshot-store.ts";
-import type { ObjectChange } from "../../lifecycle/upgrade-kubernetes/object-change.ts";
+import type { KeptSnapshot } from "../../operations/ports/snapshot-store.ts";
+import type { ObjectChange } from "../../operations/state/object-change.ts";
+import type { OperationProgress, OperationState, Reason, StepProgress } from "../../operations/state/operation.ts";
+import type { PlannedStage } from "../../operations/state/planned-stage.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { type PlanResult, resultJson } from "../plan/result-json.ts";
 import { isBlocking } from "../render-findings.ts";

@@ -1,10 +1,10 @@
 /** One log line for each event between two progress updates. */
 
 import { findCommandOfLine } from "../../chatops/command-table.ts";
-import type { ErrorCode } from "../../errors.ts";
-import type { NodeProgress, OperationProgress, StepProgress } from "../../lifecycle/operation.ts";
-import { isFinal } from "../../lifecycle/operation.ts";
+import type { NodeProgress, OperationProgress, StepProgress } from "../../operations/state/operation.ts";
+import { isFinal } from "../../operations/state/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
+import type { ErrorCode } from "../../shared/errors.ts";
 import { durationText, logText } from "../text/plain-text.ts";
 import { logLine } from "../text/terminal.ts";
 

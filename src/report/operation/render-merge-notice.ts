@@ -1,7 +1,7 @@
 /** What a merged pull request is told about its sync, besides the progress. */
 
 import type { GateFinding } from "../../health/gate.ts";
-import type { NodeState } from "../../lifecycle/operation.ts";
+import type { NodeState } from "../../operations/state/operation.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { codeBlock, footerLine, link, type ReportContext, tableText } from "../text/markdown.ts";

@@ -7,7 +7,7 @@ import type {
   StepName,
   StepProgress,
   SuggestedChange,
-} from "../../lifecycle/operation.ts";
+} from "../../operations/state/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import type { SafeText } from "../../redaction/redacted.ts";
 import { composeFindings } from "../render-findings.ts";

@@ -1,7 +1,7 @@
 /** The plan and the progress of `bootstrap`, with one line per stage. */
 
-import type { OperationProgress } from "../../lifecycle/operation.ts";
-import type { GraphEntry, PlannedStage } from "../../lifecycle/planned-stage.ts";
+import type { OperationProgress } from "../../operations/state/operation.ts";
+import type { GraphEntry, PlannedStage } from "../../operations/state/planned-stage.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
 import { codeBlock, paragraph, tablePieces } from "../text/markdown.ts";

@@ -1,6 +1,12 @@
 /** An operation's plan and outcome for a terminal. */
 
-import type { NodeProgress, NodeState, OperationProgress, OperationState, Reason } from "../../lifecycle/operation.ts";
+import type {
+  NodeProgress,
+  NodeState,
+  OperationProgress,
+  OperationState,
+  Reason,
+} from "../../operations/state/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { footerText, terminalChanges } from "../plan/render-terminal.ts";
 import { isBlocking, terminalFindings } from "../render-findings.ts";

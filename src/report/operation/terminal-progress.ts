@@ -1,6 +1,6 @@
 /** The live view of an operation. It is redrawn in place, so no line may be wider than the terminal. */
 
-import type { NodeProgress, NodeState, OperationProgress, StepProgress } from "../../lifecycle/operation.ts";
+import type { NodeProgress, NodeState, OperationProgress, StepProgress } from "../../operations/state/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { durationText, logText } from "../text/plain-text.ts";
 import { alignColumns, type Cell, logLine, paint, type TerminalOptions } from "../text/terminal.ts";

@@ -2,7 +2,7 @@
 
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
-import type { ObjectChange } from "../../lifecycle/upgrade-kubernetes/object-change.ts";
+import type { ObjectChange } from "../../operations/state/object-change.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { codeSpan, escapeMarkdown, htmlText } from "../text/escape-markdown.ts";
 import { bulletList, codeBlock, paragraph } from "../text/markdown.ts";

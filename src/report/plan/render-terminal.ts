@@ -1,6 +1,6 @@
 import { formatDocumentId } from "../../config/tree/machine-config.ts";
-import { formatLocation } from "../../errors.ts";
 import type { SafeImage, SafeNodeDiff, SafePlan, SafeText } from "../../redaction/redacted.ts";
+import { formatLocation } from "../../shared/errors.ts";
 import { type ChangeGroup, groupChanges, type HunkLine } from "../changes/group-changes.ts";
 import { logText, plural, roleText } from "../text/plain-text.ts";
 import {

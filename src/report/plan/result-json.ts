@@ -1,7 +1,7 @@
 import { formatPath } from "../../config/tree/config-node.ts";
 import { formatDocumentId } from "../../config/tree/machine-config.ts";
-import type { Note } from "../../errors.ts";
 import type { SafeImage, SafeLocation, SafeNodeDiff, SafeNote, SafePlan } from "../../redaction/redacted.ts";
+import type { Note } from "../../shared/errors.ts";
 
 /** The plan as JSON. Renaming a field or a code requires a new `version`. */
 export interface PlanResult {

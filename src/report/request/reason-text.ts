@@ -1,6 +1,6 @@
 import { retryHint } from "../../chatops/refusals.ts";
-import type { ErrorCode } from "../../errors.ts";
 import type { GateCode } from "../../health/gate.ts";
+import type { ErrorCode } from "../../shared/errors.ts";
 
 export interface ReasonText {
   /** A phrase that follows a colon. */

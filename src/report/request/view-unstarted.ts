@@ -1,7 +1,7 @@
 /** The check run of a request that the bot ends without a workflow run. */
 import { retryHint } from "../../chatops/refusals.ts";
 import type { RequestRecord } from "../../chatops/request-record.ts";
-import type { UserError } from "../../errors.ts";
+import type { UserError } from "../../shared/errors.ts";
 import { escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { lead } from "./compose-summary.ts";
 import type { RequestView } from "./view-request.ts";

@@ -4,7 +4,7 @@ import type { ApprovalPolicy } from "../../../src/action/command/approval-policy
 import { openCommand } from "../../../src/action/command/command-context.ts";
 import { requireApproval } from "../../../src/action/command/require-approval.ts";
 import { parseCommand } from "../../../src/chatops/parse-command.ts";
-import { type ErrorCode, UserError } from "../../../src/errors.ts";
+import { type ErrorCode, UserError } from "../../../src/shared/errors.ts";
 import { installBot } from "../../support/install-bot.ts";
 import { type RequestScene, startRequestScene } from "../../support/request-scene.ts";
 

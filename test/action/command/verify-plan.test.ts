@@ -3,7 +3,7 @@ import type { Comment } from "../../../simulators/github/state.ts";
 import { offerPlan } from "../../../src/action/command/operation-plan.ts";
 import { requireSignedPlan } from "../../../src/action/command/signed-plan.ts";
 import { sha256 } from "../../../src/diff/digest-plan.ts";
-import type { ClusterSigner } from "../../../src/lifecycle/cluster-signer.ts";
+import type { ClusterSigner } from "../../../src/operations/ports/cluster-signer.ts";
 import { createRedactor } from "../../../src/redaction/create-redactor.ts";
 import type { OperationPlanView } from "../../../src/report/operation/operation-plan.ts";
 import { allPermissions, startTestGitHub } from "../../support/github.ts";

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { RequestTask } from "../../../src/action/command/command-event.ts";
 import type { Verification } from "../../../src/action/command/verify-request.ts";
 import { verifyRequest } from "../../../src/action/command/verify-request.ts";
-import type { ErrorCode } from "../../../src/errors.ts";
+import type { ErrorCode } from "../../../src/shared/errors.ts";
 import { installBot } from "../../support/install-bot.ts";
 import {
   clusterSettings,

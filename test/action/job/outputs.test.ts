@@ -4,7 +4,7 @@ import { outcomeOfOperate } from "../../../src/action/operate-phase/report-outco
 import { outcomeOfPlan } from "../../../src/action/plan-phase/command-result.ts";
 import { presentFailure } from "../../../src/action/plan-phase/present-diff.ts";
 import { formatRunNote, parseRunNote } from "../../../src/chatops/run-note.ts";
-import { UserError } from "../../../src/errors.ts";
+import { UserError } from "../../../src/shared/errors.ts";
 import { quietJob } from "../../support/quiet-job.ts";
 
 const digest = "a".repeat(64);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { createRunLog } from "../../../src/action/job/run-log.ts";
-import { UserError } from "../../../src/errors.ts";
+import { UserError } from "../../../src/shared/errors.ts";
 
 function open() {
   const written: string[] = [];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { paceUpdates } from "../../../src/action/operate-phase/pace-updates.ts";
-import type { Pace } from "../../../src/lifecycle/pace.ts";
+import type { Pace } from "../../../src/operations/ports/pace.ts";
 
 /** A clock that the test advances. */
 function manualPace() {

@@ -3,7 +3,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { noAnswer } from "../../../simulators/services/start-http-service.ts";
 import { type ImageFactoryOptions, startImageFactory } from "../../../simulators/services/start-image-factory.ts";
 import { createImageFactory } from "../../../src/adapters/image-factory/create-image-factory.ts";
-import { UserError } from "../../../src/errors.ts";
+import { UserError } from "../../../src/shared/errors.ts";
 
 const { signal } = new AbortController();
 const text = "customization: {}\n";

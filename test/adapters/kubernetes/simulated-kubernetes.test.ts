@@ -1,9 +1,9 @@
 import { describe, expect, onTestFinished, test } from "vitest";
 import { connectKubernetes, type KubernetesOptions } from "../../../src/adapters/kubernetes/connect-kubernetes.ts";
-import { drainNode } from "../../../src/lifecycle/drain-node.ts";
-import { partName } from "../../../src/lifecycle/upgrade-kubernetes/object-change.ts";
-import { planManifests } from "../../../src/lifecycle/upgrade-kubernetes/plan-manifests.ts";
-import { syncManifests } from "../../../src/lifecycle/upgrade-kubernetes/sync-manifests.ts";
+import { partName } from "../../../src/operations/state/object-change.ts";
+import { drainNode } from "../../../src/operations/steps/drain-node.ts";
+import { planManifests } from "../../../src/operations/upgrade-kubernetes/plan-manifests.ts";
+import { syncManifests } from "../../../src/operations/upgrade-kubernetes/sync-manifests.ts";
 import { budget, deployment } from "../../simulators/kubernetes/manifests.ts";
 import { connectClient } from "../../support/kubernetes-client.ts";
 import { ManualClock } from "../../support/manual-clock.ts";

@@ -3,7 +3,7 @@ import type { AppClient } from "../../../src/adapters/github/webhook-deliveries.
 import type { HandlerTable } from "../../../src/bot/create-handlers.ts";
 import { sweepDeliveries } from "../../../src/bot/deliveries/sweep-deliveries.ts";
 import { createLog } from "../../../src/bot/telemetry/create-log.ts";
-import type { Pace } from "../../../src/lifecycle/pace.ts";
+import type { Pace } from "../../../src/operations/ports/pace.ts";
 import { eventually, realPace, type StartedBot, startTestBot } from "../../support/start-bot.ts";
 
 /** Comments that reach the handler, by their text. */

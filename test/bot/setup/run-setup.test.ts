@@ -5,9 +5,9 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { readAppCredentials } from "../../../src/adapters/github/app-credentials.ts";
-import { permissionNeeds } from "../../../src/app-needs.ts";
 import { readEnvValue } from "../../../src/bot/setup/env-file.ts";
 import { runSetup, type SetupOptions } from "../../../src/bot/setup/run-setup.ts";
+import { permissionNeeds } from "../../../src/shared/app-needs.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
 const { privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });

@@ -9,7 +9,7 @@ import {
   parseMachineConfig,
 } from "../../../src/config/tree/machine-config.ts";
 import { Secret } from "../../../src/config/tree/secret.ts";
-import { UserError } from "../../../src/errors.ts";
+import { UserError } from "../../../src/shared/errors.ts";
 
 const signal = new AbortController().signal;
 

@@ -1,6 +1,11 @@
 /** Example operations. Each has a golden file. */
 import type { GateFinding } from "../../../src/health/gate.ts";
-import type { NodeProgress, OperationProgress, StepName, StepProgress } from "../../../src/lifecycle/operation.ts";
+import type {
+  NodeProgress,
+  OperationProgress,
+  StepName,
+  StepProgress,
+} from "../../../src/operations/state/operation.ts";
 import { createRedactor } from "../../../src/redaction/create-redactor.ts";
 import type { SafePlan } from "../../../src/redaction/redacted.ts";
 import type { NextStep, OperationPlanView, PlannedNode } from "../../../src/report/operation/operation-plan.ts";

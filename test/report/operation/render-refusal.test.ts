@@ -1,7 +1,7 @@
 import { describe, it } from "vitest";
-import { UserError } from "../../../src/errors.ts";
 import { createRedactor } from "../../../src/redaction/create-redactor.ts";
 import { renderRefusal } from "../../../src/report/render-error.ts";
+import { UserError } from "../../../src/shared/errors.ts";
 import { expectGolden } from "../expect-golden.ts";
 import { context, safe } from "./operation-cases.ts";
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { NodeProgress, OperationProgress } from "../../../src/lifecycle/operation.ts";
+import type { NodeProgress, OperationProgress } from "../../../src/operations/state/operation.ts";
 import { operationJson, plannedJson } from "../../../src/report/operation/operation-json.ts";
 import { progressEvents } from "../../../src/report/operation/progress-events.ts";
 import { renderTerminalOperation, renderTerminalResult } from "../../../src/report/operation/render-terminal.ts";

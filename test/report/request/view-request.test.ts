@@ -5,10 +5,10 @@ import type { ApprovalRecord } from "../../../src/chatops/approval-record.ts";
 import type { RequestRecord } from "../../../src/chatops/request-record.ts";
 import type { RequestJob, RequestRun, RequestSnapshot } from "../../../src/chatops/request-snapshot.ts";
 import type { RunNote } from "../../../src/chatops/run-note.ts";
-import { UserError } from "../../../src/errors.ts";
 import type { RequestView } from "../../../src/report/request/view-request.ts";
 import { viewRequest } from "../../../src/report/request/view-request.ts";
 import { viewUnstarted } from "../../../src/report/request/view-unstarted.ts";
+import { UserError } from "../../../src/shared/errors.ts";
 import { expectGolden } from "../expect-golden.ts";
 
 const record: RequestRecord = {

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { requirePlan } from "../../../simulators/invariants/plan-invariants.ts";
-import { operate, prepareOperation } from "../../../src/operate.ts";
+import { operate, prepareOperation } from "../../../src/operations/operate.ts";
 import { plannedJson } from "../../../src/report/operation/operation-json.ts";
 import { describePreparation } from "../../../src/report/operation/operation-plan.ts";
 import { connectClient } from "../../support/kubernetes-client.ts";

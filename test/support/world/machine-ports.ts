@@ -1,8 +1,8 @@
 /** The calls that set up a world's machines: maintenance mode, bootstrap and restore. */
 import type { Node } from "../../../src/cluster/cluster.ts";
-import { UserError } from "../../../src/errors.ts";
 import type { DiskSpec, MachineReading } from "../../../src/health/bare-machine.ts";
-import type { NodeControl } from "../../../src/lifecycle/node-control.ts";
+import type { NodeControl } from "../../../src/operations/ports/node-control.ts";
+import { UserError } from "../../../src/shared/errors.ts";
 import type { World, WorldNode } from "./world.ts";
 
 export const plainDisk: DiskSpec = {

@@ -1,8 +1,6 @@
 /** The on-merge journey and the engine on an in-memory world, with a default branch and its pull requests. */
 
 import type { Cluster } from "../../../src/cluster/cluster.ts";
-import { UserError } from "../../../src/errors.ts";
-import { writeIds } from "../../../src/lifecycle/upgrade-kubernetes/object-change.ts";
 import type { ApprovedSync } from "../../../src/on-merge/decide-sync.ts";
 import type {
   Merge,
@@ -11,12 +9,14 @@ import type {
   MergeOutcome,
   PlanComment,
 } from "../../../src/on-merge/merge-ports.ts";
+import { concludeSync, followMerges, syncPorts } from "../../../src/on-merge/on-merge.ts";
 import { openSigner, signComment } from "../../../src/on-merge/signatures.ts";
-import { concludeSync, followMerges, syncPorts } from "../../../src/on-merge.ts";
-import { recordedCommand } from "../../../src/operate/continue-operation.ts";
-import { continueOperation, operate, prepareOperation } from "../../../src/operate.ts";
-import { planChanges } from "../../../src/plan.ts";
+import { recordedCommand } from "../../../src/operations/continue-operation.ts";
+import { continueOperation, operate, prepareOperation } from "../../../src/operations/operate.ts";
+import { writeIds } from "../../../src/operations/state/object-change.ts";
+import { planChanges } from "../../../src/plan/plan-changes.ts";
 import type { MergeNotice } from "../../../src/report/operation/render-merge-notice.ts";
+import { UserError } from "../../../src/shared/errors.ts";
 import { memoryFiles } from "../memory-files.ts";
 import { portsOf, readCluster, type SceneOptions } from "./operate-scene.ts";
 import { requirePlan } from "./require-plan.ts";

@@ -7,16 +7,16 @@ import { etcdPartitionOf, partitionsOf } from "../../../simulators/talos/state/p
 import type { Node } from "../../../src/cluster/cluster.ts";
 import { parseImageReference } from "../../../src/config/images/image-reference.ts";
 import type { LiveNodes } from "../../../src/diff/live-nodes.ts";
-import { UserError } from "../../../src/errors.ts";
 import type { MachineProbe } from "../../../src/health/bare-machine.ts";
 import { covers } from "../../../src/health/drained-pods.ts";
 import type { KubernetesPod, KubernetesReading, NodeFacts, NodeReading } from "../../../src/health/observation.ts";
 import type { ComponentProbe, KubernetesProbe, NodeProbe, ObjectProbe } from "../../../src/health/probes.ts";
-import type { ClusterLock, HeldLock } from "../../../src/lifecycle/cluster-lock.ts";
-import type { KubernetesControl } from "../../../src/lifecycle/kubernetes-control.ts";
-import type { NodeControl } from "../../../src/lifecycle/node-control.ts";
-import type { Pace } from "../../../src/lifecycle/pace.ts";
-import type { SnapshotStore } from "../../../src/lifecycle/snapshot-store.ts";
+import type { ClusterLock, HeldLock } from "../../../src/operations/ports/cluster-lock.ts";
+import type { KubernetesControl } from "../../../src/operations/ports/kubernetes-control.ts";
+import type { NodeControl } from "../../../src/operations/ports/node-control.ts";
+import type { Pace } from "../../../src/operations/ports/pace.ts";
+import type { SnapshotStore } from "../../../src/operations/ports/snapshot-store.ts";
+import { UserError } from "../../../src/shared/errors.ts";
 import { makeSnapshot } from "../snapshot.ts";
 import { configured, inspectMachine, machineControl } from "./machine-ports.ts";
 import {

@@ -6,7 +6,6 @@ import { formatCommand } from "../../../src/chatops/format-command.ts";
 import { parseCommand } from "../../../src/chatops/parse-command.ts";
 import type { Cluster } from "../../../src/cluster/cluster.ts";
 import { readSettings } from "../../../src/cluster/read-settings.ts";
-import type { OperationProgress } from "../../../src/lifecycle/operation.ts";
 import {
   type ApprovedPlan,
   continueOperation,
@@ -17,7 +16,8 @@ import {
   operate,
   prepareOperation,
   type RunnerPlace,
-} from "../../../src/operate.ts";
+} from "../../../src/operations/operate.ts";
+import type { OperationProgress } from "../../../src/operations/state/operation.ts";
 import { assertHintsFit } from "../hint-flags.ts";
 import { requirePlan } from "./require-plan.ts";
 // Loaded ahead: the virtual clock would jump while the operation waits for this import.

@@ -2,9 +2,9 @@
 import { findUnlisted, type NodeWrite, type Write } from "../../../simulators/invariants/listed-writes.ts";
 import type { Node } from "../../../src/cluster/cluster.ts";
 import type { ManifestObject } from "../../../src/health/probes.ts";
-import type { KubernetesControl } from "../../../src/lifecycle/kubernetes-control.ts";
-import type { NodeControl } from "../../../src/lifecycle/node-control.ts";
-import type { OperatePorts } from "../../../src/operate.ts";
+import type { OperatePorts } from "../../../src/operations/operate.ts";
+import type { KubernetesControl } from "../../../src/operations/ports/kubernetes-control.ts";
+import type { NodeControl } from "../../../src/operations/ports/node-control.ts";
 import { plannedJson } from "../../../src/report/operation/operation-json.ts";
 import { describePreparation } from "../../../src/report/operation/operation-plan.ts";
 import type { Process, World } from "./world.ts";

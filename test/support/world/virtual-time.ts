@@ -1,4 +1,4 @@
-import type { Pace } from "../../../src/lifecycle/pace.ts";
+import type { Pace } from "../../../src/operations/ports/pace.ts";
 
 interface Timer {
   readonly at: number;

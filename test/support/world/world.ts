@@ -11,8 +11,8 @@ import { atLeast } from "../../../src/config/images/talos-version.ts";
 import type { InstallRecord } from "../../../src/diff/install-record.ts";
 import type { CordonMark, DisruptionBudget, KubernetesPod, StaticPodFacts } from "../../../src/health/observation.ts";
 import type { ComponentFacts, Manifest, ManifestObject } from "../../../src/health/probes.ts";
-import type { LockHolder } from "../../../src/lifecycle/cluster-lock.ts";
-import type { OperationRecord } from "../../../src/lifecycle/operation-record.ts";
+import type { LockHolder } from "../../../src/operations/ports/cluster-lock.ts";
+import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
 /** Each fault happens once. */

@@ -1,8 +1,8 @@
 /** Why a call to Kubernetes failed. */
 
 import type { V1Status, V1StatusCause } from "@kubernetes/client-node";
-import { type ErrorCode, UserError } from "../../../errors.ts";
 import type { KubernetesProblem } from "../../../health/observation.ts";
+import { type ErrorCode, UserError } from "../../../shared/errors.ts";
 import type { ApiResponse } from "./send-request.ts";
 
 /** Internal to this adapter. Callers get a KubernetesProblem or a UserError. */

@@ -1,7 +1,8 @@
 /** Turns failed attempts into one problem. It reads error codes only, never untrusted text. */
-import { systemErrorCode, UserError } from "../../../errors.ts";
+
 import type { KubernetesProblem } from "../../../health/observation.ts";
-import { isRejectedCertificate, isUnknownAuthority } from "../../../network.ts";
+import { systemErrorCode, UserError } from "../../../shared/errors.ts";
+import { isRejectedCertificate, isUnknownAuthority } from "../../../shared/network.ts";
 import { ApiFailure } from "./api-failure.ts";
 import type { Server } from "./credentials.ts";
 import { type CallLimits, callTimeoutCode, connectTimeoutCode, responseTooLargeCode } from "./send-request.ts";

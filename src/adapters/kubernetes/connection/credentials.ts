@@ -2,7 +2,7 @@
 import { Agent } from "node:https";
 import { isIP, isIPv6 } from "node:net";
 import { createSecureContext } from "node:tls";
-import { UserError } from "../../../errors.ts";
+import { UserError } from "../../../shared/errors.ts";
 import { type Kubeconfig, parseKubeconfig } from "./parse-kubeconfig.ts";
 
 export interface Server {

@@ -1,8 +1,8 @@
 /** Reads the current context of a kubeconfig. */
 import { parse, stringify } from "yaml";
 import * as z from "zod/mini";
-import { UserError } from "../../../errors.ts";
-import { fixKeyLabel } from "../../../network.ts";
+import { UserError } from "../../../shared/errors.ts";
+import { fixKeyLabel } from "../../../shared/network.ts";
 
 export interface Kubeconfig {
   readonly server: string;

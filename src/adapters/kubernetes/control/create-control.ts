@@ -2,7 +2,7 @@
 import type { V1Node } from "@kubernetes/client-node";
 import type { CordonMark } from "../../../health/observation.ts";
 import type { Waiting } from "../../../health/probes.ts";
-import type { KubernetesControl } from "../../../lifecycle/kubernetes-control.ts";
+import type { KubernetesControl } from "../../../operations/ports/kubernetes-control.ts";
 import { attempt, expectPresent, ignoreNotFound, onRefusal, refused } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { listAll, mergePatch, requestJson } from "../connection/rest.ts";

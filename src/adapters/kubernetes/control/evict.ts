@@ -2,7 +2,7 @@
 import type { V1Eviction } from "@kubernetes/client-node";
 import type { KubernetesPod } from "../../../health/observation.ts";
 import type { Waiting } from "../../../health/probes.ts";
-import type { Eviction } from "../../../lifecycle/kubernetes-control.ts";
+import type { Eviction } from "../../../operations/ports/kubernetes-control.ts";
 import { Refusal } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { fieldManager, requestJson } from "../connection/rest.ts";

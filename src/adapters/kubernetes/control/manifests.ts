@@ -1,7 +1,7 @@
 /** Reads and writes objects of any kind. */
 import type { KubernetesObject, V1APIGroupList, V1ObjectMeta } from "@kubernetes/client-node";
 import type { ManifestObject, ObjectName, Waiting } from "../../../health/probes.ts";
-import type { ManifestControl } from "../../../lifecycle/kubernetes-control.ts";
+import type { ManifestControl } from "../../../operations/ports/kubernetes-control.ts";
 import { attempt, expectPresent, ignoreNotFound, onRefusal, refused } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { fieldManager, findCollection, requestJson } from "../connection/rest.ts";

@@ -1,5 +1,5 @@
 import type { Waiting } from "../../../health/probes.ts";
-import type { AdminKubeconfig } from "../../../lifecycle/kubernetes-control.ts";
+import type { AdminKubeconfig } from "../../../operations/ports/kubernetes-control.ts";
 import { attempt, Refusal } from "../connection/api-failure.ts";
 import { classifyAttempts, classifyCredentialFailure, type FailedAttempt } from "../connection/classify-failure.ts";
 import type { Credentials } from "../connection/credentials.ts";

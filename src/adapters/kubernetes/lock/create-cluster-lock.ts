@@ -1,11 +1,11 @@
 /** The cluster lock is one Lease. An operation holds it with a heartbeat, a person without one. */
 
 import { randomUUID } from "node:crypto";
-import { UserError } from "../../../errors.ts";
 import type { Waiting } from "../../../health/probes.ts";
-import type { ClusterLock, HeldLock, LockHolder, LockState } from "../../../lifecycle/cluster-lock.ts";
-import type { ClusterSigner } from "../../../lifecycle/cluster-signer.ts";
-import type { Durations } from "../../../lifecycle/durations.ts";
+import type { ClusterLock, HeldLock, LockHolder, LockState } from "../../../operations/ports/cluster-lock.ts";
+import type { ClusterSigner } from "../../../operations/ports/cluster-signer.ts";
+import type { Durations } from "../../../operations/state/durations.ts";
+import { UserError } from "../../../shared/errors.ts";
 import { attempt, refused } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { type CheckpointStore, createCheckpointStore } from "./checkpoint-store.ts";

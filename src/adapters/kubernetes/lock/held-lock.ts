@@ -1,11 +1,11 @@
 /** Renews an acquired lock, saves its journal and releases it. */
 
 import { randomUUID } from "node:crypto";
-import { UserError } from "../../../errors.ts";
-import type { HeldLock } from "../../../lifecycle/cluster-lock.ts";
-import type { ClusterSigner } from "../../../lifecycle/cluster-signer.ts";
-import type { Durations } from "../../../lifecycle/durations.ts";
-import type { OperationRecord } from "../../../lifecycle/operation-record.ts";
+import type { HeldLock } from "../../../operations/ports/cluster-lock.ts";
+import type { ClusterSigner } from "../../../operations/ports/cluster-signer.ts";
+import type { Durations } from "../../../operations/state/durations.ts";
+import type { OperationRecord } from "../../../operations/state/operation-record.ts";
+import { UserError } from "../../../shared/errors.ts";
 import { attempt } from "../connection/api-failure.ts";
 import type { CallOptions } from "../connection/call-api.ts";
 import type { CheckpointStore } from "./checkpoint-store.ts";

@@ -1,8 +1,8 @@
 /** Changes to the Lease, as merge patches: null removes a field. */
 
 import type { V1LeaseSpec } from "@kubernetes/client-node";
-import type { LockHolder } from "../../../lifecycle/cluster-lock.ts";
-import type { Durations } from "../../../lifecycle/durations.ts";
+import type { LockHolder } from "../../../operations/ports/cluster-lock.ts";
+import type { Durations } from "../../../operations/state/durations.ts";
 import { annotations, type Lease, leaseSeconds, type SignedJournal } from "./lease.ts";
 
 export interface LeaseChange {

@@ -2,8 +2,8 @@
 
 import type { V1Lease } from "@kubernetes/client-node";
 import * as z from "zod/mini";
-import type { LockHolder } from "../../../lifecycle/cluster-lock.ts";
-import type { Durations } from "../../../lifecycle/durations.ts";
+import type { LockHolder } from "../../../operations/ports/cluster-lock.ts";
+import type { Durations } from "../../../operations/state/durations.ts";
 import { expectPresent } from "../connection/api-failure.ts";
 
 export const leaseName = "talos-chatops";

@@ -1,7 +1,7 @@
 /** Signs the whole journal, and accepts one only if it is authentic and current. */
 import * as z from "zod/mini";
-import type { ClusterSigner, Statement } from "../../../lifecycle/cluster-signer.ts";
-import type { OperationRecord } from "../../../lifecycle/operation-record.ts";
+import type { ClusterSigner, Statement } from "../../../operations/ports/cluster-signer.ts";
+import type { OperationRecord } from "../../../operations/state/operation-record.ts";
 import type { Checkpoint } from "./checkpoint-store.ts";
 import { readAnnotation, type SignedJournal } from "./lease.ts";
 import { recordSchema } from "./record-schema.ts";

@@ -3,7 +3,7 @@ import type { SecureContext, TLSSocket } from "node:tls";
 import { connect } from "node:tls";
 import type { Transport } from "@connectrpc/connect";
 import { createGrpcTransport } from "@connectrpc/connect-node";
-import { isUnknownAuthority } from "../../../network.ts";
+import { isUnknownAuthority } from "../../../shared/network.ts";
 import type { Endpoint } from "../talosconfig/parse-talosconfig.ts";
 import { errorCodes } from "./call-failure.ts";
 import type { CallLimits } from "./call-limits.ts";

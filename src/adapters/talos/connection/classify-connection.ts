@@ -1,7 +1,7 @@
 /** Explains failures without a gRPC status: the network, TLS or the connection failed. */
 import { Code, type ConnectError } from "@connectrpc/connect";
 import type { NodeProblem } from "../../../diff/live-nodes.ts";
-import { isRejectedCertificate, isUnknownAuthority } from "../../../network.ts";
+import { isRejectedCertificate, isUnknownAuthority } from "../../../shared/network.ts";
 import {
   type Attempt,
   aboutEndpoint,

@@ -5,7 +5,7 @@ import { parse } from "yaml";
 import type * as z from "zod/mini";
 import type { Node } from "../../../cluster/cluster.ts";
 import type { NodeProblem } from "../../../diff/live-nodes.ts";
-import { memoize } from "../../../memoize.ts";
+import { memoize } from "../../../shared/memoize.ts";
 import { type CallNode, type NodeCall, NodeCallError } from "../connection/call-node.ts";
 import type { Resource } from "../proto/cosi/resource/resource_pb.ts";
 import { State } from "../proto/cosi/resource/state_pb.ts";

@@ -4,9 +4,9 @@ import { createClient } from "@connectrpc/connect";
 import * as z from "zod/mini";
 import type { Node } from "../../../cluster/cluster.ts";
 import type { StaticPod } from "../../../config/images/kubernetes-images.ts";
-import { UserError } from "../../../errors.ts";
 import type { NodeVolume } from "../../../health/bare-machine.ts";
 import type { ComponentFacts, LogSource, Manifest } from "../../../health/probes.ts";
+import { UserError } from "../../../shared/errors.ts";
 import { ContainerDriver } from "../proto/common/common_pb.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import {

@@ -1,7 +1,7 @@
 /** Reads machined's copy of the META partition. The role os:reader is enough. */
 import * as z from "zod/mini";
 import type { BootFacts, InstallRecord, TalosSystem } from "../../../diff/install-record.ts";
-import { parseJson } from "../../../untrusted-json.ts";
+import { parseJson } from "../../../shared/untrusted-json.ts";
 import { type ApiCall, listResources, parseSpec } from "./query-node.ts";
 
 export interface Meta {

@@ -3,7 +3,7 @@
  * A signature includes its certificate, so every other talosconfig of the cluster can verify it.
  */
 import { createPrivateKey, type KeyObject, sign, verify, X509Certificate } from "node:crypto";
-import type { ClusterSigner, Statement } from "../../../lifecycle/cluster-signer.ts";
+import type { ClusterSigner, Statement } from "../../../operations/ports/cluster-signer.ts";
 import type { TalosContext } from "./parse-talosconfig.ts";
 import { rolesOf } from "./read-credential.ts";
 

@@ -1,7 +1,7 @@
 /** Searches for a talosconfig in the same order as `talosctl`. */
 import { readFile } from "node:fs/promises";
 import { isAbsolute, join } from "node:path";
-import { systemErrorCode, UserError } from "../../../errors.ts";
+import { systemErrorCode, UserError } from "../../../shared/errors.ts";
 
 /** Mounted into pods that have a Talos service account. */
 const inClusterPath = "/var/run/secrets/talos.dev/config";

@@ -3,9 +3,9 @@
 import { isIPv6 } from "node:net";
 import { parseDocument } from "yaml";
 import * as z from "zod/mini";
-import { UserError } from "../../../errors.ts";
-import { nearestName } from "../../../nearest-name.ts";
-import { fixKeyLabel } from "../../../network.ts";
+import { UserError } from "../../../shared/errors.ts";
+import { nearestName } from "../../../shared/nearest-name.ts";
+import { fixKeyLabel } from "../../../shared/network.ts";
 
 export interface TalosContext {
   readonly name: string;

@@ -1,7 +1,7 @@
 /** Validates the client certificate of a talosconfig context, and prepares it for TLS. */
 import { X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContext } from "node:tls";
-import { UserError } from "../../../errors.ts";
+import { UserError } from "../../../shared/errors.ts";
 import type { TalosContext } from "./parse-talosconfig.ts";
 
 /** The facts about the client certificate that are safe to show. */

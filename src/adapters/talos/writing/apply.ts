@@ -2,7 +2,7 @@
 import { Code, createClient } from "@connectrpc/connect";
 import type { Node } from "../../../cluster/cluster.ts";
 import type { Waiting } from "../../../health/probes.ts";
-import type { ApplyAnswer, ApplyRequest } from "../../../lifecycle/node-control.ts";
+import type { ApplyAnswer, ApplyRequest } from "../../../operations/ports/node-control.ts";
 import { MachineService, ApplyConfigurationRequest_Mode as Mode } from "../proto/machine/machine_pb.ts";
 import type { ControlCall, Execute, Refusal } from "./execute.ts";
 

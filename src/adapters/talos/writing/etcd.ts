@@ -2,9 +2,9 @@
 
 import { Code, ConnectError, createClient } from "@connectrpc/connect";
 import type { Node } from "../../../cluster/cluster.ts";
-import { UserError } from "../../../errors.ts";
 import type { Waiting } from "../../../health/probes.ts";
-import type { NodeControl } from "../../../lifecycle/node-control.ts";
+import type { NodeControl } from "../../../operations/ports/node-control.ts";
+import { UserError } from "../../../shared/errors.ts";
 import { streamData } from "../connection/stream-data.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import { readBootstrap } from "../reading/read-bootstrap.ts";

@@ -3,8 +3,8 @@
 import { Code, ConnectError } from "@connectrpc/connect";
 import type { Node } from "../../../cluster/cluster.ts";
 import type { NodeProblem } from "../../../diff/live-nodes.ts";
-import { type ErrorCode, UserError } from "../../../errors.ts";
 import type { Waiting } from "../../../health/probes.ts";
+import { type ErrorCode, UserError } from "../../../shared/errors.ts";
 import { missingRole, readNodeLog } from "../connection/call-failure.ts";
 import { type CallNode, type NodeCall, NodeCallError } from "../connection/call-node.ts";
 

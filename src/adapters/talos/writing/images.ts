@@ -1,8 +1,8 @@
 /** Pulls images on a node, and runs the installer. */
 import { Code, createClient } from "@connectrpc/connect";
 import type { Node } from "../../../cluster/cluster.ts";
-import { type ErrorCode, UserError } from "../../../errors.ts";
-import type { NodeControl, PullOptions } from "../../../lifecycle/node-control.ts";
+import type { NodeControl, PullOptions } from "../../../operations/ports/node-control.ts";
+import { type ErrorCode, UserError } from "../../../shared/errors.ts";
 import { readNodeLog } from "../connection/call-failure.ts";
 import { ContainerDriver, ContainerdNamespace } from "../proto/common/common_pb.ts";
 import { ImageService } from "../proto/machine/image_pb.ts";

@@ -3,8 +3,8 @@ import { X509Certificate } from "node:crypto";
 import { createClient } from "@connectrpc/connect";
 import { stringify } from "yaml";
 import type { Node } from "../../../cluster/cluster.ts";
-import { UserError } from "../../../errors.ts";
 import type { Waiting } from "../../../health/probes.ts";
+import { UserError } from "../../../shared/errors.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import type { Execute } from "./execute.ts";
 

@@ -3,8 +3,8 @@ import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
 import { createClient } from "@connectrpc/connect";
 import type { Node } from "../../../cluster/cluster.ts";
-import { UserError } from "../../../errors.ts";
 import type { Waiting } from "../../../health/probes.ts";
+import { UserError } from "../../../shared/errors.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import type { Execute } from "./execute.ts";
 

@@ -1,8 +1,8 @@
 /** Writes to a node's META partition. Each write replaces all of it with machined's copy. */
 import { createClient } from "@connectrpc/connect";
 import type { Node } from "../../../cluster/cluster.ts";
-import { UserError } from "../../../errors.ts";
-import type { NodeControl } from "../../../lifecycle/node-control.ts";
+import type { NodeControl } from "../../../operations/ports/node-control.ts";
+import { UserError } from "../../../shared/errors.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import { fallbackKey, formatRecord, metaCall } from "../reading/read-meta.ts";
 import { type ControlCall, type Execute, notInstalled } from "./execute.ts";

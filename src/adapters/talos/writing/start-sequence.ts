@@ -1,8 +1,8 @@
 /** Starts a sequence that takes a node down. An OK response only confirms the request; events show whether it starts. */
 import { setTimeout as pause } from "node:timers/promises";
 import type { Node } from "../../../cluster/cluster.ts";
-import { UserError } from "../../../errors.ts";
 import type { Waiting } from "../../../health/probes.ts";
+import { UserError } from "../../../shared/errors.ts";
 import { readNodeLog } from "../connection/call-failure.ts";
 import type { CallLimits } from "../connection/call-limits.ts";
 import { bootTimeCall } from "../reading/node-calls.ts";

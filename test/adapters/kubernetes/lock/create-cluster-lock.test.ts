@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { createClusterLock } from "../../../../src/adapters/kubernetes/lock/create-cluster-lock.ts";
 import type { Timers } from "../../../../src/adapters/kubernetes/lock/lease-clock.ts";
-import type { LockHolder } from "../../../../src/lifecycle/cluster-lock.ts";
-import type { OperationRecord } from "../../../../src/lifecycle/operation-record.ts";
+import type { LockHolder } from "../../../../src/operations/ports/cluster-lock.ts";
+import type { OperationRecord } from "../../../../src/operations/state/operation-record.ts";
 import { ManualClock } from "../../../support/manual-clock.ts";
 import { signer } from "../../../support/signer.ts";
 import { type Fate, leaseApi } from "../lease-api.ts";

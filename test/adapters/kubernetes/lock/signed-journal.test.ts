@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { createAuthority } from "../../../../simulators/certificates/authority.ts";
+import { realPace } from "../../../../src/adapters/clock/real-pace.ts";
 import type { CallApi } from "../../../../src/adapters/kubernetes/connection/call-api.ts";
 import { createClusterLock } from "../../../../src/adapters/kubernetes/lock/create-cluster-lock.ts";
-import type { OperationRecord } from "../../../../src/lifecycle/operation-record.ts";
-import { abortOperation } from "../../../../src/operate/watch-lock.ts";
-import { realPace } from "../../../../src/real-pace.ts";
+import { abortOperation } from "../../../../src/operations/engine/watch-lock.ts";
+import type { OperationRecord } from "../../../../src/operations/state/operation-record.ts";
 import { signerFor } from "../../../support/signer.ts";
 import { leaseApi } from "../lease-api.ts";
 

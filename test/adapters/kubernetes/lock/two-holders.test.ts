@@ -5,8 +5,8 @@ import { describe, expect, test } from "vitest";
 import { ApiFailure } from "../../../../src/adapters/kubernetes/connection/api-failure.ts";
 import type { CallApi } from "../../../../src/adapters/kubernetes/connection/call-api.ts";
 import { createClusterLock } from "../../../../src/adapters/kubernetes/lock/create-cluster-lock.ts";
-import type { ClusterLock, HeldLock } from "../../../../src/lifecycle/cluster-lock.ts";
-import type { OperationRecord } from "../../../../src/lifecycle/operation-record.ts";
+import type { ClusterLock, HeldLock } from "../../../../src/operations/ports/cluster-lock.ts";
+import type { OperationRecord } from "../../../../src/operations/state/operation-record.ts";
 import { signer } from "../../../support/signer.ts";
 import { type Fate, leaseApi } from "../lease-api.ts";
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { Attempt } from "../../../../src/adapters/talos/connection/call-failure.ts";
 import { classifyFailure } from "../../../../src/adapters/talos/connection/call-node.ts";
 import { DialError } from "../../../../src/adapters/talos/connection/channel.ts";
-import { UserError } from "../../../../src/errors.ts";
+import { UserError } from "../../../../src/shared/errors.ts";
 
 const attempt: Attempt = {
   node: { name: "talos-m02", role: "controlplane", address: "192.168.5.202" },

@@ -1,0 +1,110 @@
+/** The inspect journey: reads a cluster and reports its health. It changes nothing. */
+import { selectNodes } from "../chatops/select-nodes.ts";
+import type { Cluster, Node } from "../cluster/cluster.ts";
+import type { RepositoryFiles } from "../cluster/repository-files.ts";
+import { desireNodes } from "../config/desire-nodes.ts";
+import { type IdentifiedNode, identifyNodes } from "../config/identify-nodes.ts";
+import { openRenderContext, type RenderContext } from "../config/open-render-context.ts";
+import type { ImageFactory } from "../config/schematic/image-factory.ts";
+import type { ClusterReport, LockReport } from "../health/cluster-report.ts";
+import { describeCluster } from "../health/describe-cluster.ts";
+import { unlessEtcdIsDown } from "../health/etcd-outage.ts";
+import { gateCluster } from "../health/gates/gate-cluster.ts";
+import { runChecks, skippedChecks } from "../health/gates/run-checks.ts";
+import { desiredTarget, type NodeTarget } from "../health/intent.ts";
+import { observeCluster, publicTokens } from "../health/observe-cluster.ts";
+import type { KubernetesProbe, NodeProbe } from "../health/probes.ts";
+import type { ClusterLock } from "../operations/ports/cluster-lock.ts";
+import type { Redactor } from "../redaction/create-redactor.ts";
+import type { Safe } from "../redaction/redact-data.ts";
+import { UserError } from "../shared/errors.ts";
+
+export interface InspectRequest {
+  readonly cluster: Cluster;
+  readonly files: RepositoryFiles;
+  /** The nodes to report. The whole cluster is read in any case. */
+  readonly selectors: readonly string[];
+  readonly runsChecks: boolean;
+}
+
+export interface InspectAccess {
+  readonly nodes: NodeProbe;
+  readonly kubernetes: KubernetesProbe;
+  readonly lock: Pick<ClusterLock, "read">;
+  close(): void;
+}
+
+export interface InspectPorts {
+  /** Called as soon as the addresses of the nodes are known. */
+  readonly openAccess: (nodes: readonly Node[]) => Promise<InspectAccess>;
+  readonly factory?: ImageFactory;
+  /** Learns the plaintext secrets in the repository. */
+  readonly redactor: Redactor;
+}
+
+const concurrency = 8;
+
+/** A missing answer is part of the report. @throws UserError for invalid settings, selectors or credentials */
+export async function inspectCluster(
+  { cluster, files, selectors, runsChecks }: InspectRequest,
+  { openAccess, factory, redactor }: InspectPorts,
+  { signal }: { readonly signal: AbortSignal },
+): Promise<Safe<ClusterReport>> {
+  const context = await openRenderContext(files, { signal, ...(factory && { factory }) });
+  const identified = await identifyNodes(cluster, context);
+  const chosen = new Set(selectNodes(cluster.name, identified, selectors).map(({ name }) => name));
+  const nodes = identified.filter((one): one is Node => !("error" in one));
+  const access = await openAccess(nodes);
+  try {
+    const checks = runsChecks ? cluster.checks : [];
+    const observing = observeCluster(nodes, access, { signal });
+    const [observation, checked = skippedChecks(checks), targets, lock] = await Promise.all([
+      observing,
+      unlessEtcdIsDown(observing, (waiting) => runChecks(checks, access.kubernetes, waiting), { signal }),
+      readTargets(cluster, identified, context, redactor),
+      unlessEtcdIsDown(observing, (waiting) => readLock(access.lock, waiting.signal), { signal }),
+    ]);
+    for (const token of publicTokens(observation, [...targets.values()])) redactor.allow(token);
+    const findings = [...checked, ...gateCluster(observation)];
+    const invalid = identified.flatMap((one) =>
+      "error" in one ? [{ name: one.name, reason: one.error.message }] : [],
+    );
+    const options = { cluster: cluster.name, chosen, targets, findings, checks: checks.length, invalid };
+    return redactor.data(describeCluster(observation, { ...options, ...(lock && { lock }) }));
+  } finally {
+    access.close();
+  }
+}
+
+async function readLock(lock: InspectAccess["lock"], signal: AbortSignal): Promise<LockReport> {
+  try {
+    const state = await lock.read({ signal });
+    const command = "record" in state && state.record !== undefined ? state.record.command : undefined;
+    if (state.kind === "free") return { kind: "free", ...(command !== undefined && { unfinished: command }) };
+    const base = { by: state.holder.name, since: state.since };
+    if (state.kind === "person") {
+      return { kind: "person", ...base, ...(state.reason !== undefined && { reason: state.reason }) };
+    }
+    return { kind: "operation", ...base, expired: state.expired, ...(command !== undefined && { command }) };
+  } catch (error) {
+    signal.throwIfAborted();
+    if (error instanceof UserError) return { kind: "unknown" };
+    throw error;
+  }
+}
+
+/** Needs no secret store. A node that can't be rendered has no target. */
+async function readTargets(
+  cluster: Cluster,
+  nodes: readonly IdentifiedNode[],
+  context: RenderContext,
+  redactor: Redactor,
+): Promise<ReadonlyMap<string, NodeTarget>> {
+  const built = await desireNodes(cluster, nodes, context, { concurrency });
+  const targets = built.flatMap((one): [string, NodeTarget][] => {
+    if (one.kind === "failed") return [];
+    redactor.addSource(one.desired.config, "proposed");
+    return [[one.name, desiredTarget(one.desired)]];
+  });
+  return new Map(targets);
+}

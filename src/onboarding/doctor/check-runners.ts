@@ -1,0 +1,71 @@
+import type { Runner, Runners } from "../../adapters/github/actions-settings.ts";
+import type { Lookup } from "../../adapters/github/github-error.ts";
+import { type Finding, type Findings, findingsOf } from "./finding.ts";
+
+const { ok, unknown, warning, error } = findingsOf("runners");
+
+/** GitHub doesn't register older runners. */
+const minimumVersion = "2.329.0";
+
+/** Whether each job has a runner. */
+export function* checkRunners(lookup: Lookup<Runners>, required: readonly (readonly string[])[]): Findings {
+  if (lookup.kind !== "found") {
+    const fix = "Use a token with Administration: read, or open Settings, Actions, Runners.";
+    return yield unknown("runners_unknown", "The token can't list the runners", fix);
+  }
+  const { runners, complete } = lookup.value;
+  for (const labels of new Set(required.map((list) => list.join(", ")))) yield checkLabels(labels, runners, complete);
+  const used = runners.filter((runner) => required.some((labels) => labels.every((label) => hasLabel(runner, label))));
+  for (const runner of used) yield* checkLifetime(runner);
+  for (const { name, version } of runners.filter(isOld)) {
+    const message = `The runner ${name} has version ${version}, but GitHub requires ${minimumVersion} or later`;
+    yield error("runner_old", message, "Install the latest version and register the runner again.");
+  }
+}
+
+function* checkLifetime({ name, ephemeral }: Runner): Findings {
+  const fix =
+    "Use one-job runners (docs/guides/runners.md). Otherwise a branch can leave a program that takes the next job's credentials.";
+  if (ephemeral === false) yield error("runner_persistent", `The runner ${name} outlives its jobs`, fix);
+  if (ephemeral === undefined)
+    yield unknown("lifetime_unknown", `Cannot tell whether the runner ${name} lives for one job`, fix);
+}
+
+function checkLabels(labels: string, runners: readonly Runner[], complete: boolean): Finding {
+  const matching = runners.filter((runner) => labels.split(", ").every((label) => hasLabel(runner, label)));
+  const online = matching.filter((runner) => runner.online);
+  if (online.length > 0) {
+    return ok("runner_online", `Online with the labels ${labels}: ${online.map(({ name }) => name).join(", ")}`);
+  }
+  const fix = `Register one with the labels ${labels}, or change the labels in the workflow.`;
+  if (matching.length > 0 && !matching.some(({ ephemeral }) => ephemeral)) {
+    const names = matching.map(({ name }) => name).join(", ");
+    return error("runner_offline", `No runner with the labels ${labels} is online: ${names}`, "Start its service.");
+  }
+  if (matching.length === 0 && /\bself-hosted\b/i.test(labels)) {
+    const message = `Found no runner with the labels ${labels}, and scale sets don't have the label self-hosted`;
+    const hint = "Use a single label in the workflow: your runner's, or the name of your scale set.";
+    return error("runner_label", message, hint);
+  }
+  const caveat = complete ? "" : " The organization's runners couldn't be listed.";
+  const message = `No runner has the labels ${labels} now. Scale sets register runners only when a job is waiting`;
+  return warning("runner_missing", message, fix + caveat);
+}
+
+export function hasLabel({ labels }: Runner, required: string): boolean {
+  return labels.some((label) => label.toLowerCase() === required.toLowerCase());
+}
+
+function isOld({ version = "" }: Runner): boolean {
+  return /^\d+\.\d+\.\d+$/.test(version) && version.localeCompare(minimumVersion, "en", { numeric: true }) < 0;
+}
+
+/** For public repositories: a fork's pull request can bring its own workflow, and that can name any runner. */
+export function checkForkApproval(policy: Lookup<string>): Finding {
+  const hint = 'Choose "Require approval for all external contributors" in Settings, Actions, General.';
+  const risk = "A pull request from a fork can run its own workflow on your self-hosted runners";
+  if (policy.kind !== "found")
+    return unknown("forks_unknown", `${risk}. This token can't see whether that needs approval`, hint);
+  if (policy.value !== "all_external_contributors") return error("forks_unapproved", `${risk}, without approval`, hint);
+  return ok("forks_need_approval", "Workflows from forks need approval. Read them first: they can use your runners");
+}

@@ -1,0 +1,39 @@
+/** Settings for a repository that has none, from files that cost one API call each. */
+import type { Cluster, Settings } from "../../cluster/cluster.ts";
+import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.ts";
+import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import { openRenderContext } from "../../config/open-render-context.ts";
+import { UserError } from "../../shared/errors.ts";
+import { isCandidate, proposeSettings, withSettings } from "./propose-settings.ts";
+
+/** A workflow's token has 1,000 API calls per hour. */
+const maxFiles = 200;
+
+/** Talos files, recipes and whatever is near the root. The rest of a large repository is mostly Kubernetes apps. */
+const isLikely = /talos|tuppr|system-upgrade|just|taskfile|makefile|mise|^[^/]+(\/[^/]+)?$/i;
+
+/** @throws UserError `layout_unknown`, `settings_missing` */
+export async function detectSettings(
+  files: RepositoryFiles,
+  options: { readonly nodesFrom: RepositoryFiles; readonly signal: AbortSignal },
+): Promise<Settings> {
+  const { signal } = options;
+  const all = (await files.list("", { signal })).filter(isCandidate);
+  const paths = all.length > maxFiles ? all.filter((path) => isLikely.test(path)) : all;
+  if (paths.length > maxFiles) throw needsSettings("the repository has too many files");
+  const text = await proposeSettings(await openRenderContext(files, { signal }), paths);
+  const settings = await readSettings(withSettings(text, files), options);
+  if (settings.clusters.some(isUnfinished)) throw needsSettings("the recipes leave questions open");
+  return settings;
+}
+
+function isUnfinished({ config: { todo = [], variables, definitions } }: Cluster): boolean {
+  return todo.length > 0 || [variables, definitions].flatMap(Object.values).includes(null);
+}
+
+function needsSettings(reason: string): UserError {
+  return new UserError(`Cannot detect the layout: ${reason}`, {
+    code: "settings_missing",
+    hint: `Run talos-chatops init in the repository, and merge ${defaultSettingsPath}.`,
+  });
+}

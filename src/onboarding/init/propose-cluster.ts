@@ -1,0 +1,177 @@
+/** Each node's layers in, settings that give the same layers out. What doesn't fit becomes a question. */
+import { posix } from "node:path";
+import { layerPath } from "../../cluster/discover-nodes.ts";
+import { findInputs, type TemplateSettings } from "../../templates/jinja/index.ts";
+import {
+  filesOf,
+  folderOf,
+  isLayer,
+  type Layout,
+  type NodeBuild,
+  roleWords,
+  stemOf,
+  yamlEnding,
+} from "./find-layouts.ts";
+import type { Proposal } from "./proposal.ts";
+import { generatorInput } from "./propose-generated.ts";
+import { proposeSecrets } from "./propose-secrets.ts";
+import { proposeValues } from "./propose-values.ts";
+import { clusterFolder } from "./recipes/recipe.ts";
+import type { Layer, Texts } from "./recipes/trace.ts";
+
+export function proposeCluster(
+  layout: Layout,
+  all: readonly Layout[],
+  texts: Texts,
+  templates: TemplateSettings,
+): Proposal {
+  const folder = layout.nodes.map(folderOf)[0] ?? "";
+  const inner = all.flatMap(({ nodes }) => nodes.map(folderOf)).filter((other) => other.length > folder.length);
+  const files = [...texts.keys()].filter(
+    (file) => yamlEnding.test(file) && file.startsWith(folder) && !inner.some((other) => file.startsWith(other)),
+  );
+  const nodes = layout.nodes.map((node) => ({ ...node, schematic: findSchematic(node, files) }));
+  const { questions, ...paths } = proposePaths(nodes, texts);
+  const values = proposeValues(nodes, { isGuess: !layout.recipe, defined: Object.keys(templates.definitions) });
+  const schematic = sharedSchematic(nodes);
+  const sources = new Set(nodes.flatMap((node) => node.layers.concat(node.schematic ?? []).map(({ file }) => file)));
+  const inputs = [...sources].flatMap((file) => findInputs(file, texts));
+  const { include = [], unknown = [] } = Object.groupBy(inputs, ({ kind }) => kind);
+  const used = [...sources, ...include.map(({ name }) => name)];
+  const text = [...used.map((file) => texts.get(file)), JSON.stringify(values.config)].join("\n");
+  const dataFiles = nodes.flatMap(({ layers }) => layers.flatMap(({ template }) => template?.dataFiles ?? []));
+  const forWorkers = [paths.base, ...paths.patches].map((path) =>
+    path.replaceAll("{role}", paths.roleNames["worker"] ?? "worker").replace("?", ""),
+  );
+  const placed = [...used, ...dataFiles, ...forWorkers, ...all.flatMap((one) => one.nodes.flatMap(filesOf))];
+  const unused = files.filter((file) => !placed.includes(file) && !text.includes(`files['${file}']`));
+  const { configs = [], others = [] } = Object.groupBy(unused, (file) =>
+    isLayer(file, texts.get(file)) ? "configs" : "others",
+  );
+  const todo = [
+    ...layout.questions,
+    ...(layout.recipe ? nodes.flatMap((node) => checkSteps(node, templates)) : []),
+    ...questions,
+    ...values.questions,
+    ...(new Set(nodes.map((node) => toPattern(node.file, node).replace(yamlEnding, ""))).size > 1
+      ? ["The nodes are in different folders. Check that they form one cluster."]
+      : []),
+    ...others
+      .filter((file) => generatorInput.test(file))
+      .map((file) => `These settings ignore ${file}. Check that you no longer use it.`),
+    ...unknown.map(({ file }) => `Cannot tell which values ${file} uses. Check that the settings have all of them.`),
+    ...configs.map((file) => `No node uses ${file}. If it is a patch, add it to patches.`),
+  ];
+  const name = /^\s*clusterName: *(?:&\w+ )?["']?([\w.-]+)["']?\s*$/m.exec(text)?.[1];
+  return {
+    name: (all.length > 1 ? (nodes[0]?.trace.cluster ?? clusterFolder(folder)) : name) ?? "main",
+    remarks: [
+      layout.recipe
+        ? `Follows the recipe ${layout.recipe}.`
+        : `Guessed from the file names in ${folder || "the repository root"}.`,
+      ...others.filter((file) => folder !== "" || file.includes("schematic")).map((file) => `Not used: ${file}`),
+    ],
+    config: { ...paths, schematic, ...values.config, todo: [...new Set(todo)] },
+    nodes: nodes.map(({ name, role, address, schematic: own }) => ({
+      ...{ name, role, address, variables: values.byNode.get(name) ?? {} },
+      schematic: schematic?.includes("{") || own?.file === schematic ? undefined : own?.file,
+    })),
+    secrets: proposeSecrets(text),
+  };
+}
+
+/** The one whose id the recipe passes to the templates, or else the one that is named after the node or its role. */
+function findSchematic(node: NodeBuild, files: readonly string[]): Layer | undefined {
+  const { trace, layers, name, role } = node;
+  const values = layers.flatMap(({ template }) =>
+    template ? [...template.definitions.values(), ...template.variables.values()] : [],
+  );
+  const passed = trace.marks(values.join()).find((mark) => mark.kind === "schematic");
+  if (passed !== undefined) return passed.layer;
+  const owner = (file: string) => stemOf(file).replace(/[._-]?schematic[._-]?/, "") || stemOf(posix.dirname(file));
+  const schematics = files.filter((file) => file.includes("schematic"));
+  const file =
+    schematics.find((one) => owner(one) === name) ??
+    schematics.find((one) => role && owner(one).replace(roleWords[role], "") === "") ??
+    schematics.find((one) => /^(nodes\/)?schematic\.(ya?ml|j2)/.test(one.slice(folderOf(node).length)));
+  return file === undefined ? undefined : { ...layers[0], file };
+}
+
+function sharedSchematic(nodes: readonly (NodeBuild & { schematic: Layer | undefined })[]): string | undefined {
+  const patterns = nodes.map((node) => node.schematic && toPattern(node.schematic.file, node));
+  if (patterns.includes(undefined)) return undefined;
+  return new Set(patterns).size === 1
+    ? patterns[0]
+    : patterns.find((pattern) => /^[^{]*\bschematic\.(ya?ml|j2)/.test(pattern ?? ""));
+}
+
+function toPattern(file: string, { name, role, file: own }: NodeBuild): string {
+  const last = new RegExp(`^(.*)(?<![a-z\\d])${name.replaceAll(".", "\\.")}(?![a-z\\d])`, "i");
+  const isCoincidence = file !== own && own.split(name).length > 2;
+  const pattern = isCoincidence ? file : file.replace(last, "$1{node}");
+  return role === undefined ? pattern : pattern.replace(roleWords[role], "{role}");
+}
+
+function proposePaths(nodes: readonly NodeBuild[], texts: Texts) {
+  const seen = [...nodes.flatMap(filesOf), ...nodes.flatMap(({ trace }) => trace.probed)];
+  const words = nodes.reduce((text, { name }) => text.replaceAll(`/${name}.`, "/"), seen.join(" "));
+  const roleNames = {
+    controlplane: words.match(roleWords.controlplane)?.[0] ?? "controlplane",
+    worker: words.match(roleWords.worker)?.[0] ?? "worker",
+  };
+  const lists = nodes.map((node) => node.layers.map(({ file }) => toPattern(file, node)));
+  const [base = "", ...rest] = lists.reduce(mergeInOrder);
+  const patches = rest.map((path) => (lists.every((list) => list.includes(path)) ? path : `${path}?`));
+  const questions = nodes.flatMap(({ name, role = "controlplane", layers }) => {
+    const files = [base, ...patches]
+      .map((path) => layerPath(path, { name, role }, roleNames))
+      .filter((path) => !path.endsWith("?") || texts.has(path.slice(0, -1)));
+    const expected = layers.map(({ file }) => file).join(", ");
+    return files.join(", ").replaceAll("?", "") === expected
+      ? []
+      : [`${name} is built from ${expected}. Change base and patches to match.`];
+  });
+  return {
+    base,
+    patches,
+    roleNames: Object.fromEntries(Object.entries(roleNames).filter(([role, word]) => role !== word)),
+    questions,
+  };
+}
+
+function mergeInOrder(merged: string[], list: string[]): string[] {
+  return list.reduce(
+    (all, path, index) =>
+      index === 0 || all.includes(path)
+        ? all
+        : all.toSpliced(Math.max(0, all.indexOf(list[index - 1] ?? "")) + 1, 0, path),
+    merged,
+  );
+}
+
+/** Finds what the recipe does and talos-chatops wouldn't. */
+function checkSteps({ name, unclear, layers, trace }: NodeBuild, templates: TemplateSettings): readonly string[] {
+  const { autoescape, trimBlocks, lstripBlocks } = templates;
+  const same = [
+    "config-file=.minijinja.toml",
+    `autoescape=${autoescape}`,
+    trimBlocks && "trim-blocks",
+    lstripBlocks && "lstrip-blocks",
+    "py-compat", // only adds methods, which rendering refuses by name
+  ];
+  const options = layers.flatMap(({ template }) => template?.options ?? []).filter((option) => !same.includes(option));
+  const unrendered = layers.filter(
+    ({ file, template }) => !template && /\{[{%#](?! *op:)/.test(trace.texts.get(file) ?? ""),
+  );
+  const step = unclear?.replaceAll(name, "<node>");
+  return [
+    ...(step ? [`Cannot follow this part of the recipe: ${step}. Check that the settings give the same config.`] : []),
+    ...options.map(
+      (option) =>
+        `The recipe renders with --${trace.describe(option)}. Set the same in .minijinja.toml at the repository root.`,
+    ),
+    ...unrendered.map(
+      ({ file }) => `The recipe doesn't render ${file}, but talos-chatops does. Put literal braces in a raw block.`,
+    ),
+  ];
+}

@@ -1,0 +1,101 @@
+/** A repository in, the text of its settings file out. */
+
+import pMap from "p-map";
+import { discoverNodes } from "../../cluster/discover-nodes.ts";
+import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.ts";
+import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import { usableName } from "../../cluster/settings-schema.ts";
+import { isIpAddress } from "../../config/fields/parse-scalar.ts";
+import { identifyNodes } from "../../config/identify-nodes.ts";
+import type { RenderContext } from "../../config/open-render-context.ts";
+import { UserError } from "../../shared/errors.ts";
+import { findLayouts, folderOf } from "./find-layouts.ts";
+import { formatSettings, type Proposal } from "./proposal.ts";
+import { proposeCluster } from "./propose-cluster.ts";
+import { proposeGenerated } from "./propose-generated.ts";
+import { findTopfFiles, proposeTopf } from "./propose-topf.ts";
+import type { Texts } from "./recipes/trace.ts";
+
+/**
+ * @param paths the files to look at (default: all candidates)
+ * @throws UserError `layout_unknown`
+ */
+export async function proposeSettings(context: RenderContext, paths?: readonly string[]): Promise<string> {
+  const texts = await readTexts(context, paths ?? (await context.files.list("", context)).filter(isCandidate));
+  const topfFiles = findTopfFiles(texts);
+  const topfFolders = topfFiles.map((file) => file.replace(/[^/]+$/, ""));
+  const layouts = findLayouts(texts).filter(
+    ({ nodes }) => !nodes.some(({ file }) => topfFolders.some((folder) => file.startsWith(folder))),
+  );
+  const rendered = await pMap(layouts, (layout) =>
+    shortenNodes(proposeCluster(layout, layouts, texts, context.templates), context),
+  );
+  const folders = [...topfFolders, ...layouts.flatMap(({ nodes }) => nodes.map(folderOf))];
+  const proposals = [
+    ...topfFiles.map((file) => proposeTopf(file, texts)),
+    ...rendered,
+    ...proposeGenerated(texts, folders),
+  ];
+  if (proposals.length === 0) {
+    throw new UserError("Cannot find the nodes: no recipe or folder has a Talos config file for each node", {
+      code: "layout_unknown",
+      hint: `Add new files with git add, or write ${defaultSettingsPath} by hand. Start from the example in docs/reference/settings.md, or in docs/guides/topf.md for talosctl gen config.`,
+    });
+  }
+  return formatSettings(
+    proposals.map((one, index) =>
+      proposals.findIndex(({ name }) => name === one.name) < index ? { ...one, name: `${one.name}-${index + 1}` } : one,
+    ),
+  );
+}
+
+/** Reads settings that aren't written yet. */
+export async function readProposed(text: string, files: RepositoryFiles) {
+  return (await readSettings(withSettings(text, files))).clusters;
+}
+
+export function withSettings(text: string, files: RepositoryFiles): RepositoryFiles {
+  const read: RepositoryFiles["read"] = async (path, options) =>
+    path === defaultSettingsPath ? text : files.read(path, options);
+  return { ...files, read };
+}
+
+/** Whether a file may be a config or a recipe. */
+export function isCandidate(path: string): boolean {
+  const isText = /\.(ya?ml|tpl|j2|jinja2?|json|toml|env|just|justfile|mk|sh|py|go|nu|tf|nix)$|(^|\/)[^./]+$/i;
+  const isSetAside = /(^|\/)([._]?archived?|clusterconfig|\.(?!talos|task|mise|just|config|bin|scripts)[^/]*)\//i;
+  return isText.test(path) && !isSetAside.test(path);
+}
+
+async function readTexts({ files, signal }: RenderContext, paths: readonly string[]): Promise<Texts> {
+  // If a layer is too large or not text, rendering reports it.
+  const read = (path: string) =>
+    files.read(path, { signal }).catch((error) => (error instanceof UserError ? "" : Promise.reject(error)));
+  return new Map(
+    await pMap(paths, async (path) => [path, ((await read(path)) ?? "").replaceAll("\r\n", "\n")] as const, {
+      concurrency: 16,
+    }),
+  );
+}
+
+/** Leaves out what the nodes' files already say, so that it can't get out of date. */
+async function shortenNodes(proposal: Proposal, context: RenderContext): Promise<Proposal> {
+  const bare = proposal.nodes.map((node) => ({ ...node, role: undefined, address: undefined }));
+  const [cluster] = await readProposed(formatSettings([{ ...proposal, nodes: bare }]), context.files);
+  if (cluster === undefined) return proposal;
+  const identified = await identifyNodes(cluster, context);
+  const nodes = proposal.nodes.map((node) => {
+    const found = identified.find(({ name }) => name === usableName(node.name));
+    if (found === undefined || "error" in found) return node;
+    const isOther = isIpAddress(node.address ?? "") && node.address !== found.address;
+    return { ...node, role: undefined, address: isOther ? node.address : undefined };
+  });
+  const discovered = await discoverNodes(cluster.config, context.files, context);
+  const isDiscovered =
+    discovered.ambiguous.length === 0 &&
+    discovered.nodes.map(({ name }) => name).join() === nodes.map(({ name }) => usableName(name)).join();
+  const hasSettings = nodes.some(
+    ({ role, address, schematic, variables = {} }) => role || address || schematic || Object.keys(variables).length > 0,
+  );
+  return { ...proposal, nodes: isDiscovered && !hasSettings ? [] : nodes };
+}

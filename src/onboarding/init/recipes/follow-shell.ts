@@ -1,0 +1,321 @@
+/** Follows a shell script without running anything. What depends on an unknown condition becomes unknown itself. */
+import { posix } from "node:path";
+import {
+  type Assignment,
+  type Command,
+  type For,
+  type ParameterExpansionPart,
+  parse,
+  type Redirection,
+  type SyntaxNode,
+  type Word,
+  type WordPart,
+} from "unbash";
+import { matchGlob } from "../../../chatops/select-nodes.ts";
+import { root, type Trace } from "./trace.ts";
+
+export interface Shell {
+  readonly trace: Trace;
+  readonly program: (words: readonly string[], input: string, shell: Shell) => Result;
+  readonly variables: Map<string, string>;
+  readonly exported: Set<string>;
+  readonly functions: Map<string, SyntaxNode>;
+  /** The names that the current function has declared. */
+  readonly locals?: string[];
+  /** `$0`, `$1`, … */
+  args: readonly string[];
+  folder: string;
+  /** The current command may or may not run. */
+  uncertain?: boolean;
+  /** `exit`, `return`, `break` or `continue`, until it takes effect. */
+  jump?: string | undefined;
+}
+
+export interface Result {
+  readonly output: string;
+  /** Undefined if only a real run could tell. */
+  readonly ok: boolean | undefined;
+}
+
+export const success = (output = ""): Result => ({ output, ok: true });
+const status = (ok: boolean | undefined): Result => ({ output: "", ok });
+const not = (ok: boolean | undefined) => (ok === undefined ? undefined : !ok);
+
+/** Separates the items of an array, and the words of an expansion. */
+const separator = "\uE002";
+
+export function followShell(script: string, shell: Shell, input = ""): Result {
+  const syntax = parse(script);
+  return syntax.errors?.length ? success(shell.trace.unknown(script)) : follow(syntax, shell, input);
+}
+
+export function subshell(shell: Shell, changes: Partial<Shell> = {}): Shell {
+  const { variables, exported } = shell;
+  return { ...shell, variables: new Map(variables), exported: new Set(exported), uncertain: false, ...changes };
+}
+
+export function environmentOf({ variables, exported }: Shell): Map<string, string> {
+  return new Map([...variables].filter(([name]) => exported.has(name)));
+}
+
+export function exportVariable(shell: Shell, name: string, value: string): void {
+  shell.variables.set(name, value);
+  shell.exported.add(name);
+}
+
+function follow(node: SyntaxNode | undefined, shell: Shell, input = ""): Result {
+  const next = (child: SyntaxNode | undefined) => follow(child, shell, input);
+  switch (node?.type) {
+    case undefined:
+      return success();
+    case "Script":
+    case "CompoundList":
+      return node.commands.reduce((before, child) => (shell.jump ? before : join(before, next(child))), success());
+    case "Statement":
+      return next(node.command);
+    case "BraceGroup":
+      return next(node.body);
+    case "Subshell":
+      return follow(node.body, subshell(shell), input);
+    case "Function":
+      shell.functions.set(node.name.value, node.body);
+      return success();
+    case "Command":
+      return redirect(node.redirects, shell, input, (text) => command(node, shell, text));
+    case "Redirected":
+      return redirect(node.redirects, shell, input, (text) => follow(node.command, shell, text));
+    case "Pipeline": {
+      const last = node.commands.reduce((before, child) => follow(child, shell, before.output), success(input));
+      return node.prefixes.some(({ type }) => type === "Negation") ? { ...last, ok: not(last.ok) } : last;
+    }
+    case "AndOr":
+      return chain(node.commands, (index) => node.operators[index] === "||", shell, next);
+    case "TestLogical":
+      return chain(node.operands, () => node.operator === "||", shell, next);
+    case "If": {
+      const branches = [node, ...node.elif].map((one): Branch => [() => next(one.clause).ok, one.then]);
+      return branch([...branches, [() => true, node.else]], shell, next);
+    }
+    case "Case": {
+      const matches = (pattern: Word) => testCondition([expand(node.word, shell), "==", expand(pattern, shell)], shell);
+      const any = (results: readonly Result["ok"][]) =>
+        results.includes(undefined) ? undefined : results.includes(true);
+      const branches = node.items.map((one): Branch => [() => any(one.pattern.map(matches)), one.body]);
+      return branch(branches, shell, next);
+    }
+    case "For":
+      return loop(node, shell);
+    case "While":
+      return next(node.clause).ok === (node.kind === "until") ? success() : maybe(shell, () => next(node.body));
+    case "TestCommand":
+    case "TestGroup":
+      return next(node.expression);
+    case "TestNot":
+      return status(not(next(node.operand).ok));
+    case "TestUnary":
+      return status(testCondition([node.operator, expand(node.operand, shell)], shell));
+    case "TestBinary":
+      return status(testCondition([expand(node.left, shell), node.operator, expand(node.right, shell)], shell));
+    case "ArithmeticFor":
+    case "Select":
+      return maybe(shell, () => next(node.body));
+    default:
+      return status(undefined);
+  }
+}
+
+type Next = (node: SyntaxNode | undefined) => Result;
+type Branch = readonly [condition: () => Result["ok"], body: SyntaxNode | undefined];
+
+function join(first: Result, second: Result): Result {
+  return { output: first.output + second.output, ok: second.ok };
+}
+
+function maybe(shell: Shell, step: () => Result): Result {
+  const { uncertain = false } = shell;
+  shell.uncertain = true;
+  const { output, ok } = step();
+  // An exit or a failing return guards against errors. Any other jump may skip what follows.
+  shell.uncertain = uncertain || (shell.jump !== undefined && shell.jump !== "exit" && ok !== false);
+  shell.jump = undefined;
+  return { output: output && output + shell.trace.unknown("(under a condition)"), ok: undefined };
+}
+
+function chain(nodes: readonly SyntaxNode[], isOr: (index: number) => boolean, shell: Shell, next: Next): Result {
+  const [first, ...rest] = nodes;
+  return rest.reduce((before, node, index) => {
+    if (shell.jump || before.ok === isOr(index)) return before;
+    return join(before, before.ok === undefined ? maybe(shell, () => next(node)) : next(node));
+  }, next(first));
+}
+
+function branch([first, ...rest]: readonly Branch[], shell: Shell, next: Next): Result {
+  if (first === undefined) return success();
+  const [condition, body] = first;
+  const taken = () => next(body);
+  const others = () => branch(rest, shell, next);
+  const ok = condition();
+  if (ok === undefined) return join(maybe(shell, taken), maybe(shell, others));
+  return ok ? taken() : others();
+}
+
+function loop({ name, wordlist, body }: For, shell: Shell): Result {
+  let result = success();
+  for (const item of wordlist?.flatMap((word) => fields(word, shell)) ?? shell.args.slice(1)) {
+    shell.variables.set(name.value, item);
+    result = join(result, follow(body, shell));
+    const { jump } = shell;
+    if (jump === "continue" || jump === "break") shell.jump = undefined;
+    if (jump !== undefined && jump !== "continue") break;
+  }
+  return result;
+}
+
+function testCondition(words: readonly string[], shell: Shell): Result["ok"] {
+  const { trace } = shell;
+  const [first = "", second = "", third = ""] = words.map((word) => trace.known(word) ?? word);
+  if (first === "!") return not(testCondition(words.slice(1), shell));
+  if (words.length > 3 || trace.marks(words.join()).some(({ kind }) => kind === "unknown")) return undefined;
+  if (first === "-z" || first === "-n") return (second === "") === (first === "-z");
+  if (trace.known(words.join()) === undefined) return undefined;
+  if (/^(==?|!=)$/.test(second) && !/[[(]/.test(third)) return matchGlob(third, first) === (second !== "!=");
+  if (!/^-[defrs]$/.test(first)) return undefined;
+  const path = trace.path(shell.folder, second);
+  trace.probed.push(path);
+  if (first === "-d") return [...trace.texts.keys()].some((file) => file.startsWith(`${path}/`));
+  return trace.texts.has(path) || trace.written.has(path);
+}
+
+function redirect(
+  redirects: readonly Redirection[],
+  shell: Shell,
+  input: string,
+  step: (input: string) => Result,
+): Result {
+  const [first, ...rest] = redirects.filter(
+    ({ descriptor }) => descriptor?.type !== "FileDescriptor" || descriptor.value < 2,
+  );
+  const { trace, folder } = shell;
+  if (first === undefined) return step(input);
+  if (first.type === "HereDoc") return redirect(rest, shell, trace.unknown("a here-document"), step);
+  const target = first.target === undefined ? "" : expand(first.target, shell);
+  if (first.operator[0] === "<")
+    return redirect(rest, shell, first.type === "HereString" ? target : trace.read(folder, target), step);
+  const { output, ok } = redirect(rest, shell, input, step);
+  const before = first.operator.endsWith(">>") ? trace.read(folder, target) : "";
+  return { ...write(target, before + output, shell), ok };
+}
+
+export function write(file: string | undefined, output: string, { trace, folder, uncertain }: Shell): Result {
+  if (file === undefined || file === "-" || file === "/dev/stdout") return success(output);
+  trace.written.set(trace.path(folder, file), output + (uncertain ? trace.unknown("(under a condition)") : ""));
+  return success();
+}
+
+function command(node: Command, shell: Shell, input: string): Result {
+  if (shell.trace.commandsLeft-- <= 0) return { output: shell.trace.unknown("too many commands"), ok: undefined };
+  const assignments = node.prefix.filter((one) => one.type === "Assignment");
+  if (node.name === undefined) {
+    const values = assignments.map((one) => assign(one, shell));
+    const mayHaveFailed = (value: string) =>
+      /^(null|false|)$/.test(value) || shell.trace.marks(value).some(({ kind }) => kind === "unknown");
+    return status(values.some(mayHaveFailed) ? undefined : true);
+  }
+  const words = [node.name, ...node.args].flatMap((one) => {
+    if (one.type === "Word") return fields(one, shell);
+    assign(one, shell);
+    return [one.name];
+  });
+  const own = assignments.length === 0 ? shell : subshell(shell);
+  for (const one of assignments) exportVariable(own, one.name, assign(one, own));
+  const body = shell.functions.get(words[0] ?? "");
+  if (body === undefined) return builtin(words, shell) ?? shell.program(words, input, own);
+  const before = new Map(own.variables);
+  const locals: string[] = [];
+  const result = follow(body, { ...own, locals, args: [shell.args[0] ?? "", ...words.slice(1)] }, input);
+  for (const name of locals) own.variables.set(name, before.get(name) ?? shell.trace.unknown(name));
+  return result;
+}
+
+function assign({ name, value, append, index, text }: Assignment, shell: Shell): string {
+  const before = append ? (shell.variables.get(name) ?? "") : "";
+  const after =
+    value.type === "Word"
+      ? before + expand(value, shell)
+      : [before, ...value.elements.flatMap((word) => fields(word, shell))].join(separator);
+  const result = shell.uncertain || index ? shell.trace.unknown(`${text} (under a condition)`) : after;
+  shell.variables.set(name, result);
+  return result;
+}
+
+function builtin([name = "", ...args]: readonly string[], shell: Shell): Result | undefined {
+  if (name === "[" || name === "test") return status(testCondition(name === "[" ? args.slice(0, -1) : args, shell));
+  if (/^(exit|return|break|continue)$/.test(name)) {
+    shell.jump = name;
+    return status((args[0] ?? "0") === "0");
+  }
+  if (/^(read|mapfile|readarray|unset)$/.test(name)) {
+    for (const variable of args) shell.variables.set(variable, shell.trace.unknown(`${name} ${variable}`));
+    return status(undefined);
+  }
+  if (name === "export") for (const variable of args) shell.exported.add(variable);
+  else if (name === "local" || name === "declare") shell.locals?.push(...args);
+  else if (name === "cd") shell.folder = shell.trace.path(shell.folder, args.at(-1) ?? "");
+  else if (name === "shift") shell.args = shell.args.toSpliced(1, Number(args[0] ?? 1));
+  else if (!/^(readonly|set|shopt|trap|umask|true|false|:)$/.test(name)) return undefined;
+  return status(name !== "false");
+}
+
+function fields(word: Word, shell: Shell): readonly string[] {
+  const parts = word.parts?.map((part) => {
+    const text = expand(part, shell);
+    return part.type.endsWith("Expansion") ? text.replace(/\s+/g, separator) : text;
+  });
+  const text = parts?.join("") ?? word.value;
+  if (word.parts?.some(({ type }) => type === "Glob")) {
+    const pattern = shell.trace.path(shell.folder, text);
+    const [start = ""] = pattern.split(/[*?[]/);
+    const found = [...shell.trace.texts.keys()].filter(
+      (path) => path.startsWith(start) && posix.matchesGlob(path, pattern),
+    );
+    if (found.length > 0) return found.map((path) => `${root}/${path}`);
+  }
+  return text === "" && /^["']/.test(word.text) ? [""] : text.split(separator).filter(Boolean);
+}
+
+function expand(part: Word | WordPart, shell: Shell): string {
+  switch (part.type) {
+    case "Word":
+    case "DoubleQuoted":
+      return part.parts?.map((child) => expand(child, shell)).join("") ?? ("value" in part ? part.value : "");
+    case "CommandExpansion":
+      return follow(part.script, subshell(shell)).output.trimEnd();
+    case "ProcessSubstitution":
+      return shell.trace.temporary(follow(part.script, subshell(shell)).output);
+    case "SimpleExpansion":
+      return parameter(part.text.slice(1), shell) ?? shell.trace.unknown(part.text);
+    case "ParameterExpansion":
+      return expandParameter(part, shell) ?? shell.trace.unknown(part.text);
+    default:
+      return "value" in part ? part.value : shell.trace.unknown(part.text);
+  }
+}
+
+function expandParameter(
+  { parameter: name, operation, prefix, index }: ParameterExpansionPart,
+  shell: Shell,
+): string | undefined {
+  const value = parameter(name, shell);
+  if (name === "BASH_SOURCE" && !operation) return shell.args[0];
+  if (prefix || (index && index.text !== "@") || (operation && operation.type !== "Default")) return undefined;
+  if (operation?.operator === ":-") return value || expand(operation.operand, shell);
+  if (operation?.operator === ":=" && !shell.uncertain)
+    return shell.variables.set(name, value || expand(operation.operand, shell)).get(name);
+  if (value === undefined || (operation && !operation.operator.endsWith("?"))) return undefined;
+  return index ? separator + value : value;
+}
+
+function parameter(name: string, { args, variables }: Shell): string | undefined {
+  if (name === "@") return separator + args.slice(1).join(separator);
+  return /^\d$/.test(name) ? (args[Number(name)] ?? "") : variables.get(name);
+}

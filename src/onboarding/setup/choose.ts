@@ -1,0 +1,135 @@
+/** Each choice comes from its flag, else from a question, else from what the repository already has. */
+import type { Cluster } from "../../cluster/cluster.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { CommandCall } from "../../terminal/command.ts";
+import { ask } from "../../terminal/confirm.ts";
+import { defaultRunner, isSelfHosted } from "../doctor/read-workflow.ts";
+import type { SetupState } from "./setup-state.ts";
+
+const modes = ["diff", "approval", "solo"] as const;
+
+export type Mode = (typeof modes)[number];
+
+const modeMenu = `
+  diff      Show diffs only. Needs no secret and no self-hosted runner.
+  approval  With approval: a reviewer approves each change. Private repositories need the bot or GitHub Enterprise.
+  solo      I work alone: changes need no second person. Destructive commands run only from the CLI.
+`;
+
+export function currentMode({ workflows }: SetupState, clusters: readonly Cluster[]): Mode {
+  if (workflows.every(({ isOffline }) => isOffline)) return "diff";
+  return clusters.every(({ approvals }) => approvals.change === "none") ? "solo" : "approval";
+}
+
+export function chooseMode(call: CommandCall, preset: Mode): Promise<Mode> {
+  const parse = (text: string) => modes.find((mode) => mode === text);
+  return choose(call, {
+    flag: "mode",
+    menu: modeMenu,
+    label: "Mode",
+    preset,
+    parse,
+    hint: "Use diff, approval or solo.",
+  });
+}
+
+export function currentRunner({ workflows }: SetupState): string {
+  return (
+    workflows
+      .flatMap(({ labels }) => labels)
+      .find(isSelfHosted)
+      ?.at(-1) ?? defaultRunner
+  );
+}
+
+export function chooseRunner(call: CommandCall, preset: string): Promise<string> {
+  return choose(call, {
+    flag: "runner",
+    label: "Label of your runner, or name of your scale set",
+    preset,
+    parse: (text) => /^\w[\w.-]*$/.exec(text)?.[0],
+    hint: "Use one label, such as talos.",
+  });
+}
+
+const mergeMenu = `
+  plan  A merge changes nothing. You comment /talos sync.
+  ask   A merge plans a sync, and asks for approval.
+  sync  A merge approves the plan in its pull request.
+`;
+
+/** Chooses what a merge does. */
+export function chooseOnMerge(call: CommandCall, preset: Cluster["onMerge"]): Promise<string> {
+  const parse = (text: string) => /^(plan|ask|sync)$/.exec(text)?.[0];
+  return choose(call, {
+    flag: "on-merge",
+    menu: mergeMenu,
+    label: "On merge",
+    preset,
+    parse,
+    hint: "Use plan, ask or sync.",
+  });
+}
+
+const backupMenu = `
+  artifact  Save etcd every night as an encrypted workflow artifact. For a bucket, see docs/guides/snapshots.md.
+  none      No backup: if you lose the control plane, there is nothing to restore.
+`;
+
+/** Chooses whether clusters without a backup get one. */
+export async function chooseBackups(call: CommandCall, preset: "artifact" | "none"): Promise<boolean> {
+  const parse = (text: string) => /^(artifact|none)$/.exec(text)?.[0];
+  const hint = "Use artifact or none.";
+  return (await choose(call, { flag: "backups", menu: backupMenu, label: "Backups", preset, parse, hint })) !== "none";
+}
+
+/** Chooses the bot's App ID, or undefined for no bot. */
+export async function chooseBot(call: CommandCall, preset: number | undefined): Promise<number | undefined> {
+  const answer = await choose(call, {
+    flag: "bot",
+    menu: "\n  The bot is optional. It adds labels as commands, and approval by comment. See docs/guides/bot.md.\n",
+    label: "App ID of your bot",
+    preset: String(preset ?? "none"),
+    parse: (text) => /^(none|[1-9]\d{0,14})$/.exec(text)?.[0],
+    hint: "Use the number APP_ID from the bot's setup, or none.",
+  });
+  return answer === "none" ? undefined : Number(answer);
+}
+
+export function chooseReviewers(call: CommandCall, environment: string, preset: string): Promise<readonly string[]> {
+  return choose(call, {
+    flag: "reviewers",
+    label: `Reviewers of ${environment}`,
+    preset,
+    parse(text) {
+      const names = [...new Set(text.match(/[^\s,@]+/g))];
+      return names.length > 0 && names.length <= 6 && names.every((name) => /^[\w-]+(\/[\w.-]+)?$/.test(name))
+        ? names
+        : undefined;
+    },
+    hint: "List one to six logins or teams, such as ann,acme/platform.",
+  });
+}
+
+interface Choice<Value> {
+  readonly flag: string;
+  readonly menu?: string;
+  readonly label: string;
+  readonly preset: string;
+  readonly hint: string;
+  parse(text: string): Value | undefined;
+}
+
+async function choose<Value>(call: CommandCall, { flag, menu, label, preset, hint, parse }: Choice<Value>) {
+  const { options, output } = call;
+  const given = options.text(flag.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase()));
+  const asks = given === undefined && !options.flag("yes") && output.isLive && call.stdin.isTTY;
+  if (asks && menu) output.say(menu);
+  for (;;) {
+    const text = asks ? (await ask(call, `${label} [${preset}]: `)).trim() || preset : (given ?? preset);
+    const value = parse(text);
+    if (value !== undefined) return value;
+    if (!asks) throw new UserError(`Invalid --${flag} ${JSON.stringify(text)}`, { code: "input_invalid", hint });
+    output.say(hint);
+  }
+}

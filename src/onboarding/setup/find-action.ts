@@ -1,0 +1,68 @@
+/** The copy of talos-chatops that the workflows use. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import packageJson from "../../../package.json" with { type: "json" };
+import { findPublicCommit } from "../../adapters/github/commits.ts";
+import { readHead, readRemote } from "../../adapters/workspace/git.ts";
+import { UserError } from "../../shared/errors.ts";
+import { ownerPlaceholder, publisher } from "../../shared/publisher.ts";
+import type { CommandCall } from "../../terminal/command.ts";
+import { findUpward } from "../../terminal/open-repository.ts";
+import type { SetupState } from "./setup-state.ts";
+
+export interface ActionSource {
+  readonly owner: string;
+  readonly ref: string;
+}
+
+/** The clone or npm package that this program runs from. */
+export const packageRoot = findUpward(import.meta.dirname, "package.json") ?? import.meta.dirname;
+
+/** @returns a source whose `ref` is a full commit id */
+export async function findAction(call: CommandCall, state: SetupState): Promise<ActionSource> {
+  const given = call.options.text("action");
+  const source = given === undefined ? await defaultSource(state) : parseSource(given);
+  if (source === undefined) {
+    throw unusable(
+      given === undefined ? "this copy of talos-chatops isn't on GitHub" : `invalid --action ${JSON.stringify(given)}`,
+    );
+  }
+  const name = `${source.owner}/talos-chatops@${source.ref}`;
+  if (state.remote === undefined) {
+    if (/^[0-9a-f]{40}$/.test(source.ref)) return source;
+    throw unusable(
+      `there is no token to look up ${name}`,
+      "Run gh auth login, or pass --action with a full commit id.",
+    );
+  }
+  // The reusable workflow checks talos-chatops out with a token that can't read other private repositories.
+  const at = { owner: source.owner, repo: "talos-chatops" };
+  const ref = await findPublicCommit({ ...state.remote.github, at }, source.ref, call);
+  if (ref === undefined) throw unusable(`${name} doesn't exist or isn't public`);
+  return { ...source, ref };
+}
+
+/** Workflows that use another owner's copy keep it. */
+async function defaultSource({ workflows }: SetupState): Promise<ActionSource | undefined> {
+  const own = await ownSource();
+  const [used] = workflows.flatMap(({ uses }) => uses.flatMap((name) => parseSource(name) ?? []));
+  return used === undefined || used.owner === own?.owner ? own : used;
+}
+
+async function ownSource(): Promise<ActionSource | undefined> {
+  if (!existsSync(join(packageRoot, ".git"))) return parseSource(`${publisher}@v${packageJson.version}`);
+  const [origin, head] = await Promise.all([readRemote(packageRoot), readHead(packageRoot)]);
+  return origin?.host === "github.com" && head ? parseSource(`${origin.repository}@${head.commit}`) : undefined;
+}
+
+function parseSource(text: string): ActionSource | undefined {
+  const [, owner, ref] = /^([\w-]+)\/talos-chatops(?:\/[^@]+)?@([\w./-]+)$/.exec(text) ?? [];
+  return owner && ref && owner !== ownerPlaceholder ? { owner, ref } : undefined;
+}
+
+function unusable(
+  reason: string,
+  hint = "Push talos-chatops to a public repository of that name. Then pass it like this: --action acme/talos-chatops@main.",
+): UserError {
+  return new UserError(`Cannot pin the workflows: ${reason}`, { code: "input_invalid", hint });
+}

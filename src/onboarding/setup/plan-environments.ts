@@ -1,0 +1,106 @@
+/** The environments that hold the secrets. Only the default branch can use them. */
+import { allowBranch, protectEnvironment } from "../../adapters/github/configure-repository.ts";
+import { type EnvironmentRules, readEnvironmentRules } from "../../adapters/github/environment.ts";
+import { failureStatus } from "../../adapters/github/github-error.ts";
+import { findTeam, findUserId } from "../../adapters/github/people.ts";
+import type { Settings } from "../../cluster/cluster.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { CommandCall } from "../../terminal/command.ts";
+import { reviewedEnvironment } from "../doctor/check-settings.ts";
+import { secretsEnvironment } from "../doctor/read-workflow.ts";
+import { chooseReviewers } from "./choose.ts";
+import { hasEnvironments, type Remote, type SetupState } from "./setup-state.ts";
+import type { SetupStep } from "./setup-step.ts";
+
+type Rules = Pick<EnvironmentRules, "reviewers" | "branches">;
+
+/** Lists the environments that jobs use. Those with reviewers come first, because GitHub may refuse them. */
+export function environmentsOf({ clusters }: Pick<Settings, "clusters">): readonly string[] {
+  return [...new Set([...clusters.flatMap((cluster) => reviewedEnvironment(cluster) ?? []), secretsEnvironment])];
+}
+
+/** Plans each environment and its branch rule. */
+export async function planEnvironments(
+  call: CommandCall,
+  state: SetupState,
+  settings: Settings,
+): Promise<readonly SetupStep[]> {
+  const steps: SetupStep[] = [];
+  for (const name of environmentsOf(settings)) {
+    if (hasEnvironments(state)) steps.push(...(await planEnvironment(call, state, name)));
+    else if (name !== secretsEnvironment) throw reviewersUnavailable(name);
+  }
+  return steps;
+}
+
+async function planEnvironment(call: CommandCall, { remote, defaultBranch }: SetupState, name: string) {
+  const isReviewed = name !== secretsEnvironment;
+  const manual = "Open Settings, Environments.";
+  const create = {
+    title: `Create the environment ${name} ${isReviewed ? "with required reviewers" : "for the secrets"}`,
+    manual,
+  };
+  const limit = { title: `Limit ${name} to the branch ${defaultBranch}`, manual };
+  const found = remote && (await readEnvironmentRules(remote.github, name, call));
+  if (remote === undefined || found?.kind === "forbidden") return [create, limit];
+
+  const { reviewers, branches }: Rules = found?.kind === "found" ? found.value : { reviewers: [], branches: "all" };
+  refuseOtherBranches(name, { reviewers, branches }, defaultBranch);
+  if (reviewers.length > 0 && call.options.text("reviewers"))
+    call.output.say(`note: ${name} keeps its reviewers: ${reviewers.join(", ")}`);
+
+  const isOpen = typeof branches === "string";
+  const steps: SetupStep[] = [];
+  if (isReviewed && reviewers.length === 0) steps.push({ ...create, ...(await planReviewers(call, remote, name)) });
+  else if (isOpen) {
+    const protection = { name, reviewers: [], preventsSelfReview: false };
+    steps.push({ ...create, apply: () => protectEnvironment(remote.github, protection, call) });
+  }
+  if (isOpen || branches.length === 0)
+    steps.push({ ...limit, apply: () => allowBranch(remote.github, name, defaultBranch, call) });
+  return steps;
+}
+
+/** `setup` neither replaces rules that a person made, nor stores a secret where other branches can read it. */
+function refuseOtherBranches(name: string, { reviewers, branches }: Rules, defaultBranch: string): void {
+  const staysOpen = typeof branches === "string" ? reviewers.length > 0 : branches.some((one) => one !== defaultBranch);
+  if (!staysOpen) return;
+
+  throw new UserError(`Nothing was changed: other branches than ${defaultBranch} can use the environment ${name}`, {
+    code: "input_invalid",
+    hint: `Open Settings, Environments, ${name}. Under "Deployment branches and tags", select only ${defaultBranch}.`,
+  });
+}
+
+async function planReviewers(call: CommandCall, remote: Remote, name: string) {
+  const names = await chooseReviewers(call, name, remote.login);
+  const reviewers = await Promise.all(names.map((reviewer) => findReviewer(call, remote, reviewer)));
+  const preventsSelfReview = names.join().toLowerCase() !== remote.login.toLowerCase();
+  const rule = preventsSelfReview ? "Nobody can approve their own command." : "You approve your own changes.";
+  return {
+    details: [`Reviewers: ${names.join(", ")}. ${rule}`],
+    apply: () =>
+      protectEnvironment(remote.github, { name, reviewers, preventsSelfReview }, call).catch((error: unknown) => {
+        if (remote.branch.isPublic || !(error instanceof UserError) || failureStatus(error.cause) !== 422) throw error;
+        throw reviewersUnavailable(name);
+      }),
+  };
+}
+
+async function findReviewer(call: CommandCall, { github }: Remote, name: string) {
+  const team = name.includes("/") ? await findTeam(github, name, call) : undefined;
+  if (team?.kind === "found") return { type: "Team", id: team.value.id } as const;
+  const id = team ? undefined : await findUserId(github, name, call);
+  if (id !== undefined) return { type: "User", id } as const;
+  throw new UserError(`Unknown reviewer ${name}`, {
+    code: "input_invalid",
+    hint: "Check the name. For a team, the token needs the scope read:org.",
+  });
+}
+
+function reviewersUnavailable(name: string): UserError {
+  return new UserError(`Cannot set the reviewers of ${name}: a private repository needs GitHub Enterprise for them`, {
+    code: "approval_unavailable",
+    hint: "Use --mode solo. Or approve by comment: pass --bot with your App ID (docs/guides/bot.md), and no --reviewers.",
+  });
+}

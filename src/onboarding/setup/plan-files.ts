@@ -1,0 +1,61 @@
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import { lacksWorkflowScope } from "../../adapters/github/configure-repository.ts";
+import { type ProposedFiles, proposeFiles } from "../../adapters/github/setup-pull-request.ts";
+import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { CommandCall } from "../../terminal/command.ts";
+import type { SetupState } from "./setup-state.ts";
+import type { SetupStep } from "./setup-step.ts";
+
+const title = "Set up talos-chatops";
+const body = `Written by \`talos-chatops setup\`. Check that the settings list every patch that your nodes use.
+
+After you merge this, each pull request that changes a machine config gets a comment with the diff.`;
+
+/** Puts the files that differ into a pull request, or without a token into the working tree. */
+export async function planFiles(
+  call: CommandCall,
+  state: SetupState,
+  desired: ReadonlyMap<string, string | undefined>,
+): Promise<readonly SetupStep[]> {
+  const { remote, local, defaultBranch } = state;
+  const all = await Promise.all(
+    [...desired].map(async ([path, text]) => ({ path, text, old: await state.files.read(path, call) })),
+  );
+  const files = all.filter(({ text, old }) => text !== old);
+  if (files.length === 0) return [];
+  const details = files.map(
+    ({ path, text, old }) => `${text === undefined ? "delete" : old === undefined ? "add" : "update"} ${path}`,
+  );
+  const manual = "See docs/guides/action.md.";
+  if (remote === undefined) {
+    return [
+      { title: "Write the files", details, files, manual, apply: () => writeFiles(local.root, files) },
+      {
+        title: `Merge the files into ${defaultBranch}`,
+        manual: "Commit .github on a new branch, and open a pull request.",
+      },
+    ];
+  }
+  const { github, base } = remote;
+  if (await lacksWorkflowScope(github, call)) {
+    throw new UserError("Nothing was changed: the token lacks the scope workflow", {
+      code: "github_failed",
+      hint: "Add it to the token. With gh, run gh auth refresh -s workflow.",
+    });
+  }
+
+  const apply = async () => {
+    await proposeFiles(github, base, { command: "setup", title, body, files }, call);
+  };
+  return [
+    { title: base.pullRequest ? `Update ${base.pullRequest}` : "Open a pull request", details, files, manual, apply },
+  ];
+}
+
+async function writeFiles(root: string, files: ProposedFiles["files"]): Promise<void> {
+  for (const { path, text } of files) {
+    await (text === undefined ? rm(join(root, path)) : writeFileAtomically(join(root, path), text, { replace: true }));
+  }
+}

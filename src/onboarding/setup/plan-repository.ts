@@ -1,0 +1,99 @@
+/** The repository settings that commands need. What the token can't read becomes a step for the user. */
+import { listRunners, readForkApproval, readWorkflowPermissions } from "../../adapters/github/actions-settings.ts";
+import { protectDefaultBranch } from "../../adapters/github/branch-rules.ts";
+import {
+  createLabel,
+  findLabel,
+  forbidWorkflowApprovals,
+  requireForkApproval,
+} from "../../adapters/github/configure-repository.ts";
+import { driftLabel } from "../../adapters/github/drift-issue.ts";
+import type { Settings } from "../../cluster/cluster.ts";
+import type { CommandCall } from "../../terminal/command.ts";
+import { hasLabel } from "../doctor/check-runners.ts";
+import { planEnvironments } from "./plan-environments.ts";
+import type { SetupState } from "./setup-state.ts";
+import type { SetupStep } from "./setup-step.ts";
+
+type Steps = Promise<readonly SetupStep[]>;
+
+export async function planRepository(call: CommandCall, state: SetupState, settings: Settings, runner: string): Steps {
+  return [
+    ...(await planForks(call, state)),
+    ...(await planEnvironments(call, state, settings)),
+    ...planRuleset(call, state),
+    ...(await planWorkflowApprovals(call, state)),
+    ...(await planLabels(call, state, settings)),
+    ...(await planRunner(call, state, runner)),
+  ];
+}
+
+function planRuleset(call: CommandCall, { remote, defaultBranch }: SetupState): readonly SetupStep[] {
+  if (remote !== undefined && remote.rules.kind !== "open") return [];
+
+  const step = {
+    title: `Require a reviewed pull request for changes to ${defaultBranch}`,
+    details: [
+      "Workflows on that branch get the credentials. Repository admins can still push and merge alone.",
+      "Apps such as Renovate can no longer merge by themselves, unless you add them to the ruleset's bypass list.",
+    ],
+    manual:
+      "Open Settings, Rules, Rulesets. Require one approval, also of the most recent push and by code owners. Give /.github/ an owner in CODEOWNERS.",
+    apply: remote && (() => protectDefaultBranch(remote.github, call)),
+  };
+  return [step];
+}
+
+async function planWorkflowApprovals(call: CommandCall, { remote }: SetupState): Steps {
+  const found = remote && (await readWorkflowPermissions(remote.github, call));
+  if (found?.kind === "found" && !found.value.approvesPullRequests) return [];
+
+  const step = {
+    title: 'Turn off "Allow GitHub Actions to create and approve pull requests"',
+    details: ["With it, a writer's workflow can approve their own pull request."],
+    manual: "Open Settings, Actions, General.",
+    apply: remote && found?.kind === "found" ? () => forbidWorkflowApprovals(remote.github, call) : undefined,
+  };
+  return [step];
+}
+
+async function planForks(call: CommandCall, { remote }: SetupState): Steps {
+  if (remote?.branch.isPublic === false) return [];
+  const policy = remote && (await readForkApproval(remote.github, call));
+  if (policy?.kind === "found" && policy.value === "all_external_contributors") return [];
+  const step = {
+    title: 'Turn on "Require approval for all external contributors"',
+    details: [
+      "In a public repository, a fork can add a workflow that uses your runner. Read it before you approve it.",
+    ],
+    manual: "Open Settings, Actions, General.",
+  };
+  return [
+    remote && policy?.kind === "found" ? { ...step, apply: () => requireForkApproval(remote.github, call) } : step,
+  ];
+}
+
+/** Only the bot takes labels as commands. */
+async function planLabels(call: CommandCall, { remote }: SetupState, { bot }: Settings): Steps {
+  if (remote === undefined) return [];
+  const names = [driftLabel, ...(bot ? ["talos/diff", "talos/apply/all", "talos/upgrade/all"] : [])];
+  const found = await Promise.all(names.map((name) => findLabel(remote.github, name, call)));
+  return names
+    .filter((_, index) => found[index]?.kind === "missing")
+    .map((name) => ({
+      title: `Create the label ${name}`,
+      manual: "Open Issues, Labels.",
+      apply: () => createLabel(remote.github, name, call),
+    }));
+}
+
+async function planRunner(call: CommandCall, { remote }: SetupState, label: string): Steps {
+  const found = remote && (await listRunners(remote.github, call));
+  if (found?.kind === "found" && found.value.runners.some((runner) => hasLabel(runner, label))) return [];
+  return [
+    {
+      title: `Start a runner with the label ${label}, or a scale set with that name`,
+      manual: "See docs/guides/runners.md.",
+    },
+  ];
+}

@@ -1,0 +1,76 @@
+/** What a repository already has: on GitHub if there is a token, otherwise in the working tree. */
+
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { type BranchRules, readBranchRules } from "../../adapters/github/branch-rules.ts";
+import { type DefaultBranch, readDefaultBranch } from "../../adapters/github/commits.ts";
+import type { GitHub } from "../../adapters/github/connect-github.ts";
+import { readIdentity } from "../../adapters/github/own-comments.ts";
+import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
+import { findSetupBranch, type SetupBranch } from "../../adapters/github/setup-pull-request.ts";
+import { guessDefaultBranch } from "../../adapters/workspace/git.ts";
+import { defaultSettingsPath } from "../../cluster/read-settings.ts";
+import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { CommandCall } from "../../terminal/command.ts";
+import { openRepository, type Repository, settingsPath } from "../../terminal/open-repository.ts";
+import { type GitHubClients, openGitHub } from "../doctor/open-github.ts";
+import { isOurs, readWorkflows, type Workflow } from "../doctor/read-workflow.ts";
+
+export interface SetupState {
+  readonly local: Repository;
+  readonly clients: GitHubClients;
+  readonly remote: Remote | undefined;
+  readonly defaultBranch: string;
+  /** The files that `setup` changes. */
+  readonly files: RepositoryFiles;
+  /** The workflows that use talos-chatops. */
+  readonly workflows: readonly Workflow[];
+}
+
+export interface Remote {
+  readonly github: GitHub;
+  /** The token's user. */
+  readonly login: string;
+  readonly branch: DefaultBranch;
+  readonly rules: BranchRules;
+  /** The open pull request of an earlier `setup`, or else the default branch. */
+  readonly base: SetupBranch;
+}
+
+export async function readSetupState(call: CommandCall): Promise<SetupState> {
+  const local = await openRepository(call);
+  requireUsualPlaces(call, local);
+  const clients = await openGitHub(call, local.root);
+  const remote = clients.github && (await readRemote(clients.github, call));
+  const files = remote ? openRepositoryFiles(remote.github, remote.base.sha) : local.files;
+  const workflows = (await readWorkflows(files, call)).filter(({ uses }) => uses.some(isOurs));
+  const defaultBranch = remote?.branch.name ?? (await guessDefaultBranch(local.root));
+  return { local, clients, remote, defaultBranch, files, workflows };
+}
+
+/** Tells whether the repository's GitHub plan has environments. Without a token, it assumes so. */
+export function hasEnvironments({ remote }: SetupState): boolean {
+  return remote?.rules.kind !== "unavailable";
+}
+
+function requireUsualPlaces(call: CommandCall, { root }: Repository): void {
+  if (!existsSync(join(root, ".git"))) {
+    const hint = "Run setup in a clone of the repository with your machine configs.";
+    throw new UserError(`Cannot set up ${root}: it isn't the root of a Git repository`, {
+      code: "input_invalid",
+      hint,
+    });
+  }
+  if (settingsPath(call, root) !== defaultSettingsPath || call.options.text("cluster") !== undefined) {
+    const message = `Cannot use --config or --cluster: setup covers all clusters in ${defaultSettingsPath}`;
+    throw new UserError(message, { code: "input_invalid", hint: "Remove the option." });
+  }
+}
+
+async function readRemote(github: GitHub, call: CommandCall): Promise<Remote> {
+  const branch = await readDefaultBranch(github, call);
+  const { login } = await readIdentity(github, call);
+  const rules = await readBranchRules(github, branch.name, call);
+  return { github, login, branch, rules, base: (await findSetupBranch(github, login, call)) ?? branch };
+}

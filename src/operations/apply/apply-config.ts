@@ -1,0 +1,109 @@
+/** Applies the desired config to one node. */
+import type { Node, RebootMode } from "../../cluster/cluster.ts";
+import { atLeast } from "../../config/images/talos-version.ts";
+import type { Waiting } from "../../health/probes.ts";
+import { UserError } from "../../shared/errors.ts";
+import { type ExecutionPorts, factsOf, type NodeTurn, type NodeWork } from "../execution/node-work.ts";
+import { describeReboot, drainAndReboot } from "../steps/reboot-node.ts";
+import type { ConfigChange } from "../steps/verify-config.ts";
+import { canTry, isUnconfirmed, resumeTry, tryConfig } from "./try-config.ts";
+
+export interface ApplyOptions {
+  readonly mode: "auto" | "no-reboot" | "staged" | "try";
+  readonly rebootMode: RebootMode;
+  readonly skipsDrain?: boolean | undefined;
+  /** For mode try. */
+  readonly revertAfterSeconds: number;
+}
+
+/** In mode auto, a change that needs a reboot is staged. Then the node is drained and rebooted. */
+export function applyConfig(node: Node, change: ConfigChange, options: ApplyOptions): NodeWork {
+  const reboots = options.mode === "auto" && !change.unchanged && change.reboot.kind !== "none";
+  return {
+    intent: { node, disrupts: reboots, drains: reboots, leavesEtcd: false },
+    unchanged: change.unchanged && !change.unsaved,
+    summary: summarize(change, options, reboots),
+    revertible: options.mode !== "staged",
+    rebootMode: options.rebootMode,
+    status: async (view, ports, waiting) => {
+      await checkLive(node, change, ports, waiting);
+      if (isUnconfirmed(view, change)) return "started";
+      return change.unchanged ? "done" : "pending";
+    },
+    run: async (turn) => {
+      if (isUnconfirmed(turn, change)) return resumeTry(turn, change);
+      if (options.mode === "try") return tryConfig(turn, change, options.revertAfterSeconds);
+      if (options.mode === "staged") return applyWith(turn, change, "staged");
+      if (reboots && (((await dryRun(turn, change)) ?? "reboot") === "reboot" || change.reboot.kind === "manual")) {
+        await drainAndReboot(turn, options.rebootMode, () => applyWith(turn, change, "staged"));
+        return turn.verify({ config: change.config });
+      }
+      if (!reboots && options.mode === "auto") await refuseReboot(turn, change);
+      if (options.mode === "auto" && canTry(turn)) return tryConfig(turn, change);
+      await applyWith(turn, change, "no-reboot");
+      await turn.verify({ config: change.config });
+    },
+  };
+}
+
+function summarize(
+  { unchanged, unsaved, changes, reboot }: ConfigChange,
+  { mode, rebootMode, skipsDrain, revertAfterSeconds }: ApplyOptions,
+  reboots: boolean,
+): string {
+  if (unsaved) return "saves the active config, replacing a different one on disk";
+  if (unchanged) return "already has the desired config";
+  const what = changes === 1 ? "1 change" : `${changes} changes`;
+  if (reboots) return `${what}, ${skipsDrain ? "no drain" : "drains"}, ${describeReboot(rebootMode)}`;
+  if (mode === "staged") return `${what}, active after the next reboot`;
+  if (mode === "try")
+    return `${what}, reverted after ${revertAfterSeconds} seconds plus the stabilization time unless the node stays healthy`;
+  return reboot.kind === "manual" ? `${what}, partly active only after a reboot` : `${what}, without a reboot`;
+}
+
+export async function checkLive(
+  node: Node,
+  { live }: ConfigChange,
+  ports: ExecutionPorts,
+  { signal }: Waiting,
+): Promise<void> {
+  const reading = await ports.liveNodes.read(node, { signal });
+  if (reading.kind === "problem") {
+    const { message, hint } = reading.problem;
+    throw new UserError(`Cannot apply to ${node.name}: ${message}`, { code: "unreachable", hint });
+  }
+  if (Buffer.compare(reading.live.config, live) === 0) return;
+  throw new UserError(`Cannot apply to ${node.name}: its config has changed since the plan`, {
+    code: "plan_changed",
+    hint: "Run the command again and approve the new plan.",
+  });
+}
+
+async function refuseReboot(turn: NodeTurn, change: ConfigChange): Promise<void> {
+  if ((await dryRun(turn, change)) !== "reboot") return;
+  throw new UserError(`Cannot apply to ${turn.node.name}: the node needs a reboot that isn't in the approved plan`, {
+    code: "plan_changed",
+    hint: `Run \`apply ${turn.node.name} --mode staged\`, then \`reboot ${turn.node.name}\`.`,
+  });
+}
+
+/** Up to Talos 1.13 the node reports whether it needs a reboot. A dry run would cancel the revert of a running try. */
+async function dryRun(turn: NodeTurn, { config }: ConfigChange) {
+  const { ports, reading, signal, node } = turn;
+  const facts = factsOf(node, reading);
+  if (atLeast(facts.version, "1.14") || facts.stagedConfig) return undefined;
+  return turn.step("check", async (detail) => {
+    const { resolved } = await ports.nodeControl.apply(node, { config, mode: "auto", dryRun: true }, { signal });
+    detail(resolved === "reboot" ? "the node says that it needs a reboot" : "the node says that no reboot is needed");
+    return resolved;
+  });
+}
+
+export async function applyWith(turn: NodeTurn, change: ConfigChange, mode: "no-reboot" | "staged"): Promise<void> {
+  const { ports, signal, node } = turn;
+  await checkLive(node, change, ports, { signal });
+  await turn.write("apply", async (detail) => {
+    const { warnings } = await ports.nodeControl.apply(node, { config: change.config, mode }, { signal });
+    if (warnings.length > 0) detail(warnings.join("; "));
+  });
+}

@@ -1,0 +1,118 @@
+/** Mode try: the config is active immediately, and the node reverts it unless it is confirmed in time. */
+import { UserError } from "../../shared/errors.ts";
+import { factsOf, type NodeTurn, type NodeView } from "../execution/node-work.ts";
+import { poll } from "../execution/poll.ts";
+import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
+import { hasStarted } from "../state/operation-record.ts";
+import { type ConfigChange, compareActive, configUnknown } from "../steps/verify-config.ts";
+import { restartSeconds, watchSeconds } from "../steps/verify-node.ts";
+
+/** Confirming has to reach the node before its timer ends. */
+const shareToVerify = 0.7;
+const confirmSeconds = 90;
+/** How long to wait for an answer before confirming. */
+const answerSeconds = 120;
+
+/** Checks whether a try protects this change. It must not bring back a failed change, or an outage of the API. */
+export function canTry({ node, reading, observation, before, limits }: NodeTurn): boolean {
+  const mayGoBack = before?.config !== undefined && observation.kubernetes.kind === "read";
+  return limits.autoRevert && mayGoBack && !factsOf(node, reading).stagedConfig;
+}
+
+/**
+ * Tries a config, verifies the node, and confirms the config.
+ * @param seconds how long the try lasts, apart from the stabilization time. Default: long enough for all restarts.
+ */
+export async function tryConfig(turn: NodeTurn, { config }: ConfigChange, seconds?: number): Promise<void> {
+  const { node, reading, before, limits, pace, signal } = turn;
+  if (factsOf(node, reading).stagedConfig) throw stagedAlready(node.name);
+
+  const verifySeconds = seconds === undefined ? restartSeconds(limits) : seconds * shareToVerify;
+  const revertAfterSeconds = Math.ceil((seconds ?? verifySeconds + confirmSeconds) + watchSeconds(node, limits));
+  const revertsAt = pace.now() + revertAfterSeconds * 1000;
+  turn.note({ revertsAt });
+  await turn.write("apply", async (detail) => {
+    const warnings = await sendTry(turn, config, revertAfterSeconds);
+    detail([`reverts after ${revertAfterSeconds} seconds unless confirmed`, ...warnings].join("; "));
+  });
+
+  // The repair of an unhealthy node may be partial. It stays, as long as the node still answers.
+  const isRepair = seconds === undefined && before !== undefined && before.symptoms.length > 0;
+  if (isRepair) {
+    await turn.step("wait", () => pace.sleep(limits.stabilizationSeconds * 1000, signal));
+    await confirm(turn, config, revertsAt);
+    return turn.verify({ config });
+  }
+
+  await turn.verify({ config, seconds: verifySeconds });
+  await requireGates(turn);
+  await confirm(turn, config, revertsAt);
+}
+
+/** Returns the node's warnings. A config can drop the connection before the answer, so the verification decides then. */
+async function sendTry(turn: NodeTurn, config: Uint8Array, revertAfterSeconds: number): Promise<readonly string[]> {
+  const { node, ports, signal } = turn;
+  try {
+    return (await ports.nodeControl.apply(node, { config, mode: "try", revertAfterSeconds }, { signal })).warnings;
+  } catch (error) {
+    const isUnanswered = error instanceof UserError && ["timeout", "unreachable"].includes(error.code);
+    if (!isUnanswered || (await compareActive(turn, config)) === "different") throw error;
+    return ["the node didn't answer"];
+  }
+}
+
+/** After an interrupted try, the node has the desired config, but is going to revert it. */
+export function isUnconfirmed({ reading, started }: NodeView, { unchanged, unsaved }: ConfigChange): boolean {
+  return (
+    unchanged &&
+    (unsaved || hasStarted(started, "apply", "confirm")) &&
+    reading.kind === "read" &&
+    reading.facts.stagedConfig
+  );
+}
+
+export async function resumeTry(turn: NodeTurn, { live }: ConfigChange): Promise<void> {
+  await turn.verify({ config: live });
+  await requireGates(turn);
+  await confirm(turn, live);
+}
+
+async function confirm(turn: NodeTurn, config: Uint8Array, endsAt = Number.POSITIVE_INFINITY): Promise<void> {
+  const { node, ports, signal } = turn;
+  await turn.write("confirm", async () => {
+    const seconds = Math.min(answerSeconds, (endsAt - turn.pace.now()) / 1000);
+    const active = await poll(() => compareActive(turn, config), turn, seconds);
+    // Confirming a config that the node has reverted would apply it again, permanently.
+    if (turn.pace.now() >= endsAt || active === "different") throw endedEarly(node.name);
+    if (active === undefined) throw configUnknown(turn);
+    await ports.nodeControl.apply(node, { config, mode: "no-reboot" }, { signal });
+  });
+  turn.note({ revertsAt: undefined });
+}
+
+/** A config can harm other nodes while its own stays healthy. */
+async function requireGates({ node, gate }: NodeTurn): Promise<void> {
+  try {
+    await gate();
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    const { code, hint } = error;
+    const message = `Cannot confirm the config on ${node.name}. ${error.message}`;
+    throw new UnhealthyNodeError(message, { code, hint, node, symptoms: [{ kind: "check", text: message }] });
+  }
+}
+
+function endedEarly(name: string): UserError {
+  return new UserError(`The try on ${name} ended before it could be confirmed: the node reverts by itself`, {
+    code: "node_failed",
+    hint: "Check the node, then run the command again. With `--mode try`, raise `--for`.",
+  });
+}
+
+/** A second try would revert to the first try's config, not to the one on disk. */
+function stagedAlready(name: string): UserError {
+  return new UserError(`Cannot try a config on ${name}: it has a staged config or a running try`, {
+    code: "operation_refused",
+    hint: "Wait for the try to end, or apply without `--mode try`.",
+  });
+}

@@ -1,0 +1,53 @@
+/** Finds the files of the stages from `namespaces` to `flux`, if the settings don't name them. */
+import { posix } from "node:path";
+import type { Cluster } from "../../../cluster/cluster.ts";
+import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
+import { UserError } from "../../../shared/errors.ts";
+
+export interface Layout {
+  readonly directory: string;
+  readonly appsDirectory: string;
+  readonly resources: readonly string[];
+  readonly crds: readonly string[];
+  readonly apps: readonly string[];
+}
+
+export async function findLayout({ bootstrap = {}, config }: Cluster, files: RepositoryFiles): Promise<Layout> {
+  const findFolder = async (setting: string | undefined, names: readonly [string, ...string[]]) => {
+    const near = parentsOf(config.base).flatMap((parent) => names.map((name) => posix.join(parent, name)));
+    for (const folder of setting ? [setting] : near) if ((await files.list(folder)).length > 0) return folder;
+    if (setting) throw missingPath(setting);
+    return names[0];
+  };
+  const directory = await findFolder(bootstrap.directory, ["bootstrap", "kubernetes/bootstrap"]);
+  const all = await files.list(directory);
+  const matching = (pattern: RegExp) => all.filter((path) => pattern.test(path.slice(directory.length + 1)));
+  const helmfiles = matching(/^helmfile((\.d)?\/[^/]+)?\.ya?ml(\.gotmpl)?$/);
+  const crds = helmfiles.filter((path) => /crd[^/]*$/i.test(path) && !bootstrap.apps?.includes(path));
+  return {
+    directory,
+    appsDirectory: await findFolder(bootstrap.appsDirectory, ["kubernetes/apps", "apps"]),
+    resources: bootstrap.resources ?? matching(/^((resources|kustomize)\/)?[^/]+\.(ya?ml\.j2|sops\.ya?ml)$/),
+    crds: bootstrap.crds ?? crds,
+    apps: bootstrap.apps ?? helmfiles.filter((path) => !crds.includes(path) && !bootstrap.crds?.includes(path)),
+  };
+}
+
+/** Nearest first, so that each cluster of a repository finds its own folder. */
+function parentsOf(path: string): readonly string[] {
+  const parent = posix.dirname(path);
+  return parent === "." ? [parent] : [parent, ...parentsOf(parent)];
+}
+
+export function missingPath(path: string): UserError {
+  return new UserError(`Cannot find ${path}`, {
+    code: "file_missing",
+    hint: "Check the path under bootstrap in the settings. It starts at the repository root.",
+  });
+}
+
+/** Resolves a path that `file` names. Undefined for the repository root, and for anything outside it. */
+export function resolveFrom(file: string, path: string): string | undefined {
+  const resolved = posix.join(posix.dirname(file), path).replace(/\/$/, "");
+  return /^\/|:|^github\.com\//.test(path) || /^\.\.?(\/|$)/.test(resolved) ? undefined : resolved;
+}

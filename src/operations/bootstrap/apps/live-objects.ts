@@ -1,0 +1,90 @@
+/** Compares objects with the cluster, and applies those that differ. */
+import * as z from "zod/mini";
+import type { KubernetesProbe, ManifestObject } from "../../../health/probes.ts";
+import { UserError } from "../../../shared/errors.ts";
+import { poll, retryKubernetes } from "../../execution/poll.ts";
+import type { StageTurn, StageView } from "../stage.ts";
+
+const texts = z.record(z.string(), z.string());
+const condition = z.object({ type: z.string(), status: z.string(), message: z.optional(z.string()) });
+const liveSchema = z.looseObject({
+  metadata: z.looseObject({ name: z.string(), namespace: z.optional(z.string()), labels: z._default(texts, {}) }),
+  status: z.catch(z.looseObject({ conditions: z.catch(z.array(condition), []) }), { conditions: [] }),
+});
+
+export type LiveObject = z.infer<typeof liveSchema>;
+export type Reader = StageView | StageTurn;
+
+/** A running stage retries, because installing a CNI can interrupt the API. */
+export async function listLive(query: Parameters<KubernetesProbe["resources"]>[0], reader: Reader) {
+  const found = await ("ports" in reader
+    ? retryKubernetes(() => reader.ports.probes.kubernetes.resources(query, reader), reader)
+    : reader.probes.kubernetes.resources(query, reader));
+  return found.map((object) => liveSchema.parse(object));
+}
+
+export async function readLive({ apiVersion, kind, metadata }: ManifestObject, reader: Reader) {
+  const [live] = await listLive(
+    { apiVersion, kind, name: metadata.name, namespace: metadata.namespace ?? "default" },
+    reader,
+  );
+  return live;
+}
+
+export const conditionOf = (live: LiveObject | undefined, name: string) =>
+  live?.status.conditions.find(({ type }) => type === name);
+
+/** Once Flux manages an object, the bootstrap files may be out of date. */
+export async function needsApply(object: ManifestObject, reader: Reader): Promise<boolean> {
+  const live = await readLive(object, reader);
+  if (live === undefined) return true;
+  const isManaged = ["kustomize", "helm"].some((owner) => `${owner}.toolkit.fluxcd.io/name` in live.metadata.labels);
+  return !isManaged && !contains(live, asStored(object));
+}
+
+/** The server moves the `stringData` of a Secret into `data`. */
+function asStored({ stringData, status: _, ...object }: ManifestObject): object {
+  const encoded = Object.entries(stringData ?? {}).map(([key, text]) => [
+    key,
+    Buffer.from(String(text)).toString("base64"),
+  ]);
+  return stringData ? { ...object, data: { ...Object(object["data"]), ...Object.fromEntries(encoded) } } : object;
+}
+
+function contains(live: unknown, desired: unknown): boolean {
+  if (typeof desired !== "object") return live === desired;
+  if (Array.isArray(desired) && desired.length !== (Array.isArray(live) ? live.length : 0)) return false;
+  return Object.entries(desired ?? {}).every(([key, value]) => contains(Object(live)[key], value));
+}
+
+/** The API server needs a moment to serve a new CRD. */
+const kindSeconds = 30;
+
+/** Returns how many objects were applied. */
+export async function applyObjects(objects: readonly ManifestObject[], turn: StageTurn): Promise<number> {
+  const isFirst = ({ kind }: ManifestObject) => Number(kind === "Namespace" || kind === "CustomResourceDefinition");
+  let applied = 0;
+  for (const object of objects.toSorted((a, b) => isFirst(b) - isFirst(a))) {
+    if (!(await needsApply(object, turn))) continue;
+    turn.detail(`${object.kind} ${object.metadata.name}`);
+    await applyObject(object, turn);
+    applied += 1;
+  }
+  return applied;
+}
+
+export async function applyObject(object: ManifestObject, turn: StageTurn): Promise<void> {
+  const send = () =>
+    turn.ports.kubernetesControl.applyObject(object, { manager: "talos-chatops", signal: turn.signal });
+  const attempt = async () => (await underLock(send, turn)) !== "unknown-kind" || undefined;
+  if (await poll(attempt, turn, kindSeconds)) return;
+  throw new UserError(`Cannot apply ${object.metadata.name}: unknown kind ${object.kind} in ${object.apiVersion}`, {
+    code: "kubernetes_failed",
+    hint: "Check apiVersion and kind. For a custom resource, run `bootstrap crds` first.",
+  });
+}
+
+export const underLock = <Result>(send: () => Promise<Result>, turn: StageTurn) =>
+  retryKubernetes(() => turn.journal.hold(turn).then(send), turn);
+
+export const countOf = ({ length }: readonly unknown[], noun: string) => `${length} ${noun}${length === 1 ? "" : "s"}`;

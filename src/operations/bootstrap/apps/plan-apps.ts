@@ -1,0 +1,87 @@
+/** The stage `apps`: installs the missing releases with `helmfile sync`, one at a time. It upgrades nothing. */
+import type { Cluster } from "../../../cluster/cluster.ts";
+import { UserError } from "../../../shared/errors.ts";
+import type { Stage, StageSource, StageTurn } from "../stage.ts";
+import { countOf, listLive, type Reader, underLock } from "./live-objects.ts";
+import { type HelmfilePlan, planHelmfiles, timeoutOf } from "./plan-helmfiles.ts";
+import { type Release, releaseId } from "./read-releases.ts";
+import { readNotes, writeNotes } from "./stage-notes.ts";
+
+export async function planApps(source: StageSource): Promise<Stage> {
+  const plan = await planHelmfiles("apps", source);
+  const { directory, helmfiles, releases, digestText, findings } = plan;
+  const all = countOf(releases, "release");
+  const ids = releases.map(({ id }) => id);
+  return {
+    summary: `install ${all} from ${helmfiles.join(", ")}`,
+    graph: releases.map(({ id, needs }) => ({
+      name: id,
+      needs: ids.filter((other) => needs.some((need) => need.id === other)),
+    })),
+    digestText,
+    findings,
+    timeoutSeconds: timeoutOf(source.cluster) ?? 1800,
+    async whyDone(view) {
+      for (const release of releases) if (!(await observe(release, source.cluster, view)).isDone) return undefined;
+      return releases.length === 0 ? `no helmfile for apps in ${directory}` : `${all} already installed`;
+    },
+    async run(turn) {
+      let installed = 0;
+      for (const release of await listEnabled(plan, turn)) if (await install(release, plan, turn)) installed += 1;
+      return `${installed} of ${all} installed`;
+    },
+  };
+}
+
+/** Templates and conditions can disable a release. They must not add one that the approver didn't see. */
+async function listEnabled({ helmfiles, releases, callFor }: HelmfilePlan, turn: StageTurn) {
+  const helmfile = await turn.ports.openHelmfile();
+  const enabled: string[] = [];
+  for (const file of helmfiles) enabled.push(...(await helmfile.list(await callFor(file, turn))).map(releaseId));
+  const unplanned = enabled.find((id) => !releases.some((release) => release.id === id));
+  if (unplanned === undefined) return releases.filter(({ id }) => enabled.includes(id));
+  throw new UserError(`No release was installed: helmfile lists ${unplanned}, which isn't in the plan`, {
+    code: "helmfile_invalid",
+    hint: "Write each release with its name and namespace directly in the helmfile.",
+  });
+}
+
+/** Returns false if there was nothing to do. */
+async function install(release: Release, { callFor }: HelmfilePlan, turn: StageTurn): Promise<boolean> {
+  const onLine = (line: string) => turn.detail(`${release.name}: ${line}`);
+  const { isDone, isInterrupted, pending } = await observe(release, turn.cluster, turn);
+  onLine(isDone ? "already installed" : "installing");
+  if (isDone) return false;
+  if (pending && !isInterrupted) throw busy(release);
+  // A killed helm leaves its revision pending, which blocks every retry. Without it, helm adopts the objects.
+  if (pending) await underLock(() => turn.ports.kubernetesControl.removeObject(pending, turn), turn);
+  await writeNotes({ [noteKey(release)]: "started" }, turn);
+  const helmfile = await turn.ports.openHelmfile();
+  await helmfile.sync(release, { ...(await callFor(release.file, turn)), onLine });
+  await writeNotes({ [noteKey(release)]: "finished" }, turn);
+  return true;
+}
+
+/** Helm keeps one Secret for each revision. It says `deployed` before helmfile has run the release's hooks. */
+async function observe(release: Release, cluster: Cluster, reader: Reader) {
+  const secrets = { kind: "Secret", namespace: namespaceOf(release) };
+  const revisions = await listLive({ ...secrets, apiVersion: "v1", labels: `owner=helm,name=${release.name}` }, reader);
+  const find = (status: string) => revisions.find(({ metadata }) => metadata.labels["status"]?.startsWith(status));
+  const isInterrupted = (await readNotes(cluster, reader))[noteKey(release)] === "started";
+  const pending = find("pending");
+  return {
+    isDone: find("deployed") !== undefined && !isInterrupted,
+    isInterrupted,
+    pending: pending && { ...secrets, group: "", name: pending.metadata.name },
+  };
+}
+
+const namespaceOf = ({ namespace }: Release) => namespace || "default";
+const noteKey = (release: Release) => `release.${namespaceOf(release)}.${release.name}`;
+
+function busy(release: Release): UserError {
+  return new UserError(`Cannot install ${release.name}: another Helm client has started to install it`, {
+    code: "helmfile_failed",
+    hint: `Wait for it to finish. If it was interrupted, run \`helm uninstall -n ${namespaceOf(release)} ${release.name}\`.`,
+  });
+}

@@ -1,0 +1,55 @@
+/** The stage `flux`: waits until Flux has applied the repository. It changes nothing. */
+import { waitWhile } from "../../execution/poll.ts";
+import type { Stage, StageSource } from "../stage.ts";
+import { findLayout } from "./find-layout.ts";
+import { conditionOf, type LiveObject, listLive, type Reader } from "./live-objects.ts";
+import { timeoutOf } from "./plan-helmfiles.ts";
+import { readReleases } from "./read-releases.ts";
+
+const done = "Flux has applied the repository";
+
+export async function planFlux({ cluster, context: { files } }: StageSource): Promise<Stage> {
+  const releases = await readReleases((await findLayout(cluster, files)).apps, files);
+  const installsFlux = releases.some(({ name }) => /\bflux(2|cd)?\b/.test(name));
+  return {
+    summary: "wait until Flux has applied the repository",
+    digestText: String(installsFlux),
+    timeoutSeconds: timeoutOf(cluster) ?? 600,
+    async whyDone(view) {
+      if (!installsFlux && (await listRoots(view)).length === 0)
+        return "Flux isn't installed, and no release installs it";
+      return (await findProblem(view)) === undefined ? done : undefined;
+    },
+    async run(turn) {
+      await waitWhile(() => findProblem(turn), turn, Infinity, turn.detail);
+      return done;
+    },
+  };
+}
+
+/** The Kustomizations that no other one created. The apps below them can take hours to restore their data. */
+async function listRoots(reader: Reader): Promise<readonly LiveObject[]> {
+  const all = await listLive({ apiVersion: "kustomize.toolkit.fluxcd.io/v1", kind: "Kustomization" }, reader);
+  return all.filter(({ metadata: { name, labels } }) => (labels["kustomize.toolkit.fluxcd.io/name"] ?? name) === name);
+}
+
+async function findProblem(reader: Reader): Promise<string | undefined> {
+  const roots = await listRoots(reader);
+  if (roots.length === 0) return "Flux has no Kustomization yet";
+  for (const root of roots) {
+    // The source knows the cause, such as a wrong deploy key.
+    const problem = whyNotReady(root);
+    if (problem !== undefined) return (await listSource(root, reader)).map(whyNotReady)[0] ?? problem;
+  }
+  return undefined;
+}
+
+function listSource({ spec, metadata }: LiveObject, reader: Reader) {
+  const { kind, name, namespace = metadata.namespace } = Object(Object(spec).sourceRef);
+  return listLive({ apiVersion: "source.toolkit.fluxcd.io/v1", kind, name, namespace }, reader);
+}
+
+function whyNotReady(object: LiveObject): string | undefined {
+  const { status, message = "it has no status yet" } = conditionOf(object, "Ready") ?? {};
+  return status === "True" ? undefined : `${object["kind"]} ${object.metadata.name} isn't ready: ${message}`;
+}

@@ -1,0 +1,81 @@
+/** What the stages `crds` and `apps` share. All input is read here, so helmfile runs exactly what was approved. */
+import { createHash } from "node:crypto";
+import type { Cluster } from "../../../cluster/cluster.ts";
+import { durationSeconds } from "../../../cluster/operation-settings.ts";
+import type { ConfigNode } from "../../../config/tree/config-node.ts";
+import type { GateFinding } from "../../../health/gate.ts";
+import type { HelmfileCall } from "../../ports/helmfile.ts";
+import type { StageSource, StageTurn } from "../stage.ts";
+import { collectInputs } from "./collect-inputs.ts";
+import { findLayout } from "./find-layout.ts";
+import { underLock } from "./live-objects.ts";
+import { type Release, readReleases } from "./read-releases.ts";
+import { resolveDocuments } from "./resolve-documents.ts";
+import { toPlain } from "./to-object.ts";
+
+export interface HelmfilePlan {
+  readonly directory: string;
+  readonly helmfiles: readonly string[];
+  readonly releases: readonly Release[];
+  readonly digestText: string;
+  readonly findings: readonly GateFinding[];
+  callFor(file: string, turn: StageTurn): Promise<HelmfileCall>;
+}
+
+export async function planHelmfiles(stage: "crds" | "apps", source: StageSource): Promise<HelmfilePlan> {
+  const { files } = source.context;
+  const { include = [], variables: unresolved = {} } = source.cluster.bootstrap ?? {};
+  const { directory, appsDirectory, [stage]: paths } = await findLayout(source.cluster, files);
+  const releases = await readReleases(paths, files);
+  const helmfiles = [...new Set(releases.map(({ file }) => file))];
+  const inputs = await collectInputs(releases, { files, appsDirectory, include });
+  const variables = await resolveVariables(unresolved, source);
+  return {
+    directory,
+    helmfiles,
+    releases,
+    digestText: createHash("sha256")
+      .update(JSON.stringify([helmfiles, [...inputs], unresolved]))
+      .digest("hex"),
+    findings: releases.length === 0 ? [] : await gatePrograms(source),
+    async callFor(file, turn) {
+      const { text } = await underLock(() => turn.ports.kubernetesControl.kubeconfig(turn), turn);
+      return { file, inputs, variables, kubeconfig: text, onLine: turn.detail, signal: turn.signal };
+    },
+  };
+}
+
+export const timeoutOf = ({ bootstrap }: Cluster) => durationSeconds(bootstrap?.timeout ?? "");
+
+async function resolveVariables(variables: HelmfileCall["variables"], source: StageSource) {
+  const toScalar = (text: string): ConfigNode => ({ kind: "scalar", value: text, text, quoted: true });
+  const entries = new Map(Object.entries(variables).map(([name, text]) => [name, toScalar(text)]));
+  const [resolved] = await resolveDocuments([{ kind: "map", entries }], source);
+  return Object.fromEntries([...(resolved?.entries ?? [])].map(([name, value]) => [name, String(toPlain(value))]));
+}
+
+const installPages = {
+  helm: "https://helm.sh/docs/intro/install/",
+  helmfile: "https://github.com/helmfile/helmfile/releases",
+};
+
+/** `--hide-notes` needs Helm 3.16. Helm 4 needs helmfile 1.2. */
+async function gatePrograms({ helmVersions, context }: StageSource): Promise<readonly GateFinding[]> {
+  const [helm, helmfile] = await Promise.all([helmVersions("helm", context), helmVersions("helmfile", context)]);
+  return [
+    ...gateProgram("helm", helm, "3.16"),
+    ...gateProgram("helmfile", helmfile, helm?.startsWith("3.") ? "1.0" : "1.2"),
+  ];
+}
+
+function gateProgram(
+  program: "helm" | "helmfile",
+  version: string | undefined,
+  oldest: string,
+): readonly GateFinding[] {
+  if (version !== undefined && version.localeCompare(oldest, "en", { numeric: true }) >= 0) return [];
+  const message =
+    version === undefined ? `${program} isn't on the PATH, or doesn't start` : `${program} ${version} is too old`;
+  const hint = `Install ${program} ${oldest} or later: \`brew install ${program}\`, or from ${installPages[program]}`;
+  return [{ code: "helm_unusable", severity: "error", message, evidence: [], hint }];
+}

@@ -1,0 +1,81 @@
+/** The stages `namespaces` and `resources`. */
+
+import { readRequired } from "../../../config/sops/read-with-references.ts";
+import { parseSopsFile, withReferences } from "../../../config/sops/sops-file.ts";
+import { type ConfigNode, childrenOf, nodeAt } from "../../../config/tree/config-node.ts";
+import { parseYaml } from "../../../config/tree/parse-yaml.ts";
+import type { GateFinding } from "../../../health/gate.ts";
+import type { ManifestObject } from "../../../health/probes.ts";
+import { UserError } from "../../../shared/errors.ts";
+import type { Stage, StageSource } from "../stage.ts";
+import { findLayout } from "./find-layout.ts";
+import { applyObjects, countOf, needsApply } from "./live-objects.ts";
+import { readNamespaces } from "./read-namespaces.ts";
+import { resolveDocuments } from "./resolve-documents.ts";
+import { textAt, toObject, toPlain, unwrapList } from "./to-object.ts";
+
+export async function planNamespaces({ cluster, context: { files } }: StageSource): Promise<Stage> {
+  const { appsDirectory } = await findLayout(cluster, files);
+  const { namespaces, problems } = await readNamespaces(appsDirectory, files);
+  const warning: GateFinding = {
+    code: "namespace_incomplete",
+    severity: "warning",
+    message: "Some namespaces may be missing or incomplete until Flux applies them",
+    evidence: problems,
+    hint: "If a resource or a release needs one of them, add it to the bootstrap resources.",
+  };
+  return {
+    ...applyStage(namespaces, "namespace", appsDirectory),
+    digestText: JSON.stringify(namespaces),
+    findings: problems.length === 0 ? [] : [warning],
+  };
+}
+
+export async function planResources(source: StageSource): Promise<Stage> {
+  const { cluster, context } = source;
+  const { directory, resources } = await findLayout(cluster, context.files);
+  const render = async (file: string) => {
+    if (/\.sops\.ya?ml$/.test(file))
+      return withReferences(parseSopsFile(await readRequired(file, context.files), file)).flatMap(unwrapList);
+    // An undefined variable would become an empty password.
+    const { text, origins } = await context.render(file, {
+      environment: cluster.bootstrap?.variables ?? {},
+      strict: true,
+    });
+    return parseYaml(text, { file, origins }).flatMap(unwrapList);
+  };
+  const documents = (await Promise.all(resources.map(render))).flat();
+  const digestText = JSON.stringify(documents.map(toObject));
+  const resolved = await resolveDocuments(documents, source);
+  for (const document of resolved) requireBase64(document);
+  const objects = resolved.map(toObject);
+  return { ...applyStage(objects, "object", resources.join(", ") || `${directory}/*.yaml.j2`), digestText };
+}
+
+/** Kubernetes would reject this only after the machines are installed. */
+function requireBase64(document: ConfigNode): void {
+  const data = textAt(document, "kind") === "Secret" && nodeAt(document, "data");
+  for (const [key, value] of data ? childrenOf(data) : []) {
+    const text = String(toPlain(value) ?? "").replace(/[\r\n]/g, "");
+    if (text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text)) continue;
+    const hint = "Move it to stringData.";
+    throw new UserError(`Cannot read a Secret: data.${key} isn't base64`, {
+      code: "config_invalid",
+      location: value.origin,
+      hint,
+    });
+  }
+}
+
+function applyStage(objects: readonly ManifestObject[], noun: string, place: string): Omit<Stage, "digestText"> {
+  const all = countOf(objects, noun);
+  return {
+    summary: `apply ${all} from ${place}`,
+    timeoutSeconds: 300,
+    async whyDone(view) {
+      for (const object of objects) if (await needsApply(object, view)) return undefined;
+      return objects.length === 0 ? `no ${noun}s in ${place}` : `${all} already applied`;
+    },
+    run: async (turn) => `${await applyObjects(objects, turn)} of ${all} applied`,
+  };
+}

@@ -1,0 +1,129 @@
+/** Reads the releases of helmfiles as data, and orders them by `needs`. No template is evaluated. */
+import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
+import { type ConfigNode, itemsAt, nodeAt } from "../../../config/tree/config-node.ts";
+import { parseYaml } from "../../../config/tree/parse-yaml.ts";
+import { type SourceLocation, UserError } from "../../../shared/errors.ts";
+import { nearestName } from "../../../shared/nearest-name.ts";
+import type { HelmRelease } from "../../ports/helmfile.ts";
+import { missingPath, resolveFrom } from "./find-layout.ts";
+import { scalarsAt, textAt } from "./to-object.ts";
+
+export interface Release extends HelmRelease {
+  readonly id: string;
+  readonly file: string;
+  readonly needs: readonly { readonly id: string; readonly origin: SourceLocation | undefined }[];
+  readonly origin: SourceLocation | undefined;
+  readonly installed: boolean;
+}
+
+/** `kube-system/cilium`, as in `needs`. */
+export const releaseId = ({ namespace, name }: HelmRelease) => (namespace === "" ? name : `${namespace}/${name}`);
+
+/** Returns each release after those that it needs. @throws UserError `helmfile_invalid` */
+export async function readReleases(helmfiles: readonly string[], files: RepositoryFiles): Promise<readonly Release[]> {
+  const states = await Promise.all(helmfiles.map((file) => readState(file, files)));
+  const releases = states
+    .filter(({ file }) => !states.some(({ bases }) => bases.includes(file)))
+    .flatMap(({ file, documents }) => {
+      // A later list replaces an earlier one.
+      const entries = itemsAt(
+        documents.findLast((document) => nodeAt(document, "releases")),
+        "releases",
+      );
+      return sortByNeeds(entries.map((entry) => toRelease(entry, documents, file)));
+    });
+  refuseDuplicates(releases);
+  return releases.filter(({ installed }) => installed);
+}
+
+async function readState(file: string, files: RepositoryFiles) {
+  const text = await files.read(file);
+  if (text === undefined) throw missingPath(file);
+  const own = parseState(text, file);
+  const bases = own
+    .flatMap((document) => scalarsAt(document, "bases"))
+    .flatMap((base) => resolveFrom(file, base.text) ?? []);
+  const inherited = await Promise.all(bases.map(async (base) => parseState((await files.read(base)) ?? "", base)));
+  const documents = [...inherited.flat(), ...own];
+  const [nested] = documents.flatMap((document) => itemsAt(document, "helmfiles"));
+  if (nested === undefined) return { file, bases, documents };
+  throw invalid("nested helmfiles aren't supported", nested, "List them under bootstrap.apps in the settings.");
+}
+
+const templateMark = "_TEMPLATE_";
+
+/** Go templates aren't valid YAML. They are replaced without changing line numbers. */
+function parseState(text: string, file: string): readonly ConfigNode[] {
+  const marked = text.replace(/\{\{(?:`[^`]*`|[^`])*?\}\}/g, (action) => templateMark + action.replace(/[^\n]/g, ""));
+  return parseYaml(marked.replace(new RegExp(`^ *(${templateMark} *)+$`, "gm"), ""), { file });
+}
+
+function toRelease(entry: ConfigNode, documents: readonly ConfigNode[], file: string): Release {
+  const layers = [entry, ...templatesOf(entry, documents)];
+  const withField = (field: string) => layers.find((layer) => nodeAt(layer, field));
+  const [name = "", namespace = "", installed] = ["name", "namespace", "installed"].map((field) =>
+    textAt(withField(field), field),
+  );
+  const needs = scalarsAt(withField("needs"), "needs").map(({ text, origin }) => ({
+    // The full form is context/namespace/name.
+    id: text.includes("/") ? text.split("/").slice(-2).join("/") : releaseId({ namespace, name: text }),
+    origin,
+  }));
+  const id = releaseId({ name, namespace });
+  if ([{ id }, ...needs].every((one) => /^([a-z0-9-]+\/)?[a-z0-9.-]+$/.test(one.id))) {
+    return { id, name, namespace, file, needs, origin: entry.origin, installed: installed !== "false" };
+  }
+  const hint = "Write name, namespace and needs in lower case, without templates.";
+  throw invalid("a release has an invalid name, namespace or needs", entry, hint);
+}
+
+function templatesOf(entry: ConfigNode, documents: readonly ConfigNode[]): readonly ConfigNode[] {
+  const names = [
+    ...itemsAt(entry, "inherit").map((item) => textAt(item, "template")),
+    ...documents.map((document) => textAt(document, "defaultInherit")),
+  ];
+  return names.flatMap((name) =>
+    documents.flatMap((document) => (name && nodeAt(document, `templates.${name}`)) || []),
+  );
+}
+
+function sortByNeeds(releases: readonly Release[]): readonly Release[] {
+  const sorted = new Set<Release>();
+  const visit = (release: Release, path: readonly string[]): void => {
+    if (sorted.has(release)) return;
+    for (const need of release.needs) {
+      const needed = releases.find(({ id }) => id === need.id);
+      if (needed === undefined)
+        throw invalid(`${release.id} needs the unknown release ${need.id}`, need, suggest(need.id, releases));
+      if (path.includes(need.id)) {
+        const cycle = [...path.slice(path.indexOf(need.id)), need.id].join(" → ");
+        throw invalid(`its needs form a cycle: ${cycle}`, need, "Remove one of these needs.");
+      }
+      visit(needed, [...path, need.id]);
+    }
+    sorted.add(release);
+  };
+  for (const release of releases) visit(release, [release.id]);
+  return [...sorted];
+}
+
+function suggest(unknown: string, releases: readonly Release[]): string {
+  const ids = releases.map(({ id }) => id);
+  const meant = releases.find(({ name }) => name === unknown.split("/").at(-1))?.id ?? nearestName(unknown, ids);
+  return meant === undefined ? "Add the release to this file, or remove it from needs." : `Did you mean ${meant}?`;
+}
+
+/** A release without a namespace can only be selected by its name. */
+function refuseDuplicates(releases: readonly Release[]): void {
+  const second = releases.findLast((a) => releases.some((b) => a !== b && (a.id === b.id || a.id === b.name)));
+  if (second)
+    throw invalid(
+      `there are two releases ${second.id}`,
+      second,
+      "Remove one, or choose the files with bootstrap.apps in the settings.",
+    );
+}
+
+function invalid(problem: string, { origin }: Pick<ConfigNode, "origin">, hint: string): UserError {
+  return new UserError(`Cannot use the helmfile: ${problem}`, { code: "helmfile_invalid", location: origin, hint });
+}

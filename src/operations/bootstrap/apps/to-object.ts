@@ -1,0 +1,45 @@
+import * as z from "zod/mini";
+import { type ConfigNode, itemsAt, nodeAt, type ScalarNode, scalarAt } from "../../../config/tree/config-node.ts";
+import { Secret } from "../../../config/tree/secret.ts";
+import type { ManifestObject } from "../../../health/probes.ts";
+import { UserError } from "../../../shared/errors.ts";
+
+const name = z.string().check(z.minLength(1));
+const texts = z.nullish(z.record(z.string(), z.string()));
+
+export const objectSchema = z.looseObject({
+  apiVersion: name,
+  kind: name,
+  metadata: z.looseObject({ name, namespace: z.optional(name), labels: texts, annotations: texts }),
+  stringData: texts,
+});
+
+/** Turns a YAML document into a Kubernetes object, with its secrets revealed. */
+export function toObject(document: ConfigNode): ManifestObject {
+  const result = objectSchema.safeParse(toPlain(document));
+  if (result.success) return result.data;
+  const field = result.error.issues[0]?.path.join(".") || "kind";
+  throw new UserError(`Cannot read a Kubernetes object: ${field} is missing or has the wrong type`, {
+    code: "config_invalid",
+    location: (nodeAt(document, field) ?? document).origin,
+    hint: "Set apiVersion, kind and metadata.name. Put quotes around text that looks like a number or a boolean.",
+  });
+}
+
+export const scalarsAt = (node: ConfigNode | undefined, path: string): readonly ScalarNode[] =>
+  itemsAt(node, path).filter((item) => item.kind === "scalar");
+
+export const textAt = (node: ConfigNode | undefined, path: string) => scalarAt(node, path)?.text;
+
+export const unwrapList = (document: ConfigNode): readonly ConfigNode[] =>
+  textAt(document, "kind") === "List" ? itemsAt(document, "items") : [document];
+
+export function toPlain(node: ConfigNode): unknown {
+  if (node.kind === "list") return node.items.map(toPlain);
+  if (node.kind === "map") return Object.fromEntries([...node.entries].map(([key, child]) => [key, toPlain(child)]));
+  const { value, text, quoted } = node;
+  if (value instanceof Secret) return value.reveal();
+  // kubectl reads `defaultMode: 0644` as octal.
+  if (!quoted && /^0[0-7]+$/.test(text)) return Number.parseInt(text, 8);
+  return typeof value === "bigint" ? Number(value) : value;
+}

@@ -1,0 +1,51 @@
+/** The stage `kubernetes` bootstraps etcd unless it exists, and waits until all control plane nodes have joined. */
+
+import { whyUnhealthy } from "../../health/etcd-members.ts";
+import { findEtcdOutage } from "../../health/etcd-outage.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { bootstrapEtcd, type EtcdStart, firstControlPlane } from "../steps/bootstrap-etcd.ts";
+import { awaitCluster, type Condition, describeNodes, whyMet } from "./await-cluster.ts";
+import type { Stage, StageSource } from "./stage.ts";
+
+export function planEtcd({ cluster }: StageSource, { nodes }: ClusterObservation, start: EtcdStart): Stage {
+  const first = firstControlPlane(nodes.map(({ node }) => node));
+  const stage = {
+    digestText: first.name,
+    timeoutSeconds: cluster.operations.rebootSeconds,
+    whyDone: whyMet(haveJoined),
+  };
+  if (start.kind === "started") {
+    return {
+      ...stage,
+      summary: `wait until all control plane nodes have joined the etcd of ${start.node.name}`,
+      findings: gateOutage(nodes),
+      run: (turn) => awaitCluster(haveJoined, turn),
+    };
+  }
+  return {
+    ...stage,
+    summary: `bootstrap a new, empty etcd on ${first.name}`,
+    pending: { etcd: "bootstrap" },
+    async run(turn) {
+      await bootstrapEtcd(turn, turn.detail, (node) =>
+        turn.ports.nodeControl.bootstrap(node, { recover: false }, turn),
+      );
+      return awaitCluster(haveJoined, turn);
+    },
+  };
+}
+
+/** No node can join these clusters. A new etcd has no leader at first either, but all its nodes answer. */
+function gateOutage(nodes: ClusterObservation["nodes"]): readonly GateFinding[] {
+  const outage = findEtcdOutage(nodes);
+  const lacksNode = nodes.some(({ node, reading }) => node.role === "controlplane" && reading.kind !== "read");
+  return outage?.code === "etcd_split" || (outage?.code === "etcd_quorum_lost" && lacksNode) ? [outage] : [];
+}
+
+function haveJoined({ nodes }: ClusterObservation): Condition {
+  const controlPlanes = nodes.filter(({ node }) => node.role === "controlplane");
+  const problem = describeNodes(controlPlanes, whyUnhealthy) || findEtcdOutage(nodes)?.message;
+  const names = controlPlanes.map(({ node }) => node.name).join(", ");
+  return { isMet: problem === undefined, text: problem ?? `etcd is healthy on ${names}` };
+}

@@ -1,0 +1,28 @@
+/** The stage `kubeconfig` waits until the Kubernetes API accepts a kubeconfig, and saves it. */
+
+import type { UserError } from "../../shared/errors.ts";
+import { retry } from "../execution/poll.ts";
+import type { KubeconfigFile } from "../ports/kubeconfig-file.ts";
+import type { Stage, StageSource } from "./stage.ts";
+
+export function planKubeconfig({ cluster }: StageSource, file: KubeconfigFile | undefined): Stage {
+  const unsaved = "the Kubernetes API answers; to get a kubeconfig, run talos-chatops kubeconfig";
+  return {
+    summary: file ? `save an admin's kubeconfig in ${file.path}` : "wait for the Kubernetes API",
+    digestText: "",
+    timeoutSeconds: cluster.operations.rebootSeconds,
+    async whyDone({ observation, signal }) {
+      if (observation.kubernetes.kind !== "read") return undefined;
+      if (file === undefined) return unsaved;
+      return (await file.isCurrent({ signal })) ? `${file.path} is up to date` : undefined;
+    },
+    async run(turn) {
+      const show = ({ message }: UserError) => {
+        turn.detail(message);
+        return true;
+      };
+      const kubeconfig = await retry(() => turn.ports.kubernetesControl.kubeconfig(turn), turn, Infinity, show);
+      return file ? file.save(kubeconfig) : unsaved;
+    },
+  };
+}

@@ -1,0 +1,57 @@
+/** The stage `talos` sends the planned machines their configs, and waits until all nodes have booted. */
+import { asWarning, type GateFinding } from "../../health/gate.ts";
+import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
+import { gateOldMachine } from "../join/gate-join.ts";
+import { type Install, sendFirstConfig } from "../steps/send-first-config.ts";
+import { awaitCluster, type Condition, describeNodes, whyMet } from "./await-cluster.ts";
+import type { Stage, StageSource } from "./stage.ts";
+
+interface Machines {
+  readonly installs: readonly Install[];
+  readonly findings: readonly GateFinding[];
+  readonly missing: readonly GateFinding[];
+  readonly pending: Readonly<Record<string, string>>;
+}
+
+export function planTalos(
+  { cluster: { operations } }: StageSource,
+  observation: ClusterObservation,
+  { installs, findings, missing, pending }: Machines,
+): Stage {
+  const names = installs.map(({ node }) => node.name).join(", ");
+  return {
+    summary: names === "" ? "wait until all nodes have booted" : `send the first config to ${names}`,
+    details: installs.map(({ node, summary }) => `${node.name} ${summary}`),
+    digestText: "",
+    pending,
+    consequences: installs.flatMap(({ consequences }) => consequences),
+    // After a kill, a missing machine may be installing. etcd isn't bootstrapped without it.
+    findings: [
+      ...findings,
+      ...installs.flatMap(({ node }) => gateOldMachine(observation, node)),
+      ...missing.map(asWarning),
+    ],
+    timeoutSeconds: operations.installSeconds + operations.rebootSeconds,
+    whyDone: whyMet(haveBooted),
+    async run(turn) {
+      for (const install of installs) {
+        turn.detail(`sending the config to ${install.node.name}`);
+        await sendFirstConfig(install, turn);
+      }
+      return awaitCluster(haveBooted, turn);
+    },
+  };
+}
+
+function haveBooted({ nodes }: ClusterObservation): Condition {
+  const problems = describeNodes(nodes, whyNotBooted);
+  return { isMet: problems === "", text: problems || "all nodes have a config" };
+}
+
+/** A node stays in the stage `booting` until etcd runs. */
+function whyNotBooted({ reading }: ObservedNode): string | undefined {
+  if (reading.kind === "maintenance") return "in maintenance mode";
+  if (reading.kind === "problem") return reading.problem.kind === "credential" ? reading.problem.message : "no answer";
+  const { stage } = reading.facts;
+  return stage === "booting" || stage === "running" ? undefined : stage;
+}

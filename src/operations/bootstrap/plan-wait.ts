@@ -1,0 +1,36 @@
+/** The stage `wait` ends when all nodes stay registered. They can't be Ready before a later stage installs the CNI. */
+
+import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import { staticPodSymptoms } from "../../health/node-symptoms.ts";
+import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
+import { watchSeconds } from "../steps/verify-node.ts";
+import { awaitCluster, type Condition, describeNodes, whyMet } from "./await-cluster.ts";
+import type { Stage, StageSource } from "./stage.ts";
+
+export function planWait({ cluster }: StageSource): Stage {
+  const seconds = watchSeconds({ role: "controlplane" }, cluster.operations);
+  return {
+    summary: "wait until all nodes are registered in Kubernetes",
+    digestText: "",
+    timeoutSeconds: cluster.operations.rebootSeconds + seconds,
+    stabilizes: seconds > 0,
+    whyDone: whyMet(areRegistered),
+    run: (turn) => awaitCluster(areRegistered, turn, seconds),
+  };
+}
+
+function areRegistered({ nodes, kubernetes }: ClusterObservation): Condition {
+  if (kubernetes.kind === "problem") return { isMet: false, text: kubernetes.problem.message };
+  const stateOf = (observed: ObservedNode) => {
+    const found = findKubernetesNode(observed, kubernetes);
+    // The Node object of a wiped machine can still exist.
+    if (found === undefined || observed.reading.kind === "maintenance") return "not registered";
+    // Static pods use the host's network, so they need no CNI.
+    const [symptom] = observed.reading.kind === "read" ? staticPodSymptoms(observed.reading.facts) : [];
+    if (symptom !== undefined) return symptom.text;
+    if (found.ready) return "Ready";
+    return found.awaitsCni ? "registered, no CNI yet" : "registered, but not Ready";
+  };
+  const isMet = nodes.map(stateOf).every((state) => state === "Ready" || state === "registered, no CNI yet");
+  return { isMet, text: describeNodes(nodes, stateOf) };
+}

@@ -1,0 +1,124 @@
+/** Plans the selected stages of `bootstrap`. All files and secrets are read before the first machine changes. */
+
+import type { OperationCommandOf } from "../../chatops/command.ts";
+import { type StageName, stageNames } from "../../chatops/command.ts";
+import type { SecretStore } from "../../config/secrets/secret-store.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import { gateIdentity } from "../../health/gates/gate-identity.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import type { Waiting } from "../../health/probes.ts";
+import type { Redactor } from "../../redaction/create-redactor.ts";
+import { UserError } from "../../shared/errors.ts";
+import { planInstalls } from "../engine/installs/plan-installs.ts";
+import { bindParts } from "../engine/planning/bind-plan.ts";
+import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "../engine/planning/executable-plan.ts";
+import type { OperationSpec, PreparePorts } from "../engine/planning/operation-spec.ts";
+import type { PlannedStage } from "../state/planned-stage.ts";
+import { findEtcdStart } from "../steps/bootstrap-etcd.ts";
+import { appPlanners } from "./apps/app-planners.ts";
+import { planEtcd } from "./plan-etcd.ts";
+import { planKubeconfig } from "./plan-kubeconfig.ts";
+import { planTalos } from "./plan-talos.ts";
+import { planWait } from "./plan-wait.ts";
+import { needsApi, runStages, type SelectedStage } from "./run-stages.ts";
+import type { Stage, StageSource } from "./stage.ts";
+
+type BootstrapSpec = OperationSpec<OperationCommandOf<"bootstrap">>;
+
+export async function prepareBootstrap(
+  spec: BootstrapSpec,
+  { traits, revision, nodes, bound, observation }: PlanInputs,
+  ports: PreparePorts,
+  { signal }: Waiting,
+): Promise<ExecutablePlan> {
+  const { command, cluster } = spec;
+  const { access } = ports;
+  const stores = access.stores.map((store) => withRedaction(store, bound.redactor));
+  const source: StageSource = { cluster, context: revision.context, stores, helmVersions: access.helmVersions };
+  const planners: Record<StageName, () => Stage | Promise<Stage>> = {
+    talos: async () =>
+      planTalos(
+        source,
+        observation,
+        await planInstalls(observation.nodes, { revision, access, redactor: bound.redactor, observation }),
+      ),
+    kubernetes: async () =>
+      planEtcd(source, observation, await findEtcdStart(observation.nodes, access.machines, { signal })),
+    kubeconfig: () => planKubeconfig(source, ports.kubeconfigFile),
+    wait: () => planWait(source),
+    ...appPlanners(source, spec.earlier),
+  };
+  const stages: SelectedStage[] = [];
+  for (const name of command.stages.length === 0 ? stageNames : command.stages) {
+    const stage = await planners[name]();
+    const done = await stage.whyDone({ observation, probes: access, signal }).catch(ignoreKubernetesError);
+    stages.push({ name, stage, done });
+  }
+  const pending = stages.filter(({ done }) => done === undefined);
+  const intent = intentOf(command, traits, []);
+  const findings = [
+    ...observation.nodes.flatMap((node) => gateIdentity(observation, node, intent)),
+    ...gateFirstStage(pending[0]?.name, observation),
+    ...pending.flatMap(({ stage }) => stage.findings ?? []),
+  ];
+  const prepared = toPrepared(command, bindParts(bound, stages.flatMap(partsOf)), { observation, works: [], findings });
+  const described = stages.map(describeStage);
+  const closes =
+    pending.length === 0 && observation.kubernetes.kind === "read" && (await wasInterrupted(spec, ports, { signal }));
+  return {
+    prepared: { ...prepared, stages: closes ? withClosing(described) : described },
+    intent,
+    nodes,
+    own: undefined,
+    takesSnapshot: false,
+    needsChecks: false,
+    changeNodes: (execution) => runStages(stages, execution),
+  };
+}
+
+async function wasInterrupted({ command, commandText }: BootstrapSpec, { access }: PreparePorts, waiting: Waiting) {
+  const state = await access.lock.read(waiting);
+  const recorded = (state.kind !== "person" && state.record?.command) || "";
+  return command.stages.length === 0 ? recorded.startsWith(command.name) : recorded === commandText;
+}
+
+/** A plan without work isn't executed, so the journal would stay. */
+function withClosing(stages: readonly PlannedStage[]): readonly PlannedStage[] {
+  const closing = { unchanged: false, details: ["mark the interrupted bootstrap as finished"] };
+  return stages.map((stage) => (stage === stages.at(-1) ? { ...stage, ...closing } : stage));
+}
+
+function withRedaction(store: SecretStore, redactor: Redactor): SecretStore {
+  return {
+    ...store,
+    async read(references, waiting) {
+      const lookups = await store.read(references, waiting);
+      for (const lookup of lookups) if (lookup.kind === "found") redactor.learnValue(lookup.value);
+      return lookups;
+    },
+  };
+}
+
+/** There may be no Kubernetes API yet. The stage is asked again before it runs. */
+function ignoreKubernetesError(error: unknown): undefined {
+  if (error instanceof UserError && error.code.startsWith("kubernetes_")) return undefined;
+  throw error;
+}
+
+function gateFirstStage(name: StageName | undefined, { kubernetes }: ClusterObservation): readonly GateFinding[] {
+  if (name === undefined || !needsApi(name) || kubernetes.kind === "read") return [];
+  const message = `The stage ${name} needs the Kubernetes API`;
+  const hint = "Run the earlier stages too.";
+  return [{ code: "kubernetes_unreadable", severity: "error", message, evidence: [kubernetes.problem.message], hint }];
+}
+
+function partsOf({ name, stage }: SelectedStage): readonly (readonly [string, string])[] {
+  const pending = Object.entries(stage.pending ?? {}).map(([key, text]) => [`pending/${key}`, text] as const);
+  return [[`stage/${name}`, stage.digestText], ...pending];
+}
+
+function describeStage({ name, stage, done }: SelectedStage): PlannedStage {
+  const { summary, details = [], graph = [], consequences = [] } = stage;
+  if (done === undefined) return { name, summary, details, unchanged: false, graph, consequences };
+  return { name, summary: done, details: [], unchanged: true, graph: [], consequences: [] };
+}

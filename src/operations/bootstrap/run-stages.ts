@@ -1,0 +1,83 @@
+/** Runs the stages of `bootstrap` in order. A new observation decides about each one, so a second run resumes the first. */
+import type { StageName } from "../../cluster/cluster.ts";
+import { observeCluster } from "../../health/observe-cluster.ts";
+import { UserError } from "../../shared/errors.ts";
+import { checkStop, type Execution, type ExecutionResult, fail } from "../execution/execution.ts";
+import { retryKubernetes, withTimeout } from "../execution/poll.ts";
+import type { Detail } from "../execution/record-progress.ts";
+import type { Stage } from "./stage.ts";
+
+export interface SelectedStage {
+  readonly name: StageName;
+  readonly stage: Stage;
+  /** Why the plan skips it. The approver didn't see its work or its findings, so it doesn't run. */
+  readonly done: string | undefined;
+}
+
+/** These run before there is a Kubernetes API, or wait for it. All others need the lock. */
+const earlyStages: readonly StageName[] = ["talos", "kubernetes", "kubeconfig", "wait"];
+
+export const needsApi = (name: StageName): boolean => !earlyStages.includes(name);
+
+const hint = "Run the command again to resume.";
+
+export async function runStages(stages: readonly SelectedStage[], execution: Execution): Promise<ExecutionResult> {
+  try {
+    for (const selected of stages) {
+      if (checkStop(execution)) return cancelled(`Stopped before the stage ${selected.name}`);
+      const done = selected.done ?? (await runUnlessDone(selected, execution));
+      if (done !== undefined) execution.progress.skip(undefined, selected.name, done);
+    }
+    // The apps may have brought up the cluster's endpoint.
+    const kubeconfig = stages.slice(0, -1).find(({ name }) => name === "kubeconfig");
+    if (kubeconfig) await runUnlessDone(kubeconfig, execution);
+    return { state: "succeeded" };
+  } catch (error) {
+    return execution.signal.aborted ? cancelled("Cancelled in the middle of a stage") : fail(error, execution);
+  }
+}
+
+function cancelled(message: string): ExecutionResult {
+  return { state: "cancelled", reason: { code: "cancelled", message, hint } };
+}
+
+/** @returns why the stage didn't have to run */
+async function runUnlessDone(selected: SelectedStage, execution: Execution): Promise<string | undefined> {
+  const { name, stage } = selected;
+  const { journal, nodes, progress, signal } = execution;
+  const { probes } = execution.ports;
+  const done = await retryKubernetes(async () => {
+    const observation = await observeCluster(nodes, probes, { signal });
+    const { kubernetes } = observation;
+    if (kubernetes.kind === "read") await journal.acquire(execution);
+    else if (needsApi(name)) throw new UserError(kubernetes.problem.message, { code: "kubernetes_unreachable", hint });
+    return stage.whyDone({ observation, probes, signal });
+  }, execution);
+  if (done !== undefined && !stage.stabilizes) return done;
+  await journal.hold(execution);
+  await progress.step(undefined, name, async (detail) => detail(await runInTime(selected, execution, detail)));
+  return undefined;
+}
+
+async function runInTime({ name, stage }: SelectedStage, execution: Execution, show: Detail): Promise<string> {
+  let last = "no answer yet";
+  let deadline: AbortSignal | undefined;
+  let running: Promise<string> | undefined;
+  const detail = (text: string) => {
+    last = text;
+    show(text);
+  };
+  try {
+    return await withTimeout(`The stage ${name}`, execution, stage.timeoutSeconds, (signal) => {
+      deadline = signal;
+      running = stage.run({ ...execution, signal, detail });
+      return running;
+    });
+  } catch (error) {
+    if (!(deadline?.reason instanceof UserError)) throw error;
+    const message = `${deadline.reason.message}: ${last}`;
+    // Keep the lock until the stage's programs have ended.
+    await running?.catch(() => undefined);
+    throw new UserError(message, { code: "stage_timeout", hint });
+  }
+}

@@ -1,0 +1,239 @@
+/** Resumes an unfinished operation. The journal and a new observation show what is left to do. */
+
+import type { OperationCommand } from "../chatops/command.ts";
+import { parseCommand } from "../chatops/parse-command.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import { clusterAt } from "../cluster/discover-nodes.ts";
+import type { RepositoryFiles } from "../cluster/repository-files.ts";
+import type { IdentifiedNode } from "../config/identify-nodes.ts";
+import { extendDigest } from "../diff/digest-plan.ts";
+import { leaderIndex } from "../health/etcd-members.ts";
+import type { Waiting } from "../health/probes.ts";
+import { definitionOf } from "../operations/table.ts";
+import { openRevision } from "../plan/open-revision.ts";
+import { UserError } from "../shared/errors.ts";
+import { blockingErrors, executePlan, type OperationContext, openOperation } from "./engine/execute-plan.ts";
+import { invalidJournal } from "./engine/gates/gate-lock.ts";
+import { changedParts, changedSince, planChanged } from "./engine/planning/compare-digests.ts";
+import { type ExecutablePlan, withFindings } from "./engine/planning/executable-plan.ts";
+import type {
+  ApprovedPlan,
+  OperateOptions,
+  OperatePorts,
+  OperationPlan,
+  OperationResult,
+  OperationSpec,
+  PreparePorts,
+} from "./engine/planning/operation-spec.ts";
+import { prepare } from "./engine/prepare.ts";
+import { releaseUnused } from "./execution/journal.ts";
+import { bootSecondsLeft, settled } from "./execution/observe-settled.ts";
+import { poll } from "./execution/poll.ts";
+import type { HeldLock, LockState } from "./ports/cluster-lock.ts";
+import type { Reason } from "./state/operation.ts";
+import type { OperationRecord } from "./state/operation-record.ts";
+
+export interface ContinueRequest {
+  /** From the settings of the default branch. */
+  readonly cluster: Cluster;
+  /** Opens the repository at the commit of the operation. */
+  readonly openFiles: (revision: string) => Promise<RepositoryFiles>;
+  /** As `PlanRequest.earlier`. */
+  readonly earlier?: RepositoryFiles;
+  /** The operation keeps its original requester. */
+  readonly requester: string;
+  /** Resume only the operation with this id. */
+  readonly id?: string;
+  /** From `prepareResume`. Undefined only if the operation's last approval still counts. */
+  readonly approval?: ApprovedPlan | undefined;
+}
+
+type ResumePorts = PreparePorts & Pick<OperatePorts, "pace">;
+
+/**
+ * Plans what is left of an operation. Read-only. The digest covers the whole journal too.
+ * @throws UserError `plan_changed`, `nothing_to_continue`, or as `prepareOperation`
+ */
+export async function prepareResume(
+  record: OperationRecord,
+  request: ContinueRequest,
+  ports: ResumePorts,
+  waiting: Waiting,
+): Promise<OperationPlan> {
+  if (record.cluster !== request.cluster.name) throw nothing();
+
+  const { plan, digest, refusal } = await planRest(record, request, ports, waiting);
+  if (isFromSnapshot(record, plan)) throw restoredSince(record);
+
+  const blocking = blockingErrors(plan, record);
+  if (refusal !== undefined && blocking.length === 0) {
+    throw new UserError(refusal.message, {
+      code: "plan_changed",
+      hint: "Check `status`, then run the original command again.",
+    });
+  }
+
+  const findings = plan.prepared.findings.map((finding) => {
+    const isWaitedFor = finding.severity === "error" && !blocking.includes(finding);
+    return isWaitedFor ? { ...finding, severity: "warning" as const } : finding;
+  });
+  const { prepared } = withFindings(plan, findings);
+  for (const hash of [digest.value, ...Object.values(digest.parts)]) prepared.redactor.allow(hash);
+  const safe = { ...prepared.safe, digest: digest.value, digestParts: digest.parts };
+  return { ...prepared, digest, safe, nodes: prepared.nodes.map((one) => withProgress(one, record)), resumes: record };
+}
+
+/** Adds what only the journal shows: that a node has had its turn, or that its change may still be reverted. */
+function withProgress(planned: OperationPlan["nodes"][number], { nodes, rounds }: OperationRecord) {
+  const left = nodes.find(({ name }) => name === planned.node.name);
+
+  // In a sync, `done` is only about the current round.
+  if (left?.state === "done" && rounds === undefined) {
+    return { ...planned, summary: "already done", disruptive: false, unchanged: true };
+  }
+
+  const isUnverified = left?.before !== undefined || left?.failure !== undefined;
+  if (!isUnverified || !planned.unchanged) return planned;
+  const summary = "has an unverified change; if it has failed, a revert can drain and reboot the node";
+  return { ...planned, summary, unchanged: false };
+}
+
+/** Explains why the lock has no journal to resume. */
+export function noJournal(state: LockState): UserError {
+  if (state.kind === "person" || !state.hasInvalidJournal) return nothing();
+  const hint = `${invalidJournal.hint} Then run the original command again.`;
+  return new UserError(invalidJournal.message, { code: "nothing_to_continue", hint });
+}
+
+/** @throws UserError `nothing_to_continue`, `lock_held`, `kubernetes_unreachable`, or as `prepareOperation` */
+export async function continueOperation(
+  request: ContinueRequest,
+  ports: OperatePorts,
+  options: OperateOptions,
+): Promise<OperationResult> {
+  const found = await findRecord(request, ports, options.signal);
+  const held = await ports.write.lock.acquire(ports.holder, { signal: options.signal });
+  const { context, refusal } = await reopen(found, held, request, ports, options).catch(async (error: unknown) => {
+    await releaseUnused(held);
+    throw error;
+  });
+  if (!isFromSnapshot(found, context.plan)) return executePlan(context, held, refusal);
+  await held.release({});
+  throw restoredSince(found);
+}
+
+function restoredSince({ id }: OperationRecord): UserError {
+  return new UserError(`Cannot resume ${id}: etcd was restored from a snapshot since it started`, {
+    code: "nothing_to_continue",
+    hint: "Check the cluster with `status`. Run the original command again if you still need it.",
+  });
+}
+
+/** An operation's own snapshot has its journal, even if the operation has finished long ago. */
+function isFromSnapshot({ raftIndex = 0 }: OperationRecord, plan: ExecutablePlan): boolean {
+  return (leaderIndex(plan.prepared.observation.nodes) ?? Infinity) < raftIndex;
+}
+
+async function findRecord({ cluster, id }: ContinueRequest, { write, holder }: OperatePorts, signal: AbortSignal) {
+  const state = await write.lock.read({ signal });
+  if (state.kind === "person") throw heldBy(state.holder.name);
+  if (state.kind === "operation" && !state.expired && state.holder.identity !== holder.identity) {
+    throw heldBy(state.holder.name);
+  }
+  const { record } = state;
+  if (record === undefined || record.cluster !== cluster.name) throw noJournal(state);
+  if (record.state === "succeeded" || record.state === "refused") throw nothing();
+  if (id !== undefined && id !== record.id) throw nothing();
+  return record;
+}
+
+async function reopen(
+  found: OperationRecord,
+  held: HeldLock,
+  request: ContinueRequest,
+  ports: OperatePorts,
+  options: OperateOptions,
+): Promise<{ readonly context: OperationContext; readonly refusal: Reason | undefined }> {
+  const record = held.previous;
+  if (record === undefined || record.id !== found.id || record.state !== found.state) throw nothing();
+
+  const { approval } = request;
+  const { spec, plan, digest, refusal } = await planRest(record, request, ports, options);
+
+  const { id, startedAt } = record;
+  // A handover inherits the latest approval.
+  const previous = { ...record, digest: approval?.digest ?? record.digest };
+  const context = openOperation({ id, request: spec, plan, ports, options, startedAt, previous });
+  return { context, refusal: refusal ?? (approval && planChanged(changedParts(approval, digest))) };
+}
+
+async function planRest(record: OperationRecord, request: ContinueRequest, ports: ResumePorts, options: Waiting) {
+  const files = await request.openFiles(record.revision);
+  const spec: OperationSpec = {
+    cluster: await clusterAt(request.cluster, files, { signal: options.signal }),
+    files,
+    ...(request.earlier && { earlier: request.earlier }),
+    command: recordedCommand(record),
+    commandText: record.command,
+    requester: request.requester,
+    previous: record,
+  };
+  await waitForBoots(record, spec, ports, options);
+  // The lock and the journal are this operation's own.
+  const plan = await prepare(definitionOf(spec.command), spec, ports, {
+    signal: options.signal,
+    lock: { kind: "free" },
+  });
+  const digest = extendDigest(plan.prepared.digest.parts, { journal: JSON.stringify(record) });
+
+  const missing = record.nodes.find(({ name }) => !plan.intent.nodes.some(({ node }) => node.name === name));
+  if (missing !== undefined && plan.intent.traits.omitsUnreadableNodes)
+    return { spec, plan, digest, refusal: unplanned(missing.name) };
+  return { spec, plan, digest, refusal: planChanged(changedSince(record, plan.prepared.digest)) };
+}
+
+function unplanned(name: string): Reason {
+  const hint = "Fix the errors in the plan, then run `continue` again.";
+  return { code: "gate_refused", message: `Cannot resume: no upgrade can be planned for ${name}`, hint };
+}
+
+/** A booting node can't be compared with the plan, so wait for it first. */
+async function waitForBoots(
+  { nodes }: OperationRecord,
+  { cluster, files, command }: OperationSpec,
+  { access, pace, factory }: ResumePorts,
+  { signal }: Waiting,
+): Promise<void> {
+  const started = new Map(
+    nodes.filter(({ state, disruptedAt }) => state !== "done" && disruptedAt).map((one) => [one.name, one]),
+  );
+  if (started.size === 0 || definitionOf(command).traits.nodesMayStayDown) return;
+  const ports = { ...(factory && { factory }) };
+  const revision = await openRevision(cluster, files, ports, signal);
+  const settle = async (node: IdentifiedNode) => {
+    if ("error" in node || !started.has(node.name)) return;
+    const seconds = bootSecondsLeft(started.get(node.name), cluster.operations, pace.now());
+    await poll(async () => settled(await access.nodes.observe(node, { signal })), { pace, signal }, seconds);
+  };
+  await Promise.all(revision.nodes.map(settle));
+}
+
+function heldBy(name: string): UserError {
+  const hint = "Wait until it is released.";
+  return new UserError(`Cannot resume: the cluster lock is held by ${name}`, { code: "lock_held", hint });
+}
+
+function nothing(): UserError {
+  return new UserError("There is nothing to continue: no operation was interrupted", { code: "nothing_to_continue" });
+}
+
+/** @throws UserError `nothing_to_continue` if this version can't parse the command */
+export function recordedCommand({ command }: Pick<OperationRecord, "command">): OperationCommand {
+  const parsed = parseCommand(command);
+  if (parsed.kind === "unconfirmed") return parsed.command;
+  if (parsed.kind === "command" && "dryRun" in parsed.command) return parsed.command;
+  throw new UserError("Cannot resume: this version of talos-chatops doesn't know the operation's command", {
+    code: "nothing_to_continue",
+    hint: "Check the cluster with `status`, then start a new operation.",
+  });
+}

@@ -1,0 +1,107 @@
+import type { OperationTraits } from "../../health/intent.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { UserError } from "../../shared/errors.ts";
+import { poll } from "../execution/poll.ts";
+import type { HeldLock } from "../ports/cluster-lock.ts";
+import { unavailableHint } from "./gates/gate-lock.ts";
+import type { OperateOptions, OperatePorts, OperationSpec } from "./planning/operation-spec.ts";
+
+export type LockResult =
+  | { readonly kind: "held"; readonly held: HeldLock }
+  /** The command needs no lock, or may start without it while the Kubernetes API is down. */
+  | { readonly kind: "without" }
+  /** The Kubernetes API doesn't answer. Only a repair of that API may start. */
+  | { readonly kind: "unreachable"; readonly error: UserError }
+  | { readonly kind: "refused"; readonly error: UserError };
+
+/** Half of the reusable workflow's job timeout. The other half is left for the operation. */
+const maxQueueSeconds = 3 * 3600;
+
+/** By then, a holder that can't renew the lock has stopped, and an API server that only restarts is back. */
+const outageSeconds = 60;
+
+/** Queues behind other operations, but not behind a person's lock. @throws UserError `cancelled`, or as `onDequeued` */
+export async function acquireLock(
+  request: OperationSpec,
+  traits: OperationTraits,
+  ports: OperatePorts,
+  options: OperateOptions,
+): Promise<LockResult> {
+  if (traits.lock === "none") return { kind: "without" };
+  const lock = await tryLock(ports, options.signal);
+  if (lock.kind !== "refused") return lock;
+  const { error } = lock;
+  if (error.code === "lock_held") return (await queueForLock(request, ports, options)) ?? lock;
+  if (error.code !== "kubernetes_unreachable") return lock;
+  if (request.command.withoutLock || traits.lock === "late") return { kind: "without" };
+  const hint = unavailableHint(traits);
+  return { kind: "unreachable", error: new UserError(error.message, { code: error.code, hint, cause: error }) };
+}
+
+/**
+ * Waits until the lock can be read, or until it is clear that the Kubernetes API won't return by itself.
+ *
+ * A node that has just booted gets the rest of its time to boot: another operation may be waiting for it.
+ */
+export async function awaitLock(
+  { cluster }: OperationSpec,
+  { nodes }: ClusterObservation,
+  ports: OperatePorts,
+  { signal }: OperateOptions,
+): Promise<void> {
+  const { write, pace } = ports;
+  const uptimes = nodes.flatMap(({ node, reading }) =>
+    node.role === "controlplane" && reading.kind === "read" ? [pace.now() / 1000 - reading.facts.bootTime] : [],
+  );
+  const bootSecondsLeft = cluster.operations.rebootSeconds - Math.max(0, Math.min(...uptimes));
+
+  const attempt = async () => {
+    const state = await write.lock.read({ signal }).catch(toRefusal);
+    return state.kind === "refused" ? undefined : state;
+  };
+  const state = await poll(attempt, { pace, signal }, Math.max(outageSeconds, bootSecondsLeft));
+  // Its holder couldn't renew it, and gets the first chance to acquire it again.
+  if (state?.kind === "operation") await pace.sleep(outageSeconds * 1000, signal);
+}
+
+async function tryLock({ write, holder }: OperatePorts, signal: AbortSignal): Promise<LockResult> {
+  return write.lock.acquire(holder, { signal }).then((held) => ({ kind: "held", held }), toRefusal);
+}
+
+function toRefusal(error: unknown): Extract<LockResult, { kind: "refused" }> {
+  if (error instanceof UserError) return { kind: "refused", error };
+  throw error;
+}
+
+/** @returns undefined if the lock is still held after `maxQueueSeconds` */
+async function queueForLock(
+  { cluster }: OperationSpec,
+  ports: OperatePorts,
+  options: OperateOptions,
+): Promise<LockResult | undefined> {
+  const { write, pace } = ports;
+  const signal = AbortSignal.any([options.signal, options.stop]);
+  let reportedHolder: string | undefined;
+  let graceEndsAt = 0;
+  const attempt = async () => {
+    const state = await write.lock.read({ signal }).catch(toRefusal);
+    if (state.kind === "refused") {
+      // A holder that reboots the only control plane node can't renew the lock. It acquires it again afterwards.
+      graceEndsAt = pace.now() + cluster.operations.rebootSeconds * 1000;
+      return undefined;
+    }
+    if (state.kind === "operation" && (!state.expired || pace.now() < graceEndsAt)) {
+      if (state.holder.name !== reportedHolder) await ports.onQueued?.(state.holder);
+      reportedHolder = state.holder.name;
+      return undefined;
+    }
+    await ports.onDequeued?.();
+    const lock = await tryLock(ports, options.signal);
+    const isOvertaken = lock.kind === "refused" && lock.error.code === "lock_held" && state.kind !== "person";
+    return isOvertaken ? undefined : lock;
+  };
+  return poll(attempt, { pace, signal }, maxQueueSeconds).catch((cause: unknown) => {
+    if (!signal.aborted) throw cause;
+    throw new UserError("Cancelled while waiting for the cluster lock", { code: "cancelled", cause });
+  });
+}

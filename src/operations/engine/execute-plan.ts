@@ -1,0 +1,292 @@
+/** Executes a plan under the lock, and always releases the lock. */
+
+import { riskOf } from "../../chatops/command-table.ts";
+import { isApiDown } from "../../health/api-outage.ts";
+import { leaderIndex } from "../../health/etcd-members.ts";
+import { errorsOf, type GateFinding } from "../../health/gate.ts";
+import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import { observeCluster } from "../../health/observe-cluster.ts";
+import { UserError } from "../../shared/errors.ts";
+import { transientCodes } from "../execution/await-gates.ts";
+import { type Execution, type ExecutionResult, fail } from "../execution/execution.ts";
+import { type Journal, openJournal, releaseUnused } from "../execution/journal.ts";
+import { type ProgressRecorder, recordProgress } from "../execution/record-progress.ts";
+import type { HeldLock } from "../ports/cluster-lock.ts";
+import { measureDurations } from "../state/durations.ts";
+import { isFinal, type OperationProgress, type Reason } from "../state/operation.ts";
+import { hasStarted, type NodeRecord, type OperationRecord } from "../state/operation-record.ts";
+import type { ExecutablePlan } from "./planning/executable-plan.ts";
+import type {
+  OperateOptions,
+  OperatePorts,
+  OperationPlan,
+  OperationResult,
+  OperationSpec,
+} from "./planning/operation-spec.ts";
+import { findAccepted, repairsApi } from "./planning/plan-repair.ts";
+import { withRedactedLogs } from "./redact-logs.ts";
+import { reportLateFailures, verifyCluster, verifyLeftovers } from "./rollout/look-again.ts";
+
+export interface OperationContext {
+  readonly id: string;
+  readonly request: OperationSpec;
+  readonly plan: ExecutablePlan;
+  readonly ports: OperatePorts;
+  readonly options: OperateOptions;
+  readonly progress: ProgressRecorder;
+  /** Unix milliseconds. A resumed operation keeps its original start. */
+  readonly startedAt: number;
+  /** The journal of the operation that is resumed. */
+  readonly previous?: OperationRecord;
+}
+
+export function openOperation(context: Omit<OperationContext, "progress">): OperationContext {
+  const { plan, ports } = context;
+  const { redactor, evidence, findings, nodes, stages } = plan.prepared;
+  // From now on, the nodes' errors and logs can quote the desired configs.
+  for (const { desired } of evidence) if (desired) redactor.learn(desired.config);
+
+  const initial: OperationProgress = {
+    ...headerOf(context),
+    state: "running",
+    ...(stages && { stages: stages.map(({ name }) => name) }),
+    steps: [],
+    nodes: nodes.map(({ node: { name, role } }) => ({ name, role, state: "waiting", steps: [] })),
+    findings: findings.filter((finding) => !isLeftToOutcome(finding, plan.prepared)),
+  };
+  const onChange = (progress: OperationProgress) => ports.onOperation(redactor.data(progress));
+  return { ...context, progress: recordProgress(initial, { pace: ports.pace, onChange }) };
+}
+
+/** The outcome names a closed window and our own cordons, if they still exist by then. */
+function isLeftToOutcome({ code, node: name }: GateFinding, { nodes, observation }: OperationPlan): boolean {
+  if (code !== "cordoned_by_other") return code === "outside_window";
+
+  const observed = observation.nodes.find(({ node }) => node.name === name);
+  const ownCordon = observed && findKubernetesNode(observed, observation.kubernetes)?.cordon;
+  return ownCordon !== undefined && nodes.some(({ node }) => node.name === name);
+}
+
+function headerOf({ id, request, startedAt, previous }: Omit<OperationContext, "progress">) {
+  const { commandText: command, cluster, files } = request;
+  const requester = previous?.requester ?? request.requester;
+  return { id, command, cluster: cluster.name, revision: files.revision, requester, startedAt };
+}
+
+/** Ends the operation before anything changes. */
+export function refuse({ plan, progress }: OperationContext, reason: Reason): OperationResult {
+  for (const { node } of plan.intent.nodes) progress.node(node.name, "not-started");
+  progress.end("refused", reason);
+  const { prepared } = plan;
+  return { progress: prepared.redactor.data(progress.current()), prepared };
+}
+
+/** @param refusal default: the first error among the findings */
+export async function executePlan(
+  context: OperationContext,
+  held: HeldLock | undefined,
+  refusal = refusalOf(context),
+): Promise<OperationResult> {
+  const { plan, ports, progress, previous, id } = context;
+  if (refusal !== undefined) {
+    await releaseUnused(held);
+    return refuse(context, refusal);
+  }
+  if (held?.previous && previous === undefined) await ports.onReplace?.(held.previous);
+  const { write, access, runner, holder, pace } = ports;
+  const journal = openJournal(withApproval(recordOf(context, held?.previous), context), {
+    held,
+    lock: write.lock,
+    holder,
+    pace,
+    previous,
+    awaitsLock: held === undefined && repairsApi(plan) && !plan.intent.consents.withoutLock,
+    isApiDown: async (waiting) => isApiDown(await observeCluster(plan.nodes, access, waiting)),
+  });
+  if (plan.intent.repairs?.length) journal.beginRepair();
+  return executeAndClose(context, held?.previous, {
+    id,
+    cluster: context.request.cluster,
+    nodes: plan.nodes,
+    intent: plan.intent,
+    undone: plan.undone,
+    ports: {
+      probes: access,
+      components: withRedactedLogs(access, plan.prepared),
+      machines: access.machines,
+      liveNodes: access.liveNodes,
+      nodeControl: write.nodes,
+      kubernetesControl: write.kubernetes,
+      openHelmfile: write.openHelmfile,
+      snapshots: write.snapshots,
+    },
+    progress,
+    journal,
+    lateReverts: new Map(),
+    pace,
+    own: plan.own,
+    ownPod: runner.pod,
+    signal: context.options.signal,
+    stop: context.options.stop,
+    reasonToPause: async ({ disrupts }) =>
+      (plan.rounds && (await ports.reasonToPause?.())) ?? (disrupts ? plan.closedWindow?.(pace.now()) : undefined),
+  });
+}
+
+/** Returns the errors that stop the start. A resumed operation leaves transient ones to each node's gates, which wait. */
+export function blockingErrors(plan: ExecutablePlan, previous: OperationRecord | undefined): readonly GateFinding[] {
+  const errors = errorsOf(plan.prepared.findings);
+  if (previous === undefined) return errors;
+
+  // After a reset, etcd lacks a member. If the node wasn't reset after all, its own gates still run.
+  if (plan.intent.traits.removesNode && previous.nodes.some((node) => hasStarted(node, "leave-etcd", "reset")))
+    return [];
+  // The canary was chosen at the start. A drained or broken node has to be finished before the checks can pass.
+  return errors.filter(({ code }) => !transientCodes.has(code) && !/^(canary|check)_/.test(code));
+}
+
+function refusalOf({ plan, previous }: OperationContext): Reason | undefined {
+  const [first, ...others] = blockingErrors(plan, previous);
+  if (first === undefined) return undefined;
+  const more = others.length === 0 ? "" : `, and ${others.length} more`;
+  return { code: "gate_refused", message: `${first.message}${more}`, ...(first.hint && { hint: first.hint }) };
+}
+
+/** @param found the journal in the Lease. Nodes that it left unverified stay so, even if they match the plan. */
+function recordOf(context: OperationContext, found: OperationRecord | undefined): OperationRecord {
+  const { plan, previous } = context;
+  const { digest } = plan.prepared;
+  const left = new Map(previous?.nodes.map((node) => [node.name, node]));
+  const accepted = findAccepted(plan);
+  const unverified = found?.nodes.filter(({ name }) => !accepted.includes(name));
+  const baselines = new Map(unverified?.map(({ name, before }) => [name, before]));
+  return {
+    version: 1,
+    ...headerOf(context),
+    state: "running",
+    ...(plan.rounds && { rounds: previous?.rounds ?? plan.rounds }),
+    digest: previous?.digest ?? digest.value,
+    digestParts: previous?.digestParts ?? digest.parts,
+    raftIndex: previous?.raftIndex ?? leaderIndex(plan.prepared.observation.nodes),
+    nodes: plan.intent.nodes.map(
+      ({ node: { name } }) => left.get(name) ?? { name, state: "waiting", before: baselines.get(name) },
+    ),
+  };
+}
+
+function withApproval(record: OperationRecord, { plan, ports, previous }: OperationContext): OperationRecord {
+  if (previous && previous.approval === undefined) return record;
+
+  // A person's `continue` renews an approval that has expired or was aborted.
+  const approval = ports.signApproval?.(record, plan.prepared) ?? previous?.approval;
+  return approval ? { ...record, approval } : record;
+}
+
+async function executeAndClose(
+  context: OperationContext,
+  found: OperationRecord | undefined,
+  execution: Execution,
+): Promise<OperationResult> {
+  const { plan, progress } = context;
+  const result = await changeCluster(plan, found, execution);
+  const reason = result.reason && withCordons(result.reason, execution);
+  const ended = await close({ ...result, ...(reason && { reason }) }, execution.journal, context);
+  progress.end(ended.state, ended.reason);
+  if (ended.bug !== undefined) throw ended.bug;
+  const { prepared } = plan;
+  const snapshot = await discardTemporary(ended, plan, execution);
+  const suggested = ended.state === "succeeded" ? plan.suggestedChange : undefined;
+  return {
+    progress: prepared.redactor.data(progress.current()),
+    prepared,
+    ...(snapshot && { snapshot }),
+    ...(suggested && { suggestedChange: prepared.redactor.data(suggested) }),
+  };
+}
+
+/** Deletes a temporary snapshot, unless it was the purpose of the command, or may be the last copy of etcd's data. */
+async function discardTemporary({ state }: ExecutionResult, plan: ExecutablePlan, { snapshot, ports }: Execution) {
+  const wasPrecaution = plan.intent.nodes.length > 0 && riskOf(plan.prepared.command) !== "destroy";
+  const wentWell = state !== "failed" && state !== "cancelled";
+  if (!snapshot?.temporary || !wasPrecaution || !wentWell) return snapshot;
+
+  // If this fails, the report says where the file still is.
+  return ports.snapshots.discard(snapshot).then(
+    () => ({ ...snapshot, discarded: true }),
+    () => snapshot,
+  );
+}
+
+async function changeCluster(
+  plan: ExecutablePlan,
+  found: OperationRecord | undefined,
+  execution: Execution,
+): Promise<ExecutionResult> {
+  const { journal, signal } = execution;
+  try {
+    await journal.open({ signal });
+    await verifyLeftovers(found, plan.prepared.observation, execution);
+    return await lookOnceMore(await plan.changeNodes(execution), execution);
+  } catch (error) {
+    for (const { node } of plan.intent.nodes) execution.progress.node(node.name, "not-started");
+    return fail(error, execution);
+  }
+}
+
+async function lookOnceMore(result: ExecutionResult, execution: Execution): Promise<ExecutionResult> {
+  try {
+    if (result.state === "succeeded") await verifyCluster(execution);
+    if (result.state === "failed") await reportLateFailures(result, execution);
+    return result;
+  } catch (error) {
+    return result.state === "failed" ? result : lookOnceMore(fail(error, execution), execution);
+  }
+}
+
+/** Adds what has become of each cordon. Uses the journal and the steps, because Kubernetes may be what failed. */
+function withCordons(reason: Reason, { journal, progress }: Execution): Reason {
+  const describe = ({ name }: NodeRecord): readonly string[] => {
+    const { steps = [] } = progress.current().nodes.find((node) => node.name === name) ?? {};
+    const last = steps.findLast((step) => step.name === "cordon" || step.name === "uncordon");
+    if (last?.state !== "done") return [`${name} may still be cordoned`];
+    if (last.name === "cordon") return [`${name} stays cordoned`];
+    // A revert describes the node itself.
+    return steps.some((step) => step.name === "revert") ? [] : [`${name} is uncordoned`];
+  };
+
+  const cordoned = journal.nodes().filter((node) => node.state !== "done" && hasStarted(node, "cordon"));
+  return { ...reason, message: [reason.message, ...cordoned.flatMap(describe)].join(". ") };
+}
+
+/** Releases the lock before the next run starts. After a failed handover, `continue` still works. */
+async function close(result: ExecutionResult, journal: Journal, context: OperationContext): Promise<ExecutionResult> {
+  const { ports, id } = context;
+  try {
+    // A resumed operation may have seen only the end of a node's work.
+    const isWhole =
+      result.state === "succeeded" && !context.previous?.nodes.some(({ state, step }) => step && state !== "done");
+    const durations = isWhole && context.plan.isTimed ? measureDurations(context.progress.current()) : undefined;
+    await journal.close(result.state, await isUnfinished(result, context), result.reason?.code, durations);
+    if (result.state !== "handed-over") return result;
+    await ports.handOver?.(id);
+    return ports.handOver === undefined ? { ...result, reason: continueElsewhere } : result;
+  } catch (error) {
+    if (!(error instanceof UserError)) return { ...result, bug: result.bug ?? error };
+    const { code, message } = error;
+    const what = result.state === "handed-over" ? "Cannot hand over the operation" : "Cannot release the lock";
+    return { ...result, reason: result.reason ?? { code, message: `${what}: ${message}`, hint: "Run `continue`." } };
+  }
+}
+
+/** After a final failure, only a cordon is a reason to keep the journal. */
+async function isUnfinished({ state, reason }: ExecutionResult, { ports, options }: OperationContext) {
+  if (!isFinal(reason)) return state !== "succeeded";
+  const kubernetes = await ports.access.kubernetes.observe({ signal: options.signal }).catch(() => undefined);
+  return kubernetes?.kind !== "read" || kubernetes.facts.nodes.some((node) => node.cordon && node.unschedulable);
+}
+
+const continueElsewhere = {
+  code: "handed-over",
+  message: "Only the runner's own node is left",
+  hint: "Run `continue` from another machine.",
+};

@@ -1,0 +1,50 @@
+/** The gates that every plan passes, whichever planner made it. */
+
+import type { GateFinding } from "../../../health/gate.ts";
+import { gateAccess, gateRole } from "../../../health/gates/gate-access.ts";
+import { type ExecutablePlan, type PlanInputs, withFindings } from "../planning/executable-plan.ts";
+import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
+import { gateDamage } from "../planning/plan-repair.ts";
+import { findUndone, gateChecks } from "./gate-checks.ts";
+import { gateDangers } from "./gate-dangers.ts";
+import { gateLock, type LockReading } from "./gate-lock.ts";
+import { gateNewerTalos } from "./gate-newer-talos.ts";
+import { gateUnidentified } from "./gate-plan.ts";
+import { gateSnapshot } from "./gate-snapshots.ts";
+
+/** Adds the findings of the common gates to those of the planner. */
+export async function withCommonGates(
+  draft: ExecutablePlan,
+  request: OperationSpec,
+  inputs: PlanInputs & { readonly lock: LockReading },
+  ports: PreparePorts,
+): Promise<ExecutablePlan> {
+  const plan = { ...draft, undone: findUndone(draft, inputs.lock) };
+  const { intent, prepared } = plan;
+  const { revision, observation } = inputs;
+  const checks = await gateChecks(plan, inputs.lock, request.cluster, ports.access.kubernetes, revision.context);
+  const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;
+
+  const verified = { ...plan, prepared: { ...prepared, verification: request.cluster.operations } };
+  return withFindings(verified, [
+    ...gateUnidentified(revision.nodes),
+    ...gateRole(observation.access, prepared.command.name, intent.traits),
+    ...gateDamage(plan, prepared.findings),
+    ...gateLock(plan, inputs.lock),
+    ...(await gateDangers(plan, inputs, ports)),
+    ...gateSnapshot(snapshotProblem),
+    ...gateOnlyNode(plan),
+    ...gateNewerTalos(plan),
+    ...gateAccess(observation.access, observation.nodes),
+    ...checks,
+  ]);
+}
+
+/** The operation would be handed over, but no other node could run it. */
+function gateOnlyNode({ nodes, own, intent }: ExecutablePlan): readonly GateFinding[] {
+  if (own === undefined || nodes.length > 1 || !intent.nodes.some(({ disrupts }) => disrupts)) return [];
+
+  const message = `The runner is on ${own}, the only node, so the operation stops before that node goes down`;
+  const hint = "Run the command from a terminal, or on a runner outside the cluster.";
+  return [{ code: "runner_in_cluster", severity: "warning", message, evidence: [], hint }];
+}

@@ -1,0 +1,64 @@
+/** Refuses configs that a node would reject, before the first node changes. */
+import type { Node } from "../../../cluster/cluster.ts";
+import type { DesiredNode } from "../../../config/desired-node.ts";
+import type { MachineConfig } from "../../../config/tree/machine-config.ts";
+import { validateConfig } from "../../../config/validation/validate-config.ts";
+import { parseLiveConfig } from "../../../diff/compare-node.ts";
+import { warnOfBootDangers } from "../../../diff/dangers/find-dangers.ts";
+import type { LiveNode } from "../../../diff/live-nodes.ts";
+import type { GateFinding } from "../../../health/gate.ts";
+import { minorsBetween } from "../../../health/gates/gate-versions.ts";
+import { desiredTarget } from "../../../health/intent.ts";
+import { formatLocation, type Note } from "../../../shared/errors.ts";
+import type { BoundPlan } from "../planning/bind-plan.ts";
+
+/**
+ * Turns the validation errors of the desired configs into findings.
+ *
+ * @param options.upgrades whether the nodes get the Talos version that the configs were validated for
+ */
+export async function gateConfigs(
+  { diffs, evidence }: BoundPlan,
+  { upgrades }: { readonly upgrades: boolean },
+): Promise<readonly GateFinding[]> {
+  const findings: GateFinding[] = [];
+  for (const { name, desired, live } of evidence.values()) {
+    if (desired === undefined || live === undefined || diffs.get(name)?.kind === "unchanged") continue;
+
+    const errors = desired.notes.filter(({ severity }) => severity === "error");
+    if (!upgrades) errors.push(...(await errorsOnRunningVersion(desired, live)));
+    for (const error of await withoutAccepted(errors, desired, live)) findings.push(toFinding(name, error));
+  }
+  return findings;
+}
+
+/** Reports the validation errors of a machine's first config, and what can break its boot. */
+export function gateFirstConfig({ node, notes, config }: DesiredNode): readonly GateFinding[] {
+  const errors = notes.filter(({ severity }) => severity === "error").map((error) => toFinding(node.name, error));
+  const warnings = warnOfBootDangers({ node, config }).map((note): GateFinding => {
+    return { ...toFinding(node.name, note), code: "dangerous_change", severity: "warning", message: note.message };
+  });
+  return [...errors, ...warnings];
+}
+
+async function errorsOnRunningVersion(desired: DesiredNode, { version }: LiveNode): Promise<readonly Note[]> {
+  if (minorsBetween(version, desiredTarget(desired).version ?? "") === 0) return [];
+  const hint = `The node runs Talos ${version}. If the config is for another version, run \`sync\`.`;
+  return (await errorsOn(version, desired.config, desired.node)).map((error) => ({ ...error, hint }));
+}
+
+/** If the node already runs a config with the same error, Talos accepts it. Our mistake must not block a repair. */
+async function withoutAccepted(errors: readonly Note[], { node }: DesiredNode, live: LiveNode) {
+  if (errors.length === 0) return [];
+  const accepted = await errorsOn(live.version, parseLiveConfig(node, live).config, node);
+  return errors.filter((error) => !accepted.some(({ message }) => message === error.message));
+}
+
+async function errorsOn(talosVersion: string, config: MachineConfig, { role }: Node): Promise<readonly Note[]> {
+  return (await validateConfig(config, { talosVersion, role })).filter(({ severity }) => severity === "error");
+}
+
+function toFinding(node: string, { message, location, hint = "Run `talos-chatops validate`." }: Note): GateFinding {
+  const evidence = location === undefined ? [] : [formatLocation(location)];
+  return { code: "config_invalid", severity: "error", message: `Invalid config: ${message}`, evidence, hint, node };
+}

@@ -1,0 +1,102 @@
+/** Requires consent for the dangerous changes in a plan. `diff/dangers/` lists them. */
+
+import pMap from "p-map";
+import { isCustomInstaller } from "../../../config/images/image-reference.ts";
+import { atLeast } from "../../../config/images/talos-version.ts";
+import { parseLiveConfig } from "../../../diff/compare-node.ts";
+import { findDangers } from "../../../diff/dangers/find-dangers.ts";
+import type { LiveReading } from "../../../diff/live-nodes.ts";
+import type { GateFinding } from "../../../health/gate.ts";
+import { minorsBetween } from "../../../health/gates/gate-versions.ts";
+import type { NodeIntent } from "../../../health/intent.ts";
+import { runningComponents } from "../../../health/kubernetes-objects.ts";
+import { requireConsent } from "../../../health/require-consent.ts";
+import { concurrencyOf } from "../../../plan/open-revision.ts";
+import { memoize } from "../../../shared/memoize.ts";
+import { unread } from "../planning/choose-works.ts";
+import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
+import type { PreparePorts } from "../planning/operation-spec.ts";
+import { unplannable } from "./gate-plan.ts";
+
+/** Gives one finding for each kind of danger, with the nodes as its evidence. */
+export async function gateDangers(
+  plan: ExecutablePlan,
+  inputs: PlanInputs,
+  ports: PreparePorts,
+): Promise<readonly GateFinding[]> {
+  const { intent, prepared } = plan;
+  const changing = new Set(prepared.nodes.filter(({ unchanged }) => !unchanged).map(({ node }) => node.name));
+  const nodes = intent.nodes.filter(({ node }) => changing.has(node.name));
+  // The Image Factory builds its installers for all architectures.
+  const architecturesOf = memoize(async (image) =>
+    isCustomInstaller(image) ? ports.access.registry.architecturesOf(image, inputs.revision.context) : undefined,
+  );
+  const examine = async (one: NodeIntent) => ({
+    node: one.node,
+    dangers: await dangersOf(one, plan, inputs, ports, architecturesOf),
+  });
+  const examined = await pMap(nodes, examine, { concurrency: concurrencyOf(ports) });
+
+  const unanswered = examined.filter(({ dangers }) => dangers === undefined);
+  const found = examined.flatMap(({ node, dangers = [] }) => dangers.map((danger) => ({ ...danger, node })));
+  const findings = [...Map.groupBy(found, ({ rule }) => rule)].map(([{ consent, change, reason }, dangers]) => {
+    const evidence = dangers.map(({ node, place }) => `${node.name}: ${place}`);
+    return requireConsent(
+      consent,
+      { code: "dangerous_change", message: change, evidence, hint: reason },
+      intent.consents,
+    );
+  });
+
+  return [
+    ...unanswered.map(({ node }) => unplannable(node.name, unread(node))),
+    ...findings,
+    ...gateKubernetesDowngrade(plan, inputs),
+  ];
+}
+
+/** @returns undefined if the node doesn't answer */
+async function dangersOf(
+  { node, target }: NodeIntent,
+  plan: ExecutablePlan,
+  { bound, revision }: PlanInputs,
+  { access }: PreparePorts,
+  architecturesOf: (image: string) => Promise<readonly string[] | undefined>,
+) {
+  const { desired, live: known } = bound.evidence.get(node.name) ?? {};
+  const config = known && plan.intent.traits.appliesConfig ? desired?.config : undefined;
+  if (config === undefined && target?.image === undefined) return [];
+
+  const reading: LiveReading = known
+    ? { kind: "read", live: known }
+    : await access.liveNodes.read(node, revision.context);
+  if (reading.kind === "problem") return undefined;
+
+  const { config: active } = parseLiveConfig(node, reading.live);
+  const bootConfig = config && bootsWithDesired(node.name, plan) ? config : active;
+  const architectures = target?.image === undefined ? undefined : await architecturesOf(target.image);
+  const change = { config, image: target?.image, schematic: target?.schematic, bootConfig, architectures };
+  return findDangers(node, { ...reading.live, config: active }, change);
+}
+
+/** Whether a sync applies the node's config before its first upgrade, or together with it. */
+function bootsWithDesired(name: string, { rounds = [] }: ExecutablePlan): boolean {
+  const kinds = rounds.filter(({ nodes }) => nodes.includes(name)).map(({ kind }) => kind);
+  const [first, ...later] = kinds.filter((kind) => kind === "config" || kind === "nodes" || kind === "talos");
+  return first === "config" || (first === "nodes" && !later.includes("config"));
+}
+
+/** Undoing an upgrade that only some components got needs no consent. Another gate refuses an older minor version. */
+function gateKubernetesDowngrade({ intent, rounds }: ExecutablePlan, { observation: { kubernetes } }: PlanInputs) {
+  const versions = rounds?.flatMap((round) => (round.kind === "kubernetes" ? [round.version] : []));
+  const target = intent.kubernetesVersion ?? versions?.at(-1);
+  if (target === undefined || kubernetes.kind !== "read") return [];
+
+  const running = [...new Set(runningComponents(kubernetes.facts).map(({ version }) => version))];
+  const isNewerPatch = (version: string) => minorsBetween(version, target) === 0 && !atLeast(target, version);
+  if (running.length === 0 || !running.every(isNewerPatch)) return [];
+
+  const message = `Kubernetes ${target} is older than the running ${running.join(", ")}`;
+  const hint = "Check that the repository isn't behind the cluster.";
+  return [requireConsent("downgrade", { code: "dangerous_change", message, evidence: [], hint }, intent.consents)];
+}

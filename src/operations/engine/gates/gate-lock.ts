@@ -1,0 +1,75 @@
+/** Shows in the plan what the cluster lock and its journal would say to the operation. */
+
+import type { GateFinding } from "../../../health/gate.ts";
+import type { OperationTraits } from "../../../health/intent.ts";
+import type { ClusterObservation } from "../../../health/observation.ts";
+import type { Waiting } from "../../../health/probes.ts";
+import { UserError } from "../../../shared/errors.ts";
+import type { LockState } from "../../ports/cluster-lock.ts";
+import type { ExecutablePlan } from "../planning/executable-plan.ts";
+import type { ReadAccess } from "../planning/operation-spec.ts";
+import { repairsApi } from "../planning/plan-repair.ts";
+import { gateUnfinished } from "./gate-unfinished.ts";
+
+export type LockReading = LockState | { readonly kind: "unreadable"; readonly cause: string };
+
+/** Reads the lock, unless the observation shows that the call would only wait for its timeout. */
+export async function readLock(
+  { kubernetes }: ClusterObservation,
+  { lock }: ReadAccess,
+  waiting: Waiting,
+): Promise<LockReading> {
+  if (kubernetes.kind === "problem") return { kind: "unreadable", cause: kubernetes.problem.message };
+
+  try {
+    return await lock.read(waiting);
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return { kind: "unreadable", cause: error.message };
+  }
+}
+
+/** Only a warning, or a forged journal could block a repair. */
+export const invalidJournal = {
+  code: "journal_invalid",
+  severity: "warning",
+  message: "The journal in the Lease is ignored: it was edited, is out of date, or was signed under another Talos CA",
+  evidence: [],
+  hint: "Check `status` for cordoned nodes. Unless you have rotated the CA, find out who wrote to the Lease.",
+} as const satisfies GateFinding;
+
+/** Reports a lock that can't be acquired, and an unfinished operation. A running operation only delays the start. */
+export function gateLock(plan: ExecutablePlan, lock: LockReading): readonly GateFinding[] {
+  if (plan.intent.traits.lock === "none") return [];
+  if (lock.kind === "unreadable") return gateUnreadable(plan, lock.cause);
+  if (lock.kind === "operation" && !lock.expired) return [];
+  if (lock.kind !== "person") return lock.hasInvalidJournal ? [invalidJournal] : gateUnfinished(plan, lock.record);
+
+  const message = `${lock.holder.name} has locked the cluster`;
+  return [{ code: "lock_held", severity: "error", message, evidence: [], hint: "Ask them, or run `unlock`." }];
+}
+
+function gateUnreadable(plan: ExecutablePlan, cause: string): readonly GateFinding[] {
+  const { command } = plan.prepared;
+  const finding = { code: "lock_unavailable", evidence: [cause] } as const;
+  if (plan.intent.traits.lock === "late") return [];
+
+  if (command.withoutLock) {
+    return [{ ...finding, severity: "warning", message: "This operation runs without the cluster lock" }];
+  }
+  if (repairsApi(plan)) {
+    const message = "No Kubernetes API server runs, so the repair starts without the cluster lock";
+    const hint = "It waits a minute for the API first, and acquires the lock as soon as the API is back.";
+    return [{ ...finding, severity: "warning", message, hint }];
+  }
+
+  const message = "The cluster lock needs the Kubernetes API, which doesn't answer";
+  return [{ ...finding, severity: "error", message, hint: unavailableHint(plan.intent.traits) }];
+}
+
+/** Says what to do if the command can't reach the lock. */
+export function unavailableHint({ lock }: OperationTraits): string {
+  const check = "Check that this machine reaches the Kubernetes API.";
+  if (lock !== "optional") return check;
+  return `${check} If no one else is changing the cluster, you can add \`--without-lock\`.`;
+}

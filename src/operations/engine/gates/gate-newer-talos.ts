@@ -1,0 +1,33 @@
+import { firstUnknownVersion } from "../../../config/fields/find-field.ts";
+import { parseImageReference } from "../../../config/images/image-reference.ts";
+import { atLeast } from "../../../config/images/talos-version.ts";
+import { kubernetesRange } from "../../../config/validation/kubernetes-matrix.ts";
+import type { GateFinding } from "../../../health/gate.ts";
+import { factsIn } from "../../../health/observe-cluster.ts";
+import type { ExecutablePlan } from "../planning/executable-plan.ts";
+
+/** Names what an upgrade can't check, because it involves a Talos that is newer than our tables. */
+export function gateNewerTalos({ intent, prepared, rounds = [] }: ExecutablePlan): readonly GateFinding[] {
+  const steps = rounds.flatMap((round) => (round.kind === "talos" ? [round.version] : []));
+  const changesKubernetes = intent.kubernetesVersion !== undefined || rounds.some(({ kind }) => kind === "kubernetes");
+  const reached = intent.nodes.flatMap(({ node, target }) => {
+    if (target?.image !== undefined) return parseImageReference(target.image)?.tag ?? [];
+    return changesKubernetes ? (factsIn(prepared.observation, node.name)?.version ?? []) : [];
+  });
+
+  const unchecked = [...new Set([...steps, ...reached])].filter((version) => kubernetesRange(version) === undefined);
+  const guessed = steps.filter((version) => atLeast(version, firstUnknownVersion));
+  const base = { code: "version_unchecked", severity: "warning", evidence: [] } as const;
+  return [
+    ...unchecked.map((version) => ({
+      ...base,
+      message: `Cannot check which Kubernetes versions Talos ${version} supports`,
+      hint: "Read Talos' support matrix, or update talos-chatops.",
+    })),
+    ...guessed.map((version) => ({
+      ...base,
+      message: `The sync passes through Talos ${version}, because talos-chatops knows no later patch release`,
+      hint: "To choose the patch release yourself, sync one minor version at a time.",
+    })),
+  ];
+}

@@ -1,0 +1,83 @@
+/** The gates that need the command, the diff or the runner's node. All others are in `health/gates/`. */
+
+import type { OperationCommand } from "../../../chatops/command.ts";
+import type { IdentifiedNode } from "../../../config/identify-nodes.ts";
+import { isStaged, pendingInstall } from "../../../diff/install-record.ts";
+import type { GateFinding } from "../../../health/gate.ts";
+import type { NodeIntent, OperationIntent } from "../../../health/intent.ts";
+import type { ClusterObservation, NodeFacts } from "../../../health/observation.ts";
+import { factsIn } from "../../../health/observe-cluster.ts";
+import type { UserError } from "../../../shared/errors.ts";
+import { chooseRebootMode } from "../planning/choose-works.ts";
+import type { OperationSpec } from "../planning/operation-spec.ts";
+import type { RunnerNode } from "../planning/order-nodes.ts";
+
+export function gateUnidentified(nodes: readonly IdentifiedNode[]): readonly GateFinding[] {
+  return nodes.flatMap((node) => ("error" in node ? [unplannable(node.name, node.error)] : []));
+}
+
+export function unplannable(node: string, { code: cause, message, hint }: UserError): GateFinding {
+  const code = cause === "unreachable" ? "node_unreachable" : "config_invalid";
+  return { code, severity: "error", message, evidence: [], ...(hint && { hint }), node };
+}
+
+/** A run that takes down its own node is interrupted. */
+export function gateRunnerNode({ nodes }: OperationIntent, place: RunnerNode): readonly GateFinding[] {
+  const disrupted = nodes.filter(({ disrupts }) => disrupts).length;
+  if (place.kind !== "unknown" || disrupted === 0) return [];
+  const message = "The runner is on an unknown node of this cluster and may take itself down";
+  const hint = "Set NODE_NAME in the runner's pod from status.hostIP or spec.nodeName.";
+  const evidence = [`${disrupted} ${disrupted === 1 ? "node goes" : "nodes go"} down`];
+  return [{ code: "runner_place_unknown", severity: disrupted > 1 ? "error" : "warning", message, evidence, hint }];
+}
+
+/** The limits of Talos that apply only to one operation. */
+export interface TalosLimits {
+  /** Checks a node that changes. */
+  readonly gateNode?: ((intent: NodeIntent, facts: NodeFacts) => readonly GateFinding[]) | undefined;
+  /** Talos reboots the node by itself, so no power cycle can be requested. */
+  readonly ignoresRebootMode?: boolean;
+}
+
+/** Finds work that Talos would refuse or do differently, before any node is drained. */
+export function gateTalosLimits(
+  { command, cluster }: OperationSpec,
+  planned: readonly NodeIntent[],
+  observation: ClusterObservation,
+  limits: TalosLimits = {},
+): readonly GateFinding[] {
+  return planned.flatMap((intent) => {
+    const facts = factsIn(observation, intent.node.name);
+    if (facts === undefined) return [];
+    return [
+      ...gateContainer(intent, facts),
+      ...(limits.gateNode?.(intent, facts) ?? []),
+      ...(chooseRebootMode(command, intent.node, cluster) === "powercycle"
+        ? gatePowerCycle(intent, command, facts, limits)
+        : []),
+    ];
+  });
+}
+
+function gateContainer({ node, disrupts, target }: NodeIntent, { platform }: NodeFacts): readonly GateFinding[] {
+  if (platform !== "container" || (!disrupts && target === undefined)) return [];
+  const message = `${node.name} runs in a container, where Talos can't reboot, shut down, upgrade or wipe partitions`;
+  const hint = `Restart or replace the container instead. To change its config first, use \`apply ${node.name} --mode staged\`.`;
+  return [{ code: "platform_unsupported", severity: "error", message, evidence: [], hint, node: node.name }];
+}
+
+/** Warns if the node can't get the power cycle that was asked for. */
+function gatePowerCycle(
+  { node, disrupts, target }: NodeIntent,
+  command: OperationCommand,
+  facts: NodeFacts,
+  { ignoresRebootMode }: TalosLimits,
+): readonly GateFinding[] {
+  const discards = target !== undefined && pendingInstall(facts) !== undefined && !isStaged(facts, target);
+  const usesKexec = discards || (ignoresRebootMode && disrupts);
+  if (!usesKexec) return [];
+  const message = `${node.name} may reboot with kexec: Talos has no power cycle option for this ${command.name}`;
+  const hint =
+    'Turn kexec off first if the node hangs in it: set `kernel.kexec_load_disabled: "1"` in `machine.sysctls`.';
+  return [{ code: "powercycle_unsupported", severity: "warning", message, evidence: [], hint, node: node.name }];
+}

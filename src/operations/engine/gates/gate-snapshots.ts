@@ -1,0 +1,31 @@
+/** Shows in the plan that a snapshot couldn't be saved or restored. */
+import type { Cluster } from "../../../cluster/cluster.ts";
+import type { GateFinding } from "../../../health/gate.ts";
+import type { NodeIntent } from "../../../health/intent.ts";
+import type { SnapshotProblem, StoredSnapshot } from "../../ports/snapshot-store.ts";
+
+/** Checks whether a snapshot comes before this work: a control plane node goes down or gets another image. */
+export function needsSnapshot({ snapshots }: Cluster, changing: readonly NodeIntent[]): boolean {
+  const risksEtcd = ({ node, disrupts, target }: NodeIntent) =>
+    node.role === "controlplane" && (disrupts || target !== undefined);
+  return snapshots.beforeControlPlanes && changing.some(risksEtcd);
+}
+
+/** Turns the problem into a finding. It only warns of a secret that the approved job may get. */
+export function gateSnapshot(problem: SnapshotProblem | undefined): readonly GateFinding[] {
+  if (problem === undefined) return [];
+
+  const { message, hint = "" } = problem.error;
+  const finding = { code: "snapshot_refused", evidence: [], hint } as const;
+  if (problem.isCertain) return [{ ...finding, severity: "error", message }];
+  return [{ ...finding, severity: "warning", message: `${message} in this job. The approved job needs it` }];
+}
+
+/** Warns of a snapshot that anyone could have made. Only its name can select such a file. */
+export function gateUnsigned({ name, signed }: StoredSnapshot): readonly GateFinding[] {
+  if (signed) return [];
+
+  const message = `The snapshot ${name} isn't signed by this cluster, so its origin and age are unknown`;
+  const hint = "Restore it only if you know who made it, for example with talosctl or before a CA rotation.";
+  return [{ code: "snapshot_unsigned", severity: "warning", message, evidence: [], hint }];
+}

@@ -1,0 +1,81 @@
+/** Finds the disks that a config's install section selects, by the same rules as Talos. */
+import { Environment } from "@marcbachmann/cel-js";
+import { UnsignedInt } from "@marcbachmann/cel-js/evaluator";
+import { matchGlob } from "../../../chatops/select-nodes.ts";
+import { parseByteSize } from "../../../config/fields/parse-scalar.ts";
+import { type ConfigNode, nodeAt, scalarAt } from "../../../config/tree/config-node.ts";
+import { type MachineConfig, rootDocument } from "../../../config/tree/machine-config.ts";
+import { Secret } from "../../../config/tree/secret.ts";
+import type { DiskSpec, MachineDisk } from "../../../health/bare-machine.ts";
+import { UserError } from "../../../shared/errors.ts";
+
+/** Talos installs on the first one. @throws UserError `config_invalid` */
+export function matchInstallDisks(config: MachineConfig, disks: readonly MachineDisk[]): readonly MachineDisk[] {
+  const unattended = config.documents.find(({ id }) => id.kind === "UnattendedInstallConfig")?.root;
+  const expression = textAt(unattended, "provisioning.diskSelector.match");
+  const install = nodeAt(rootDocument(config)?.root, "machine.install");
+  const [selector, path] = [nodeAt(install, "diskSelector"), textAt(install, "disk")];
+  return disks.filter(({ spec }) => {
+    if (expression !== undefined) return matchesExpression(expression, spec);
+    if (selector !== undefined) return matchesSelector(selector, spec);
+    return path !== undefined && [spec.dev_path, ...spec.symlinks].includes(path);
+  });
+}
+
+export function textAt(root: ConfigNode | undefined, path: string): string | undefined {
+  const scalar = scalarAt(root, path);
+  return scalar?.value instanceof Secret ? scalar.value.reveal() : scalar?.text;
+}
+
+function matchesSelector(selector: ConfigNode, disk: DiskSpec): boolean {
+  const { model, serial, modalias, uuid, wwid, bus_path: busPath, transport, rotational } = disk;
+  if (transport === "" || disk.readonly || disk.cdrom) return false;
+  const types: Readonly<Record<string, boolean>> = {
+    nvme: transport === "nvme",
+    sd: transport === "mmc",
+    hdd: rotational,
+    ssd: !rotational,
+  };
+  const [type, size] = [textAt(selector, "type"), textAt(selector, "size")];
+  return (
+    Object.entries({ model, serial, modalias, uuid, wwid, busPath }).every(([key, value]) =>
+      glob(textAt(selector, key) ?? "*", value),
+    ) &&
+    (type === undefined || types[type] === true) &&
+    (size === undefined || matchesSize(size, disk.size))
+  );
+}
+
+/** In Talos, `?` is an ordinary character. */
+const glob = (pattern: string, text: string) => matchGlob(pattern.replaceAll("?", "\0"), text.replaceAll("?", "\0"));
+
+function matchesSize(condition: string, bytes: number): boolean {
+  const [, operator = "==", size = ""] = /^(>=|<=|==|>|<)?\s*(.*)$/.exec(condition.trim()) ?? [];
+  const limit = parseByteSize(size);
+  return limit !== undefined && operator.includes("<=>".charAt(Math.sign(bytes - Math.floor(limit)) + 1));
+}
+
+const units = "kB MB GB TB PB EB KiB MiB GiB TiB PiB EiB".split(" ");
+
+function matchesExpression(expression: string, disk: DiskSpec): boolean {
+  const environment = new Environment({ unlistedVariablesAreDyn: true }).registerFunction(
+    "glob(string, string): bool",
+    glob,
+  );
+  try {
+    return (
+      environment.evaluate(expression, {
+        ...Object.fromEntries(units.map((unit) => [unit, new UnsignedInt(parseByteSize(`1${unit}`) ?? 0)])),
+        disk: { ...disk, size: new UnsignedInt(disk.size) },
+        system_disk: false,
+      }) === true
+    );
+  } catch (cause) {
+    const hint = "Select the disk by its serial, model, wwid, size or path.";
+    throw new UserError("Cannot evaluate the disk selector of UnattendedInstallConfig", {
+      code: "config_invalid",
+      hint,
+      cause,
+    });
+  }
+}

@@ -1,0 +1,230 @@
+/** Plans the first config for machines in maintenance mode: which machine gets it, and which disk it overwrites. */
+
+import type { Node } from "../../../cluster/cluster.ts";
+import { desireNodes, resolveDesired } from "../../../config/desire-nodes.ts";
+import type { DesiredNode } from "../../../config/desired-node.ts";
+import { scalarAt } from "../../../config/tree/config-node.ts";
+import { encodeMachineConfig, rootDocument } from "../../../config/tree/machine-config.ts";
+import { canonicalText } from "../../../diff/compare-trees.ts";
+import type { BareMachine, DiskVolume, MachineDisk, MachineReading } from "../../../health/bare-machine.ts";
+import type { GateCode, GateFinding } from "../../../health/gate.ts";
+import { gateImages } from "../../../health/gates/gate-images.ts";
+import { desiredTarget } from "../../../health/intent.ts";
+import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
+import type { Revision } from "../../../plan/open-revision.ts";
+import type { Redactor } from "../../../redaction/create-redactor.ts";
+import { UserError } from "../../../shared/errors.ts";
+import { type Install, identityOf } from "../../steps/send-first-config.ts";
+import { gateFirstConfig } from "../gates/gate-configs.ts";
+import { unplannable } from "../gates/gate-plan.ts";
+import type { ReadAccess } from "../planning/operation-spec.ts";
+import { gateHostnames } from "./gate-hostnames.ts";
+import { matchInstallDisks } from "./match-install-disks.ts";
+
+export interface InstallPlan {
+  readonly installs: readonly Install[];
+  readonly findings: readonly GateFinding[];
+  /** An error for each node that is neither readable nor in maintenance mode. It may be installing right now. */
+  readonly missing: readonly GateFinding[];
+  /** For the digest, below `pending/`. */
+  readonly pending: Readonly<Record<string, string>>;
+}
+
+export interface InstallSource {
+  readonly revision: Revision;
+  readonly access: ReadAccess;
+  readonly redactor: Redactor;
+  readonly observation: ClusterObservation;
+}
+
+/** Skips the nodes that already accept the cluster's credentials. */
+export async function planInstalls(observed: readonly ObservedNode[], source: InstallSource): Promise<InstallPlan> {
+  const {
+    access,
+    revision: { cluster, context },
+  } = source;
+  const unread = observed.filter(({ reading }) => reading.kind !== "read");
+  const inspected = await Promise.all(
+    unread.map(async (one) => ({ ...one, found: await access.machines.inspect(one.node, context) })),
+  );
+  const bare = inspected.flatMap(({ node, found }) =>
+    found.kind === "maintenance" ? [{ node, machine: found.machine }] : [],
+  );
+  const built = await desireNodes(
+    cluster,
+    bare.map(({ node }) => node),
+    context,
+    { concurrency: 8 },
+  );
+  const desired = await resolveDesired(built, access.stores, context.signal);
+  const plans = await Promise.all(
+    bare.map(async ({ node, machine }, index): Promise<Partial<InstallPlan>> => {
+      try {
+        const one = desired[index];
+        if (one?.kind !== "built") throw one?.error;
+        return await planInstall(one.desired, machine, source);
+      } catch (error) {
+        if (!(error instanceof UserError)) throw error;
+        return { findings: [unplannable(node.name, error)] };
+      }
+    }),
+  );
+  const configs = desired.flatMap((one) => (one.kind === "built" ? [one.desired] : []));
+  const installs = plans.flatMap((plan) => plan.installs ?? []);
+  return {
+    installs,
+    findings: [
+      ...plans.flatMap((plan) => plan.findings ?? []),
+      ...gateHostnames(configs, source.observation),
+      ...gateFingerprints(installs),
+      ...configs.flatMap(gateFirstConfig),
+    ],
+    missing: inspected.flatMap((one) => gateMissing(one, one.found)),
+    pending: Object.assign({}, ...plans.map(({ pending }) => pending)),
+  };
+}
+
+async function planInstall(
+  desired: DesiredNode,
+  machine: BareMachine,
+  { access, redactor, revision }: InstallSource,
+): Promise<Partial<InstallPlan>> {
+  const { node, config } = desired;
+  const target = desiredTarget(desired);
+  redactor.addSource(config, "trusted");
+  redactor.learn(config);
+  for (const token of [machine.fingerprint, target.schematicId, ...machine.disks.map(({ spec }) => spec.serial)])
+    if (token) redactor.allow(token);
+  requireRole(desired);
+  const needsInstall = machine.systemDisk === undefined && !machine.isContainer;
+  const matches = needsInstall
+    ? matchInstallDisks(config, machine.disks)
+    : machine.disks.filter(({ spec }) => spec.dev_path === machine.systemDisk);
+  const [disk] = matches;
+  const findings = [
+    ...(machine.isContainer ? [] : gateDisks(node, machine, matches)),
+    ...gateKeptVersion(node, machine, target.version),
+    ...(needsInstall ? await gateImages({ nodes: [{ node, target }] }, access.registry, revision.context) : []),
+  ];
+  if (disk?.volumes === undefined && !machine.isContainer) return { findings };
+  const bytes = Buffer.from(encodeMachineConfig(config, { secrets: "reveal" }));
+  return {
+    installs: [{ node, config: bytes, machine, disk, ...describeInstall(node, disk, needsInstall) }],
+    findings,
+    pending: {
+      [`machine/${node.name}`]: identityOf(machine),
+      [`desired/${node.name}`]: config.documents.map(({ root }) => canonicalText(root, "names")).join("\n"),
+    },
+  };
+}
+
+/** Permissions and gates go by the role. A machine of the type `init` would start its own etcd cluster. */
+function requireRole({ node, config }: DesiredNode): void {
+  if (scalarAt(rootDocument(config)?.root, "machine.type")?.text === node.role) return;
+  throw new UserError(`The config of ${node.name} doesn't match its role`, {
+    code: "config_invalid",
+    hint: `Set machine.type to ${node.role}.`,
+  });
+}
+
+function gateDisks(
+  { name, role }: Node,
+  machine: BareMachine,
+  matches: readonly MachineDisk[],
+): readonly GateFinding[] {
+  const [disk] = matches;
+  const evidence = (disk ? matches : machine.disks.filter(({ spec }) => !spec.readonly)).map(describeDisk);
+  const report = (code: GateCode, severity: GateFinding["severity"], message: string, hint: string) => [
+    { code, severity, message, evidence, hint, node: name },
+  ];
+  const select = "Set `machine.install.diskSelector.serial` to the serial number of the right disk.";
+  if (disk === undefined)
+    return report("disk_not_found", "error", `The config of ${name} selects none of its disks`, select);
+  if (disk.volumes === undefined)
+    return report("disk_not_found", "error", `${name} hasn't read its install disk yet`, "Try again in a minute.");
+  if (matches.length > 1)
+    return report(
+      "disk_ambiguous",
+      "warning",
+      `The config of ${name} selects ${matches.length} disks, and Talos takes the first`,
+      select,
+    );
+  const keepsData =
+    machine.systemDisk &&
+    disk.volumes.some(({ label, format }) => ["EPHEMERAL", "ETCD"].includes(label) && format !== "");
+  if (!keepsData || role === "worker") return [];
+  return report(
+    "disk_not_empty",
+    "warning",
+    `${name} can't join if old etcd data is left on its EPHEMERAL or ETCD partition`,
+    "Boot the ISO and select its reset entry to wipe the disk.",
+  );
+}
+
+/** A first config installs nothing on a disk that has Talos. */
+function gateKeptVersion(
+  { name }: Node,
+  { systemDisk, version }: BareMachine,
+  desired: string | undefined,
+): readonly GateFinding[] {
+  if (systemDisk === undefined || desired === undefined || version === desired) return [];
+
+  const message =
+    version === undefined
+      ? `${name} keeps its installed Talos, which may not be the repository's ${desired}`
+      : `${name} keeps Talos ${version}, but the repository has ${desired}`;
+  const hint = `Run \`sync ${name}\` when it has joined.`;
+  return [{ code: "version_kept", severity: "warning", message, evidence: [], hint, node: name }];
+}
+
+function gateFingerprints(installs: readonly Install[]): readonly GateFinding[] {
+  if (installs.length === 0) return [];
+  const evidence = installs.map(({ node, machine }) => `${node.name} at ${machine.endpoint}: ${machine.fingerprint}`);
+  if (new Set(installs.map(({ machine }) => machine.fingerprint)).size < installs.length) {
+    const hint = "Correct their addresses, or `maintenanceAddresses` in the settings.";
+    return [{ code: "node_identity", severity: "error", message: "Two nodes are the same machine", evidence, hint }];
+  }
+  const message = "A machine in maintenance mode can't prove who it is, and its config has the cluster's secrets";
+  const hint = "Check the address, and compare the fingerprint with the one on the machine's console.";
+  return [{ code: "machine_unverified", severity: "warning", message, evidence, hint }];
+}
+
+function gateMissing({ node: { name }, reading }: ObservedNode, found: MachineReading): readonly GateFinding[] {
+  if (found.kind === "maintenance") return [];
+  const finding = { code: "machine_not_found", severity: "error", node: name } as const;
+  if (found.kind === "unreachable") {
+    const hint =
+      "Boot the machine from the Talos ISO. If its console shows another address, add that to `maintenanceAddresses` in the settings.";
+    return [{ ...finding, message: `No machine answers for ${name}`, evidence: [found.message], hint }];
+  }
+  const evidence = reading.kind === "problem" ? [reading.problem.message] : [];
+  const hint =
+    "Wait if it is booting. Otherwise check the address and the talosconfig: it may belong to another cluster.";
+  return [{ ...finding, message: `The machine for ${name} has a config, but can't be read`, evidence, hint }];
+}
+
+function describeInstall({ name }: Node, disk: MachineDisk | undefined, needsInstall: boolean) {
+  if (disk === undefined) return { summary: "gets its config", consequences: [] };
+  const [title, volumes] = [describeDisk(disk), disk.volumes?.map(describeVolume).join(", ")];
+  if (!needsInstall) {
+    const consequences = [`${name} keeps its installed Talos, and takes over ${title}: ${volumes}.`];
+    return { summary: `uses the installed Talos on ${title}`, consequences };
+  }
+  return {
+    summary: `installs Talos on ${volumes ? "" : "the empty disk "}${title}`,
+    consequences: volumes ? [`${name} loses all data on ${title}: ${volumes}.`] : [],
+  };
+}
+
+function describeDisk({ spec: { dev_path, model, serial, size } }: MachineDisk): string {
+  return `${dev_path} (${[model, serial && `serial ${serial}`, sizeText(size)].filter(Boolean).join(", ")})`;
+}
+
+function describeVolume({ device, label, format, bytes }: DiskVolume): string {
+  return `${label || device} (${[format, bytes === 0 ? "unknown content" : sizeText(bytes)].filter(Boolean).join(", ")})`;
+}
+
+/** In decimal units, as on a disk's label. */
+function sizeText(bytes: number): string {
+  return bytes < 1e9 ? `${Math.round(bytes / 1e6)} MB` : `${Math.round(bytes / 1e9)} GB`;
+}

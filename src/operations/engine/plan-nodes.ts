@@ -1,0 +1,121 @@
+/** Plans an operation that goes through its nodes one by one. */
+
+import type { RebootMode } from "../../chatops/command.ts";
+import type { Node } from "../../cluster/cluster.ts";
+import type { NodeEvidence } from "../../diff/digest-plan.ts";
+import type { NodeDiff } from "../../diff/node-diff.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import { gateImages } from "../../health/gates/gate-images.ts";
+import { gateOperation } from "../../health/gates/gate-operation.ts";
+import type { NodeIntent } from "../../health/intent.ts";
+import type { NodeFacts } from "../../health/observation.ts";
+import { factsIn, publicTokens } from "../../health/observe-cluster.ts";
+import type { Waiting } from "../../health/probes.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { NodeWork } from "../execution/node-work.ts";
+import type { TalosLimits } from "./gates/gate-plan.ts";
+import { gateRunnerNode, gateTalosLimits, unplannable } from "./gates/gate-plan.ts";
+import { needsSnapshot } from "./gates/gate-snapshots.ts";
+import type { BoundPlan } from "./planning/bind-plan.ts";
+import { bindParts } from "./planning/bind-plan.ts";
+import type { ChosenWork } from "./planning/choose-works.ts";
+import { blockedNode, chooseDrain, chooseRebootMode, extraParts, unread } from "./planning/choose-works.ts";
+import type { ExecutablePlan, PlanInputs } from "./planning/executable-plan.ts";
+import { intentOf, toPrepared } from "./planning/executable-plan.ts";
+import type { OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
+import { withRepairs } from "./planning/plan-repair.ts";
+import { rollNodes } from "./rollout/roll-nodes.ts";
+
+export interface NodePlanner extends TalosLimits {
+  /** Plans one node. A UserError becomes a finding that blocks the operation. */
+  planNode(node: Node, known: NodeInputs): NodeWork;
+  /** From the operation's own gates. */
+  readonly findings?: readonly GateFinding[];
+}
+
+/** What is known about one node. */
+export interface NodeInputs {
+  /** Undefined if the node can't be read. */
+  readonly facts: NodeFacts | undefined;
+  readonly diff: NodeDiff | undefined;
+  readonly evidence: NodeEvidence | undefined;
+  readonly rebootMode: RebootMode;
+}
+
+/** Plans each selected node with the planner, and runs the gates for that work. */
+export async function planNodes(
+  spec: OperationSpec,
+  inputs: PlanInputs,
+  { access }: PreparePorts,
+  waiting: Waiting,
+  planner: NodePlanner,
+): Promise<ExecutablePlan> {
+  const { command, cluster } = spec;
+  const { traits, bound, observation, place } = inputs;
+  const works = inputs.ordered.map((node) => planOrBlock(node, planner, spec, inputs));
+  const changing = works.filter((work) => !work.unchanged).map((work) => work.intent);
+  const intent = withRepairs(
+    intentOf(command, traits, works, chooseDrain(command, cluster)),
+    changing,
+    inputs.repairable,
+  );
+
+  const targets = intent.nodes.flatMap(({ target }) => target ?? []);
+  for (const token of publicTokens(observation, targets)) bound.redactor.allow(token);
+
+  // These nodes only save a config that is already active.
+  const saving = changing.filter(
+    ({ node }) => traits.appliesConfig && bound.diffs.get(node.name)?.kind === "unchanged",
+  );
+  const others = changing.filter((one) => !saving.includes(one));
+  const findings = [
+    ...gateTalosLimits(spec, others, observation, planner),
+    ...gateOperation(observation, intent),
+    ...works.flatMap((work) => (work.blocked ? [unplannable(work.intent.node.name, work.blocked)] : [])),
+    ...(planner.findings ?? []),
+    ...gateRunnerNode(intent, place),
+    ...(await gateImages({ ...intent, nodes: changing }, access.registry, waiting)),
+  ];
+
+  const parts = [...extraParts(spec, intent, saving), ...imageParts(changing, bound)];
+  return {
+    prepared: toPrepared(command, bindParts(bound, parts), { observation, works, findings }),
+    intent,
+    nodes: inputs.nodes,
+    own: place.name,
+    takesSnapshot: needsSnapshot(cluster, changing),
+    needsChecks: intent.nodes.some(({ disrupts }) => disrupts),
+    changeNodes: (execution) => rollNodes(works, execution),
+  };
+}
+
+function planOrBlock(
+  node: Node,
+  planner: NodePlanner,
+  { command, cluster }: OperationSpec,
+  { bound, observation }: PlanInputs,
+): ChosenWork {
+  const diff = bound.diffs.get(node.name);
+  if (diff?.kind === "invalid") return blockedNode(node, diff.error);
+  if (diff?.kind === "unreachable") return blockedNode(node, unread(node));
+
+  try {
+    return planner.planNode(node, {
+      diff,
+      facts: factsIn(observation, node.name),
+      evidence: bound.evidence.get(node.name),
+      rebootMode: chooseRebootMode(command, node, cluster),
+    });
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return blockedNode(node, error);
+  }
+}
+
+/** Binds the approval to the images that get installed, unless a diff does that already. */
+function imageParts(changing: readonly NodeIntent[], { diffs }: BoundPlan) {
+  if (diffs.size > 0) return [];
+
+  const upgraded = changing.filter(({ target }) => target);
+  return upgraded.map(({ node, target }) => [`pending/image/${node.name}`, target?.image ?? ""] as const).sort();
+}

@@ -1,0 +1,86 @@
+/** Computes what an approval is bound to: the commit, command and nodes, and the diff if the operation uses it. */
+import type { Node } from "../../../cluster/cluster.ts";
+import { digestPlan, extendDigest, type NodeEvidence } from "../../../diff/digest-plan.ts";
+import type { NodeDiff } from "../../../diff/node-diff.ts";
+import type { Plan } from "../../../diff/plan.ts";
+import { planChanges } from "../../../plan/plan-changes.ts";
+import { createRedactor, type Redactor } from "../../../redaction/create-redactor.ts";
+import type { SafeNodeDiff, SafePlan } from "../../../redaction/redacted.ts";
+import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
+
+export interface BoundPlan {
+  readonly safe: SafePlan;
+  readonly digest: Plan["digest"];
+  readonly redactor: Redactor;
+  /** By node name. Empty if the operation doesn't use the desired config. */
+  readonly diffs: ReadonlyMap<string, NodeDiff>;
+  readonly evidence: ReadonlyMap<string, NodeEvidence>;
+}
+
+/** The diff of a node that could be read and rendered. */
+export type ComparedNode = Extract<SafeNodeDiff, { readonly kind: "changed" | "unchanged" }>;
+
+/** Compares the selected nodes with the repository, and binds the approval to that diff. */
+export async function planFromRepository(
+  { cluster, files, earlier, commandText, diff }: OperationSpec,
+  selectors: readonly string[],
+  { access, runner: _, ...ports }: PreparePorts,
+  signal: AbortSignal,
+): Promise<BoundPlan> {
+  const { liveNodes, stores } = access;
+  // The operation still needs the connections. The entry point closes them.
+  const openAccess = async () => ({ liveNodes, stores, close: () => undefined });
+  const request = { cluster, files, ...(earlier && { earlier }), selectors, command: commandText };
+  const { plan, safe, evidence, redactor } = diff ?? (await planChanges(request, { ...ports, openAccess }, { signal }));
+  return {
+    safe: { ...safe, nodes: safe.nodes.map(withoutGatedNotes) },
+    digest: plan.digest,
+    redactor,
+    diffs: new Map(plan.nodes.map((diff) => [diff.node.name, diff])),
+    evidence: new Map(evidence.map((one) => [one.name, one])),
+  };
+}
+
+/** Binds an approval to more parts, given by name and text. */
+export function bindParts(bound: BoundPlan, parts: readonly (readonly [string, string])[]): BoundPlan {
+  const digest = extendDigest(bound.digest.parts, Object.fromEntries(parts));
+  for (const hash of [digest.value, ...Object.values(digest.parts)]) bound.redactor.allow(hash);
+  return { ...bound, digest, safe: { ...bound.safe, digest: digest.value, digestParts: digest.parts } };
+}
+
+export function bind(
+  { cluster, files, commandText: command }: OperationSpec,
+  chosen: readonly (Pick<Node, "name"> & Partial<Node>)[],
+): BoundPlan {
+  const redactor = createRedactor();
+  redactor.addVisible([cluster.name, command, ...chosen.map(({ name }) => name)]);
+
+  const { revision } = files;
+  const places = Object.fromEntries(chosen.map(({ name, role, address }) => [`place/${name}`, `${role} ${address}`]));
+  const digest = digestPlan({ revision, command, nodes: chosen.map(({ name }) => ({ name })), more: places });
+  const plan: Plan = { cluster: cluster.name, revision, command, mode: "live", nodes: [], digest, notes: [] };
+  return { safe: redactor.plan(plan), digest, redactor, diffs: new Map(), evidence: new Map() };
+}
+
+const gatedNotes = [
+  "change_not_active",
+  "dangerous_change",
+  "secureboot_installer_lost",
+  "staged_upgrade",
+  "version_downgrade",
+];
+
+/** The gates report these, and know what the command allows and does. */
+function withoutGatedNotes(node: SafeNodeDiff): SafeNodeDiff {
+  return { ...node, notes: node.notes.filter(({ code }) => !gatedNotes.includes(code)) };
+}
+
+/** Creates the note for a difference that the command leaves as it is. */
+export function leftUndoneNote(code: string, message: string, { text }: Redactor): SafeNodeDiff["notes"][number] {
+  return {
+    code,
+    severity: "info",
+    message: text(message),
+    hint: text("Run `sync` to change both Talos and the config."),
+  };
+}

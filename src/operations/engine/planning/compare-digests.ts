@@ -1,0 +1,97 @@
+import type { PlanDigest } from "../../../diff/plan.ts";
+import type { Reason, StepName } from "../../state/operation.ts";
+import type { OperationRecord } from "../../state/operation-record.ts";
+import type { ApprovedPlan } from "./operation-spec.ts";
+
+/** Names the parts that differ, such as `live/talos-m01`. Returns `digest` if the approval has no parts. */
+export function changedParts({ digest, parts }: ApprovedPlan, now: PlanDigest): readonly string[] {
+  if (digest === now.value) return [];
+  const changed = parts === undefined ? [] : differing(parts, now.parts);
+  return changed.length === 0 ? ["digest"] : changed;
+}
+
+/** Steps that change neither the config nor the image. */
+const harmless: ReadonlySet<StepName> = new Set([
+  "check",
+  "cordon",
+  "drain",
+  "move-leader",
+  "pull",
+  "snapshot",
+  "uncordon",
+]);
+
+/** For `continue`. Ignores the live state of nodes that the operation itself has changed. */
+export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanDigest): readonly string[] {
+  const started = changedNodes(nodes);
+  return differing(digestParts, now.parts).filter((part) => {
+    const slash = part.indexOf("/");
+    const [kind, node] = [part.slice(0, slash), part.slice(slash + 1)];
+    // A resumed operation takes its repairs from the journal.
+    if (kind === "repair") return false;
+    // Objects change as the operation goes on. It writes only those that the approved parts name.
+    if (kind === "manifest") return false;
+    if (kind === "pending") return part in now.parts;
+    // Secrets are hashed with the live config, so they can be compared only while that is the same.
+    if (kind === "secrets" && digestParts[`live/${node}`] === now.parts[`live/${node}`]) return true;
+    return slash === -1 || kind === "desired" || kind === "place" || kind === "reboot" || !started.has(node);
+  });
+}
+
+export function changedNodes(nodes: OperationRecord["nodes"]): ReadonlySet<string> {
+  return new Set(
+    nodes.flatMap(({ name, steps = [], changedEarlier, sent }) =>
+      !changedEarlier && !sent && steps.every((step) => harmless.has(step)) ? [] : [name],
+    ),
+  );
+}
+
+function differing(before: Readonly<Record<string, string>>, now: Readonly<Record<string, string>>): readonly string[] {
+  const names = new Set([...Object.keys(before), ...Object.keys(now)]);
+  return [...names].filter((name) => before[name] !== now[name]).sort();
+}
+
+export function planChanged(parts: readonly string[]): Reason | undefined {
+  if (parts.length === 0) return undefined;
+  const message = `The plan differs from the approved one in ${describeParts(parts)}`;
+  return { code: "plan_changed", message, hint: "Run the command again and approve the new plan." };
+}
+
+const partTitles = new Map([
+  ["revision", "the commit"],
+  ["command", "the command"],
+  ["nodes", "the selected nodes"],
+  ["desired", "the desired config"],
+  ["live", "the live config"],
+  ["disk", "the saved config"],
+  ["secrets", "the secrets"],
+  ["image", "the image"],
+  ["journal", "the progress of the operation"],
+  ["kubernetes", "the Kubernetes components"],
+  ["stage", "the content"],
+  ["drain", "the drain settings"],
+  ["etcd", "the state of etcd"],
+  ["machine", "the machine or the disks"],
+  ["manifest", "the Kubernetes objects"],
+  ["member", "the etcd member"],
+  ["object", "the Node object"],
+  ["snapshot", "the snapshot"],
+  ["wipe", "the wipe"],
+  ["version", "the Kubernetes version"],
+  ["place", "the role or the address"],
+  ["repair", "the health"],
+  ["reboot", "the reboot mode"],
+]);
+
+/** `the live config of talos-m01, the commit` */
+export function describeParts(parts: readonly string[]): string {
+  const describe = ([kind = "", ...node]: readonly string[]) =>
+    partTitles.has(kind) ? [partTitles.get(kind), ...node].join(" of ") : "its digest";
+  // Secrets are hashed with the commit and the live config, so their part changes with those.
+  const isSideEffect = (part: string) =>
+    part.startsWith("secrets/") && (parts.includes("revision") || parts.includes(part.replace("secrets/", "live/")));
+  const names = parts
+    .filter((part) => !isSideEffect(part))
+    .map((part) => part.replace(/^pending\//, "").replace(/^manifest\/.*/, "manifest"));
+  return [...new Set(names)].map((name) => describe(name.split("/"))).join(", ");
+}

@@ -1,0 +1,121 @@
+/** A plan, together with the function that executes it. */
+
+import type { OperationCommand } from "../../../chatops/command.ts";
+import type { Node } from "../../../cluster/cluster.ts";
+import type { IdentifiedNode } from "../../../config/identify-nodes.ts";
+import { errorsFirst, type GateFinding } from "../../../health/gate.ts";
+import type { DrainPolicy, OperationIntent, OperationTraits } from "../../../health/intent.ts";
+import type { ClusterObservation } from "../../../health/observation.ts";
+import type { Revision } from "../../../plan/open-revision.ts";
+import type { Execution, ExecutionResult } from "../../execution/execution.ts";
+import type { PlannedWork } from "../../execution/node-work.ts";
+import type { Reason, SuggestedChange } from "../../state/operation.ts";
+import type { Round } from "../../state/operation-record.ts";
+import type { BoundPlan } from "./bind-plan.ts";
+import type { OperationPlan } from "./operation-spec.ts";
+import type { RunnerNode } from "./order-nodes.ts";
+
+export interface ExecutablePlan {
+  readonly prepared: OperationPlan;
+  readonly intent: OperationIntent;
+  /** All nodes of the cluster. */
+  readonly nodes: readonly Node[];
+  /** The runner's node. */
+  readonly own: string | undefined;
+  /** Whether the user's checks have to pass first. */
+  readonly needsChecks: boolean;
+  /** The nodes on which it replaces the change of a failed operation. */
+  readonly undone?: readonly string[] | undefined;
+  readonly takesSnapshot: boolean;
+  /** Its durations are stored for later estimates. */
+  readonly isTimed?: boolean | undefined;
+  readonly suggestedChange?: SuggestedChange;
+  /** Only for `sync`. */
+  readonly rounds?: readonly Round[];
+  /** Why nothing may be disrupted at this time. */
+  readonly closedWindow?: (now: number) => Reason | undefined;
+  changeNodes(execution: Execution): Promise<ExecutionResult>;
+}
+
+/** What was read from the repository and the cluster. */
+export interface PlanInputs {
+  readonly traits: OperationTraits;
+  readonly revision: Revision;
+  /** All nodes of the cluster. */
+  readonly nodes: readonly Node[];
+  /** The selected nodes, in execution order. */
+  readonly ordered: readonly Node[];
+  /** The damaged nodes. Undefined if the command repairs none. */
+  readonly repairable: readonly string[] | undefined;
+  readonly bound: BoundPlan;
+  readonly observation: ClusterObservation;
+  readonly place: RunnerNode;
+}
+
+export function isNode(node: IdentifiedNode): node is Node {
+  return !("error" in node);
+}
+
+export function intentOf(
+  command: OperationCommand,
+  traits: OperationTraits,
+  works: readonly PlannedWork[],
+  drain?: DrainPolicy,
+): OperationIntent {
+  const { acceptDowntime, allow = [], allowExtensionChange, withoutLock } = command;
+  return {
+    traits,
+    nodes: works.map(({ intent }) => intent),
+    consents: { acceptDowntime, allow: allowExtensionChange ? [...allow, "extensions"] : allow, withoutLock, drain },
+  };
+}
+
+interface PlanContent {
+  readonly observation: ClusterObservation;
+  readonly works: readonly PlannedWork[];
+  readonly findings: readonly GateFinding[];
+}
+
+export function toPrepared(
+  command: OperationCommand,
+  { safe, digest, evidence, redactor }: BoundPlan,
+  { observation, works, findings }: PlanContent,
+): OperationPlan {
+  const nodes = works.map(({ intent: { node, disrupts }, summary, unchanged }) => ({
+    node,
+    summary,
+    disruptive: disrupts,
+    unchanged,
+  }));
+  const changing = works
+    .filter(({ revertible, unchanged }) => revertible && !unchanged)
+    .map(({ intent }) => intent.node);
+  const canaries = changing.filter((node) => node === changing.find(({ role }) => role === node.role));
+
+  return {
+    command,
+    canaries,
+    safe,
+    digest,
+    evidence: [...evidence.values()],
+    observation,
+    nodes,
+    findings,
+    redactor,
+  };
+}
+
+/** Replaces the findings of a plan. Errors come first. */
+export function withFindings(plan: ExecutablePlan, findings: readonly GateFinding[]): ExecutablePlan {
+  return { ...plan, prepared: { ...plan.prepared, findings: withoutDuplicates(findings) } };
+}
+
+/** Both the plan and a gate report an unreachable node. */
+function withoutDuplicates(findings: readonly GateFinding[]): readonly GateFinding[] {
+  const seen = new Set<string>();
+  const once = findings.filter(({ code, node, message }) => {
+    const key = code === "node_unreachable" ? `${code} ${node ?? ""}` : `${code} ${message}`;
+    return seen.has(key) ? false : seen.add(key);
+  });
+  return errorsFirst(once);
+}

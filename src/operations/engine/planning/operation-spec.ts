@@ -1,0 +1,175 @@
+/** The input, ports and result of an operation. */
+
+import type { OperationCommand } from "../../../chatops/command.ts";
+import type { Cluster, Node } from "../../../cluster/cluster.ts";
+import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
+import type { ImageFactory } from "../../../config/schematic/image-factory.ts";
+import type { SecretStore } from "../../../config/secrets/secret-store.ts";
+import type { NodeEvidence } from "../../../diff/digest-plan.ts";
+import type { LiveNodes } from "../../../diff/live-nodes.ts";
+import type { PlanDigest } from "../../../diff/plan.ts";
+import type { MachineProbe } from "../../../health/bare-machine.ts";
+import type { GateFinding } from "../../../health/gate.ts";
+import type { ClusterObservation } from "../../../health/observation.ts";
+import type { ComponentProbe, ImageRegistry, KubernetesProbe, NodeProbe, ObjectProbe } from "../../../health/probes.ts";
+import type { PlanProgress, PlanResult } from "../../../plan/plan-changes.ts";
+import type { Redactor } from "../../../redaction/create-redactor.ts";
+import type { Safe } from "../../../redaction/redact-data.ts";
+import type { SafePlan } from "../../../redaction/redacted.ts";
+import type { ClusterLock, LockHolder } from "../../ports/cluster-lock.ts";
+import type { Helmfile, HelmVersions } from "../../ports/helmfile.ts";
+import type { KubeconfigFile } from "../../ports/kubeconfig-file.ts";
+import type { KubernetesControl } from "../../ports/kubernetes-control.ts";
+import type { NodeControl } from "../../ports/node-control.ts";
+import type { Pace } from "../../ports/pace.ts";
+import type { KeptSnapshot, SnapshotChecks, SnapshotSource, SnapshotStore } from "../../ports/snapshot-store.ts";
+import type { WorkKind } from "../../state/durations.ts";
+import type { ObjectChange } from "../../state/object-change.ts";
+import type { OperationProgress, Reason, SuggestedChange } from "../../state/operation.ts";
+import type { OperationRecord, StoredApproval } from "../../state/operation-record.ts";
+import type { PlannedStage } from "../../state/planned-stage.ts";
+
+export type { SuggestedChange } from "../../state/operation.ts";
+
+export interface OperationSpec<Command extends OperationCommand = OperationCommand> {
+  readonly cluster: Cluster;
+  /** The desired state, at its pinned revision. */
+  readonly files: RepositoryFiles;
+  /** The default branch, if `files` is another revision. `bootstrap` executes only this one. */
+  readonly earlier?: RepositoryFiles;
+  readonly command: Command;
+  /** `formatCommand(command)`; part of the digest. */
+  readonly commandText: string;
+  readonly requester: string;
+  /** For a forecast: a diff of the same nodes that was just made. Its digest approves nothing. */
+  readonly diff?: PlanResult;
+  /** The journal of the operation that is resumed. */
+  readonly previous?: OperationRecord;
+}
+
+/** Nothing in here can change the cluster. */
+export interface ReadAccess {
+  readonly liveNodes: LiveNodes;
+  readonly stores: readonly SecretStore[];
+  readonly nodes: NodeProbe & ComponentProbe;
+  readonly machines: MachineProbe;
+  readonly kubernetes: KubernetesProbe & ObjectProbe;
+  readonly lock: Pick<ClusterLock, "read">;
+  readonly registry: ImageRegistry;
+  readonly helmVersions: HelmVersions;
+  readonly storedSnapshots: SnapshotSource & SnapshotChecks;
+  close(): void;
+}
+
+export interface WriteAccess {
+  readonly nodes: NodeControl;
+  readonly kubernetes: KubernetesControl;
+  readonly openHelmfile: () => Promise<Helmfile>;
+  readonly lock: ClusterLock;
+  readonly snapshots: SnapshotStore;
+}
+
+export interface PreparePorts {
+  readonly access: ReadAccess;
+  readonly runner?: RunnerPlace;
+  /** With a clock, the plan of a sync names the next maintenance window. */
+  readonly pace?: Pick<Pace, "now">;
+  /** Where `bootstrap` saves the kubeconfig. A workflow run saves none. */
+  readonly kubeconfigFile?: KubeconfigFile;
+  readonly factory?: ImageFactory;
+  /** As `PlanPorts.isPublished`. */
+  readonly isPublished?: boolean | undefined;
+  readonly onProgress?: (progress: PlanProgress) => void;
+  readonly concurrency?: number;
+}
+
+/** What the approver is asked to approve. */
+export interface OperationPlan {
+  /** Set in the plan of `continue`. */
+  readonly resumes?: OperationRecord;
+  readonly command: OperationCommand;
+  /** Has diffs only if the operation uses the desired config. */
+  readonly safe: SafePlan;
+  readonly digest: PlanDigest;
+  /** The configs behind the diffs. They contain secrets. */
+  readonly evidence: readonly NodeEvidence[];
+  readonly observation: ClusterObservation;
+  /** In execution order, including nodes with nothing to do. */
+  readonly nodes: readonly PreparedNode[];
+  /** For `sync`: one entry for each node in each round. */
+  readonly works?: readonly WorkKind[];
+  /** `bootstrap` has these instead of nodes. */
+  readonly stages?: readonly PlannedStage[];
+  /** The objects of the bootstrap manifests that differ from the cluster. */
+  readonly objects?: readonly ObjectChange[] | undefined;
+  /** What is lost, if the command and the observation don't show it. */
+  /** The first node of each role that gets a change that can be reverted. */
+  readonly canaries?: readonly Node[];
+  /** The settings that decide how a node is verified and reverted. */
+  readonly verification?: Pick<Cluster["operations"], "autoRevert" | "stabilizationSeconds">;
+  readonly consequences?: readonly string[];
+  /** Any error blocks the operation. */
+  readonly findings: readonly GateFinding[];
+  readonly redactor: Redactor;
+}
+
+export interface PreparedNode {
+  readonly node: Node;
+  /** `v1.13.8 → v1.13.9, reboots` */
+  readonly summary: string;
+  readonly disruptive: boolean;
+  readonly unchanged: boolean;
+}
+
+/** Where this process runs. */
+export interface RunnerPlace {
+  /** Also true if it can't be ruled out. */
+  readonly inCluster: boolean;
+  /** Name or address of the node. */
+  readonly node?: string;
+  /** Never evicted. */
+  readonly pod?: { readonly namespace: string; readonly name: string };
+}
+
+export interface OperatePorts extends PreparePorts {
+  readonly write: WriteAccess;
+  readonly holder: LockHolder;
+  readonly runner: RunnerPlace;
+  readonly pace: Pace;
+  /** Called with the whole state after every change; must not throw. */
+  readonly onOperation: (progress: Safe<OperationProgress>) => void;
+  /** Called once for each operation that this one has to wait for. */
+  readonly onQueued?: (holder: LockHolder) => void | Promise<void>;
+  /** Called after that wait, which can take hours. Throw to stop an operation that is no longer wanted. */
+  readonly onDequeued?: () => Promise<void>;
+  /** Called with the journal of an unfinished operation that this one replaces. It must not throw. */
+  readonly onReplace?: (record: OperationRecord) => Promise<void>;
+  /** Asked before each node that a sync changes. With a reason, the operation ends as `paused`. */
+  readonly reasonToPause?: () => Promise<Reason | undefined>;
+  /** The result is stored in the journal of a new operation. */
+  readonly signApproval?: (record: OperationRecord, plan: OperationPlan) => StoredApproval | undefined;
+  /** Starts another run that resumes the operation, if that is possible. */
+  readonly handOver?: (operationId: string) => Promise<void>;
+}
+
+export interface OperateOptions {
+  /** Stops immediately: a second Ctrl-C, or the end of the grace period. */
+  readonly signal: AbortSignal;
+  /** Stops after the current node. */
+  readonly stop: AbortSignal;
+}
+
+/** The operation is refused with `plan_changed` if the new plan has a different digest. */
+export interface ApprovedPlan {
+  readonly digest: string;
+  /** For naming what changed. */
+  readonly parts?: Readonly<Record<string, string>> | undefined;
+}
+
+export interface OperationResult {
+  readonly progress: Safe<OperationProgress>;
+  /** The plan as it was when the operation started, or the new one after `plan_changed`. */
+  readonly prepared: OperationPlan;
+  readonly snapshot?: KeptSnapshot;
+  readonly suggestedChange?: Safe<SuggestedChange>;
+}

@@ -1,0 +1,54 @@
+import type { Node } from "../../../cluster/cluster.ts";
+import { etcdMembers } from "../../../health/etcd-members.ts";
+import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
+import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
+import { factsIn } from "../../../health/observe-cluster.ts";
+import type { RunnerPlace } from "./operation-spec.ts";
+
+export interface RunnerNode {
+  /** `unknown`: in the cluster, on an unknown node. */
+  readonly kind: "outside" | "node" | "unknown";
+  readonly name?: string;
+}
+
+/** Finds the runner's node by any of its names or addresses. */
+export function findRunnerNode(runner: RunnerPlace | undefined, observation: ClusterObservation): RunnerNode {
+  if (runner === undefined) return { kind: "outside" };
+  const { node: place, inCluster } = runner;
+  const found =
+    place === undefined ? undefined : observation.nodes.find((observed) => namesOf(observed, observation).has(place));
+  if (found !== undefined) return { kind: "node", name: found.node.name };
+  return { kind: inCluster ? "unknown" : "outside" };
+}
+
+function namesOf(observed: ObservedNode, { kubernetes }: ClusterObservation): ReadonlySet<string | undefined> {
+  const { node, reading } = observed;
+  const known = findKubernetesNode(observed, kubernetes);
+  const facts = reading.kind === "read" ? [reading.facts.hostname, reading.facts.kubernetesName] : [];
+  return new Set([node.name, node.address, ...facts, known?.name, ...(known?.addresses ?? [])]);
+}
+
+/**
+ * Orders nodes: damaged ones, workers, control plane nodes, the etcd leader, the runner's node. Ties keep their order.
+ */
+export function orderNodes(
+  nodes: readonly Node[],
+  observation: ClusterObservation,
+  place: RunnerNode,
+  damaged: readonly string[] = [],
+): readonly Node[] {
+  const rank = (node: Node) => {
+    if (damaged.includes(node.name)) return rankDamaged(node, observation);
+    if (node.name === place.name) return 3;
+    if (node.role === "worker") return 0;
+    const etcd = factsIn(observation, node.name)?.etcd;
+    return etcd !== undefined && etcd.memberId === etcd.leaderId ? 2 : 1;
+  };
+  return nodes.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** A failed etcd member is first, because no other member may reboot without it. Workers need the control plane. */
+function rankDamaged(node: Node, { nodes }: ClusterObservation): number {
+  if (node.role === "worker") return -1;
+  return etcdMembers(nodes).some((member) => member.problem && member.node?.name === node.name) ? -3 : -2;
+}

@@ -1,0 +1,96 @@
+/** Plans the repair of damaged nodes, for the commands that apply the repository's config. */
+
+import { isApiDown } from "../../../health/api-outage.ts";
+import { etcdMembers } from "../../../health/etcd-members.ts";
+import { asWarning, type GateFinding } from "../../../health/gate.ts";
+import type { NodeIntent, OperationIntent, OperationTraits } from "../../../health/intent.ts";
+import type { ClusterObservation } from "../../../health/observation.ts";
+import { canDrain, excuseDamage, findDamaged, gateLastMembers, gateSpread } from "../../../health/repair.ts";
+import type { ExecutablePlan } from "./executable-plan.ts";
+import type { OperationSpec } from "./operation-spec.ts";
+
+/** Names the damaged nodes that the command may repair. A resumed operation keeps to those that were approved. */
+export function findRepairable({ previous }: OperationSpec, traits: OperationTraits, observation: ClusterObservation) {
+  if (!traits.appliesConfig) return undefined;
+  return findDamaged(observation).filter((name) => previous === undefined || `repair/${name}` in previous.digestParts);
+}
+
+/** Adds the damaged nodes that change to the intent. */
+export function withRepairs(
+  intent: OperationIntent,
+  changing: readonly NodeIntent[],
+  repairable: readonly string[] | undefined,
+): OperationIntent {
+  return { ...intent, repairs: repairable?.filter((name) => changing.some(({ node }) => node.name === name)) };
+}
+
+/** Names the damaged nodes that the plan leaves as they are, with consent. It doesn't wait for them. */
+export function findAccepted({ intent, prepared }: ExecutablePlan): readonly string[] {
+  if (intent.repairs === undefined || !intent.consents.allow?.includes("unhealthy-nodes")) return [];
+  return findDamaged(prepared.observation).filter((name) => !intent.repairs?.includes(name));
+}
+
+/** Checks that the plan may start without the lock: no process can hold it, and the plan can bring it back. */
+export function repairsApi({ intent, prepared: { observation } }: ExecutablePlan): boolean {
+  const repairsServer = intent.nodes.some(
+    ({ node }) => node.role === "controlplane" && intent.repairs?.includes(node.name),
+  );
+  return repairsServer && isApiDown(observation);
+}
+
+/**
+ * Adapts a plan's findings to the damage in the cluster.
+ *
+ * A plan with repairs starts in spite of it. Each healthy node still has to pass all gates when its turn comes.
+ */
+export function gateDamage(plan: ExecutablePlan, findings: readonly GateFinding[]): readonly GateFinding[] {
+  const { intent, prepared } = plan;
+  const { observation } = prepared;
+  const { repairs } = intent;
+  if (repairs === undefined || prepared.nodes.every(({ unchanged }) => unchanged)) return findings;
+
+  const withQuorum = protectQuorum(plan, findings);
+  if (repairs.length === 0) return [...withQuorum, ...gateSpread(observation, intent)];
+
+  const planned = intent.nodes.map(({ node }) => node.name);
+  const excused = excuseDamage(withQuorum, observation, planned).map((finding) =>
+    isQuorumAfterRepair(finding, observation, repairs) ? asWarning(finding) : finding,
+  );
+  return [describeRepair(plan, repairs), ...excused];
+}
+
+/** Adds the gates for etcd members that change without a reboot. They replace the warnings about the same members. */
+function protectQuorum({ intent, prepared }: ExecutablePlan, findings: readonly GateFinding[]) {
+  const { observation, nodes } = prepared;
+  const staysUp = (name: string) => !intent.nodes.some(({ node, disrupts }) => node.name === name && disrupts);
+  const members = nodes
+    .filter(({ node, unchanged }) => !unchanged && staysUp(node.name))
+    .flatMap(({ node }) => gateLastMembers(observation, node, intent));
+
+  const isReplaced = ({ code, node, severity }: GateFinding) =>
+    severity === "warning" && members.some((member) => member.code === code && member.node === node);
+  return [...findings.filter((finding) => !isReplaced(finding)), ...members];
+}
+
+/** A healthy member goes down only after the repairs, and its own gate counts the votes again then. */
+function isQuorumAfterRepair({ code, node }: GateFinding, { nodes }: ClusterObservation, repairs: readonly string[]) {
+  if (code !== "etcd_quorum" || node === undefined) return false;
+
+  const failed = etcdMembers(nodes).flatMap((member) => (member.problem ? [member.node?.name ?? ""] : []));
+  return !failed.includes(node) && failed.every((name) => repairs.includes(name));
+}
+
+function describeRepair({ intent, prepared }: ExecutablePlan, repairs: readonly string[]): GateFinding {
+  const rebooting = intent.nodes.filter(({ node, disrupts }) => disrupts && repairs.includes(node.name));
+  const undrained = rebooting.map(({ node }) => node.name).filter((name) => !canDrain(prepared.observation, name));
+  const drainNote =
+    undrained.length === 0 ? "" : `. A drain can't run now, so ${undrained.join(", ")} may reboot without one`;
+
+  return {
+    code: "node_damaged",
+    severity: "warning",
+    message: `This is a repair: it starts with ${repairs.join(", ")}, even outside a maintenance window${drainNote}`,
+    evidence: [],
+    hint: "Healthy nodes change only after all nodes are healthy again.",
+  };
+}

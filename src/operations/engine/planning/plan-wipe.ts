@@ -1,0 +1,57 @@
+/** Chooses the partitions to wipe by what the node has. Since Talos 1.14, parts of /var can have their own. */
+import type { Node } from "../../../cluster/cluster.ts";
+import type { MachineProbe, NodeVolume } from "../../../health/bare-machine.ts";
+import type { GateFinding } from "../../../health/gate.ts";
+import type { Waiting } from "../../../health/probes.ts";
+import { UserError } from "../../../shared/errors.ts";
+import type { Wipe } from "../../steps/recovery-steps.ts";
+
+export interface PlannedWipe extends Wipe {
+  readonly findings: readonly GateFinding[];
+}
+
+const partsOfEphemeral = ["ETCD", "CRI", "KUBELET", "LOG"];
+
+/** A node that can't be read is a finding. @param wanted labels, or the partition that holds etcd's data */
+export async function planWipe(
+  node: Node,
+  wanted: readonly string[] | "etcd",
+  machines: MachineProbe,
+  waiting: Waiting,
+): Promise<PlannedWipe> {
+  try {
+    const volumes = await machines.volumes(node, waiting);
+    const present = volumes.filter(({ hasDevice }) => hasDevice).map(({ label }) => label);
+    const etcd = volumes.some(isOwn("ETCD")) ? "ETCD" : "EPHEMERAL";
+
+    const partitions = wanted === "etcd" ? [etcd] : withParts(wanted, volumes);
+    const missing = partitions.filter((label) => !present.includes(label));
+    return { node, partitions, findings: missing.map((label) => unknownPartition(node, label, present)) };
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return { node, partitions: wanted === "etcd" ? [] : wanted, findings: [unreadable(node, error)] };
+  }
+}
+
+const isOwn = (label: string) => (volume: NodeVolume) => volume.label === label && !volume.isDirectory;
+
+/** Old etcd data keeps a node from joining. Without its config, it also must lose its kubelet's keys and its pods. */
+function withParts(labels: readonly string[], volumes: readonly NodeVolume[]): readonly string[] {
+  if (!labels.includes("EPHEMERAL")) return labels;
+
+  const all = new Set([...labels, ...(labels.includes("STATE") ? partsOfEphemeral : ["ETCD"])]);
+  return [...all].filter((label) => !partsOfEphemeral.includes(label) || volumes.some(isOwn(label)));
+}
+
+function unknownPartition({ name }: Node, label: string, present: readonly string[]): GateFinding {
+  const message = `${name} has no partition ${label}`;
+  const evidence = [`${name} has ${present.join(", ") || "none"}`];
+  const hint = "Check its volumes with `talosctl get volumestatus`. A directory is wiped only with EPHEMERAL.";
+  return { code: "partition_unknown", severity: "error", message, evidence, hint, node: name };
+}
+
+function unreadable({ name }: Node, cause: UserError): GateFinding {
+  const message = `Cannot read the partitions of ${name}`;
+  const hint = "Try again when the node answers.";
+  return { code: "node_unreachable", severity: "error", message, evidence: [cause.message], hint, node: name };
+}

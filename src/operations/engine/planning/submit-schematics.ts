@@ -1,0 +1,85 @@
+/** The Image Factory serves only schematics that it has been sent. The plan names a new one, and the operation sends it. */
+import { desireNodes } from "../../../config/desire-nodes.ts";
+import type { DesiredSchematic } from "../../../config/desired-node.ts";
+import { parseImageReference } from "../../../config/images/image-reference.ts";
+import type { ImageFactory } from "../../../config/schematic/image-factory.ts";
+import type { GateFinding } from "../../../health/gate.ts";
+import { factsIn } from "../../../health/observe-cluster.ts";
+import type { Waiting } from "../../../health/probes.ts";
+import { concurrencyOf } from "../../../plan/open-revision.ts";
+import { UserError } from "../../../shared/errors.ts";
+import { type ExecutablePlan, type PlanInputs, withFindings } from "./executable-plan.ts";
+import type { PreparePorts } from "./operation-spec.ts";
+
+interface Submission {
+  readonly image: string;
+  readonly schematic: DesiredSchematic;
+}
+
+/**
+ * Replaces `image_missing` by a warning if the schematic is new, and submits it before the first node changes.
+ *
+ * Planning doesn't submit it, because the factory keeps it for good, and nobody has approved that yet.
+ */
+export async function withNewSchematics(
+  plan: ExecutablePlan,
+  inputs: PlanInputs,
+  ports: PreparePorts,
+): Promise<ExecutablePlan> {
+  const { factory } = ports;
+  const { findings } = plan.prepared;
+  const missing = findings.filter(({ code }) => code === "image_missing");
+  if (missing.length === 0 || factory === undefined) return plan;
+
+  const { host } = new URL(inputs.revision.cluster.factory);
+  const schematics = await findUnusedSchematics(inputs, ports);
+  const submissions = missing.flatMap((finding) => {
+    const [image = ""] = finding.evidence;
+    const { registry, installer } = parseImageReference(image) ?? {};
+    const schematic = schematics.find(({ id }) => id === installer?.schematic);
+    return schematic !== undefined && registry === host ? [{ finding, image, schematic }] : [];
+  });
+
+  const others = findings.filter((one) => !submissions.some(({ finding }) => finding === one));
+  return {
+    ...withFindings(plan, [...others, ...submissions.map((one) => describeSubmission(one, host))]),
+    changeNodes: async (execution) => {
+      for (const one of submissions) await submit(one, factory, execution);
+      return plan.changeNodes(execution);
+    },
+  };
+}
+
+/** The factory knows a schematic that a node runs. If its image is missing, the version is the cause. */
+async function findUnusedSchematics({ revision, ordered, nodes, observation }: PlanInputs, ports: PreparePorts) {
+  const booted = new Set(nodes.map(({ name }) => factsIn(observation, name)?.schematicId));
+  const built = await desireNodes(revision.cluster, ordered, revision.context, { concurrency: concurrencyOf(ports) });
+  const schematics = built.flatMap((one) => (one.kind === "built" ? (one.desired.schematic ?? []) : []));
+  return schematics.filter(({ id }) => !booted.has(id));
+}
+
+function describeSubmission({ image, schematic }: Submission, host: string): GateFinding {
+  return {
+    code: "schematic_new",
+    severity: "warning",
+    message: `The operation submits ${schematic.file} to ${host}, and checks its image before any node changes`,
+    evidence: [image],
+    hint: "Check that it holds no secret. Anyone who knows its id can download the image.",
+  };
+}
+
+async function submit({ image, schematic }: Submission, factory: ImageFactory, { signal }: Waiting): Promise<void> {
+  const id = await factory.submit(schematic.text, { signal });
+  if (id !== schematic.id) {
+    throw new UserError(`Cannot use ${schematic.file}: the Image Factory gives it another id`, {
+      code: "factory_failed",
+      hint: "Submit it yourself, and write the factory's id in the install image.",
+    });
+  }
+
+  if (await factory.hasImage(image, { signal })) return;
+  throw new UserError(`The Image Factory cannot build ${image}`, {
+    code: "factory_failed",
+    hint: `Check the Talos version, and the extensions in ${schematic.file}.`,
+  });
+}

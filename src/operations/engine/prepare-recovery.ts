@@ -1,0 +1,59 @@
+/** Plans the commands that bring nodes or a cluster back, or wipe it for a new start. Read-only. */
+
+import { etcdSources } from "../../health/etcd-members.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import { gateIdentity, gateNodeRole } from "../../health/gates/gate-identity.ts";
+import type { OperationIntent } from "../../health/intent.ts";
+import { runRecovery } from "../steps/recovery-steps.ts";
+import { gateRunnerNode, gateTalosLimits } from "./gates/gate-plan.ts";
+import { bindParts } from "./planning/bind-plan.ts";
+import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "./planning/executable-plan.ts";
+import type { OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
+import type { RunnerNode } from "./planning/order-nodes.ts";
+import type { RecoveryPlan, RecoverySource } from "./recovery-plan.ts";
+
+export async function prepareRecovery(
+  spec: OperationSpec,
+  { traits, revision, nodes, bound, observation, place }: PlanInputs,
+  { access }: PreparePorts,
+  planRecovery: (source: RecoverySource) => Promise<RecoveryPlan>,
+): Promise<ExecutablePlan> {
+  const { command, previous } = spec;
+  const plan = await planRecovery({ revision, access, redactor: bound.redactor, observation, previous });
+  const { works, consequences } = plan;
+  const intent = intentOf(command, traits, works);
+  // A control plane node that the repository calls a worker would keep its etcd data through a restore.
+  const involved = observation.nodes.filter(
+    ({ node, reading }) =>
+      intent.nodes.some((one) => one.node === node) ||
+      (reading.kind === "read" && reading.facts.role === "controlplane" && node.role === "worker"),
+  );
+  const findings = [
+    ...plan.findings,
+    ...involved.flatMap((one) => [...gateIdentity(observation, one, intent), ...gateNodeRole(one)]),
+    ...gateTalosLimits(spec, intent.nodes, observation),
+    ...gateRunner(intent, place),
+  ];
+  const parts = Object.entries(plan.pending).map(([name, text]) => [`pending/${name}`, text] as const);
+  return {
+    prepared: { ...toPrepared(command, bindParts(bound, parts), { observation, works, findings }), consequences },
+    intent,
+    nodes,
+    own: undefined,
+    takesSnapshot:
+      spec.cluster.snapshots.beforeControlPlanes &&
+      plan.risksEtcd === true &&
+      etcdSources(observation.nodes).length > 0,
+    needsChecks: false,
+    changeNodes: (execution) => runRecovery(execution, () => plan.run(execution)),
+  };
+}
+
+/** No other run can take over, because there is no Kubernetes API to start it. */
+function gateRunner(intent: OperationIntent, place: RunnerNode): readonly GateFinding[] {
+  if (!intent.nodes.some(({ node, disrupts }) => disrupts && node.name === place.name))
+    return gateRunnerNode(intent, place);
+  const message = `The runner is on ${place.name}, which this command wipes`;
+  const hint = "Run the command from a terminal, or on a runner outside the cluster.";
+  return [{ code: "runner_in_cluster", severity: "error", message, evidence: [], hint }];
+}

@@ -1,0 +1,88 @@
+/** Plans an operation and runs its gates. Read-only. */
+
+import type { OperationCommand } from "../../chatops/command.ts";
+import { selectNodes } from "../../chatops/select-nodes.ts";
+import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
+import type { Waiting } from "../../health/probes.ts";
+import { openRevision } from "../../plan/open-revision.ts";
+import { UserError } from "../../shared/errors.ts";
+import { withCommonGates } from "./gates/common-gates.ts";
+import { type LockReading, readLock } from "./gates/gate-lock.ts";
+import type { BoundPlan } from "./planning/bind-plan.ts";
+import { bind, planFromRepository } from "./planning/bind-plan.ts";
+import { type ExecutablePlan, isNode, type PlanInputs } from "./planning/executable-plan.ts";
+import type { OperationDefinition } from "./planning/operation-definition.ts";
+import type { OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
+import { findRunnerNode, orderNodes } from "./planning/order-nodes.ts";
+import { findRepairable } from "./planning/plan-repair.ts";
+import { withNewSchematics } from "./planning/submit-schematics.ts";
+
+/**
+ * Reads the repository and the cluster, asks the command's planner, and runs the gates that all plans share.
+ *
+ * @param options.lock the lock as it was before this process acquired it. Default: it is read.
+ */
+export async function prepare(
+  definition: OperationDefinition,
+  request: OperationSpec,
+  ports: PreparePorts,
+  options: Waiting & { readonly lock?: LockReading },
+): Promise<ExecutablePlan> {
+  const waiting = { signal: options.signal };
+  requireClusterName(request);
+
+  const inputs = await readInputs(definition, request, ports, waiting);
+  const draft = await definition.plan(request, inputs, ports, waiting);
+  const plan = { ...draft, isTimed: definition.isTimed?.(request.command) };
+  const lock = options.lock ?? (await readLock(inputs.observation, ports.access, waiting));
+  return withCommonGates(await withNewSchematics(plan, inputs, ports), request, { ...inputs, lock }, ports);
+}
+
+async function readInputs(
+  definition: OperationDefinition,
+  request: OperationSpec,
+  ports: PreparePorts,
+  { signal }: Waiting,
+): Promise<PlanInputs> {
+  const { traits } = definition;
+  const { command, cluster } = request;
+  const { access, runner, ...planPorts } = ports;
+  const revision = await openRevision(cluster, request.files, planPorts, signal);
+  const nodes = revision.nodes.filter(isNode);
+  const selectors = traits.bindsAllNodes ? [] : selectorsOf(command);
+  const chosen = selectors.length === 0 ? nodes : selectNodes(cluster.name, revision.nodes, selectors);
+
+  const [bound, observation] = await Promise.all([
+    definition.usesDiff?.(command) ? planFromRepository(request, selectors, ports, signal) : bind(request, chosen),
+    observeCluster(nodes, access, { signal, concurrency: ports.concurrency }),
+  ]);
+  for (const token of publicTokens(observation)) bound.redactor.allow(token);
+
+  const place = findRunnerNode(runner, observation);
+  const repairable = findRepairable(request, traits, observation);
+  const ordered = orderNodes(chosen.filter(isNode), observation, place, repairable);
+  return { traits, revision, nodes, ordered, repairable, bound: limitDiffs(definition, bound), observation, place };
+}
+
+/** Shows the approver only what the operation does. */
+function limitDiffs(definition: OperationDefinition, bound: BoundPlan): BoundPlan {
+  const nodes = bound.safe.nodes.map((node) => {
+    if (node.kind !== "changed" && node.kind !== "unchanged") return node;
+    return definition.limitDiff?.(node, bound.redactor) ?? node;
+  });
+  return { ...bound, safe: { ...bound.safe, nodes } };
+}
+
+function requireClusterName({ command, cluster }: OperationSpec): void {
+  if ("node" in command || !("confirm" in command) || command.confirm === cluster.name) return;
+  throw new UserError(`Nothing was changed: --confirm doesn't match the cluster's name, ${cluster.name}`, {
+    code: "confirmation_missing",
+    hint: "Check that this is the cluster you mean.",
+  });
+}
+
+/** Empty if the approval is for the whole cluster. */
+function selectorsOf(command: OperationCommand): readonly string[] {
+  if ("nodes" in command) return command.nodes.length === 0 ? ["all"] : command.nodes;
+  return "node" in command ? [command.node] : [];
+}

@@ -1,0 +1,79 @@
+/** Records how a node was before its change. That shows what the change has broken, and what to go back to. */
+
+import { sha256 } from "../../../diff/digest-plan.ts";
+import type { LiveNode } from "../../../diff/live-nodes.ts";
+import { isCustomUpgrade } from "../../../health/gates/gate-images.ts";
+import { findSymptoms, type Symptom } from "../../../health/node-symptoms.ts";
+import { UserError } from "../../../shared/errors.ts";
+import type { Execution } from "../../execution/execution.ts";
+import { bootedSystem, factsOf, type NodeTurn, type NodeView, type NodeWork } from "../../execution/node-work.ts";
+import { apiSeconds, retry } from "../../execution/poll.ts";
+import type { Baseline } from "../../state/operation-record.ts";
+import { findFailedChecks, isDrained } from "./look-again.ts";
+
+/**
+ * Notes the baseline in the journal, which stores it with the node's first write.
+ *
+ * @returns the active config, if the work can be reverted. It has secrets, so the journal gets only its hash.
+ */
+export async function noteBaseline(
+  work: NodeWork,
+  view: NodeView,
+  execution: Execution,
+): Promise<Uint8Array | undefined> {
+  const { node, leavesEtcd } = work.intent;
+  const facts = factsOf(node, view.reading);
+  const live = work.revertible ? await readLive({ ...execution, node }) : undefined;
+  const [config, system] = [live && sha256(live.config), bootedSystem(facts)];
+
+  const earlier = execution.journal.entry(node.name)?.before;
+  const symptoms = findSymptoms({ node, reading: view.reading }, view.observation.kubernetes).map(keyOf);
+  const wasDrained = isDrained(node, view.observation);
+  const passedChecks = wasDrained ? earlier?.passedChecks === true : await passesChecks(view, execution);
+  const servesApi = await hasToServeApi(work, view, execution);
+
+  // What an interrupted or failed change has left is something to go back to only if it works.
+  const isAsBefore = earlier === undefined || (earlier.config === config && earlier.system === system);
+  const works = symptoms.length === 0 && passedChecks && !wasDrained && (servesApi || !earlier?.servedApi);
+  const keepsExtensions =
+    isCustomUpgrade(facts, work.intent) && !execution.intent.consents.allow?.includes("extensions");
+  const before: Baseline = {
+    config: isAsBefore || works ? config : undefined,
+    system,
+    kubernetesName: earlier?.kubernetesName ?? facts.kubernetesName,
+    memberId: leavesEtcd ? undefined : facts.etcd?.memberId,
+    extensions: keepsExtensions ? facts.extensions.map(({ name }) => name) : undefined,
+    symptoms,
+    passedChecks,
+    servedApi: servesApi,
+  };
+
+  execution.journal.note(node.name, { before, revertsAt: undefined });
+  return live?.config;
+}
+
+/** The runner may have no direct route to the API server. With consent, a change may also close that route. */
+async function hasToServeApi({ intent: { node } }: NodeWork, { observation }: NodeView, execution: Execution) {
+  if (node.role !== "controlplane" || observation.kubernetes.kind !== "read") return false;
+  if (execution.intent.consents.allow?.includes("control-plane")) return false;
+  return execution.ports.probes.kubernetes.isServing(node, execution);
+}
+
+async function passesChecks({ observation }: NodeView, execution: Execution): Promise<boolean> {
+  return observation.kubernetes.kind === "read" && (await findFailedChecks(execution, { waits: false })).length === 0;
+}
+
+/** Names a symptom in the journal: `service/etcd`. */
+export function keyOf({ kind, name }: Symptom): string {
+  return name === undefined ? kind : `${kind}/${name}`;
+}
+
+/** Reads the node's configs, with retries. @throws UserError `unreachable` */
+export function readLive(turn: Pick<NodeTurn, "node" | "ports" | "pace" | "signal">): Promise<LiveNode> {
+  const read = async () => {
+    const reading = await turn.ports.liveNodes.read(turn.node, { signal: turn.signal });
+    if (reading.kind === "read") return reading.live;
+    throw new UserError(reading.problem.message, { code: "unreachable", hint: reading.problem.hint });
+  };
+  return retry(read, turn, apiSeconds);
+}

@@ -1,0 +1,89 @@
+/** Gives a node's work its steps, writes, gates and verification. */
+
+import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
+import { canDrain, isOnlyEtcdDown, isRepair } from "../../../health/repair.ts";
+import { awaitGates } from "../../execution/await-gates.ts";
+import type { Execution } from "../../execution/execution.ts";
+import { guardedWrite } from "../../execution/guarded-write.ts";
+import {
+  bootedSystem,
+  type NodeTurn,
+  type NodeView,
+  type NodeWork,
+  rebootedSince,
+  type WorkStatus,
+} from "../../execution/node-work.ts";
+import type { StepName } from "../../state/operation.ts";
+import type { NodeRecord } from "../../state/operation-record.ts";
+import { snapshotOnce } from "../../steps/take-snapshot.ts";
+import { verifyNode } from "../../steps/verify-config.ts";
+
+/** The last gate waits only briefly, because the node is already drained. */
+const lastGateSeconds = 60;
+const disruptive: ReadonlySet<StepName> = new Set(["reboot", "reset", "rollback", "shutdown", "upgrade"]);
+
+type Start = Omit<NodeRecord, "name" | "state">;
+
+/** The recorded start is the only proof that a node has rebooted. It stays, unless the reboot didn't do the work. */
+export function startOf({ image, intent: { node } }: NodeWork, view: NodeView, status: WorkStatus): Start {
+  const isNewAttempt = view.started?.bootTime === undefined || (status === "pending" && rebootedSince(view));
+  if (!isNewAttempt || view.reading.kind !== "read") return {};
+  const { facts } = view.reading;
+  const known = findKubernetesNode({ node, reading: view.reading }, view.observation.kubernetes);
+  return {
+    bootTime: facts.bootTime,
+    ran: bootedSystem(facts),
+    // A failure has to name a cordon that an earlier attempt left.
+    steps: known?.cordon && known.unschedulable ? ["cordon"] : [],
+    disruptedAt: undefined,
+    ...(image && { image }),
+  };
+}
+
+/** Creates the turn. `start` is stored with its first write. */
+export function createTurn(work: NodeWork, view: NodeView, start: Start, execution: Execution): NodeTurn {
+  const { id, cluster, ports, progress, journal, ownPod, pace, signal } = execution;
+  const { node } = work.intent;
+  const { name } = node;
+  const { observation, reading } = view;
+  const repairs = isRepair(observation, name, execution.intent);
+  let unwritten = start;
+  let verifying: Promise<void> | undefined;
+
+  const turn: NodeTurn = {
+    ...view,
+    node,
+    work: repairs && !canDrain(observation, name) ? { ...work, intent: { ...work.intent, drains: false } } : work,
+    pace,
+    ports,
+    limits: cluster.operations,
+    operation: id,
+    kubernetesName: findKubernetesNode({ node, reading }, observation.kubernetes)?.name,
+    ownPod,
+    drain: execution.intent.consents.drain,
+    signal,
+    step: (step, run) => progress.step(name, step, run),
+    write: (step, run) => {
+      const time = disruptive.has(step) && { disruptedAt: pace.now() };
+      return guardedWrite(execution, { ...unwritten, ...time, name, step }, (detail) => {
+        unwritten = {};
+        return run(detail);
+      });
+    },
+    before: journal.entry(name)?.before,
+    note: (change) => journal.note(name, change),
+    verify: (options) => {
+      verifying ??= verifyNode(turn, options);
+      return verifying;
+    },
+    holdLock: () => journal.hold({ signal }),
+    skip: (step, detail) => progress.skip(name, step, detail),
+    gate: () =>
+      progress.step(name, "check", (detail) => awaitGates(execution, node, { waitSeconds: lastGateSeconds, detail })),
+    snapshot: async () => {
+      if (repairs && isOnlyEtcdDown(observation)) return progress.skip(undefined, "snapshot", "etcd is down");
+      if (node.role === "controlplane") await snapshotOnce(observation, execution);
+    },
+  };
+  return turn;
+}

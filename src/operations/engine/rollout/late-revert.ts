@@ -1,0 +1,64 @@
+/** Reverts a node that fails after it was done. By then other nodes have the change too, so less can be undone. */
+import type { Node } from "../../../cluster/cluster.ts";
+import { parseLiveConfig } from "../../../diff/compare-node.ts";
+import { valuesAt } from "../../../diff/dangers/watched-value.ts";
+import { isSameSystem } from "../../../diff/install-record.ts";
+import type { LiveNode } from "../../../diff/live-nodes.ts";
+import { minorsBetween } from "../../../health/gates/gate-versions.ts";
+import type { ConsentName } from "../../../shared/consents.ts";
+import { UserError } from "../../../shared/errors.ts";
+import type { Execution } from "../../execution/execution.ts";
+import { factsOf, type NodeTurn } from "../../execution/node-work.ts";
+import { revertNode, shouldRevert } from "./revert-node.ts";
+
+/** Once such a change is in use, undoing it on one node is as dangerous as making it. */
+const lastingRisks: readonly ConsentName[] = [
+  "control-plane",
+  "disks",
+  "identity",
+  "keys",
+  "kubernetes-version",
+  "network",
+];
+
+/** Keeps the way back from a verified change in memory, if it will stay safe. @param previous the config before it */
+export async function keepLateRevert(turn: NodeTurn, previous: Uint8Array, execution: Execution): Promise<void> {
+  const { node, work, before } = turn;
+  const { journal, intent, lateReverts } = execution;
+  const left = await readOnce(turn);
+  if (left === undefined || intent.consents.allow?.some((name) => lastingRisks.includes(name))) return;
+
+  const { version } = factsOf(node, turn.reading);
+  const { steps = [] } = journal.entry(node.name) ?? {};
+
+  lateReverts.set(node.name, async (failure) => {
+    if (mayUpgradeEtcd(node, { ...left, version, config: previous }, left)) return failure;
+    if (!isUntouched(left, await readOnce(turn))) return failure;
+    if (!(await shouldRevert(turn, failure.symptoms, execution))) return failure;
+
+    // The journal has dropped the baseline, and after a round also the steps.
+    journal.note(node.name, { before, steps, verified: false });
+    const revert = { work, failure: failure.message, previous, log: failure.log };
+    const { message, code, hint, log } = await revertNode(revert, execution);
+    return new UserError(message, { code, hint, log, cause: failure });
+  });
+}
+
+async function readOnce({ node, ports, signal }: NodeTurn): Promise<LiveNode | undefined> {
+  const reading = await ports.liveNodes.read(node, { signal });
+  return reading.kind === "read" ? reading.live : undefined;
+}
+
+/** When all members run a newer etcd, it converts its data, which the older one can't read. */
+function mayUpgradeEtcd(node: Node, from: LiveNode, to: LiveNode): boolean {
+  if (node.role !== "controlplane") return false;
+
+  const imageOf = (live: LiveNode) => valuesAt(parseLiveConfig(node, live).config, "cluster.etcd.image")[0]?.text;
+  return minorsBetween(from.version, to.version) !== 0 || imageOf(from) !== imageOf(to);
+}
+
+/** Someone may be repairing the node by hand. */
+function isUntouched(left: LiveNode, now: LiveNode | undefined): boolean {
+  if (now === undefined || now.persistentConfig !== undefined) return false;
+  return isSameSystem(left, now) && Buffer.compare(left.config, now.config) === 0;
+}

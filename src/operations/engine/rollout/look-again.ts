@@ -1,0 +1,208 @@
+/** A change can fail late, or harm something else. So the changed nodes and the checks count again and again. */
+import type { Node } from "../../../cluster/cluster.ts";
+import { errorsOf, type GateFinding } from "../../../health/gate.ts";
+import { runChecks } from "../../../health/gates/run-checks.ts";
+import type { NodeIntent } from "../../../health/intent.ts";
+import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
+import { findSymptoms, isMissingAnswer, type Symptom } from "../../../health/node-symptoms.ts";
+import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
+import { observeCluster } from "../../../health/observe-cluster.ts";
+import { isRepair } from "../../../health/repair.ts";
+import { UserError } from "../../../shared/errors.ts";
+import { awaitGates, type GateOptions } from "../../execution/await-gates.ts";
+import { type Execution, type ExecutionResult, reasonOf } from "../../execution/execution.ts";
+import type { Detail } from "../../execution/record-progress.ts";
+import { UnhealthyNodeError } from "../../execution/unhealthy-node.ts";
+import type { OperationRecord } from "../../state/operation-record.ts";
+import { readFailureLog, unhealthyHint, waitUntilStable } from "../../steps/verify-node.ts";
+
+/**
+ * Waits until a node may be changed: for the nodes before it, the checks and its gates.
+ *
+ * @returns the observation with which it passed
+ * @throws UserError `gate_refused`, or UnhealthyNodeError for an earlier node
+ */
+export async function awaitTurn({ node, disrupts }: NodeIntent, execution: Execution, options: GateOptions) {
+  const first = options.first ?? (await observeCluster(execution.nodes, execution.ports.probes, execution));
+  if (isRepair(first, node.name, execution.intent)) return awaitGates(execution, node, { ...options, first });
+
+  const others = changedNodes(execution).filter((name) => name !== node.name);
+  const hasWaited = await requireHealthy(others, first, execution, options.detail);
+
+  // The first config without a reboot may be what fixes a check.
+  const mayFixChecks = (!disrupts && others.length === 0) || isExemptFromChecks(node, execution);
+  const needsChecks = !mayFixChecks && canRunChecks(first, execution) && !isDrained(node, first);
+  if (needsChecks) await requireChecks(execution, `The operation stopped before ${node.name}`);
+
+  return awaitGates(execution, node, { ...options, first: hasWaited || needsChecks ? undefined : first });
+}
+
+/** Waits for the checks. @param state says how far the operation has come */
+async function requireChecks(execution: Execution, state: string): Promise<void> {
+  const failed = await findFailedChecks(execution, { waits: true });
+  if (failed.length === 0) return;
+
+  throw new UserError([...failed.map(({ message }) => message), state].join(". "), {
+    code: "gate_refused",
+    hint:
+      failed[0]?.hint ??
+      "If a commit has caused this, revert it and run `sync`. Otherwise run `continue` when the checks pass.",
+  });
+}
+
+function isExemptFromChecks({ name }: Node, { undone = [], intent }: Execution): boolean {
+  const hasConsent = intent.repairs !== undefined && intent.consents.allow?.includes("failing-checks") === true;
+  return hasConsent || undone.includes(name);
+}
+
+/** Looks at the changed nodes and the checks once more, after the last node. @throws as `awaitTurn` */
+export async function verifyCluster(execution: Execution): Promise<void> {
+  const { nodes, ports, progress } = execution;
+  const changed = changedNodes(execution);
+  if (changed.length === 0) return;
+
+  await progress.step(undefined, "check", async (detail) => {
+    const observation = await observeCluster(nodes, ports.probes, execution);
+    await requireHealthy(changed, observation, execution, detail);
+    if (canRunChecks(observation, execution)) await requireChecks(execution, "All planned changes were made");
+    detail("the changed nodes are still healthy");
+  });
+}
+
+/** Watches the nodes outside the plan that an interrupted operation has changed. Only its journal knows of them. */
+export async function verifyLeftovers(
+  found: OperationRecord | undefined,
+  first: ClusterObservation,
+  execution: Execution,
+) {
+  const { journal, progress, intent } = execution;
+  if (intent.repairs?.length) return;
+
+  const isLeft = ({ name }: Node) =>
+    !journal.entry(name) && found?.nodes.some((one) => one.name === name && one.before);
+  // The gates deal with a node that is unhealthy already.
+  const suspects = first.nodes.filter((one) => isLeft(one.node) && findSymptoms(one, first.kubernetes).length === 0);
+  for (const observed of suspects) {
+    await progress.step(undefined, "check", (detail) =>
+      verifyAgain(observed.node, expectedName(observed), execution, detail),
+    );
+  }
+}
+
+/**
+ * After a failure, withdraws "done" from each earlier node that is broken now.
+ * If a revert has cured another node, these are reverted too.
+ */
+export async function reportLateFailures({ reason }: ExecutionResult, execution: Execution): Promise<void> {
+  const { journal, progress, ports } = execution;
+  const done = progress.current().nodes.filter(({ name, state }) => state === "done" && journal.entry(name)?.verified);
+  if (done.length === 0) return;
+
+  const { nodes, kubernetes } = await observeCluster(execution.nodes, ports.probes, execution);
+  for (const observed of nodes.filter(({ node }) => done.some(({ name }) => name === node.name))) {
+    const symptom = findSymptoms(observed, kubernetes).find((one) => !isMissingAnswer(one));
+    if (symptom === undefined) continue;
+
+    const { node } = observed;
+    if (reason?.code === "canary_failed") await revertIfBroken(observed, execution);
+    else progress.node(node.name, "failed", { code: "node_failed", message: describeLate(node, symptom) });
+  }
+}
+
+async function revertIfBroken(observed: ObservedNode, execution: Execution): Promise<void> {
+  const { progress, signal } = execution;
+  const { node } = observed;
+  try {
+    await progress.step(node.name, "verify", (detail) => verifyAgain(node, expectedName(observed), execution, detail));
+  } catch (error) {
+    progress.node(node.name, "failed", { ...reasonOf(error, signal), log: undefined });
+  }
+}
+
+function describeLate({ name }: Node, symptom: Symptom | undefined): string {
+  return `${name} has failed since it was changed: ${symptom?.text}`;
+}
+
+/** Waits for the checks after a node is back in service. @throws UnhealthyNodeError `node_failed` */
+export async function verifyChecks(node: Node, execution: Execution): Promise<void> {
+  if (execution.cluster.checks.length === 0) return;
+
+  await execution.progress.step(node.name, "check", async (detail) => {
+    detail("waiting for the checks");
+    const failed = await findFailedChecks(execution, { waits: true });
+    if (failed.length === 0) return detail("the checks pass");
+
+    const symptoms = failed.map(
+      ({ code, message }): Symptom => ({ kind: code === "check_error" ? "kubernetes-silent" : "check", text: message }),
+    );
+    const message = `${failed[0]?.message} since ${node.name} was changed`;
+    throw new UnhealthyNodeError(message, { code: "node_failed", hint: unhealthyHint, node, symptoms });
+  });
+}
+
+/** Runs the checks from the settings. With `waits`, each gets its timeout to pass. */
+export async function findFailedChecks(
+  { cluster, ports, pace, signal }: Execution,
+  { waits }: { readonly waits: boolean },
+): Promise<readonly GateFinding[]> {
+  return errorsOf(await runChecks(cluster.checks, ports.probes.kubernetes, waits ? { signal, pace } : { signal }));
+}
+
+/** Checks for our own cordon. A check such as Ceph's health can't pass until that is gone. */
+export function isDrained({ name }: Node, { nodes, kubernetes }: ClusterObservation): boolean {
+  const observed = nodes.find(({ node }) => node.name === name);
+  const known = observed && findKubernetesNode(observed, kubernetes);
+  return known?.cordon !== undefined && known.unschedulable;
+}
+
+function canRunChecks(observation: ClusterObservation, execution: Execution): boolean {
+  return execution.cluster.checks.length > 0 && expectsKubernetes(observation, execution);
+}
+
+function expectsKubernetes({ kubernetes }: ClusterObservation, { intent }: Execution): boolean {
+  return kubernetes.kind === "read" || !intent.consents.withoutLock;
+}
+
+function changedNodes({ journal }: Execution): readonly string[] {
+  return journal.nodes().flatMap(({ name, verified, before }) => (verified || before ? [name] : []));
+}
+
+/** A node with symptoms, or whose verification was interrupted, has to stabilize. @returns whether it has waited */
+async function requireHealthy(
+  names: readonly string[],
+  observation: ClusterObservation,
+  execution: Execution,
+  detail: Detail,
+) {
+  const unverified = execution.journal.nodes().flatMap(({ name, before }) => (before ? [name] : []));
+  const kubernetes = expectsKubernetes(observation, execution) ? observation.kubernetes : undefined;
+  const suspects = observation.nodes
+    .filter(({ node }) => names.includes(node.name))
+    .filter((observed) => unverified.includes(observed.node.name) || findSymptoms(observed, kubernetes).length > 0);
+
+  for (const observed of suspects) {
+    const kubernetesName = kubernetes && expectedName(observed);
+    await verifyAgain(observed.node, kubernetesName, execution, detail);
+  }
+  return suspects.length > 0;
+}
+
+function expectedName({ node, reading }: ObservedNode): string | undefined {
+  return reading.kind === "read" ? reading.facts.kubernetesName : node.name;
+}
+
+async function verifyAgain(node: Node, kubernetesName: string | undefined, execution: Execution, detail: Detail) {
+  const before = execution.journal.entry(node.name)?.before;
+  const watch = { ...execution, node, before, kubernetesName, limits: execution.cluster.operations };
+  try {
+    await waitUntilStable(watch, (text) => detail(`${node.name}: ${text}`));
+    execution.journal.note(node.name, { before: undefined, verified: true });
+  } catch (error) {
+    if (!(error instanceof UnhealthyNodeError)) throw error;
+    const { symptoms, hint } = error;
+    const log = await readFailureLog(watch, symptoms);
+    const message = describeLate(node, symptoms[0]);
+    const failure = new UnhealthyNodeError(message, { code: "node_failed", hint, log, node, symptoms });
+    throw (await execution.lateReverts.get(node.name)?.(failure)) ?? failure;
+  }
+}

@@ -1,0 +1,238 @@
+/** Undoes the change on a node that has failed with it: puts back its config and its Talos, and verifies that. */
+import type { Node } from "../../../cluster/cluster.ts";
+import { compareConfigs, forecastReboot } from "../../../diff/compare-configs.ts";
+import { parseLiveConfig } from "../../../diff/compare-node.ts";
+import { sha256 } from "../../../diff/digest-plan.ts";
+import type { LiveNode } from "../../../diff/live-nodes.ts";
+import { isApiDown } from "../../../health/api-outage.ts";
+import { errorsOf } from "../../../health/gate.ts";
+import { isMissingAnswer, type Symptom } from "../../../health/node-symptoms.ts";
+import type { ClusterObservation } from "../../../health/observation.ts";
+import { observeCluster } from "../../../health/observe-cluster.ts";
+import { UserError } from "../../../shared/errors.ts";
+import { refuse } from "../../execution/await-gates.ts";
+import type { Execution } from "../../execution/execution.ts";
+import { bootedSystem, factsOf, type NodeTurn, type NodeWork, viewOf } from "../../execution/node-work.ts";
+import { apiSeconds, poll, retry } from "../../execution/poll.ts";
+import { findUnhealthy } from "../../execution/unhealthy-node.ts";
+import { hasStarted, type NodeRecord } from "../../state/operation-record.ts";
+import { uncordon } from "../../steps/disrupt-node.ts";
+import { gateRollback } from "../../steps/gate-rollback.ts";
+import { drainAndReboot } from "../../steps/reboot-node.ts";
+import { rollbackNode } from "../../steps/rollback-node.ts";
+import { readFailureLog } from "../../steps/verify-node.ts";
+import { keyOf, readLive } from "./baseline.ts";
+import { createTurn } from "./create-turn.ts";
+import { isDrained } from "./look-again.ts";
+
+export interface Revert {
+  readonly work: NodeWork;
+  /** Why the node goes back. */
+  readonly failure: string;
+  /** The config before the change. Undefined if another process made the change. */
+  readonly previous?: Uint8Array | undefined;
+  readonly log?: string | undefined;
+}
+
+/** A node can end a try later than announced. */
+const graceSeconds = 30;
+
+/** Reverts the node if its change has caused the error. Returns the error to report, with the log of what failed. */
+export async function handleFailure(
+  error: unknown,
+  turn: NodeTurn,
+  previous: Uint8Array | undefined,
+  execution: Execution,
+) {
+  const unhealthy = findUnhealthy(error);
+  if (unhealthy === undefined || !(error instanceof UserError) || turn.signal.aborted) return error;
+
+  const log = await readFailureLog(turn, unhealthy.symptoms);
+  if (await shouldRevert(turn, unhealthy.symptoms, execution)) {
+    return revertNode({ work: turn.work, failure: unhealthy.message, previous, log }, execution);
+  }
+  const hint = isStillDamaged(turn, unhealthy.symptoms, execution) ? stillDamagedHint : error.hint;
+  return new UserError(error.message, { code: error.code, hint, log, cause: error });
+}
+
+const stillDamagedHint =
+  "It had this problem before the change. If other damaged nodes are the cause, run the command again to repair them. " +
+  "To go on without it, add `--allow unhealthy-nodes`.";
+
+function isStillDamaged({ node, before }: NodeTurn, symptoms: readonly Symptom[], { intent }: Execution): boolean {
+  return intent.repairs?.includes(node.name) === true && symptoms.every((one) => before?.symptoms.includes(keyOf(one)));
+}
+
+/** Decides whether the change has caused the symptoms, and the settings and the plan allow its revert. */
+export async function shouldRevert(
+  turn: NodeTurn,
+  symptoms: readonly Symptom[],
+  execution: Execution,
+): Promise<boolean> {
+  const { node, work, before, limits } = turn;
+  const record = execution.journal.entry(node.name);
+  // Without a step, the change came from another operation, and this one's plan doesn't cover the node.
+  const isPlanned = record?.step !== undefined || !work.unchanged;
+  if (before?.config === undefined || !work.revertible || !isPlanned) return false;
+  if (isTrying(record)) return true;
+  if (!limits.autoRevert) return false;
+
+  const caused = symptoms.filter((one) => !isMissingAnswer(one) && !before.symptoms.includes(keyOf(one)));
+  if (caused.length === 0) return false;
+  // If the checks have passed after a node like this one, they are only slow. Another reboot wouldn't help.
+  if (caused.every(({ kind }) => kind === "check")) return !hasRebooted(record) || isCanary(node, execution);
+  // Talos has gone back by itself. Only a config that came with the upgrade is left.
+  if (caused.some(({ kind }) => kind === "system")) return hasStarted(record, "apply");
+  return true;
+}
+
+const isTrying = (record: NodeRecord | undefined) => record?.revertsAt !== undefined;
+const hasRebooted = (record: NodeRecord | undefined) => hasStarted(record, "reboot", "rollback", "upgrade");
+
+function isCanary({ role }: Node, { nodes, journal }: Execution): boolean {
+  return !nodes.some((other) => other.role === role && journal.entry(other.name)?.state === "done");
+}
+
+/** Reverts a node, or finishes an interrupted revert. Returns the error that ends the operation. */
+export async function revertNode(revert: Revert, execution: Execution): Promise<UserError> {
+  const { work, failure, log } = revert;
+  const { name } = work.intent.node;
+  execution.journal.beginRepair();
+
+  try {
+    await goBack(revert, execution);
+    const state = await verifyRevert(work, execution);
+    const hint = "Fix or revert the change before you try again.";
+    return new UserError(`${failure}. ${state}. No further node was changed`, { code: "canary_failed", hint, log });
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    const { state, hint } = describeFailedRevert(name, error);
+    const message = `${failure}. ${state}. No further node was changed`;
+    return new UserError(message, { code: "canary_not_reverted", hint, log, cause: error });
+  }
+}
+
+/** Tells a revert that didn't help from one that couldn't be made. */
+function describeFailedRevert(name: string, error: UserError) {
+  const [symptom] = findUnhealthy(error)?.symptoms ?? [];
+  if (symptom !== undefined) {
+    return {
+      state: `${name} hasn't recovered after its revert: ${symptom.text}`,
+      hint: "Check the node: the change may not be the only cause. Revert the commit before the next `sync`.",
+    };
+  }
+
+  const next = "Revert the commit, then run `sync`.";
+  const hasOwnHint = error.code === "gate_refused" && error.hint !== undefined;
+  return { state: `The revert has failed. ${error.message}`, hint: hasOwnHint ? `${error.hint} ${next}` : next };
+}
+
+/** Talos ends a try by itself, so that works even if we can't write to the node. */
+async function goBack(revert: Revert, execution: Execution): Promise<void> {
+  const { node } = revert.work.intent;
+  try {
+    await restore(revert, execution);
+  } catch (error) {
+    if (!(error instanceof UserError) || !(await waitForTry(node, execution))) throw error;
+  }
+}
+
+async function restore({ work, failure, previous }: Revert, execution: Execution): Promise<void> {
+  const turn = await startTurn(work, execution);
+  const { node, before, ports, signal } = turn;
+  const facts = factsOf(node, turn.reading);
+  const live = await readLive(turn);
+  const found = [previous, live.persistentConfig, live.config].find((one) => one && sha256(one) === before?.config);
+  const config = found ?? live.config;
+
+  // A node that runs its old Talos must not be rolled back: that would start the broken one again.
+  const mayReboot = turn.work.intent.disrupts;
+  const rollsBack = mayReboot && bootedSystem(facts) !== before?.system;
+  if (found === undefined && !rollsBack) throw configLost();
+  if (rollsBack) refuse(errorsOf(await gateRollback(node, facts, config, before)));
+
+  const reboots = rollsBack || (mayReboot && needsReboot(node, live, config));
+  const isInPlace = Buffer.compare(config, live.config) === 0 && !facts.stagedConfig;
+  execution.journal.note(node.name, { failure });
+  // Saved before the drain: from here on, an interruption can't lose the config.
+  await turn.write("revert", async (detail) => {
+    detail(rollsBack ? "to its previous Talos" : "to its previous config");
+    if (!isInPlace) await ports.nodeControl.apply(node, { config, mode: reboots ? "staged" : "no-reboot" }, { signal });
+  });
+
+  if (rollsBack) await rollbackNode(node, facts).run(turn);
+  else if (reboots) await drainAndReboot(turn, work.rebootMode ?? turn.limits.rebootMode);
+}
+
+/** Starts a turn whose gates excuse the damage. It may reboot the node only if the change has done so. */
+async function startTurn(work: NodeWork, execution: Execution): Promise<NodeTurn> {
+  const { node } = work.intent;
+  const observe = async () => {
+    const view = viewOf(node.name, await observeWithKubernetes(execution), undefined);
+    const { stage } = factsOf(node, view.reading);
+    if (stage === "running" || stage === "booting") return view;
+    throw new UserError("It hasn't finished its reboot", { code: "node_busy" });
+  };
+  const view = await retry(observe, execution, apiSeconds);
+
+  const disrupts = hasRebooted(execution.journal.entry(node.name));
+  const intent = { node, disrupts, drains: disrupts, leavesEtcd: false, repairs: true };
+  const repair = { ...execution, intent: { ...execution.intent, nodes: [intent] } };
+  // The change has taken its snapshot. A new one would only hold the damage.
+  return { ...createTurn({ ...work, intent }, view, {}, repair), snapshot: async () => undefined };
+}
+
+/** Without Kubernetes, the revert skips the drain and the uncordon. So a lost answer mustn't pass for an outage. */
+async function observeWithKubernetes(execution: Execution): Promise<ClusterObservation> {
+  const observe = () => observeCluster(execution.nodes, execution.ports.probes, execution);
+  const attempt = async () => {
+    const observation = await observe();
+    return observation.kubernetes.kind === "read" || isApiDown(observation) ? observation : undefined;
+  };
+  return (await poll(attempt, execution, apiSeconds)) ?? observe();
+}
+
+function needsReboot(node: Node, live: LiveNode, config: Uint8Array): boolean {
+  const documents = compareConfigs(
+    parseLiveConfig(node, { ...live, config }).config,
+    parseLiveConfig(node, live).config,
+  );
+  return forecastReboot(documents, live.version).kind !== "none";
+}
+
+function configLost(): UserError {
+  return new UserError("Its previous config was lost in the interruption", { code: "node_failed" });
+}
+
+/** @returns whether the node has ended a try, and runs its previous config */
+async function waitForTry(node: Node, execution: Execution): Promise<boolean> {
+  const { journal, progress, ports, pace, signal } = execution;
+  const { revertsAt, before } = journal.entry(node.name) ?? {};
+  if (revertsAt === undefined) return false;
+
+  const isBack = async () => {
+    const reading = await ports.liveNodes.read(node, { signal });
+    return reading.kind === "read" && sha256(reading.live.config) === before?.config ? true : undefined;
+  };
+  return progress.step(node.name, "wait", async (detail) => {
+    detail("for Talos to end the try");
+    return (await poll(isBack, execution, (revertsAt - pace.now()) / 1000 + graceSeconds)) ?? false;
+  });
+}
+
+/** @returns a sentence about the node's state */
+async function verifyRevert(work: NodeWork, execution: Execution): Promise<string> {
+  await (await startTurn(work, execution)).verify();
+
+  // The Kubernetes API may be back only now, and with it the node's cordon.
+  const turn = await startTurn(work, execution);
+  const { node, observation, before } = turn;
+  if (isDrained(node, observation)) await uncordon(turn);
+
+  const { version, config } = await readLive(turn);
+  if (sha256(config) !== before?.config) {
+    return `${node.name} runs ${version}, but still has the new config: the previous one was lost in the interruption`;
+  }
+  const target = turn.work.intent.disrupts ? `${version} and its previous config` : "its previous config";
+  return `${node.name} went back to ${target}, and is healthy`;
+}

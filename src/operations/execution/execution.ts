@@ -1,0 +1,92 @@
+/** What the steps of a running operation share, and the ways in which it can end. */
+
+import type { Cluster, Node } from "../../cluster/cluster.ts";
+import type { OperationIntent } from "../../health/intent.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { KeptSnapshot } from "../ports/snapshot-store.ts";
+import type { NodeState, OperationState, Reason } from "../state/operation.ts";
+import type { PodName } from "./drain-pods.ts";
+import type { Journal } from "./journal.ts";
+import type { ExecutionPorts } from "./node-work.ts";
+import type { Timing } from "./poll.ts";
+import type { ProgressRecorder } from "./record-progress.ts";
+import { findUnhealthy, type UnhealthyNodeError } from "./unhealthy-node.ts";
+
+export interface Execution extends Timing {
+  /** Id of the operation. */
+  readonly id: string;
+  readonly cluster: Cluster;
+  /** All nodes of the cluster, because the gates for one node depend on the others. */
+  readonly nodes: readonly Node[];
+  /** Each round of a sync has its own. */
+  intent: OperationIntent;
+  /** The nodes on which it replaces the change of a failed operation. */
+  readonly undone?: readonly string[] | undefined;
+  readonly ports: ExecutionPorts;
+  readonly progress: ProgressRecorder;
+  readonly journal: Journal;
+  /** By node: undoes the last change that this process has verified there. Returns the error to report. */
+  readonly lateReverts: Map<string, (failure: UnhealthyNodeError) => Promise<UserError>>;
+  /** The runner's node. */
+  readonly own: string | undefined;
+  readonly ownPod: PodName | undefined;
+  /** Stops after the current node. `signal` stops immediately. */
+  readonly stop: AbortSignal;
+  /** Asked before each node that changes. */
+  readonly reasonToPause?: ((next: { readonly disrupts: boolean }) => Promise<Reason | undefined>) | undefined;
+  /** An operation takes at most one. */
+  snapshot?: KeptSnapshot;
+  /** After the first disruption, the gates wait for transient errors to clear. */
+  hasDisrupted?: boolean;
+}
+
+export interface ExecutionResult {
+  readonly state: Exclude<OperationState, "running" | "refused">;
+  readonly reason?: Reason;
+  /** An internal error. It is thrown again after the lock is released. */
+  readonly bug?: unknown;
+}
+
+/** The message of an internal error can contain secrets, so it isn't shown. */
+export function reasonOf(error: unknown, signal: AbortSignal): Reason {
+  if (error instanceof UserError) {
+    const { code, message, hint, log } = error;
+    return { code, message, log, ...(hint !== undefined && { hint }) };
+  }
+  if (!signal.aborted) return { code: "bug", message: "Internal error. See the log for details" };
+  return { code: "cancelled", message: "Cancelled in the middle of a step", hint: "Run `continue` to resume." };
+}
+
+/** @param node the current node, if any */
+export function fail(error: unknown, execution: Execution, node?: Node): ExecutionResult {
+  const reason = reasonOf(error, execution.signal);
+  if (execution.signal.aborted) {
+    // The journal keeps the node as started.
+    if (node) execution.progress.node(node.name, "failed", reason);
+    return { state: "cancelled", reason };
+  }
+
+  // A node that was changed earlier can fail during the turn of a later one.
+  const failed = findUnhealthy(error)?.node ?? node;
+  if (node && node.name !== failed?.name) setState(node, "not-started", execution);
+  if (failed) setState(failed, "failed", execution, { ...reason, log: undefined });
+  return { state: "failed", reason, ...(error instanceof UserError ? {} : { bug: error }) };
+}
+
+export function setState(
+  { name }: Pick<Node, "name">,
+  state: NodeState,
+  { progress, journal }: Execution,
+  reason?: Reason,
+): void {
+  progress.node(name, state, reason);
+  journal.note(name, { state });
+}
+
+/** The result, if the operation was asked to stop after the current node. */
+export function checkStop({ stop, signal, journal }: Execution): ExecutionResult | undefined {
+  const by = journal.abortedBy();
+  if (by === undefined && !stop.aborted && !signal.aborted) return undefined;
+  const message = by === undefined ? "Stopped before the next node" : `${by} asked to stop after the current node`;
+  return { state: "cancelled", reason: { code: "cancelled", message } };
+}

@@ -1,0 +1,241 @@
+/** The journal records each step in the lock's Lease before the step starts. */
+
+import { isDeepStrictEqual } from "node:util";
+import type { Waiting } from "../../health/probes.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { ClusterLock, HeldLock, LockHolder } from "../ports/cluster-lock.ts";
+import type { Pace } from "../ports/pace.ts";
+import type { Durations } from "../state/durations.ts";
+import type { NodeRecord, OperationRecord, Round } from "../state/operation-record.ts";
+import { retry, retryKubernetes } from "./poll.ts";
+
+export interface Journal {
+  /** Stores the initial record. */
+  open(waiting: Waiting): Promise<void>;
+  /**
+   * For an operation that started without a Kubernetes API. Does nothing if it has the lock.
+   * @throws UserError `gate_refused` if it finds an unfinished operation, unless it `takesOver`
+   */
+  acquire(options: Waiting & { readonly takesOver?: boolean }): Promise<void>;
+  /**
+   * Lets the rest of the operation write while the Kubernetes API is down for everyone. Only a repair may do that.
+   * Each write tries the lock first, so the lock and the stored journal return with the API.
+   */
+  beginRepair(): void;
+  /** For an operation that takes the Kubernetes API away. Nothing is stored afterwards. */
+  release(): Promise<void>;
+  /** The node's entry as the interrupted operation left it. */
+  previous(node: string): NodeRecord | undefined;
+  /** The node's entry now. */
+  entry(node: string): NodeRecord | undefined;
+  nodes(): readonly NodeRecord[];
+  current(): OperationRecord;
+  /** Forgets the steps of the round that has ended. The next `write` or `close` stores that. */
+  startRound(remaining: readonly Round[]): void;
+  /** Updates a node's entry and waits until it is stored. Start the step only after that. */
+  write(node: string, change: Omit<NodeRecord, "name">, waiting: Waiting): Promise<void>;
+  /** Updates a node's entry in memory. The next `write` or `close` stores it. */
+  note(node: string, change: Partial<NodeRecord>): void;
+  /** Acquires the lock again if it was lost. @throws UserError `lock_held` */
+  hold(waiting: Waiting): Promise<void>;
+  /** Checks the lock by the clock alone. @throws UserError `lock_held` */
+  check(): void;
+  abortedBy(): string | undefined;
+  /** Releases the lock. A record that is kept can be resumed. */
+  close(
+    state: OperationRecord["state"],
+    keepsRecord: boolean,
+    reasonCode?: string,
+    durations?: Durations,
+  ): Promise<void>;
+}
+
+export interface JournalOptions {
+  /** Undefined if the operation runs without the lock. */
+  readonly held: HeldLock | undefined;
+  readonly lock: ClusterLock;
+  readonly pace: Pace;
+  readonly holder: LockHolder;
+  /** For a repair that starts during an outage. It acquires the lock when the Kubernetes API is back. */
+  readonly awaitsLock?: boolean;
+  /** Asks the nodes whether no process at all can reach the lock. */
+  readonly isApiDown: (waiting: Waiting) => Promise<boolean>;
+  /** Set when an operation is resumed. */
+  readonly previous?: OperationRecord | undefined;
+}
+
+/** A new API server has no namespaces at first, and a restored etcd can contain a Lease that has yet to expire. */
+const lateLockSeconds = 120;
+/** How long a confirmed outage stands in for the lock. */
+const outageValidMs = 20_000;
+
+export function openJournal(
+  initial: OperationRecord,
+  { held: first, lock, holder, pace, previous, awaitsLock = false, isApiDown }: JournalOptions,
+): Journal {
+  let record = initial;
+  let held = first;
+  let interrupted = previous;
+  /** The stored record. After a lost answer, it can be one of several. */
+  let written: readonly unknown[] = [];
+  let abortedBy: string | undefined;
+  let isRepair = false;
+  /** When the nodes last confirmed that the API is down. Undefined once the Lease has answered again. */
+  let outageSeenAt: number | undefined;
+
+  const note = (node: string, change: Partial<NodeRecord>) => {
+    record = { ...record, nodes: record.nodes.map((one) => (one.name === node ? updated(one, change) : one)) };
+  };
+  /** Retries a call to the Lease. A repair does without it, and gets undefined, if the API is down for everyone. */
+  const callLease = <T>(call: () => Promise<T>, waiting: Waiting) => {
+    const attempt = async () => {
+      outageSeenAt = undefined;
+      try {
+        return await call();
+      } catch (error) {
+        const mayDoWithout = isRepair && error instanceof UserError && (await isApiDown(waiting));
+        if (!mayDoWithout) throw error;
+        outageSeenAt = pace.now();
+        return undefined;
+      }
+    };
+    return retryKubernetes(attempt, { pace, ...waiting });
+  };
+  const check = () => {
+    const isInOutage = outageSeenAt !== undefined && pace.now() - outageSeenAt <= outageValidMs;
+    if (isInOutage) return;
+    if (held === undefined && awaitsLock) throw lostLock();
+    held?.check();
+  };
+  /** The operation that broke the API may have left a Lease that has yet to expire. Its journal is replaced. */
+  const acquireAfterOutage = async (waiting: Waiting) => {
+    const acquire = () => callLease(() => lock.acquire(holder, waiting), waiting);
+    held = await retry(acquire, { pace, ...waiting }, lateLockSeconds);
+    written = [held?.previous];
+  };
+  /** The lock expires while the only control plane node reboots, because the API is down. */
+  const reacquire = async (waiting: Waiting) => {
+    if (held === undefined && awaitsLock) return acquireAfterOutage(waiting);
+    if (held === undefined || (!held.lost.aborted && outageSeenAt === undefined)) return;
+    abortedBy ??= whoAborted(held);
+    const again = await callLease(() => lock.acquire(holder, waiting), waiting);
+    if (again === undefined) return;
+    // A different record means that another process has held the lock since.
+    if (!written.some((stored) => isDeepStrictEqual(stored, again.previous))) {
+      await releaseUnused(again);
+      throw lostLock();
+    }
+    held = again;
+  };
+  let reacquiring: Promise<void> | undefined;
+  /** Concurrent evictions share one attempt, or they would take the lock from each other. */
+  const hold = async (waiting: Waiting) => {
+    reacquiring ??= reacquire(waiting).finally(() => {
+      reacquiring = undefined;
+    });
+    await reacquiring;
+    check();
+  };
+  const save = async (waiting: Waiting) => {
+    if (held === undefined || outageSeenAt !== undefined) return;
+    const stored: unknown = JSON.parse(JSON.stringify(record));
+    written = [...written, stored];
+    await callLease(async () => held?.save(record, waiting), waiting);
+    if (outageSeenAt === undefined) written = [stored];
+  };
+  return {
+    previous: (name) => interrupted?.nodes.find((node) => node.name === name),
+    entry: (name) => record.nodes.find((node) => node.name === name),
+    nodes: () => record.nodes,
+    current: () => record,
+    startRound: (rounds) => {
+      record = { ...record, rounds, nodes: record.nodes.map(forNextRound) };
+      interrupted = undefined;
+    },
+    open: async (waiting) => {
+      await hold(waiting);
+      await save(waiting);
+    },
+    beginRepair: () => {
+      isRepair = true;
+    },
+    acquire: async ({ takesOver, ...waiting }) => {
+      if (held !== undefined) return;
+      const late = await retry(() => lock.acquire(holder, waiting), { pace, ...waiting }, lateLockSeconds);
+      if (late.previous?.nodes.length && !takesOver) {
+        await releaseUnused(late);
+        throw unfinished(late.previous);
+      }
+      held = late;
+      await save(waiting);
+    },
+    release: async () => {
+      const releasing = held?.release({});
+      held = undefined;
+      await releasing;
+    },
+    note,
+    hold,
+    write: async (node, change, waiting) => {
+      await hold(waiting);
+      note(node, change);
+      await save(waiting);
+    },
+    check,
+    abortedBy: () => abortedBy ?? whoAborted(held),
+    close: async (state, keepsRecord, reasonCode, durations) => {
+      record = { ...record, state, ...(state === "paused" && { pausedFor: reasonCode }) };
+      if (isRepair) await reacquire({ signal: new AbortController().signal });
+      if (outageSeenAt !== undefined) return;
+      await held?.release(keepsRecord ? { keep: record } : { ...(durations && { durations }) });
+    },
+  };
+}
+
+/** Releases the lock, and keeps the journal that came with it. */
+export async function releaseUnused(held: HeldLock | undefined): Promise<void> {
+  await held?.release(held.previous === undefined ? {} : { keep: held.previous });
+}
+
+/** Never forgets progress: a finished node stays done until it is reverted, and a started one stays started. */
+function updated(node: NodeRecord, change: Partial<NodeRecord>): NodeRecord {
+  const staysDone = node.state === "done" && node.failure === undefined;
+  const keepsState = staysDone || (change.state === "not-started" && node.step !== undefined);
+  return {
+    ...node,
+    ...change,
+    ...(keepsState && { state: node.state }),
+    ...(change.step && { steps: [...new Set([...(change.steps ?? node.steps ?? []), change.step])] }),
+  };
+}
+
+function forNextRound({ name, steps, before, verified, sent, changedEarlier }: NodeRecord): NodeRecord {
+  return {
+    name,
+    state: "waiting",
+    ...(sent && { sent }),
+    ...((changedEarlier || steps) && { changedEarlier: true }),
+    before,
+    verified,
+  };
+}
+
+function whoAborted(held: HeldLock | undefined): string | undefined {
+  if (held === undefined || !held.abortRequested.aborted) return undefined;
+  const by: unknown = held.abortRequested.reason;
+  return typeof by === "string" ? by : "A user";
+}
+
+function unfinished({ id, command }: OperationRecord): UserError {
+  return new UserError(`Kubernetes answers again, and the operation ${id} (${command}) is unfinished`, {
+    code: "gate_refused",
+    hint: "Run `continue` to finish it, or run this command again to take over.",
+  });
+}
+
+function lostLock(): UserError {
+  return new UserError("The cluster lock was lost, and another operation may have started since", {
+    code: "lock_held",
+    hint: "Run `status` to check the cluster.",
+  });
+}

@@ -1,0 +1,143 @@
+/** What an operation does to one node, and what that work can use during the node's turn. */
+
+import type { Node, OperationSettings, RebootMode } from "../../cluster/cluster.ts";
+import type { TalosSystem } from "../../diff/install-record.ts";
+import type { LiveNodes } from "../../diff/live-nodes.ts";
+import type { MachineProbe } from "../../health/bare-machine.ts";
+import type { DrainPolicy, NodeIntent } from "../../health/intent.ts";
+import { hasRebooted } from "../../health/node-state.ts";
+import type { ClusterObservation, NodeFacts, NodeReading } from "../../health/observation.ts";
+import type { ClusterProbes } from "../../health/observe-cluster.ts";
+import type { ComponentProbe, Waiting } from "../../health/probes.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { Helmfile } from "../ports/helmfile.ts";
+import type { KubernetesControl } from "../ports/kubernetes-control.ts";
+import type { NodeControl } from "../ports/node-control.ts";
+import type { SnapshotStore } from "../ports/snapshot-store.ts";
+import type { StepName } from "../state/operation.ts";
+import type { Baseline, NodeRecord } from "../state/operation-record.ts";
+import type { PodName } from "./drain-pods.ts";
+import type { Timing } from "./poll.ts";
+import type { Detail } from "./record-progress.ts";
+
+export interface ExecutionPorts {
+  readonly probes: ClusterProbes;
+  readonly components: ComponentProbe;
+  readonly machines: MachineProbe;
+  readonly liveNodes: LiveNodes;
+  readonly nodeControl: NodeControl;
+  readonly kubernetesControl: KubernetesControl;
+  readonly openHelmfile: () => Promise<Helmfile>;
+  readonly snapshots: SnapshotStore;
+}
+
+export interface PlannedWork {
+  readonly intent: NodeIntent;
+  /** One line for the approver. */
+  readonly summary: string;
+  /** The plan found nothing to do. */
+  readonly unchanged: boolean;
+  /** It activates a config or a Talos version. If the node fails with that, it is reverted. */
+  readonly revertible?: boolean;
+}
+
+export interface NodeWork extends PlannedWork {
+  /** The target image, for the journal. */
+  readonly image?: string;
+  /** For the reboot of a revert. */
+  readonly rebootMode?: RebootMode;
+  status(view: NodeView, ports: ExecutionPorts, waiting: Waiting): Promise<WorkStatus>;
+  /** @throws UserError that includes the node's state */
+  run(turn: NodeTurn): Promise<void>;
+}
+
+/** `started`: an interrupted operation has changed the node. Finishing that work skips the first gate. */
+export type WorkStatus = "started" | "done" | "pending";
+
+export interface NodeView {
+  readonly reading: NodeReading;
+  readonly observation: ClusterObservation;
+  /** The journal entry of an interrupted operation that had started on this node. */
+  readonly started: NodeRecord | undefined;
+}
+
+export function viewOf(name: string, observation: ClusterObservation, started: NodeRecord | undefined): NodeView {
+  const found = observation.nodes.find(({ node }) => node.name === name);
+  if (found === undefined) throw new Error(`${name} was not observed`);
+  return { observation, reading: found.reading, started };
+}
+
+export interface NodeTurn extends NodeView, Timing {
+  readonly node: Node;
+  readonly work: NodeWork;
+  readonly ports: ExecutionPorts;
+  readonly limits: OperationSettings;
+  /** Id of the operation. */
+  readonly operation: string;
+  /** Undefined if Kubernetes is unreachable or doesn't know the node. */
+  readonly kubernetesName: string | undefined;
+  /** The runner's pod is never evicted. */
+  readonly ownPod: PodName | undefined;
+  /** How the node was before the change. */
+  readonly before?: Baseline | undefined;
+  /** Adds to the node's entry in the journal. The next write stores it. */
+  note(change: Partial<NodeRecord>): void;
+  /** Waits until the node has stabilized. It runs once: when the work calls it, or else after the work. */
+  verify(options?: Verification): Promise<void>;
+  readonly drain?: DrainPolicy | undefined;
+  /** Runs a read-only step. */
+  step<T>(name: StepName, run: (detail: Detail) => Promise<T>): Promise<T>;
+  /** Records a step in the journal, checks the lock, then runs the step. */
+  write<T>(name: StepName, run: (detail: Detail) => Promise<T>): Promise<T>;
+  /** Call it before each write of a step that writes more than once. @throws UserError `lock_held` */
+  holdLock(): Promise<void>;
+  skip(name: StepName, detail: string): void;
+  /** Runs the node's gates on a new observation. @throws UserError `gate_refused` */
+  gate(): Promise<unknown>;
+  /** Takes an etcd snapshot once, before the first control plane node. */
+  snapshot(): Promise<void>;
+}
+
+export interface Verification {
+  /** The config that has to be active. */
+  readonly config?: Uint8Array;
+  /** How long the node may take to become healthy. Default: `restartSeconds`. */
+  readonly seconds?: number;
+}
+
+/** What also works for a node that has no config yet. */
+export type BasicTurn = Omit<
+  NodeTurn,
+  "reading" | "started" | "work" | "operation" | "ownPod" | "gate" | "note" | "verify" | "snapshot"
+>;
+
+/** @throws UserError if the node is unreachable or has no config */
+export function factsOf(node: Node, reading: NodeReading): NodeFacts {
+  if (reading.kind === "read") return reading.facts;
+  if (reading.kind === "maintenance") {
+    throw new UserError(`Cannot change ${node.name}: it is in maintenance mode`, { code: "operation_refused" });
+  }
+  const { kind, message, hint } = reading.problem;
+  const code = kind === "credential" ? "credential_invalid" : "unreachable";
+  throw new UserError(`Cannot change ${node.name}: ${message}`, { code, hint });
+}
+
+/** Only the journal can show that this operation rebooted a node. */
+export function rebootedSince({ reading, started }: NodeView): boolean {
+  return (
+    reading.kind === "read" && started?.bootTime !== undefined && hasRebooted(started.bootTime, reading.facts.bootTime)
+  );
+}
+
+/** Version and schematic for the journal: `v1.13.8 3765…`. */
+export function bootedSystem({ version, schematicId, entry }: TalosSystem): string {
+  return [version, schematicId, entry].filter((part) => part !== undefined).join(" ");
+}
+
+/** The error for a node that has changed since the plan, so that it needs more than was approved. */
+export function unplanned({ name }: Node, what: "change" | "reboot"): UserError {
+  return new UserError(`${name} now needs a ${what} that isn't in the approved plan`, {
+    code: "plan_changed",
+    hint: "Run the command again and approve the new plan.",
+  });
+}

@@ -1,0 +1,79 @@
+/** Observes the cluster at the start of a node's turn. A missing answer tells nothing, so it waits for one. */
+
+import type { OperationSettings } from "../../cluster/cluster.ts";
+import { isApiDown } from "../../health/api-outage.ts";
+import type { NodeIntent } from "../../health/intent.ts";
+import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import type { NodeReading } from "../../health/observation.ts";
+import { observeCluster } from "../../health/observe-cluster.ts";
+import { isRepair } from "../../health/repair.ts";
+import { UserError } from "../../shared/errors.ts";
+import { hasStarted, type NodeRecord } from "../state/operation-record.ts";
+import type { Execution } from "./execution.ts";
+import { type NodeView, viewOf } from "./node-work.ts";
+import { apiSeconds, poll } from "./poll.ts";
+import type { Detail } from "./record-progress.ts";
+
+/** @throws UserError `node_timeout`, `kubernetes_unreachable` */
+export async function observeSettled(
+  intent: NodeIntent,
+  started: NodeRecord | undefined,
+  execution: Execution,
+  detail: Detail,
+): Promise<NodeView> {
+  const { nodes, ports, cluster, signal } = execution;
+  const { name } = intent.node;
+  const needsKubernetes = started !== undefined || !execution.intent.consents.withoutLock;
+  const repairsApi = ({ observation }: NodeView) =>
+    isApiDown(observation) && isRepair(observation, name, execution.intent);
+  const lacksKubernetes = (view: NodeView) =>
+    needsKubernetes && view.observation.kubernetes.kind !== "read" && !repairsApi(view);
+  const lacksNode = (view: NodeView) => started !== undefined && !settled(view.reading) && !isGone(intent, view);
+  const observe = async () => viewOf(name, await observeCluster(nodes, ports.probes, { signal }), started);
+  const attempt = async () => {
+    const view = await observe();
+    if (!lacksKubernetes(view) && !lacksNode(view)) return view;
+    detail(`waiting for ${lacksKubernetes(view) ? "the Kubernetes API" : name}`);
+    return undefined;
+  };
+  const seconds = Math.max(apiSeconds, bootSecondsLeft(started, cluster.operations, execution.pace.now()));
+  const view = (await poll(attempt, execution, seconds)) ?? (await observe());
+  if (lacksKubernetes(view)) throw noKubernetes(name);
+  // A node that answers needn't be ready: the operation may be what repairs it.
+  if (lacksNode(view) && view.reading.kind !== "read") throw notBack(name, view.reading);
+  return view;
+}
+
+/** A node's time to boot counts from when it was taken down. Resuming doesn't start it again. */
+export function bootSecondsLeft(record: NodeRecord | undefined, limits: OperationSettings, now: number): number {
+  if (record?.disruptedAt === undefined) return 0;
+  const seconds = limits.rebootSeconds + (hasStarted(record, "upgrade") ? limits.installSeconds : 0);
+  return Math.max(0, seconds - Math.max(0, Math.floor((now - record.disruptedAt) / 1000)));
+}
+
+/** Undefined while the node boots, when it can look as if it had no config. */
+export function settled(reading: NodeReading): NodeReading | undefined {
+  if (reading.kind !== "read") return undefined;
+  return reading.facts.stage === "running" && reading.facts.ready ? reading : undefined;
+}
+
+/** Silence could be a network problem, so Kubernetes has to agree. */
+function isGone({ node, staysAway }: NodeIntent, { reading, observation, started }: NodeView): boolean {
+  if (staysAway !== true || started?.disruptedAt === undefined || reading.kind === "read") return false;
+  return findKubernetesNode({ node, reading }, observation.kubernetes)?.ready !== true;
+}
+
+function noKubernetes(name: string): UserError {
+  return new UserError(`Cannot check ${name}: the Kubernetes API doesn't answer`, {
+    code: "kubernetes_unreachable",
+    hint: "Run `continue` when it answers again.",
+  });
+}
+
+function notBack(name: string, reading: NodeReading): UserError {
+  const why = reading.kind === "problem" ? reading.problem.message : "it is in maintenance mode";
+  return new UserError(`Cannot resume on ${name}: ${why}`, {
+    code: "node_timeout",
+    hint: "Check the node's console. Run `continue` when it is up.",
+  });
+}

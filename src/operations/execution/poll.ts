@@ -1,0 +1,109 @@
+import type { Waiting } from "../../health/probes.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { Pace } from "../ports/pace.ts";
+
+export interface Timing extends Waiting {
+  readonly pace: Pace;
+}
+
+const shortestMs = 100;
+const longestMs = 5000;
+
+/** Calls `attempt` at growing intervals, at least once, until it returns a value. Undefined after the timeout. */
+export async function poll<T>(attempt: () => Promise<T | undefined>, { pace, signal }: Timing, seconds: number) {
+  const start = pace.now();
+  for (;;) {
+    const answer = await attempt();
+    if (answer !== undefined) return answer;
+    const passed = pace.now() - start;
+    const left = seconds * 1000 - passed;
+    if (left <= 0) return undefined;
+    await pace.sleep(Math.min(left, longestMs, Math.max(shortestMs, passed / 20)), signal);
+  }
+}
+
+/** Polls until there is no problem. After the timeout, it returns the last problem. */
+export async function waitWhile(
+  findProblem: () => Promise<string | undefined>,
+  timing: Timing,
+  seconds: number,
+  report?: (problem: string) => void,
+): Promise<string | undefined> {
+  let problem: string | undefined;
+  const attempt = async () => {
+    problem = await findProblem();
+    return problem === undefined ? true : void report?.(problem);
+  };
+  await poll(attempt, timing, seconds);
+  return problem;
+}
+
+/** The time between two looks at something that has to stay healthy. */
+export const sampleMs = 3000;
+
+/** Returns the first problem that appears within the given time. */
+export async function watchFor(
+  findProblem: () => Promise<string | undefined>,
+  { pace, signal }: Timing,
+  seconds: number,
+): Promise<string | undefined> {
+  const end = pace.now() + seconds * 1000;
+  for (;;) {
+    const problem = await findProblem();
+    const leftMs = end - pace.now();
+    if (problem !== undefined || leftMs <= 0) return problem;
+    await pace.sleep(Math.min(sampleMs, leftMs), signal);
+  }
+}
+
+/** How long the Kubernetes API can be unreachable after a control plane node goes down. */
+export const apiSeconds = 60;
+
+/** Retries an idempotent call while the Kubernetes API doesn't answer. */
+export function retryKubernetes<T>(call: () => Promise<T>, timing: Timing): Promise<T> {
+  return retry(call, timing, apiSeconds, ({ code }) => code === "kubernetes_unreachable");
+}
+
+/** Retries an idempotent call while it throws a UserError. After the timeout, it throws the last one. */
+export async function retry<T>(
+  call: () => Promise<T>,
+  timing: Timing,
+  seconds: number,
+  isTemporary: (error: UserError) => boolean = () => true,
+): Promise<T> {
+  let last: unknown;
+  const attempt = async () => {
+    try {
+      return { value: await call() };
+    } catch (error) {
+      if (!(error instanceof UserError) || !isTemporary(error)) throw error;
+      last = error;
+      return undefined;
+    }
+  };
+  const answer = await poll(attempt, timing, seconds);
+  if (answer === undefined) throw last;
+  return answer.value;
+}
+
+/** @param what starts the error message: `Pulling the image`. @throws UserError `node_timeout` */
+export async function withTimeout<T>(
+  what: string,
+  { pace, signal }: Timing,
+  seconds: number,
+  run: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  const overdue = new AbortController();
+  const finished = new AbortController();
+  const timer = pace.sleep(seconds * 1000, finished.signal).then(() => {
+    const error = new UserError(`${what} took longer than ${seconds} seconds`, { code: "node_timeout" });
+    overdue.abort(error);
+    throw error;
+  });
+  const running = run(AbortSignal.any([signal, overdue.signal]));
+  try {
+    return await Promise.race([running, timer]);
+  } finally {
+    finished.abort();
+  }
+}

@@ -1,0 +1,73 @@
+/** Tracks the steps and nodes of a running operation. */
+
+import type { Pace } from "../ports/pace.ts";
+import type {
+  NodeProgress,
+  NodeState,
+  OperationProgress,
+  OperationState,
+  Reason,
+  StepName,
+  StepProgress,
+} from "../state/operation.ts";
+
+/** Sets the progress text of the current step. */
+export type Detail = (text: string) => void;
+
+export interface ProgressRecorder {
+  current(): OperationProgress;
+  /** Without a node, the step belongs to the whole cluster. */
+  step<T>(node: string | undefined, name: StepName, run: (detail: Detail) => Promise<T>): Promise<T>;
+  skip(node: string | undefined, name: StepName, detail: string): void;
+  node(name: string, state: NodeState, reason?: Reason): void;
+  end(state: OperationState, reason?: Reason): void;
+}
+
+/** @param onChange called at the start and after every change */
+export function recordProgress(
+  initial: OperationProgress,
+  { pace, onChange }: { readonly pace: Pace; readonly onChange: (progress: OperationProgress) => void },
+): ProgressRecorder {
+  let progress = initial;
+  const change = (next: OperationProgress) => {
+    progress = next;
+    onChange(progress);
+  };
+  const changeNode = (name: string, edit: (node: NodeProgress) => NodeProgress) =>
+    change({ ...progress, nodes: progress.nodes.map((node) => (node.name === name ? edit(node) : node)) });
+  const changeSteps = (node: string | undefined, edit: (steps: readonly StepProgress[]) => StepProgress[]): void =>
+    node === undefined
+      ? change({ ...progress, steps: edit(progress.steps) })
+      : changeNode(node, (one) => ({ ...one, steps: edit(one.steps) }));
+
+  const step = async <T>(node: string | undefined, name: StepName, run: (detail: Detail) => Promise<T>): Promise<T> => {
+    let shown: StepProgress = { name, state: "running", startedAt: pace.now() };
+    changeSteps(node, (steps) => [...steps, shown]);
+    const show = (next: StepProgress) => {
+      const before = shown;
+      shown = next;
+      changeSteps(node, (steps) => steps.map((one) => (one === before ? next : one)));
+    };
+    try {
+      const result = await run((detail) => {
+        if (detail !== shown.detail && shown.state === "running") show({ ...shown, detail });
+      });
+      show({ ...shown, state: "done", endedAt: pace.now() });
+      return result;
+    } catch (error) {
+      show({ ...shown, state: "failed", endedAt: pace.now() });
+      throw error;
+    }
+  };
+  onChange(progress);
+  return {
+    current: () => progress,
+    step,
+    skip: (node, name, detail) => {
+      const now = pace.now();
+      changeSteps(node, (steps) => [...steps, { name, state: "skipped", startedAt: now, endedAt: now, detail }]);
+    },
+    node: (name, state, reason) => changeNode(name, (one) => ({ ...one, state, ...(reason && { reason }) })),
+    end: (state, reason) => change({ ...progress, state, endedAt: pace.now(), ...(reason && { reason }) }),
+  };
+}

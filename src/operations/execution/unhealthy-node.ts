@@ -1,0 +1,21 @@
+import type { Node } from "../../cluster/cluster.ts";
+import type { Symptom } from "../../health/node-symptoms.ts";
+import { UserError, type UserErrorOptions } from "../../shared/errors.ts";
+
+/** A node failed after its change. The symptoms decide whether the change is reverted, and which log is shown. */
+export class UnhealthyNodeError extends UserError {
+  readonly node: Node;
+  readonly symptoms: readonly Symptom[];
+
+  constructor(message: string, options: UserErrorOptions & Pick<UnhealthyNodeError, "node" | "symptoms">) {
+    super(message, options);
+    this.node = options.node;
+    this.symptoms = options.symptoms;
+  }
+}
+
+/** Finds that error among the causes of another one. */
+export function findUnhealthy(error: unknown): UnhealthyNodeError | undefined {
+  if (error instanceof UnhealthyNodeError) return error;
+  return error instanceof UserError ? findUnhealthy(error.cause) : undefined;
+}

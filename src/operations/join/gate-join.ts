@@ -1,0 +1,75 @@
+/** The gates before a machine joins a running cluster. */
+import type { Node } from "../../cluster/cluster.ts";
+import { countVotes, describeMember, etcdMembers } from "../../health/etcd-members.ts";
+import { findEtcdOutage } from "../../health/etcd-outage.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import { gateQuorum } from "../../health/gates/gate-etcd-health.ts";
+import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import type { ClusterObservation, KubernetesNode } from "../../health/observation.ts";
+import { factsIn } from "../../health/observe-cluster.ts";
+import { memberOf } from "../steps/remove-member.ts";
+
+export function gateJoin(observation: ClusterObservation, node: Node, replaces: boolean): readonly GateFinding[] {
+  const { nodes, kubernetes } = observation;
+  const outage = findEtcdOutage(nodes);
+  if (outage !== undefined) return [outage];
+  if (kubernetes.kind === "problem") {
+    const message = `Cannot check whether ${node.name} still runs: the Kubernetes API doesn't answer`;
+    return [{ code: "kubernetes_unreadable", severity: "error", message, evidence: [kubernetes.problem.message] }];
+  }
+  return [
+    ...gateOldMachine(observation, node),
+    ...gateOldMember(observation, node, replaces),
+    ...(node.role === "controlplane" ? gateOtherMembers(observation, node) : []),
+  ];
+}
+
+/** The Node object that the old machine registered. */
+export function oldNodeObject({ kubernetes }: ClusterObservation, node: Node): KubernetesNode | undefined {
+  return findKubernetesNode({ node, reading: { kind: "maintenance" } }, kubernetes);
+}
+
+/** Kubernetes is a second witness, in case the machine is only cut off from us. */
+export function gateOldMachine(observation: ClusterObservation, node: Node): readonly GateFinding[] {
+  const { name, address } = node;
+  const finding = { code: "node_still_running", severity: "error", evidence: [], node: name } as const;
+  if (factsIn(observation, name) !== undefined) {
+    const hint = `Power the old machine off, or use \`reset ${name}\`. If this is the new machine, run \`join ${name}\`.`;
+    return [{ ...finding, message: `${name} still answers at ${address}`, hint }];
+  }
+  if (oldNodeObject(observation, node)?.ready !== true) return [];
+  const hint = "Power the old machine off. Kubernetes notices that within a minute.";
+  return [{ ...finding, message: `Kubernetes still reports ${name} as Ready`, hint }];
+}
+
+/** Talos would remove a member of the same name by itself. That takes the permission for `replace`. */
+function gateOldMember(observation: ClusterObservation, node: Node, replaces: boolean): readonly GateFinding[] {
+  const { name, role } = node;
+  const member = memberOf(observation, node);
+  if (member === undefined || (replaces && role === "controlplane")) return [];
+  const hint = role === "worker" ? "Correct the node's role or address." : `Run \`replace ${name}\` instead.`;
+  const evidence = [`${member.hostname} (${member.id})`];
+  return [
+    {
+      code: "etcd_old_member",
+      severity: "error",
+      message: `etcd still has a member for ${name}`,
+      evidence,
+      hint,
+      node: name,
+    },
+  ];
+}
+
+/** A second dead member is only a warning. As an error, it would block the replacement of both. */
+function gateOtherMembers(observation: ClusterObservation, node: Node): readonly GateFinding[] {
+  const members = etcdMembers(observation.nodes);
+  const { healthy, quorum } = countVotes(members);
+  if (healthy < quorum) return gateQuorum(members);
+  const own = memberOf(observation, node)?.id;
+  const evidence = members.filter(({ id, problem }) => id !== own && problem !== undefined).map(describeMember);
+  if (evidence.length === 0) return [];
+  const message = `etcd may not accept ${node.name} while another member is unhealthy`;
+  const hint = "Repair or replace that member next. Then both join.";
+  return [{ code: "etcd_degraded", severity: "warning", message, evidence, hint }];
+}

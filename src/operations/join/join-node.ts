@@ -1,0 +1,54 @@
+/** Adds a machine to a running cluster. For `replace`, it first removes what the dead machine left there. */
+import type { Node } from "../../cluster/cluster.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { type Execution, setState } from "../execution/execution.ts";
+import type { BasicTurn } from "../execution/node-work.ts";
+import { retryKubernetes } from "../execution/poll.ts";
+import { passGate, startTurn, stopIfAsked, waitUntilJoined } from "../steps/recovery-steps.ts";
+import { memberOf, removeMember } from "../steps/remove-member.ts";
+import { type Install, requireSameMachine, sendFirstConfig } from "../steps/send-first-config.ts";
+import { snapshotOnce } from "../steps/take-snapshot.ts";
+import { gateJoin, oldNodeObject } from "./gate-join.ts";
+
+export interface JoinPlan {
+  readonly node: Node;
+  /** Undefined if the machine has its config already. */
+  readonly install: Install | undefined;
+  readonly replaces: boolean;
+  readonly observation: ClusterObservation;
+}
+
+export async function joinNode(
+  { node, install, replaces, observation }: JoinPlan,
+  execution: Execution,
+): Promise<void> {
+  stopIfAsked(execution);
+  const turn = startTurn(node, observation, execution);
+  if (install !== undefined) {
+    if (replaces && node.role === "controlplane") await snapshotOnce(observation, execution);
+    const checked = await turn.step("check", async () => {
+      // Remove nothing unless the new machine is there.
+      await requireSameMachine(install, execution);
+      return passGate((now) => gateJoin(now, node, replaces), execution);
+    });
+    if (replaces) await removeOldNode({ ...turn, observation: checked });
+    await turn.write("apply", () => sendFirstConfig(install, execution));
+  }
+  await waitUntilJoined(turn);
+  // The old machine may have died in the middle of an operation.
+  const old = oldNodeObject(observation, node);
+  if (old?.cordon)
+    await turn.write("uncordon", () =>
+      retryKubernetes(() => turn.ports.kubernetesControl.uncordon(old.name, turn), turn),
+    );
+  setState(node, "done", execution);
+}
+
+async function removeOldNode(turn: BasicTurn): Promise<void> {
+  const { node, observation, ports } = turn;
+  if (node.role === "controlplane") await removeMember(turn, memberOf(observation, node));
+  const name = oldNodeObject(observation, node)?.name;
+  if (name === undefined) return;
+  const remove = () => ports.kubernetesControl.removeObject({ group: "", version: "v1", kind: "Node", name }, turn);
+  await turn.write("delete-node", () => retryKubernetes(remove, turn));
+}

@@ -1,0 +1,106 @@
+/** Plans `join` and `replace`. */
+import type { OperationCommandOf } from "../../chatops/command.ts";
+import { selectNodes } from "../../chatops/select-nodes.ts";
+import type { Node } from "../../cluster/cluster.ts";
+import { whyUnhealthy } from "../../health/etcd-members.ts";
+import { findEtcdOutage } from "../../health/etcd-outage.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
+import { planInstalls } from "../engine/installs/plan-installs.ts";
+import { plannedWork, type RecoveryPlan, type RecoverySource } from "../engine/recovery-plan.ts";
+import { hasStarted } from "../state/operation-record.ts";
+import { memberOf } from "../steps/remove-member.ts";
+import type { Install } from "../steps/send-first-config.ts";
+import { gateJoin, oldNodeObject } from "./gate-join.ts";
+import { joinNode } from "./join-node.ts";
+
+type JoinCommand = OperationCommandOf<"join" | "replace">;
+
+export async function planJoin(command: JoinCommand, source: RecoverySource): Promise<RecoveryPlan> {
+  const { observation, previous } = source;
+  const observed = findNode(command.node, source);
+  const { node } = observed;
+  const replaces = command.name === "replace";
+  const {
+    installs: [install],
+    findings,
+    missing,
+    pending,
+  } = await planInstalls([observed], source);
+  const isRead = observed.reading.kind === "read";
+  // A machine doesn't answer for a while after it got its config.
+  const wasSent = hasStarted(previous?.nodes[0], "apply") && (isRead || missing.length > 0);
+  if (wasSent || (isRead && !replaces)) return planWait(observed, observation);
+  const removals = replaces && !isRead ? describeRemovals(node, observation) : {};
+  return {
+    works: [
+      plannedWork(node, [
+        install?.summary,
+        node.role === "controlplane" ? "joins etcd and Kubernetes" : "joins Kubernetes",
+      ]),
+    ],
+    findings: [
+      ...gateJoin(observation, node, replaces),
+      ...missing,
+      ...gateConfirmation(command, install),
+      ...findings,
+    ],
+    consequences: [...Object.values(removals), ...(install?.consequences ?? [])],
+    pending: { ...pending, ...removals },
+    risksEtcd: replaces && node.role === "controlplane",
+    run: (execution) => joinNode({ node, install, replaces, observation }, execution),
+  };
+}
+
+function findNode(selector: string, { revision, observation }: RecoverySource): ObservedNode {
+  const [chosen] = selectNodes(revision.cluster.name, revision.nodes, [selector]);
+  if (chosen !== undefined && "error" in chosen) throw chosen.error;
+  const observed = observation.nodes.find(({ node }) => node === chosen);
+  if (observed === undefined) throw new Error(`${selector} was not observed`);
+  return observed;
+}
+
+function planWait(observed: ObservedNode, observation: ClusterObservation): RecoveryPlan {
+  const { node } = observed;
+  const isReady = findKubernetesNode(observed, observation.kubernetes)?.ready === true;
+  const unchanged = isReady && (node.role === "worker" || whyUnhealthy(observed) === undefined);
+  return {
+    works: [
+      plannedWork(node, [unchanged ? "has joined already" : "has its config, and has yet to join"], { unchanged }),
+    ],
+    findings: [findEtcdOutage(observation.nodes) ?? []].flat(),
+    consequences: [],
+    pending: {},
+    run: (execution) => joinNode({ node, install: undefined, replaces: false, observation }, execution),
+  };
+}
+
+function describeRemovals(node: Node, observation: ClusterObservation): Readonly<Record<string, string>> {
+  const [member, object] = [memberOf(observation, node), oldNodeObject(observation, node)];
+  return {
+    ...(member && {
+      [`member/${node.name}`]: `Removes the etcd member ${member.hostname} (${member.id}). The old machine can't join again until it is wiped.`,
+    }),
+    ...(object && {
+      [`object/${node.name}`]: `Deletes the Kubernetes Node ${object.name}, with its pods and the labels that aren't in its config.`,
+    }),
+  };
+}
+
+/** The bot can't see disks. So the command itself has to say that it is destructive. */
+function gateConfirmation({ name, confirm }: JoinCommand, install: Install | undefined): readonly GateFinding[] {
+  if (name === "replace" || confirm !== undefined || !install?.disk?.volumes?.length) return [];
+  const node = install.node.name;
+  const hint = `Check that you don't need their data, then run \`join ${node} --confirm ${node}\`.`;
+  return [
+    {
+      code: "disk_not_empty",
+      severity: "error",
+      message: `The install disk of ${node} has partitions`,
+      evidence: [],
+      hint,
+      node,
+    },
+  ];
+}

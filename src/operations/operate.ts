@@ -1,0 +1,79 @@
+/** The operate journey: acquires the lock, plans again, compares with the approved plan, and executes it. */
+
+import { createHash } from "node:crypto";
+import { acquireLock, awaitLock } from "./engine/acquire-lock.ts";
+import { executePlan, openOperation, refuse } from "./engine/execute-plan.ts";
+import { changedParts, planChanged } from "./engine/planning/compare-digests.ts";
+import type {
+  ApprovedPlan,
+  OperateOptions,
+  OperatePorts,
+  OperationPlan,
+  OperationResult,
+  OperationSpec,
+  PreparePorts,
+} from "./engine/planning/operation-spec.ts";
+import { repairsApi } from "./engine/planning/plan-repair.ts";
+import { prepare } from "./engine/prepare.ts";
+import { reasonOf } from "./execution/execution.ts";
+import { releaseUnused } from "./execution/journal.ts";
+import { compactTime } from "./steps/take-snapshot.ts";
+import { definitionOf } from "./table.ts";
+
+export { type ContinueRequest, continueOperation } from "./continue-operation.ts";
+export type * from "./engine/planning/operation-spec.ts";
+
+/** Read-only. A node's problem is a finding. @throws UserError for unknown nodes, invalid settings or templates */
+export async function prepareOperation(
+  request: OperationSpec,
+  ports: PreparePorts,
+  { signal }: { readonly signal: AbortSignal },
+): Promise<OperationPlan> {
+  return (await prepare(definitionOf(request.command), request, ports, { signal })).prepared;
+}
+
+/** Every outcome is returned, including a refusal. @param approval undefined if none is required */
+export async function operate(
+  request: OperationSpec,
+  ports: OperatePorts,
+  approval: ApprovedPlan | undefined,
+  options: OperateOptions,
+): Promise<OperationResult> {
+  let { lock, plan } = await lockAndPlan(request, ports, options);
+  if (lock.kind === "unreachable" && repairsApi(plan)) {
+    await awaitLock(request, plan.prepared.observation, ports, options);
+    ({ lock, plan } = await lockAndPlan(request, ports, options));
+  }
+
+  const startedAt = ports.pace.now();
+  const id = operationId(request.command.name, startedAt, ports.holder.identity);
+  const context = openOperation({ id, request, plan, ports, options, startedAt });
+  if (lock.kind === "refused" || (lock.kind === "unreachable" && !repairsApi(plan))) {
+    return refuse(context, reasonOf(lock.error, options.signal));
+  }
+
+  const changed = approval === undefined ? [] : changedParts(approval, plan.prepared.digest);
+  return executePlan(context, lock.kind === "held" ? lock.held : undefined, planChanged(changed));
+}
+
+/** The lock comes first: a plan made while another operation runs is out of date when that one ends. */
+async function lockAndPlan(request: OperationSpec, ports: OperatePorts, options: OperateOptions) {
+  const definition = definitionOf(request.command);
+  const lock = await acquireLock(request, definition.traits, ports, options);
+  if (lock.kind !== "held") return { lock, plan: await prepare(definition, request, ports, options) };
+
+  try {
+    const found = { kind: "free", record: lock.held.previous } as const;
+    return { lock, plan: await prepare(definition, request, ports, { signal: options.signal, lock: found }) };
+  } catch (error) {
+    await releaseUnused(lock.held);
+    throw error;
+  }
+}
+
+/** `20261123-084026-upgrade-1f3c`: sorts by time and differs between processes. */
+function operationId(commandName: string, startedAt: number, identity: string): string {
+  const time = compactTime(startedAt).replace("T", "-").slice(0, -1);
+  const hash = createHash("sha256").update(`${identity} ${startedAt} ${commandName}`).digest("hex");
+  return `${time}-${commandName.replaceAll(" ", "-")}-${hash.slice(0, 4)}`;
+}

@@ -1,0 +1,74 @@
+/** The port to the lock. It is a Lease in the cluster, so that bots, laptops and workflows exclude each other. */
+
+import type { Waiting } from "../../health/probes.ts";
+import type { Durations } from "../state/durations.ts";
+import type { OperationRecord } from "../state/operation-record.ts";
+
+export interface LockHolder {
+  /** For display: `octocat via run 123`. */
+  readonly name: string;
+  /** Unique to a process or workflow run: `run-123-1`, `laptop-4711`. */
+  readonly identity: string;
+  readonly url?: string;
+}
+
+interface StoredState {
+  /** The journal. It is authentic, and the latest one that was saved. */
+  readonly record?: OperationRecord | undefined;
+  /** The Lease has a journal that failed verification. It is ignored. */
+  readonly hasInvalidJournal?: boolean | undefined;
+  /** When `abort` last ran, in Unix milliseconds. */
+  readonly abortedAt?: number | undefined;
+}
+
+export type LockState =
+  | (StoredState & { readonly kind: "free" })
+  /** `expired`: the operation has stopped renewing the lock. */
+  | (StoredState & {
+      readonly kind: "operation";
+      readonly holder: LockHolder;
+      readonly since: string;
+      readonly expired: boolean;
+      /** If no further heartbeat arrives. */
+      readonly expiresInMs: number;
+      /** Changes with every heartbeat. It comes from another clock, so don't compare it with ours. */
+      readonly renewedAt: number | undefined;
+    })
+  /** Set by `/talos lock`. It never expires. */
+  | { readonly kind: "person"; readonly holder: LockHolder; readonly since: string; readonly reason?: string };
+
+export interface HeldLock {
+  /** Aborts if the lock wasn't renewed in time. Another process may hold it now. */
+  readonly lost: AbortSignal;
+  /** Aborts at the first heartbeat after `requestAbort`. Its reason is the requester's name. */
+  readonly abortRequested: AbortSignal;
+  /** The journal of an unfinished operation. */
+  readonly previous?: OperationRecord | undefined;
+  /** Stores the journal. @throws UserError `lock_held`, `kubernetes_unreachable`, `kubernetes_failed` */
+  save(record: OperationRecord, waiting: Waiting): Promise<void>;
+  /** Checks the clock: a suspended process can lose the lock before any timer fires. @throws UserError `lock_held` */
+  check(): void;
+  /** Pass `keep` to leave a journal for `continue`. Does nothing if another process holds the lock now. */
+  release(options: { readonly keep?: OperationRecord; readonly durations?: Durations }): Promise<void>;
+}
+
+export interface ClusterLock {
+  /** @throws UserError `kubernetes_unreachable` */
+  read(waiting: Waiting): Promise<LockState>;
+  /** What earlier operations passed to `release`. @throws UserError `kubernetes_unreachable` */
+  readDurations(waiting: Waiting): Promise<Durations>;
+  /**
+   * Acquires a lock that is free, expired or held by the same identity. Renews it until it is released.
+   * @throws UserError `lock_held`, `kubernetes_unreachable`
+   */
+  acquire(holder: LockHolder, waiting: Waiting): Promise<HeldLock>;
+  /** `/talos lock`. @throws UserError `lock_held` */
+  lockFor(holder: LockHolder, reason: string | undefined, waiting: Waiting): Promise<void>;
+  /** `/talos unlock`: releases a person's lock or an expired one. @throws UserError `lock_held` */
+  unlock(waiting: Waiting): Promise<void>;
+  /**
+   * `/talos abort`: asks the holder to stop after the current node, and cancels a journal that waits.
+   * @returns false if no operation is running
+   */
+  requestAbort(by: string, waiting: Waiting): Promise<boolean>;
+}

@@ -1,0 +1,44 @@
+/** The port that writes to Kubernetes. Search for `kubernetesControl` to find its callers. */
+import type { CordonMark, KubernetesPod } from "../../health/observation.ts";
+import type { ManifestObject, ObjectName, ObjectProbe, Waiting } from "../../health/probes.ts";
+
+export type Eviction =
+  | { readonly kind: "evicted" }
+  | { readonly kind: "gone" }
+  | { readonly kind: "blocked"; readonly budget?: string; readonly retryAfterSeconds?: number };
+
+export interface AdminKubeconfig {
+  /** Contains a private key. */
+  readonly text: string;
+  readonly server: string;
+  /** The cluster's endpoint, usually a virtual IP. */
+  readonly endpoint: string;
+}
+
+/** Changes the objects of the bootstrap manifests. It throws the same errors as `KubernetesControl`. */
+export interface ManifestControl extends ObjectProbe {
+  /** Forced server-side apply. The default field manager is `talos`, the one that Talos uses. */
+  applyObject(
+    object: ManifestObject,
+    options: Waiting & { readonly manager?: string },
+  ): Promise<"changed" | "unchanged" | "unknown-kind">;
+  /** Creates or replaces the object. */
+  putObject(object: ManifestObject, waiting: Waiting): Promise<"changed" | "unchanged" | "unknown-kind">;
+  /** Succeeds if the object is already gone. */
+  removeObject(name: ObjectName, waiting: Waiting): Promise<void>;
+}
+
+/** All methods throw a UserError `kubernetes_failed` or `kubernetes_unreachable`. */
+export interface KubernetesControl extends ManifestControl {
+  /** An admin's kubeconfig. Its server is the cluster's endpoint if that answers, and else a control plane node. */
+  kubeconfig(waiting: Waiting): Promise<AdminKubeconfig>;
+  /** Cordons the node and adds our mark. An existing cordon without our mark isn't changed. */
+  cordon(nodeName: string, mark: CordonMark, waiting: Waiting): Promise<"cordoned" | "cordoned-by-other">;
+  /** Does nothing without our mark. */
+  uncordon(nodeName: string, waiting: Waiting): Promise<void>;
+  podsOn(nodeName: string, waiting: Waiting): Promise<readonly KubernetesPod[]>;
+  /** The volumes in the Node's status. `inUse` are those that the kubelet hasn't unmounted. */
+  volumesOn(nodeName: string, waiting: Waiting): Promise<Readonly<Record<"attached" | "inUse", readonly string[]>>>;
+  /** Doesn't evict a newer pod with the same name. */
+  evict(pod: Pick<KubernetesPod, "namespace" | "name" | "uid">, waiting: Waiting): Promise<Eviction>;
+}

@@ -1,0 +1,107 @@
+/** Plans `reset-cluster`, and lists what will be lost. */
+
+import pMap from "p-map";
+import * as z from "zod/mini";
+import type { Node } from "../../cluster/cluster.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import { hostOf } from "../../health/gates/gate-access.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { plural, shortList } from "../../report/text/plain-text.ts";
+import { UserError } from "../../shared/errors.ts";
+import { type PlannedWipe, planWipe } from "../engine/planning/plan-wipe.ts";
+import { plannedWork, type RecoveryPlan, type RecoverySource } from "../engine/recovery-plan.ts";
+import { resetCluster } from "./reset-cluster.ts";
+
+export async function planResetCluster(source: RecoverySource): Promise<RecoveryPlan> {
+  const { observation, access, revision, previous } = source;
+  // Its own snapshot has its journal, so a restore brings that back.
+  if (previous !== undefined) {
+    const hint = "Run `reset-cluster` again if you still want to wipe the cluster.";
+    throw new UserError("Cannot resume reset-cluster: the cluster may have been restored since", {
+      code: "nothing_to_continue",
+      hint,
+    });
+  }
+  const found = await Promise.all(
+    observation.nodes.map(async ({ node, reading }) => ({
+      node,
+      kind: reading.kind === "read" ? reading.kind : (await access.machines.inspect(node, revision.context)).kind,
+    })),
+  );
+  const nodesOf = (...kinds: readonly (typeof found)[number]["kind"][]) =>
+    found.filter(({ kind }) => kinds.includes(kind)).map(({ node }) => node);
+  const wiped = inWipeOrder(nodesOf("read"), observation);
+  const planOne = (node: Node) => planWipe(node, ["STATE", "EPHEMERAL"], access.machines, revision.context);
+  const wipes = await pMap(wiped, planOne, { concurrency: 16 });
+  const unread = nodesOf("configured", "unreachable");
+  return {
+    works: [
+      ...wipes.map(({ node, partitions }) =>
+        plannedWork(node, [`wipes ${partitions.join(" and ")}, reboots into maintenance mode`], { wipes: true }),
+      ),
+      ...nodesOf("maintenance").map((node) => plannedWork(node, ["is in maintenance mode"], { unchanged: true })),
+    ],
+    findings: [
+      ...wipes.flatMap(({ findings }) => findings),
+      ...unread.map((node) => gateUnread(node, wiped.length === 0 ? "error" : "warning")),
+    ],
+    consequences: wiped.length === 0 ? [] : await describeLosses(wipes, source),
+    pending: Object.fromEntries(wipes.map(({ node, partitions }) => [`wipe/${node.name}`, partitions.join(" ")])),
+    run: (execution) => resetCluster(wipes, observation, execution),
+    risksEtcd: true,
+  };
+}
+
+/** The talosconfig's endpoints come last, because they forward the calls to all others. */
+function inWipeOrder(nodes: readonly Node[], { access }: ClusterObservation): readonly Node[] {
+  const rank = ({ role, address }: Node) =>
+    role === "worker" ? 0 : access.endpoints.map(hostOf).includes(address) ? 2 : 1;
+  return nodes.toSorted((a, b) => rank(a) - rank(b));
+}
+
+function gateUnread({ name }: Node, severity: GateFinding["severity"]): GateFinding {
+  const message = `${name} can't be read, so it won't be wiped`;
+  const hint = "If it still has its config, wipe it from the Talos ISO before it runs again.";
+  return { code: "node_unreachable", severity, message, evidence: [], hint, node: name };
+}
+
+async function describeLosses(wipes: readonly PlannedWipe[], source: RecoverySource): Promise<readonly string[]> {
+  const { kubernetes } = source.observation;
+  const pods = kubernetes.kind === "read" ? kubernetes.facts.pods : [];
+  const byPartitions = Map.groupBy(wipes, ({ partitions }) => partitions.join(" and "));
+  const namespaces = [...new Set(pods.map(({ namespace }) => namespace))].sort();
+  return [
+    ...[...byPartitions].map(
+      ([labels, some]) =>
+        `Wipes ${labels} on ${some.map(({ node }) => node.name).join(", ")}. They lose their configs and keys.`,
+    ),
+    "Deletes etcd with all Kubernetes objects, including Secrets.",
+    ...(await describeVolumes(source)),
+    pods.length === 0
+      ? "Stops all pods without a drain."
+      : `Stops ${plural(pods.length, "pod")} without a drain, in ${shortList(namespaces, 30)}.`,
+    "Deletes the pods' local data: host paths, local volumes and container images.",
+    "User volumes and other disks aren't wiped. But storage such as Ceph or Longhorn may be unusable without the rest.",
+  ];
+}
+
+const volumeSchema = z.object({
+  metadata: z.object({ name: z.string() }),
+  spec: z.object({
+    capacity: z.optional(z.object({ storage: z.string() })),
+    claimRef: z.catch(z.optional(z.object({ namespace: z.string(), name: z.string() })), undefined),
+  }),
+});
+
+async function describeVolumes({ observation, access, revision }: RecoverySource): Promise<readonly string[]> {
+  if (observation.kubernetes.kind !== "read")
+    return ["Deletes all PersistentVolumes. They can't be listed, because Kubernetes doesn't answer."];
+  const found = await access.kubernetes.resources({ apiVersion: "v1", kind: "PersistentVolume" }, revision.context);
+  const volumes = found.map((object) => {
+    const { metadata, spec } = volumeSchema.parse(object);
+    const name = spec.claimRef ? `${spec.claimRef.namespace}/${spec.claimRef.name}` : metadata.name;
+    return spec.capacity ? `${name} (${spec.capacity.storage})` : name;
+  });
+  if (volumes.length === 0) return [];
+  return [`Deletes ${plural(volumes.length, "PersistentVolume")}: ${shortList(volumes.sort(), 100)}.`];
+}

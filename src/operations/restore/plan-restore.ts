@@ -1,0 +1,138 @@
+/** Plans `restore`: which machines get a config, and which nodes lose their old etcd data. */
+
+import type { Node } from "../../cluster/cluster.ts";
+import { etcdSources } from "../../health/etcd-members.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import type { Waiting } from "../../health/probes.ts";
+import { UserError } from "../../shared/errors.ts";
+import { gateSnapshot, gateUnsigned } from "../engine/gates/gate-snapshots.ts";
+import { planInstalls } from "../engine/installs/plan-installs.ts";
+import { type PlannedWipe, planWipe } from "../engine/planning/plan-wipe.ts";
+import { plannedWork, type RecoveryPlan, type RecoverySource } from "../engine/recovery-plan.ts";
+import type { HashedSnapshot, SnapshotSource, StoredSnapshot } from "../ports/snapshot-store.ts";
+import { hasStarted, type OperationRecord } from "../state/operation-record.ts";
+import { findEtcdStart, firstControlPlane } from "../steps/bootstrap-etcd.ts";
+import { gateRestore, restoreEtcd, waitForNodes } from "./restore-etcd.ts";
+
+export async function planRestore(name: string, source: RecoverySource): Promise<RecoveryPlan> {
+  const { access, observation, revision, redactor, previous } = source;
+  if (previous?.nodes.some((node) => hasStarted(node, "restore"))) return planRest(previous, source);
+  const refusals = gateRestore(observation);
+  if (refusals.length > 0) return { works: [], findings: refusals, consequences: [], pending: {}, run: refused };
+  const snapshot = await access.storedSnapshots.find(name, revision.context);
+  redactor.allow(snapshot.name);
+  const unusable = await access.storedSnapshots.whyNotRestored(snapshot, revision.context);
+  const [{ installs, findings, missing, pending }, { survivors, unknown }] = await Promise.all([
+    planInstalls(observation.nodes, source),
+    findSurvivors(source),
+  ]);
+  const controlPlanes = observation.nodes.map(({ node }) => node).filter(({ role }) => role === "controlplane");
+  const first = firstControlPlane(controlPlanes);
+  const works = [...new Set([first, ...controlPlanes, ...installs.map(({ node }) => node)])].map((node) => {
+    const wipe = survivors.find((one) => one.node === node);
+    const install = installs.find((one) => one.node.name === node.name);
+    return plannedWork(
+      node,
+      [install?.summary, wipe && `wipes ${wipe.partitions.join()}`, node === first ? "restores the snapshot" : "joins"],
+      { wipes: wipe !== undefined },
+    );
+  });
+  return {
+    works,
+    findings: [
+      ...missing.map((finding) => explainMissing(finding, controlPlanes)),
+      ...gateSnapshot(unusable),
+      ...gateUnsigned(snapshot),
+      ...unknown,
+      ...findings,
+    ],
+    consequences: [
+      ...describeLosses(snapshot, survivors, source),
+      ...installs.flatMap(({ consequences }) => consequences),
+    ],
+    pending: {
+      ...pending,
+      ...Object.fromEntries(survivors.map(({ node, partitions }) => [`wipe/${node.name}`, partitions.join()])),
+      snapshot: `${snapshot.name} ${snapshot.fileHash}`,
+    },
+    risksEtcd: true,
+    run: (execution) => {
+      const fetchSnapshot = () => fetchPlanned(snapshot, access.storedSnapshots, execution);
+      return restoreEtcd({ observation, installs, survivors, fetchSnapshot }, execution);
+    },
+  };
+}
+
+async function fetchPlanned({ name, fileHash }: HashedSnapshot, snapshots: SnapshotSource, waiting: Waiting) {
+  const verified = await snapshots.fetch(name, waiting);
+  if (verified.fileHash === fileHash) return verified;
+  const hint = "Find out who replaced it before you restore it.";
+  throw new UserError(`The snapshot ${name} has changed since the plan`, { code: "plan_changed", hint });
+}
+
+async function refused(): Promise<never> {
+  throw new Error("a refused plan was executed");
+}
+
+/** The journal is stored in the restored etcd, so only waiting is left. */
+function planRest({ nodes }: OperationRecord, { observation }: RecoverySource): RecoveryPlan {
+  const planned = observation.nodes.filter(({ node }) => nodes.some(({ name }) => name === node.name));
+  const works = planned.map(({ node }) => plannedWork(node, ["joins"]));
+  return {
+    works,
+    findings: [],
+    consequences: [],
+    pending: {},
+    run: (execution) => waitForNodes(observation, execution),
+  };
+}
+
+async function findSurvivors({ observation, access, revision }: RecoverySource) {
+  const read = observation.nodes.filter(({ node, reading }) => node.role === "controlplane" && reading.kind === "read");
+  const starts = await Promise.all(read.map((one) => findEtcdStart([one], access.machines, revision.context)));
+  const evidence = starts.flatMap((start) => (start.kind === "unknown" ? [start.why] : []));
+  const message = "Cannot tell which nodes have etcd data";
+  const finding: GateFinding = {
+    code: "etcd_unreadable",
+    severity: "error",
+    message,
+    evidence,
+    hint: "Try again when they have booted.",
+  };
+
+  const started = starts.flatMap((start) => (start.kind === "started" ? [start.node] : []));
+  const survivors = await Promise.all(started.map((node) => planWipe(node, "etcd", access.machines, revision.context)));
+  return { survivors, unknown: evidence.length === 0 ? survivors.flatMap(({ findings }) => findings) : [finding] };
+}
+
+/** Control plane nodes that don't answer could come back as a second cluster. */
+function explainMissing(finding: GateFinding, controlPlanes: readonly Node[]): GateFinding {
+  if (!controlPlanes.some(({ name }) => name === finding.node))
+    return {
+      ...finding,
+      severity: "warning",
+      hint: `Run \`replace ${finding.node}\` after the restore, unless it comes back.`,
+    };
+  return { ...finding, hint: `${finding.hint} To restore without it, unplug it and remove it from the repository.` };
+}
+
+function describeLosses(
+  { name, takenAt, signed }: StoredSnapshot,
+  survivors: readonly PlannedWipe[],
+  { observation }: RecoverySource,
+): readonly string[] {
+  const namesOf = (wipes: readonly PlannedWipe[]) => wipes.map(({ node }) => node.name).join(", ");
+  const names = namesOf(survivors);
+  const onEphemeral = namesOf(survivors.filter(({ partitions }) => partitions.includes("EPHEMERAL")));
+  const save =
+    etcdSources(observation.nodes).length > 0
+      ? "take an etcd snapshot first and restore that"
+      : "copy /var/lib/etcd/member/snap/db from there first";
+  const time = signed && takenAt ? `${takenAt.slice(0, 16).replace("T", " ")} UTC, the time` : "the state";
+  return [
+    `All Kubernetes objects go back to ${time} of ${name}.`,
+    onEphemeral &&
+      `Wipes EPHEMERAL on ${onEphemeral}, with the pods' local data: host paths, local volumes and container images.`,
+    names && `The etcd data on ${names} is lost too. If it is newer than the snapshot, ${save}.`,
+  ].filter((line) => line !== "");
+}

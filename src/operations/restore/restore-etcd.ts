@@ -1,0 +1,215 @@
+/**
+ * Restores etcd from a snapshot. There is no lock and no journal until that is done, so an observation decides each
+ * step, and a second run resumes the first. The old data is wiped as late as possible.
+ */
+
+import { etcdOf, etcdService, etcdSources, hasLeader, quorumOf, whyUnhealthy } from "../../health/etcd-members.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import { hasRebooted } from "../../health/node-state.ts";
+import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
+import { factsIn } from "../../health/observe-cluster.ts";
+import { UserError } from "../../shared/errors.ts";
+import { type Execution, setState } from "../execution/execution.ts";
+import type { BasicTurn } from "../execution/node-work.ts";
+import { retry, waitWhile } from "../execution/poll.ts";
+import type { Detail } from "../execution/record-progress.ts";
+import type { VerifiedSnapshot } from "../ports/snapshot-store.ts";
+import { bootstrapEtcd, findEtcdStart, firstControlPlane } from "../steps/bootstrap-etcd.ts";
+import {
+  passGate,
+  setupSeconds,
+  startTurn,
+  stopIfAsked,
+  type Wipe,
+  waitUntilJoined,
+  wipe,
+} from "../steps/recovery-steps.ts";
+import { type Install, sendFirstConfig } from "../steps/send-first-config.ts";
+import { snapshotOnce } from "../steps/take-snapshot.ts";
+
+export interface RestorePlan {
+  readonly observation: ClusterObservation;
+  readonly installs: readonly Install[];
+  /** The nodes with old etcd data. No other node is wiped. */
+  readonly survivors: readonly Wipe[];
+  fetchSnapshot(): Promise<VerifiedSnapshot>;
+}
+
+export async function restoreEtcd(plan: RestorePlan, execution: Execution): Promise<void> {
+  const { observation } = plan;
+  const snapshot = await execution.progress.step(undefined, "verify", plan.fetchSnapshot);
+  // A survivor's data is newer than any snapshot, and it can give that data only until it restarts.
+  if (etcdSources(observation.nodes).length > 0) await snapshotOnce(observation, execution);
+  await setUpMachines(plan, execution);
+  await wipeSurvivors(plan, execution);
+  const first = startTurn(firstControlPlane(execution.nodes), observation, execution);
+  await recover(first, snapshot, execution);
+  await waitForApi(first);
+  await execution.progress.step(undefined, "lock", (detail) => takeLock(execution, detail));
+  await waitForNodes(observation, execution);
+}
+
+/** Any sign of a quorum counts. */
+export function gateRestore({ nodes, kubernetes }: ClusterObservation): readonly GateFinding[] {
+  const evidence = [
+    ...nodes.filter(seesQuorum).map(({ node }) => `etcd works on ${node.name}`),
+    ...(kubernetes.kind === "read" && !nodes.some(etcdOf) ? ["the Kubernetes API answers"] : []),
+  ];
+  if (evidence.length === 0) return [];
+  const hint =
+    "Use `replace` for a dead node. To go back to a snapshot anyway, run `reset-cluster` first. After an interrupted restore, run `status`: the other nodes join by themselves.";
+  return [
+    { code: "etcd_has_quorum", severity: "error", message: "Cannot restore while etcd has a quorum", evidence, hint },
+  ];
+}
+
+function seesQuorum(observed: ObservedNode): boolean {
+  const etcd = etcdOf(observed);
+  return etcd === undefined ? etcdService(observed)?.healthy === true : hasLeader(etcd);
+}
+
+async function setUpMachines({ installs, observation }: RestorePlan, execution: Execution): Promise<void> {
+  const turns: BasicTurn[] = [];
+  for (const install of installs) {
+    stopIfAsked(execution);
+    const turn = startTurn(install.node, observation, execution);
+    await turn.write("apply", () => sendFirstConfig(install, execution));
+    if (install.node.role === "controlplane") turns.push(turn);
+  }
+  for (const turn of turns) await waitUntilEmpty(turn, "install");
+}
+
+/** After a power cut, or right after an earlier restore, etcd may need this long to show a leader. */
+const electionSeconds = 60;
+
+async function wipeSurvivors({ survivors, observation }: RestorePlan, execution: Execution): Promise<void> {
+  const { nodes, progress, pace, signal } = execution;
+  const quorum = quorumOf(nodes.filter(({ role }) => role === "controlplane").length);
+  if (survivors.length >= quorum || survivors.some(({ node }) => !factsIn(observation, node.name)?.etcd)) {
+    await progress.step(undefined, "check", (detail) => {
+      detail(`giving etcd ${electionSeconds} seconds to recover by itself`);
+      return pace.sleep(electionSeconds * 1000, signal);
+    });
+  }
+  for (const { node, partitions } of survivors) {
+    stopIfAsked(execution);
+    const turn = startTurn(node, observation, execution);
+    const checked = await turn.step("check", () =>
+      passGate((now) => [...gateRestore(now), ...gateSilent(now)], execution),
+    );
+    const facts = factsIn(checked, node.name);
+    // After a reboot, its data may be that of another restore.
+    if (facts && facts.stage !== "resetting" && isSameBoot(turn, facts.bootTime))
+      await turn.write("reset", () => wipe(turn, partitions));
+    await waitUntilEmpty(turn, "reboot");
+  }
+}
+
+/** Nodes that are only cut off from us could have a quorum. */
+function gateSilent({ nodes }: ClusterObservation): readonly GateFinding[] {
+  return nodes
+    .filter(({ node, reading }) => node.role === "controlplane" && reading.kind !== "read")
+    .map(({ node }) => ({
+      code: "node_unreachable",
+      severity: "error",
+      message: `${node.name} doesn't answer`,
+      evidence: [],
+      hint: runAgain,
+    }));
+}
+
+function isSameBoot({ node, observation }: BasicTurn, bootTime: number): boolean {
+  const planned = factsIn(observation, node.name);
+  return planned !== undefined && !hasRebooted(planned.bootTime, bootTime);
+}
+
+const runAgain = "Check the node's console, then run the command again.";
+
+async function waitUntilEmpty(turn: BasicTurn, step: "install" | "reboot"): Promise<void> {
+  const { node, ports } = turn;
+  await waitFor(turn, step, async (observed) => {
+    const { reading } = observed;
+    if (reading.kind !== "read")
+      return reading.kind === "maintenance" ? "it is in maintenance mode" : "it does not answer";
+    if (isSameBoot(turn, reading.facts.bootTime)) return "it is shutting down";
+    const start = await findEtcdStart([observed], ports.machines, turn);
+    if (start.kind !== "started") return start.kind === "unknown" ? start.why : undefined;
+    throw new UserError(`${node.name} has etcd data that isn't in the plan`, {
+      code: "gate_refused",
+      hint: "Run the command again.",
+    });
+  });
+}
+
+const uploadRetrySeconds = 60;
+
+function recover(turn: BasicTurn, snapshot: VerifiedSnapshot, execution: Execution): Promise<void> {
+  const {
+    node,
+    ports: { nodeControl },
+  } = turn;
+  return turn.write("restore", async (detail) => {
+    detail(`uploading ${snapshot.name}`);
+    const upload = () => nodeControl.uploadSnapshot(node, () => snapshot.chunks(turn), turn);
+    await retry(upload, turn, uploadRetrySeconds, ({ code }) => code === "unreachable" || code === "node_busy");
+    const isSent = await bootstrapEtcd(execution, detail, () => nodeControl.bootstrap(node, { recover: true }, turn));
+    if (isSent) return detail(snapshot.name);
+    const hint = "Run `etcd status`, and find out who else works on the cluster.";
+    throw new UserError("The snapshot was not restored: etcd was started in the meantime", {
+      code: "gate_refused",
+      hint,
+    });
+  });
+}
+
+/** Talos has only accepted the snapshot so far. */
+function waitForApi(turn: BasicTurn): Promise<void> {
+  return waitFor(turn, "verify", async (observed) => {
+    if (etcdService(observed)?.state === "Failed") {
+      const hint = "Run `talosctl service etcd` to see why. Then restore again, with another snapshot if needed.";
+      throw new UserError(`etcd on ${turn.node.name} could not restore the snapshot`, { code: "node_failed", hint });
+    }
+    const problem = whyUnhealthy(observed);
+    if (problem !== undefined) return problem;
+    const { kind } = await turn.ports.probes.kubernetes.observe(turn);
+    return kind === "read" ? undefined : "etcd is restored, but the Kubernetes API does not answer";
+  });
+}
+
+function waitFor(
+  turn: BasicTurn,
+  step: "install" | "reboot" | "verify",
+  findProblem: (observed: ObservedNode) => Promise<string | undefined>,
+): Promise<void> {
+  const { node, ports } = turn;
+  const check = async () => findProblem({ node, reading: await ports.probes.nodes.observe(node, turn) });
+  return turn.step(step, async (detail) => {
+    const problem = await waitWhile(check, turn, setupSeconds(turn), detail);
+    if (problem === undefined) return detail(step === "verify" ? "etcd and Kubernetes answer" : "waits for etcd");
+    throw new UserError(`${node.name} isn't ready after ${setupSeconds(turn)} seconds: ${problem}`, {
+      code: "node_timeout",
+      hint: runAgain,
+    });
+  });
+}
+
+/** This replaces the journal in the snapshot. */
+async function takeLock({ journal, signal }: Execution, detail: Detail): Promise<void> {
+  detail("a lock in the snapshot has to expire first");
+  try {
+    await journal.acquire({ signal, takesOver: true });
+    detail("acquired");
+  } catch (error) {
+    // The snapshot can have a person's lock. Only waiting is left, which needs none.
+    if (!(error instanceof UserError) || error.code !== "lock_held") throw error;
+    detail(error.message);
+  }
+}
+
+/** The other nodes join by themselves. */
+export async function waitForNodes(observation: ClusterObservation, execution: Execution): Promise<void> {
+  for (const { node } of execution.intent.nodes) {
+    await waitUntilJoined(startTurn(node, observation, execution));
+    setState(node, "done", execution);
+  }
+}

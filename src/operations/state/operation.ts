@@ -1,0 +1,115 @@
+/** The progress of an operation. Step names and states are part of the result JSON, so don't rename them. */
+import type { Role, StageName } from "../../cluster/cluster.ts";
+import type { GateFinding } from "../../health/gate.ts";
+
+export type StepName =
+  | StageName
+  | "apply"
+  | "check"
+  | "confirm"
+  | "cordon"
+  | "delete-node"
+  | "diff"
+  | "drain"
+  | "install"
+  | "kubelet"
+  | "leave-etcd"
+  | "lock"
+  | "manifests"
+  | "move-leader"
+  | "pull"
+  | "reboot"
+  | "reset"
+  | "restore"
+  | "revert"
+  | "rollback"
+  | "shutdown"
+  | "snapshot"
+  | "static-pods"
+  | "proxy"
+  | "uncordon"
+  | "upgrade"
+  | "verify"
+  | "wait";
+
+export interface StepProgress {
+  readonly name: StepName;
+  readonly state: "running" | "done" | "failed" | "skipped";
+  /** Unix milliseconds. */
+  readonly startedAt: number;
+  readonly endedAt?: number;
+  /** Progress or result: `4 pods left`, `v1.13.9`. */
+  readonly detail?: string;
+}
+
+export type NodeState =
+  | "waiting"
+  | "running"
+  | "partly-done"
+  | "done"
+  | "unchanged"
+  | "failed"
+  | "not-started"
+  | "handed-over";
+
+export interface NodeProgress {
+  readonly name: string;
+  readonly role: Role;
+  readonly state: NodeState;
+  readonly steps: readonly StepProgress[];
+  readonly reason?: Reason;
+}
+
+export interface Reason {
+  /** A gate's or an error's code. */
+  readonly code: string;
+  readonly message: string;
+  /** The last log lines of what failed, below a title. */
+  readonly log?: string | undefined;
+  readonly hint?: string;
+}
+
+/** Resuming would only repeat the failure. The repository or the command has to change first. */
+export function isFinal(reason: Pick<Reason, "code"> | undefined): boolean {
+  return ["canary_failed", "config_rejected", "rollback_failed"].includes(reason?.code ?? "");
+}
+
+/**
+ * `handed-over`: another run resumes the operation, because the runner's own node is next.
+ * `paused`: it stopped between two nodes, such as at the end of a maintenance window, and can be resumed.
+ */
+export type OperationState = "running" | "succeeded" | "failed" | "refused" | "cancelled" | "paused" | "handed-over";
+
+export interface OperationProgress {
+  /** Stays the same when the operation is resumed: `20261123-084026-upgrade-1f3c`. */
+  readonly id: string;
+  /** The command in its canonical form. */
+  readonly command: string;
+  readonly cluster: string;
+  readonly revision: string;
+  readonly requester: string;
+  readonly state: OperationState;
+  /** Unix milliseconds. */
+  readonly startedAt: number;
+  readonly endedAt?: number;
+  /** For `bootstrap`: all selected stages. Each becomes one of `steps` when its turn comes. */
+  readonly stages?: readonly StageName[];
+  /** Steps that belong to no single node. */
+  readonly steps: readonly StepProgress[];
+  /** In execution order. */
+  readonly nodes: readonly NodeProgress[];
+  readonly findings: readonly GateFinding[];
+  readonly reason?: Reason;
+}
+
+/** Edits that make the repository match the cluster. */
+export interface SuggestedChange {
+  readonly changes: readonly {
+    readonly file: string;
+    readonly line: number;
+    readonly before: string;
+    readonly after: string;
+  }[];
+  /** Values for which no line in the repository was found. */
+  readonly unplaced: readonly { readonly path: string; readonly value: string }[];
+}

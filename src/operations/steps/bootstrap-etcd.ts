@@ -1,0 +1,112 @@
+/**
+ * Starts etcd exactly once, without a lock or a journal. Talos doesn't protect the cluster: a repeated call restarts
+ * etcd, and a call to another node makes a second cluster.
+ */
+import type { Node } from "../../cluster/cluster.ts";
+import type { MachineProbe } from "../../health/bare-machine.ts";
+import { etcdService, whyUnhealthy } from "../../health/etcd-members.ts";
+import type { ObservedNode } from "../../health/observation.ts";
+import type { Waiting } from "../../health/probes.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { Execution } from "../execution/execution.ts";
+import { poll, waitWhile } from "../execution/poll.ts";
+import type { Detail } from "../execution/record-progress.ts";
+
+export type EtcdStart =
+  /** A node runs etcd, has its data, or has accepted a bootstrap. */
+  | { readonly kind: "started"; readonly node: Node }
+  | { readonly kind: "waiting" }
+  | { readonly kind: "unknown"; readonly why: string };
+
+/** Every process chooses the same node, so two that run at once can't make two clusters. */
+export function firstControlPlane(nodes: readonly Node[]): Node {
+  const [first] = nodes.filter(({ role }) => role === "controlplane").sort((a, b) => (a.name < b.name ? -1 : 1));
+  if (first !== undefined) return first;
+  throw new UserError("Cannot bootstrap etcd: no control plane node found", { code: "settings_invalid" });
+}
+
+/**
+ * Waits until all control plane nodes show that there is no etcd, then calls `send`. It doesn't wait for a leader.
+ * @returns false if etcd had been started before, and nothing was sent
+ */
+export async function bootstrapEtcd(
+  execution: Execution,
+  detail: Detail,
+  send: (node: Node) => Promise<void>,
+): Promise<boolean> {
+  const node = firstControlPlane(execution.nodes);
+  let isSent = false;
+  const attempt = async () => {
+    const start = await confirmStart(execution);
+    if (start.kind !== "waiting") return start.kind === "unknown" ? start.why : undefined;
+    detail(`bootstrapping etcd on ${node.name}`);
+    try {
+      await send(node);
+    } catch (error) {
+      if (error instanceof UserError && error.code === "node_busy") return error.message;
+      if (!(await wasReceived(error, execution))) throw error;
+    }
+    isSent = true;
+    return undefined;
+  };
+  const problem = await waitWhile(attempt, execution, execution.cluster.operations.rebootSeconds, detail);
+  if (problem === undefined) return isSent;
+  const hint = "All control plane nodes must answer and wait for etcd. Fix that, then run the command again.";
+  throw new UserError(`etcd was not bootstrapped: ${problem}`, { code: "node_timeout", hint });
+}
+
+/** The repository may lack the nodes that run etcd. The cluster's endpoint would still lead to them. */
+async function confirmStart(execution: Execution): Promise<EtcdStart> {
+  const first = await observeStart(execution);
+  if (first.kind !== "waiting") return first;
+  const kubernetes = await execution.ports.probes.kubernetes.observe(execution);
+  const start = await observeStart(execution);
+  if (start.kind !== "waiting" || kubernetes.kind !== "read") return start;
+  throw new UserError("etcd was not bootstrapped: the Kubernetes API answers, so other machines run etcd", {
+    code: "gate_refused",
+    hint: "Add all control plane nodes to the repository, or power the old ones off.",
+  });
+}
+
+const receiptSeconds = 60;
+
+/** A call without an answer is never repeated. */
+async function wasReceived(error: unknown, execution: Execution): Promise<boolean> {
+  if (!(error instanceof UserError) || (error.code !== "unreachable" && error.code !== "timeout")) return false;
+  const isStarted = async () => (await observeStart(execution)).kind === "started" || undefined;
+  return (await poll(isStarted, execution, receiptSeconds)) ?? false;
+}
+
+async function observeStart({ nodes, ports, signal }: Execution): Promise<EtcdStart> {
+  const observe = async (node: Node) => ({ node, reading: await ports.probes.nodes.observe(node, { signal }) });
+  return findEtcdStart(await Promise.all(nodes.map(observe)), ports.machines, { signal });
+}
+
+/** `waiting` only if every control plane node says so. */
+export async function findEtcdStart(
+  nodes: readonly ObservedNode[],
+  machines: MachineProbe,
+  waiting: Waiting,
+): Promise<EtcdStart> {
+  const candidates = nodes.filter((one) => one.node.role === "controlplane" || etcdService(one) !== undefined);
+  const starts = await Promise.all(candidates.map((one) => startOf(one, machines, waiting)));
+  const find = (kind: EtcdStart["kind"]) => starts.find((start) => start.kind === kind);
+  return find("started") ?? find("unknown") ?? { kind: "waiting" };
+}
+
+/** A member that has just rebooted is `Preparing` too. So is a bootstrapped node while it pulls etcd's image. */
+async function startOf(observed: ObservedNode, machines: MachineProbe, waiting: Waiting): Promise<EtcdStart> {
+  const { node, reading } = observed;
+  const state = etcdService(observed)?.state;
+  if (state === "Running") return { kind: "started", node };
+  if (reading.kind === "problem") return { kind: "unknown", why: `${node.name}: ${reading.problem.message}` };
+  const unknown = { kind: "unknown", why: `${node.name}: ${whyUnhealthy(observed)}` } as const;
+  if (state === undefined) return unknown;
+  try {
+    if (await machines.hasEtcdData(node, waiting)) return { kind: "started", node };
+    return state === "Preparing" ? { kind: "waiting" } : unknown;
+  } catch (error) {
+    if (error instanceof UserError) return { kind: "unknown", why: error.message };
+    throw error;
+  }
+}

@@ -1,0 +1,177 @@
+/** The frame around each disruptive step: takes the node out of service, and returns it to service afterwards. */
+
+import { describePending, pendingInstall } from "../../diff/install-record.ts";
+import { etcdOf, etcdService, hasLeader } from "../../health/etcd-members.ts";
+import { findSymptoms } from "../../health/node-symptoms.ts";
+import type { EtcdFacts } from "../../health/observation.ts";
+import { UserError } from "../../shared/errors.ts";
+import { type NodeTurn, unplanned } from "../execution/node-work.ts";
+import { poll, retryKubernetes, waitWhile } from "../execution/poll.ts";
+import type { Detail } from "../execution/record-progress.ts";
+import { drainNode } from "./drain-node.ts";
+import { waitForVolumes } from "./wait-for-volumes.ts";
+
+/** Kubernetes needs a moment to notice that a rolled back node is up. */
+const recoverySeconds = 60;
+
+export interface Disruption {
+  /** Runs after the drain, while the node is still up. */
+  readonly prepare?: (() => Promise<void>) | undefined;
+  /** Takes the node down. */
+  readonly act: () => Promise<void>;
+  readonly wait: () => Promise<unknown>;
+}
+
+/** @throws UserError that includes the node's state */
+export async function disruptNode(turn: NodeTurn, { prepare, act, wait }: Disruption): Promise<void> {
+  refuseUnplanned(turn);
+  await turn.snapshot();
+  try {
+    await cordonAndDrain(turn);
+    await prepare?.();
+    await takeDown(turn, act);
+    await wait();
+    await uncordon(turn);
+  } catch (error) {
+    throw await afterFailure(turn, error);
+  }
+}
+
+/** Takes a drained node down. A drain can take minutes, and another node may have failed since. */
+export async function takeDown(turn: NodeTurn, act: Disruption["act"]): Promise<void> {
+  await turn.gate();
+  await moveLeader(turn);
+  await act();
+}
+
+/** Neither the approver nor the gates have agreed that this node goes down. */
+function refuseUnplanned({ node, work }: NodeTurn): void {
+  if (!work.intent.disrupts) throw unplanned(node, "reboot");
+}
+
+async function cordonAndDrain(turn: NodeTurn): Promise<void> {
+  const { work, kubernetesName, ports, operation, signal } = turn;
+  if (kubernetesName === undefined) return turn.skip("drain", "Kubernetes is unreachable or doesn't know the node");
+  const at = new Date(turn.pace.now()).toISOString();
+  await turn.write("cordon", async (detail) => {
+    const cordon = () => ports.kubernetesControl.cordon(kubernetesName, { operation, at }, { signal });
+    const done = await retryKubernetes(() => turn.holdLock().then(cordon), turn);
+    if (done === "cordoned-by-other") detail("already cordoned, and stays cordoned");
+  });
+  if (!work.intent.drains) return;
+  if (turn.drain?.skip) return turn.skip("drain", "turned off");
+  await turn.write("drain", (detail) => drain(kubernetesName, turn, detail));
+}
+
+async function drain(nodeName: string, turn: NodeTurn, onDetail: Detail): Promise<void> {
+  const { ports, limits, observation, signal } = turn;
+  const budgets = observation.kubernetes.kind === "read" ? observation.kubernetes.facts.budgets : [];
+  const options = { control: ports.kubernetesControl, seconds: limits.drainSeconds, exclude: turn.drain?.exclude };
+
+  const { evicted } = await drainNode(nodeName, { ...turn, ...options, budgets, onDetail }, { signal });
+  const volumes = await waitForVolumes(nodeName, turn, onDetail);
+
+  const pods = evicted.length === 1 ? "1 pod evicted" : `${evicted.length} pods evicted`;
+  onDetail(volumes === undefined ? pods : `${pods}; ${volumes}`);
+}
+
+/** Removes only our own cordon. */
+export async function uncordon(turn: NodeTurn): Promise<void> {
+  const { kubernetesName, ports, signal } = turn;
+  if (kubernetesName === undefined) return;
+  const free = () => ports.kubernetesControl.uncordon(kubernetesName, { signal });
+  await turn.write("uncordon", () => retryKubernetes(() => turn.holdLock().then(free), turn));
+}
+
+/** Uncordons the node if it is healthy, and adds a pending install to the error. */
+export async function afterFailure(turn: NodeTurn, error: unknown): Promise<unknown> {
+  if (turn.kubernetesName === undefined) return error;
+  await recoverNode(turn);
+  if (!(error instanceof UserError)) return error;
+
+  const message = [error.message, ...(await describeInstall(turn))].join(". ");
+  return new UserError(message, { code: error.code, hint: error.hint, cause: error });
+}
+
+/** An install that the failure left behind starts with any later reboot. */
+async function describeInstall({ node, work, ports, signal }: NodeTurn): Promise<readonly string[]> {
+  if (signal.aborted || work.image === undefined) return [];
+
+  const reading = await ports.probes.nodes.observe(node, { signal });
+  const pending = reading.kind === "read" ? pendingInstall(reading.facts) : undefined;
+  return pending === undefined ? [] : [describePending(node.name, pending)];
+}
+
+async function recoverNode(turn: NodeTurn): Promise<void> {
+  if (turn.signal.aborted) return;
+  try {
+    const seconds = Math.min(recoverySeconds, turn.limits.rebootSeconds);
+    const problem = await waitWhile(() => whyOutOfService(turn), turn, seconds);
+    if (problem === undefined) await uncordon(turn);
+  } catch {
+    // This must not hide the first error. The outcome names each cordon that is left.
+  }
+}
+
+async function whyOutOfService({ node, ports, signal }: NodeTurn): Promise<string | undefined> {
+  const [reading, kubernetes] = await Promise.all([
+    ports.probes.nodes.observe(node, { signal }),
+    ports.probes.kubernetes.observe({ signal }),
+  ]);
+  if (reading.kind !== "read") return "does not answer";
+  if (kubernetes.kind !== "read") return "can't be checked without the Kubernetes API";
+  return findSymptoms({ node, reading }, kubernetes).length === 0 ? undefined : "is not ready";
+}
+
+/** A transfer usually takes less than a second. */
+const electionSeconds = 30;
+
+/** Moves etcd's leadership away before the node goes down, so that the cluster needs no election. */
+async function moveLeader(turn: NodeTurn): Promise<void> {
+  const { node, signal } = turn;
+  if (node.role !== "controlplane") return;
+  const etcd = await requireEtcdStatus(turn);
+  if (etcd === undefined || etcd.memberId !== etcd.leaderId) return;
+  if (etcd.members?.filter(({ isLearner }) => !isLearner).length === 1) return;
+  await turn.write("move-leader", async (detail) => {
+    await turn.ports.nodeControl.forfeitLeadership(node, { signal });
+    await waitForLeader(turn, detail);
+  });
+}
+
+/** Undefined only if Talos confirms that the node's etcd is down. A failed read doesn't show who leads. */
+async function requireEtcdStatus(turn: NodeTurn): Promise<EtcdFacts | undefined> {
+  const { node, ports, signal } = turn;
+  const read = async () => {
+    const reading = await ports.probes.nodes.observe(node, { signal });
+    if (reading.kind !== "read") return undefined;
+    return reading.facts.etcd || !etcdService({ node, reading })?.healthy ? reading.facts : undefined;
+  };
+  const readAgain = async () => {
+    await poll(read, turn, electionSeconds);
+    // Another node may have failed during the wait.
+    await turn.gate();
+    return read();
+  };
+  const facts = (await read()) ?? (await readAgain());
+  if (facts !== undefined) return facts.etcd;
+  throw new UserError(`Cannot check whether ${node.name} leads etcd: it doesn't answer`, {
+    code: "unreachable",
+    hint: "Run `continue` when it answers again.",
+  });
+}
+
+async function waitForLeader(turn: NodeTurn, detail: Detail): Promise<void> {
+  const { node, ports, signal } = turn;
+  const read = async () => {
+    const etcd = etcdOf({ node, reading: await ports.probes.nodes.observe(node, { signal }) });
+    return etcd !== undefined && etcd.leaderId !== etcd.memberId && hasLeader(etcd) ? etcd : undefined;
+  };
+  const moved = await poll(read, turn, electionSeconds);
+  if (moved === undefined) {
+    const message = `${node.name} still leads etcd after ${electionSeconds} seconds`;
+    throw new UserError(message, { code: "node_timeout", hint: "Run `etcd status` to check the other members." });
+  }
+  const leader = moved.members?.find(({ id }) => id === moved.leaderId)?.hostname;
+  if (leader !== undefined) detail(`to ${leader}`);
+}

@@ -1,0 +1,83 @@
+/** Decides whether a node's other boot entry is safe to start. Talos checks nothing before a rollback. */
+import type { Node } from "../../cluster/cluster.ts";
+import { parseTalosVersion, releaseOf } from "../../config/images/talos-version.ts";
+import { scalarAt } from "../../config/tree/config-node.ts";
+import { parseMachineConfig } from "../../config/tree/machine-config.ts";
+import { findNewErrors } from "../../config/validation/find-new-errors.ts";
+import { sha256 } from "../../diff/digest-plan.ts";
+import { isSameSystem, pendingInstall, type TalosSystem } from "../../diff/install-record.ts";
+import { isEtcdTooOld, pinEtcdHint } from "../../health/etcd-versions.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import { runsTarget } from "../../health/node-state.ts";
+import type { NodeFacts } from "../../health/observation.ts";
+import type { Baseline } from "../state/operation-record.ts";
+
+const hint = "Run `upgrade <node> --version <version>` with the version that you need.";
+
+/**
+ * Returns an error if the node must not be rolled back.
+ * @param config the config that will be on its disk. Findings can quote it, so redact them.
+ * @param before the node before its upgrade. The config that it ran then needs no validation.
+ */
+export async function gateRollback(
+  node: Node,
+  facts: NodeFacts,
+  config: Uint8Array,
+  before?: Baseline,
+): Promise<readonly GateFinding[]> {
+  const { install } = facts;
+  const pending = pendingInstall(facts);
+  // The rollback selects the running system again.
+  if (pending?.state === "installed") return [];
+
+  if (pending !== undefined) return [refusal(node, `the install of ${pending.version} has an unknown result`)];
+  if (install !== undefined && isSameSystem(install.previous, facts)) {
+    return [refusal(node, `its other boot entry is ${install.version}, which failed or was rolled back`)];
+  }
+  return gateConfig(node, facts, config, before);
+}
+
+/** Returns the system before the node's last upgrade. Undefined if another tool made that upgrade. */
+export function previousSystem(facts: NodeFacts): TalosSystem | undefined {
+  const { install } = facts;
+  if (install === undefined || releaseOf(install.version) !== releaseOf(facts.version)) return undefined;
+  return runsTarget(facts, { schematicId: install.schematicId }) ? install.previous : undefined;
+}
+
+/** A Talos that can't read its config never opens its API. Without a record, the entry may be a minor version older. */
+async function gateConfig(
+  node: Node,
+  facts: NodeFacts,
+  bytes: Uint8Array,
+  before: Baseline | undefined,
+): Promise<readonly GateFinding[]> {
+  const known = previousSystem(facts)?.version;
+  const older = `1.${(parseTalosVersion(facts.version)?.minor ?? 1) - 1}`;
+  const config = parseMachineConfig(new TextDecoder().decode(bytes), { file: `the config of ${node.name}` });
+  const version = known ?? `v${older}.0`;
+  const entry = known === undefined ? `may be Talos ${older}` : `is ${known}`;
+
+  const pinsEtcd = config.documents.some(({ root }) => scalarAt(root, "cluster.etcd.image") !== undefined);
+  if (!pinsEtcd && isEtcdTooOld(version, facts)) {
+    const reason = `its other boot entry ${entry}, whose etcd is too old for the data`;
+    return [{ ...refusal(node, reason), hint: pinEtcdHint }];
+  }
+
+  if (sha256(bytes) === before?.config) return [];
+
+  const errors = await findNewErrors(config, { on: version, writtenFor: facts.version });
+  if (errors.length === 0) return [];
+
+  return [
+    {
+      ...refusal(node, `its other boot entry ${entry}, which can't read its config`),
+      evidence: errors.map(({ message }) => message),
+      hint: "Set the older version and its config in the repository, then run `sync`.",
+    },
+  ];
+}
+
+function refusal({ name }: Node, reason: string): GateFinding {
+  const message = `Cannot roll back ${name}: ${reason}`;
+  return { code: "rollback_unsafe", severity: "error", message, evidence: [], hint, node: name };
+}

@@ -1,0 +1,81 @@
+/** What join, replace, restore and reset-cluster share. They can't use `rollNodes`, which needs healthy nodes. */
+
+import type { Node } from "../../cluster/cluster.ts";
+import { errorsOf, type GateFinding } from "../../health/gate.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { observeCluster } from "../../health/observe-cluster.ts";
+import { UserError } from "../../shared/errors.ts";
+import { checkStop, type Execution, type ExecutionResult, fail, setState } from "../execution/execution.ts";
+import { guardedWrite } from "../execution/guarded-write.ts";
+import type { BasicTurn } from "../execution/node-work.ts";
+import { retry } from "../execution/poll.ts";
+import { waitUntilStable } from "./verify-node.ts";
+import { waitUntilBack } from "./wait-for-node.ts";
+
+/** Runs the steps, and gives each node its final state. Never rejects. */
+export async function runRecovery(execution: Execution, steps: () => Promise<void>): Promise<ExecutionResult> {
+  const result = await steps().then(
+    (): ExecutionResult => ({ state: "succeeded" }),
+    (error: unknown) => fail(error, execution),
+  );
+  const untouched = result.state === "succeeded" ? "unchanged" : "not-started";
+  for (const node of execution.progress.current().nodes) {
+    if (node.state === "running") setState(node, "failed", execution);
+    if (node.state === "waiting") setState(node, untouched, execution);
+  }
+  if (result.reason?.code !== "cancelled") return result;
+  // The report says how to resume.
+  return { state: "cancelled", reason: { code: "cancelled", message: result.reason.message } };
+}
+
+export function stopIfAsked(execution: Execution): void {
+  const reason = checkStop(execution)?.reason;
+  if (reason) throw new UserError(reason.message, { code: "cancelled" });
+}
+
+export function startTurn(node: Node, observation: ClusterObservation, execution: Execution): BasicTurn {
+  const { cluster, ports, progress, journal, pace, signal } = execution;
+  const { name } = node;
+  progress.node(name, "running");
+  return {
+    ...{ node, observation, ports, pace, signal, limits: cluster.operations, kubernetesName: name },
+    step: (step, run) => progress.step(name, step, run),
+    skip: (step, detail) => progress.skip(name, step, detail),
+    holdLock: () => journal.hold({ signal }),
+    write: (step, run) => guardedWrite(execution, { name, step }, run),
+  };
+}
+
+const gateSeconds = 60;
+
+/** Observes the cluster until the gate passes. @throws UserError `gate_refused` */
+export function passGate(gate: (observation: ClusterObservation) => readonly GateFinding[], execution: Execution) {
+  const attempt = async () => {
+    const observation = await observeCluster(execution.nodes, execution.ports.probes, execution);
+    const [error] = errorsOf(gate(observation));
+    if (error) throw new UserError(error.message, { code: "gate_refused", hint: error.hint });
+    return observation;
+  };
+  return retry(attempt, execution, gateSeconds);
+}
+
+export const setupSeconds = ({ limits }: BasicTurn): number => limits.installSeconds + limits.rebootSeconds;
+
+/** Waits until the node is Ready and, on the control plane, a voting etcd member. It has to stay so. */
+export function waitUntilJoined(turn: BasicTurn): Promise<void> {
+  return turn.step("wait", async (detail) => {
+    const facts = await waitUntilBack(turn, { seconds: setupSeconds(turn), detail });
+    await waitUntilStable(turn, detail);
+    detail(`Ready with ${facts.version}`);
+  });
+}
+
+export interface Wipe {
+  readonly node: Node;
+  readonly partitions: readonly string[];
+}
+
+/** Without a drain, and without leaving etcd: neither works without a quorum. */
+export function wipe({ node, ports, signal }: BasicTurn, partitions: readonly string[]): Promise<void> {
+  return ports.nodeControl.reset(node, { partitions, graceful: false, reboot: true }, { signal });
+}

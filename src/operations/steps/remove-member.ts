@@ -1,0 +1,97 @@
+import type { Node } from "../../cluster/cluster.ts";
+import { etcdMembers, etcdOf, etcdSources, hasPeerAddress, quorumOf } from "../../health/etcd-members.ts";
+import { firstLabel } from "../../health/gates/gate-identity.ts";
+import type { ClusterObservation, EtcdMember } from "../../health/observation.ts";
+import { observeCluster } from "../../health/observe-cluster.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { BasicTurn } from "../execution/node-work.ts";
+import { poll } from "../execution/poll.ts";
+
+const removalSeconds = 60;
+
+/** Removes the member unless it has left. @throws UserError `operation_refused`, `gate_refused`, `node_timeout` */
+export async function removeMember(turn: BasicTurn, member: EtcdMember | undefined): Promise<void> {
+  if (member === undefined) {
+    // It has left only if a member answered with a list that lacks it.
+    if (turn.observation.nodes.some(etcdOf)) return;
+    throw noPeer(turn.node);
+  }
+  const { ports, signal } = turn;
+  const isListed = (members: readonly EtcdMember[]) => members.some(({ id }) => id === member.id);
+  const before = await readMembers(turn);
+  if (before === undefined) throw noPeer(turn.node);
+  if (!isListed(before)) return turn.skip("leave-etcd", `it left; ${before.length} members remain`);
+  await turn.write("leave-etcd", async (detail) => {
+    const via = await waitForQuorumWithout(turn, member);
+    await turn.holdLock();
+    await ports.nodeControl.removeMember(via, member.id, { signal });
+    const countRemaining = async () => {
+      const members = await readMembers(turn);
+      return members === undefined || isListed(members) ? undefined : members.length;
+    };
+    const left = await poll(countRemaining, turn, removalSeconds);
+    if (left === undefined) throw stillThere(turn.node);
+    detail(`${left} members remain`);
+  });
+}
+
+/** Another member may have failed since the gates were checked. @returns the node of a healthy member */
+async function waitForQuorumWithout(turn: BasicTurn, { id }: EtcdMember): Promise<Node> {
+  const findHealthy = async () => {
+    const voters = etcdMembers((await observePeers(turn)).nodes).filter((one) => one.id !== id && !one.isLearner);
+    const healthy = voters.filter(({ problem }) => problem === undefined);
+    return healthy.length >= quorumOf(voters.length) ? healthy[0]?.node : undefined;
+  };
+  const node = await poll(findHealthy, turn, removalSeconds);
+  if (node !== undefined) return node;
+  throw new UserError(`Cannot remove ${turn.node.name} from etcd: the other members have no quorum without it`, {
+    code: "gate_refused",
+    hint: "Find the unhealthy members with `etcd status`. Fix them, then run `continue`.",
+  });
+}
+
+function observePeers({ node: { name }, observation, ports, signal }: BasicTurn) {
+  const others = observation.nodes.flatMap(({ node }) =>
+    node.role === "controlplane" && node.name !== name ? [node] : [],
+  );
+  return observeCluster(others, ports.probes, { signal });
+}
+
+async function readMembers(turn: BasicTurn): Promise<readonly EtcdMember[] | undefined> {
+  return etcdSources((await observePeers(turn)).nodes).find(({ facts }) => facts.members)?.facts.members;
+}
+
+function noPeer({ name }: Node): UserError {
+  return new UserError(`Cannot tell whether ${name} left etcd: no other member answers`, {
+    code: "operation_refused",
+    hint: `Run \`etcd status\`. If ${name} is still a member, remove it.`,
+  });
+}
+
+function stillThere({ name }: Node): UserError {
+  return new UserError(`etcd still lists ${name} after its removal`, {
+    code: "node_timeout",
+    hint: "Run `etcd status`.",
+  });
+}
+
+export function memberOf({ nodes }: ClusterObservation, node: Node): EtcdMember | undefined {
+  const sources = etcdSources(nodes);
+  const own = sources.find((one) => one.node.name === node.name)?.facts;
+  const others = new Set(sources.flatMap((one) => (one.node.name === node.name ? [] : [one.facts.memberId])));
+  const members = sources.flatMap(({ facts }) => facts.members ?? []).filter(({ id }) => !others.has(id));
+  // Trust the id that the node reports. Without one, try the most reliable match first.
+  if (own !== undefined) return members.find(({ id }) => id === own.memberId);
+  return (
+    members.find(({ hostname }) => hostname.toLowerCase() === node.name.toLowerCase()) ??
+    members.find((member) => hasPeerAddress(member, node)) ??
+    members.find(
+      ({ hostname }) => firstLabel(hostname) === firstLabel(node.name) && !isOfAnother(hostname, node, nodes),
+    )
+  );
+}
+
+/** Two node names can differ in their domain alone. */
+function isOfAnother(hostname: string, { name }: Node, nodes: ClusterObservation["nodes"]): boolean {
+  return nodes.some(({ node }) => node.name !== name && firstLabel(node.name) === firstLabel(hostname));
+}

@@ -1,0 +1,92 @@
+/** Boots one node into its other boot entry. */
+
+import type { Node } from "../../cluster/cluster.ts";
+import { pendingInstall } from "../../diff/install-record.ts";
+import type { NodeFacts } from "../../health/observation.ts";
+import { UserError } from "../../shared/errors.ts";
+import {
+  bootedSystem,
+  factsOf,
+  type NodeTurn,
+  type NodeView,
+  type NodeWork,
+  rebootedSince,
+  type WorkStatus,
+} from "../execution/node-work.ts";
+import { apiSeconds, retry } from "../execution/poll.ts";
+import { hasStarted } from "../state/operation-record.ts";
+import { readSameBoot, switchEntry } from "./boot-entries.ts";
+import { afterFailure, disruptNode } from "./disrupt-node.ts";
+import { gateRollback, previousSystem } from "./gate-rollback.ts";
+import { waitUntilBack } from "./wait-for-node.ts";
+
+/** @param facts undefined if the node couldn't be read for the plan */
+export function rollbackNode(node: Node, facts: NodeFacts | undefined): NodeWork {
+  return {
+    intent: { node, disrupts: true, drains: true, leavesEtcd: false },
+    unchanged: false,
+    summary: summarize(facts),
+    status: async (view) => status(view),
+    run: async (turn) => {
+      const before = factsOf(node, turn.reading);
+      if (status(turn) === "started") throw await afterFailure(turn, sameVersionAgain(node, before));
+      await requireSafe(turn, before);
+      await rollBack(turn, before);
+    },
+  };
+}
+
+function summarize(facts: NodeFacts | undefined): string {
+  if (facts === undefined) return "reboots into its other boot entry";
+
+  const pending = pendingInstall(facts);
+  if (pending !== undefined) return `stays at ${facts.version}, reboots to discard the staged ${pending.version}`;
+
+  const previous = previousSystem(facts);
+  return previous ? `${facts.version} → ${previous.version}, reboots` : "reboots into its other boot entry";
+}
+
+function status(view: NodeView): WorkStatus {
+  const { reading, started } = view;
+  if (reading.kind !== "read" || started === undefined || !rebootedSince(view)) return "pending";
+  if (started.ran !== bootedSystem(reading.facts)) return "done";
+  // Discarding a staged upgrade keeps the version.
+  const { install } = reading.facts;
+  if (install !== undefined && started.ran === bootedSystem(install.previous)) return "done";
+  // A rollback that had no effect would fail again.
+  return hasStarted(started, "rollback") ? "started" : "pending";
+}
+
+async function requireSafe(turn: NodeTurn, facts: NodeFacts): Promise<void> {
+  const { node, ports, signal } = turn;
+  const readConfig = async () => {
+    const reading = await ports.liveNodes.read(node, { signal });
+    if (reading.kind === "read") return reading.live.persistentConfig ?? reading.live.config;
+    throw new UserError(`Cannot roll back ${node.name}: ${reading.problem.message}`, { code: "unreachable" });
+  };
+
+  const [refusal] = await gateRollback(node, facts, await retry(readConfig, turn, apiSeconds), turn.before);
+  if (refusal !== undefined) throw new UserError(refusal.message, { code: "gate_refused", hint: refusal.hint });
+}
+
+async function rollBack(turn: NodeTurn, before: NodeFacts): Promise<void> {
+  const { node } = turn;
+  const target = pendingInstall(before)?.previous;
+  await disruptNode(turn, {
+    prepare: async () => void (await readSameBoot(turn, before)),
+    act: () => switchEntry(turn, before),
+    wait: () =>
+      turn.step("wait", async (detail) => {
+        const back = await waitUntilBack(turn, { bootTimeBefore: before.bootTime, target: target ?? {}, detail });
+        if (target === undefined && bootedSystem(back) === bootedSystem(before)) throw sameVersionAgain(node, before);
+        detail(back.version);
+      }),
+  });
+}
+
+function sameVersionAgain({ name }: Node, { version }: NodeFacts): UserError {
+  return new UserError(`${name} came back with ${version} again: its other boot entry is gone, or does not boot`, {
+    code: "rollback_failed",
+    hint: "Run `upgrade <node> --version <version>` with the version that you need.",
+  });
+}

@@ -1,0 +1,65 @@
+/** Sends a machine in maintenance mode its config. The machine then installs Talos and reboots. */
+import type { Node } from "../../cluster/cluster.ts";
+import type { BareMachine, MachineDisk } from "../../health/bare-machine.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { Execution } from "../execution/execution.ts";
+import { poll } from "../execution/poll.ts";
+
+export interface Install {
+  readonly node: Node;
+  /** With its secrets. */
+  readonly config: Uint8Array;
+  readonly machine: BareMachine;
+  /** Undefined in a container. */
+  readonly disk: MachineDisk | undefined;
+  /** `installs Talos on /dev/sda (Samsung SSD 870, serial S100, 512 GB), which is empty` */
+  readonly summary: string;
+  /** Empty if the disk is empty. */
+  readonly consequences: readonly string[];
+}
+
+/** What an approval covers: the machine's key, and all its disks, because any change can make Talos select another. */
+export const identityOf = (machine: BareMachine): string => JSON.stringify(machine);
+
+const answerSeconds = 60;
+
+/** Doesn't wait for the install. @throws UserError `plan_changed`, `config_rejected`, or a connection error */
+export async function sendFirstConfig(install: Install, execution: Execution): Promise<void> {
+  const { ports, journal, signal } = execution;
+  const { node, config, machine } = install;
+  await requireSameMachine(install, execution);
+  await journal.hold({ signal });
+  try {
+    await ports.nodeControl.applyFirstConfig(node, { config, fingerprint: machine.fingerprint }, { signal });
+  } catch (error) {
+    if (!(error instanceof UserError) || (error.code !== "unreachable" && error.code !== "timeout")) throw error;
+    // A config that changes the machine's address can take the answer with it.
+    if (!(await hasReceived(node, execution))) throw error;
+  }
+}
+
+/** @throws UserError `plan_changed`, `unreachable` */
+export async function requireSameMachine({ node, machine }: Install, execution: Execution): Promise<void> {
+  const inspect = async () => {
+    const reading = await execution.ports.machines.inspect(node, execution);
+    return reading.kind === "unreachable" ? undefined : reading;
+  };
+  const reading = await poll(inspect, execution, answerSeconds);
+  if (reading?.kind === "maintenance" && identityOf(reading.machine) === identityOf(machine)) return;
+  const why = reading === undefined ? "no longer answers" : "or its disks have changed since the plan";
+  throw new UserError(`Cannot set up ${node.name}: the machine at ${machine.endpoint} ${why}`, {
+    code: reading === undefined ? "unreachable" : "plan_changed",
+    hint: "Run the command again, and check the new plan.",
+  });
+}
+
+async function hasReceived(node: Node, execution: Execution): Promise<boolean> {
+  const { ports, cluster, pace } = execution;
+  const settlesAt = pace.now() + 10_000;
+  const check = async () => {
+    const { kind } = await ports.machines.inspect(node, execution);
+    if (kind === "maintenance") return pace.now() < settlesAt ? undefined : false;
+    return kind === "configured" || (await ports.probes.nodes.observe(node, execution)).kind === "read" || undefined;
+  };
+  return (await poll(check, execution, cluster.operations.rebootSeconds)) ?? false;
+}

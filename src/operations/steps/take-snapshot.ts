@@ -1,0 +1,77 @@
+import type { Node } from "../../cluster/cluster.ts";
+import { etcdSources, hasLeader } from "../../health/etcd-members.ts";
+import type { ClusterObservation, EtcdFacts } from "../../health/observation.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { Execution } from "../execution/execution.ts";
+import { withTimeout } from "../execution/poll.ts";
+import type { Detail } from "../execution/record-progress.ts";
+
+/** Takes the snapshot that is due before the first control plane node changes. */
+export async function snapshotOnce(observation: ClusterObservation, execution: Execution): Promise<void> {
+  if (execution.cluster.snapshots.beforeControlPlanes && !execution.snapshot)
+    await takeSnapshot(observation, execution);
+}
+
+/** Saves a snapshot from the best etcd member that can give one. It needs no quorum. */
+export async function takeSnapshot(observation: ClusterObservation, execution: Execution): Promise<void> {
+  execution.snapshot = await execution.progress.step(undefined, "snapshot", (detail) =>
+    withTimeout("The snapshot", execution, execution.cluster.operations.installSeconds, (signal) =>
+      saveFromFirst(rankMembers(observation), { ...execution, signal }, detail),
+    ),
+  );
+}
+
+async function saveFromFirst(
+  nodes: readonly Node[],
+  { cluster, intent, ports, pace, signal }: Execution,
+  detail: Detail,
+) {
+  let failure = new UserError("Cannot take a snapshot: no etcd member answers", {
+    code: "operation_refused",
+    hint: "Run `etcd status`.",
+  });
+  for (const node of nodes) {
+    const name = `${cluster.name}-${compactTime(pace.now())}${intent.traits.snapshotSuffix ?? ""}`;
+    detail(`from ${node.name}`);
+    try {
+      const chunks = ports.nodeControl.snapshot(node, { signal });
+      const kept = await ports.snapshots.keep(
+        { name, chunks, keepsOld: intent.traits.keepsOldSnapshots === true },
+        { signal },
+      );
+      detail(`${name} from ${node.name}${kept.temporary ? ", temporary" : ""}`);
+      return kept;
+    } catch (error) {
+      if (signal.aborted || !(error instanceof UserError)) throw error;
+      // Another member wouldn't help.
+      if (error.code === "snapshot_store_failed" || error.code === "snapshot_refused") throw error;
+      failure = error;
+    }
+  }
+  throw failure;
+}
+
+function rankMembers({ nodes }: ClusterObservation): readonly Node[] {
+  const sources = etcdSources(nodes);
+  const alarms = sources.flatMap(({ facts }) => facts.alarms ?? []);
+  // Most important first; lower is better.
+  const criteria: readonly ((facts: EtcdFacts) => number | boolean)[] = [
+    (facts) => alarms.some(({ kind, memberId }) => kind === "CORRUPT" && memberId === facts.memberId),
+    (facts) => facts.isLearner,
+    (facts) => !hasLeader(facts),
+    // Without a leader, members no longer catch up with each other.
+    (facts) => (hasLeader(facts) ? 0 : -Number(facts.raftAppliedIndex)),
+    // Of two clusters, the smaller one is more likely the accident.
+    (facts) => -(facts.members?.length ?? 0),
+    // The leader has enough to do.
+    (facts) => facts.leaderId === facts.memberId,
+  ];
+  const compare = (a: EtcdFacts, b: EtcdFacts) =>
+    criteria.reduce((order, by) => order || Number(by(a)) - Number(by(b)), 0);
+  return sources.toSorted((a, b) => compare(a.facts, b.facts)).map(({ node }) => node);
+}
+
+/** `20261123T084026Z` */
+export function compactTime(now: number): string {
+  return new Date(now).toISOString().replaceAll(/[-:]|\.\d+/g, "");
+}

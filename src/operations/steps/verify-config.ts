@@ -1,0 +1,67 @@
+import type { RebootForecast } from "../../diff/node-diff.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { NodeTurn, Verification } from "../execution/node-work.ts";
+import { poll } from "../execution/poll.ts";
+import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
+import { restartSeconds, waitUntilStable } from "./verify-node.ts";
+
+export interface ConfigChange {
+  /** The desired config, including secrets. */
+  readonly config: Uint8Array;
+  /** The active config that the plan was made from. */
+  readonly live: Uint8Array;
+  /** Both configs have the same meaning. */
+  readonly unchanged: boolean;
+  /** The desired config is active, but not on disk: a try is running, or another config is staged. */
+  readonly unsaved: boolean;
+  readonly reboot: RebootForecast;
+  /** The number of changed values. */
+  readonly changes: number;
+}
+
+type ActiveConfig = "same" | "different" | "unknown";
+
+/** Waits until the node runs the config and has stabilized. @throws UserError `node_failed`, UnhealthyNodeError */
+export function verifyNode(turn: NodeTurn, { config, seconds = restartSeconds(turn.limits) }: Verification = {}) {
+  return turn.step("verify", async (detail) => {
+    const startedAt = turn.pace.now();
+    if (config !== undefined) await requireActive(turn, config, seconds);
+    await waitUntilStable(turn, detail, seconds - (turn.pace.now() - startedAt) / 1000);
+  });
+}
+
+async function requireActive(turn: NodeTurn, config: Uint8Array, seconds: number): Promise<void> {
+  const active = await waitForConfig(turn, config, seconds);
+  if (active === "same") return;
+  if (active === "unknown") throw configUnknown(turn);
+  throw new UserError(`${turn.node.name} accepted the config, but runs a different one`, {
+    code: "node_failed",
+    hint: "Run `diff` to compare them.",
+  });
+}
+
+/** @returns the last comparison if the time runs out */
+async function waitForConfig(turn: NodeTurn, config: Uint8Array, seconds: number): Promise<ActiveConfig> {
+  let last: ActiveConfig = "unknown";
+  const attempt = async () => {
+    last = (await compareActive(turn, config)) ?? "unknown";
+    return last === "same" ? last : undefined;
+  };
+  return (await poll(attempt, turn, seconds)) ?? last;
+}
+
+/** Nodes keep a config byte for byte as it was sent. Undefined if the node doesn't answer. */
+export async function compareActive({ node, ports, signal }: NodeTurn, config: Uint8Array) {
+  const reading = await ports.liveNodes.read(node, { signal });
+  if (reading.kind !== "read") return undefined;
+  return Buffer.compare(reading.live.config, config) === 0 ? "same" : "different";
+}
+
+export function configUnknown({ node }: NodeTurn): UserError {
+  return new UnhealthyNodeError(`Cannot verify the config of ${node.name}: the node doesn't answer`, {
+    node,
+    symptoms: [{ kind: "silent", text: "it does not answer" }],
+    code: "unreachable",
+    hint: "Check the node's console. Run `diff` when it answers again.",
+  });
+}

@@ -1,0 +1,159 @@
+/** A change is done when the node is the same as before, is healthy, and has stayed so for the stabilization time. */
+import type { Node, OperationSettings } from "../../cluster/cluster.ts";
+import { matchesName } from "../../health/gates/gate-identity.ts";
+import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import { hasRebooted } from "../../health/node-state.ts";
+import { findSymptoms, isMissingAnswer, kubernetesSilent, type Symptom } from "../../health/node-symptoms.ts";
+import type { NodeFacts, NodeReading } from "../../health/observation.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { BasicTurn } from "../execution/node-work.ts";
+import { poll, sampleMs } from "../execution/poll.ts";
+import type { Detail } from "../execution/record-progress.ts";
+import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
+import type { Baseline } from "../state/operation-record.ts";
+
+export type NodeWatch = Pick<BasicTurn, "node" | "ports" | "limits" | "kubernetesName" | "before" | "pace" | "signal"> &
+  Partial<Pick<BasicTurn, "holdLock">>;
+
+/** How often Talos asks the kubelet about the static pods. */
+const podStatusSeconds = 15;
+
+/** Returns the time that services and static pods get to restart with a new config. */
+export function restartSeconds({ rebootSeconds }: OperationSettings): number {
+  return Math.min(180, rebootSeconds);
+}
+
+/** Returns how long a node has to look healthy. A crash at the end of the stabilization time must still be seen. */
+export function watchSeconds({ role }: Pick<Node, "role">, { stabilizationSeconds }: OperationSettings): number {
+  const lagSeconds = role === "controlplane" ? Math.min(podStatusSeconds, stabilizationSeconds) : 0;
+  return stabilizationSeconds + lagSeconds;
+}
+
+/**
+ * Waits until the node has been healthy without a break for the stabilization time.
+ *
+ * @param seconds until then, a symptom only starts that time again
+ * @throws UnhealthyNodeError `node_timeout`
+ */
+export async function waitUntilStable(turn: NodeWatch, detail: Detail, seconds = restartSeconds(turn.limits)) {
+  const { node, limits } = turn;
+  let symptoms: readonly Symptom[] = [];
+  const attempt = async () => {
+    symptoms = await watchNode(turn, detail);
+    detail(symptoms[0]?.text ?? `healthy for ${watchSeconds(node, limits)} s`);
+    return symptoms.length === 0 ? true : undefined;
+  };
+  if (await poll(attempt, turn, seconds)) return;
+
+  const message = `${node.name} is unhealthy: ${symptoms[0]?.text}`;
+  throw new UnhealthyNodeError(message, { code: "node_timeout", hint: unhealthyHint, node, symptoms });
+}
+
+export const unhealthyHint =
+  "If a commit has caused this, revert it and run `sync`. Otherwise fix the node and run `continue`.";
+
+/** Returns the first symptoms that appear within the stabilization time. */
+async function watchNode(turn: NodeWatch, detail: Detail): Promise<readonly Symptom[]> {
+  const { node, limits, ports, pace, signal } = turn;
+  const seconds = watchSeconds(node, limits);
+  let first: { readonly facts: NodeFacts; readonly at: number } | undefined;
+  let lostAnswers = 0;
+
+  for (;;) {
+    const reading = await ports.probes.nodes.observe(node, { signal });
+    const symptoms = await readSymptoms(turn, reading);
+
+    // One lost answer is asked for again. A restart in between would still show.
+    lostAnswers = symptoms.some(isMissingAnswer) ? lostAnswers + 1 : 0;
+    if (first !== undefined && lostAnswers === 1) continue;
+    if (symptoms.length > 0 || reading.kind !== "read") return symptoms;
+
+    // The turn began without the Kubernetes API, and this node may have brought it back.
+    if (turn.kubernetesName === undefined) await turn.holdLock?.();
+
+    first ??= { facts: reading.facts, at: pace.now() };
+    const restarts = findRestarts(first.facts, reading.facts);
+    const leftMs = first.at + seconds * 1000 - pace.now();
+    if (restarts.length > 0 || leftMs <= 0) return restarts;
+
+    detail(`has to stay healthy for ${seconds} s`);
+    await pace.sleep(Math.min(sampleMs, leftMs), signal);
+  }
+}
+
+/** Lists what is wrong with the node. It asks Kubernetes only if Talos reports no cause. */
+export async function readSymptoms(turn: NodeWatch, reading: NodeReading): Promise<readonly Symptom[]> {
+  const { node, before, ports, signal } = turn;
+  const observed = { node, reading };
+  const fromTalos = [
+    ...findNewIdentity(node, before, reading),
+    ...findSymptoms(observed, undefined),
+    ...findLostExtensions(before, reading),
+  ];
+  if (fromTalos.length > 0) return fromTalos;
+
+  const kubernetes = await ports.probes.kubernetes.observe({ signal });
+  const isInKubernetes = turn.kubernetesName !== undefined || findKubernetesNode(observed, kubernetes) !== undefined;
+  if (!isInKubernetes) return [];
+
+  const symptoms = findSymptoms(observed, kubernetes);
+  return symptoms.length > 0 ? symptoms : findUnusableApi(turn);
+}
+
+/** Before Talos 1.14, the API server's pod has no probes. It is ready as long as its process runs. */
+async function findUnusableApi({ node, before, ports, signal }: NodeWatch): Promise<readonly Symptom[]> {
+  if (!before?.servedApi || (await ports.probes.kubernetes.isServing(node, { signal }))) return [];
+
+  // This runner may just have lost its connection.
+  if ((await ports.probes.kubernetes.observe({ signal })).kind !== "read") return [kubernetesSilent];
+  return [{ kind: "static-pod", name: "kube-apiserver", text: "kube-apiserver runs, but no longer answers requests" }];
+}
+
+/** A node may take the name that it has in the settings. That is how you rename it on purpose. */
+function findNewIdentity(node: Node, before: Baseline | undefined, reading: NodeReading): readonly Symptom[] {
+  if (before === undefined || reading.kind !== "read") return [];
+  const { kubernetesName: name, etcd } = reading.facts;
+
+  const isRenamed = name !== undefined && name !== (before.kubernetesName ?? name) && !matchesName(name, node.name);
+  if (isRenamed) return [{ kind: "identity", text: `its name changed from ${before.kubernetesName} to ${name}` }];
+
+  const isNewMember = etcd !== undefined && etcd.memberId !== (before.memberId ?? etcd.memberId);
+  return isNewMember ? [{ kind: "identity", text: "it has another etcd member than before" }] : [];
+}
+
+function findLostExtensions(before: Baseline | undefined, reading: NodeReading): readonly Symptom[] {
+  if (reading.kind !== "read") return [];
+
+  const running = reading.facts.extensions.map(({ name }) => name);
+  const lost = before?.extensions?.filter((name) => !running.includes(name)) ?? [];
+  return lost.map((name) => ({ kind: "machine", text: `its new image lacks the extension ${name}` }));
+}
+
+/** A program that crashes can be up again by the next sample. */
+function findRestarts(first: NodeFacts, now: NodeFacts): readonly Symptom[] {
+  if (hasRebooted(first.bootTime, now.bootTime)) return [{ kind: "machine", text: "it has rebooted" }];
+
+  return (now.staticPods ?? [])
+    .filter(({ name, restarts }) => first.staticPods?.some((pod) => pod.name === name && pod.restarts < restarts))
+    .map(({ name }) => ({ kind: "static-pod", name, text: `${name} keeps restarting` }));
+}
+
+/** Reads the last log lines of what failed. Undefined if there are none, or the node doesn't give them. */
+export async function readFailureLog(turn: NodeWatch, symptoms: readonly Symptom[]): Promise<string | undefined> {
+  const { node, kubernetesName = node.name, ports, signal } = turn;
+  const failed = symptoms.find(({ name, kind }) => name !== undefined || kind === "node");
+  if (failed === undefined) return undefined;
+
+  const name = failed.name ?? "kubelet";
+  // If a pod has no container, the kubelet knows why.
+  const podSources = [{ name, pod: `kube-system/${name}-${kubernetesName}` }, { name: "kubelet" }];
+  for (const source of failed.kind === "static-pod" ? podSources : [{ name }]) {
+    try {
+      const lines = await ports.components.logTail(node, source, { signal });
+      if (lines.length > 0) return [`Last log lines of ${source.name} on ${node.name}:`, ...lines].join("\n");
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+    }
+  }
+  return undefined;
+}

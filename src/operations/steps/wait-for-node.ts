@@ -1,0 +1,102 @@
+/** Waits until a node is back or gone. It is back when Talos, Kubernetes and etcd all agree. */
+import type { Node } from "../../cluster/cluster.ts";
+import type { NodeTarget } from "../../health/intent.ts";
+import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import { hasRebooted, runsTarget } from "../../health/node-state.ts";
+import { isMissingAnswer, type Symptom } from "../../health/node-symptoms.ts";
+import type { NodeFacts, NodeReading } from "../../health/observation.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { BasicTurn } from "../execution/node-work.ts";
+import { poll } from "../execution/poll.ts";
+import type { Detail } from "../execution/record-progress.ts";
+import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
+import { readSymptoms, unhealthyHint } from "./verify-node.ts";
+
+export interface BackOptions {
+  /** Unix seconds. If set, the node must have rebooted since. */
+  readonly bootTimeBefore?: number;
+  readonly target?: NodeTarget;
+  /** Default: the reboot timeout. */
+  readonly seconds?: number | undefined;
+  readonly detail: Detail;
+}
+
+/** @throws UserError `node_rolled_back` if the node doesn't run the target, `node_timeout` */
+export async function waitUntilBack(turn: BasicTurn, options: BackOptions): Promise<NodeFacts> {
+  const { node, ports, signal } = turn;
+  const seconds = options.seconds ?? turn.limits.rebootSeconds;
+  let symptoms: readonly Symptom[] = [];
+  const attempt = async () => {
+    const reading = await ports.probes.nodes.observe(node, { signal });
+    symptoms = await whyNotBack(turn, reading, options);
+    if (symptoms[0] !== undefined) options.detail(symptoms[0].text);
+    return symptoms.length === 0 && reading.kind === "read" ? reading.facts : undefined;
+  };
+
+  const back = await poll(attempt, turn, seconds);
+  if (back !== undefined) return back;
+  throw new UnhealthyNodeError(`${node.name} is not back after ${seconds} seconds: ${symptoms[0]?.text}`, {
+    code: "node_timeout",
+    hint: symptoms.some(isMissingAnswer)
+      ? "Check the node's console. Run `continue` when it is healthy."
+      : unhealthyHint,
+    node,
+    symptoms,
+  });
+}
+
+async function whyNotBack(turn: BasicTurn, reading: NodeReading, options: BackOptions): Promise<readonly Symptom[]> {
+  if (reading.kind !== "read") return readSymptoms(turn, reading);
+
+  const { facts } = reading;
+  const isOldBoot = options.bootTimeBefore !== undefined && !hasRebooted(options.bootTimeBefore, facts.bootTime);
+  if (isOldBoot) return [{ kind: "silent", text: "it is shutting down" }];
+
+  if (facts.stage === "running" && facts.ready) checkTarget(turn.node, facts, options);
+  return readSymptoms(turn, reading);
+}
+
+/** After a failed boot, Talos starts the old image. Only the version and schematic show it. */
+function checkTarget(node: Node, facts: NodeFacts, { target, detail }: BackOptions): void {
+  if (target === undefined || runsTarget(facts, target)) return;
+  const isVersion = target.version === undefined || target.version === facts.version;
+  const found = isVersion ? "with the wrong schematic" : `with ${facts.version} instead of ${target.version}`;
+  detail(`it came back ${found}`);
+  throw new UnhealthyNodeError(`${node.name} came back ${found}: it was rolled back`, {
+    node,
+    symptoms: [{ kind: "system", text: `it came back ${found}` }],
+    code: "node_rolled_back",
+    hint: "Check the node's console to see why the new image didn't boot.",
+  });
+}
+
+/** One lost answer doesn't mean that the node is off. */
+const minFailedReads = 3;
+
+/** Also waits until Kubernetes has noticed. After that, no pod is scheduled there, even without a cordon. */
+export async function waitUntilGone(turn: BasicTurn): Promise<void> {
+  const { node, ports, limits, signal } = turn;
+  let silent = 0;
+  await turn.step("wait", async (detail) => {
+    const isGone = async () => {
+      const reading = await ports.probes.nodes.observe(node, { signal });
+      silent = reading.kind === "read" ? 0 : silent + 1;
+      if (reading.kind !== "maintenance" && silent < minFailedReads) return undefined;
+      detail(reading.kind === "maintenance" ? "in maintenance mode" : "no longer answers");
+      return (await isSeenGone(turn, reading)) ? true : undefined;
+    };
+    if (await poll(isGone, turn, limits.rebootSeconds)) return;
+    const message = `Cannot confirm that ${node.name} is off after ${limits.rebootSeconds} seconds`;
+    throw new UserError(message, { code: "node_timeout", hint: "Check the node's console." });
+  });
+}
+
+async function isSeenGone(turn: BasicTurn, reading: NodeReading): Promise<boolean> {
+  const { node, ports, observation, kubernetesName, signal } = turn;
+  if (kubernetesName === undefined) return true;
+  const kubernetes = await ports.probes.kubernetes.observe({ signal });
+  // The only control plane node takes the API with it. With any other node, the problem may be our own network.
+  const controlPlanes = observation.nodes.filter(({ node }) => node.role === "controlplane");
+  if (kubernetes.kind === "problem") return node.role === "controlplane" && controlPlanes.length === 1;
+  return findKubernetesNode({ node, reading }, kubernetes)?.ready !== true;
+}

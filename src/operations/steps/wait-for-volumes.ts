@@ -1,0 +1,45 @@
+import { UserError } from "../../shared/errors.ts";
+import type { NodeTurn } from "../execution/node-work.ts";
+import { retryKubernetes, waitWhile } from "../execution/poll.ts";
+import type { Detail } from "../execution/record-progress.ts";
+
+const detachSeconds = 120;
+
+/**
+ * Waits until the volumes of a drained node are unmounted and detached, so that their pods can start elsewhere.
+ *
+ * An unmounted volume doesn't stop the operation. Its data is safe, and in a small cluster the CSI controller that
+ * would detach it can't run until the uncordon.
+ * @returns a note if volumes are still attached
+ * @throws UserError `node_timeout` if one is still mounted
+ */
+export async function waitForVolumes(nodeName: string, turn: NodeTurn, detail: Detail): Promise<string | undefined> {
+  const seconds = Math.min(detachSeconds, turn.limits.drainSeconds);
+  let mounted: readonly string[] = [];
+  const findProblem = async () => {
+    const left = await retryKubernetes(() => readLeftVolumes(nodeName, turn), turn);
+    mounted = left.mounted;
+    if (mounted.length > 0) return `still mounted: ${mounted.join(", ")}`;
+    return left.unmounted.length > 0 ? `unmounted, but still attached: ${left.unmounted.join(", ")}` : undefined;
+  };
+
+  const problem = await waitWhile(findProblem, turn, seconds, detail);
+  if (mounted.length === 0) return problem;
+  throw new UserError(`Cannot drain ${nodeName}: after ${seconds} s, volumes are ${problem}`, {
+    code: "node_timeout",
+    hint: "Check the CSI driver's pod on the node. To proceed anyway, repeat the command with `--no-drain`.",
+  });
+}
+
+/** The pods that stay keep their volumes. A Node doesn't say whose a volume is, so they are told by their number. */
+async function readLeftVolumes(nodeName: string, { ports: { kubernetesControl }, signal }: NodeTurn) {
+  const { attached, inUse } = await kubernetesControl.volumesOn(nodeName, { signal });
+  const pods = inUse.length === 0 ? [] : await kubernetesControl.podsOn(nodeName, { signal });
+
+  const staying = pods.filter(({ phase }) => phase !== "Succeeded" && phase !== "Failed");
+  const claims = new Set(staying.flatMap((pod) => pod.claims ?? []));
+  return {
+    mounted: inUse.length > claims.size ? inUse : [],
+    unmounted: attached.filter((name) => !inUse.includes(name)),
+  };
+}

@@ -1,0 +1,53 @@
+/** The last step of a sync: a new diff, because a node can change after its turn. */
+import { compareConfigs } from "../../diff/compare-configs.ts";
+import { describePending, pendingInstall } from "../../diff/install-record.ts";
+import { runsTarget } from "../../health/node-state.ts";
+import { UserError } from "../../shared/errors.ts";
+import { type Execution, type ExecutionResult, fail } from "../execution/execution.ts";
+import type { NodeGap, NodeGoal } from "./node-goal.ts";
+import { readGaps } from "./read-gaps.ts";
+
+/** Succeeds only if every node answers and matches the repository. Never rejects. */
+export async function compareAgain(goals: readonly NodeGoal[], execution: Execution): Promise<ExecutionResult> {
+  try {
+    await execution.progress.step(undefined, "diff", async (detail) => detail(await requireMatch(goals, execution)));
+    return { state: "succeeded" };
+  } catch (error) {
+    return fail(error, execution);
+  }
+}
+
+async function requireMatch(goals: readonly NodeGoal[], execution: Execution): Promise<string> {
+  const { gaps } = await readGaps(goals, execution);
+  // A sync of some nodes leaves the Kubernetes version alone.
+  const withKubernetes = goals.length === execution.nodes.length;
+
+  const differences = gaps.flatMap((gap) => findDifference(gap, withKubernetes) ?? []);
+  if (differences.length > 0) {
+    throw new UserError(`The nodes still differ from the repository: ${differences.join("; ")}`, {
+      code: "plan_changed",
+      hint: "Run `sync` again.",
+    });
+  }
+
+  if (gaps.some(hasOtherKubernetes)) return "only the Kubernetes version differs from the repository";
+  const hasInactive = execution.progress.current().findings.some(({ code }) => code === "change_not_active");
+  return hasInactive ? "the configs match, but not all changes are active yet" : "the nodes match the repository";
+}
+
+function findDifference(gap: NodeGap, withKubernetes: boolean): string | undefined {
+  const { desired, target, facts, documents } = gap;
+  const { name } = desired.node;
+  const pending = pendingInstall(facts);
+
+  if (target !== undefined && !runsTarget(facts, target))
+    return `${name} runs another image, with Talos ${facts.version}`;
+  if (target !== undefined && pending !== undefined) return describePending(name, pending);
+  if (documents.length > 0) return `${name} has another config`;
+  if (facts.stagedConfig) return `${name} has another config on disk`;
+  return withKubernetes && hasOtherKubernetes(gap) ? `${name} has another Kubernetes version` : undefined;
+}
+
+function hasOtherKubernetes({ desired, config }: NodeGap): boolean {
+  return compareConfigs(desired.config, config).length > 0;
+}

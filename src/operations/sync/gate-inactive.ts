@@ -1,0 +1,21 @@
+/** Warns of the changes that an operation applies, but doesn't activate. */
+import type { Trigger } from "../../diff/delayed-changes.ts";
+import { describeInactive } from "../../diff/describe-inactive.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import type { Forecast } from "./plan-rounds.ts";
+
+/** @param forecasts the rounds of one node */
+export function gateInactiveSync(forecasts: readonly Forecast[]): readonly GateFinding[] {
+  const applying = forecasts.findLastIndex(({ gap }) => gap.documents.length > 0);
+  const [apply, ...later] = applying === -1 ? [] : forecasts.slice(applying);
+  if (apply === undefined) return [];
+
+  const planned: Trigger[] = [];
+  if ([apply, ...later].some(({ work }) => work?.intent.disrupts)) planned.push("restart");
+  if (later.some(({ work }) => work?.intent.target !== undefined)) planned.push("upgrade");
+  if (later.some(({ round }) => round.kind === "kubernetes")) planned.push("manifests");
+
+  const { documents, desired, facts } = apply.gap;
+  const notes = describeInactive(documents, { role: desired.node.role, version: facts.version, planned });
+  return notes.map((note) => ({ ...note, evidence: [] }));
+}

@@ -1,0 +1,92 @@
+/** The gates that look ahead to all rounds of a sync. Each round runs its own gates again when it starts. */
+
+import type { Cluster } from "../../cluster/cluster.ts";
+import { nextWindow } from "../../cluster/windows.ts";
+import { encodeMachineConfig } from "../../config/tree/machine-config.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import { gateKubernetesApi } from "../../health/gates/gate-kubernetes.ts";
+import { gateOperation } from "../../health/gates/gate-operation.ts";
+import { gateKubernetesVersion, gateTalosPath } from "../../health/gates/gate-versions.ts";
+import type { Consents, OperationIntent } from "../../health/intent.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import type { Waiting } from "../../health/probes.ts";
+import type { ReadAccess } from "../engine/planning/operation-spec.ts";
+import { checkRemoved, gateUpgrade } from "../upgrade-kubernetes/gate-upgrade.ts";
+import { lowestVersion } from "../upgrade-kubernetes/plan-kubernetes.ts";
+import { kubernetesTraits } from "../upgrade-kubernetes/traits.ts";
+import type { Forecast } from "./plan-rounds.ts";
+
+export function gateTalosRounds(
+  forecasts: readonly Forecast[],
+  intent: OperationIntent,
+  { nodes }: ClusterObservation,
+): readonly GateFinding[] {
+  return forecasts.flatMap(({ gap: { desired, facts }, work }) =>
+    gateTalosPath(desired.node.name, facts, work?.intent.target?.version ?? facts.version, intent, nodes),
+  );
+}
+
+export async function gateKubernetesRounds(
+  forecasts: readonly Forecast[],
+  observation: ClusterObservation,
+  { access, consents, signal }: Waiting & { readonly access: ReadAccess; readonly consents: Consents },
+): Promise<readonly GateFinding[]> {
+  const steps = forecasts.flatMap(({ round, gap }) =>
+    round.kind === "kubernetes" ? [{ to: round.version, gap }] : [],
+  );
+  const [first] = steps;
+  const { kubernetes } = observation;
+  if (first === undefined) return [];
+  if (kubernetes.kind !== "read") return gateKubernetesApi(observation, "error");
+  let from = lowestVersion(kubernetes.facts) ?? kubernetes.facts.version;
+  const nodes = observation.nodes
+    .filter(({ node }) => node.role === "controlplane")
+    .map(({ node }) => ({ node, disrupts: true, drains: false, leavesEtcd: false }));
+  const findings = [
+    // Without nodes, it checks only the path. Their Talos versions change until then.
+    ...gateKubernetesVersion({ ...observation, nodes: [] }, first.to),
+    ...gateUpgrade(observation, { from, to: first.to, nodes: [] }),
+    ...gateOperation(observation, { traits: kubernetesTraits, nodes, consents }),
+  ];
+  for (const [to, group] of Map.groupBy(steps, (step) => step.to)) {
+    const known = group.map(async ({ gap: { desired, documents } }) => ({
+      node: desired.node.name,
+      facts: await access.nodes.components(desired.node, { signal }),
+      ...(documents.length === 0 && { nextConfig: encodeMachineConfig(desired.config, { secrets: "redact" }) }),
+    }));
+    findings.push(...(await checkRemoved(from, to, await Promise.all(known), access.kubernetes, { signal })));
+    from = to;
+  }
+  return findings;
+}
+
+/** A canary needs a change that can be undone. @param own the canary's forecasts */
+export function gateCanary(name: string, own: readonly Forecast[], runnerNode?: string): readonly GateFinding[] {
+  const refuse = (why: string, hint: string): readonly GateFinding[] => [
+    { code: "canary_unusable", severity: "error", message: `${name} can't be the canary: ${why}`, evidence: [], hint },
+  ];
+  const untilLast = own.slice(0, own.findLastIndex(({ work }) => work) + 1);
+  if (own.length === 0) return refuse("it isn't one of the planned nodes", "Add it to the nodes of the command.");
+  if (name === runnerNode) return refuse("the runner is on it", "Choose another node.");
+  if (own[0]?.gap.facts.stagedConfig) return refuse("it has a staged config or a running try", "Choose another node.");
+  if (own.every(({ work }) => work?.unchanged ?? true)) {
+    return refuse("its Talos version and config don't change", "Choose a node that changes, or remove --canary.");
+  }
+  if (untilLast.some(({ round }) => round.kind === "talos")) {
+    return refuse("Talos can undo only one upgrade", "Sync one minor version at a time, or remove --canary.");
+  }
+  if (!untilLast.some(({ round }) => round.kind === "kubernetes")) return [];
+  return refuse("Kubernetes has to be upgraded first, which can't be undone", "Run `upgrade-k8s` first.");
+}
+
+/** The plan's warning, and the reason why the operation pauses. */
+export function gateWindow({ windows }: Cluster, now: number) {
+  const next = nextWindow(windows, now);
+  if (next === undefined) return undefined;
+  const message = `Reboots and Kubernetes upgrades wait for the next maintenance window: ${next.text}`;
+  return {
+    code: "outside_window",
+    message,
+    hint: "Wait for the sync workflow, or run `continue` in that window. To start earlier, repeat the command with `--now`.",
+  } as const;
+}

@@ -1,0 +1,152 @@
+/** Compares a node with the repository, and decides when its config can be applied. */
+
+import type { RebootMode } from "../../cluster/cluster.ts";
+import type { DesiredNode } from "../../config/desired-node.ts";
+import { type Component, imageOf, imagePlace } from "../../config/images/kubernetes-images.ts";
+import { formatPath } from "../../config/tree/config-node.ts";
+import { encodeMachineConfig, type MachineConfig } from "../../config/tree/machine-config.ts";
+import { Secret } from "../../config/tree/secret.ts";
+import { addsUnknownNames, findNewErrors } from "../../config/validation/find-new-errors.ts";
+import { compareConfigs, forecastReboot } from "../../diff/compare-configs.ts";
+import { compareKubernetes, readVersion } from "../../diff/compare-kubernetes.ts";
+import { parseLiveConfig } from "../../diff/compare-node.ts";
+import type { LiveNode } from "../../diff/live-nodes.ts";
+import type { DocumentDiff } from "../../diff/node-diff.ts";
+import { lacksApiServer } from "../../health/api-outage.ts";
+import { minorsBetween } from "../../health/gates/gate-versions.ts";
+import { findKubernetesNode, runningComponents } from "../../health/kubernetes-objects.ts";
+import { runsTarget } from "../../health/node-state.ts";
+import type { ClusterObservation, NodeFacts } from "../../health/observation.ts";
+import { UserError } from "../../shared/errors.ts";
+import { factsOf, viewOf } from "../execution/node-work.ts";
+import type { ConfigChange } from "../steps/verify-config.ts";
+import type { UpgradeTarget } from "../upgrade/upgrade-node.ts";
+import { withImage } from "../upgrade-kubernetes/patch-image.ts";
+
+/** What the repository says about a node. */
+export interface NodeGoal {
+  readonly desired: DesiredNode;
+  /** Undefined if the config has no install image. */
+  readonly target: UpgradeTarget | undefined;
+  readonly rebootMode: RebootMode;
+  readonly skipsDrain?: boolean | undefined;
+  /** The node was unhealthy when the sync was planned. */
+  readonly isDamaged: boolean;
+}
+
+/** What a node lacks, apart from the Kubernetes version. */
+export interface NodeGap extends NodeGoal {
+  readonly facts: NodeFacts;
+  readonly live: LiveNode;
+  /** The desired config with the live Kubernetes versions. Only a Kubernetes upgrade changes those. */
+  readonly config: MachineConfig;
+  readonly documents: readonly DocumentDiff[];
+}
+
+/** @throws UserError `config_invalid`, or as `factsOf` */
+export function findGap(goal: NodeGoal, live: LiveNode, observation: ClusterObservation): NodeGap {
+  const { node } = goal.desired;
+  const facts = factsOf(node, viewOf(node.name, observation, undefined).reading);
+  const liveConfig = parseLiveConfig(node, live).config;
+  const restoresImages = goal.isDamaged && canRestoreImages(goal.desired, liveConfig, observation);
+  const config = restoresImages ? goal.desired.config : keepKubernetes(goal.desired, liveConfig, observation);
+  return { ...goal, facts, live, config, documents: compareConfigs(config, liveConfig) };
+}
+
+/**
+ * Checks that a damaged node can get its Kubernetes images without an upgrade, which would need a healthy cluster.
+ *
+ * That is safe within a minor version. It is also safe for the version of the node's kubelet if only the API server
+ * has another one and has failed with it, because an upgrade starts there.
+ */
+function canRestoreImages(node: DesiredNode, config: MachineConfig, observation: ClusterObservation): boolean {
+  const kubelet = readVersion(imagePlace(config, "kubelet").node);
+  const serverFailed = observation.nodes.some((one) => one.node.name === node.node.name && lacksApiServer(one));
+
+  return compareKubernetes(node, config).every(({ component, live = "", desired = "" }) => {
+    if (minorsBetween(live, desired) === 0) return true;
+    return component === "kube-apiserver" && serverFailed && desired === kubelet;
+  });
+}
+
+/** Changes the tree, not its text. Parsed again, a secret would be plain text that any message can quote. */
+function keepKubernetes(desired: DesiredNode, live: MachineConfig, observation: ClusterObservation): MachineConfig {
+  const { name } = desired.node;
+  let { config } = desired;
+  for (const { component, desired: version } of compareKubernetes(desired, live)) {
+    const image = imageIn(desired.config, component);
+    if (image === undefined) throw unpinned(desired, component);
+    const running = runningVersion(desired, component, observation);
+    const pinned = running === version ? image : running && imageOf(component, running, image);
+    const kept = imageIn(live, component) ?? pinned;
+    if (kept === undefined) throw new UserError(`Cannot read the version of ${component} on ${name}`, unanswered);
+    config = withImage(config, component, kept);
+  }
+  return config;
+}
+
+const unanswered = {
+  code: "unreachable",
+  hint: "Run `health` to check Kubernetes. To set the version anyway, run `apply all --allow kubernetes-version`.",
+} as const;
+
+function runningVersion({ node }: DesiredNode, component: Component, observation: ClusterObservation) {
+  const { kubernetes } = observation;
+  const known = findKubernetesNode({ node, reading: viewOf(node.name, observation, undefined).reading }, kubernetes);
+  const running = kubernetes.kind === "read" ? runningComponents(kubernetes.facts) : [];
+  return running.find((one) => one.node === known?.name && one.name === component)?.version;
+}
+
+function unpinned({ node, config }: DesiredNode, component: Component): UserError {
+  return new UserError(`Cannot sync ${node.name}: ${component} would change to Talos' default version`, {
+    code: "config_invalid",
+    hint: `Set ${imagePlace(config, component).title} in the repository.`,
+  });
+}
+
+export function imageIn(config: MachineConfig, component: Component): string | undefined {
+  const image = imagePlace(config, component).node;
+  return image?.value instanceof Secret ? image.value.reveal() : image?.text;
+}
+
+export function configChangeOf({ config, live, documents, facts }: NodeGap): ConfigChange {
+  return {
+    config: Buffer.from(encodeMachineConfig(config, { secrets: "reveal" })),
+    live: live.config,
+    unchanged: documents.length === 0,
+    unsaved: documents.length === 0 && facts.stagedConfig,
+    reboot: forecastReboot(documents, facts.version),
+    changes: documents.reduce((sum, { changes }) => sum + changes.length, 0),
+  };
+}
+
+/** When the config is applied, relative to the Talos upgrade. */
+export async function timeConfig(gap: NodeGap): Promise<"before" | "with" | "after"> {
+  const { config, desired, documents, facts, live, target } = gap;
+  if (target === undefined || runsTarget(facts, target) || documents.length === 0) return "with";
+  // Talos validates even a staged config by the rules of the version that runs.
+  if (!(await isAlsoValid(config, { on: facts.version, writtenFor: target.version }))) return "after";
+  // The installer gets the active config. An older installer refuses fields that it doesn't know.
+  const isDowngrade = (minorsBetween(facts.version, target.version) ?? 0) < 0;
+  if (isDowngrade) return "before";
+
+  if (await addsUnknownNames(config, parseLiveConfig(desired.node, live).config, target.version)) return "after";
+  return documents.some(affectsInstaller) ? "before" : "with";
+}
+
+export async function isAlsoValid(
+  config: MachineConfig,
+  versions: { readonly on: string; readonly writtenFor: string },
+) {
+  if (versions.on === versions.writtenFor) return true;
+  // The rounds of a sync keep Kubernetes within the support matrix.
+  return (await findNewErrors(config, versions)).every(({ code }) => code === "kubernetes_unsupported");
+}
+
+const installerPaths = /^machine\.(registries|install($|\.(extraKernelArgs|grubUseUKICmdline|legacyBIOSSupport)))/;
+
+/** Includes the settings for pulling its image. */
+function affectsInstaller({ id: { kind }, changes }: DocumentDiff): boolean {
+  if (kind !== undefined) return /^(Registry|TrustedRoots|ImageVerification)/.test(kind);
+  return changes.some(({ path }) => installerPaths.test(formatPath(path)));
+}

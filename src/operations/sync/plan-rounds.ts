@@ -1,0 +1,165 @@
+/** Orders the work of a sync into rounds. After each one, every node's Talos version supports its Kubernetes version. */
+import { talosPatches } from "../../config/fields/find-field.ts";
+import { parseTalosVersion } from "../../config/images/talos-version.ts";
+import { kubernetesRange } from "../../config/validation/kubernetes-matrix.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import { supports } from "../../health/gates/gate-versions.ts";
+import type { NodeWork } from "../execution/node-work.ts";
+import type { Round } from "../state/operation-record.ts";
+import { chooseWork } from "./choose-work.ts";
+import { type NodeGap, timeConfig } from "./node-goal.ts";
+
+export interface KubernetesGap {
+  /** The versions of all components, lowest first. */
+  readonly running: readonly string[];
+  /** Undefined if Kubernetes doesn't change. */
+  readonly target: string | undefined;
+}
+
+export interface Route {
+  readonly rounds: readonly Round[];
+  /** Why the target can't be reached. */
+  readonly findings: readonly GateFinding[];
+}
+
+/** The patch releases that a sync passes through, by minor version. Default: the first release. */
+const kubernetesPatches: typeof talosPatches = { 28: 15, 29: 14, 30: 14, 31: 14, 32: 13, 33: 6, 34: 3, 35: 4, 36: 4 };
+
+const minorOf = (version: string) => parseTalosVersion(version)?.minor ?? Number.NaN;
+const nameOf = ({ desired }: NodeGap) => desired.node.name;
+
+/** Talos goes first whenever the support matrix allows it. */
+export async function planRounds(gaps: readonly NodeGap[], kubernetes: KubernetesGap): Promise<Route> {
+  const talos = await talosRounds(gaps);
+  const steps = kubernetesSteps(kubernetes);
+  const rounds: Round[] = [];
+  let [now, running] = [gaps, kubernetes.running];
+  for (;;) {
+    const [[round], [version]] = [talos, steps];
+    const next = now.map((gap) => (round ? withVersionAfter(round, gap) : gap));
+    const upgraded = next.filter((gap, index) => gap.facts.version !== now[index]?.facts.version);
+    const conflict = findConflict(upgraded, running);
+    const obstacle = version === undefined ? conflict : findConflict(now, [version]);
+    if (round !== undefined && conflict === undefined) {
+      rounds.push(...talos.splice(0, 1));
+      now = next;
+    } else if (version !== undefined && obstacle === undefined) {
+      rounds.push({ kind: "kubernetes", version, nodes: gaps.map(nameOf) });
+      running = steps.splice(0, 1);
+    } else {
+      return { rounds: [...rounds, ...talos], findings: obstacle ? [obstacle] : [] };
+    }
+  }
+}
+
+/** Gives some nodes, such as damaged ones or a canary, their own rounds before all others. No work moves ahead of a Kubernetes upgrade. */
+export function nodesFirst(rounds: readonly Round[], first: readonly string[] = []): readonly Round[] {
+  if (first.length === 0) return rounds;
+
+  const upgradeAt = rounds.findIndex(({ kind }) => kind === "kubernetes");
+  const movable = upgradeAt === -1 ? rounds : rounds.slice(0, upgradeAt);
+  const roundsFor = (isIncluded: (name: string) => boolean) =>
+    movable
+      .map((round) => ({ ...round, nodes: round.nodes.filter(isIncluded) }))
+      .filter(({ nodes }) => nodes.length > 0);
+
+  return [
+    ...roundsFor((name) => first.includes(name)),
+    ...roundsFor((name) => !first.includes(name)),
+    ...rounds.slice(movable.length),
+  ];
+}
+
+async function talosRounds(gaps: readonly NodeGap[]): Promise<Round[]> {
+  const skipped = ({ facts, target }: NodeGap) => minorsInBetween(facts.version, target?.version ?? facts.version);
+  const steps = [...new Set(gaps.flatMap(skipped))]
+    .sort((a, b) => a - b)
+    .map((minor): Round => {
+      const nodes = gaps.filter((gap) => skipped(gap).includes(minor)).map(nameOf);
+      return { kind: "talos", version: `v1.${minor}.${talosPatches[minor] ?? 0}`, nodes };
+    });
+  const upgrades: readonly Round[] = [...steps, { kind: "nodes", nodes: gaps.map(nameOf) }];
+  const positions = await Promise.all(gaps.map((gap) => placeConfig(gap, steps)));
+  const configRound = (position: number): readonly Round[] => {
+    const nodes = gaps.filter((_, index) => positions[index] === position).map(nameOf);
+    return nodes.length === 0 ? [] : [{ kind: "config", nodes }];
+  };
+  return [...upgrades.flatMap((round, index) => [...configRound(index), round]), ...configRound(upgrades.length)];
+}
+
+/**
+ * Counts the upgrades before the node's config round. What the installer needs goes first, once Talos can read it.
+ * @returns undefined if the config comes with the last upgrade
+ */
+async function placeConfig(start: NodeGap, steps: readonly Round[]): Promise<number | undefined> {
+  let gap = start;
+  for (const [index, step] of steps.entries()) {
+    if (step.nodes.includes(nameOf(gap)) && (await timeConfig(gap)) === "before") return index;
+    gap = withVersionAfter(step, gap);
+  }
+  return { before: steps.length, with: undefined, after: steps.length + 1 }[await timeConfig(gap)];
+}
+
+/** An interrupted upgrade is finished with its own version first. */
+function kubernetesSteps({ running, target }: KubernetesGap): string[] {
+  if (target === undefined) return [];
+  const stepTo = (minor: number) =>
+    running.findLast((version) => minorOf(version) === minor) ?? `v1.${minor}.${kubernetesPatches[minor] ?? 0}`;
+  return [...minorsInBetween(running[0] ?? target, target).map(stepTo), target];
+}
+
+/** More than this is a typing error, which the gates report as skipped versions. */
+const maxSteps = 12;
+
+function minorsInBetween(from: string, to: string): readonly number[] {
+  const length = minorOf(to) - minorOf(from) - 1;
+  return length > maxSteps ? [] : Array.from({ length }, (_, index) => minorOf(from) + 1 + index);
+}
+
+function withVersionAfter(round: Round, gap: NodeGap): NodeGap {
+  const { target, facts } = gap;
+  if (target === undefined || !round.nodes.includes(nameOf(gap))) return gap;
+  if (round.kind !== "talos" && round.kind !== "nodes") return gap;
+  return { ...gap, facts: { ...facts, version: round.kind === "talos" ? round.version : target.version } };
+}
+
+function findConflict(gaps: readonly NodeGap[], versions: readonly string[]): GateFinding | undefined {
+  for (const { facts, desired } of gaps) {
+    const version = versions.find((one) => !supports(facts.version, one));
+    const range = kubernetesRange(facts.version);
+    if (version === undefined || range === undefined) continue;
+    const nearest = minorOf(version) > range.newest ? range.newest : range.oldest;
+    const talos = minorOf(facts.version) + minorOf(version) - nearest;
+    return {
+      code: "kubernetes_version",
+      severity: "error",
+      message: `Talos ${facts.version} does not run Kubernetes ${version}`,
+      evidence: [`${desired.node.name}: Talos ${facts.version} supports 1.${range.oldest} to 1.${range.newest}`],
+      hint: `Set Kubernetes 1.${nearest} or Talos 1.${talos} in the repository, then sync all nodes.`,
+    };
+  }
+  return undefined;
+}
+
+export interface Forecast {
+  readonly round: Round;
+  /** The node as the earlier rounds leave it. */
+  readonly gap: NodeGap;
+  /** Undefined in a Kubernetes round. */
+  readonly work?: NodeWork;
+}
+
+/** Predicts a node's work in each of its rounds. */
+export async function forecastWorks(rounds: readonly Round[], start: NodeGap): Promise<readonly Forecast[]> {
+  const forecasts: Forecast[] = [];
+  let gap = start;
+  for (const round of rounds.filter(({ nodes }) => nodes.includes(nameOf(start)))) {
+    forecasts.push({ round, gap, ...(round.kind !== "kubernetes" && { work: await chooseWork(round, gap) }) });
+    if (round.kind === "kubernetes") continue;
+    const isApplied = round.kind === "config" || (round.kind === "nodes" && (await timeConfig(gap)) !== "after");
+    const install = forecasts.at(-1)?.work?.intent.disrupts ? undefined : gap.facts.install;
+    const facts = { ...withVersionAfter(round, gap).facts, stagedConfig: false, install };
+    gap = { ...gap, facts, ...(isApplied && { documents: [] }) };
+  }
+  return forecasts;
+}

@@ -1,0 +1,232 @@
+/** Plans `sync`: what each node lacks, in which rounds it gets that, and the gates. */
+
+import type { OperationCommandOf } from "../../chatops/command.ts";
+import { selectNodes } from "../../chatops/select-nodes.ts";
+import type { Node } from "../../cluster/cluster.ts";
+import { atLeast } from "../../config/images/talos-version.ts";
+import { compareKubernetes } from "../../diff/compare-kubernetes.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import { gateImages } from "../../health/gates/gate-images.ts";
+import { gateOperation } from "../../health/gates/gate-operation.ts";
+import { runningComponents } from "../../health/kubernetes-objects.ts";
+import { publicTokens } from "../../health/observe-cluster.ts";
+import type { Waiting } from "../../health/probes.ts";
+import { UserError } from "../../shared/errors.ts";
+import { gateConfigs } from "../engine/gates/gate-configs.ts";
+import { gateRunnerNode, gateTalosLimits, unplannable } from "../engine/gates/gate-plan.ts";
+import { needsSnapshot } from "../engine/gates/gate-snapshots.ts";
+import { bindParts } from "../engine/planning/bind-plan.ts";
+import {
+  blockedNode,
+  type ChosenWork,
+  chooseDrain,
+  chooseRebootMode,
+  extraParts,
+  unread,
+} from "../engine/planning/choose-works.ts";
+import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "../engine/planning/executable-plan.ts";
+import type { OperationSpec, PreparePorts } from "../engine/planning/operation-spec.ts";
+import { orderNodes } from "../engine/planning/order-nodes.ts";
+import { withRepairs } from "../engine/planning/plan-repair.ts";
+import type { PlannedWork } from "../execution/node-work.ts";
+import type { WorkKind } from "../state/durations.ts";
+import { desiredUpgrade } from "../upgrade/upgrade-target.ts";
+import { desiredKubernetesVersion } from "../upgrade-kubernetes/desired-version.ts";
+import { listObjects } from "../upgrade-kubernetes/list-objects.ts";
+import type { DesiredImage } from "../upgrade-kubernetes/plan-kubernetes.ts";
+import { planKubernetesRound } from "../upgrade-kubernetes/prepare-kubernetes.ts";
+import { gateInactiveSync } from "./gate-inactive.ts";
+import { gateCanary, gateKubernetesRounds, gateTalosRounds, gateWindow } from "./gate-sync.ts";
+import { findGap, imageIn, type NodeGap, type NodeGoal } from "./node-goal.ts";
+import { type Forecast, forecastWorks, nodesFirst, planRounds } from "./plan-rounds.ts";
+import { runRounds, type SyncPlan } from "./run-rounds.ts";
+import { sourceOfSync } from "./source-of-sync.ts";
+
+type SyncRequest = OperationSpec<OperationCommandOf<"sync">>;
+
+export async function prepareSync(
+  request: SyncRequest,
+  inputs: PlanInputs,
+  { access, pace }: PreparePorts,
+  { signal }: Waiting,
+): Promise<ExecutablePlan> {
+  const { command, cluster } = request;
+  const { bound, observation, place, nodes } = inputs;
+  const canary = command.canary && selectNodes(cluster.name, nodes, [command.canary])[0]?.name;
+  const goesFirst = ({ name }: Node) => name === canary || inputs.repairable?.includes(name) === true;
+  const ordered = inputs.ordered.toSorted((a, b) => Number(goesFirst(b)) - Number(goesFirst(a)));
+  const { goals, gaps, blocked } = findGaps(request, ordered, inputs);
+  const kubernetes = findKubernetesGap(gaps, inputs);
+  const route = await planRounds(gaps, kubernetes);
+  const forecasts = (await Promise.all(gaps.map((gap) => forecastWorks(route.rounds, gap)))).flat();
+  const forecastsOf = (name: string) => forecasts.filter(({ gap }) => gap.desired.node.name === name);
+  const planned = gaps.map(({ desired: { node } }) =>
+    combine(node, forecastsOf(node.name), kubernetes.running[0], canary),
+  );
+  const works = [...planned, ...blocked];
+  const steps = forecasts.flatMap(({ work }) => (work?.unchanged === false ? [work.intent] : []));
+  const accepted = cluster.acceptDowntime ? { ...command, acceptDowntime: true } : command;
+  const intent = withRepairs(
+    intentOf(accepted, inputs.traits, works, chooseDrain(command, cluster)),
+    steps,
+    inputs.repairable,
+  );
+  const targets = steps.flatMap(({ target }) => target ?? []);
+  for (const token of publicTokens(observation, targets)) bound.redactor.allow(token);
+  const isDisruptive = kubernetes.target !== undefined || steps.some(({ disrupts }) => disrupts);
+  const closed = isDisruptive && !command.now && pace && gateWindow(cluster, pace.now());
+  const listed = await listObjects(sourceOfSync(forecasts), request, { access, observation, signal });
+  const findings: readonly GateFinding[] = [
+    ...blocked.flatMap((work) => (work.blocked ? [unplannable(work.intent.node.name, work.blocked)] : [])),
+    ...kubernetes.findings,
+    ...route.findings,
+    ...listed.findings,
+    ...ordered.flatMap(({ name }) => gateInactiveSync(forecastsOf(name))),
+    ...gateTalosRounds(forecasts, intent, observation),
+    ...(await gateConfigs(bound, { upgrades: true })),
+    ...gateTalosLimits(request, steps, observation),
+    ...gateOperation(observation, intent),
+    ...(await gateKubernetesRounds(forecasts, observation, { access, consents: intent.consents, signal })),
+    ...(canary ? gateCanary(canary, forecastsOf(canary), place.name) : []),
+    ...gateRunnerNode(intent, place),
+    ...(await gateImages({ ...intent, nodes: steps }, access.registry, { signal })),
+    ...(closed ? [{ ...closed, severity: "warning" as const, evidence: [] }] : []),
+  ];
+  const saving = gaps.filter(({ facts, documents }) => facts.stagedConfig && documents.length === 0);
+  const parts = extraParts(
+    request,
+    intent,
+    saving.map(({ desired }) => desired),
+  );
+  const sync: SyncPlan = {
+    traits: intent.traits,
+    goals,
+    repairs: intent.repairs,
+    order: (some, observed) => orderNodes(some, observed, place, intent.repairs),
+    stayUp: planned.filter((work) => !work.intent.disrupts).map((work) => work.intent.node.name),
+    planKubernetes: (version, execution) =>
+      planKubernetesRound({ version, desiredImage: imagesOf(goals) }, { access, place }, execution),
+  };
+  return {
+    prepared: {
+      ...toPrepared(command, bindParts(bound, [...parts, ...listed.parts]), { observation, works, findings }),
+      works: forecasts.flatMap(kindOf),
+      objects: listed.objects,
+    },
+    intent,
+    nodes,
+    own: place.name,
+    takesSnapshot:
+      kubernetes.target === undefined ? needsSnapshot(cluster, steps) : cluster.snapshots.beforeControlPlanes,
+    needsChecks: isDisruptive || canary !== undefined,
+    rounds: nodesFirst(nodesFirst(route.rounds, canary ? [canary] : []), intent.repairs),
+    ...(!command.now && { closedWindow: (now: number) => gateWindow(cluster, now) }),
+    changeNodes: (execution) => runRounds(sync, execution),
+  };
+}
+
+/** A node that doesn't answer still has a goal, because a resumed sync waits for it. */
+function findGaps(
+  { command, cluster }: SyncRequest,
+  nodes: readonly Node[],
+  { bound, observation, repairable = [] }: PlanInputs,
+) {
+  const goals: NodeGoal[] = [];
+  const gaps: NodeGap[] = [];
+  const blocked: ChosenWork[] = [];
+  for (const node of nodes) {
+    const diff = bound.diffs.get(node.name);
+    const { desired, live } = bound.evidence.get(node.name) ?? {};
+    try {
+      if (desired === undefined) throw diff?.kind === "invalid" ? diff.error : unread(node);
+      const goal = {
+        desired,
+        target: desiredUpgrade(desired),
+        rebootMode: chooseRebootMode(command, node, cluster),
+        skipsDrain: chooseDrain(command, cluster)?.skip,
+        isDamaged: repairable.includes(node.name),
+      };
+      goals.push(goal);
+      if (live === undefined) throw unread(node);
+      gaps.push(findGap(goal, live, observation));
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+      blocked.push(blockedNode(node, error));
+    }
+  }
+  return { goals, gaps, blocked };
+}
+
+/** Kubernetes is upgraded for the whole cluster or not at all. */
+function findKubernetesGap(
+  gaps: readonly NodeGap[],
+  { bound, observation: { kubernetes }, nodes, ordered }: PlanInputs,
+) {
+  // A repair can put a damaged node's images back by itself.
+  const isRestored = (gap: NodeGap) =>
+    gap.isDamaged && gap.documents.length > 0 && compareKubernetes(gap.desired, gap.config).length === 0;
+  const others = gaps.filter((gap) => !isRestored(gap));
+  const names = new Set(others.map(({ facts, desired }) => facts.kubernetesName ?? desired.node.name));
+  const components = kubernetes.kind === "read" ? runningComponents(kubernetes.facts) : [];
+  const versions = new Set(components.filter(({ node }) => names.has(node)).map(({ version }) => version));
+  const running = [...versions].sort((a, b) => Number(atLeast(a, b)) - Number(atLeast(b, a)));
+  const diffs = others.flatMap(({ desired }) => bound.diffs.get(desired.node.name) ?? []);
+  const changes = diffs.flatMap((diff) => (diff.kind === "changed" ? (diff.kubernetes ?? []) : []));
+  const differs = changes.some(({ live, desired = "" }) => live !== undefined || !versions.has(desired));
+  const unchanged = (...findings: readonly GateFinding[]) => ({ running, target: undefined, findings });
+  const repairsApi =
+    kubernetes.kind !== "read" && gaps.some(({ isDamaged, documents }) => isDamaged && documents.length > 0);
+  if ((ordered.length < nodes.length || repairsApi) && differs) return unchanged(kubernetesLeft);
+  if (gaps.length < nodes.length) return unchanged();
+  try {
+    const target = desiredKubernetesVersion(gaps.map(({ desired }) => desired));
+    return differs || running.some((version) => version !== target) ? { running, target, findings: [] } : unchanged();
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    const { message, hint = "" } = error;
+    return differs
+      ? unchanged({ code: "kubernetes_version", severity: "error", message, hint, evidence: [] })
+      : unchanged();
+  }
+}
+
+const kubernetesLeft: GateFinding = {
+  code: "kubernetes_change",
+  severity: "warning",
+  message: "The repository has another Kubernetes version, but these nodes keep theirs",
+  evidence: [],
+  hint: "Run `sync` without nodes afterwards to upgrade Kubernetes.",
+};
+
+/** One line and one intent for all rounds of a node. */
+function combine(node: Node, forecasts: readonly Forecast[], kubernetes = "?", canary?: string): PlannedWork {
+  const works = forecasts.flatMap(({ work }) => (work?.unchanged === false ? [work] : []));
+  let from = kubernetes;
+  const lines = forecasts.flatMap(({ round, work }) => {
+    if (round.kind !== "kubernetes") return work?.unchanged === false ? [work.summary] : [];
+    const line = `Kubernetes ${from} → ${round.version}`;
+    from = round.version;
+    return [line];
+  });
+  const disrupts = works.some(({ intent }) => intent.disrupts);
+  // The gates would take the version for a single step.
+  const { version, ...target } = works.findLast(({ intent }) => intent.target)?.intent.target ?? {};
+  return {
+    intent: { node, disrupts, drains: disrupts, leavesEtcd: false, ...(version !== undefined && { target }) },
+    unchanged: lines.length === 0,
+    revertible: true,
+    summary: `${node.name === canary ? "canary: " : ""}${lines.join("; then ") || "matches the repository"}`,
+  };
+}
+
+function kindOf({ round, work }: Forecast): readonly WorkKind[] {
+  if (round.kind === "kubernetes") return ["kubernetes"];
+  if (work?.unchanged !== false) return [];
+  if (!work.intent.disrupts) return ["config"];
+  return [work.intent.target?.image ? "upgrade" : "reboot"];
+}
+
+function imagesOf(goals: readonly NodeGoal[]): DesiredImage {
+  const configs = new Map(goals.map(({ desired }) => [desired.node.name, desired.config]));
+  return ({ name }, component) => imageIn(configs.get(name) ?? { documents: [] }, component);
+}

@@ -1,0 +1,74 @@
+/** Reads the nodes again at the start of a round, and makes sure that only this operation has changed their configs. */
+
+import pMap from "p-map";
+import { sha256 } from "../../diff/digest-plan.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { observeCluster } from "../../health/observe-cluster.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { Execution } from "../execution/execution.ts";
+import { guardedWrite } from "../execution/guarded-write.ts";
+import { apiSeconds, poll } from "../execution/poll.ts";
+import type { NodeControl } from "../ports/node-control.ts";
+import { findGap, type NodeGap, type NodeGoal } from "./node-goal.ts";
+
+export interface RoundStart {
+  readonly observation: ClusterObservation;
+  readonly gaps: readonly NodeGap[];
+}
+
+const concurrency = 16;
+
+/** @throws UserError `plan_changed`, or `unreachable` if a node stays silent */
+export async function readGaps(goals: readonly NodeGoal[], execution: Execution): Promise<RoundStart> {
+  const { nodes, ports, signal } = execution;
+  const read = async () => {
+    const observation = await observeCluster(nodes, ports.probes, { signal });
+    return { observation, gaps: await pMap(goals, (goal) => readGap(goal, observation, execution), { concurrency }) };
+  };
+  const ignoreSilence = (error: unknown): undefined => {
+    if (!(error instanceof UserError) || error.code !== "unreachable") throw error;
+  };
+  return (await poll(() => read().catch(ignoreSilence), execution, apiSeconds)) ?? read();
+}
+
+async function readGap(goal: NodeGoal, observation: ClusterObservation, execution: Execution): Promise<NodeGap> {
+  const { node } = goal.desired;
+  const reading = await execution.ports.liveNodes.read(node, { signal: execution.signal });
+  if (reading.kind === "problem") {
+    const { message, hint } = reading.problem;
+    throw new UserError(`Cannot sync ${node.name}: ${message}`, { code: "unreachable", hint });
+  }
+  requireKnownConfig(node.name, reading.live.config, execution);
+  return findGap(goal, reading.live, observation);
+}
+
+/** @throws UserError `plan_changed` */
+export function requireKnownConfig(name: string, config: Uint8Array, execution: Execution): void {
+  if (isOriginalConfig(name, config, execution) || sentTo(name, execution).includes(sha256(config))) return;
+  throw new UserError(`Cannot sync ${name}: its config has changed since the plan`, {
+    code: "plan_changed",
+    hint: "Run the command again and approve the new plan.",
+  });
+}
+
+/** Whether the node had this config when the plan was approved. */
+function isOriginalConfig(name: string, config: Uint8Array, { journal }: Execution): boolean {
+  return journal.current().digestParts[`live/${name}`] === sha256(config);
+}
+
+/** Records each config's hash before it is sent. A sync can be resumed days later, by another process. */
+export function recordConfigs(execution: Execution): NodeControl {
+  const { ports } = execution;
+  return {
+    ...ports.nodeControl,
+    apply: async (node, request, waiting) => {
+      const sent = [...new Set([...sentTo(node.name, execution), sha256(request.config)])];
+      const entry = request.dryRun ? undefined : { name: node.name, sent };
+      return guardedWrite(execution, entry, () => ports.nodeControl.apply(node, request, waiting));
+    },
+  };
+}
+
+function sentTo(name: string, { journal }: Execution): readonly string[] {
+  return journal.nodes().find((node) => node.name === name)?.sent ?? [];
+}

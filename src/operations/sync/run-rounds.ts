@@ -1,0 +1,103 @@
+/** Executes the rounds of a sync. Each round reads the nodes again and has its own gates. */
+
+import type { Node } from "../../cluster/cluster.ts";
+import type { OperationIntent, OperationTraits } from "../../health/intent.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { rollNodes } from "../engine/rollout/roll-nodes.ts";
+import { type Execution, type ExecutionResult, fail } from "../execution/execution.ts";
+import { type NodeWork, unplanned } from "../execution/node-work.ts";
+import type { ProgressRecorder } from "../execution/record-progress.ts";
+import type { NodeState } from "../state/operation.ts";
+import type { Round } from "../state/operation-record.ts";
+import type { KubernetesRound } from "../upgrade-kubernetes/plan-kubernetes.ts";
+import { upgradeKubernetes } from "../upgrade-kubernetes/upgrade-kubernetes.ts";
+import { chooseWork } from "./choose-work.ts";
+import { compareAgain } from "./compare-again.ts";
+import type { NodeGoal } from "./node-goal.ts";
+import { readGaps, recordConfigs, requireKnownConfig } from "./read-gaps.ts";
+
+export interface SyncPlan {
+  /** For the rounds of nodes. A Kubernetes round has its own. */
+  readonly traits: OperationTraits;
+  readonly goals: readonly NodeGoal[];
+  /** The damaged nodes that it changes first. */
+  readonly repairs: OperationIntent["repairs"];
+  order(nodes: readonly Node[], observation: ClusterObservation): readonly Node[];
+  /** The nodes that the plan doesn't reboot. */
+  readonly stayUp: readonly string[];
+  /** @throws UserError `gate_refused` */
+  planKubernetes(version: string, execution: Execution): Promise<KubernetesRound>;
+}
+
+/** Takes the rounds from the journal, so that a resumed sync follows the approved order. Never rejects. */
+export async function runRounds(plan: SyncPlan, operation: Execution): Promise<ExecutionResult> {
+  const { journal } = operation;
+  const ports = { ...operation.ports, nodeControl: recordConfigs(operation) };
+  const execution: Execution = { ...operation, ports, progress: acrossRounds(operation) };
+  for (const { name } of journal.nodes()) execution.progress.node(name, "waiting");
+  const result = await runAll(plan, execution);
+  const waiting = operation.progress.current().nodes.filter(({ state }) => state === "waiting" || state === "running");
+  for (const { name } of waiting) execution.progress.node(name, "not-started");
+  if (execution.snapshot) operation.snapshot = execution.snapshot;
+  return result;
+}
+
+async function runAll(plan: SyncPlan, execution: Execution): Promise<ExecutionResult> {
+  const { journal } = execution;
+  for (;;) {
+    const { rounds = [] } = journal.current();
+    const [round, ...later] = rounds;
+    if (round === undefined) return compareAgain(plan.goals, execution);
+    const result = await runRound(round, plan, execution).catch((error: unknown) => fail(error, execution));
+    if (result.state !== "succeeded") return result;
+    journal.startRound(later);
+  }
+}
+
+async function runRound(round: Round, sync: SyncPlan, execution: Execution): Promise<ExecutionResult> {
+  if (round.kind === "kubernetes") {
+    const { plan, intent, observation } = await sync.planKubernetes(round.version, execution);
+    for (const node of plan.nodes) requireKnownConfig(node.intent.node.name, node.config, execution);
+    execution.intent = intent;
+    return upgradeKubernetes(plan, observation, execution);
+  }
+  const works = await planWorks(round, sync, execution);
+  execution.intent = {
+    traits: sync.traits,
+    consents: execution.intent.consents,
+    repairs: sync.repairs,
+    nodes: works.map(({ intent }) => intent),
+  };
+  return rollNodes(works, execution);
+}
+
+async function planWorks(round: Round, sync: SyncPlan, execution: Execution): Promise<readonly NodeWork[]> {
+  const goals = sync.goals.filter(({ desired }) => round.nodes.includes(desired.node.name));
+  if (goals.length < round.nodes.length) throw new Error("a node of the round has no desired config");
+  const { observation, gaps } = await readGaps(goals, execution);
+  const works = await Promise.all(gaps.map((gap) => chooseWork(round, gap)));
+  const order = sync.order(
+    works.map(({ intent }) => intent.node),
+    observation,
+  );
+
+  const surprise = works.find(({ intent }) => intent.disrupts && sync.stayUp.includes(intent.node.name));
+  if (surprise && round.kind === "nodes") throw unplanned(surprise.intent.node, "reboot");
+  return works.sort((a, b) => order.indexOf(a.intent.node) - order.indexOf(b.intent.node));
+}
+
+/** A round reports its own part of a node's work. People see the state of all of it. */
+function acrossRounds({ progress, journal }: Execution): ProgressRecorder {
+  const overall = (name: string, state: NodeState): NodeState => {
+    if (state === "running" || state === "failed" || state === "handed-over") return state;
+    const { rounds = [], nodes } = journal.current();
+    const record = nodes.find((node) => node.name === name);
+    const isChanged = state === "done" || record?.changedEarlier || record?.sent !== undefined;
+    const isRoundOver = state === "done" || state === "unchanged";
+    const hasMore = rounds.slice(isRoundOver ? 1 : 0).some((round) => round.nodes.includes(name));
+    if (!hasMore) return isChanged ? "done" : "unchanged";
+    if (isChanged) return "partly-done";
+    return isRoundOver ? "waiting" : state;
+  };
+  return { ...progress, node: (name, state, reason) => progress.node(name, overall(name, state), reason) };
+}

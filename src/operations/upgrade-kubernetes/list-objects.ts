@@ -1,0 +1,154 @@
+/** Lists the Kubernetes objects that an upgrade writes, for the approver and for the digest. */
+
+import type { Node } from "../../cluster/cluster.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import { runningComponents } from "../../health/kubernetes-objects.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import type { Waiting } from "../../health/probes.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { OperationSpec, ReadAccess } from "../engine/planning/operation-spec.ts";
+import { isWritten, type ObjectChange, objectTitle, partName } from "../state/object-change.ts";
+import { type ChangesBefore, forecastManifests, isProxy, manifestSource } from "./forecast-manifests.ts";
+import { usesInventory } from "./inventory.ts";
+import type { KubernetesPlan } from "./plan-kubernetes.ts";
+import { type PlannedObject, planManifests } from "./plan-manifests.ts";
+
+export interface ManifestSource {
+  readonly node: Node;
+  /** Its live config. */
+  readonly config: Uint8Array;
+  /** One entry for each time that the manifests are applied. */
+  readonly passes: readonly (ChangesBefore & { readonly applies: boolean })[];
+  /** The Kubernetes version at the end. */
+  readonly version: string;
+}
+
+export interface ObjectList {
+  readonly objects: readonly ObjectChange[];
+  readonly findings: readonly GateFinding[];
+  readonly parts: readonly (readonly [string, string])[];
+}
+
+type Options = Waiting & { readonly access: ReadAccess; readonly observation: ClusterObservation };
+
+export function sourceOfUpgrade(
+  { nodes, to }: KubernetesPlan,
+  observation: ClusterObservation,
+): ManifestSource | undefined {
+  const source = manifestSource(nodes, ({ intent }) => intent.node);
+  if (source === undefined) return undefined;
+
+  const proxyImage = source.targets.find(({ component }) => component === "kube-proxy")?.image;
+  const passes = [{ proxyImage, applies: usesInventory(observation) }];
+  return { node: source.intent.node, config: source.config, version: to, passes };
+}
+
+/** A failed read is a finding. @param source undefined if no manifests are applied */
+export async function listObjects(
+  source: ManifestSource | undefined,
+  request: OperationSpec,
+  options: Options,
+): Promise<ObjectList> {
+  // The gates of the upgrade report an API that doesn't answer.
+  const isReadable = options.observation.kubernetes.kind === "read";
+  if (source === undefined || !isReadable) return { objects: [], findings: [], parts: [] };
+
+  try {
+    const planned = await planPasses(source, request, options);
+    return {
+      objects: planned.map(({ change }) => change),
+      findings: [...gateProxy(planned, source, options.observation), ...gateKept(planned)],
+      parts: partsOf(planned, source),
+    };
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return { objects: [], findings: [unreadable(error)], parts: [] };
+  }
+}
+
+/** The most dangerous first, because a long list can be cut. */
+const order: readonly ObjectChange["action"][] = ["delete", "overwrite", "create", "change", "may-change", "keep"];
+
+async function planPasses(
+  { node, passes }: ManifestSource,
+  { command, previous }: OperationSpec,
+  { access, signal }: Options,
+): Promise<readonly PlannedObject[]> {
+  const current = await access.nodes.manifests(node, { signal });
+  const planned: PlannedObject[] = [];
+  for (const pass of passes) {
+    const options = { applies: pass.applies, allow: command.allow, approved: previous?.digestParts, signal };
+    const { objects, inventory } = await planManifests(forecastManifests(current, pass), access.kubernetes, options);
+    planned.push(...objects);
+    if (inventory) planned.push({ change: inventory });
+  }
+
+  planned.sort((a, b) => order.indexOf(a.change.action) - order.indexOf(b.change.action));
+  const byWrite = Map.groupBy(planned, ({ change }) => `${isWritten(change)} ${partName(change)}`);
+  return [...byWrite.values()].flatMap((same) => same.slice(0, 1));
+}
+
+/** Digests are public. The keys in the live config keep the secrets in an object from being guessed. */
+function partsOf(planned: readonly PlannedObject[], { config }: ManifestSource): ObjectList["parts"] {
+  const salt = Buffer.from(config).toString();
+  return planned
+    .filter(({ change }) => isWritten(change))
+    .map(({ change, desired }) => [partName(change), `${JSON.stringify([change, desired])}${salt}`]);
+}
+
+/** The upgrade is done only when kube-proxy has the new version too. */
+function gateProxy(
+  planned: readonly PlannedObject[],
+  { version }: ManifestSource,
+  { kubernetes }: ClusterObservation,
+): readonly GateFinding[] {
+  const kept = planned.find(({ change }) => isProxy(change) && !isWritten(change));
+  const running = kubernetes.kind === "read" ? runningComponents(kubernetes.facts) : [];
+  const isOutdated = running.some((one) => one.name === "kube-proxy" && one.version !== version);
+  if (kept === undefined || !isOutdated) return [];
+
+  const { change, needs } = kept;
+  const message = "kube-proxy would keep its old version";
+  const evidence = [`${objectTitle(change)}: ${change.detail}`];
+  const hint = `Update or delete its DaemonSet yourself${needs ? `, or add \`--allow ${needs.join()}\`` : ""}.`;
+  return [{ code: "manifest_kept", severity: "error", message, evidence, hint }];
+}
+
+function gateKept(planned: readonly PlannedObject[]): readonly GateFinding[] {
+  const kept = planned.filter(({ change }) => !isWritten(change));
+
+  return [...Map.groupBy(kept, ({ needs }) => needs?.join())].map(([consents, objects]) => ({
+    code: "manifest_kept",
+    severity: "warning",
+    ...explainKept(consents),
+    evidence: objects.map(({ change }) => objectTitle(change)),
+  }));
+}
+
+function explainKept(consents: string | undefined): { readonly message: string; readonly hint: string } {
+  const flag = `\`--allow ${consents}\``;
+  switch (consents) {
+    case undefined:
+      return {
+        message: "Objects that this operation can't update are kept",
+        hint: "Compare them with `talosctl get manifests -o yaml`. Then run `upgrade-k8s`.",
+      };
+    case "manifest-overwrite":
+      return {
+        message: "Objects that another manager owns are kept",
+        hint: `Remove their manifest from the config if another tool manages them. To overwrite them, add ${flag}.`,
+      };
+    case "manifest-delete":
+      return { message: "Objects that no manifest has any more are kept", hint: `Add ${flag} to delete them.` };
+    default:
+      return {
+        message: "Objects that went from a manifest to another manager are kept",
+        hint: `Leave them if they are in use. To delete them, add ${flag}.`,
+      };
+  }
+}
+
+function unreadable({ message: cause, hint = "Run `health` to check the cluster." }: UserError): GateFinding {
+  const message = "Cannot list the objects of the bootstrap manifests";
+  return { code: "kubernetes_unreadable", severity: "error", message, evidence: [cause], hint };
+}

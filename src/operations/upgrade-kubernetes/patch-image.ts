@@ -1,0 +1,110 @@
+/** Changes one image in a machine config, and keeps every other byte. */
+
+import { type Document, isMap, isScalar, type LineCounter, type Scalar, type YAMLMap } from "yaml";
+import { type Component, type ImagePlace, imagePlace } from "../../config/images/kubernetes-images.ts";
+import { type ConfigNode, equalNodes, type MapNode } from "../../config/tree/config-node.ts";
+import { type MachineConfig, parseMachineConfig } from "../../config/tree/machine-config.ts";
+import { parseDocuments } from "../../config/tree/parse-yaml.ts";
+import { UserError } from "../../shared/errors.ts";
+
+/** @throws UserError `config_invalid` if YAML anchors would spread the change to other values */
+export function patchImage(text: string, component: Component, image: string, node: string): string {
+  const file = `the config of ${node}`;
+  const before = parseMachineConfig(text, { file });
+  const place = imagePlace(before, component);
+  const patched = place.node?.text === image ? text : writeImage(text, place, image);
+  const after = patched === undefined ? undefined : parseMachineConfig(patched, { file });
+  const expected = withImage(before, component, image).documents;
+  const isRight = after?.documents.every(({ root }, index) => equalNodes(root, expected[index]?.root));
+  if (patched !== undefined && isRight === true && after?.documents.length === before.documents.length) return patched;
+  throw new UserError(`Cannot set ${place.title} in the config of ${node} without changing other values`, {
+    code: "config_invalid",
+    hint: `Run \`apply ${node}\` first. A rendered config has no YAML anchors.`,
+  });
+}
+
+/** Sets a component's image in a parsed config. */
+export function withImage(config: MachineConfig, component: Component, image: string): MachineConfig {
+  const { kind, path } = imagePlace(config, component);
+  const documents = config.documents.map((document) =>
+    document.id.kind === kind ? { ...document, root: withValue(document.root, path, image) } : document,
+  );
+  return { documents };
+}
+
+function withValue(root: MapNode, [key = "", ...rest]: readonly string[], value: string): MapNode {
+  const inner = root.entries.get(key);
+  const map: MapNode = inner?.kind === "map" ? inner : { kind: "map", entries: new Map() };
+  const node: ConfigNode =
+    rest.length === 0 ? { kind: "scalar", value, text: value, quoted: false } : withValue(map, rest, value);
+  return { ...root, entries: new Map([...root.entries, [key, node]]) };
+}
+
+interface Source {
+  readonly text: string;
+  readonly lines: LineCounter;
+}
+
+interface Edit {
+  readonly start: number;
+  readonly end: number;
+  readonly text: string;
+}
+
+function writeImage(text: string, { kind, path }: ImagePlace, image: string): string | undefined {
+  const { documents, lineCounter: lines } = parseDocuments(text);
+  const root = documents.find((one) => kindOf(one) === kind && isMap(one.contents))?.contents;
+  const edit = isMap(root) ? editOf(root as YAMLMap.Parsed, path, image, { text, lines }) : undefined;
+  return edit && text.slice(0, edit.start) + edit.text + text.slice(edit.end);
+}
+
+function kindOf({ contents }: Document.Parsed): string | undefined {
+  if (!isMap(contents)) return undefined;
+  const kind = contents.get("kind");
+  return typeof kind === "string" && kind !== "" ? kind : undefined;
+}
+
+function editOf(map: YAMLMap.Parsed, path: readonly string[], image: string, source: Source): Edit | undefined {
+  const [key = "", ...rest] = path;
+  const { text } = source;
+  const pair = map.items.find((item) => isScalar(item.key) && item.key.value === key);
+  if (pair === undefined) return insertInto(map, path, image, source);
+  const { value } = pair;
+  if (rest.length === 0) return isScalar(value) ? replaceScalar(value as Scalar.Parsed, image, text) : undefined;
+  if (isMap(value)) return editOf(value as YAMLMap.Parsed, rest, image, source);
+  return isScalar(value) && value.value === null
+    ? replaceScalar(value as Scalar.Parsed, flowMap(rest, image), text)
+    : undefined;
+}
+
+function replaceScalar({ range: [start, end] }: Scalar.Parsed, value: string, text: string): Edit {
+  if (start !== end) return { start, end, text: value };
+  // An empty value sits between the colon and whatever follows.
+  const before = text[start - 1] === ":" ? " " : "";
+  return { start, end, text: `${before}${value}${text[start] === "#" ? " " : ""}` };
+}
+
+/** Inserts before the first key, because comments after the last key can belong to the next map. */
+function insertInto(map: YAMLMap.Parsed, path: readonly string[], image: string, { lines }: Source): Edit | undefined {
+  const first = map.items[0]?.key;
+  if (map.flow === true) return insertIntoFlow(map, path, image);
+  if (first === undefined || !first?.range) return undefined;
+  const [start] = first.range;
+  const column = lines.linePos(start).col - 1;
+  const written = path.map((key, depth) => `${" ".repeat(column + depth * indentWidth)}${key}:`).join("\n");
+  return { start, end: start, text: `${written.trimStart()} ${image}\n${" ".repeat(column)}` };
+}
+
+/** Inserts after the opening brace. */
+function insertIntoFlow({ range: [start], items }: YAMLMap.Parsed, path: readonly string[], image: string): Edit {
+  const written = flowMap(path, image).slice(1, -1);
+  return { start: start + 1, end: start + 1, text: items.length === 0 ? written : `${written.trimEnd()},` };
+}
+
+/** `{ apiServer: { image: … } }` */
+function flowMap([key = "", ...rest]: readonly string[], image: string): string {
+  return `{ ${key}: ${rest.length === 0 ? image : flowMap(rest, image)} }`;
+}
+
+/** As Talos writes it. */
+const indentWidth = 4;

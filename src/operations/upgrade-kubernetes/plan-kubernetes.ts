@@ -1,0 +1,140 @@
+/** Plans which images change on each node. */
+
+import type { Node } from "../../cluster/cluster.ts";
+import {
+  type Component,
+  components,
+  imageOf,
+  imagePlace,
+  isProxyDisabled,
+  versionOf,
+} from "../../config/images/kubernetes-images.ts";
+import { compareTalosVersions, parseTalosVersion } from "../../config/images/talos-version.ts";
+import { parseMachineConfig } from "../../config/tree/machine-config.ts";
+import type { OperationIntent } from "../../health/intent.ts";
+import { componentOf, runningComponents } from "../../health/kubernetes-objects.ts";
+import type { ClusterObservation, KubernetesFacts, KubernetesNode } from "../../health/observation.ts";
+import type { ComponentFacts } from "../../health/probes.ts";
+import type { PlannedWork } from "../execution/node-work.ts";
+import { patchImage } from "./patch-image.ts";
+
+export interface LiveKubernetesNode {
+  readonly node: Node;
+  readonly kubernetesNode: KubernetesNode;
+  readonly facts: ComponentFacts;
+  /** The live config, including secrets. */
+  readonly config: Uint8Array;
+}
+
+export type DesiredImage = (node: Node, component: Component) => string | undefined;
+
+export interface KubernetesTarget {
+  readonly version: string;
+  /** The repository's image, with its registry and digest. It is used if it has this version. */
+  readonly desiredImage?: DesiredImage | undefined;
+}
+
+export interface ComponentTarget {
+  readonly component: Component;
+  /** Undefined if the config names no image. */
+  readonly current: string | undefined;
+  readonly image: string;
+}
+
+export interface KubernetesNodePlan extends PlannedWork {
+  readonly kubernetesName: string;
+  readonly targets: readonly ComponentTarget[];
+  /** The live config at planning time. Any outside change stops the upgrade. */
+  readonly config: Uint8Array;
+}
+
+export interface KubernetesPlan {
+  /** The lowest version of a component in the cluster, `v1.33.2`. */
+  readonly from: string;
+  /** `v1.34.1` */
+  readonly to: string;
+  /** In execution order: control plane nodes first. */
+  readonly nodes: readonly KubernetesNodePlan[];
+}
+
+/** The lowest version of a static pod or kube-proxy, if known. */
+export function lowestVersion({ pods }: Pick<KubernetesFacts, "pods">): string | undefined {
+  const found = runningComponents({ nodes: [], pods }).flatMap(({ version: text }) => {
+    const version = parseTalosVersion(text);
+    return version === undefined ? [] : [{ text, version }];
+  });
+  return found.toSorted((a, b) => compareTalosVersions(a.version, b.version))[0]?.text;
+}
+
+/** @throws UserError `config_invalid` if the config can't be parsed or patched */
+export function planNode(
+  known: LiveKubernetesNode,
+  to: KubernetesTarget,
+  pods: KubernetesFacts["pods"],
+): KubernetesNodePlan {
+  const { node, kubernetesNode, config } = known;
+  const targets = targetsOf(known, to);
+  const changed = targets.filter(({ current, image }) => current !== image);
+  let text = Buffer.from(config).toString();
+  for (const { component, image } of changed) text = patchImage(text, component, image, node.name);
+  const waiting = targets.filter(({ component, image }) => !isRunning(component, image, kubernetesNode, pods));
+  const isControlPlane = node.role === "controlplane";
+  const unchanged = changed.length === 0 && waiting.length === 0;
+  return {
+    intent: { node, disrupts: isControlPlane && !unchanged, drains: false, leavesEtcd: false },
+    unchanged,
+    revertible: true,
+    summary: summarize(changed, waiting, to.version),
+    kubernetesName: kubernetesNode.name,
+    targets,
+    config,
+  };
+}
+
+function targetsOf({ node, facts, config }: LiveKubernetesNode, to: KubernetesTarget): readonly ComponentTarget[] {
+  const imageFor = (component: Component, current: string | undefined) => {
+    const desired = to.desiredImage?.(node, component);
+    return desired !== undefined && versionOf(desired) === to.version
+      ? desired
+      : imageOf(component, to.version, current);
+  };
+  const parsed = parseMachineConfig(Buffer.from(config).toString(), { file: `the config of ${node.name}` });
+  return components.flatMap((component): readonly ComponentTarget[] => {
+    if (component === "kube-proxy") {
+      if (node.role !== "controlplane" || isProxyDisabled(parsed)) return [];
+      const current = imagePlace(parsed, component).node?.text;
+      return [{ component, current, image: imageFor(component, current) }];
+    }
+    const current = facts.images[component];
+    return current === undefined ? [] : [{ component, current, image: imageFor(component, current) }];
+  });
+}
+
+/** kube-proxy follows its manifest later, so only its config counts here. */
+function isRunning(
+  component: Component,
+  image: string,
+  { name, kubeletVersion }: KubernetesNode,
+  pods: KubernetesFacts["pods"],
+): boolean {
+  if (component === "kube-proxy") return true;
+  if (component === "kubelet") return kubeletVersion === versionOf(image);
+  return pods.some((pod) => pod.node === name && componentOf(pod) === component && pod.images[component] === image);
+}
+
+function summarize(changed: readonly ComponentTarget[], waiting: readonly ComponentTarget[], to: string): string {
+  if (changed.length === 0 && waiting.length === 0) return `already runs ${to}`;
+  if (changed.length === 0)
+    return `${waiting.map(({ component }) => component).join(", ")}: configured, not running yet`;
+  const byVersion = Map.groupBy(changed, ({ current }) => versionOf(current) ?? "not set");
+  const changes = [...byVersion].map(
+    ([from, targets]) => `${targets.map(({ component }) => component).join(", ")}: ${from} → ${to}`,
+  );
+  return changes.join("; ");
+}
+
+export interface KubernetesRound {
+  readonly plan: KubernetesPlan;
+  readonly intent: OperationIntent;
+  readonly observation: ClusterObservation;
+}

@@ -1,0 +1,145 @@
+/** Compares the bootstrap manifests with the cluster, and decides what happens to each object. Read-only. */
+import pMap from "p-map";
+import type { PlanDigest } from "../../diff/plan.ts";
+import type { Consents } from "../../health/intent.ts";
+import type { ManifestObject, ObjectName, ObjectProbe, Waiting } from "../../health/probes.ts";
+import { isApproved, isWritten, type ObjectChange } from "../state/object-change.ts";
+import { changedFields, hasOtherInventory, otherManagers } from "./compare-objects.ts";
+import { type ExpectedManifest, isGenerated } from "./forecast-manifests.ts";
+import { inventoryName, objectName, parseObjectKey, readInventory, sameObject, withOwner } from "./inventory.ts";
+
+export interface ManifestOptions extends Waiting {
+  /** Talos 1.13 and later use server-side apply and prune by an inventory. Older ones only create or replace. */
+  readonly applies: boolean;
+  readonly allow: Consents["allow"];
+  /** The digest parts of an operation that has started. An object that they don't list is kept. */
+  readonly approved?: PlanDigest["parts"] | undefined;
+}
+
+export interface PlannedObject {
+  readonly change: ObjectChange;
+  /** Undefined for an object that no manifest has. */
+  readonly desired?: ManifestObject | undefined;
+  /** The consents that it lacks, if it is kept for that reason. */
+  readonly needs?: Consents["allow"];
+}
+
+export interface ManifestPlan {
+  /** Without the objects that match their manifests. */
+  readonly objects: readonly PlannedObject[];
+  /** Undefined if the inventory isn't written. */
+  readonly inventory: ObjectChange | undefined;
+}
+
+type Planning = ManifestOptions & { readonly probe: ObjectProbe };
+
+const concurrency = 8;
+
+/** @throws UserError `kubernetes_failed`, `kubernetes_unreachable` */
+export async function planManifests(
+  manifests: readonly ExpectedManifest[],
+  probe: ObjectProbe,
+  options: ManifestOptions,
+): Promise<ManifestPlan> {
+  const planning = { ...options, probe };
+  const inventory = options.applies ? await probe.readObject(inventoryName, options) : undefined;
+  const desired = manifests.flatMap(({ objects }) => objects);
+  const removed = readInventory(inventory)
+    .flatMap((key) => parseObjectKey(key) ?? [])
+    .filter((name) => !desired.some((object) => sameObject(name, object)));
+
+  const planned = [
+    ...(await pMap(manifests, (manifest) => planManifest(manifest, planning), { concurrency: 2 })),
+    ...(await pMap(removed, (name) => planRemoval(name, planning), { concurrency })),
+  ];
+  const objects = planned.flat().map((object) => requireApproval(object, options));
+  if (!options.applies || !objects.some(({ change }) => isWritten(change))) return { objects, inventory: undefined };
+
+  const update = changeOf(inventoryName, inventory ? "may-change" : "create", "Talos' list of these objects");
+  const { change } = requireApproval({ change: update }, options);
+  return { objects, inventory: isWritten(change) ? change : undefined };
+}
+
+async function planManifest(manifest: ExpectedManifest, planning: Planning): Promise<readonly PlannedObject[]> {
+  const planOne = (object: ManifestObject) => planObject(object, manifest, planning);
+  const planned = (await pMap(manifest.objects, planOne, { concurrency })).flat();
+
+  const needs = planned.find((object) => object.needs)?.needs;
+  if (needs === undefined || isGenerated(manifest)) return planned;
+
+  // The tool that took an app over may have removed parts of it. They must not come back in their old version.
+  return planned.map((object) =>
+    object.change.action === "create" ? keep({ ...object, needs }, "missing, but its manifest was taken over") : object,
+  );
+}
+
+async function planObject(
+  desired: ManifestObject,
+  { edited, unknownUntil }: ExpectedManifest,
+  planning: Planning,
+): Promise<readonly PlannedObject[]> {
+  const { probe, applies } = planning;
+  const name = objectName(desired);
+  const planned = (action: ObjectChange["action"], detail: string) => ({
+    desired,
+    change: changeOf(name, action, detail),
+  });
+  const update = (detail: string, managers: readonly string[]) => {
+    if (managers.length === 0) return planned("change", detail);
+    return requireConsents(planned("overwrite", withManagers(detail, managers)), ["manifest-overwrite"], planning);
+  };
+
+  const live = await probe.readObject(name, planning);
+  if (live === undefined) return [planned("create", "")];
+
+  // Content that isn't approved yet is never sent to the cluster, not even in a dry run.
+  if (edited?.includes(desired)) return [update("edited in the config", otherManagers(live, { desired }))];
+
+  const preview = await probe.previewObject(applies ? withOwner(desired) : desired, planning);
+  if (preview === "rejected") return [planned("keep", "Kubernetes rejects the update")];
+
+  const fields = changedFields(live, preview);
+  if (fields.length > 0) return [update(describeFields(fields), otherManagers(live, { desired, preview }))];
+  return unknownUntil === undefined ? [] : [planned("may-change", `known after ${unknownUntil}`)];
+}
+
+async function planRemoval(name: ObjectName, planning: Planning): Promise<readonly PlannedObject[]> {
+  const live = await planning.probe.readObject(name, planning);
+  if (live === undefined || hasOtherInventory(live)) return [];
+
+  const managers = otherManagers(live);
+  const holdsObjects = name.kind === "Namespace" || name.kind === "CustomResourceDefinition";
+  const detail = `no longer in a manifest${holdsObjects ? "; deleting it deletes all its objects" : ""}`;
+  const change = changeOf(name, "delete", withManagers(detail, managers));
+  if (managers.length === 0) return [requireConsents({ change }, ["manifest-delete"], planning)];
+  return [requireConsents({ change }, ["manifest-delete", "manifest-overwrite"], planning)];
+}
+
+function requireConsents(
+  object: PlannedObject,
+  needs: NonNullable<Consents["allow"]>,
+  { allow = [] }: ManifestOptions,
+): PlannedObject {
+  return needs.every((name) => allow.includes(name)) ? object : keep({ ...object, needs });
+}
+
+function requireApproval(object: PlannedObject, { approved }: ManifestOptions): PlannedObject {
+  const isCovered = approved === undefined || !isWritten(object.change) || isApproved(object.change, approved);
+  return isCovered ? object : keep(object, "not in the approved plan");
+}
+
+function keep(object: PlannedObject, detail = object.change.detail): PlannedObject {
+  return { ...object, change: { ...object.change, action: "keep", detail } };
+}
+
+function changeOf({ version: _, ...name }: ObjectName, action: ObjectChange["action"], detail: string): ObjectChange {
+  return { action, ...name, detail };
+}
+
+function describeFields([first = "", ...others]: readonly string[]): string {
+  return others.length === 0 ? first : `${first} and ${others.length} more`;
+}
+
+function withManagers(detail: string, managers: readonly string[]): string {
+  return managers.length === 0 ? detail : `${detail}; managed by ${managers.join(", ")}`;
+}

@@ -1,0 +1,236 @@
+/** Plans `upgrade-k8s` and runs its gates. */
+
+import pMap from "p-map";
+import type { OperationCommandOf } from "../../chatops/command.ts";
+import type { Node } from "../../cluster/cluster.ts";
+import { type Desired, desireNodes } from "../../config/desire-nodes.ts";
+import { formatTalosVersion, parseTalosVersion } from "../../config/images/talos-version.ts";
+import { errorsOf, type GateFinding } from "../../health/gate.ts";
+import { gateKubernetesApi } from "../../health/gates/gate-kubernetes.ts";
+import { gateOperation } from "../../health/gates/gate-operation.ts";
+import type { Consents } from "../../health/intent.ts";
+import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { observeCluster } from "../../health/observe-cluster.ts";
+import { openRevision, type Revision } from "../../plan/open-revision.ts";
+import { UserError } from "../../shared/errors.ts";
+import { unplannable } from "../engine/gates/gate-plan.ts";
+import { bindParts } from "../engine/planning/bind-plan.ts";
+import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "../engine/planning/executable-plan.ts";
+import type { OperationSpec, PreparePorts, ReadAccess } from "../engine/planning/operation-spec.ts";
+import { orderNodes, type RunnerNode } from "../engine/planning/order-nodes.ts";
+import { refuse, transientCodes } from "../execution/await-gates.ts";
+import type { Execution } from "../execution/execution.ts";
+import { poll } from "../execution/poll.ts";
+import { isWritten } from "../state/object-change.ts";
+import { desiredKubernetesVersion } from "./desired-version.ts";
+import { checkRemoved, gateUpgrade } from "./gate-upgrade.ts";
+import { listObjects, sourceOfUpgrade } from "./list-objects.ts";
+import type { KubernetesRound } from "./plan-kubernetes.ts";
+import {
+  type KubernetesNodePlan,
+  type KubernetesPlan,
+  type KubernetesTarget,
+  type LiveKubernetesNode,
+  lowestVersion,
+  planNode,
+} from "./plan-kubernetes.ts";
+import { outdatedImages, type Repository, suggestChange } from "./suggest-change.ts";
+import { kubernetesTraits } from "./traits.ts";
+import { upgradeKubernetes } from "./upgrade-kubernetes.ts";
+
+type KubernetesRequest = OperationSpec<OperationCommandOf<"upgrade-k8s">>;
+
+const readConcurrency = 16;
+
+export async function prepareKubernetes(
+  request: KubernetesRequest,
+  inputs: PlanInputs,
+  ports: PreparePorts,
+  { signal }: { readonly signal: AbortSignal },
+): Promise<ExecutablePlan> {
+  const { command } = request;
+  const { access } = ports;
+  const { revision, nodes, ordered, observation, place } = inputs;
+  const desired = await desire(revision);
+  const version = command.version ?? desiredKubernetesVersion(desired.map(requireBuilt));
+  const { consents } = intentOf(command, inputs.traits, []);
+  const { plan, intent, gates } = await planAndGate({ version }, ordered, observation, { access, consents, signal });
+  const { suggestion, notes, repositoryNote } = await compareWithRepository(plan, request, desired, ports, signal);
+  const listed = await listObjects(sourceOfUpgrade(plan, observation), request, { access, observation, signal });
+  const works = listed.objects.some(isWritten)
+    ? withManifests(plan.nodes, "applies the bootstrap manifests")
+    : plan.nodes;
+  const hasWork = works.some(({ unchanged }) => !unchanged);
+  const findings = [...gates, ...listed.findings, ...notes];
+  const images = plan.nodes.map(({ intent: { node }, targets }): [string, string] => [
+    `kubernetes/${node.name}`,
+    JSON.stringify(targets.map(({ component, current }) => [component, current])),
+  ]);
+  const bound = bindParts(inputs.bound, [...images, ["version", version], ...listed.parts]);
+  return {
+    prepared: { ...toPrepared(command, bound, { observation, works, findings }), objects: listed.objects },
+    intent,
+    nodes,
+    own: place.name,
+    takesSnapshot:
+      request.cluster.snapshots.beforeControlPlanes &&
+      works.some(({ targets }) => targets.some(({ current, image }) => current !== image)),
+    needsChecks: hasWork,
+    ...(suggestion && { suggestedChange: suggestion }),
+    changeNodes: (execution) => upgradeKubernetes({ ...plan, nodes: works }, observation, execution, repositoryNote),
+  };
+}
+
+const desire = ({ cluster, nodes, context }: Revision) => desireNodes(cluster, nodes, context, { concurrency: 4 });
+
+function requireBuilt(one: Desired) {
+  if (one.kind === "failed") throw one.error;
+  return one.desired;
+}
+
+/** Plans a round of `sync`. The cluster may still be recovering from the round before. @throws UserError `gate_refused` */
+export async function planKubernetesRound(
+  target: KubernetesTarget,
+  { access, place }: { readonly access: ReadAccess; readonly place: RunnerNode },
+  execution: Execution,
+): Promise<KubernetesRound> {
+  const { nodes, intent, cluster, signal } = execution;
+  const planNow = async () => {
+    const observation = await observeCluster(nodes, access, { signal });
+    const options = { access, consents: intent.consents, signal };
+    return { observation, ...(await planAndGate(target, orderNodes(nodes, observation, place), observation, options)) };
+  };
+  // Talos needs a moment to drop a setting that the round before has removed.
+  const mayClear = ({ code }: GateFinding) => transientCodes.has(code) || code === "kubernetes_removed_feature";
+  const attempt = () => planNow().then((round) => (errorsOf(round.gates).some(mayClear) ? undefined : round));
+  const round = (await poll(attempt, execution, cluster.operations.rebootSeconds)) ?? (await planNow());
+  refuse(errorsOf(round.gates));
+  const skipped = nodes.find(({ name }) => !round.intent.nodes.some(({ node }) => node.name === name));
+  if (skipped === undefined) return round;
+  const hint = "Check the node with `status`, then run `continue`.";
+  throw new UserError(`Cannot plan the Kubernetes upgrade for ${skipped.name}`, { code: "gate_refused", hint });
+}
+
+async function planAndGate(
+  target: KubernetesTarget,
+  ordered: readonly Node[],
+  observation: ClusterObservation,
+  {
+    access,
+    consents,
+    signal,
+  }: { readonly access: ReadAccess; readonly consents: Consents; readonly signal: AbortSignal },
+) {
+  const { plan, failed, known } = await planCluster(target, ordered, observation, access, signal);
+  const nodes = plan.nodes.map((work) => work.intent);
+  const intent = { traits: kubernetesTraits, nodes, consents, kubernetesVersion: target.version } as const;
+  const components = known.map(({ node, facts }) => ({ node: node.name, facts }));
+  const gates = [
+    ...gateKubernetesApi(observation, "error"),
+    ...failed,
+    ...gateUpgrade(observation, plan),
+    ...gateOperation(observation, intent),
+    ...(await checkRemoved(plan.from, plan.to, components, access.kubernetes, { signal })),
+  ];
+  return { plan, intent, gates };
+}
+
+async function planCluster(
+  { version, desiredImage }: KubernetesTarget,
+  nodes: readonly Node[],
+  observation: ClusterObservation,
+  access: ReadAccess,
+  signal: AbortSignal,
+) {
+  const parsed = parseTalosVersion(version);
+  const to = parsed === undefined ? version : formatTalosVersion(parsed);
+  const { kubernetes } = observation;
+  if (kubernetes.kind === "problem" || parsed === undefined) {
+    return { plan: { from: to, to, nodes: [] }, known: [], failed: [] };
+  }
+  const from = lowestVersion(kubernetes.facts) ?? kubernetes.facts.version;
+  const inOrder = [...nodes.filter(isControlPlane), ...nodes.filter((node) => !isControlPlane(node))];
+  const planOne = async (node: Node): Promise<NodeResult> => {
+    try {
+      const read = await readNode(node, observation, access, signal);
+      return read.known
+        ? { ...read, plan: planNode(read.known, { version: to, desiredImage }, kubernetes.facts.pods) }
+        : read;
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+      return { finding: unplannable(node.name, error) };
+    }
+  };
+  const results = await pMap(inOrder, planOne, { concurrency: readConcurrency });
+  const plans = results.flatMap(({ plan }) => plan ?? []);
+  return {
+    plan: { from, to, nodes: from === to ? plans : withManifests(plans, `bootstrap manifests: ${from} → ${to}`) },
+    known: results.flatMap(({ known }) => known ?? []),
+    failed: results.flatMap(({ finding }) => finding ?? []),
+  };
+}
+
+const isControlPlane = ({ role }: Node): boolean => role === "controlplane";
+
+interface NodeResult {
+  readonly known?: LiveKubernetesNode;
+  readonly plan?: KubernetesNodePlan;
+  readonly finding?: GateFinding;
+}
+
+/** Skips a node that is unreachable or unknown to Kubernetes. The gates report it. */
+async function readNode(
+  node: Node,
+  observation: ClusterObservation,
+  { nodes, liveNodes }: PreparePorts["access"],
+  signal: AbortSignal,
+): Promise<NodeResult> {
+  const observed = observation.nodes.find((one) => one.node.name === node.name);
+  const kubernetesNode = observed && findKubernetesNode(observed, observation.kubernetes);
+  if (observed?.reading.kind !== "read" || kubernetesNode === undefined) return {};
+  if (observed.reading.facts.stagedConfig) return { finding: staged(node) };
+  const [read, facts] = await Promise.all([liveNodes.read(node, { signal }), nodes.components(node, { signal })]);
+  if (read.kind !== "read") throw new UserError(read.problem.message, { code: "unreachable", hint: read.problem.hint });
+  if (read.live.persistentConfig !== undefined) return { finding: staged(node) };
+  return { known: { node, kubernetesNode, facts, config: read.live.config } };
+}
+
+/** The upgrade saves the active config with new images, so the one on disk would be lost. */
+function staged({ name }: Node): GateFinding {
+  const message = `${name} has a different config on disk, which the Kubernetes upgrade would overwrite`;
+  const evidence = [`${name}: the config on disk isn't the active one`];
+  const hint = `Reboot the node or run \`apply ${name}\` first.`;
+  return { code: "staged_config", severity: "error", message, evidence, hint, node: name };
+}
+
+/** If all configs are up to date, the first node stands for the manifests, such as that of an old kube-proxy. */
+function withManifests(plans: readonly KubernetesNodePlan[], summary: string): readonly KubernetesNodePlan[] {
+  const [first, ...others] = plans;
+  if (first === undefined || plans.some(({ unchanged }) => !unchanged)) return plans;
+  return [{ ...first, unchanged: false, summary }, ...others];
+}
+
+async function compareWithRepository(
+  plan: KubernetesPlan,
+  { files, cluster }: KubernetesRequest,
+  desired: readonly Desired[],
+  { access: _, runner: _runner, ...ports }: PreparePorts,
+  signal: AbortSignal,
+) {
+  const render: Repository["render"] = async (...edited) => desire(await openRevision(...edited, ports, signal));
+  const suggestion = await suggestChange(plan, { cluster, files, desired, render });
+  if (suggestion === undefined) return { suggestion, notes: [], repositoryNote: "the repository is up to date" };
+  const places = outdatedImages(plan, desired).map(({ path, before, file, line }) => {
+    const where = file === undefined ? "" : ` (${file}${line === undefined ? "" : `:${line}`})`;
+    return `${path} is ${before ?? "not set"}${where}`;
+  });
+  const note: GateFinding = {
+    code: "repository_behind",
+    severity: "warning",
+    message: `The repository doesn't have ${plan.to} yet: apply is refused until it does`,
+    evidence: [...new Set(places)],
+    hint: "Commit the suggested change after the upgrade.",
+  };
+  return { suggestion, notes: [note], repositoryNote: "the repository still has to be updated" };
+}

@@ -1,0 +1,163 @@
+/** Finds the lines in the repository that have to change after a Kubernetes upgrade. */
+import type { Cluster } from "../../cluster/cluster.ts";
+import { defaultSettingsPath } from "../../cluster/read-settings.ts";
+import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import type { Desired } from "../../config/desire-nodes.ts";
+import { imageOf, imagePlace, versionOf } from "../../config/images/kubernetes-images.ts";
+import { valueFiles } from "../../config/node-variables.ts";
+import type { ConfigNode } from "../../config/tree/config-node.ts";
+import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import type { SuggestedChange } from "../state/operation.ts";
+import type { KubernetesPlan } from "./plan-kubernetes.ts";
+
+export interface Repository {
+  readonly cluster: Cluster;
+  readonly files: RepositoryFiles;
+  readonly desired: readonly Desired[];
+  /** Renders an edited repository, to verify a suggestion. */
+  render(cluster: Cluster, files: RepositoryFiles): Promise<readonly Desired[]>;
+}
+
+export interface OutdatedImage {
+  /** `cluster.apiServer.image` */
+  readonly path: string;
+  /** Undefined if the repository doesn't set it. */
+  readonly before: string | undefined;
+  readonly after: string;
+  readonly file: string | undefined;
+  readonly line: number | undefined;
+}
+
+export function outdatedImages({ to, nodes }: KubernetesPlan, desired: readonly Desired[]): readonly OutdatedImage[] {
+  const configs = new Map(desired.map((one) => [one.name, one.kind === "built" ? one.desired.config : undefined]));
+  return nodes.flatMap(({ intent: { node }, targets }) =>
+    targets.flatMap(({ component, image }): readonly OutdatedImage[] => {
+      const config: MachineConfig = configs.get(node.name) ?? { documents: [] };
+      const { title, node: written } = imagePlace(config, component);
+      if (versionOf(written?.text) === to) return [];
+      const after = written === undefined ? image : imageOf(component, to, written.text);
+      const { file, line } = written?.origin ?? {};
+      return [{ path: title, before: written?.text, after, file, line }];
+    }),
+  );
+}
+
+/** @returns undefined if the repository is up to date */
+export async function suggestChange(
+  plan: KubernetesPlan,
+  repository: Repository,
+): Promise<SuggestedChange | undefined> {
+  const outdated = outdatedImages(plan, repository.desired);
+  if (outdated.length === 0) return undefined;
+  const changes = await findChanges(plan.to, outdated, repository);
+  const left = outdatedImages(plan, await tryChanges(plan.to, changes, outdated, repository));
+  const values = new Map(left.map(({ path, after }) => [`${path} ${after}`, { path, value: after }]));
+  return { changes, unplaced: [...values.values()] };
+}
+
+type Change = SuggestedChange["changes"][number];
+
+async function findChanges(
+  to: string,
+  outdated: readonly OutdatedImage[],
+  { cluster, files, desired }: Repository,
+): Promise<readonly Change[]> {
+  const texts = new Map<string, readonly string[]>();
+  const linesOf = async (file: string) => {
+    const lines = texts.get(file) ?? ((await files.read(file)) ?? "").split("\n");
+    texts.set(file, lines);
+    return lines;
+  };
+  const dataFiles = [...valueFiles(cluster.config), ...(cluster.config.definitionFiles ?? [])];
+  const values = { ...cluster.config.variables, ...cluster.config.definitions };
+  const candidates = [...new Set([...desired.flatMap(filesOf), ...dataFiles, defaultSettingsPath])];
+  const changes = new Map<string, Change>();
+  const add = (file: string, line: number, before: string, old: string) => {
+    const after = withVersion(before, old, to);
+    if (after !== before) changes.set(`${file}:${line}`, { file, line, before, after });
+  };
+  for (const { file, line, before: value } of outdated) {
+    const old = versionOf(value);
+    if (file === undefined || line === undefined || old === undefined) continue;
+    const written = (await linesOf(file))[line - 1] ?? "";
+    if (withVersion(written, old, to) !== written) {
+      add(file, line, written, old);
+      continue;
+    }
+    const names = variablesIn(written).flatMap((name) => [name, ...variablesIn(String(values[name])).slice(-1)]);
+    for (const candidate of candidates) {
+      for (const [index, text] of (await linesOf(candidate)).entries()) {
+        if (names.some((name) => hasWord(text, name))) add(candidate, index + 1, text, old);
+      }
+    }
+  }
+  return [...changes.values()].toSorted((a, b) => a.file.localeCompare(b.file) || a.line - b.line);
+}
+
+/** The files that a node's config was rendered from. */
+function filesOf(one: Desired): readonly string[] {
+  if (one.kind === "failed") return [];
+  const found = new Set<string>();
+  const walk = (node: ConfigNode) => {
+    if (node.origin !== undefined) found.add(node.origin.file);
+    if (node.kind === "list") for (const item of node.items) walk(item);
+    if (node.kind === "map") for (const item of node.entries.values()) walk(item);
+  };
+  for (const { root } of one.desired.config.documents) walk(root);
+  return [...found];
+}
+
+/** Replaces a whole version, with or without `v`. Drops the digest, which belongs to the old image. */
+function withVersion(text: string, old: string, to: string): string {
+  const from = old.replace(/^v/, "").replaceAll(/[.+]/g, "\\$&");
+  const pattern = new RegExp(`(?<![\\d.])${from}(?![\\d]|\\.\\d)(@sha256:[0-9a-f]{64})?`, "g");
+  return text.replaceAll(pattern, to.replace(/^v/, ""));
+}
+
+function variablesIn(line: string): readonly string[] {
+  return [...line.matchAll(/\{\{(.*?)\}\}/g)].flatMap(([, expression = ""]) =>
+    [...expression.matchAll(/[A-Za-z_]\w*/g)].map(([name]) => name).filter((name) => name !== "ENV"),
+  );
+}
+
+const hasWord = (text: string, word: string): boolean => new RegExp(`(?<!\\w)${word}(?!\\w)`).test(text);
+
+/** Only the settings of the default branch are trusted. So their variables are edited in memory, not read again. */
+async function tryChanges(
+  to: string,
+  changes: readonly Change[],
+  outdated: readonly OutdatedImage[],
+  { cluster, files, render }: Repository,
+): Promise<readonly Desired[]> {
+  const changed: RepositoryFiles = {
+    revision: files.revision,
+    read: async (path, options) => {
+      const text = await files.read(path, options);
+      return text === undefined ? undefined : edit(text, changes, path);
+    },
+    list: (directory, options) => files.list(directory, options),
+  };
+  const settings = changes.filter(({ file }) => file === defaultSettingsPath);
+  if (settings.length === 0) return render(cluster, changed);
+  const old = new Set(outdated.flatMap(({ before }) => versionOf(before) ?? []));
+  const replaceIn = <T>(values: Readonly<Record<string, T | string>>): Readonly<Record<string, T | string>> =>
+    Object.fromEntries(
+      Object.entries(values).map(([name, value]) => {
+        const isNamed = settings.some(({ before }) => hasWord(before, name));
+        if (!isNamed || typeof value !== "string") return [name, value];
+        return [name, [...old].reduce<string>((text, version) => withVersion(text, version, to), value)];
+      }),
+    );
+  const { variables, definitions } = cluster.config;
+  const config = { ...cluster.config, variables: replaceIn(variables), definitions: replaceIn(definitions) };
+  const nodes = cluster.nodes.map((node) => ({ ...node, variables: replaceIn(node.variables) }));
+  return render({ ...cluster, config, nodes }, changed);
+}
+
+function edit(text: string, changes: readonly Change[], path: string): string {
+  const own = new Map(changes.filter(({ file }) => file === path).map(({ line, after }) => [line, after]));
+  return text
+    .split("\n")
+    .map((line, index) => own.get(index + 1) ?? line)
+    .join("\n");
+}

@@ -1,0 +1,139 @@
+/** Applies the bootstrap manifests, such as kube-proxy and CoreDNS, and waits for their rollouts. */
+
+import type { PlanDigest } from "../../diff/plan.ts";
+import type { Manifest, ManifestObject, ObjectName } from "../../health/probes.ts";
+import { UserError } from "../../shared/errors.ts";
+import { poll, retryKubernetes, type Timing, waitWhile, watchFor } from "../execution/poll.ts";
+import type { Detail } from "../execution/record-progress.ts";
+import type { ManifestControl } from "../ports/kubernetes-control.ts";
+import { isWritten, objectTitle } from "../state/object-change.ts";
+import { inventoryName, objectKey, objectName, parseObjectKey, readInventory, withOwner } from "./inventory.ts";
+import { type ManifestOptions, type PlannedObject, planManifests } from "./plan-manifests.ts";
+import { rolloutStatus } from "./rollout-status.ts";
+
+/** The API server needs a moment to serve a new CRD. */
+const kindSeconds = 60;
+const rolloutSeconds = 300;
+
+export interface SyncOptions extends Timing, ManifestOptions {
+  readonly detail: Detail;
+  /** Called right before each write. @throws UserError `lock_held` */
+  readonly holdLock: () => Promise<void>;
+  readonly approved: PlanDigest["parts"];
+  /** How long the workloads have to stay available. */
+  readonly stabilizationSeconds: number;
+}
+
+type Sync = SyncOptions & { readonly control: ManifestControl };
+
+/**
+ * Compares the manifests with the cluster again, and writes the objects that the approved plan has listed.
+ * @throws UserError `node_timeout`, `kubernetes_failed`
+ */
+export async function syncManifests(
+  manifests: readonly Manifest[],
+  control: ManifestControl,
+  options: SyncOptions,
+): Promise<void> {
+  const sync = { ...options, control };
+  const { objects, inventory } = await retryKubernetes(() => planManifests(manifests, control, options), sync);
+  const kept = objects.filter(({ change }) => !isWritten(change));
+  const updated = objects.filter(({ change }) => isWritten(change)).flatMap(({ desired }) => desired ?? []);
+  const deleted = objects.map(({ change }) => change).filter(({ action }) => action === "delete");
+
+  // The inventory lists an object before it is created and until it is deleted, so an interruption loses none.
+  if (inventory) await editInventory((keys) => [...keys, ...updated.map(objectKey)], sync);
+  for (const object of updated.toSorted((a, b) => stageOf(a) - stageOf(b))) await write(object, sync);
+  for (const name of deleted) await underLock(() => control.removeObject(name, sync), sync);
+  if (inventory) await editInventory((keys) => keys.filter((key) => !isAmong(key, deleted)), sync);
+
+  // An interrupted run may have written a workload that is still rolling out.
+  const all = manifests.flatMap((manifest) => manifest.objects);
+  const ours = all.filter((object) => !kept.some(({ desired }) => desired === object));
+  const workloads = ours.filter(isWorkload);
+  for (const object of workloads) await waitForRollout(object, sync);
+  if (workloads.length > 0) await requireStable(workloads, sync);
+
+  const removed = deleted.length === 0 ? "" : `, ${deleted.length} deleted`;
+  options.detail(`${updated.length} of ${all.length} objects changed${removed}${describeKept(kept)}`);
+}
+
+async function editInventory(edit: (keys: readonly string[]) => readonly string[], sync: Sync): Promise<void> {
+  const before = readInventory(await read(inventoryName, sync));
+  const after = [...new Set(edit(before))];
+  if (after.length === before.length) return;
+
+  const { name, namespace } = inventoryName;
+  const data = Object.fromEntries(after.map((key) => [key, ""]));
+  const object = { apiVersion: "v1", kind: "ConfigMap", metadata: { name, namespace }, data };
+  await underLock(() => sync.control.putObject(object, sync), sync);
+}
+
+function isAmong(key: string, names: readonly ObjectName[]): boolean {
+  const listed = parseObjectKey(key);
+  return names.some((name) => name.group === listed?.group && objectTitle(name) === objectTitle(listed));
+}
+
+async function write(object: ManifestObject, sync: Sync): Promise<void> {
+  const { control, applies } = sync;
+  const send = () => (applies ? control.applyObject(withOwner(object), sync) : control.putObject(object, sync));
+  const attempt = () => underLock(send, sync).then((outcome) => (outcome === "unknown-kind" ? undefined : outcome));
+
+  sync.detail(titleOf(object));
+  if ((await poll(attempt, sync, kindSeconds)) !== undefined) return;
+  throw new UserError(`Cannot apply ${titleOf(object)}: unknown kind`, { code: "kubernetes_failed" });
+}
+
+function describeKept(kept: readonly PlannedObject[]): string {
+  return kept.length === 0 ? "" : `; kept ${kept.map(({ change }) => objectTitle(change)).join(", ")}`;
+}
+
+async function waitForRollout(object: ManifestObject, sync: Sync): Promise<void> {
+  const { name, namespace = "default" } = object.metadata;
+  const hint = `Find the cause with \`kubectl -n ${namespace} describe ${object.kind} ${name}\`. Fix it, then run \`continue\`.`;
+  const whyWaiting = async () => {
+    const status = rolloutStatus(await read(objectName(object), sync));
+    if (status.kind === "done") return undefined;
+    const reason = `${titleOf(object)}: ${status.reason}`;
+    if (status.kind === "waiting") return reason;
+    throw new UserError(`Cannot roll out ${reason}`, { code: "kubernetes_failed", hint });
+  };
+  const problem = await waitWhile(whyWaiting, sync, rolloutSeconds, sync.detail);
+  if (problem === undefined) return;
+  throw new UserError(`Cannot roll out ${problem} after ${rolloutSeconds} seconds`, { code: "node_timeout", hint });
+}
+
+/** A pod without a readiness probe, such as kube-proxy, counts as available until it crashes. */
+async function requireStable(workloads: readonly ManifestObject[], sync: Sync): Promise<void> {
+  const findUnavailable = async () => {
+    for (const object of workloads) {
+      const status = rolloutStatus(await read(objectName(object), sync));
+      if (status.kind !== "done") return `${titleOf(object)} has failed after its rollout: ${status.reason}`;
+    }
+    return undefined;
+  };
+
+  sync.detail(`the workloads have to stay available for ${sync.stabilizationSeconds} s`);
+  const watch = () => watchFor(findUnavailable, sync, sync.stabilizationSeconds);
+  const problem = await waitWhile(watch, sync, rolloutSeconds, sync.detail);
+  if (problem === undefined) return;
+  throw new UserError(problem, {
+    code: "kubernetes_failed",
+    hint: "Read the logs of its pods. Fix the cause, then run `continue`.",
+  });
+}
+
+const read = (name: ObjectName, sync: Sync) => retryKubernetes(() => sync.control.readObject(name, sync), sync);
+const underLock = <T>(send: () => Promise<T>, sync: Sync) => retryKubernetes(() => sync.holdLock().then(send), sync);
+
+/** Dependencies come first, as in Talos. */
+function stageOf({ kind }: ManifestObject): number {
+  if (["Namespace", "CustomResourceDefinition", "ClusterRole"].includes(kind) || kind.endsWith("Class")) return 0;
+  return ["ConfigMap", "Secret", "ServiceAccount"].includes(kind) ? 1 : 2;
+}
+
+function isWorkload({ apiVersion, kind }: ManifestObject): boolean {
+  return apiVersion.startsWith("apps/") && (kind === "Deployment" || kind === "DaemonSet");
+}
+
+const titleOf = ({ kind, metadata }: ManifestObject): string => `${kind} ${metadata.name}`;

@@ -1,0 +1,213 @@
+/** Updates one component on one node: pass the gates, patch the image, wait until it runs, verify the node. */
+
+import type { Node } from "../../cluster/cluster.ts";
+import { type Component, imagePlace, versionOf } from "../../config/images/kubernetes-images.ts";
+import { parseMachineConfig } from "../../config/tree/machine-config.ts";
+import { componentOf, findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import type { Symptom } from "../../health/node-symptoms.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { UserError } from "../../shared/errors.ts";
+import { changeNode, resumeRevert } from "../engine/rollout/change-node.ts";
+import { awaitTurn } from "../engine/rollout/look-again.ts";
+import type { Execution } from "../execution/execution.ts";
+import { guardedWrite } from "../execution/guarded-write.ts";
+import { type NodeTurn, type NodeWork, viewOf } from "../execution/node-work.ts";
+import { waitWhile, withTimeout } from "../execution/poll.ts";
+import type { Detail } from "../execution/record-progress.ts";
+import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
+import type { StepName } from "../state/operation.ts";
+import { snapshotOnce } from "../steps/take-snapshot.ts";
+import { readSymptoms } from "../steps/verify-node.ts";
+import { patchImage } from "./patch-image.ts";
+import type { ComponentTarget, KubernetesNodePlan } from "./plan-kubernetes.ts";
+
+/** The same timeout as in talosctl. */
+const runningSeconds = 300;
+
+export interface ComponentUpdate {
+  readonly execution: Execution;
+  readonly observation: ClusterObservation;
+  /** The expected live config, by node name. */
+  readonly configs: Map<string, Uint8Array>;
+  /** Nodes that this operation has started on, also before an interruption. */
+  readonly started: Set<string>;
+}
+
+/** @throws UserError `plan_changed`, `gate_refused`, `node_timeout`, `canary_failed` */
+export async function updateComponent(plan: KubernetesNodePlan, target: ComponentTarget, update: ComponentUpdate) {
+  const { node } = plan.intent;
+  const { execution } = update;
+  const config = await readConfig(node, update);
+  const isConfigured = (await configuredImage(node, target.component, config, update)) === target.image;
+  if (isConfigured && (await whyNotRunning(plan, target, execution)) === undefined) return;
+
+  const observation = isConfigured ? update.observation : await checkGates(plan, update);
+  if (!isConfigured) await snapshotOnce(update.observation, execution);
+
+  const run = (turn: NodeTurn) =>
+    writeStep(node, steps[target.component], update, async (detail) => {
+      const title = `${target.component} ${versionOf(target.image) ?? ""}`;
+      detail(title);
+      if (!isConfigured) await applyImage(node, target, update);
+
+      const report = (problem: string) => detail(`${title}: ${problem}`);
+      const problem = await waitWhile(() => whyNotRunning(plan, target, execution), execution, runningSeconds, report);
+      if (problem !== undefined) throw await notRunning(turn, target, problem);
+      detail(title);
+    });
+  // The image of kube-proxy takes effect later, with the manifests.
+  const work = { ...workOn(plan), run, revertible: target.component !== "kube-proxy" };
+  const view = viewOf(node.name, observation, undefined);
+  await changeNode({ work, view, status: isConfigured ? "started" : "pending" }, execution);
+}
+
+/** Verifies or reverts a node whose update was interrupted. @throws as `updateComponent` */
+export async function resumeUpdate(plan: KubernetesNodePlan, { execution, observation }: ComponentUpdate) {
+  const { name } = plan.intent.node;
+  if (execution.journal.previous(name)?.before === undefined) return;
+
+  const work = workOn(plan);
+  await resumeRevert(work, execution);
+  await changeNode({ work, view: viewOf(name, observation, undefined), status: "done" }, execution);
+}
+
+function workOn(plan: KubernetesNodePlan): NodeWork {
+  const intent = { ...plan.intent, disrupts: false };
+  return { ...plan, intent, revertible: true, status: async () => "done", run: async () => undefined };
+}
+
+async function applyImage(node: Node, { component, image }: ComponentTarget, update: ComponentUpdate): Promise<void> {
+  const { ports, signal } = update.execution;
+  // Read again: the config may have changed while the gates waited.
+  const text = Buffer.from(await readConfig(node, update)).toString();
+  const patched = Buffer.from(patchImage(text, component, image, node.name));
+
+  const apply = () => ports.nodeControl.apply(node, { config: patched, mode: "no-reboot" }, { signal });
+  await guardedWrite(update.execution, undefined, apply);
+  update.configs.set(node.name, patched);
+}
+
+const steps: Readonly<Record<Component, StepName>> = {
+  "kube-apiserver": "static-pods",
+  "kube-controller-manager": "static-pods",
+  "kube-scheduler": "static-pods",
+  "kube-proxy": "proxy",
+  kubelet: "kubelet",
+};
+
+function writeStep({ name }: Node, step: StepName, update: ComponentUpdate, run: (detail: Detail) => Promise<void>) {
+  return guardedWrite(update.execution, { name, step }, (detail) => {
+    update.started.add(name);
+    update.execution.progress.node(name, "running");
+    return run(detail);
+  });
+}
+
+async function readConfig(node: Node, { execution, configs }: ComponentUpdate): Promise<Uint8Array> {
+  const reading = await execution.ports.liveNodes.read(node, { signal: execution.signal });
+  if (reading.kind === "problem") {
+    const { message, hint } = reading.problem;
+    throw new UserError(`Cannot upgrade Kubernetes on ${node.name}: ${message}`, { code: "unreachable", hint });
+  }
+  const { config, persistentConfig } = reading.live;
+  const known = configs.get(node.name);
+  if (known !== undefined && Buffer.compare(config, known) === 0 && persistentConfig === undefined) return config;
+  throw new UserError(`Cannot upgrade Kubernetes on ${node.name}: its config has changed since the plan`, {
+    code: "plan_changed",
+    hint: "Review the change with `diff`, then run the command again.",
+  });
+}
+
+async function configuredImage(node: Node, component: Component, config: Uint8Array, { execution }: ComponentUpdate) {
+  if (component !== "kube-proxy") {
+    const { images } = await execution.ports.components.components(node, { signal: execution.signal });
+    return images[component];
+  }
+  const file = `the config of ${node.name}`;
+  return imagePlace(parseMachineConfig(Buffer.from(config).toString(), { file }), component).node?.text;
+}
+
+/** After the first change, the gates wait for transient errors to clear. */
+function checkGates({ intent }: KubernetesNodePlan, { execution, started }: ComponentUpdate) {
+  const waitSeconds = started.size > 0 ? execution.cluster.operations.rebootSeconds : 0;
+  return execution.progress.step(intent.node.name, "check", (detail) =>
+    awaitTurn(intent, execution, { waitSeconds, detail }),
+  );
+}
+
+async function notRunning(turn: NodeTurn, { component, image }: ComponentTarget, problem: string): Promise<UserError> {
+  const { node, ports, signal } = turn;
+  const found = await readSymptoms(turn, await ports.probes.nodes.observe(node, { signal }));
+  const own: Symptom = { kind: component === "kubelet" ? "service" : "static-pod", name: component, text: problem };
+
+  return new UnhealthyNodeError(
+    `${component} on ${node.name} does not run ${image} after ${runningSeconds} seconds: ${problem}`,
+    {
+      code: "node_timeout",
+      hint: "Run `continue` when it is healthy.",
+      node,
+      symptoms: found.length > 0 ? found : [own],
+    },
+  );
+}
+
+async function whyNotRunning(plan: KubernetesNodePlan, { component, image }: ComponentTarget, execution: Execution) {
+  if (component === "kube-proxy") return undefined;
+  if (component === "kubelet") return whyKubeletNotRunning(plan.intent.node, image, execution);
+  const { ports, signal } = execution;
+  const pods = await ports.kubernetesControl.podsOn(plan.kubernetesName, { signal }).catch(ignoreOutage);
+  if (pods === undefined) return "the Kubernetes API does not answer";
+
+  const own = pods.filter((pod) => componentOf(pod) === component);
+  const current = own.find(({ images, deleting }) => images[component] === image && !deleting);
+  if (current === undefined) return own.length === 0 ? "its pod is missing" : "its pod has the old image";
+  return current.ready ? undefined : "its pod is not Ready";
+}
+
+/** The new API server may be the only one. */
+function ignoreOutage(error: unknown): undefined {
+  if (error instanceof UserError && error.code === "kubernetes_unreachable") return undefined;
+  throw error;
+}
+
+async function whyKubeletNotRunning(node: Node, image: string, { ports, signal }: Execution) {
+  const { images } = await ports.components.components(node, { signal });
+  if (images.kubelet !== image) return "Talos hasn't applied the image yet";
+  const reading = await ports.probes.nodes.observe(node, { signal });
+  if (reading.kind !== "read") return "the node does not answer";
+  const service = reading.facts.services.find(({ id }) => id === "kubelet");
+  if (service?.state !== "Running" || !service.healthy) return "its service is starting";
+  const kubernetes = await ports.probes.kubernetes.observe({ signal });
+  if (kubernetes.kind === "problem") return "the Kubernetes API does not answer";
+  const found = findKubernetesNode({ node, reading }, kubernetes);
+  if (found?.kubeletVersion !== versionOf(image)) return `its node reports ${found?.kubeletVersion ?? "no version"}`;
+  return found?.ready ? undefined : "its node is not Ready";
+}
+
+/** Pulls before anything changes. The kubelet is a Talos service, so it uses another image store than pods. */
+export async function pullImages(plan: KubernetesNodePlan, update: ComponentUpdate): Promise<void> {
+  const { node } = plan.intent;
+  const desired = plan.targets.filter(
+    ({ component, current, image }) => component !== "kube-proxy" && current !== image,
+  );
+  if (desired.length === 0) return;
+  const { ports, cluster } = update.execution;
+  const seconds = cluster.operations.installSeconds;
+  await writeStep(node, "pull", update, async (detail) => {
+    for (const { component, image } of desired) {
+      detail(component);
+      const store = component === "kubelet" ? "system" : "cri";
+      const onProgress = (percent: number) => detail(`${component} ${Math.floor(percent)} %`);
+      await withTimeout(`Pulling ${component} on ${node.name}`, update.execution, seconds, (limited) =>
+        ports.nodeControl.pullImage(node, image, { signal: limited, store, onProgress }).catch(skipUnsupported),
+      );
+    }
+    detail(desired.map(({ component }) => component).join(", "));
+  });
+}
+
+/** The node then pulls the image on demand. */
+function skipUnsupported(error: unknown): undefined {
+  if (error instanceof UserError && error.code === "operation_unsupported") return undefined;
+  throw error;
+}

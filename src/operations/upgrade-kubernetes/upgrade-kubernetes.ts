@@ -1,0 +1,147 @@
+/**
+ * Upgrades Kubernetes: pulls the images, updates each component on one node at a time, then applies the bootstrap
+ * manifests. Each step skips work that is done, so the upgrade can be resumed at any point.
+ */
+
+import type { Node } from "../../cluster/cluster.ts";
+import { type Component, components } from "../../config/images/kubernetes-images.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { UserError } from "../../shared/errors.ts";
+import { checkStop, type Execution, type ExecutionResult, fail, setState } from "../execution/execution.ts";
+import { poll, waitWhile } from "../execution/poll.ts";
+import { manifestSource } from "./forecast-manifests.ts";
+import { usesInventory } from "./inventory.ts";
+import { type KubernetesNodePlan, type KubernetesPlan, lowestVersion } from "./plan-kubernetes.ts";
+import { syncManifests } from "./sync-manifests.ts";
+import { type ComponentUpdate, pullImages, resumeUpdate, updateComponent } from "./update-component.ts";
+
+/** Time for the last old pod to terminate. */
+const settleSeconds = 120;
+/** Time for Talos to generate the manifests from a new config. */
+const manifestSeconds = 60;
+
+interface Upgrade extends ComponentUpdate {
+  readonly plan: KubernetesPlan;
+  readonly finished: Set<Node>;
+  current?: Node;
+}
+
+/** @param repositoryNote says whether the repository has the new version */
+export async function upgradeKubernetes(
+  plan: KubernetesPlan,
+  observation: ClusterObservation,
+  execution: Execution,
+  repositoryNote?: string,
+): Promise<ExecutionResult> {
+  const nodes = plan.nodes.map(({ intent }) => intent.node);
+  const configs = new Map(plan.nodes.map(({ intent, config }) => [intent.node.name, config]));
+  const started = new Set(nodes.map(({ name }) => name).filter((name) => execution.journal.previous(name)?.step));
+  const upgrade: Upgrade = { plan, observation, execution, configs, started, finished: new Set() };
+  const result = await runSteps(upgrade, repositoryNote).catch((error: unknown) => {
+    if (upgrade.current) upgrade.finished.add(upgrade.current);
+    return fail(error, execution, upgrade.current);
+  });
+  for (const node of nodes) {
+    if (!upgrade.finished.has(node) && !started.has(node.name)) setState(node, "not-started", execution);
+  }
+  return result;
+}
+
+async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<ExecutionResult> {
+  const { plan, execution } = upgrade;
+  for (const node of plan.nodes) {
+    upgrade.current = node.intent.node;
+    await resumeUpdate(node, upgrade);
+  }
+
+  for (const step of ["pull", ...components] as const) {
+    // Each component builds on all earlier changes, so undoing one of them could break the version skew policy.
+    execution.lateReverts.clear();
+    for (const node of plan.nodes) {
+      const stopped = checkStop(execution);
+      if (stopped !== undefined) return stopped;
+      upgrade.current = node.intent.node;
+      const changes = node.targets.some(
+        (one) => one.current !== one.image && (step === "pull" || step === one.component),
+      );
+      const reason = changes ? await execution.reasonToPause?.({ disrupts: true }) : undefined;
+      if (reason !== undefined) return { state: "paused", reason };
+      await (step === "pull" ? pullImages(node, upgrade) : updateOn(node, step, upgrade));
+    }
+  }
+  const stopped = checkStop(execution);
+  if (stopped !== undefined) return stopped;
+  // The manifests restart kube-proxy and CoreDNS.
+  const reason = await execution.reasonToPause?.({ disrupts: true });
+  if (reason !== undefined) return { state: "paused", reason };
+  const [first] = plan.nodes;
+  if (first) await applyManifests(first, upgrade);
+  await verify(upgrade, repositoryNote);
+  if (first) finish(first, upgrade);
+  return { state: "succeeded" };
+}
+
+async function updateOn(node: KubernetesNodePlan, component: Component, upgrade: Upgrade): Promise<void> {
+  const target = node.targets.find((one) => one.component === component);
+  if (target !== undefined) await updateComponent(node, target, upgrade);
+  // The first node finishes last, because its journal entry records the manifests.
+  if (component === components.at(-1) && node !== upgrade.plan.nodes[0]) finish(node, upgrade);
+}
+
+async function applyManifests(first: KubernetesNodePlan, upgrade: Upgrade): Promise<void> {
+  const { progress, journal, ports, pace, signal } = upgrade.execution;
+  const { node } = first.intent;
+  upgrade.current = node;
+  await journal.write(node.name, { state: "running", step: "manifests" }, { signal });
+  await progress.step(undefined, "manifests", async (detail) => {
+    const source = manifestSource(upgrade.plan.nodes, (one) => one.intent.node) ?? first;
+    detail(`from ${source.intent.node.name}`);
+    const manifests = await readManifests(source, upgrade.execution);
+
+    const applies = usesInventory(upgrade.observation);
+    const { stabilizationSeconds } = upgrade.execution.cluster.operations;
+    const limits = {
+      stabilizationSeconds,
+      allow: upgrade.execution.intent.consents.allow,
+      approved: journal.current().digestParts,
+    };
+    const holdLock = () => journal.hold({ signal });
+    await syncManifests(manifests, ports.kubernetesControl, { pace, signal, detail, holdLock, applies, ...limits });
+  });
+}
+
+async function readManifests({ intent: { node }, targets }: KubernetesNodePlan, execution: Execution) {
+  const proxy = targets.find(({ component }) => component === "kube-proxy");
+  const read = async () => {
+    const objects = await execution.ports.components.manifests(node, { signal: execution.signal });
+    return proxy === undefined || JSON.stringify(objects).includes(JSON.stringify(proxy.image)) ? objects : undefined;
+  };
+  const objects = await poll(read, execution, manifestSeconds);
+  if (objects !== undefined) return objects;
+  throw new UserError(`The bootstrap manifests of ${node.name} don't contain ${proxy?.image ?? ""}`, {
+    code: "node_failed",
+    hint: "Check them with `talosctl get manifests`.",
+  });
+}
+
+async function verify({ plan: { to }, execution }: Upgrade, repositoryNote?: string): Promise<void> {
+  const { progress, ports, signal } = execution;
+  const findOtherVersion = async () => {
+    const reading = await ports.probes.kubernetes.observe({ signal });
+    const lowest = reading.kind === "read" ? lowestVersion(reading.facts) : undefined;
+    return lowest === to ? undefined : (lowest ?? "an unknown version");
+  };
+  await progress.step(undefined, "verify", async (detail) => {
+    const other = await waitWhile(findOtherVersion, execution, settleSeconds);
+    if (other === undefined) return detail(`everything runs ${to}${repositoryNote ? `; ${repositoryNote}` : ""}`);
+    throw new UserError(`A Kubernetes component still runs ${other}, not ${to}`, {
+      code: "node_timeout",
+      hint: "Check the pods in kube-system. Run `continue` when they are Ready.",
+    });
+  });
+}
+
+function finish({ intent: { node }, unchanged }: KubernetesNodePlan, { finished, started, execution }: Upgrade): void {
+  finished.add(node);
+  setState(node, unchanged && !started.has(node.name) ? "unchanged" : "done", execution);
+}

@@ -1,0 +1,219 @@
+/** Upgrades one node to another Talos version or schematic. */
+
+import type { Node, RebootMode } from "../../cluster/cluster.ts";
+import { atLeast } from "../../config/images/talos-version.ts";
+import { type InstallRecord, isInstallOf, isSameSystem, isStaged, pendingInstall } from "../../diff/install-record.ts";
+import type { NodeTarget } from "../../health/intent.ts";
+import { hasRebooted, runsTarget } from "../../health/node-state.ts";
+import type { NodeFacts } from "../../health/observation.ts";
+import { factsOf, type NodeTurn, type NodeWork } from "../execution/node-work.ts";
+import { withTimeout } from "../execution/poll.ts";
+import { hasStarted, type NodeRecord } from "../state/operation-record.ts";
+import {
+  awaitInstaller,
+  installOnce,
+  readSameBoot,
+  recordStart,
+  startInstalled,
+  switchEntry,
+  type UpgradeTarget,
+} from "../steps/boot-entries.ts";
+import { afterFailure, disruptNode, takeDown, uncordon } from "../steps/disrupt-node.ts";
+import { describeReboot } from "../steps/reboot-node.ts";
+import { waitUntilBack } from "../steps/wait-for-node.ts";
+
+export type { UpgradeTarget };
+
+export interface UpgradeOptions {
+  /** Install now, boot into it at the next reboot. */
+  readonly stage: boolean;
+  readonly mode: RebootMode;
+  /** Undefined if the node couldn't be read for the plan. */
+  readonly facts: NodeFacts | undefined;
+  /** Runs on the drained node. */
+  readonly beforeReboot?: (turn: NodeTurn) => Promise<void>;
+}
+
+export function upgradeNode(node: Node, target: UpgradeTarget, options: UpgradeOptions): NodeWork {
+  const { stage, mode, facts } = options;
+  // Before Talos 1.13, even a staged upgrade reboots.
+  const staysUp = stage && facts !== undefined && hasInstallApi(facts);
+  const isDone = (now: NodeFacts) =>
+    pendingInstall(now) === undefined ? runsTarget(now, target) : staysUp && isStaged(now, target);
+  const unchanged = facts !== undefined && isDone(facts);
+  const disrupts = !staysUp && !unchanged;
+  return {
+    intent: { node, disrupts, drains: disrupts, leavesEtcd: false, target },
+    unchanged,
+    image: target.image,
+    revertible: !staysUp,
+    rebootMode: mode,
+    summary: summarize(facts, target, { staysUp, mode }),
+    status: async ({ reading, started }) => {
+      if (reading.kind !== "read") return "pending";
+      if (isDone(reading.facts)) return "done";
+      return wasRolledBack(reading.facts, started, target) ? "started" : "pending";
+    },
+    run: async (turn) => {
+      const running = factsOf(node, turn.reading);
+      if (wasRolledBack(running, turn.started, target)) return reportRollback(turn, target);
+      if (!hasInstallApi(running)) return upgradeAtOnce(turn, running, target, options);
+      if (stage) return installOnly(turn, running, target);
+
+      const obstacle = isStaged(running, target) ? undefined : pendingInstall(running);
+      if (obstacle !== undefined) return rebootFirst(turn, obstacle, target, options);
+      return installAndReboot(turn, running, target, options);
+    },
+  };
+}
+
+const hasInstallApi = ({ version }: NodeFacts): boolean => atLeast(version, "1.13");
+
+function summarize(
+  facts: NodeFacts | undefined,
+  target: UpgradeTarget,
+  { staysUp, mode }: { readonly staysUp: boolean; readonly mode: RebootMode },
+): string {
+  const schematic = target.schematicId === undefined ? "" : ` with schematic ${target.schematicId.slice(0, 8)}`;
+  const isSame = facts?.version === target.version;
+  const step = isSame ? `${target.version}${schematic}` : `${facts?.version ?? "?"} → ${target.version}`;
+  const staysWithFactory = target.schematicId !== undefined && facts?.schematicId !== undefined;
+  const change = staysWithFactory ? step : `${step} (${target.image})`;
+  const start = staysUp ? "boots into it at the next reboot" : describeReboot(mode);
+  if (facts !== undefined && isStaged(facts, target)) return `${change} is installed already, ${start}`;
+
+  const isRunning = facts !== undefined && runsTarget(facts, target);
+  const pending = facts && pendingInstall(facts);
+  if (pending === undefined) {
+    if (isRunning) return `already runs ${target.version}`;
+    return staysUp ? `installs ${change}, ${start}` : `${change}, ${start}`;
+  }
+
+  const clearing =
+    pending.state === "installed"
+      ? `to discard the staged ${pending.version}`
+      : `to settle an unfinished install, which may start ${pending.version}`;
+  return isRunning
+    ? `stays at ${target.version}, reboots ${clearing}`
+    : `${change}, ${start}, after a reboot ${clearing}`;
+}
+
+/** The interrupted operation rebooted the node, and it came back with the old version. */
+function wasRolledBack(running: NodeFacts, started: NodeRecord | undefined, target: UpgradeTarget): boolean {
+  if (started?.image !== target.image || started.state === "failed" || started.bootTime === undefined) return false;
+
+  // A reboot may also have settled another install.
+  const { install } = running;
+  const wasInstalled = install !== undefined && install.state !== "started" && isInstallOf(install, target);
+  if (!wasInstalled || pendingInstall(running) !== undefined) return false;
+
+  return hasStarted(started, "reboot", "upgrade") && hasRebooted(started.bootTime, running.bootTime);
+}
+
+async function reportRollback(turn: NodeTurn, target: UpgradeTarget): Promise<void> {
+  try {
+    await turn.step("wait", (detail) => waitUntilBack(turn, { target, detail }));
+    await uncordon(turn);
+  } catch (error) {
+    throw await afterFailure(turn, error);
+  }
+}
+
+async function installAndReboot(
+  turn: NodeTurn,
+  running: NodeFacts,
+  target: UpgradeTarget,
+  { mode, beforeReboot }: UpgradeOptions,
+) {
+  const staged = pendingInstall(running);
+  const pinned = staged ? target.image : await pull(turn, target.image);
+  await disruptNode(turn, {
+    prepare: async () => {
+      await (staged ? awaitInstaller(turn, running, staged) : installOnce(turn, running, target, pinned));
+      await beforeReboot?.(turn);
+    },
+    act: () => startInstalled(turn, mode),
+    wait: () => wait(turn, running, target),
+  });
+}
+
+/**
+ * Ends the boot of an earlier install, because a second one would delete the running system. The node is drained once.
+ *
+ * After a finished install, a rollback selects the running system again. Otherwise only a reboot shows the default entry.
+ */
+async function rebootFirst(turn: NodeTurn, pending: InstallRecord, target: UpgradeTarget, options: UpgradeOptions) {
+  const { mode, beforeReboot } = options;
+  const before = factsOf(turn.node, turn.reading);
+  const pinned = runsTarget(before, target) ? target.image : await pull(turn, target.image);
+  const isInstalled = pending.state === "installed";
+
+  await disruptNode(turn, {
+    prepare: async () => {
+      await (isInstalled ? readSameBoot(turn, before) : awaitInstaller(turn, before, pending));
+      await beforeReboot?.(turn);
+    },
+    act: () => (isInstalled ? switchEntry(turn, before) : startInstalled(turn, mode)),
+    wait: async () => {
+      const settled = await leaveUnwanted(turn, await wait(turn, before), before, target);
+      if (runsTarget(settled, target)) return;
+
+      await turn.gate();
+      await installOnce(turn, settled, target, pinned);
+      await takeDown(turn, () => startInstalled(turn, mode));
+      await wait(turn, settled, target);
+    },
+  });
+}
+
+/** Goes back if the node has started an image that is no longer the target. The gates checked the step from `before`. */
+async function leaveUnwanted(turn: NodeTurn, now: NodeFacts, before: NodeFacts, target: UpgradeTarget) {
+  if (runsTarget(now, target) || isSameSystem(now, before)) return now;
+
+  await takeDown(turn, () => switchEntry(turn, now));
+  return wait(turn, now, { version: before.version, schematicId: before.schematicId });
+}
+
+async function installOnly(turn: NodeTurn, running: NodeFacts, target: UpgradeTarget): Promise<void> {
+  await installOnce(turn, running, target, await pull(turn, target.image));
+  await turn.write("verify", async (detail) => detail(`${target.version} starts at the next reboot`));
+}
+
+async function pull(turn: NodeTurn, image: string): Promise<string> {
+  const { node, ports, limits } = turn;
+  await turn.snapshot();
+  return turn.write("pull", (detail) =>
+    withTimeout(`Pulling the image on ${node.name}`, turn, limits.installSeconds, (signal) =>
+      ports.nodeControl.pullImage(node, image, { signal, onProgress: (percent) => detail(`${Math.floor(percent)} %`) }),
+    ),
+  );
+}
+
+async function upgradeAtOnce(
+  turn: NodeTurn,
+  running: NodeFacts,
+  target: UpgradeTarget,
+  { stage, mode, beforeReboot }: UpgradeOptions,
+): Promise<void> {
+  const { node, ports, limits, signal } = turn;
+  // Talos drains the node itself, and gives up if it can't. Only a staged upgrade skips that.
+  const isStaging = stage || !turn.work.intent.drains || turn.observation.kubernetes.kind !== "read";
+
+  await disruptNode(turn, {
+    prepare: async () => beforeReboot?.(turn),
+    act: () =>
+      turn.write("upgrade", async () => {
+        await recordStart(turn, running, target, "at-once");
+        await ports.nodeControl.upgradeAtOnce(node, target.image, { stage: isStaging, mode, signal });
+      }),
+    wait: () => wait(turn, running, target, limits.installSeconds + limits.rebootSeconds),
+  });
+}
+
+function wait(turn: NodeTurn, before: NodeFacts, target: NodeTarget = {}, seconds?: number): Promise<NodeFacts> {
+  return turn.step("wait", async (detail) => {
+    const back = await waitUntilBack(turn, { bootTimeBefore: before.bootTime, target, detail, seconds });
+    detail(back.version);
+    return back;
+  });
+}

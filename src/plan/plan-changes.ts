@@ -1,0 +1,40 @@
+/** The plan journey is read-only. It compares desired and live state, and returns a redacted plan with a digest. */
+
+import { templateNotes } from "../config/open-render-context.ts";
+import { digestPlan } from "../diff/digest-plan.ts";
+import type { Plan } from "../diff/plan.ts";
+import { createRedactor } from "../redaction/create-redactor.ts";
+import { compareWithBase } from "./compare-with-base.ts";
+import { compareWithLive } from "./compare-with-live.ts";
+import { chooseNodes, openBase, openRevision } from "./open-revision.ts";
+import type { PlanPorts, PlanRequest, PlanResult } from "./plan-request.ts";
+
+export type { PlanAccess, PlanPorts, PlanProgress, PlanRequest, PlanResult } from "./plan-request.ts";
+
+/** A node's failure is part of the plan. A throw means that there is no plan. */
+export async function planChanges(
+  request: PlanRequest,
+  ports: PlanPorts,
+  { signal }: { readonly signal: AbortSignal },
+): Promise<PlanResult> {
+  const { files, base, command, cluster } = request;
+  const redactor = createRedactor({ isPublished: ports.isPublished });
+  const head = await openRevision(cluster, files, ports, signal);
+  redactor.addVisible([cluster.name, command, ...head.nodes.map(({ name }) => name)]);
+
+  const compared =
+    base === undefined
+      ? await compareWithLive(request, chooseNodes(head, request, head.nodes), ports, redactor)
+      : await compareWithBase(request, head, await openBase(cluster, base, ports, signal), ports, redactor);
+  const evidence = compared.map((one) => one.evidence);
+  const plan: Plan = {
+    cluster: cluster.name,
+    revision: files.revision,
+    command,
+    mode: base === undefined ? "live" : "offline",
+    nodes: compared.map(({ diff }) => diff),
+    digest: digestPlan({ revision: files.revision, command, nodes: evidence }),
+    notes: templateNotes(cluster, head.context),
+  };
+  return { plan, safe: redactor.plan(plan), evidence, redactor };
+}

@@ -1,0 +1,124 @@
+/** The values of a template, and how Go tests and prints them. */
+import type { ErrorCode } from "../../shared/errors.ts";
+
+/** Integers are `bigint`, and floats are `number`. */
+export type Value = null | boolean | bigint | number | string | Placeholder | Struct | Value[] | Map<string, Value>;
+
+/** Stands for a secret. A template can print it, but can't compute with it. */
+export class Placeholder {
+  readonly text: string;
+  readonly type: "string" | "number";
+
+  constructor(text: string, type: Placeholder["type"] = "string") {
+    this.text = text;
+    this.type = type;
+  }
+}
+
+/** A Go value with fields or methods. Its `String` is what it prints as. Without any field, it is a nil pointer. */
+export class Struct {
+  readonly fields: ReadonlyMap<string, Value>;
+
+  constructor(fields: Readonly<Record<string, Value>>) {
+    this.fields = new Map(Object.entries(fields));
+  }
+}
+
+/** May quote the template, which holds no secrets. */
+export class TemplateError extends Error {
+  readonly code: ErrorCode;
+  readonly hint: string | undefined;
+
+  constructor(message: string, hint?: string, code: ErrorCode = "template_invalid") {
+    super(message);
+    this.code = code;
+    this.hint = hint;
+  }
+}
+
+export function unsupported(feature: string, hint = "See docs/guides/topf.md for what you can use."): TemplateError {
+  return new TemplateError(`${feature} is not supported`, hint, "template_unsupported");
+}
+
+export function wrongType(value: Value | undefined, expected: string): TemplateError {
+  if (!(value instanceof Placeholder)) return new TemplateError(`expected ${expected}`);
+  return unsupported(
+    "computing with a secret",
+    "Store the secret in its final form, and print it unchanged or with quote.",
+  );
+}
+
+/** Call before building a value of this size. */
+export function checkSize(size: number, limit = 4_000_000): void {
+  if (size <= limit) return;
+  const hint = "Look for a runaway loop or a value that keeps growing.";
+  throw new TemplateError("the template needs too much time or memory", hint, "template_limit");
+}
+
+export function isTrue(value: Value | undefined): boolean {
+  if (value instanceof Placeholder && value.type === "number") throw wrongType(value, "a plain number");
+  if (value instanceof Struct) return value.fields.size > 0;
+  if (value instanceof Map) return value.size > 0;
+  return Array.isArray(value) ? value.length > 0 : Boolean(value);
+}
+
+export function asString(value: Value | undefined): string {
+  if (typeof value === "string") return value;
+  throw wrongType(value, "a string");
+}
+
+export function asInteger(value: Value | undefined): number {
+  if (typeof value === "bigint") return Number(value);
+  throw wrongType(value, "an integer");
+}
+
+export function asList(value: Value | undefined): Value[] {
+  if (Array.isArray(value)) return value;
+  throw wrongType(value, "a list");
+}
+
+export function asMap(value: Value | undefined): Map<string, Value> {
+  if (value instanceof Map || value === null) return value ?? new Map();
+  throw wrongType(value, "a map");
+}
+
+export const compareBytes = (a: string, b: string): number => Buffer.compare(Buffer.from(a), Buffer.from(b));
+
+export function sortedEntries(map: ReadonlyMap<string, Value>): [string, Value][] {
+  return [...map].sort(([a], [b]) => compareBytes(a, b));
+}
+
+/** Go's `%v`. */
+export function print(value: Value): string {
+  if (value instanceof Placeholder) return value.text;
+  if (value instanceof Struct) return print(printedAs(value));
+  if (value instanceof Map) return `map${print(sortedEntries(value).map(([key, item]) => `${key}:${print(item)}`))}`;
+  if (Array.isArray(value)) return `[${value.map(print).join(" ")}]`;
+  return typeof value === "number" ? printFloat(value) : String(value ?? "<nil>");
+}
+
+export function printedAs(value: Value): Value {
+  if (!(value instanceof Struct)) return value;
+  if (value.fields.size > 0 && !value.fields.has("String")) throw unsupported("printing a whole struct");
+  return value.fields.get("String") ?? null;
+}
+
+function printFloat(value: number): string {
+  const isShort = value === 0 || (Math.abs(value) >= 1e-4 && Math.abs(value) < 1e6);
+  return isShort ? String(value) : value.toExponential().replace(/(?<=e[-+])\d$/, "0$&");
+}
+
+export function holdsSecret(value: Value): boolean {
+  if (value instanceof Struct) return holdsSecret(value.fields.get("String") ?? null);
+  return value instanceof Map || Array.isArray(value)
+    ? [...value.values()].some(holdsSecret)
+    : value instanceof Placeholder;
+}
+
+/** About the length of the printed value. */
+export function sizeOf(value: Value): number {
+  if (value instanceof Map) return sizeOf([...value].flat());
+  if (Array.isArray(value)) return value.reduce<number>((sum, item) => sum + sizeOf(item), 8);
+  if (value instanceof Struct) return sizeOf(value.fields.get("String") ?? null);
+  return 8 + print(value).length;
+}

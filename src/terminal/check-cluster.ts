@@ -1,0 +1,102 @@
+/** Renders and validates the nodes of a cluster offline, for `validate`, `init` and `setup`. */
+import { selectNodes } from "../chatops/select-nodes.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import { discoverNodes } from "../cluster/discover-nodes.ts";
+import { type Desired, desireNodes } from "../config/desire-nodes.ts";
+import { identifyNodes } from "../config/identify-nodes.ts";
+import { templateNotes } from "../config/open-render-context.ts";
+import { checkStores } from "../config/secrets/resolve-secrets.ts";
+import { warnOfBootDangers } from "../diff/dangers/find-dangers.ts";
+import { paint } from "../report/text/terminal.ts";
+import type { Note } from "../shared/errors.ts";
+import type { CommandCall } from "./command.ts";
+import { openContext, type Repository } from "./open-repository.ts";
+import { errorLines, errorObject, formatNote } from "./show-error.ts";
+
+export interface Finding {
+  readonly cluster: string;
+  readonly nodes: readonly Desired[];
+  /** Notes about the whole cluster. */
+  readonly notes: readonly Note[];
+}
+
+export async function checkCluster(call: CommandCall, cluster: Cluster, repository: Repository): Promise<Finding> {
+  const { output, args } = call;
+  const context = await openContext(call, cluster, repository);
+  const selectors = args.length === 0 ? ["all"] : args;
+  const nodes = selectNodes(cluster.name, await identifyNodes(cluster, context), selectors);
+  const built = await desireNodes(cluster, nodes, context, {
+    concurrency: 8,
+    onRendered: (node) => output.progress(`rendered ${node}`),
+  });
+  const notes = [...templateNotes(cluster, context), ...(await strayFiles(cluster, repository))];
+  return { cluster: cluster.name, nodes: built.map((node) => withMoreNotes(node, cluster)), notes };
+}
+
+/** Not part of rendering, because the offline diff works without stores, and warns only of new dangers. */
+function withMoreNotes(node: Desired, { secrets }: Cluster): Desired {
+  if (node.kind === "failed") return node;
+  const { config, notes } = node.desired;
+  return {
+    ...node,
+    desired: {
+      ...node.desired,
+      notes: [...notes, ...checkStores(config, secrets), ...warnOfBootDangers(node.desired)],
+    },
+  };
+}
+
+/** Finds node patches whose node isn't listed in the settings. */
+async function strayFiles(cluster: Cluster, { files }: Repository): Promise<readonly Note[]> {
+  const listed = new Set(cluster.nodes.map((node) => node.fileName ?? node.name));
+  const { nodes } = await discoverNodes(cluster.config, files);
+  return nodes
+    .filter(({ name, fileName = name }) => !listed.has(fileName))
+    .map(({ name }) => ({
+      code: "node_unlisted",
+      severity: "warning",
+      message: `There is ${cluster.config.topf ? "an entry" : "a patch"} for ${name}, but cluster ${cluster.name} doesn't list that node`,
+      hint: "Add it to nodes, or remove the file.",
+    }));
+}
+
+export function hasFailed(node: Desired): boolean {
+  return node.kind === "failed" || node.desired.notes.some(({ severity }) => severity === "error");
+}
+
+export function notesOf(node: Desired): readonly Note[] {
+  return node.kind === "built" ? node.desired.notes : [];
+}
+
+export function describeFinding({ cluster, nodes, notes }: Finding) {
+  return {
+    cluster,
+    nodes: nodes.map((node) =>
+      node.kind === "built"
+        ? { name: node.name, ok: !hasFailed(node), notes: node.desired.notes }
+        : { name: node.name, ok: false, error: errorObject(node.error) },
+    ),
+    notes,
+  };
+}
+
+export function formatFinding({ cluster, nodes, notes }: Finding, color: boolean, passed = "ok"): string {
+  const details = (node: Desired) => {
+    const notes = notesOf(node).map((note) => formatNote(note, color));
+    return (node.kind === "failed" ? errorLines(node.error, { color, stack: false }) : notes).join("\n");
+  };
+  const state = (node: Desired) =>
+    hasFailed(node) ? paint("failed", "red", { color }) : paint(passed.padEnd(6), "green", { color });
+  // Details that consecutive nodes share are printed once, below the last of them.
+  const lines = nodes.flatMap((node, index) => {
+    const next = nodes[index + 1];
+    const text = details(node);
+    const isShared = text === "" || (next !== undefined && details(next) === text);
+    return [`  ${state(node)}  ${node.name}`, ...indent(isShared ? [] : [text])];
+  });
+  return `${[`${cluster}:`, ...lines, ...notes.map((note) => `  ${formatNote(note, color)}`)].join("\n")}\n`;
+}
+
+function indent(lines: readonly string[]): readonly string[] {
+  return lines.flatMap((line) => line.split("\n")).map((line) => `          ${line}`);
+}

@@ -1,0 +1,74 @@
+import { existsSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
+import { openWorkspace } from "../adapters/workspace/open-workspace.ts";
+import { chooseCluster } from "../cluster/choose-cluster.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import { defaultSettingsPath, readSettings } from "../cluster/read-settings.ts";
+import type { RepositoryFiles } from "../cluster/repository-files.ts";
+import { openRenderContext } from "../config/open-render-context.ts";
+import { type ClusterOptions, openFactory } from "../open-cluster.ts";
+import type { CommandCall } from "./command.ts";
+
+export interface Repository {
+  /** Absolute. */
+  readonly root: string;
+  readonly files: RepositoryFiles;
+}
+
+export async function openRepository(call: CommandCall): Promise<Repository> {
+  const given = call.options.text("root");
+  const root = given === undefined ? findRoot(call.directory) : resolve(call.directory, given);
+  return { root, files: await openWorkspace(root) };
+}
+
+/** The cluster that `--cluster` or the selectors name. */
+export async function readCluster(
+  call: CommandCall,
+  { root, files }: Repository,
+  selectors: readonly string[],
+): Promise<Cluster> {
+  const settings = await readSettings(files, { path: settingsPath(call, root), signal: call.signal });
+  const name = call.options.text("cluster");
+  const cluster = chooseCluster(settings, { selectors, ...(name !== undefined && { name }) });
+  const context = call.options.text("context");
+  return context === undefined ? cluster : { ...cluster, context };
+}
+
+/** Relative to the root. */
+export function settingsPath({ options }: CommandCall, root: string): string {
+  const given = options.text("config") ?? defaultSettingsPath;
+  return isAbsolute(given) ? relative(root, given).split(sep).join("/") : given;
+}
+
+/** The nearest parent folder with a settings file, else with `.git`, else the folder itself. */
+export function findRoot(directory: string): string {
+  return findUpward(directory, defaultSettingsPath) ?? findUpward(directory, ".git") ?? directory;
+}
+
+export function findUpward(directory: string, path: string): string | undefined {
+  for (let folder = directory; ; folder = dirname(folder)) {
+    if (existsSync(join(folder, path))) return folder;
+    if (folder === dirname(folder)) return undefined;
+  }
+}
+
+export async function openContext({ signal }: CommandCall, cluster: Cluster, { files }: Repository) {
+  return openRenderContext(files, { signal, factory: await openFactory(cluster) });
+}
+
+export function clusterOptions(
+  { options, environment, directory, signal }: CommandCall,
+  { root }: Repository,
+): ClusterOptions {
+  const { TALOSCONFIG, TALOS_HOME, HOME } = environment;
+  const talosconfig = { path: options.text("talosconfig"), TALOSCONFIG, TALOS_HOME, home: HOME };
+  return {
+    talosconfig,
+    environment,
+    root,
+    currentFolder: directory,
+    temporaryFolder: join(tmpdir(), "talos-chatops"),
+    signal,
+  };
+}

@@ -1,0 +1,57 @@
+import { logText } from "../report/text/plain-text.ts";
+import { paint, severityColors } from "../report/text/terminal.ts";
+import { formatLocation, type Note, UserError } from "../shared/errors.ts";
+import type { Output } from "./output.ts";
+
+/** A bug's message can contain a secret, so only `--verbose` shows it. */
+export function showError(error: unknown, output: Output): void {
+  if (output.json) output.writeJson({ error: errorObject(error) });
+  for (const line of errorLines(error, { color: output.color.stderr, stack: output.verbose })) output.say(line);
+}
+
+export function errorObject(error: unknown) {
+  if (!(error instanceof UserError)) return { code: "internal", message: bugMessage(error) };
+  const { code, message, hint, location } = error;
+  return { code, message, ...(hint !== undefined && { hint }), ...(location && { location }) };
+}
+
+export function errorLines(
+  error: unknown,
+  { color, stack }: { readonly color: boolean; readonly stack: boolean },
+): readonly string[] {
+  const label = paint("error:", "red", { color });
+  const trace = stack ? traceOf(error) : [];
+  if (!(error instanceof UserError)) {
+    const hint = "hint: Please report this bug. --verbose shows the stack trace, which may contain secrets.";
+    return [`${label} ${bugMessage(error)}`, ...(stack ? trace : [hint])];
+  }
+  return [
+    `${label} ${logText(error.message)}`,
+    ...(error.location === undefined ? [] : [`  at ${logText(formatLocation(error.location))}`]),
+    ...(error.hint === undefined ? [] : [`hint: ${logText(error.hint)}`]),
+    ...trace,
+  ];
+}
+
+function traceOf(error: unknown): readonly string[] {
+  if (!(error instanceof Error)) return [];
+  const cause = error.cause === undefined ? [] : ["caused by:", ...traceOf(error.cause)];
+  return [logText(error.stack ?? error.message), ...cause];
+}
+
+function bugMessage(error: unknown): string {
+  return `Internal error (${error instanceof Error ? error.name : typeof error})`;
+}
+
+/** Prints each note once, to stderr. */
+export function showNotes(notes: readonly Note[], output: Output): void {
+  const lines = notes.map((note) => formatNote(note, output.color.stderr));
+  for (const line of new Set(lines)) output.say(line);
+}
+
+export function formatNote({ severity, message, hint, location }: Note, color: boolean): string {
+  const label = paint(`${severity}:`, severityColors[severity], { color });
+  const place = location === undefined ? "" : ` (${formatLocation(location)})`;
+  const next = hint === undefined ? "" : `\n  hint: ${hint}`;
+  return `${label} ${logText(`${message}${place}${next}`)}`;
+}

@@ -1,0 +1,105 @@
+/** Shows an operation's progress and outcome. */
+import { riskOf } from "../chatops/command-table.ts";
+import { formatCommand } from "../chatops/format-command.ts";
+import type { OperationPlan, OperationResult, SuggestedChange } from "../operations/operate.ts";
+import type { KeptSnapshot } from "../operations/ports/snapshot-store.ts";
+import type { OperationProgress } from "../operations/state/operation.ts";
+import type { Safe } from "../redaction/redact-data.ts";
+import { describeSnapshot } from "../report/operation/describe-snapshot.ts";
+import { operationJson } from "../report/operation/operation-json.ts";
+import {
+  describePreparation,
+  hasWork,
+  type NextStep,
+  type OperationPlanView,
+} from "../report/operation/operation-plan.ts";
+import { progressEvents } from "../report/operation/progress-events.ts";
+import { renderTerminalResult } from "../report/operation/render-terminal.ts";
+import { terminalProgress } from "../report/operation/terminal-progress.ts";
+import { isBlocking } from "../report/render-findings.ts";
+import type { CommandCall, ExitCode } from "./command.ts";
+import type { Output } from "./output.ts";
+
+type Progress = Safe<OperationProgress>;
+type Execute = (
+  onOperation: (progress: Progress) => void,
+  signals: { readonly signal: AbortSignal; readonly stop: AbortSignal },
+) => Promise<OperationResult>;
+
+export async function executeWithProgress(call: CommandCall, execute: Execute): Promise<ExitCode> {
+  const { output, signal } = call;
+  const stop = call.deferInterrupt();
+  const live = createLiveProgress(output);
+  stop.addEventListener("abort", () =>
+    output.say(`Stopping after the current ${live.unit()}. Press Ctrl-C again to stop now.`),
+  );
+  return showResult(output, await execute(live.update, { signal, stop }).finally(live.end));
+}
+
+/** Keeps the durations counting between events. */
+const redrawMs = 1_000;
+
+/** Redraws a table on a terminal. Elsewhere, prints one line per event. */
+function createLiveProgress(output: Output) {
+  let latest: Progress | undefined;
+  const draw = () => {
+    if (latest === undefined) return;
+    const { columns, rows } = output.size;
+    const view = { color: output.color.stderr, width: columns - 1, height: rows - 1, now: Date.now() };
+    output.draw(terminalProgress(latest, view));
+  };
+  const timer = output.isLive ? setInterval(draw, redrawMs) : undefined;
+  return {
+    unit: () => (latest?.stages ? "stage" : "node"),
+    update(progress: Progress) {
+      if (!output.isLive) for (const line of progressEvents(latest, progress)) output.say(line);
+      latest = progress;
+      draw();
+    },
+    end() {
+      clearInterval(timer);
+      output.clearProgress();
+    },
+  };
+}
+
+function showResult(output: Output, result: OperationResult): ExitCode {
+  const { progress, snapshot: kept, suggestedChange } = result;
+  if (kept !== undefined && !kept.encrypted) output.say(`warning: ${unprotected(kept)}`);
+  if (output.json) {
+    const extras = { ...(kept && { snapshot: kept }), ...(suggestedChange && { suggestedChange }) };
+    output.writeJson(operationJson(progress, describeOperation(result.prepared, progress.requester), extras));
+  } else {
+    const lines = [
+      ...(kept ? [describeSnapshot(kept)] : []),
+      ...(suggestedChange ? suggestionLines(suggestedChange) : []),
+    ];
+    output.write(renderTerminalResult(progress, { lines }, output.terminal));
+  }
+  if (progress.state === "paused") return 2;
+  return progress.state === "succeeded" ? 0 : 1;
+}
+
+function unprotected({ location }: KeptSnapshot): string {
+  return `${location} is not encrypted and contains every Kubernetes Secret. To encrypt snapshots, set snapshots.recipients.`;
+}
+
+function suggestionLines({ changes, unplaced }: SuggestedChange): readonly string[] {
+  return [
+    "Commit this change so that the repository matches the cluster:",
+    ...changes.flatMap(({ file, line, before, after }) => [`  ${file}:${line}`, `  -${before}`, `  +${after}`]),
+    ...unplaced.map(({ path, value }) => `  ${path}: ${value}`),
+  ];
+}
+
+export function describeOperation(prepared: OperationPlan, requester: string): OperationPlanView {
+  const { command } = prepared;
+  const details = { commandText: formatCommand(command), requester, risk: riskOf(command), next: nextStep(prepared) };
+  return describePreparation(prepared, details);
+}
+
+function nextStep(plan: OperationPlan): NextStep {
+  if (plan.findings.some(isBlocking)) return { kind: "refused" };
+  if (plan.command.dryRun) return { kind: "dry-run" };
+  return { kind: hasWork(plan) ? "starts" : "nothing-to-do" };
+}

@@ -1,0 +1,89 @@
+/** Opens the repository and the cluster for a command that changes something. */
+
+import { randomUUID } from "node:crypto";
+import { hostname, userInfo } from "node:os";
+import { resolve } from "node:path";
+import { realPace } from "../adapters/clock/real-pace.ts";
+import { findRunnerPlace } from "../adapters/workspace/find-runner-place.ts";
+import { readHead } from "../adapters/workspace/git.ts";
+import { checkNodes } from "../cluster/check-nodes.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import { openCluster } from "../open-cluster.ts";
+import type { OperatePorts } from "../operations/operate.ts";
+import type { LockHolder } from "../operations/ports/cluster-lock.ts";
+import type { CommandCall, ExitCode } from "./command.ts";
+import { confirmBranch } from "./confirm-branch.ts";
+import { clusterOptions, openRepository, type Repository, readCluster } from "./open-repository.ts";
+import { progressLine } from "./output.ts";
+import { commandError, type GivenCommand } from "./read-command.ts";
+
+export interface ClusterSession {
+  readonly cluster: Cluster;
+  readonly repository: Repository;
+  /** Whether the working tree has uncommitted changes. */
+  readonly isChanged: boolean;
+  readonly ports: Omit<OperatePorts, "onOperation">;
+}
+
+export async function withCluster(
+  call: CommandCall,
+  given: GivenCommand,
+  work: (session: ClusterSession) => Promise<ExitCode>,
+): Promise<ExitCode> {
+  const { repository, isChanged } = await atCommit(await openRepository(call));
+  const selectors = given.selectors.map(({ selector }) => selector);
+  const cluster = await readCluster(call, repository, selectors);
+  const unknown = checkNodes(given, [cluster]);
+  if (unknown !== undefined) throw commandError(call, given.line, unknown);
+  await confirmBranch(call, repository, cluster);
+
+  const options = clusterOptions(call, repository);
+  const { read, write, factory, close } = await openCluster(withOutput(cluster, call), repository.files, options);
+  const ports: ClusterSession["ports"] = {
+    access: read,
+    write,
+    factory,
+    onProgress: progressLine(call.output),
+    holder: holderOf(call),
+    runner: findRunnerPlace(call.environment),
+    pace: realPace,
+    onQueued: ({ name }) => call.output.say(`Waiting for the cluster lock, held by ${name}. Press Ctrl-C to cancel.`),
+  };
+  return work({ cluster, repository, isChanged, ports }).finally(close);
+}
+
+/** The CLI always uses the working tree. If it is clean, its revision is the commit. */
+async function atCommit({ root, files }: Repository) {
+  const head = await readHead(root);
+  const revision = head === undefined || head.isChanged ? files.revision : head.commit;
+  return { repository: { root, files: { ...files, revision } }, isChanged: head?.isChanged ?? false };
+}
+
+/** `--output` replaces the destination in the settings. Nothing is deleted there. */
+function withOutput(cluster: Cluster, { options, directory }: CommandCall): Cluster {
+  const output = options.text("output");
+  if (output === undefined) return cluster;
+  const { recipients, beforeControlPlanes } = cluster.snapshots;
+  return { ...cluster, snapshots: { recipients, beforeControlPlanes, directory: resolve(directory, output) } };
+}
+
+/** `jane@laptop` */
+export function requesterOf({ environment }: Pick<CommandCall, "environment">): string {
+  return `${userName(environment)}@${hostname()}`;
+}
+
+/** `userInfo()` throws for a user id without a name, which is common in containers. */
+function userName(environment: CommandCall["environment"]): string {
+  try {
+    return userInfo().username;
+  } catch {
+    return environment["USER"] ?? "unknown";
+  }
+}
+
+/** Host name and process id aren't unique: two containers can both be `localhost-1`. */
+const processId = randomUUID().slice(0, 8);
+
+export function holderOf(call: Pick<CommandCall, "environment">): LockHolder {
+  return { name: requesterOf(call), identity: `${hostname()}-${process.pid}-${processId}` };
+}

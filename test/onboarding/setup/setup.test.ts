@@ -1,0 +1,321 @@
+import { readFileSync, rmSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { identityToRecipient } from "age-encryption";
+import { describe, expect, test } from "vitest";
+import { parse } from "yaml";
+import { unsealSecret } from "../../../simulators/github/routes/settings.ts";
+import type { Repository } from "../../../simulators/github/state.ts";
+import { openWorkspace } from "../../../src/adapters/workspace/open-workspace.ts";
+import { detectSettings } from "../../../src/onboarding/init/detect-settings.ts";
+import { calm, startTestGitHub } from "../../support/github.ts";
+import { adminPermissions, cloneForSetup } from "../../support/setup-scene.ts";
+
+const settings = ".github/talos-chatops.yaml";
+const diff = ".github/workflows/talos-diff.yaml";
+const chatops = ".github/workflows/talos-chatops.yaml";
+const schedule = ".github/workflows/talos-schedule.yaml";
+const example = await openWorkspace("examples/talos-v1.11");
+const files = Object.fromEntries(
+  await Promise.all((await example.list("")).map(async (path) => [path, await example.read(path)])),
+);
+const workflowsIn = (texts: object) => Object.keys(texts).filter((path) => path.startsWith(".github/workflows/"));
+const secretsOf = ({ environments }: Repository) => environments.get("talos-chatops")?.secrets;
+
+async function start(more: Record<string, string> = {}, options: { isPrivate?: boolean; defaultBranch?: string } = {}) {
+  const github = await startTestGitHub();
+  github.world.addUser("bob");
+  const repository = github.world.addRepository("acme/lab", { files: { ...files, ...more }, ...options });
+  return { ...github, repository, ...(await cloneForSetup({ ...github, repository })) };
+}
+
+describe("talos-chatops setup", () => {
+  test("asks again after a wrong answer, and follows the answers", async () => {
+    const { setup, repository, merge } = await start();
+    const text = await setup("", {}, ["nonsense", "approval", "nas", "sync", "", "", "", "yes"]);
+    expect(text).toContain("Use diff, approval or solo.");
+    expect(text).toContain("a fork can add a workflow that uses your runner");
+    expect(text).toMatch(/Left for you:.*label nas.*secret TALOSCONFIG.*AKEYLESS_ACCESS_KEY.*pull\/1/s);
+    expect(repository.environments.get("talos-main")).toMatchObject({
+      reviewers: [{ login: "alice" }],
+      preventsSelfReview: false,
+    });
+    expect(parse(merge()[diff] ?? "")).toMatchObject({
+      on: { pull_request: { paths: [".minijinja.toml", "talos/**", settings] } },
+    });
+    expect(parse(merge()[chatops] ?? "").jobs.talos.with).toEqual({ runner: "nas" });
+    expect(parse(merge()[settings] ?? "").clusters.main).toMatchObject({
+      onMerge: "sync",
+      snapshots: { artifact: true },
+    });
+
+    const pushed = [settings, ...workflowsIn(merge())].flatMap((path) => merge()[path]?.split("\n") ?? []);
+    const [shown = ""] = text.split("Type yes");
+    expect(pushed.filter((line) => !shown.includes(line))).toEqual([]);
+  });
+
+  test.each([
+    { line: "--mode solo", code: "confirmation_missing" },
+    { line: "--mode solo", answers: ["", "", "", "", "no"], code: "confirmation_missing" },
+    { line: "", answers: [], code: "confirmation_missing" },
+    { line: "--yes --mode all", code: "input_invalid" },
+    { line: "--yes --mode solo --runner a,b", code: "input_invalid" },
+    { line: "--yes --mode approval --reviewers nobody", code: "input_invalid" },
+    { line: "--yes --action tools/talos-chatops@unpushed", code: "input_invalid" },
+    { line: "--yes --action OWNER/talos-chatops@main", code: "input_invalid" },
+    { line: "--yes", more: { [diff]: "jobs: { other: {} }" }, code: "input_invalid" },
+  ])("changes nothing: $line $answers", async ({ line, answers, more, code }) => {
+    const { setup, writes, world } = await start(more);
+    world.addRepository("OWNER/talos-chatops");
+    await expect(setup(line, {}, answers)).rejects.toMatchObject({ code });
+    expect(writes()).toEqual([]);
+  });
+
+  test("doesn't guess the value of a template's variable, and neither does the action", async () => {
+    const { setup, world, repository, root, writes } = await start();
+    world.push(repository, "main", { [settings]: null });
+    rmSync(join(root, settings));
+    await expect(setup("--yes")).rejects.toMatchObject({ code: "layout_unknown" });
+    expect(writes()).toEqual([]);
+    await expect(detectSettings(example, { nodesFrom: example, ...calm })).rejects.toMatchObject({
+      code: "settings_missing",
+    });
+  });
+
+  test("changes only what is out of date", async () => {
+    const { setup, merge, writes, world, action, repository } = await start();
+    await setup("--mode solo --yes --dry-run");
+    expect(writes()).toEqual([]);
+    await setup("--yes");
+    await setup("--mode approval --runner nas --yes");
+    expect(repository.issues.size).toBe(1);
+    const { length } = writes();
+    await setup("");
+    const before = merge();
+    expect(await setup("")).toContain("setup has nothing to change");
+    expect(writes()).toHaveLength(length);
+    const edited = `${before[schedule]?.replace(/.*\n/, "")}# mine\n`;
+    world.push(repository, "main", { [schedule]: null, ".github/workflows/z.yaml": edited });
+    const [old = "", commit] = [action.branches.get("main"), world.push(action, "main", { a: "" })];
+    await setup("--yes");
+    const after = merge();
+    expect(workflowsIn(after).map((path) => after[path])).toEqual(
+      [before[chatops], before[diff], edited].map((text) => text?.replaceAll(old, commit)),
+    );
+  });
+
+  test("switches between the modes", async () => {
+    const { setup, merge, repository } = await start({
+      ".github/workflows/copied.yaml": readFileSync("examples/workflows/diff-only.yaml", "utf8"),
+    });
+    await setup("--mode solo --yes");
+    expect(workflowsIn(merge())).toEqual([chatops, diff, schedule]);
+    expect(merge()[settings]).toMatch(/^# yaml-language-server.*approvals: \{ change: none, destroy: cli \}/s);
+    expect([...repository.environments.keys()]).toEqual(["talos-chatops"]);
+    await setup("--mode approval --yes");
+    expect(merge()[settings]).toContain("approvals: { change: environment, destroy: environment }");
+    await setup("--mode diff --yes");
+    expect(workflowsIn(merge())).toEqual([diff]);
+  });
+
+  test.each([
+    { line: "--backups none", more: "", crons: ["17 5 * * *"] },
+    { line: "--on-merge sync --bot 7", more: "", crons: ["17 5 * * *", "43 2 * * *", "7 4 * * *"] },
+    {
+      line: "--on-merge sync",
+      more: '    windows: [{ from: "02:00", to: "05:00", timezone: UTC }]\n',
+      crons: ["17 5 * * *", "43 2 * * *", "7,37 * * * *"],
+    },
+  ])(
+    "writes three small workflows with only the schedules and secrets in use: $line",
+    async ({ line, more, crons }) => {
+      const { setup, merge } = await start({ [settings]: files[settings] + more });
+      await setup(`--mode approval --yes ${line}`);
+
+      const texts = merge();
+      const { on, jobs } = parse(texts[schedule] ?? "");
+      expect(workflowsIn(texts)).toEqual([chatops, diff, schedule]);
+      expect([texts[chatops], texts[diff], texts[schedule]].join("").split("\n").length).toBeLessThan(120);
+      expect(on.schedule).toEqual(crons.map((cron) => ({ cron })));
+      expect(Object.keys(jobs.talos.secrets)).toEqual(["TALOSCONFIG", "AKEYLESS_ACCESS_ID", "AKEYLESS_ACCESS_KEY"]);
+    },
+  );
+
+  test("creates a snapshot key for a public repository even without backups, and shows it to nobody", async () => {
+    const { setup, merge, server } = await start();
+    const text = await setup("--mode solo --backups none --yes");
+
+    const [, path = ""] = /done: Save a new key .* in (.*)/.exec(text) ?? [];
+    const identity = readFileSync(path, "utf8").trim();
+    expect(statSync(path).mode & 0o777).toBe(0o600);
+    expect(merge()[settings]).toContain(await identityToRecipient(identity));
+    expect(text + JSON.stringify(server.requests)).not.toContain(identity);
+    expect(text).toContain("(backup_missing)");
+  });
+
+  test("updates the schedule when doctor finds new maintenance windows", async () => {
+    const { setup, doctor, merge, world, repository } = await start();
+    await setup("--mode solo --yes");
+    const windows = '    windows: [{ from: "02:00", to: "05:00", timezone: UTC }]\n';
+    world.push(repository, "main", { [settings]: merge()[settings] + windows });
+
+    expect(await doctor()).toContain("schedule_rare");
+    expect(await setup("--yes")).not.toContain("schedule_rare");
+  });
+
+  test("keeps an edited diff workflow", async () => {
+    const { setup, merge, world, repository } = await start();
+    await setup("--mode solo --yes");
+    world.push(repository, "main", { [diff]: `${merge()[diff]?.replace(/.*\n/, "")}# mine\n` });
+
+    expect(await setup("--yes")).toContain("setup has nothing to change");
+  });
+
+  test("says that it ignores a local edit of the settings", async () => {
+    const { setup, write } = await start();
+    await write(settings, `${files[settings]}    onMerge: sync\n`);
+    expect(await setup("--mode solo --dry-run")).toContain("your copy differs");
+  });
+
+  test.each([
+    { line: "--mode solo", severity: "warning" },
+    { line: "--mode approval --bot 7", severity: "error" },
+  ])("says before and after $line that GitHub Free makes every writer an admin", async ({ line, severity }) => {
+    const { setup, repository } = await start({}, { isPrivate: true });
+    repository.plan = "free";
+
+    const text = await setup(`${line} --yes`, { AKEYLESS_ACCESS_KEY: "key" });
+    expect(text).toMatch(new RegExp(`is a cluster admin.*setup will:.*${severity} +Everyone with write access`, "s"));
+    expect(repository.secrets).toEqual({ AKEYLESS_ACCESS_KEY: "key" });
+  });
+
+  test("stores no secret in an environment that another branch can use", async () => {
+    const { setup, world, repository, writes } = await start();
+    world.addEnvironment(repository, "talos-chatops", { branches: "custom", allowedBranches: ["main", "fix/*"] });
+
+    await expect(setup("--mode solo --yes")).rejects.toMatchObject({ code: "input_invalid" });
+    expect(writes()).toEqual([]);
+  });
+
+  test.each<[string, (repository: Repository) => unknown]>([
+    ["branch_unprotected", ({ rulesets }) => rulesets.pop()],
+    [
+      "branch_unprotected",
+      ({ rulesets }) => rulesets[0]?.bypass_actors.push({ actor_type: "RepositoryRole", actor_id: 4 }),
+    ],
+    [
+      "branch_unprotected",
+      ({ rulesets }) =>
+        Object.assign(rulesets[0]?.rules.at(-1)?.parameters ?? {}, { require_last_push_approval: false }),
+    ],
+    [
+      "branch_unprotected",
+      ({ rulesets }) =>
+        Object.assign(rulesets[0]?.rules.at(-1)?.parameters ?? {}, { require_code_owner_review: false }),
+    ],
+    ["defaults_approve", (repository) => Object.assign(repository, { workflowsApprovePulls: true })],
+    ["secrets_exposed", ({ secrets }) => Object.assign(secrets, { TALOSCONFIG: "old" })],
+    [
+      "secrets_exposed",
+      ({ organizationSecrets }) => Object.assign(organizationSecrets, { AKEYLESS_ACCESS_KEY: "old" }),
+    ],
+    ["environment_missing", ({ environments }) => environments.delete("talos-chatops")],
+    [
+      "branches_open",
+      ({ environments }) => Object.assign(environments.get("talos-chatops") ?? {}, { branches: "all" }),
+    ],
+    ["workflow_disabled", ({ disabledWorkflows }) => disabledWorkflows.add(schedule)],
+  ])("leaves a repository where doctor finds %s only after it is weakened", async (code, weaken) => {
+    const { setup, doctor, merge, repository } = await start();
+    Object.assign(repository.owner, { type: "Organization" });
+    repository.workflowsApprovePulls = true;
+    expect(await setup("--mode approval --yes")).not.toContain(code);
+    merge();
+
+    weaken(repository);
+    expect(await doctor()).toMatch(new RegExp(`^  error .*(\\n {11}.*)*\\(${code}\\)`, "m"));
+  });
+
+  test.each([
+    { path: ".github/CODEOWNERS", text: undefined, added: ["/.github/"] },
+    { path: ".github/CODEOWNERS", text: "/.github/* @bob", added: ["/.github/"] },
+    { path: ".github/CODEOWNERS", text: "* @bob\n*.yaml # not @bob", added: ["/.github/"] },
+    { path: "CODEOWNERS", text: ".github/ @bob", added: ["/CODEOWNERS"] },
+    { path: "docs/CODEOWNERS", text: "* @bob\n/talos/ @acme/ops", added: [] },
+  ])("gives the workflows a code owner if $path is $text", async ({ path, text, added }) => {
+    const { setup, doctor, merge, world, repository } = await start(text ? { [path]: text } : {});
+    expect(await setup("--mode approval --yes")).not.toContain("owners_missing");
+
+    const written = merge()[path] ?? "";
+    expect(written).toContain(text ?? "");
+    expect(written.match(/\S+(?= @alice)/g) ?? []).toEqual(added);
+
+    world.push(repository, "main", { [path]: null });
+    expect(await doctor()).toContain("owners_missing");
+  });
+
+  test("uses the login of gh, and follows the settings and the default branch", async () => {
+    const more = { [settings]: `${files[settings]}    onMerge: sync\nbot: { appId: 1, workflow: bot.yaml }\n` };
+    const { setup, write, token, repository } = await start(more, { defaultBranch: "trunk" });
+    await write("bin/gh", `#!/bin/sh\ntest "$*" = "auth token --hostname 127.0.0.1" && echo ${token()}\n`);
+    expect(await setup("--mode approval --yes", { GITHUB_TOKEN: "" })).toContain(
+      "Set up correctly on trunk: .github/workflows/bot.yaml",
+    );
+    const proposed = repository.objects.files(repository.issues.get(1)?.pull?.headSha ?? "");
+    expect(parse(String(proposed[".github/workflows/bot.yaml"]?.content)).on.push.branches).toEqual(["trunk"]);
+    expect([...repository.labels.keys()]).toContain("talos/upgrade/all");
+  });
+
+  test("writes the files and prints the rest without a token", async () => {
+    const { setup, server, root, action } = await start();
+    const text = await setup("--mode approval --yes", { GITHUB_TOKEN: "" });
+    expect(text).toMatch(
+      /Left for you:.*all external contributors.*environment talos-main.*secret TALOSCONFIG.*open a pull request/s,
+    );
+    expect(readFileSync(join(root, chatops), "utf8")).toContain(`talos-chatops.yaml@${action.branches.get("main")}\n`);
+    expect(server.requests).toEqual([]);
+  });
+
+  test("stores only the secrets that are needed and missing", async () => {
+    const { setup, repository } = await start();
+    const variables = { AKEYLESS_ACCESS_ID: "id", AKEYLESS_ACCESS_KEY: "first", OP_CONNECT_TOKEN: "unrelated" };
+    await setup("--mode solo --yes --no-secrets", variables);
+    expect(secretsOf(repository)).toBeUndefined();
+    await setup("--yes", variables);
+    await setup("--yes", { AKEYLESS_ACCESS_KEY: "second" });
+    expect(secretsOf(repository)).toEqual({ AKEYLESS_ACCESS_ID: "id", AKEYLESS_ACCESS_KEY: "first" });
+  });
+
+  test("stores the age key if a config uses SOPS", async () => {
+    const base = "talos/machineconfig.yaml.j2";
+    const { setup, repository } = await start({
+      [base]: files[base].replace("ak://talos/", "ref+sops://talos/secrets.yaml#/"),
+    });
+    await setup("--mode solo --yes", { SOPS_AGE_KEY: "key" });
+    expect(secretsOf(repository)).toEqual({ SOPS_AGE_KEY: "key" });
+  });
+
+  test("stops before secrets and workflows if GitHub refuses the reviewers", async () => {
+    const { setup, writes } = await start({}, { isPrivate: true });
+    await expect(setup("--mode approval --yes", { AKEYLESS_ACCESS_KEY: "key" })).rejects.toMatchObject({
+      code: "approval_unavailable",
+    });
+    expect(writes().map(({ path }) => path)).toEqual(["/repos/acme/lab/environments/talos-main"]);
+  });
+
+  test("names the scope that the token lacks, and does the rest in the next run", async () => {
+    const { setup, token } = await start();
+    const GITHUB_TOKEN = token({ ...adminPermissions, workflows: "read" });
+    await expect(setup("--mode approval --yes", { GITHUB_TOKEN })).rejects.toMatchObject({
+      hint: expect.stringContaining("-s workflow"),
+    });
+    expect((await setup("--mode approval --yes")).match(/done: .*/g)).toEqual([
+      expect.stringContaining("Save a new key"),
+      "done: Open a pull request",
+    ]);
+  });
+});
+
+test("the cipher for secrets opens a box that libsodium sealed", () => {
+  const sealed = "SYjM9Gm5tKts4rgi5zHkHc7b+1ix4TkCMnD6QybRDUWswCib40MWqYPyw19RC+JT9rK36hlQqrRaRlcJClyqwe/DlA==";
+  expect(unsealSecret(sealed)).toBe("sealed by libsodium");
+});

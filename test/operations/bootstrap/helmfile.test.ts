@@ -1,0 +1,145 @@
+import { chmodSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { beforeEach, describe, expect, test } from "vitest";
+import { hasRealHelm, localChart } from "../../../simulators/helm/programs.ts";
+import type { SimulatedKubernetes } from "../../../simulators/kubernetes/simulated-kubernetes.ts";
+import { documents, realPath, simulatedPath, startApps } from "../../support/apps-scene.ts";
+import { temporaryFolder } from "../../support/temporary-folder.ts";
+
+const file = "bootstrap/helmfile.d/01-apps.yaml";
+const release = (name: string, more = {}) => ({ name, namespace: "default", chart: localChart("app"), ...more });
+const helmfile = (...releases: readonly object[]) => ({ [file]: documents({ releases }) });
+const hook = (script: string) => ({
+  hooks: [{ events: ["postsync"], command: "sh", args: ["-c", script], showlogs: true }],
+});
+
+const record = (status: string) => ({
+  apiVersion: "v1",
+  kind: "Secret",
+  metadata: { name: "sh.helm.release.v1.web.v1", labels: { owner: "helm", name: "web", version: "1", status } },
+});
+const revisions = (kubernetes: SimulatedKubernetes) =>
+  kubernetes
+    .list("secrets", "default")
+    .map(({ metadata }) => `${metadata.name.slice("sh.helm.release.v1.".length)} ${metadata.labels?.["status"]}`);
+
+describe.each([
+  { programs: "simulated", path: simulatedPath, isInstalled: true },
+  { programs: "real", path: realPath, isInstalled: hasRealHelm() },
+])("with the $programs helmfile", ({ path, isInstalled }) => {
+  beforeEach(({ skip }) => skip(!isInstalled, "helm and helmfile aren't on the PATH"));
+
+  test("bootstrap crds applies only the CRDs, and is done while they exist", async () => {
+    const { kubernetes, run, plan } = await startApps(helmfile(release("web")), { path, bootstrap: { crds: [file] } });
+    expect((await run("crds")).steps).toMatchObject([{ detail: "1 of 1 CRD applied" }]);
+    expect(kubernetes.get("configmaps", "web-settings", "default")).toBeUndefined();
+    expect((await plan("crds")).stages).toMatchObject([{ unchanged: true }]);
+    kubernetes.delete("customresourcedefinitions", "servicemonitors.monitoring.coreos.com");
+    expect((await plan("crds")).stages).toMatchObject([{ unchanged: false }]);
+  });
+
+  test("bootstrap apps follows needs, and repeats only the release whose hook failed", async () => {
+    const web = release("web", { needs: ["db"], ...hook('cat "$HOME/fixed"') });
+    const files = helmfile(web, release("db"), release("old", { installed: false }));
+    const { kubernetes, home, run, plan } = await startApps(files, { path });
+    expect((await run("apps")).reason).toMatchObject({
+      code: "helmfile_failed",
+      message: expect.stringMatching(/web: .*hook.*fixed: No such file/),
+    });
+    expect(revisions(kubernetes)).toEqual(["db.v1 deployed", "web.v1 deployed"]);
+    writeFileSync(join(home, "fixed"), "");
+    expect((await run("apps")).state).toBe("succeeded");
+    expect(revisions(kubernetes)).toEqual(["db.v1 deployed", "web.v1 superseded", "web.v2 deployed"]);
+    expect((await plan("apps")).stages).toMatchObject([{ unchanged: true }]);
+  });
+
+  test("a hook gets the variables but no token, and its output is redacted", async () => {
+    const script =
+      '#!/bin/sh\nenv > "$HOME/env"; cp "$KUBECONFIG" "$HOME/key"; echo "is $A"; echo "$B"; cat "$KUBECONFIG"';
+    const files = { ...helmfile(release("web", hook("../show.sh"))), "bootstrap/show.sh": script };
+    const bootstrap = { variables: { A: "env://PASSWORD", B: "env://NOTE" } };
+    const { home, temporary, log, run } = await startApps(files, { path, bootstrap });
+    expect((await run("apps")).state).toBe("succeeded");
+    const environment = readFileSync(join(home, "env"), "utf8");
+    expect(environment).toContain("A=correct");
+    expect(environment).not.toMatch(/GITHUB_TOKEN|PASSWORD/);
+    const [, key = ""] = /client-key-data\W+\S{60}(\S{20})/.exec(readFileSync(join(home, "key"), "utf8")) ?? [];
+    expect(log.join("\n")).toContain("web: hook[postsync] logs | is ");
+    for (const text of ["horse", "line of it", key]) expect(log.join("\n")).not.toContain(text);
+    expect(readdirSync(temporary)).toEqual([]);
+  });
+});
+
+describe("bootstrap apps", () => {
+  test("removes a pending revision only if it started that release", async () => {
+    const { kubernetes, run } = await startApps(helmfile(release("web")));
+    kubernetes.apply(record("pending-install"));
+    expect((await run("apps")).reason?.hint).toContain("helm uninstall -n default web");
+    expect(revisions(kubernetes)).toEqual(["web.v1 pending-install"]);
+    const metadata = { name: "talos-chatops-bootstrap", namespace: "talos-chatops" };
+    kubernetes.apply({ apiVersion: "v1", kind: "ConfigMap", metadata, data: { "release.default.web": "started" } });
+    await run("apps");
+    expect(revisions(kubernetes)).toEqual(["web.v1 deployed"]);
+  });
+
+  test("doesn't upgrade a release that another tool installed", async () => {
+    const { kubernetes, plan } = await startApps(helmfile(release("web")));
+    kubernetes.apply(record("deployed"));
+    expect((await plan("apps")).stages).toMatchObject([{ unchanged: true }]);
+  });
+
+  test("stops helmfile at the deadline, and shows its last line", async () => {
+    const { temporary, run } = await startApps(helmfile(release("web", hook("tail -f /dev/null"))), {
+      timeoutAt: "STATUS",
+    });
+    expect((await run("apps")).reason).toMatchObject({
+      code: "stage_timeout",
+      message: expect.stringContaining("web: STATUS"),
+    });
+    expect(readdirSync(temporary)).toEqual([]);
+  });
+
+  test.each([
+    "bootstrap/helmfile.d/templates/values.gotmpl",
+    "kubernetes/apps/default/web/app/values.yaml",
+    "hook.sh",
+    "extra/a.yaml",
+  ])("refuses an approval from before a change to %s", async (path) => {
+    const given = { ...helmfile(release("web", hook("../../hook.sh"))), "extra/b.yaml": "", [path]: "a" };
+    const { files, plan, run } = await startApps(given, { bootstrap: { include: ["extra"] } });
+    const { digest } = await plan("apps");
+    files[path] = "b";
+    expect((await run("apps", { digest: digest.value })).reason?.code).toBe("plan_changed");
+  });
+
+  test.each([
+    { helm: "v3.19.0+g3d8990f", helmfile: "v1.1.7", errors: [] },
+    { helm: "v4.0.1", helmfile: "1.10.0", errors: [] },
+    { helm: "v4.0.1", helmfile: "v1.1.7", errors: ["helmfile 1.1.7 is too old"] },
+    { helm: "v3.9.0", helmfile: "0.166.0", errors: ["helm 3.9.0 is too old", "helmfile 0.166.0 is too old"] },
+    { helm: "v4.0.1", errors: ["helmfile isn't on the PATH, or doesn't start"] },
+  ])("checks helm $helm and helmfile $helmfile in the plan", async ({ errors, ...versions }) => {
+    const path = await installScripts(Object.entries(versions).map(([name, version]) => [name, `echo ${version}`]));
+    const { findings } = await (await startApps(helmfile(release("web")), { path })).plan("apps");
+    expect(findings).toMatchObject(errors.map((message) => ({ code: "helm_unusable", severity: "error", message })));
+  });
+
+  test("asks only for versions in the plan, and installs nothing if helmfile lists an unplanned release", async () => {
+    const listed = JSON.stringify(["web", "surprise"].map((name) => release(name, { enabled: true, installed: true })));
+    const script = `[ "$1" = --version ] && echo 1.5.2 && exit; echo "$1" >> "$HOME/calls"; echo '${listed}'`;
+    const path = await installScripts(Object.entries({ helm: "echo 4.0.0", helmfile: script }));
+    const { home, plan, run } = await startApps(helmfile(release("web")), { path });
+    await plan("apps");
+    expect(existsSync(join(home, "calls"))).toBe(false);
+    expect((await run("apps")).reason?.code).toBe("helmfile_invalid");
+    expect(readFileSync(join(home, "calls"), "utf8")).toBe("list\n");
+  });
+});
+
+async function installScripts(scripts: readonly (readonly [string, string])[]): Promise<string> {
+  const folder = await temporaryFolder(
+    Object.fromEntries(scripts.map(([name, text]) => [name, `#!/bin/sh\n${text}\n`])),
+  );
+  for (const [name] of scripts) chmodSync(join(folder, name), 0o700);
+  return folder;
+}

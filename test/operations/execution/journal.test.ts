@@ -1,0 +1,92 @@
+import { describe, expect, it } from "vitest";
+import { openJournal } from "../../../src/operations/execution/journal.ts";
+import type { ClusterLock, HeldLock } from "../../../src/operations/ports/cluster-lock.ts";
+import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
+import { UserError } from "../../../src/shared/errors.ts";
+
+const record: OperationRecord = {
+  version: 1,
+  id: "20261123-upgrade",
+  command: "upgrade all",
+  cluster: "main",
+  revision: "0".repeat(40),
+  requester: "octocat",
+  startedAt: 1,
+  state: "running",
+  digest: "d",
+  digestParts: {},
+  nodes: [
+    { name: "m1", state: "waiting" },
+    { name: "m2", state: "waiting" },
+  ],
+};
+const waiting = { signal: new AbortController().signal };
+const code = (error: unknown) => (error instanceof UserError ? error.code : error);
+
+/** A lock that can be lost and acquired again. */
+function scene() {
+  const cluster = { record: undefined as OperationRecord | undefined, lost: new AbortController() };
+  const abort = new AbortController();
+  const hold = (): HeldLock => {
+    const { record: previous, lost } = cluster;
+    return {
+      lost: lost.signal,
+      abortRequested: abort.signal,
+      ...(previous && { previous }),
+      save: async (page) => {
+        // The cluster stores JSON, and may reorder the fields.
+        cluster.record = JSON.parse(JSON.stringify(page, Object.keys(page).reverse().concat("name", "step", "steps")));
+      },
+      check: () => undefined,
+      release: async ({ keep }) => {
+        cluster.record = keep;
+      },
+    };
+  };
+  const lock: Pick<ClusterLock, "acquire"> = {
+    acquire: async () => {
+      cluster.lost = new AbortController();
+      return { ...hold(), abortRequested: new AbortController().signal };
+    },
+  };
+  const pace = { now: () => 0, sleep: async () => undefined };
+  const holder = { name: "laptop", identity: "laptop-1" };
+  const journal = openJournal(record, {
+    held: hold(),
+    lock: lock as ClusterLock,
+    pace,
+    holder,
+    isApiDown: async () => false,
+  });
+  return { cluster, abort, journal };
+}
+
+describe("openJournal() after the lock was lost", () => {
+  it("acquires it again if no other process has held it", async () => {
+    const { cluster, journal } = scene();
+    await journal.write("m1", { state: "running", step: "reboot" }, waiting);
+    cluster.lost.abort();
+    await journal.write("m1", { state: "running", step: "uncordon" }, waiting);
+    expect(cluster.record?.nodes[0]).toMatchObject({ step: "uncordon" });
+  });
+
+  it("stops and keeps the record if another run has resumed the operation", async () => {
+    const { cluster, journal } = scene();
+    await journal.write("m1", { state: "running", step: "drain" }, waiting);
+    cluster.lost.abort();
+    const left: OperationRecord = { ...record, state: "failed", nodes: [{ name: "m1", state: "done" }] };
+    cluster.record = left;
+    const going = journal.write("m1", { state: "running", step: "reboot" }, waiting);
+    await expect(going.catch(code)).resolves.toBe("lock_held");
+    expect(cluster.record).toEqual(left);
+  });
+
+  it("remembers an abort", async () => {
+    const { cluster, abort, journal } = scene();
+    await journal.write("m1", { state: "running", step: "reboot" }, waiting);
+    abort.abort("mona");
+    cluster.lost.abort();
+    await journal.write("m1", { state: "running", step: "uncordon" }, waiting);
+    expect(journal.abortedBy()).toBe("mona");
+  });
+});
