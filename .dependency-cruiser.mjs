@@ -1,31 +1,27 @@
 // The import rules of docs/architecture.md. A stage may import only earlier stages.
-const stages = [
-  "chatops",
-  "cluster",
-  "config",
-  "diff",
-  "go-template",
-  "health",
-  "jinja",
-  "lifecycle",
-  "redaction",
-  "report",
-];
+const stages = ["chatops", "cluster", "config", "diff", "health", "redaction", "report", "templates"];
+
+const journeys = ["inspect", "migrate", "on-merge", "onboarding/init", "operations", "plan"];
+
+/** The types and records of operations that other folders share. */
+const operationData = ["operations/state", "operations/ports"];
+
+/** The shared folders of operations/. Each may import only those before it, so none can import an operation. */
+const operationLayers = ["state", "ports", "execution", "steps", "engine"].map((name) => `operations/${name}`);
 
 /** The folders that each stage may import, besides the shared files. */
 const allowed = {
   chatops: [],
   cluster: ["chatops"],
-  jinja: [],
-  "go-template": [],
-  config: ["jinja", "go-template", "cluster"],
+  "templates/jinja": [],
+  "templates/go": [],
+  config: ["templates", "cluster"],
   diff: ["cluster", "config"],
   health: ["cluster", "config", "diff"],
-  lifecycle: ["cluster", "config", "diff", "health"],
-  report: ["chatops", "cluster", "config", "diff", "health", "lifecycle", "redaction"],
+  report: ["chatops", "cluster", "config", "diff", "health", "redaction", ...operationData],
 };
 
-const shared = "^src/(consents|errors|memoize|nearest-name)\\.ts$";
+const shared = "^src/shared/(consents|errors|memoize|nearest-name)\\.ts$";
 
 const folder = (names) => `^src/(${names.join("|")})/`;
 
@@ -37,9 +33,35 @@ const stageRules = Object.entries(allowed).map(([stage, upstream]) => ({
   to: { path: "^src/", pathNot: [shared, folder([stage, ...upstream])] },
 }));
 
+const layerRules = operationLayers.map((layer, index) => ({
+  name: `${layer}-imports-only-earlier-layers`,
+  severity: "error",
+  from: { path: folder([layer]) },
+  to: { path: "^src/operations/", pathNot: folder(operationLayers.slice(0, index + 1)) },
+}));
+
 export default {
   forbidden: [
     ...stageRules,
+    ...layerRules,
+    {
+      name: "steps-know-no-commands",
+      severity: "error",
+      from: { path: folder([...operationData, "operations/(execution|steps|engine/rollout)"]) },
+      to: { path: "^src/", pathNot: [shared, folder(["cluster", "config", "diff", "health", "operations"])] },
+    },
+    {
+      name: "shared-files-import-no-other-folder",
+      severity: "error",
+      from: { path: "^src/shared/" },
+      to: { path: "^src/(?!shared/)" },
+    },
+    {
+      name: "only-the-cli-uses-the-terminal",
+      severity: "error",
+      from: { path: "^src/", pathNot: "^src/(cli\\.ts$|(cli|terminal|onboarding/(doctor|setup))/)" },
+      to: { path: folder(["terminal", "onboarding/(doctor|setup)"]) },
+    },
     {
       name: "jinja-has-one-entry-point",
       severity: "error",
@@ -49,13 +71,13 @@ export default {
     {
       name: "redaction-imports-only-types",
       comment:
-        "redaction/ may import types of cluster … lifecycle, and code only of itself, errors.ts and the files that define what is secret and what is equal",
+        "redaction/ may import types of earlier stages, and code only of itself, errors.ts and the files that define what is secret and what is equal",
       severity: "error",
       from: { path: "^src/redaction/" },
       to: {
         path: "^src/",
         pathNot: [
-          "^src/errors\\.ts$",
+          "^src/shared/errors\\.ts$",
           "^src/redaction/",
           "^src/config/(fields/find-field|secrets/find-references|tree/(config-node|secret))\\.ts$",
           "^src/diff/compare-(configs|trees)\\.ts$",
@@ -69,20 +91,23 @@ export default {
       from: { path: "^src/redaction/" },
       to: {
         path: "^src/",
-        pathNot: ["^src/errors\\.ts$", folder(["redaction", "cluster", "config", "diff", "health", "lifecycle"])],
+        pathNot: [
+          "^src/shared/errors\\.ts$",
+          folder(["redaction", "cluster", "config", "diff", "health", ...operationData]),
+        ],
       },
     },
     {
       name: "stages-import-no-adapter-journey-or-entry-point",
       severity: "error",
       from: { path: folder(stages) },
-      to: { path: ["^src/adapters/", "^src/(action|bot|cli|init|inspect|migrate|on-merge|plan|operate)(\\.ts$|/)"] },
+      to: { path: folder(["adapters", "action", "bot", "cli", ...journeys]), pathNot: folder(operationData) },
     },
     {
       name: "stages-touch-no-network-or-process",
       comment: "clock, environment, files and network arrive as arguments",
       severity: "error",
-      from: { path: folder(stages) },
+      from: { path: folder([...stages, "operations"]) },
       to: {
         dependencyTypes: ["core"],
         path: "^(node:)?(fs|http|http2|https|net|tls|child_process|process|worker_threads)",
@@ -100,7 +125,7 @@ export default {
       severity: "error",
       from: { path: "^src/adapters/" },
       to: {
-        path: folder(stages),
+        path: folder([...stages, "operations"]),
         pathNot: "^src/chatops/(request-record|approval-record|run-note)\\.ts$",
         dependencyTypesNot: ["type-only"],
       },
@@ -108,21 +133,21 @@ export default {
     {
       name: "journeys-never-import-adapters",
       severity: "error",
-      from: { path: "^src/(init|inspect|migrate|on-merge|plan|operate)(\\.ts$|/)" },
+      from: { path: folder(journeys) },
       to: { path: "^src/adapters/" },
     },
     {
       name: "plan-never-writes",
       severity: "error",
-      from: { path: "^src/plan(\\.ts$|/)" },
-      to: { path: "^src/operations/steps/" },
+      from: { path: "^src/plan/" },
+      to: { path: "^src/operations/" },
     },
     {
       name: "inspect-never-writes",
       comment: "It needs only the lock's type",
       severity: "error",
-      from: { path: "^src/inspect(\\.ts$|/)" },
-      to: { path: "^src/operations/steps/", dependencyTypesNot: ["type-only"] },
+      from: { path: "^src/inspect/" },
+      to: { path: "^src/operations/", dependencyTypesNot: ["type-only"] },
     },
     {
       name: "nothing-imports-an-entry-point",
@@ -172,7 +197,12 @@ export default {
       from: { path: "^src/" },
       to: { path: "^(simulators|playground|test)/" },
     },
-    { name: "no-circular", severity: "error", from: { path: "^src/", pathNot: "/proto/" }, to: { circular: true } },
+    {
+      name: "no-circular",
+      severity: "error",
+      from: { path: "^(src|playground)/", pathNot: "/proto/" },
+      to: { circular: true },
+    },
     { name: "no-folder-cycles", severity: "error", scope: "folder", from: { path: "^src/" }, to: { circular: true } },
     {
       name: "no-orphans",

@@ -2,7 +2,7 @@
  * A gate is a condition that must hold before a node changes: a function from an observation to findings.
  *
  * To add a gate, add its code here and to the docs, and write the function in `gates/`. Call it from `gateNode` (before
- * each node), `gateOperation` (once) or `gateCluster` (`health`). Gates that need the diff are in `operate/gate-plan.ts`.
+ * each node), `gateOperation` (once) or `gateCluster` (`health`). Gates that need the diff are in `operations/`.
  */
 import type { ConsentName } from "../shared/consents.ts";
 

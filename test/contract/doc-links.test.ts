@@ -22,7 +22,8 @@ const links = docPages.flatMap((page) =>
 describe("documentation", () => {
   test("the index links every page", () => {
     const linked = links.filter(({ page }) => page === "docs/README.md").map(({ target }) => target);
-    expect(docPages.filter((page) => dirname(page) === "docs" && !linked.includes(page))).toEqual(["docs/README.md"]);
+    const pages = docPages.filter((page) => page.startsWith("docs/") && !page.includes("/decisions/"));
+    expect(pages.filter((page) => !linked.includes(page))).toEqual(["docs/README.md"]);
   });
 
   test("the README has at most 110 lines", () => {
