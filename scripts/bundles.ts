@@ -97,20 +97,21 @@ const requiredBuiltins: Plugin = {
 };
 
 /**
- * Leaves out unzip-stream, because its dependency `buffers` has no licence: https://github.com/actions/toolkit/issues/2392.
- * `@actions/artifact` needs it only for downloads, and we use that package only for uploads.
+ * Leaves out two packages that libraries import, but that we never need:
+ * - unzip-stream, for the downloads of `@actions/artifact`. A dependency of it has no licence: https://github.com/actions/toolkit/issues/2392
+ * - supports-color, which `debug` uses if it happens to be installed. No audit would see it.
  */
-const withoutUnzip: Plugin = {
-  name: "without-unzip",
+const omittedPackages: Plugin = {
+  name: "omitted-packages",
   setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^unzip-stream$/ }, ({ path }) => ({ path, namespace: "omitted" }));
+    onResolve({ filter: /^(unzip-stream|supports-color)$/ }, ({ path }) => ({ path, namespace: "omitted" }));
     onLoad({ filter: /.*/, namespace: "omitted" }, () => ({ contents: "export default undefined;" }));
   },
 };
 
 export const buildOptions = {
   bundle: true,
-  plugins: [requiredBuiltins, withoutUnzip],
+  plugins: [requiredBuiltins, omittedPackages],
   format: "esm",
   platform: "node",
   // The oldest version that the CLI runs on.

@@ -1,10 +1,17 @@
 /**
- * The expression syntax that this project's workflows use: properties, `fromJSON`, `toJSON`, `contains`,
- * `startsWith`, `cancelled`, `format`, comparison, `!`, `&&`, `||`, parentheses, strings and numbers.
+ * Evaluates the expressions in a workflow with GitHub's own library.
  *
  * @see https://docs.github.com/actions/reference/workflows-and-actions/expressions
  */
+import { data, Evaluator, Lexer, Parser } from "@actions/expressions";
+
 export type Contexts = Readonly<Record<string, unknown>>;
+
+/** A context that the caller leaves out is null. Any other name is an error. */
+const contextNames = "env github inputs job jobs matrix needs runner secrets steps strategy vars".split(" ");
+
+/** Always false, because a cancelled run evaluates no more conditions. */
+const cancelled = { name: "cancelled", minArgs: 0, maxArgs: 0, call: () => new data.BooleanData(false) };
 
 const pattern = /\$\{\{\s*([\s\S]*?)\s*\}\}/g;
 
@@ -15,10 +22,15 @@ export function evaluateText(text: string, contexts: Contexts): unknown {
   return text.replace(pattern, (_, expression: string) => toText(evaluateExpression(expression, contexts)));
 }
 
-export function evaluateExpression(expression: string, contexts: Contexts): unknown {
-  const tokens = expression.match(/'(?:[^']|'')*'|&&|\|\||==|!=|[!().,[\]]|[\w-]+/g) ?? [];
-  const parser = new Parser(tokens, contexts);
-  return parser.readAll();
+function evaluateExpression(expression: string, contexts: Contexts): unknown {
+  const { tokens } = new Lexer(expression).lex();
+  const tree = new Parser(tokens, contextNames, [cancelled]).parse();
+
+  const values = Object.fromEntries(contextNames.map((name) => [name, contexts[name] ?? null]));
+  const dictionary = JSON.parse(JSON.stringify(values), data.reviver);
+  const result = new Evaluator(tree, dictionary, new Map([[cancelled.name, cancelled]])).evaluate();
+
+  return JSON.parse(JSON.stringify(result, data.replacer)) ?? undefined;
 }
 
 /** Converts a value like GitHub does. Null and undefined become an empty string. */
@@ -30,114 +42,4 @@ export function toText(value: unknown): string {
 /** False, 0, an empty string, null and undefined are falsy. */
 export function isTrue(value: unknown): boolean {
   return value !== undefined && value !== null && value !== false && value !== 0 && value !== "";
-}
-
-class Parser {
-  readonly #tokens: readonly string[];
-  readonly #contexts: Contexts;
-  #at = 0;
-
-  constructor(tokens: readonly string[], contexts: Contexts) {
-    this.#tokens = tokens;
-    this.#contexts = contexts;
-  }
-
-  readAll(): unknown {
-    const value = this.#readOr();
-    if (this.#at < this.#tokens.length) throw new Error(`unexpected ${this.#tokens[this.#at]} in an expression`);
-    return value;
-  }
-
-  #readOr(): unknown {
-    let left = this.#readAnd();
-    while (this.#take("||")) {
-      const right = this.#readAnd();
-      left = isTrue(left) ? left : right;
-    }
-    return left;
-  }
-
-  #readAnd(): unknown {
-    let left = this.#readComparison();
-    while (this.#take("&&")) {
-      const right = this.#readComparison();
-      left = isTrue(left) ? right : left;
-    }
-    return left;
-  }
-
-  #readComparison(): unknown {
-    const left = this.#readNot();
-    if (this.#take("==")) return equals(left, this.#readNot());
-    if (this.#take("!=")) return !equals(left, this.#readNot());
-    return left;
-  }
-
-  #readNot(): unknown {
-    return this.#take("!") ? !isTrue(this.#readNot()) : this.#readValue();
-  }
-
-  #readValue(): unknown {
-    if (this.#take("(")) {
-      const value = this.#readOr();
-      this.#expect(")");
-      return value;
-    }
-    const token = this.#tokens[this.#at] ?? "";
-    this.#at += 1;
-    if (token.startsWith("'")) return token.slice(1, -1).replaceAll("''", "'");
-    if (/^\d/.test(token)) return Number(token);
-    if (token === "true" || token === "false") return token === "true";
-    return this.#take("(") ? this.#call(token) : this.#readProperties(this.#contexts[token]);
-  }
-
-  #readProperties(object: unknown): unknown {
-    let value = object;
-    while (this.#take(".")) {
-      const name = this.#tokens[this.#at] ?? "";
-      this.#at += 1;
-      value = typeof value === "object" && value !== null ? new Map(Object.entries(value)).get(name) : undefined;
-    }
-    return value;
-  }
-
-  #call(name: string): unknown {
-    const values: unknown[] = [];
-    while (!this.#take(")")) {
-      values.push(this.#readOr());
-      this.#take(",");
-    }
-    const [first, second] = values;
-    switch (name) {
-      case "fromJSON":
-        return JSON.parse(toText(first));
-      case "toJSON":
-        return JSON.stringify(first, null, 2);
-      case "contains":
-        return toText(first).toLowerCase().includes(toText(second).toLowerCase());
-      case "startsWith":
-        return toText(first).toLowerCase().startsWith(toText(second).toLowerCase());
-      case "cancelled":
-        // A cancelled run evaluates no more conditions.
-        return false;
-      case "format":
-        return toText(first).replace(/\{(\d)\}/g, (_, index: string) => toText(values[Number(index) + 1]));
-      default:
-        throw new Error(`${name}() isn't supported by the simulated runner`);
-    }
-  }
-
-  #take(token: string): boolean {
-    if (this.#tokens[this.#at] !== token) return false;
-    this.#at += 1;
-    return true;
-  }
-
-  #expect(token: string): void {
-    if (!this.#take(token)) throw new Error(`an expression lacks ${token}`);
-  }
-}
-
-function equals(one: unknown, other: unknown): boolean {
-  return toText(one).toLowerCase() === toText(other).toLowerCase();
 }

@@ -187,6 +187,8 @@ describe("artifacts", () => {
     const artifacts = openArtifacts(github, { repositoryUrl: "", runUrl: "" });
     for (const [name, value] of Object.entries(service.environment)) vi.stubEnv(name, value);
     atEnd(async () => void vi.unstubAllEnvs());
+    // @actions/artifact logs each call.
+    vi.spyOn(process.stdout, "write").mockReturnValue(true);
     return {
       repository,
       ...(await open({ artifact: true, keep: { last: 1 } }, { openArtifacts: async () => artifacts })),

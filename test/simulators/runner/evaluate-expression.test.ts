@@ -18,6 +18,9 @@ describe("evaluateText()", () => {
     { text: "needs.other.outputs.operate", value: undefined },
     { text: "github.event_name != 'push' && contains(github.event.comment.body, '/talos')", value: true },
     { text: "(inputs.empty || 'it''s') == 'it''s'", value: true },
+    { text: "inputs.empty == 0 && 1 < 2", value: true },
+    { text: "needs.plan.outputs.operate == true", value: false },
+    { text: "!cancelled() && !vars.missing", value: true },
     { text: "!inputs.empty", value: true },
     { text: "format('/talos {0}', matrix.request.command)", value: "/talos upgrade a" },
   ])("returns $value for $text", ({ text, value }) => {
