@@ -1,8 +1,9 @@
 import { availableParallelism } from "node:os";
 import { resolve } from "node:path";
-import { defineConfig } from "vitest/config";
+import { defineConfig, type TestUserConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { journeyFiles } from "./test/support/journey-files.ts";
+import { chooseSafetyArea } from "./test/support/safety-areas.ts";
 
 // Workers, and the hundreds of processes that they start, compile each file only once.
 process.env["NODE_COMPILE_CACHE"] = resolve(".cache/compile");
@@ -18,16 +19,24 @@ class JourneysFirst extends BaseSequencer {
   }
 }
 
-/** The files of each `--mode`. Without a mode, Vitest runs all of them. */
-const suites: Record<string, { include?: string[]; exclude?: string[] }> = {
-  fast: { exclude: journeyFiles },
-  journeys: { include: journeyFiles },
-};
+/** The options of each `--mode`. Without a mode, Vitest runs all files. */
+function suiteOf(mode: string): TestUserConfig {
+  if (mode === "fast") return { exclude: journeyFiles };
+  if (mode === "journeys") return { include: journeyFiles };
+  if (mode !== "safety") return {};
+
+  const { sources, tests } = chooseSafetyArea();
+  return {
+    include: tests,
+    // These tests start no bundle, where neither coverage nor mutants would reach.
+    globalSetup: [],
+    coverage: { include: sources, reporter: ["text", "html"], reportsDirectory: "coverage/branches" },
+  };
+}
 
 export default defineConfig(({ mode }) => ({
   test: {
     include: ["test/**/*.test.ts"],
-    ...suites[mode],
     globalSetup: "test/support/build-bundles.ts",
     setupFiles: ["test/support/set-up-file.ts", "test/support/github-api/check-all-exchanges.ts"],
     testTimeout: limitMs,
@@ -44,5 +53,6 @@ export default defineConfig(({ mode }) => ({
     maxConcurrency: 2,
     // Tests must not depend on the machine: no ambient talosconfig, no GitHub context.
     env: { TALOSCONFIG: "", GITHUB_ACTIONS: "", GITHUB_EVENT_PATH: "" },
+    ...suiteOf(mode),
   },
 }));

@@ -58,7 +58,7 @@ describe("createApp()", () => {
     github.get("/activity").query(true).reply(200, []);
     github.get(`/commits/${sha}/check-runs`).query(true).reply(200, { total_count: 0, check_runs: [] });
     github.post("/issues/comments/9/reactions", { content: "eyes" }).reply(201, {});
-    github.post("/issues/7/comments", ({ body }) => body.includes("/talos upgrade")).reply(201, { id: 10 });
+    github.post("/issues/7/comments", { body: /talos upgrade/ }).reply(201, { id: 10 });
     const comments = interceptHttp("https://api.github.com/repos/acme/home-ops").persist();
     comments
       .get("/issues/7/comments")
