@@ -14,13 +14,14 @@ export interface Place {
   readonly field: Field | undefined;
 }
 
-/** The place of a document's root. A kind that Talos doesn't have is opaque. */
+/** Returns the place of a document's root. A kind that Talos doesn't have is opaque. */
 export function documentPlace({ apiVersion, kind }: DocumentId): Place {
   const mayBeKnown = kind === undefined || (apiVersion === "v1alpha1" && kind !== "v1alpha1");
   const field = mayBeKnown ? findField(kind) : undefined;
   return { class: field === undefined ? "opaque" : field.shown, key: "", path: kind ?? "", field };
 }
 
+/** Returns the place of a map's key or a list's item. */
 export function placeBelow(place: Place, step: string | number): Place {
   const key = typeof step === "number" ? place.key : step;
   const field = childField(place.field, step);

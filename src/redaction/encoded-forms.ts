@@ -1,5 +1,6 @@
 /** The encodings in which a secret can appear in text. */
 
+/** Lists a value as it is, escaped, and in URL, hex and base64 form. */
 export function encodedForms(value: string): readonly string[] {
   const bytes = Buffer.from(value, "utf8");
   const url = encodeURIComponent(value.toWellFormed());
@@ -17,7 +18,7 @@ export function encodedForms(value: string): readonly string[] {
   ];
 }
 
-/** Hex and base64, including base64 at each alignment within longer data. */
+/** Encodes bytes as hex and base64, including base64 at each alignment within longer data. */
 export function byteForms(bytes: Buffer): readonly string[] {
   const padded = Buffer.concat([Buffer.alloc(2), bytes]);
   const hex = bytes.toString("hex");
@@ -55,7 +56,7 @@ function escapeUnicode(json: string): string {
   return json.replace(/[^\x20-\x7e]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
-/** Undefined unless the value is base64 or hex. */
+/** Decodes base64 or hex. Returns undefined for any other value. */
 export function decodedBytes(value: string): Buffer | undefined {
   const text = value.replace(/\s/g, "");
   if (text.length < 16) return undefined;
@@ -64,7 +65,7 @@ export function decodedBytes(value: string): Buffer | undefined {
   return Buffer.from(text, "base64");
 }
 
-/** The text, plus variants without the Markdown, HTML and diff markers that could split a secret. */
+/** Returns the text, plus variants without the Markdown, HTML and diff markers that could split a secret. */
 export function withoutMarkup(text: string): readonly string[] {
   const plain = decodeEntities(text);
   return [...new Set([text, plain, plain.replace(/^[ \t]*[-+>|#]+/gm, "")])];

@@ -35,7 +35,7 @@ export class KnownSecrets implements Scrubber {
     this.isPublished = isPublished;
   }
 
-  /** True only the first time that a value is seen under this rule. */
+  /** Records a value under a rule, and returns true only the first time. */
   isNew(value: string, rule: string): boolean {
     const values = this.learned.get(rule) ?? new Set<string>();
     if (values.has(value)) return false;
@@ -88,7 +88,7 @@ export class KnownSecrets implements Scrubber {
 
   isPublic = (token: string): boolean => this.publicTokens.has(token);
 
-  /** Whether the whole value is a known secret. */
+  /** Checks whether the whole value is a known secret. */
   isWhole(value: string, key: string): boolean {
     return this.kinds.has(value) || this.short.has(`${key}=${value}`);
   }
@@ -163,7 +163,7 @@ function decodedForms(part: string): readonly string[] {
   return [...byteForms(bytes), ...(isReadable(text) ? [text, ...secretParts(text)].flatMap(encodedForms) : [])];
 }
 
-/** Long enough not to occur by chance. */
+/** Checks that a value is long enough not to occur by chance. */
 function isDistinctive(value: string): boolean {
   const { length } = squeeze(value);
   return length >= 8 || (length >= 6 && !/^([0-9]+|[a-z]+)$/i.test(value));
@@ -175,7 +175,7 @@ const userAndPassword = /^[^\s:]+:(\S{6,})$/;
 const assignment =
   /^[ \t{,]*(?:export )?["']?[\w.-]{1,100}["']?[ \t]{0,9}[:=][ \t]{0,9}["']?([^\s"',}]{8,})["']?[ \t,}]*$/gm;
 
-/** Parts that are secret on their own: long lines, a PEM body, a password, an assigned value. */
+/** Returns the parts that are secret on their own: long lines, a PEM body, a password, an assigned value. */
 function secretParts(value: string): readonly string[] {
   const password = userAndPassword.exec(value.trim())?.[1];
   const settings = [...value.replace(/[{,]/g, "\n").matchAll(assignment)].map(([, set = ""]) => set);

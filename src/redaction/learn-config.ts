@@ -35,6 +35,7 @@ export function learnProposed(config: MachineConfig, secrets: KnownSecrets): voi
   });
 }
 
+/** Marks the digests and schematic ids in a config's images as public. */
 export function allowImageDigests(config: MachineConfig, secrets: KnownSecrets): void {
   visitScalars(config, (node, { key }) => {
     if (key === "image") for (const [digest] of writtenText(node).matchAll(imageDigest)) secrets.addPublic(digest);

@@ -2,7 +2,7 @@
 
 const minRandomLength = 20;
 
-/** Hex, base64 or base36 noise. */
+/** Checks whether a token is hex, base64 or base36 noise. */
 export function looksRandom(token: string): boolean {
   if (token.length < minRandomLength) return false;
   return isNoise(token) || token.split(/[/.]/).some((piece) => piece !== token && isNoise(piece));
@@ -49,14 +49,14 @@ const secretLastWord =
   /(?<![a-z]|(?:public|topology|label)[-_]?)(?:pass|passcode|pw|pin|md5|md5sig|basic|(?:basic)?auth|login|creds?|salt|hmac|community|cookie|(?:enc|encryption|license)?key)[0-9]?$/i;
 const passwordName = /(?:pass(?:w(?:or)?d|code|phrase)?|pwd?|pin|md5|psk|secret|token|key)$/i;
 
-/** Whether the name of a key, flag or variable suggests a secret. */
+/** Checks whether the name of a key, flag or variable suggests a secret. */
 export function namesSecret(name: string): boolean {
   return (
     secretName.test(name) || secretLastWord.test(name.replace(/(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/g, "-"))
   );
 }
 
-/** Whether a value is secret because of its name. `token-ttl=3600` isn't, but `pass=123456` is. */
+/** Checks whether a value is secret because of its name. `token-ttl=3600` isn't, but `pass=123456` is. */
 export function isNamedSecret(name: string, value: string): boolean {
   return namesSecret(name) && (!isHarmless(value) || (passwordName.test(name) && /^[0-9]{4}/.test(value)));
 }
@@ -70,7 +70,7 @@ const harmless: readonly RegExp[] = [
   /^(\/[a-z0-9._*-]+)+\/?$/,
 ];
 
-/** Switches, numbers with or without unit, versions, and absolute paths. */
+/** Recognises switches, numbers with or without unit, versions, and absolute paths. */
 function isHarmless(value: string): boolean {
   return value.length <= 100 && harmless.some((pattern) => pattern.test(value)) && !looksRandom(value);
 }
@@ -83,7 +83,7 @@ const places: readonly RegExp[] = [
 ];
 const word = /^[A-Za-z]{0,11}$/;
 
-/** Addresses, hostnames, plain URLs and short words. Redacting them everywhere would make reports unreadable. */
+/** Recognises addresses, hostnames, plain URLs and short words. Redacting them everywhere would make reports unreadable. */
 export function isOrdinary(value: string): boolean {
   return value.split(/[,;]\s*|\n/).every((item) => {
     const parts = item.split(/\s+/);

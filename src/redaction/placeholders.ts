@@ -37,6 +37,7 @@ function withoutParameters(reference: string): string {
   return reference.replace(/(?<=^ref\+echo:\/\/).*|(?<=\?)(?!version=[\da-f]{8}#)[^#]*/, "…");
 }
 
+/** Splits a value into its plain text and its resolved references. */
 export function piecesOf(node: ScalarNode): readonly SecretPiece[] {
   const { value } = node;
   if (!(value instanceof Secret)) return [{ text: scalarText(node) }];
@@ -51,6 +52,7 @@ export function writtenText(node: ScalarNode): string {
   return joinWritten(piecesOf(node));
 }
 
+/** Joins pieces, with references instead of secrets. */
 export function joinWritten(pieces: readonly SecretPiece[]): string {
   return pieces.map(({ text, reference }) => reference ?? text).join("");
 }

@@ -1,13 +1,13 @@
 import { scalarAt } from "../config/tree/config-node.ts";
-import type { DocumentDiff, ImageComparison, NodeDiff } from "../diff/node-diff.ts";
+import type { DocumentDiff, NodeDiff } from "../diff/node-diff.ts";
 import type { Plan } from "../diff/plan.ts";
 import { type Note, type SourceLocation, UserError } from "../shared/errors.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
+import { redactData } from "./redact-data.ts";
 import { redactKey, redactLiveTree, redactTree } from "./redact-tree.ts";
 import type {
   SafeDocumentDiff,
   SafeError,
-  SafeImage,
   SafeLocation,
   SafeMessage,
   SafeNodeDiff,
@@ -63,6 +63,7 @@ function redactNode(node: NodeDiff, secrets: KnownSecrets): SafeNodeDiff {
   if (node.kind === "invalid") {
     return { kind: "invalid", name, code: node.error.code, ...redactMessage(node.error, text), notes: [] };
   }
+
   const hidden = documentsOf(node).flatMap((document) => warnOfHidden(document, secrets));
   const base = {
     name,
@@ -73,11 +74,13 @@ function redactNode(node: NodeDiff, secrets: KnownSecrets): SafeNodeDiff {
   if (node.kind === "unreachable") {
     return { kind: "unreachable", ...base, reason: node.problem.kind, ...redactMessage(node.problem, text) };
   }
+
   const image = {
-    ...(node.image && { image: redactImage(node.image, text) }),
-    ...(node.isUpgradePending && { isUpgradePending: true }),
+    image: redactData(node.image, text),
+    isUpgradePending: node.isUpgradePending || undefined,
   };
   if (node.kind === "unchanged") return { kind: "unchanged", ...base, ...image };
+
   const paths = node.reboot.kind === "none" ? [] : node.reboot.paths.map(text);
   return {
     kind: "changed",
@@ -103,23 +106,10 @@ function redactDocument(document: DocumentDiff, secrets: KnownSecrets): SafeDocu
     live,
     changes: changes.map(({ kind, path, origin, isPending }) => ({
       kind,
-      ...(isPending && { isPending }),
+      isPending: isPending || undefined,
       path: path.map((step) => (typeof step === "number" ? step : redactKey(step, secrets))),
-      ...(origin && { origin: redactLocation(origin, secrets.text) }),
+      origin: origin && redactLocation(origin, secrets.text),
     })),
-  };
-}
-
-function redactImage(image: ImageComparison, text: RedactText): SafeImage {
-  const { liveVersion, desiredVersion, liveSchematic, desiredSchematic, desiredImage, upgrade, reasons } = image;
-  return {
-    liveVersion: text(liveVersion),
-    ...(desiredVersion === undefined ? {} : { desiredVersion: text(desiredVersion) }),
-    ...(liveSchematic === undefined ? {} : { liveSchematic: text(liveSchematic) }),
-    ...(desiredSchematic === undefined ? {} : { desiredSchematic: text(desiredSchematic) }),
-    ...(desiredImage === undefined ? {} : { desiredImage: text(desiredImage) }),
-    upgrade,
-    reasons: reasons.map(text),
   };
 }
 
@@ -127,6 +117,7 @@ function redactNote(note: Note, text: RedactText): SafeNote {
   return { code: note.code, severity: note.severity, ...redactMessage(note, text) };
 }
 
+/** Redacts a `UserError`. Any other error loses its text, which may hold a secret. */
 export function redactError(error: unknown, text: RedactText): SafeError {
   return error instanceof UserError
     ? { kind: "user", code: error.code, ...redactMessage(error, text) }
@@ -136,11 +127,11 @@ export function redactError(error: unknown, text: RedactText): SafeError {
 function redactMessage({ message, hint, location }: Omit<Note, "code" | "severity">, text: RedactText): SafeMessage {
   return {
     message: text(message),
-    ...(hint !== undefined && { hint: text(hint) }),
-    ...(location && { location: redactLocation(location, text) }),
+    hint: redactData(hint, text),
+    location: location && redactLocation(location, text),
   };
 }
 
 function redactLocation({ file, line, column }: SourceLocation, text: RedactText): SafeLocation {
-  return { file: text(file), ...(line !== undefined && { line }), ...(column !== undefined && { column }) };
+  return { file: text(file), line, column };
 }

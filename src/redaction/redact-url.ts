@@ -4,7 +4,7 @@ import type { ValueMatch } from "./match-values.ts";
 
 const url = /^[a-z][a-z0-9+.-]*:\/\/(?:([^/?#]*)@)?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/dis;
 
-/** The parts of a URL that may hold a credential. */
+/** Returns the parts of a URL that may hold a credential. */
 export function urlSecrets(text: string): readonly string[] {
   const user = url.exec(text)?.[1];
   const password = user ? [decode(user.slice(user.indexOf(":") + 1))] : [];
@@ -22,7 +22,7 @@ export function redactUrl(text: string, secrets: Scrubber): string {
   return secrets.replace(text, "setting", [...credentials, ...random]);
 }
 
-/** User and password, tokens in the path, query values and the fragment. */
+/** Finds user and password, tokens in the path, query values and the fragment. */
 function findCredentials(text: string): readonly ValueMatch[] {
   const match = url.exec(text);
   if (match === null) return [];

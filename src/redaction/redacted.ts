@@ -14,8 +14,8 @@ export type SafeLocation = Safe<SourceLocation>;
 
 export interface SafeMessage {
   readonly message: SafeText;
-  readonly hint?: SafeText;
-  readonly location?: SafeLocation;
+  readonly hint?: SafeText | undefined;
+  readonly location?: SafeLocation | undefined;
 }
 
 export interface SafeNote extends SafeMessage {
@@ -33,8 +33,8 @@ export type SafeDocumentId = Safe<DocumentId>;
 export interface SafeChange {
   readonly kind: "added" | "removed" | "changed";
   readonly path: SafePath;
-  readonly origin?: SafeLocation;
-  readonly isPending?: boolean;
+  readonly origin?: SafeLocation | undefined;
+  readonly isPending?: boolean | undefined;
 }
 
 export interface SafeDocumentDiff {
@@ -62,16 +62,16 @@ interface SafeNodeBase {
 interface SafeNode extends SafeNodeBase {
   readonly role: string;
   readonly address: SafeText;
-  readonly isUpgradePending?: boolean;
+  readonly isUpgradePending?: boolean | undefined;
 }
 
 export type SafeNodeDiff =
-  | (SafeNode & { readonly kind: "unchanged"; readonly image?: SafeImage })
+  | (SafeNode & { readonly kind: "unchanged"; readonly image?: SafeImage | undefined })
   | (SafeNode & {
       readonly kind: "changed";
       readonly documents: readonly SafeDocumentDiff[];
       readonly reboot: SafeReboot;
-      readonly image?: SafeImage;
+      readonly image?: SafeImage | undefined;
     })
   | (SafeNode & SafeMessage & { readonly kind: "unreachable"; readonly reason: string })
   | (SafeNodeBase & SafeMessage & { readonly kind: "invalid"; readonly code: string })

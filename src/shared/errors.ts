@@ -3,8 +3,8 @@
 /** `line` and `column` start at 1. */
 export interface SourceLocation {
   readonly file: string;
-  readonly line?: number;
-  readonly column?: number;
+  readonly line?: number | undefined;
+  readonly column?: number | undefined;
 }
 
 /** Stable reason codes: part of the result JSON, so a code is never renamed. */

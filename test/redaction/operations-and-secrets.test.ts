@@ -81,6 +81,15 @@ it.each(Object.entries(layouts))("prepareOperation() confirms no guess at %s", a
   await fc.assert(property, { numRuns: 12 });
 });
 
+it("prepareOperation() doesn't compare a secret as a part of etcd's version", async () => {
+  const withEtcd = (patch: string) => versionedConfig({ documents: `  etcd:\n    image: etcd:v3.6.${patch}\n` });
+  const findingsFor = async (secret: string) => {
+    const { spec, ports } = await openPullRequest("apply m1", () => withEtcd("5"), withEtcd(reference), secret);
+    return (await prepareOperation(spec, ports, { signal })).findings;
+  };
+  expect(await findingsFor("7")).toEqual(await findingsFor("3"));
+});
+
 it("operate() shows the same log for each secret, whatever the pull request has guessed", async () => {
   const layout = layouts["a list"];
   const property = fc.asyncProperty(attackOn([...names, ...addresses]), async ({ pair, guesses, first }) => {

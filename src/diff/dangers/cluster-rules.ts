@@ -1,6 +1,6 @@
-import { versionOf } from "../../config/images/kubernetes-images.ts";
 import { atLeast } from "../../config/images/talos-version.ts";
 import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import { readVersion } from "../compare-kubernetes.ts";
 import {
   added,
   apiServerFlag,
@@ -232,7 +232,16 @@ function turnedOff(disabled: string, enabled: string) {
 
 function findEtcdDowngrade(pair: ConfigPair): readonly WatchedValue[] {
   const read = at("cluster.etcd.image");
-  const [before, after] = [pair.live, pair.desired].map((config) => versionOf(read(config)[0]?.text));
+  const [before, after] = [pair.live, pair.desired].map(etcdVersion);
   const isUpgrade = before !== undefined && after !== undefined && atLeast(after, before);
   return isUpgrade ? [] : changed(read)(pair);
+}
+
+/** Undefined if a secret is a part of the version. Comparing it would tell whether that secret is large or small. */
+function etcdVersion(config: MachineConfig): string | undefined {
+  const image = valuesAt(config, "cluster.etcd.image")[0]?.node;
+  if (image?.kind !== "scalar") return undefined;
+
+  const version = readVersion(image);
+  return version === "unknown" ? undefined : version;
 }

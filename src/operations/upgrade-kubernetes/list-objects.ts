@@ -58,7 +58,7 @@ export async function listObjects(
     return {
       objects: planned.map(({ change }) => change),
       findings: [...gateProxy(planned, source, options.observation), ...gateKept(planned)],
-      parts: partsOf(planned, source),
+      parts: partsOf(planned, source, request.files.revision),
     };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
@@ -88,9 +88,12 @@ async function planPasses(
   return [...byWrite.values()].flatMap((same) => same.slice(0, 1));
 }
 
-/** Digests are public. The keys in the live config keep the secrets in an object from being guessed. */
-function partsOf(planned: readonly PlannedObject[], { config }: ManifestSource): ObjectList["parts"] {
-  const salt = Buffer.from(config).toString();
+/**
+ * Returns the digest parts of the writes. Digests are public: the keys in the live config prevent guessing a secret
+ * offline, and the revision prevents comparing it with the guess of another push.
+ */
+function partsOf(planned: readonly PlannedObject[], { config }: ManifestSource, revision: string): ObjectList["parts"] {
+  const salt = `${revision}\n${Buffer.from(config)}`;
   return planned
     .filter(({ change }) => isWritten(change))
     .map(({ change, desired }) => [partName(change), `${JSON.stringify([change, desired])}${salt}`]);
