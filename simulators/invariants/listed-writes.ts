@@ -12,8 +12,8 @@ export interface ShownPlan {
 interface ShownNode {
   readonly name: string;
   readonly state: string;
-  readonly summary?: string;
-  readonly disruptive?: boolean;
+  readonly summary?: string | undefined;
+  readonly disruptive?: boolean | undefined;
 }
 
 export interface WrittenObject {

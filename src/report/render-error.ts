@@ -5,7 +5,7 @@ import { alertBlock, footerLine, link, type ReportContext } from "./text/markdow
 import { logText } from "./text/plain-text.ts";
 import { paint } from "./text/terminal.ts";
 
-/** For a bug, only links to the log: an unknown message may contain a secret. */
+/** Renders an error as Markdown. For a bug, only links to the log: an unknown message may contain a secret. */
 export function renderErrorComment(error: SafeError, context: ReportContext): string {
   const run = link("the workflow run", context.runUrl);
   if (error.kind === "bug")
@@ -15,7 +15,7 @@ export function renderErrorComment(error: SafeError, context: ReportContext): st
   return `${alert}\n\n${footerLine([codeSpan(error.code)], context)}`;
 }
 
-/** For a terminal or a log. Has no trailing line feed. */
+/** Renders an error for a terminal or a log. Has no trailing line feed. */
 export function renderErrorText(error: SafeError, options: { readonly color: boolean }): string {
   const label = paint("error:", "red", options);
   if (error.kind === "bug") return `${label} Internal error in talos-chatops. See the log.`;
@@ -26,14 +26,14 @@ export function renderErrorText(error: SafeError, options: { readonly color: boo
   return lines.join("\n");
 }
 
-export interface Refusal {
+export interface RefusedOperation {
   readonly command: SafeText;
   readonly cluster?: SafeText;
   readonly error: SafeError;
 }
 
-/** The comment for an operation that didn't start. */
-export function renderRefusal({ command, cluster, error }: Refusal, context: ReportContext): string {
+/** Renders the comment for an operation that didn't start. */
+export function renderRefusal({ command, cluster, error }: RefusedOperation, context: ReportContext): string {
   const where = cluster === undefined ? "" : ` on ${codeSpan(cluster)}`;
   const title = `## ${codeSpan(`/talos ${command}`)}${where}: ⛔ not started`;
   return `${title}\n\nNothing was changed.\n\n${renderErrorComment(error, context)}`;

@@ -8,10 +8,12 @@ import { hintLine, logLine, paint, type TerminalOptions, wrapText } from "./text
 
 type Findings = readonly Safe<GateFinding>[];
 
+/** Checks whether a finding stops the operation. */
 export function isBlocking({ severity }: Pick<GateFinding, "severity">): boolean {
   return severity === "error";
 }
 
+/** Writes one alert for each finding. */
 export function composeFindings(findings: Findings): readonly Piece[] {
   return errorsFirst(findings).map((finding) => {
     const { code, message, evidence, hint = "" } = finding;
@@ -21,6 +23,7 @@ export function composeFindings(findings: Findings): readonly Piece[] {
   });
 }
 
+/** Renders one section for each finding. */
 export function terminalFindings(
   findings: Findings,
   options: TerminalOptions,

@@ -17,6 +17,7 @@ const actions = {
   keep: { icon: "⚪", text: "keep", color: "dim" },
 } as const;
 
+/** Lists the objects as a Markdown table. */
 export function composeObjects(objects: Objects = []): readonly Piece[] {
   const rows = objects.map((object) => {
     const { icon, text } = actions[object.action];
@@ -25,6 +26,7 @@ export function composeObjects(objects: Objects = []): readonly Piece[] {
   return tablePieces(["Action", "Kubernetes object", "Details"], rows);
 }
 
+/** Lists the objects for a terminal. Empty if there are none. */
 export function terminalObjects(objects: Objects, options: TerminalOptions): string {
   if (objects.length === 0) return "";
 

@@ -4,6 +4,7 @@ import { safeLink } from "./text/markdown.ts";
 /** GitHub keeps a job without a runner queued for a day, and tells nobody. */
 export const runnerWaitMs = 120_000;
 
+/** Warns that no runner has taken the job. */
 export function renderRunnerNotice(labels: readonly string[], runUrl: string | undefined): string {
   const named = `${labels.length === 1 ? "label" : "labels"} ${labels.map(codeSpan).join(", ")}`;
   return [

@@ -22,7 +22,7 @@ const titles: Readonly<Record<Risk, string>> = {
   none: "Help",
 };
 
-/** The answer to `/talos help`: a list of all commands, or the details of one. */
+/** Writes the answer to `/talos help`: a list of all commands, or the details of one. */
 export function helpText(topic: CommandName | undefined): string {
   const entry = topic === undefined ? undefined : findCommand(topic);
   return entry === undefined ? listText() : entryText(entry);

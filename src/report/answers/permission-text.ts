@@ -21,6 +21,7 @@ export interface RightsAnswer extends PersonInCluster {
 
 const risks = { change: "changes", destroy: "destructive commands" } as const;
 
+/** Writes the answer to `whoami`: the commands that a person may run. */
 export function rightsText({ rights, ...person }: RightsAnswer): string {
   const scopes = {
     "all nodes": rights.everywhere,

@@ -41,9 +41,9 @@ export interface SafeProblem {
   readonly code: CommandProblemCode;
   readonly message: string;
   /** The word to underline. Undefined if redaction changed the line. */
-  readonly place?: { readonly offset: number; readonly length: number };
-  readonly nearest?: SafeText;
-  readonly hint?: SafeText;
+  readonly place?: { readonly offset: number; readonly length: number } | undefined;
+  readonly nearest?: SafeText | undefined;
+  readonly hint?: SafeText | undefined;
 }
 
 export interface AnsweredCommand {
@@ -57,6 +57,7 @@ export interface AnswerContext extends ReportContext {
   readonly revision: string | undefined;
 }
 
+/** Renders each command with its answer, in one or more comments. */
 export function renderAnswers(answers: readonly AnsweredCommand[], context: AnswerContext): readonly string[] {
   const pieces = answers.flatMap(({ command, answer }) =>
     answer.kind === "problem"
@@ -108,8 +109,11 @@ function foldFor(node: SafeText): Wrapper {
 
 function schematicText({ schematic, image }: Extract<SafeAnswer, { kind: "schematic" }>): string {
   if (schematic === undefined) return "This node has no schematic in the settings.";
-  const facts = { schematic: schematic.id, file: schematic.file, ...(image && { image }) };
-  const rows = Object.entries(facts).map(([name, value]) => [name, codeSpan(value)]);
+  const rows = [
+    ["schematic", codeSpan(schematic.id)],
+    ["file", codeSpan(schematic.file)],
+  ];
+  if (image) rows.push(["image", codeSpan(image)]);
   return tableText(["", ""], rows);
 }
 
@@ -119,7 +123,7 @@ function problemText(command: SafeText, { code, message, place, nearest, hint }:
   return `${codeBlock(line, "text")}\n${sentences.filter(Boolean).join(" ")}\n\n<sub>${codeSpan(code)}</sub>`;
 }
 
-/** The redacted answer to a line that can't be parsed. */
+/** Creates the redacted answer to a line that can't be parsed. */
 export function explainProblem(line: string, problem: CommandProblem, redactor: Pick<Redactor, "text">): SafeAnswer {
   const { code, message, offset, length, nearest, hint } = problem;
   const isMoved = redactor.text(line) !== line;
@@ -128,9 +132,9 @@ export function explainProblem(line: string, problem: CommandProblem, redactor: 
     problem: {
       code,
       message,
-      ...(!isMoved && { place: { offset, length } }),
-      ...(nearest !== undefined && { nearest: redactor.text(nearest) }),
-      ...(hint !== undefined && { hint: redactor.text(hint) }),
+      place: isMoved ? undefined : { offset, length },
+      nearest: nearest === undefined ? undefined : redactor.text(nearest),
+      hint: hint === undefined ? undefined : redactor.text(hint),
     },
   };
 }

@@ -13,6 +13,7 @@ const header = ["Snapshot", "Taken (UTC)", "Size", "Encrypted", "Signed"];
 const none = "There are no snapshots. To take one, run `etcd snapshot`.";
 const maxRows = 50;
 
+/** Lists the stored snapshots as a Markdown table. */
 export function composeSnapshots(snapshots: Snapshots, { hasLinks }: { readonly hasLinks: boolean }): readonly Piece[] {
   if (snapshots.length === 0) return [paragraph(none, "the snapshots")];
   const rows = snapshots
@@ -23,6 +24,7 @@ export function composeSnapshots(snapshots: Snapshots, { hasLinks }: { readonly 
   return [...tablePieces(header, rows), ...rest];
 }
 
+/** Lists the stored snapshots for a terminal. */
 export function renderSnapshotsTerminal(snapshots: Snapshots, options: TerminalOptions): string {
   if (snapshots.length === 0) return `${none}\n`;
   const rows = [header, ...snapshots.map((one) => [one.name, ...factsOf(one)])];

@@ -10,12 +10,15 @@ export interface LinePart {
 /** `diffArrays` is quadratic in the edit length. Larger edits use the linear fallback. */
 const maxEditLength = 600;
 
-/** The edits that turn the live lines into the desired ones. */
+/** Finds the edits that turn the live lines into the desired ones. */
 export function compareLines(live: readonly OutlineLine[], desired: readonly OutlineLine[]): readonly LinePart[] {
   if (live.length === 0 || desired.length === 0) return [part("removed", live), part("added", desired)].flat();
   const edit = diffArrays([...live], [...desired], { maxEditLength, comparator: (a, b) => a.text === b.text });
   if (edit === undefined) return compareByPath(live, desired);
-  return edit.flatMap(({ added, removed, value }) => part(removed ? "removed" : added ? "added" : "equal", value));
+  return edit.flatMap(({ added, removed, value }) => {
+    if (removed) return part("removed", value);
+    return part(added ? "added" : "equal", value);
+  });
 }
 
 function part(kind: LinePart["kind"], lines: readonly OutlineLine[]): readonly LinePart[] {

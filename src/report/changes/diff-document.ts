@@ -18,7 +18,7 @@ export interface DiffBlock {
 
 export const contextLines = 3;
 
-/** Each change is assigned to the block that shows it. */
+/** Splits a document's diff into blocks of lines. Each change is assigned to the block that shows it. */
 export function diffDocument(document: SafeDocumentDiff): readonly DiffBlock[] {
   const { live, desired } = encodeDocument(document);
   const runs = diffLines(live, desired);
@@ -28,7 +28,11 @@ export function diffDocument(document: SafeDocumentDiff): readonly DiffBlock[] {
   return blocks.map((block, index) => ({ ...block, changes: changes[index] ?? [] }));
 }
 
-/** A block with lines from both parts of a report is shown in both. */
+/**
+ * Checks whether a block belongs only to the other part of the report.
+ *
+ * A block with lines from both parts of a report is shown in both.
+ */
 export function isShownElsewhere(block: DiffBlock, { changes, elsewhere = [] }: SafeDocumentDiff): boolean {
   const touches = ({ path }: SafeChange) =>
     [...block.removed, ...block.added].some((line) => isAtOrBelow(line.path, path) || isAtOrBelow(path, line.path));
@@ -101,7 +105,7 @@ function withinSection(block: LineBlock, document: SafeDocumentDiff): LineBlock 
   return { ...block, before: block.before.slice(first + 1), after: block.after.slice(0, end < 0 ? undefined : end) };
 }
 
-/** For example `machine.network`. Only the root document has sections. */
+/** Names the section of a line, such as `machine.network`. Only the root document has sections. */
 export function sectionOf(document: SafeDocumentDiff, line: OutlineLine): string {
   return document.id.kind === undefined ? formatPath(line.path.slice(0, 2)) : "";
 }

@@ -11,7 +11,7 @@ export interface EncodedDocument {
 /** Unchanged branches of the root document are pruned down to this depth (`machine.sysctls`). */
 const prunedLevels = 2;
 
-/** Both sides of a document as YAML lines. */
+/** Encodes both sides of a document as YAML lines. */
 export function encodeDocument(document: SafeDocumentDiff): EncodedDocument {
   const { live, desired } = document;
   if (live === undefined || desired === undefined) return { live: encode(live), desired: encode(desired) };

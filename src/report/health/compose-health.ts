@@ -20,6 +20,7 @@ type Report = Safe<ClusterReport>;
 
 const signs: Readonly<Record<Tone, string>> = { good: "🟢", notice: "🟡", bad: "🔴" };
 
+/** Writes the answer to `status`: the nodes, etcd's findings and the lock. */
 export function composeStatus(report: Report): readonly Piece[] {
   const notes: Column<Safe<NodeReport>> = { title: "Notes", text: (node) => node.notes.join("; ") };
   const lock = lockText(report);
@@ -32,6 +33,7 @@ export function composeStatus(report: Report): readonly Piece[] {
   ];
 }
 
+/** Writes the answer to `health`: one row per area, then all findings. */
 export function composeHealth(report: Report): readonly Piece[] {
   const rows = describeAreas(report).map(({ name, text, tone }) => [signs[tone], name, escapeMarkdown(text)]);
   return [
@@ -41,6 +43,7 @@ export function composeHealth(report: Report): readonly Piece[] {
   ];
 }
 
+/** Writes the answer to `etcd status`: the members and their findings. */
 export function composeEtcd(report: Report): readonly Piece[] {
   return [
     lead(report, etcdHeadline(report)),

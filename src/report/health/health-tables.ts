@@ -44,6 +44,7 @@ export const memberColumns: readonly Column<Safe<EtcdMemberReport>>[] = [
   },
 ];
 
+/** Drops the columns in which no row has a text. */
 export function nonEmptyColumns<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): readonly Column<Row>[] {
   return columns.filter((column) => rows.some(column.text));
 }
@@ -82,6 +83,7 @@ function change(live: string | undefined, desired: string | undefined): string {
 }
 
 function memberState({ healthy, leader, learner, problem }: Safe<EtcdMemberReport>): string {
-  const role = leader ? "leader" : learner ? "learner" : "member";
+  const followerRole = learner ? "learner" : "member";
+  const role = leader ? "leader" : followerRole;
   return healthy ? role : `${role}: ${problem ?? "not healthy"}`;
 }

@@ -29,6 +29,7 @@ type Report = Safe<ClusterReport>;
 const colors: Readonly<Record<Tone, Color>> = { good: "green", notice: "yellow", bad: "red" };
 const findingStyle = { errorLabel: "error:", maxEvidence: Number.POSITIVE_INFINITY };
 
+/** Renders `status`: the nodes, etcd's findings and the lock. */
 export function renderStatusTerminal(report: Report, options: TerminalOptions): string {
   const notes = report.nodes.flatMap(({ name, notes }) =>
     notes.map((note) => (note.startsWith(name) ? note : `${name}: ${note}`)),
@@ -45,6 +46,7 @@ export function renderStatusTerminal(report: Report, options: TerminalOptions): 
   ]);
 }
 
+/** Renders `health`: one row per area, then all findings. */
 export function renderHealthTerminal(report: Report, options: TerminalOptions): string {
   const areas = describeAreas(report).map(({ name, text, tone }) => {
     const mark = { good: "ok", notice: "note", bad: "bad" }[tone];
@@ -57,6 +59,7 @@ export function renderHealthTerminal(report: Report, options: TerminalOptions): 
   ]);
 }
 
+/** Renders `etcd status`: the members and their findings. */
 export function renderEtcdTerminal(report: Report, options: TerminalOptions): string {
   return joinSections([
     title(report, etcdHeadline(report), options),

@@ -6,15 +6,18 @@ import { isEtcdFinding } from "./summarize-cluster.ts";
 
 type Report = Safe<ClusterReport>;
 
+/** Builds the JSON of `status`. Only the nodes count for `healthy`. */
 export function statusJson({ cluster, nodes, lock }: Report) {
   const healthy = nodes.every((node) => node.healthy);
-  return { version: 1, kind: "status", cluster, healthy, nodes, ...(lock && { lock }) };
+  return { version: 1, kind: "status", cluster, healthy, nodes, lock };
 }
 
+/** Builds the JSON of `health`. */
 export function healthJson({ cluster, healthy, nodes, etcd, kubernetes, credential, checks, findings }: Report) {
   return { version: 1, kind: "health", cluster, healthy, nodes, etcd, kubernetes, credential, checks, findings };
 }
 
+/** Builds the JSON of `etcd status`. Only etcd's findings count for `healthy`. */
 export function etcdStatusJson({ cluster, etcd, findings: all }: Report) {
   const findings = all.filter(isEtcdFinding);
   return { version: 1, kind: "etcd-status", cluster, healthy: !findings.some(isBlocking), etcd, findings };

@@ -8,6 +8,7 @@ import type { Tone } from "./health-tables.ts";
 
 type Report = Safe<ClusterReport>;
 
+/** Summarizes the health of the nodes: `3 nodes are healthy`. */
 export function nodesHeadline({ nodes }: Report): string {
   const count = nodes.filter(({ healthy }) => !healthy).length;
   if (nodes.length === 0) return "no nodes selected";
@@ -15,7 +16,7 @@ export function nodesHeadline({ nodes }: Report): string {
   return nodes.length === 1 ? "1 node is healthy" : `${nodes.length} nodes are healthy`;
 }
 
-/** `healthy`, `healthy, 2 warnings`, `not healthy: 1 problem, 2 warnings`. */
+/** Summarizes the cluster: `healthy`, `healthy, 2 warnings`, `not healthy: 1 problem, 2 warnings`. */
 export function healthHeadline(report: Report): string {
   const errors = knownProblems(report).length;
   const warnings = report.findings.filter((finding) => !isBlocking(finding)).length;
@@ -35,8 +36,8 @@ function knownProblems(report: Report): Report["findings"] {
   return report.findings.filter((finding) => isBlocking(finding) && !unknown.includes(finding.code));
 }
 
-/** What `status` says below its table about the cluster as a whole. */
-export function statusRemarks(report: Report, healthCommand: string): readonly Omit<Area, "name">[] {
+/** Lists what `status` says below its table about the cluster as a whole. */
+export function statusRemarks(report: Report, healthCommand: string): readonly Omit<HealthArea, "name">[] {
   const unknown = `Unknown: Kubernetes versions, readiness, cordons and the cluster lock. ${report.kubernetes.problem}.`;
   const unhealthy = `The cluster is ${healthHeadline(report)}. Run \`${healthCommand}\` for details.`;
   return [
@@ -45,6 +46,7 @@ export function statusRemarks(report: Report, healthCommand: string): readonly O
   ];
 }
 
+/** Summarizes etcd: its outage if there is one, or else its votes. */
 export function etcdHeadline(report: Report): string {
   return outageOf(report) ?? describeVotes(report);
 }
@@ -67,11 +69,12 @@ function describeVotes({ etcd: { members, healthy, voters, quorum } }: Report): 
   return `${healthy} of ${plural(voters, "member")} healthy, quorum ${quorum}${learners > 0 ? `, ${learners} joining` : ""}`;
 }
 
+/** Checks whether a finding is about etcd. */
 export function isEtcdFinding({ code }: { readonly code: GateCode }): boolean {
   return code.startsWith("etcd_");
 }
 
-/** One sentence without a period. Undefined if the lock is free and nothing is unfinished. */
+/** Describes the lock in one sentence without a period. Undefined if the lock is free and nothing is unfinished. */
 export function lockText(report: Report): string | undefined {
   const { lock } = report;
   if (lock === undefined) return undefined;
@@ -91,7 +94,7 @@ export function lockText(report: Report): string | undefined {
   }
 }
 
-export interface Area {
+export interface HealthArea {
   readonly name: string;
   readonly text: string;
   readonly tone: Tone;
@@ -106,8 +109,8 @@ const areaCodes: Readonly<Record<string, (code: GateCode) => boolean>> = {
   access: (code) => code.startsWith("credential_") || code === "virtual_ip_endpoint",
 };
 
-/** One line per area, so that a report without findings still shows what was checked. */
-export function describeAreas(report: Report): readonly Area[] {
+/** Writes one line per area, so that a report without findings still shows what was checked. */
+export function describeAreas(report: Report): readonly HealthArea[] {
   const { nodes, etcd, kubernetes, credential, checks, findings } = report;
   const leader = etcd.members.find((member) => member.leader)?.name;
   const texts = {
@@ -121,10 +124,7 @@ export function describeAreas(report: Report): readonly Area[] {
   };
   return Object.entries(texts).map(([name, text]) => {
     const isInArea = ({ code }: { readonly code: GateCode }) => areaCodes[name]?.(code);
-    return {
-      name,
-      text,
-      tone: knownProblems(report).some(isInArea) ? "bad" : findings.some(isInArea) ? "notice" : "good",
-    };
+    if (knownProblems(report).some(isInArea)) return { name, text, tone: "bad" };
+    return { name, text, tone: findings.some(isInArea) ? "notice" : "good" };
   });
 }

@@ -10,6 +10,7 @@ const collapsed = { open: `<details><summary>Plan</summary>\n\n${planMarker}`, c
 /** GitHub allows 65,536 characters, including the comment's marker. */
 const maxLength = 65_000;
 
+/** Replaces the status of a command's comment. Its plan is collapsed below, if both fit. */
 export function replaceStatus(comment: string, status: string): string {
   const text = comment.replaceAll("\r\n", "\n").trimEnd();
   const start = text.indexOf(`\n${planMarker}\n`);
@@ -20,6 +21,7 @@ export function replaceStatus(comment: string, status: string): string {
   return compose(compose(plan).length <= maxLength ? plan : "\n\nToo long to keep. See this comment's edit history.");
 }
 
+/** Names a command and its cluster, for a heading. */
 export function commandTitle({
   command,
   cluster,
@@ -30,6 +32,7 @@ export function commandTitle({
   return `${codeSpan(`/talos ${command}`)}${cluster ? ` on ${codeSpan(cluster)}` : ""}`;
 }
 
+/** Names the approvers. Empty if there are none. */
 export function approvalText(approvedBy: readonly SafeText[]): string {
   return approvedBy.length === 0 ? "" : `approved by ${approvedBy.map(bold).join(", ")}`;
 }

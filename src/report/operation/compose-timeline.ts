@@ -6,7 +6,7 @@ import { durationText } from "../text/plain-text.ts";
 /** GitHub draws at most 50,000 characters, and a chart becomes unreadable long before that. */
 const maxBars = 120;
 
-/** Empty if no step started. With too many steps, each node gets one bar. */
+/** Draws the steps as a Mermaid Gantt chart. Empty if no step started. With too many steps, each node gets one bar. */
 export function composeTimeline(progress: Safe<OperationProgress>): string {
   const sections = [
     { name: "cluster", steps: progress.steps.filter(hasStarted) },
@@ -52,10 +52,15 @@ function axisOf(steps: readonly Step[]): readonly string[] {
 function barOf(name: string, steps: readonly Step[], { startedAt, endedAt }: Safe<OperationProgress>): string {
   const start = Math.min(...steps.map((step) => step.startedAt));
   const end = Math.max(...steps.map((step) => step.endedAt ?? endedAt ?? step.startedAt), startedAt);
-  const states = new Set(steps.map(({ state }) => state));
-  const tag = states.has("failed") ? "crit, " : states.has("running") ? "active, " : "done, ";
+
   // A bar without width is not drawn at all.
-  return `  ${name} (${durationText(end - start)}) :${tag}${start}, ${Math.max(end, start + 500)}`;
+  return `  ${name} (${durationText(end - start)}) :${tagOf(steps)}, ${start}, ${Math.max(end, start + 500)}`;
+}
+
+/** Chooses the Mermaid tag that colors a bar. */
+function tagOf(steps: readonly Step[]): string {
+  if (steps.some(({ state }) => state === "failed")) return "crit";
+  return steps.some(({ state }) => state === "running") ? "active" : "done";
 }
 
 /** Colons, semicolons and hash signs are Mermaid syntax. */

@@ -1,9 +1,15 @@
 /** Tells the approver what a destructive operation deletes or takes down. */
+
 import type { DestroyCommand, OperationCommand } from "../../chatops/command.ts";
+import { nameToConfirm } from "../../chatops/command-table.ts";
 import type { ClusterObservation, KubernetesPod, NodeFacts, ObservedNode } from "../../health/observation.ts";
 import { plural, shortList } from "../text/plain-text.ts";
 
-/** Empty for other operations. The caller must redact the result. */
+/**
+ * Lists what the cluster loses with a node that is reset or shut down.
+ *
+ * Empty for other operations. The caller must redact the result.
+ */
 export function describeConsequences(command: OperationCommand, observation: ClusterObservation): readonly string[] {
   if (command.name !== "reset" && command.name !== "shutdown") return [];
   const name = command.node.slice(command.node.indexOf("/") + 1);
@@ -18,17 +24,29 @@ export function describeConsequences(command: OperationCommand, observation: Clu
   ];
 }
 
-/** The consequences that follow from the command alone. */
+/** Lists the consequences that follow from the command alone. */
 export function describeDestruction(command: DestroyCommand): readonly string[] {
-  if (command.name === "bootstrap") return ["Installing Talos overwrites a disk of each machine in maintenance mode."];
-  if (command.name === "reset-cluster") return ["Wipes all nodes: their configs, etcd and the pods' local data."];
-  if (command.name === "restore")
-    return ["Replaces etcd with the snapshot, and wipes EPHEMERAL on control plane nodes without an ETCD partition."];
-  const name = command.node.slice(command.node.indexOf("/") + 1);
+  const name = nameToConfirm(command, "the cluster");
   const overwrites = `Installing Talos overwrites a disk of the new ${name}.`;
-  if (command.name === "join") return [overwrites];
-  if (command.name === "replace") return [`Removes the old ${name} from etcd and Kubernetes.`, overwrites];
-  return command.name === "reset" ? wiped(command, name) : [`${name} stays off until you power it on again.`];
+
+  switch (command.name) {
+    case "bootstrap":
+      return ["Installing Talos overwrites a disk of each machine in maintenance mode."];
+    case "reset-cluster":
+      return ["Wipes all nodes: their configs, etcd and the pods' local data."];
+    case "restore":
+      return ["Replaces etcd with the snapshot, and wipes EPHEMERAL on control plane nodes without an ETCD partition."];
+    case "join":
+      return [overwrites];
+    case "replace":
+      return [`Removes the old ${name} from etcd and Kubernetes.`, overwrites];
+    case "reset":
+      return wiped(command, name);
+    case "shutdown":
+      return [`${name} stays off until you power it on again.`];
+    default:
+      return command satisfies never;
+  }
 }
 
 function wiped({ partitions, reboot }: Extract<OperationCommand, { name: "reset" }>, name: string): readonly string[] {
@@ -53,11 +71,13 @@ function etcdConsequences(
   const members = nodes.map((one) => factsOf(one)?.etcd?.members).find((list) => list !== undefined);
   const known = members?.filter(({ isLearner }) => !isLearner).length;
   if (known === undefined) return ["It is a control plane node, and the etcd members could not be read."];
-  const left = known - 1;
-  const quorum = Math.floor((leavesEtcd ? left : known) / 2) + 1;
-  const spare = left - quorum;
+  const remaining = known - 1;
+  const quorum = Math.floor((leavesEtcd ? remaining : known) / 2) + 1;
+  const spare = remaining - quorum;
   const tolerance = spare === 0 ? "it can't tolerate another failure" : `it tolerates ${plural(spare, "more failure")}`;
-  const change = leavesEtcd ? `goes from ${plural(known, "member")} to ${left}` : `runs on ${left} of ${known} members`;
+  const change = leavesEtcd
+    ? `goes from ${plural(known, "member")} to ${remaining}`
+    : `runs on ${remaining} of ${known} members`;
   return [`etcd ${change}: ${spare < 0 ? "it loses quorum and the Kubernetes API stops" : tolerance}.`];
 }
 

@@ -5,7 +5,7 @@ import type { ObjectChange } from "../../operations/state/object-change.ts";
 import type { OperationProgress, OperationState, Reason, StepProgress } from "../../operations/state/operation.ts";
 import type { PlannedStage } from "../../operations/state/planned-stage.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
-import { type PlanResult, resultJson } from "../plan/result-json.ts";
+import { type PlanJson, resultJson } from "../plan/result-json.ts";
 import { isBlocking } from "../render-findings.ts";
 import { hasWork, type OperationPlanView } from "./operation-plan.ts";
 
@@ -27,20 +27,20 @@ export interface OperationResultJson extends OperationExtras {
   readonly id?: string;
   /** ISO 8601. */
   readonly startedAt?: string;
-  readonly endedAt?: string;
+  readonly endedAt?: string | undefined;
   /** Why it was refused, failed or was cancelled. */
   readonly reason?: (Omit<Safe<Reason>, "code"> & { readonly code: string }) | undefined;
   /** In execution order. */
   readonly nodes: readonly OperationNodeJson[];
   /** The plan of `bootstrap`. `steps` has the outcome of each stage. */
-  readonly stages?: readonly Safe<PlannedStage>[];
+  readonly stages?: readonly Safe<PlannedStage>[] | undefined;
   /** For `sync` and `upgrade-k8s`: the objects of the bootstrap manifests that differ from the cluster. */
   readonly objects?: readonly Safe<ObjectChange>[] | undefined;
   /** Steps that run once for the whole cluster. */
   readonly steps: readonly StepJson[];
   readonly findings: readonly Safe<GateFinding>[];
   readonly digest: string;
-  readonly plan: PlanResult;
+  readonly plan: PlanJson;
 }
 
 export interface OperationNodeJson {
@@ -49,10 +49,10 @@ export interface OperationNodeJson {
   /** `planned` or `unchanged` before the operation starts. */
   readonly state: string;
   /** What happens to the node, or why it is skipped. */
-  readonly summary?: string;
-  readonly disruptive?: boolean;
+  readonly summary?: string | undefined;
+  readonly disruptive?: boolean | undefined;
   readonly steps: readonly StepJson[];
-  readonly reason?: Safe<Reason>;
+  readonly reason?: Safe<Reason> | undefined;
 }
 
 export interface StepJson {
@@ -60,8 +60,8 @@ export interface StepJson {
   readonly state: string;
   readonly startedAt: string;
   /** Set once the step has ended. */
-  readonly tookMs?: number;
-  readonly detail?: string;
+  readonly tookMs?: number | undefined;
+  readonly detail?: string | undefined;
 }
 
 export interface OperationExtras {
@@ -69,7 +69,7 @@ export interface OperationExtras {
   readonly suggestedChange?: object;
 }
 
-/** For an operation that hasn't started. */
+/** Builds the JSON for an operation that hasn't started. */
 export function plannedJson(operation: OperationPlanView): OperationResultJson {
   const { nodes, findings } = operation;
   const refusal = findings.find(isBlocking);
@@ -91,7 +91,7 @@ export function plannedJson(operation: OperationPlanView): OperationResultJson {
   };
 }
 
-/** For an operation that has started. */
+/** Builds the JSON for an operation that has started. */
 export function operationJson(
   progress: Safe<OperationProgress>,
   operation: OperationPlanView,
@@ -105,17 +105,18 @@ export function operationJson(
     changed: nodes.length === 0 || nodes.some((node) => node.state !== "unchanged"),
     id,
     startedAt: isoTime(startedAt),
-    ...(endedAt !== undefined && { endedAt: isoTime(endedAt) }),
-    ...(reason !== undefined && { reason }),
+    endedAt: endedAt === undefined ? undefined : isoTime(endedAt),
+    reason,
     nodes: nodes.map((node) => {
       const plan = planned.get(node.name);
       return {
         name: node.name,
         role: node.role,
         state: node.state,
-        ...(plan !== undefined && { summary: plan.summary, disruptive: plan.disruptive }),
+        summary: plan?.summary,
+        disruptive: plan?.disruptive,
         steps: node.steps.map(stepJson),
-        ...(node.reason !== undefined && { reason: node.reason }),
+        reason: node.reason,
       };
     }),
     steps: steps.map(stepJson),
@@ -126,7 +127,7 @@ export function operationJson(
 
 function baseOf({ command, requester, risk, plan, stages, objects }: OperationPlanView) {
   const { cluster, revision, digest } = plan;
-  const facts = { cluster, revision, command, risk, requester, digest, objects, ...(stages && { stages }) };
+  const facts = { cluster, revision, command, risk, requester, digest, objects, stages };
   return { version: 1, kind: "operation", ...facts, plan: resultJson(plan) } as const;
 }
 
@@ -135,8 +136,8 @@ function stepJson({ name, state, startedAt, endedAt, detail }: Safe<StepProgress
     name,
     state,
     startedAt: isoTime(startedAt),
-    ...(endedAt !== undefined && { tookMs: endedAt - startedAt }),
-    ...(detail !== undefined && { detail }),
+    tookMs: endedAt === undefined ? undefined : endedAt - startedAt,
+    detail,
   };
 }
 

@@ -20,7 +20,7 @@ export interface OperationPlanView {
   readonly risk: Risk;
   /** In execution order. */
   readonly nodes: readonly Safe<PlannedNode>[];
-  readonly stages?: readonly Safe<PlannedStage>[];
+  readonly stages?: readonly Safe<PlannedStage>[] | undefined;
   readonly objects?: readonly Safe<ObjectChange>[] | undefined;
   readonly findings: readonly Safe<GateFinding>[];
   /** For `continue`: the operation, and how far it got. */
@@ -69,7 +69,7 @@ interface UnredactedPlan {
   readonly safe: SafePlan;
   readonly observation: ClusterObservation;
   readonly nodes: readonly (Omit<PlannedNode, "name" | "role"> & { readonly node: Node })[];
-  readonly stages?: readonly PlannedStage[];
+  readonly stages?: readonly PlannedStage[] | undefined;
   readonly objects?: readonly ObjectChange[] | undefined;
   readonly canaries?: readonly Node[];
   readonly verification?: { readonly autoRevert: boolean; readonly stabilizationSeconds: number };
@@ -86,6 +86,7 @@ export interface CommandDetails {
   readonly next: NextStep;
 }
 
+/** Redacts an operation's plan into the view that comments, the terminal and JSON show. */
 export function describePreparation(
   { redactor, safe, nodes, stages, objects, findings, consequences, command, observation, ...rest }: UnredactedPlan,
   { commandText, requester, risk, next }: CommandDetails,
@@ -98,7 +99,7 @@ export function describePreparation(
     requester: redactor.text(requester),
     risk,
     nodes: redactor.data(planned),
-    ...(stages && { stages: redactor.data(stages) }),
+    stages: redactor.data(stages),
     objects: redactor.data(objects),
     resumes: rest.resumes && redactor.text(describeResumed(rest.resumes)),
     safeguard: redactor.data(describeSafeguard(rest)),
@@ -130,7 +131,7 @@ function describeSafeguard({ canaries = [], verification }: Pick<UnredactedPlan,
   return `Canary: ${names.join(", ")}. If a node doesn't stay healthy for ${verification.stabilizationSeconds} s, ${outcome}.`;
 }
 
-/** `3 nodes, one at a time; 2 go down`. Undefined if no node changes. */
+/** Says what is affected: `3 nodes, one at a time; 2 go down`. Undefined if no node changes. */
 export function describeScope({ command, nodes, stages }: OperationPlanView): string | undefined {
   if (stages && hasWork({ nodes, stages })) {
     return `the whole cluster, in ${plural(stages.filter((stage) => !stage.unchanged).length, "stage")}`;
@@ -143,14 +144,23 @@ export function describeScope({ command, nodes, stages }: OperationPlanView): st
   return `${changing.length} nodes, one at a time; ${down || "none"} ${down === 1 ? "goes" : "go"} down`;
 }
 
+/** Chooses the heading above the consequences, by the command's risk. */
 export function consequencesTitle({ risk }: OperationPlanView): string {
   return risk === "destroy" ? "This cannot be undone:" : "Consequences:";
 }
 
-type Works = readonly { readonly unchanged: boolean }[];
+type Actions = readonly { readonly unchanged: boolean }[];
 
-/** An operation without nodes or stages, such as a snapshot, always has work. A resumed one has its final steps. */
-export function hasWork(plan: { readonly nodes: Works; readonly stages?: Works; readonly resumes?: unknown }): boolean {
-  const works = plan.stages ?? plan.nodes;
-  return plan.resumes !== undefined || works.length === 0 || works.some((work) => !work.unchanged);
+/**
+ * Checks whether executing the plan would do anything.
+ *
+ * An operation without nodes or stages, such as a snapshot, always has work. A resumed one has its final steps.
+ */
+export function hasWork(plan: {
+  readonly nodes: Actions;
+  readonly stages?: Actions | undefined;
+  readonly resumes?: unknown;
+}): boolean {
+  const actions = plan.stages ?? plan.nodes;
+  return plan.resumes !== undefined || actions.length === 0 || actions.some((action) => !action.unchanged);
 }

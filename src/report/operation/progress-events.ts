@@ -11,7 +11,11 @@ import { logLine } from "../text/terminal.ts";
 type Progress = Safe<OperationProgress>;
 type Step = Safe<StepProgress>;
 
-/** @param before undefined for the first update */
+/**
+ * Writes one log line for each event between two updates.
+ *
+ * @param before undefined for the first update
+ */
 export function progressEvents(before: Progress | undefined, after: Progress): readonly string[] {
   if (after.stages) return after.steps.flatMap((step, index) => stageEvents(before?.steps[index], step));
   const known = new Map((before?.nodes ?? []).map((node) => [node.name, node]));
@@ -64,12 +68,12 @@ function withoutNumbers({ detail }: Step): string | undefined {
   return detail?.replaceAll(/\d+/g, "");
 }
 
-/** A step that is still running counts up to `now`, if given. */
+/** Adds up the time of the steps. A step that is still running counts up to `now`, if given. */
 export function totalMs(steps: readonly Step[], now?: number): number {
   return steps.reduce((sum, { startedAt, endedAt }) => sum + (endedAt ?? now ?? startedAt) - startedAt, 0);
 }
 
-/** `continue` needs the Kubernetes API. Operations that may have none are resumed by running their command again. */
+/** Checks whether the command has to be run again, because `continue` needs a Kubernetes API that may be missing. */
 export function resumesByRerun({ command, nodes, findings }: Safe<OperationProgress>): boolean {
   if (findings.some(({ code }) => code === "lock_unavailable")) return true;
 
@@ -98,8 +102,8 @@ export function canResume({ state, reason }: Safe<OperationProgress>): boolean {
 export function withoutRepeats(progress: Safe<OperationProgress>): Safe<OperationProgress> {
   const { reason, state } = progress;
   const nodes = progress.nodes.map((node) => {
-    const { reason: own, ...rest } = node;
-    return own && reason?.message.startsWith(own.message) ? rest : node;
+    const { reason: nodeReason, ...rest } = node;
+    return nodeReason && reason?.message.startsWith(nodeReason.message) ? rest : node;
   });
 
   const isOver = state === "failed" || state === "succeeded";

@@ -42,11 +42,13 @@ const states: Readonly<Record<MergeNotice["kind"], string>> = {
   waiting: "⏳ waiting",
 };
 
+/** Renders the comment that says what became of a merge. */
 export function renderMergeNotice(notice: MergeNotice, context: NoticeContext): string {
   const { state, text } = describeNotice(notice, context);
   return `## ${codeSpan("/talos sync")} on ${codeSpan(context.cluster)}: ${state}\n\n${text}\n\n${footerLine([], context)}`;
 }
 
+/** Writes the state and the text of a merge's notice, as Markdown. */
 export function describeNotice(notice: MergeNotice, context: NoticeContext) {
   return { state: states[notice.kind], text: paragraphsOf(notice, context).filter(Boolean).join("\n\n") };
 }

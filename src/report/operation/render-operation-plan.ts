@@ -17,16 +17,17 @@ import {
   tablePieces,
 } from "../text/markdown.ts";
 import { commentLimits, type PackLimits, type Piece, paginate, summaryLimits } from "../text/pack-pieces.ts";
-import { roleText } from "../text/plain-text.ts";
 import { commandTitle, planMarker } from "./command-status.ts";
 import { consequencesTitle, describeScope, type OperationPlanView } from "./operation-plan.ts";
+import { orderRows } from "./operation-rows.ts";
 import { composeStagePlan } from "./render-stages.ts";
 
-/** A long plan is split into several comments. */
+/** Renders the plan for the approver. A long plan is split into several comments. */
 export function renderOperationPlan(operation: OperationPlanView, context: ReportContext): readonly string[] {
   return render(operation, context, commentLimits);
 }
 
+/** Renders the plan for the job summary, which has more room than a comment. */
 export function renderOperationPlanSummary(operation: OperationPlanView, context: ReportContext): string {
   return render(operation, context, summaryLimits).join("\n");
 }
@@ -102,13 +103,15 @@ function consequencesText(operation: OperationPlanView): string {
   return list && alertBlock("CAUTION", `💥 **${consequencesTitle(operation)}**`, list);
 }
 
-function composeOrder({ nodes, resumes, safeguard }: OperationPlanView): readonly Piece[] {
-  let number = 0;
-  const rows = nodes.map(({ disruptive, name, role, summary, unchanged }) => {
-    if (!unchanged) number += 1;
-    const icon = unchanged ? "🟢" : disruptive ? "🔁" : "🟡";
-    return [unchanged ? "–" : String(number), codeSpan(name), roleText(role), `${icon} ${escapeMarkdown(summary)}`];
-  });
+function composeOrder(operation: OperationPlanView): readonly Piece[] {
+  const { resumes, safeguard } = operation;
+  const rows = orderRows(operation).map(({ position, name, role, summary, style }) => [
+    position,
+    codeSpan(name),
+    role,
+    `${style.icon} ${escapeMarkdown(summary)}`,
+  ]);
+
   const table = tablePieces(["", "Node", "Role", "Action"], rows);
   const notes = [resumes, safeguard].filter((note) => note !== undefined);
   return [...table, ...notes.map((note) => paragraph(escapeMarkdown(note), "the notes on the order"))];

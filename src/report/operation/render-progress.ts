@@ -1,7 +1,6 @@
 /** The comment that shows an operation's progress. It is updated until the operation ends. */
 
 import type {
-  NodeState,
   OperationProgress,
   OperationState,
   StepName,
@@ -28,6 +27,7 @@ import { durationText, plural, visibleText } from "../text/plain-text.ts";
 import { logLine } from "../text/terminal.ts";
 import { approvalText, commandTitle } from "./command-status.ts";
 import { composeTimeline } from "./compose-timeline.ts";
+import { nodeStates } from "./operation-rows.ts";
 import { canResume, resumesByRerun, totalMs, withoutRepeats } from "./progress-events.ts";
 import { composeStageProgress } from "./render-stages.ts";
 
@@ -44,6 +44,7 @@ export interface ProgressContext extends ReportContext {
 type Progress = Safe<OperationProgress>;
 type Step = Safe<StepProgress>;
 
+/** Renders the progress or the outcome. It always fits in one comment. */
 export function renderProgress(whole: Progress, context: ProgressContext): string {
   const progress = withoutRepeats(whole);
   const pieces = [
@@ -130,7 +131,8 @@ function composeTable({ nodes }: Progress, { now }: ProgressContext): readonly P
   const columns = columnsOf(nodes);
   const rows = nodes.map(({ name, state, steps }) => {
     const byName = Map.groupBy(steps, (step) => step.name);
-    return [codeSpan(name), nodeStates[state], ...columns.map((column) => stepsText(byName.get(column) ?? [], now))];
+    const { icon, text } = nodeStates[state];
+    return [codeSpan(name), `${icon} ${text}`, ...columns.map((column) => stepsText(byName.get(column) ?? [], now))];
   });
   return tablePieces(["Node", "State", ...columns], rows);
 }
@@ -149,17 +151,6 @@ function columnsOf(rows: readonly { readonly steps: readonly Step[] }[]): readon
   }
   return columns;
 }
-
-const nodeStates: Readonly<Record<NodeState, string>> = {
-  waiting: "⏳ waiting",
-  running: "🔄 running",
-  done: "✅ done",
-  "partly-done": "🌓 partly done",
-  unchanged: "🟢 nothing to do",
-  failed: "❌ failed",
-  "not-started": "⬜ not started",
-  "handed-over": "🤝 handed over",
-};
 
 const stepStates = { running: "🔄", done: "✅", failed: "❌", skipped: "–" } as const;
 

@@ -8,16 +8,18 @@ import { codeBlock, paragraph, tablePieces } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";
 import { durationText } from "../text/plain-text.ts";
 import { alignColumns, type Cell, logLine, type TerminalOptions } from "../text/terminal.ts";
+import { actionStyle, nodeStates, positionAmong } from "./operation-rows.ts";
 import { totalMs } from "./progress-events.ts";
 
 type Stages = readonly Safe<PlannedStage>[];
 type Graph = readonly Safe<GraphEntry>[];
 
+/** Writes the planned stages as a table, with a flowchart for each order of installs. */
 export function composeStagePlan(stages: Stages): readonly Piece[] {
   const rows = stages.map((stage) => [
-    numberOf(stage, stages),
+    positionAmong(stage, stages),
     codeSpan(stage.name),
-    `${stage.unchanged ? "🟢" : "🟡"} ${[stage.summary, ...stage.details].map(escapeMarkdown).join("<br>")}`,
+    `${actionStyle(stage).icon} ${[stage.summary, ...stage.details].map(escapeMarkdown).join("<br>")}`,
   ]);
   const graphs = withGraph(stages).map(({ name, graph }) =>
     paragraph(`Order of ${codeSpan(name)}:\n\n${codeBlock(flowchart(graph), "mermaid")}`, `the order of ${name}`),
@@ -25,21 +27,18 @@ export function composeStagePlan(stages: Stages): readonly Piece[] {
   return [...tablePieces(["", "Stage", "Action"], rows), ...graphs];
 }
 
+/** Renders the planned stages as a table, with a tree for each order of installs. */
 export function terminalStagePlan(stages: Stages, options: TerminalOptions): string {
   const rows = stages.flatMap((stage): readonly Cell[][] => [
     [
-      { text: numberOf(stage, stages) },
+      { text: positionAmong(stage, stages) },
       { text: stage.name },
-      { text: logLine(stage.summary), color: stage.unchanged ? "dim" : undefined },
+      { text: logLine(stage.summary), color: actionStyle(stage).color },
     ],
     ...stage.details.map((line) => [{ text: "" }, { text: "" }, { text: `- ${logLine(line)}` }]),
   ]);
   const trees = withGraph(stages).map(({ name, graph }) => [`Order of ${name}:`, ...treeLines(graph)].join("\n  "));
   return [alignColumns(rows, options), ...trees].join("\n\n");
-}
-
-function numberOf(stage: Stages[number], stages: Stages): string {
-  return stage.unchanged ? "–" : String(stages.filter(({ unchanged }) => !unchanged).indexOf(stage) + 1);
 }
 
 const withGraph = (stages: Stages) => stages.filter(({ graph }) => graph.length > 0);
@@ -58,14 +57,16 @@ function treeLines(graph: Graph, parent?: Graph[number]): readonly string[] {
     ({ needs }, index) => graph.slice(0, index).findLast(({ name }) => needs.includes(name)) === parent,
   );
   return children.flatMap((entry) => {
-    const [branch, indent] =
-      parent === undefined ? ["", ""] : entry === children.at(-1) ? ["└─ ", "   "] : ["├─ ", "│  "];
+    const connectors = entry === children.at(-1) ? ["└─ ", "   "] : ["├─ ", "│  "];
+    const [branch, indent] = parent === undefined ? ["", ""] : connectors;
+
     const others = entry.needs.filter((need) => need !== parent?.name).join(", ");
     const text = logLine(others === "" ? entry.name : `${entry.name} (also needs ${others})`);
     return [`${branch}${text}`, ...treeLines(graph, entry).map((line) => `${indent}${line}`)];
   });
 }
 
+/** Writes the state of each stage as a Markdown table. */
 export function composeStageProgress(progress: Safe<OperationProgress>, now: number): readonly Piece[] {
   const rows = describeStages(progress, now).map(({ name, state, time, detail }) => [
     codeSpan(name),
@@ -76,6 +77,7 @@ export function composeStageProgress(progress: Safe<OperationProgress>, now: num
   return tablePieces(["Stage", "State", "Time", "Detail"], rows);
 }
 
+/** Returns the state of each stage as rows for a terminal. */
 export function stageCells(progress: Safe<OperationProgress>, now?: number): readonly (readonly Cell[])[] {
   return describeStages(progress, now).map(({ name, state, time, detail }) => [
     { text: name },
@@ -85,24 +87,17 @@ export function stageCells(progress: Safe<OperationProgress>, now?: number): rea
   ]);
 }
 
-const states = {
-  waiting: { icon: "⏳", text: "waiting", color: "dim" },
-  running: { icon: "🔄", text: "running", color: "cyan" },
-  done: { icon: "✅", text: "done", color: "green" },
-  skipped: { icon: "🟢", text: "nothing to do", color: "green" },
-  failed: { icon: "❌", text: "failed", color: "red" },
-  "not-started": { icon: "⬜", text: "not started", color: "yellow" },
-} as const;
+const states = { ...nodeStates, skipped: nodeStates.unchanged };
 
-/** A stage that ran twice has one line. */
+/** Describes each stage in one row, even if it ran twice. */
 function describeStages({ stages = [], steps, state }: Safe<OperationProgress>, now: number | undefined) {
   return stages.map((name) => {
-    const own = steps.filter((step) => step.name === name);
-    const last = own.at(-1);
+    const attempts = steps.filter((step) => step.name === name);
+    const last = attempts.at(-1);
     return {
       name,
       state: states[last?.state ?? (state === "running" ? "waiting" : "not-started")],
-      time: last === undefined || last.state === "skipped" ? "" : durationText(totalMs(own, now)),
+      time: last === undefined || last.state === "skipped" ? "" : durationText(totalMs(attempts, now)),
       detail: last?.detail ?? "",
     };
   });

@@ -11,7 +11,7 @@ import type { Safe } from "../../redaction/redact-data.ts";
 import { footerText, terminalChanges } from "../plan/render-terminal.ts";
 import { isBlocking, terminalFindings } from "../render-findings.ts";
 import { terminalObjects } from "../render-objects.ts";
-import { durationText, logText, roleText } from "../text/plain-text.ts";
+import { durationText, logText } from "../text/plain-text.ts";
 import {
   alignColumns,
   type Cell,
@@ -22,10 +22,11 @@ import {
   wrapText,
 } from "../text/terminal.ts";
 import { consequencesTitle, describeScope, type OperationPlanView } from "./operation-plan.ts";
+import { nodeStates, orderRows } from "./operation-rows.ts";
 import { canResume, resumesByRerun, totalMs, withoutRepeats } from "./progress-events.ts";
 import { stageCells, terminalStagePlan } from "./render-stages.ts";
-import { nodeStates } from "./terminal-progress.ts";
 
+/** Renders the plan that a person confirms: the order, diffs, findings and consequences. */
 export function renderTerminalOperation(operation: OperationPlanView, options: TerminalOptions): string {
   const { command, plan, nodes, stages, findings } = operation;
   const scope = (stages ?? nodes).length === 0 ? "" : `: ${describeScope(operation) ?? "nothing to do"}`;
@@ -42,17 +43,13 @@ export function renderTerminalOperation(operation: OperationPlanView, options: T
   ]);
 }
 
-function orderTable({ nodes }: OperationPlanView, options: TerminalOptions): string {
-  let number = 0;
-  const rows = nodes.map(({ name, role, summary, disruptive, unchanged }): readonly Cell[] => {
-    if (!unchanged) number += 1;
-    return [
-      { text: unchanged ? "–" : String(number) },
-      { text: logText(name) },
-      { text: roleText(role) },
-      { text: logLine(summary), color: unchanged ? "dim" : disruptive ? "yellow" : undefined },
-    ];
-  });
+function orderTable(operation: OperationPlanView, options: TerminalOptions): string {
+  const rows = orderRows(operation).map(({ position, name, role, summary, style }) => [
+    { text: position },
+    { text: logText(name) },
+    { text: role },
+    { text: logLine(summary), color: style.color },
+  ]);
   return alignColumns(rows, options);
 }
 
@@ -70,7 +67,11 @@ const repeated: ReadonlySet<string> = new Set([
   "version_kept",
 ]);
 
-/** @param extras lines to print below the nodes, such as the snapshot's path */
+/**
+ * Renders how the operation ended, and how to resume it.
+ *
+ * @param extras lines to print below the nodes, such as the snapshot's path
+ */
 export function renderTerminalResult(
   progress: Safe<OperationProgress>,
   extras: { readonly lines: readonly string[] },
@@ -86,10 +87,13 @@ export function renderTerminalResult(
     ...terminalFindings(shown, options),
     ...nodes.map((node) => (node.reason?.hint === reason?.hint ? "" : nodeHint(node, options))),
     extras.lines.map(logText).join("\n"),
-    canResume(progress)
-      ? `Run ${resumesByRerun(progress) ? "the command again" : "`talos-chatops continue`"} to resume.`
-      : "",
+    resumeText(progress),
   ]);
+}
+
+function resumeText(progress: Safe<OperationProgress>): string {
+  if (!canResume(progress)) return "";
+  return resumesByRerun(progress) ? "Run the command again to resume." : "Run `talos-chatops continue` to resume.";
 }
 
 const states: Readonly<Record<OperationState, Cell>> = {
@@ -141,5 +145,3 @@ function hintText(text: string, options: TerminalOptions): string {
 function nodeHint({ name, reason }: Safe<NodeProgress>, options: TerminalOptions): string {
   return reason?.hint === undefined ? "" : hintText(logLine(`${name}: ${reason.hint}`), options);
 }
-
-/** Whether the operation ended with work left. */

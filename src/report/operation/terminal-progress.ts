@@ -1,9 +1,10 @@
 /** The live view of an operation. It is redrawn in place, so no line may be wider than the terminal. */
 
-import type { NodeProgress, NodeState, OperationProgress, StepProgress } from "../../operations/state/operation.ts";
+import type { NodeProgress, OperationProgress, StepProgress } from "../../operations/state/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { durationText, logText } from "../text/plain-text.ts";
-import { alignColumns, type Cell, logLine, paint, type TerminalOptions } from "../text/terminal.ts";
+import { alignColumns, logLine, paint, type TerminalOptions } from "../text/terminal.ts";
+import { nodeStates } from "./operation-rows.ts";
 import { totalMs } from "./progress-events.ts";
 import { stageCells } from "./render-stages.ts";
 
@@ -16,7 +17,7 @@ export interface LiveViewOptions extends TerminalOptions {
 type Node = Safe<NodeProgress>;
 type Step = Safe<StepProgress>;
 
-/** At most `height` lines. Nodes that don't fit are counted. */
+/** Draws the live view in at most `height` lines. Nodes that don't fit are counted. */
 export function terminalProgress(progress: Safe<OperationProgress>, options: LiveViewOptions): readonly string[] {
   const { command, cluster, startedAt, nodes, steps } = progress;
   const title = `${logText(command)} on ${logText(cluster)} · ${durationText(options.now - startedAt)}`;
@@ -47,13 +48,13 @@ function stageLines(progress: Safe<OperationProgress>, options: LiveViewOptions)
 /** Prefers failed and running nodes, then the next ones, then the most recently finished. */
 function chooseLines(nodes: readonly Node[], room: number): readonly (Node | string)[] {
   if (nodes.length <= room) return nodes;
-  const rank = ({ state }: Node) => (state === "running" || state === "failed" ? 0 : state === "waiting" ? 1 : 2);
-  const order = nodes.map((node, index) => ({ node, index }));
-  const chosen = order
-    .toSorted((a, b) => rank(a.node) - rank(b.node) || (rank(a.node) === 2 ? b.index - a.index : a.index - b.index))
-    .slice(0, room - 1)
-    .toSorted((a, b) => a.index - b.index)
-    .map(({ node }) => node);
+
+  const active = nodes.filter(({ state }) => state === "running" || state === "failed");
+  const waiting = nodes.filter(({ state }) => state === "waiting");
+  const finished = nodes.filter((node) => !active.includes(node) && !waiting.includes(node));
+  const preferred = [...active, ...waiting, ...finished.toReversed()].slice(0, room - 1);
+  const chosen = nodes.filter((node) => preferred.includes(node));
+
   const hidden = nodes.filter((node) => !chosen.includes(node));
   const counts = (["done", "unchanged", "waiting"] as const)
     .map((state) => [state, hidden.filter((node) => node.state === state).length] as const)
@@ -61,17 +62,6 @@ function chooseLines(nodes: readonly Node[], room: number): readonly (Node | str
     .map(([state, count]) => `${count} ${nodeStates[state].text}`);
   return [...chosen, `  … and ${hidden.length} more: ${counts.join(", ")}`];
 }
-
-export const nodeStates: Readonly<Record<NodeState, Cell & { readonly sign: string }>> = {
-  waiting: { sign: "·", text: "waiting", color: "dim" },
-  running: { sign: "▸", text: "running", color: "cyan" },
-  done: { sign: "✓", text: "done", color: "green" },
-  unchanged: { sign: "✓", text: "nothing to do", color: "green" },
-  failed: { sign: "✗", text: "failed", color: "red" },
-  "not-started": { sign: "·", text: "not started", color: "yellow" },
-  "partly-done": { sign: "◐", text: "partly done", color: "yellow" },
-  "handed-over": { sign: "→", text: "handed over", color: "yellow" },
-};
 
 function nodeLine(node: Node, width: number, options: LiveViewOptions): string {
   const { sign, text, color } = nodeStates[node.state];

@@ -33,7 +33,7 @@ export interface CheckRunOutput {
 /** GitHub accepts 50 per request, one request per second. The limit keeps the run short. */
 const maxAnnotations = 250;
 
-/** The plan as a check run, with an annotation on each template line that causes a change. */
+/** Renders the plan as a check run, with an annotation on each template line that causes a change. */
 export function checkRunOutput(plan: SafePlan, context: ReportContext): CheckRunOutput {
   const annotations = [...problemAnnotations(plan), ...noteAnnotations(plan), ...changeAnnotations(plan)];
   const surplus = annotations.length - maxAnnotations;

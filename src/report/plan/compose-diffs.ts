@@ -14,7 +14,7 @@ import { cutText, plural, visibleText } from "../text/plain-text.ts";
 import { formatSources, linkSources, sourceLines } from "./source-lines.ts";
 import { nameNodes } from "./summarize-plan.ts";
 
-/** One collapsible diff for each group of nodes with the same changes. */
+/** Writes one collapsible diff for each group of nodes with the same changes. */
 export function composeDiffs(plan: SafePlan, context: ReportContext): readonly Piece[] {
   const groups = groupChanges(plan);
   let shown = 0;
@@ -92,7 +92,8 @@ function wrapLine({ sign, text }: HunkLine): readonly string[] {
 }
 
 function hunkHeader(hunk: Hunk, kind: DocumentHunks["kind"]): string {
-  const place = hunk.breadcrumb === "" ? (kind === "changed" ? "top level" : "whole document") : hunk.breadcrumb;
+  const root = kind === "changed" ? "top level" : "whole document";
+  const place = hunk.breadcrumb || root;
   const sources = formatSources(sourceLines(hunk.changes));
   const source = sources === "" ? "" : ` ${sources}`;
   return cutText(visibleText(`${place} @@${source}`).replaceAll("\n", " "), 300);

@@ -43,6 +43,7 @@ const behindText =
   "⛔ **This branch is behind the default branch, and lacks its config changes.** Update the branch to get a plan that can be approved.";
 const pendingText = "Unless earlier merges have approved the pending changes, the sync asks for approval first.";
 
+/** Says what a sync of the pull request would do, and how it starts. */
 export function composeForecast(forecast: Safe<SyncForecast>, { hasPending, isBehind }: BranchState): Piece {
   if (isBehind) return paragraph(behindText, "the forecast");
 
@@ -63,7 +64,7 @@ export function composeForecast(forecast: Safe<SyncForecast>, { hasPending, isBe
   return paragraph(`${line.join(" ")}\n\n${nextText(forecast)}`, "the forecast");
 }
 
-/** One line for each finding. The pods are collapsed, because most nodes have some with an emptyDir. */
+/** Writes one line for each finding. The pods are collapsed, because most nodes have some with an emptyDir. */
 export function composeLosses(losses: readonly Safe<GateFinding>[] = []): readonly Piece[] {
   return losses.map(({ message, evidence }) => {
     const pods = bulletList(evidence.map(escapeMarkdown));

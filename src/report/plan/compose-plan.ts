@@ -1,66 +1,51 @@
 /** The Markdown above a plan's diffs: the node table, problems, notes, reboots and upgrades. */
+
 import type { SafeImage, SafeNodeDiff, SafePlan, SafeText } from "../../redaction/redacted.ts";
-import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
+import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { alertBlock, paragraph, type ReportContext, tablePieces } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";
-import { plural, roleText, shortList } from "../text/plain-text.ts";
+import { plural, shortList } from "../text/plain-text.ts";
+import type { ImageChange, NodeRow } from "./node-rows.ts";
+import { nodeRows } from "./node-rows.ts";
 import { linkSource } from "./source-lines.ts";
-import {
-  collectNotes,
-  countChanges,
-  groupNodes,
-  nameNodes,
-  needsReboot,
-  needsUpgrade,
-  rebootCause,
-  type SharedNote,
-} from "./summarize-plan.ts";
+import { collectNotes, groupNodes, nameNodes, needsReboot, needsUpgrade, type SharedNote } from "./summarize-plan.ts";
 
-/** @param pending the collapsed part of the plan. Its reboots are named here too. */
+/**
+ * Writes the node table. An offline plan knows no reboots or images.
+ *
+ * @param pending the collapsed part of the plan. Its reboots are named here too.
+ */
 export function composeTable(plan: SafePlan, pending?: SafePlan): readonly Piece[] {
   const columns = plan.mode === "offline" ? 3 : 5;
-  const rows = plan.nodes.map((node) => nodeCells(node, pending).slice(0, columns));
+  const rows = nodeRows(plan, pending).map((row) => nodeCells(row).slice(0, columns));
   return tablePieces(["Node", "Role", "Config", "Reboot", "Image"].slice(0, columns), rows);
 }
 
-function nodeCells(node: SafeNodeDiff, pending: SafePlan | undefined): readonly string[] {
-  const role = "role" in node ? roleText(node.role) : "–";
-  const image = "image" in node && node.image ? imageCell(node.image) : "–";
-  return [codeSpan(node.name), role, stateCell(node), rebootCell(node, pending), image];
+function nodeCells(row: NodeRow): readonly string[] {
+  const { name, role = "–", config, isChanged, image } = row;
+  const state = isChanged ? bold(config.text) : config.text;
+  return [codeSpan(name), role, `${config.icon} ${state}`, rebootCell(row), imageCell(image)];
 }
 
-function stateCell(node: SafeNodeDiff): string {
-  switch (node.kind) {
-    case "unchanged":
-      return "🟢 unchanged";
-    case "changed":
-      return `🟡 **${plural(countChanges(node), "change")}**`;
-    case "unreachable":
-      return `⚪ ${node.reason}`;
-    case "invalid":
-      return "🔴 invalid";
-    case "withheld":
-      return `⚫ ${plural(node.changes, "change")}, withheld`;
-    default:
-      return node satisfies never;
-  }
+const rebootCauses = { upgrade: "to upgrade", config: "after a drain", pending: "for pending changes" } as const;
+
+function rebootCell({ reboot, isChanged }: NodeRow): string {
+  if (reboot !== undefined) return `**yes**, ${rebootCauses[reboot]}`;
+  return isChanged ? "no" : "–";
 }
 
-function rebootCell(node: SafeNodeDiff, pending: SafePlan | undefined): string {
-  const cause = rebootCause(node);
-  if (cause !== undefined) return cause === "upgrade" ? "**yes**, to upgrade" : "**yes**, after a drain";
-  if (pending?.nodes.some((other) => other.name === node.name && rebootCause(other)))
-    return "**yes**, for pending changes";
-  return node.kind === "changed" ? "no" : "–";
-}
+function imageCell(image: ImageChange | undefined): string {
+  if (image === undefined) return "–";
 
-function imageCell({ liveVersion, desiredVersion, upgrade }: SafeImage): string {
+  const { liveVersion, newVersion, changesSchematic } = image;
   const live = codeSpan(liveVersion);
-  if (upgrade === "none") return live;
-  if (upgrade === "schematic") return `${live}, **different schematic**`;
-  return `${live} → **${codeSpan(desiredVersion ?? "unknown")}${upgrade === "version" ? "" : ", different schematic"}**`;
+  if (newVersion === undefined) return changesSchematic ? `${live}, **different schematic**` : live;
+
+  const schematic = changesSchematic ? ", different schematic" : "";
+  return `${live} → **${codeSpan(newVersion)}${schematic}**`;
 }
 
+/** Writes the sections below the node table: problems, notes, reboots and upgrades. */
 export function composeRemarks(plan: SafePlan, context: ReportContext): readonly Piece[] {
   const offline = "Compared offline, head against base. No node was contacted and no secret was read.";
   const problems = groupNodes(plan.nodes, (node) => problemText(node, plan, context)).map(({ kind, names, text }) =>

@@ -24,6 +24,7 @@ export interface CommentContext extends ReportContext, ReviewContext {
   readonly maxParts?: number;
 }
 
+/** Renders the plan for a pull request, in one or more comments. */
 export function renderComment(plan: SafePlan, context: CommentContext): readonly string[] {
   const { maxParts = commentLimits.maxParts, runUrl, forecast } = context;
   const layout = { ...commentLimits, maxParts, fullText: link("the job summary", runUrl) };
@@ -34,11 +35,13 @@ export function renderComment(plan: SafePlan, context: CommentContext): readonly
   return renderPages(plan, { ...context, forecast: { ...forecast, onMerge: "ask" } }, layout);
 }
 
+/** Renders the plan for the job summary, which has more room than a comment. */
 export function renderSummary(plan: SafePlan, context: CommentContext): string {
   const fullText = "the output of `talos-chatops diff`";
   return renderPages(plan, context, { ...summaryLimits, fullText }).join("");
 }
 
+/** Renders the body of the issue that reports drift. */
 export function renderDriftIssue(plan: SafePlan, context: ReportContext): string {
   return [
     "The nodes differ from the default branch. Lines with `-` are live, and lines with `+` are in Git.",
@@ -77,6 +80,7 @@ function collapsePending(pieces: readonly Piece[], pending: SafePlan): readonly 
   return pieces.map((piece) => ({ ...piece, wrappers: [details, ...piece.wrappers] }));
 }
 
+/** Names the plan's revision, command and digest in small print. */
 export function composeFooter({ revision, command, digest }: SafePlan, context: ReportContext): string {
   const facts = [`command ${codeSpan(command)}`, `digest ${codeSpan(digest.slice(0, 12))}`];
   return footerLine([`Revision ${linkRevision(revision, context)}`, ...facts], context);

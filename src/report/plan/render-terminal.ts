@@ -2,7 +2,7 @@ import { formatDocumentId } from "../../config/tree/machine-config.ts";
 import type { SafeImage, SafeNodeDiff, SafePlan, SafeText } from "../../redaction/redacted.ts";
 import { formatLocation } from "../../shared/errors.ts";
 import { type ChangeGroup, groupChanges, type HunkLine } from "../changes/group-changes.ts";
-import { logText, plural, roleText } from "../text/plain-text.ts";
+import { logText, plural } from "../text/plain-text.ts";
 import {
   alignColumns,
   type Cell,
@@ -15,26 +15,19 @@ import {
   type TerminalOptions,
   wrapText,
 } from "../text/terminal.ts";
+import type { ImageChange, NodeRow } from "./node-rows.ts";
+import { nodeRows } from "./node-rows.ts";
 import { formatSources, sourceLines } from "./source-lines.ts";
-import {
-  collectNotes,
-  countChanges,
-  groupNodes,
-  nameNodes,
-  needsReboot,
-  needsUpgrade,
-  rebootCause,
-  summarizePlan,
-} from "./summarize-plan.ts";
+import { collectNotes, groupNodes, nameNodes, needsReboot, needsUpgrade, summarizePlan } from "./summarize-plan.ts";
 
-/** The plan for a terminal or a log, with diffs in Git's format. */
+/** Renders the plan for a terminal or a log, with diffs in Git's format. */
 export function renderTerminal(plan: SafePlan, options: TerminalOptions): string {
   const title = paint(`${logText(plan.cluster)}: ${summarizePlan(plan).headline}`, "bold", options);
-  const table = alignColumns(plan.nodes.map(nodeCells), options);
+  const table = alignColumns(nodeRows(plan).map(nodeCells), options);
   return joinSections([title, table, ...terminalChanges(plan, options), paint(footerText(plan), "dim", options)]);
 }
 
-/** The sections below the node table. */
+/** Renders the sections below the node table. */
 export function terminalChanges(plan: SafePlan, options: TerminalOptions): readonly string[] {
   const section = ({ names, text }: { names: SafeText[]; text: string }, color?: Color) => {
     const [first, ...rest] = text.split("\n");
@@ -49,36 +42,20 @@ export function terminalChanges(plan: SafePlan, options: TerminalOptions): reado
   ];
 }
 
-function nodeCells(node: SafeNodeDiff): readonly Cell[] {
+function nodeCells({ name, role = "", config, reboot, image }: NodeRow): readonly Cell[] {
   return [
-    { text: logText(node.name) },
-    { text: "role" in node ? roleText(node.role) : "" },
-    stateCell(node),
-    rebootCause(node) ? { text: "drain and reboot", color: "yellow" } : { text: "" },
-    { text: "image" in node && node.image ? imageText(node.image) : "" },
+    { text: logText(name) },
+    { text: role },
+    config,
+    reboot ? { text: "drain and reboot", color: "yellow" } : { text: "" },
+    { text: image ? imageText(image) : "" },
   ];
 }
 
-function stateCell(node: SafeNodeDiff): Cell {
-  switch (node.kind) {
-    case "unchanged":
-      return { text: "unchanged", color: "green" };
-    case "changed":
-      return { text: plural(countChanges(node), "change"), color: "yellow" };
-    case "unreachable":
-      return { text: node.reason, color: "red" };
-    case "invalid":
-      return { text: "invalid", color: "red" };
-    case "withheld":
-      return { text: `${plural(node.changes, "change")}, withheld`, color: "red" };
-    default:
-      return node satisfies never;
-  }
-}
-
-function imageText({ liveVersion, desiredVersion, upgrade }: SafeImage): string {
-  const version = upgrade.includes("version") ? ` → ${desiredVersion ?? "unknown"}` : "";
-  return logText(`${liveVersion}${version}${upgrade.includes("schematic") ? ", different schematic" : ""}`);
+function imageText({ liveVersion, newVersion, changesSchematic }: ImageChange): string {
+  const version = newVersion === undefined ? "" : ` → ${newVersion}`;
+  const schematic = changesSchematic ? ", different schematic" : "";
+  return logText(`${liveVersion}${version}${schematic}`);
 }
 
 function problemText(node: SafeNodeDiff, options: TerminalOptions): string {
@@ -140,6 +117,7 @@ function hunkLine({ sign, text }: HunkLine, options: TerminalOptions): string {
   return paint(line, sign === "+" ? "green" : "red", options);
 }
 
+/** Names the plan's revision and digest, both shortened. */
 export function footerText(plan: SafePlan): string {
   const revision = plan.revision.replace(/^([0-9a-f]{7})[0-9a-f]{33,57}/, "$1");
   const mode = plan.mode === "offline" ? " · offline: head against base" : "";

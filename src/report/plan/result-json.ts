@@ -4,7 +4,7 @@ import type { SafeImage, SafeLocation, SafeNodeDiff, SafeNote, SafePlan } from "
 import type { Note } from "../../shared/errors.ts";
 
 /** The plan as JSON. Renaming a field or a code requires a new `version`. */
-export interface PlanResult {
+export interface PlanJson {
   readonly version: 1;
   readonly kind: "plan";
   readonly cluster: string;
@@ -23,18 +23,18 @@ export interface PlanResult {
 export interface NodeResult {
   readonly name: string;
   readonly state: SafeNodeDiff["kind"];
-  readonly role?: string;
-  readonly address?: string;
+  readonly role?: string | undefined;
+  readonly address?: string | undefined;
   /** Why the node is unreachable or invalid. */
-  readonly reasonCode?: string;
-  readonly message?: string;
-  readonly hint?: string;
-  readonly location?: SafeLocation;
+  readonly reasonCode?: string | undefined;
+  readonly message?: string | undefined;
+  readonly hint?: string | undefined;
+  readonly location?: SafeLocation | undefined;
   readonly changes: readonly ChangeResult[];
   /** Includes changes that couldn't be redacted. */
   readonly changeCount: number;
-  readonly reboot?: { readonly kind: string; readonly paths: readonly string[] };
-  readonly image?: SafeImage;
+  readonly reboot?: { readonly kind: string; readonly paths: readonly string[] } | undefined;
+  readonly image?: SafeImage | undefined;
   readonly notes: readonly Note[];
 }
 
@@ -42,10 +42,11 @@ export interface ChangeResult {
   readonly kind: "added" | "removed" | "changed";
   readonly document: string;
   readonly path: string;
-  readonly location?: SafeLocation;
+  readonly location?: SafeLocation | undefined;
 }
 
-export function resultJson(plan: SafePlan): PlanResult {
+/** Builds the JSON of a plan. It has the paths of the changes, but not their values. */
+export function resultJson(plan: SafePlan): PlanJson {
   const { cluster, revision, command, mode, digest } = plan;
   const nodes = plan.nodes.map(nodeResult);
   return {
@@ -66,19 +67,26 @@ export function resultJson(plan: SafePlan): PlanResult {
 }
 
 function nodeResult(node: SafeNodeDiff): NodeResult {
+  const identified = "role" in node ? node : undefined;
   const changes = node.kind === "changed" ? changeResults(node) : [];
   return {
     name: node.name,
     state: node.kind,
     notes: node.notes.map(noteResult),
-    ...("role" in node && { role: node.role, address: node.address }),
+    role: identified?.role,
+    address: identified?.address,
     changes,
     changeCount: node.kind === "withheld" ? node.changes : changes.length,
-    ...(node.kind === "changed" && { reboot: node.reboot }),
-    ...("image" in node && node.image && { image: node.image }),
-    ...(node.kind === "unreachable" && { reasonCode: node.reason, ...problemOf(node) }),
-    ...(node.kind === "invalid" && { reasonCode: node.code, ...problemOf(node) }),
+    reboot: node.kind === "changed" ? node.reboot : undefined,
+    image: "image" in node ? node.image : undefined,
+    ...failureOf(node),
   };
+}
+
+function failureOf(node: SafeNodeDiff) {
+  if (node.kind === "unreachable") return { reasonCode: node.reason, ...problemOf(node) };
+  if (node.kind === "invalid") return { reasonCode: node.code, ...problemOf(node) };
+  return {};
 }
 
 function changeResults(node: Extract<SafeNodeDiff, { kind: "changed" }>): readonly ChangeResult[] {
@@ -87,7 +95,7 @@ function changeResults(node: Extract<SafeNodeDiff, { kind: "changed" }>): readon
       kind,
       document: formatDocumentId(document.id),
       path: formatPath(path),
-      ...(origin && { location: origin }),
+      location: origin,
     })),
   );
 }
@@ -97,5 +105,5 @@ function noteResult(note: SafeNote): Note {
 }
 
 function problemOf({ message, hint, location }: Pick<SafeNote, "message" | "hint" | "location">) {
-  return { message, ...(hint !== undefined && { hint }), ...(location && { location }) };
+  return { message, hint, location };
 }

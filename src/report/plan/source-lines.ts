@@ -10,7 +10,7 @@ export interface SourceLines {
   readonly to?: number;
 }
 
-/** The template lines that caused the changes. */
+/** Finds the template lines that caused the changes. */
 export function sourceLines(changes: readonly SafeChange[]): readonly SourceLines[] {
   const origins = changes.flatMap((change) => change.origin ?? []);
   const byFile = Map.groupBy(origins, (origin) => origin.file);
@@ -38,7 +38,7 @@ function formatLines({ from, to }: SourceLines): string {
 
 const maxRanges = 4;
 
-/** `talos/machineconfig.yaml.j2:16,22-24`. An ellipsis replaces further lines and files. */
+/** Formats source lines as `talos/machineconfig.yaml.j2:16,22-24`. An ellipsis replaces further lines and files. */
 export function formatSources(sources: readonly SourceLines[]): string {
   const [first] = sources;
   if (first === undefined) return "";
@@ -48,7 +48,7 @@ export function formatSources(sources: readonly SourceLines[]): string {
   return `${first.file}${lines === "" ? "" : `:${lines}`}${more}`;
 }
 
-/** `file:line`, linked to that line at the plan's commit. */
+/** Writes `file:line`, linked to that line at the plan's commit. */
 export function linkSource(location: SafeLocation, plan: SafePlan, context: ReportContext): string {
   const { file, line } = location;
   const label = codeSpan(line === undefined ? file : `${file}:${line}`);

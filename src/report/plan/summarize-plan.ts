@@ -16,6 +16,7 @@ export interface PlanSummary {
   readonly headline: string;
 }
 
+/** Counts the nodes by their result, and writes the headline. */
 export function summarizePlan(plan: SafePlan): PlanSummary {
   const count = (matches: (node: SafeNodeDiff) => boolean) => plan.nodes.filter(matches).length;
   const counts = {
@@ -30,15 +31,17 @@ export function summarizePlan(plan: SafePlan): PlanSummary {
   return { ...counts, headline: headline(counts) };
 }
 
-/** Its config can't be built, or Talos would refuse it. */
+/** Checks whether the node's config can't be built, or Talos would refuse it. */
 export function isInvalid(node: SafeNodeDiff): boolean {
   return node.kind === "invalid" || (node.kind === "changed" && node.notes.some(isRefusedByTalos));
 }
 
+/** Checks whether the node's Talos has to be upgraded, or a staged upgrade discarded. */
 export function needsUpgrade(node: SafeNodeDiff): node is SafeNodeDiff & { readonly image: SafeImage } {
   return "image" in node && node.image !== undefined && node.image.upgrade !== "none";
 }
 
+/** Checks whether the node's config or image differs from the repository. */
 export function differs(node: SafeNodeDiff): boolean {
   return node.kind === "changed" || needsUpgrade(node);
 }
@@ -57,10 +60,12 @@ function headline(counts: Omit<PlanSummary, "headline">): string {
   return parts.join(", ");
 }
 
+/** Counts the changes in all documents of a node. */
 export function countChanges(node: Extract<SafeNodeDiff, { kind: "changed" }>): number {
   return node.documents.reduce((sum, document) => sum + document.changes.length, 0);
 }
 
+/** Checks whether the node's config changes need a reboot. An upgrade doesn't count. */
 export function needsReboot(node: SafeNodeDiff): node is Extract<SafeNodeDiff, { kind: "changed" }> {
   return node.kind === "changed" && node.reboot.kind !== "none";
 }
@@ -73,7 +78,7 @@ export interface SharedNote {
 
 const severities = ["error", "warning", "info"] as const;
 
-/** All notes, most severe first. A note that several nodes share appears once. */
+/** Collects all notes, most severe first. A note that several nodes share appears once. */
 export function collectNotes(plan: SafePlan): readonly SharedNote[] {
   const shared = new Map<string, { note: SafeNote; nodes: SafeText[] }>();
   const add = (note: SafeNote, node?: SafeText) => {
@@ -104,7 +109,11 @@ export interface NodeNames {
 const maxNames = 6;
 const maxExceptions = 3;
 
-/** @param write escapes a name for the output format */
+/**
+ * Names some of the plan's nodes as briefly as possible.
+ *
+ * @param write escapes a name for the output format
+ */
 export function nameNodes(
   nodes: readonly SafeText[],
   plan: SafePlan,

@@ -8,12 +8,14 @@ import { safeLink, tableText } from "../text/markdown.ts";
 import { reasonText } from "./reason-text.ts";
 import { isUnderway, nameAll, nextStep, type RequestState, runnerOf } from "./request-state.ts";
 
+/** Writes the summary of a request's check run: its steps so far, and what to do next. */
 export function composeSummary(state: RequestState): string {
   const table = tableText(["", "Step", "Details"], [...stepRows(state), endRow(state)]);
   const next = nextStep(state);
   return [lead(state.record), table, ...(next === undefined ? [] : [`**Next:** ${next}`])].join("\n\n");
 }
 
+/** Writes the first line about a request, with its command and commit. */
 export function lead({ command, cluster, headSha }: RequestRecord): string {
   const where = cluster === undefined ? "" : ` on ${codeSpan(cluster)}`;
   return `${codeSpan(`/talos ${command}`)}${where}, at ${codeSpan(headSha.slice(0, 7))}.`;
@@ -31,10 +33,10 @@ function stepRows(state: RequestState): readonly Row[] {
   const current = steps.indexOf(currentStep(state));
   const shown = record.risk === "read" ? steps.slice(0, 3) : steps;
   return shown.flatMap((step, index): readonly Row[] => {
-    if (progress.kind === "ended" && index > current) return [];
-    const mark = index < current ? marks.done : index > current ? marks.later : currentMark(state);
     const name = step === "plan" && record.risk === "read" ? "answer" : step;
-    return [[mark, name, index > current ? "" : stepTexts[step](state, index === current)]];
+    if (index < current) return [[marks.done, name, stepTexts[step](state, false)]];
+    if (index === current) return [[currentMark(state), name, stepTexts[step](state, true)]];
+    return progress.kind === "ended" ? [] : [[marks.later, name, ""]];
   });
 }
 

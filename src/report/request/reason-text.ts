@@ -174,7 +174,7 @@ const byCode = new Map<string, ReasonText>([
   ...Object.entries(reasons),
 ]);
 
-/** A newer action can report a code that this bot doesn't know. */
+/** Explains a reason code, and names the next step. A newer action can report a code that this bot doesn't know. */
 export function reasonText(code: string | undefined): ReasonText {
   if (code === undefined) return { text: "the run reported no reason", next: log };
   return byCode.get(code) ?? { text: `reason ${code}`, next: log };

@@ -13,14 +13,14 @@ export interface RequestState {
   readonly progress: RequestProgress;
 }
 
-/** Whether the request was approved or started before this run. */
+/** Checks whether the request was approved or started before this run. */
 export function isUnderway({ run, approval }: RequestSnapshot): boolean {
   return approval?.decision === "approved" || (run?.kind === "found" && run.isHandover);
 }
 
 const maxNames = 6;
 
-/** `bob, carol or acme/infra`. `write` escapes each name. */
+/** Joins names: `bob, carol or acme/infra`. `write` escapes each name. */
 export function nameAll(names: readonly string[], write: (name: string) => string = (name) => name): string {
   const shown = names.slice(0, maxNames).map(write);
   const more = names.length - shown.length;
@@ -29,7 +29,7 @@ export function nameAll(names: readonly string[], write: (name: string) => strin
   return all.length > 1 ? `${all.slice(0, -1).join(", ")} or ${last}` : last;
 }
 
-/** `a runner with label talos`. `write` escapes each label. */
+/** Describes a runner: `a runner with label talos`. `write` escapes each label. */
 export function runnerOf(
   { run }: RequestSnapshot,
   phase: "plan" | "operate",
@@ -40,7 +40,7 @@ export function runnerOf(
   return `a runner with ${labels.length === 1 ? "label" : "labels"} ${labels.slice(0, maxNames).map(write).join(", ")}`;
 }
 
-/** What the reader can do now, as Markdown. */
+/** Says what the reader can do now, as Markdown. */
 export function nextStep({ record, snapshot, progress }: RequestState): string | undefined {
   const run = safeLink("the workflow run", snapshot.run?.url);
   switch (progress.kind) {

@@ -20,7 +20,11 @@ export interface RequestView {
   readonly reaction: "eyes" | "rocket" | "+1" | "-1";
 }
 
-/** Deterministic, so that the bot can compare two views to detect a change. */
+/**
+ * Decides what the check run and the reaction of a request show.
+ *
+ * Deterministic, so that the bot can compare two views to detect a change.
+ */
 export function viewRequest(record: RequestRecord, snapshot: RequestSnapshot): RequestView {
   const progress = requestProgress(record, snapshot);
   const state: RequestState = { record, snapshot, progress };

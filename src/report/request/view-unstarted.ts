@@ -41,7 +41,11 @@ const words: Readonly<Record<UnstartedReason, Words>> = {
   },
 };
 
-/** @param cause why the workflow could not be started */
+/**
+ * Decides what is shown for a request that got no run.
+ *
+ * @param cause why the workflow could not be started
+ */
 export function viewUnstarted(record: RequestRecord, reason: UnstartedReason, cause?: UserError): RequestView {
   const { conclusion, title, text, next } = words[reason];
   const what = cause === undefined ? text : `${escapeMarkdown(`${cause.message}.`)} ${text}`;

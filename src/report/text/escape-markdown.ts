@@ -4,7 +4,7 @@ import { cutText, singleLine, visibleText } from "./plain-text.ts";
 /** URLs and secret references are shown as code, so that an attacker can't place a link. */
 const address = /[a-z][a-z0-9+.-]{1,20}:\/\/[^\s<>"'`|]+|\bwww\.[^\s<>"'`|]+/gi;
 
-/** One line of prose without markup, HTML, mentions, issue references or links. */
+/** Turns text into one line of prose without markup, HTML, mentions, issue references or links. */
 export function escapeMarkdown(text: string): string {
   const line = visibleLine(text, 2_000);
   let result = "";
@@ -41,15 +41,17 @@ function visibleLine(text: string, maxLength = 500): string {
   return singleLine(visibleText(cutText(text, maxLength)));
 }
 
-/** For `<summary>` and `<code>`, where Markdown escapes don't work. */
+/** Escapes text for `<summary>` and `<code>`, where Markdown escapes don't work. */
 export function htmlText(text: string): string {
   return escapeHtml(visibleLine(text)).replaceAll('"', "&quot;");
 }
 
+/** Escapes the text and makes it bold. */
 export function bold(text: string): string {
   return `**${escapeMarkdown(text)}**`;
 }
 
+/** Shows untrusted text as inline code, on one line. */
 export function codeSpan(text: string): string {
   const line = visibleLine(text);
   if (line === "") return "";
@@ -58,7 +60,7 @@ export function codeSpan(text: string): string {
   return `${ticks}${space}${line}${space}${ticks}`;
 }
 
-/** Enough backticks that nothing in the text can close them. */
+/** Returns enough backticks that nothing in the text can close them. */
 export function backticksAround(text: string, minimum: number): string {
   const runs: readonly string[] = text.match(/`+/g) ?? [];
   return "`".repeat(runs.reduce((count, run) => Math.max(count, run.length + 1), minimum));
@@ -67,7 +69,7 @@ export function backticksAround(text: string, minimum: number): string {
 /** Our own hints are shorter. */
 const maxHintLength = 1_000;
 
-/** Like `escapeMarkdown`, but text in backticks stays code. */
+/** Escapes a hint like `escapeMarkdown`, but text in backticks stays code. */
 export function hintText(hint: string): string {
   if (hint.length > maxHintLength) return escapeMarkdown(hint);
   return hint

@@ -9,6 +9,7 @@ export interface ReportContext {
   readonly runUrl?: string;
 }
 
+/** Makes a piece from finished Markdown. `name` is what the reader is told if it has to be omitted. */
 export function paragraph(text: string, name: string): Piece {
   return { wrappers: [], text: `${text}\n\n`, name };
 }
@@ -22,16 +23,18 @@ export function alertBlock(
   return lines.map((line) => `> ${line}`.trimEnd()).join("\n");
 }
 
+/** Joins items that are already escaped into a list. */
 export function bulletList(items: readonly string[]): string {
   return items.map((item) => `- ${item}`).join("\n");
 }
 
+/** Puts text in a fence that the text can't close. */
 export function codeBlock(text: string, language = ""): string {
   const { open, close } = codeFence(text, language);
   return `${open}${text}\n${close.trimEnd()}`;
 }
 
-/** For a code block that can continue in the next comment. */
+/** Creates the fence for a code block that can continue in the next comment. */
 export function codeFence(text: string, language: string): Wrapper {
   const ticks = backticksAround(text, 3);
   return { open: `${ticks}${language}\n`, close: `${ticks}\n\n` };
@@ -39,13 +42,14 @@ export function codeFence(text: string, language: string): Wrapper {
 
 type Row = readonly string[];
 
+/** Writes a table from cells that are already escaped. */
 export function tableText(header: Row, rows: readonly Row[]): string {
   return [`${rowText(header).replaceAll("  ", " ")}\n|${"---|".repeat(header.length)}`, ...rows.map(rowText)].join(
     "\n",
   );
 }
 
-/** A table that can continue in the next comment. */
+/** Writes a table that can continue in the next comment. */
 export function tablePieces(header: Row, rows: readonly Row[]): readonly Piece[] {
   const wrappers = [{ open: `${tableText(header, [])}\n`, close: "\n" }];
   return rows.map((row) => ({ wrappers, text: `${rowText(row)}\n`, name: "table rows" }));
@@ -56,30 +60,35 @@ function rowText(cells: Row): string {
   return `| ${cells.map((cell) => cell.replace(/\\?\|/g, "\\|")).join(" | ")} |`;
 }
 
+/** Shows the commands to comment next, ready to copy. */
 export function suggestCommands(commands: readonly string[]): readonly Piece[] {
   if (commands.length === 0) return [];
   return [paragraph(`Next, post a new comment:\n\n${codeBlock(commands.join("\n"))}`, "the next commands")];
 }
 
+/** Joins facts into a line of small print. */
 export function footerLine(facts: readonly string[], { runUrl }: ReportContext): string {
   const all = runUrl === undefined ? facts : [...facts, link("workflow run", runUrl)];
   return all.length === 0 ? "" : `<sub>${all.join(" · ")}</sub>\n`;
 }
 
+/** Links the label to a trusted URL, if there is one. */
 export function link(label: string, url: string | undefined): string {
   return url === undefined ? label : `[${label}](${url})`;
 }
 
+/** Shortens a commit's hash, and links to the commit. */
 export function linkRevision(revision: string, { repositoryUrl }: ReportContext): string {
   if (!isCommit(revision)) return codeSpan(revision);
   return link(codeSpan(revision.slice(0, 7)), repositoryUrl && `${repositoryUrl}/commit/${revision}`);
 }
 
+/** Checks whether the revision is a full SHA-1 or SHA-256 hash. */
 export function isCommit(revision: string): boolean {
   return /^[0-9a-f]{40}([0-9a-f]{24})?$/.test(revision);
 }
 
-/** For untrusted URLs: links only to a plain web address. */
+/** Links the label to an untrusted URL, but only if that is a plain web address. */
 export function safeLink(label: string, url: string | undefined): string {
   return url !== undefined && /^https?:\/\/[\w.:-]+(\/[\w.~%+@-]+)*\/?(#[\w-]+)?$/.test(url)
     ? `[${label}](${url})`

@@ -40,7 +40,7 @@ export interface PageLayout extends PackLimits {
   readonly fullText: string;
 }
 
-/** Numbered pages, each with the title and the footer. */
+/** Packs the pieces into numbered pages, each with the title and the footer. */
 export function paginate(pieces: readonly Piece[], layout: PageLayout): readonly string[] {
   const { parts, omitted } = packPieces(pieces, layout);
   return (parts.length === 0 ? [""] : parts).map((body, index, { length }) => {
@@ -61,6 +61,7 @@ export function isCutOff(parts: readonly string[]): boolean {
   return parts.some((part) => part.includes(omissionStart));
 }
 
+/** Says what didn't fit, and where to read it. */
 export function omissionNotice(omitted: readonly Piece[], fullText: string): string {
   if (omitted.length === 0) return "";
   const names = [...new Set(omitted.map((piece) => piece.name))].map(escapeMarkdown);

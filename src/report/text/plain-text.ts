@@ -21,6 +21,7 @@ export function logText(text: string): string {
     .replace(/##(?=\[)/g, "#\\u{23}");
 }
 
+/** Collapses all white space, including line breaks, into single spaces. */
 export function singleLine(text: string): string {
   return text.replace(/\s+/g, " ").trim();
 }
@@ -31,20 +32,24 @@ export function cutText(text: string, maxLength: number): string {
   return `${text.slice(0, maxLength).toWellFormed()} … (${text.length - maxLength} more characters)`;
 }
 
+/** Writes a count with its noun: `1 node`, `2 nodes`. */
 export function plural(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
-/** `a, b and 3 more` */
+/** Joins the first items and counts the rest: `a, b and 3 more` */
 export function shortList(items: readonly string[], max: number, separator = ", "): string {
   return items.slice(0, max).join(separator) + (items.length > max ? ` and ${items.length - max} more` : "");
 }
 
+/** Spells a node's role for people. */
 export function roleText(role = ""): string {
   return role === "controlplane" ? "control plane" : role;
 }
 
-/** The two largest units: `42 s`, `3 min 5 s`, `1 h 2 min`. Less than a second is shown as `1 s`. */
+/**
+ * Formats a duration in the two largest units: `42 s`, `3 min 5 s`, `1 h 2 min`. Less than a second is shown as `1 s`.
+ */
 export function durationText(ms: number): string {
   const seconds = Math.max(ms > 0 ? 1 : 0, Math.round(ms / 1000));
   if (seconds < 60) return `${seconds} s`;
@@ -60,7 +65,7 @@ function both(greater: number, unit: string, rest: number, restUnit: string): st
 /** The part of a long line that is shown. It fits on a phone. */
 const around = { before: 40, total: 100 };
 
-/** The line, with `^^^^` below one word. Needs a monospace font. */
+/** Returns the line, with `^^^^` below one word. Needs a monospace font. */
 export function underlineWord(line: string, { offset, length }: { offset: number; length: number }): string {
   const start = offset > around.total - around.before ? offset - around.before : 0;
   const cut = line.slice(start, start + around.total);
@@ -76,6 +81,7 @@ function shown(text: string): string {
   return visibleText(text).replace(/[\n\t]/g, " ");
 }
 
+/** Formats a size in the largest unit that fits. */
 export function bytesText(bytes: number): string {
   const units = ["B", "KiB", "MiB", "GiB"] as const;
   const power = Math.min(units.length - 1, Math.floor(Math.log2(Math.max(1, bytes)) / 10));

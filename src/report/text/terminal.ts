@@ -14,21 +14,23 @@ export type Color = "bold" | "dim" | "red" | "green" | "yellow" | "cyan";
 
 export const severityColors = { error: "red", warning: "yellow", info: "cyan" } as const;
 
+/** Colors the text, unless colors are off. */
 export function paint(text: string, color: Color | undefined, options: ColorOption): string {
   return options.color && color && text ? styleText(color, text, { validateStream: false }) : text;
 }
 
-/** Untrusted text as one line that is safe to print. */
+/** Returns untrusted text as one line that is safe to print. */
 export function logLine(text: string): string {
   return logText(singleLine(text));
 }
 
-/** The hint on a new line, to append to a message. */
+/** Puts the hint on a new line, to append to a message. */
 export function hintLine(hint: string | undefined, options: TerminalOptions): string {
   if (hint === undefined) return "";
   return `\n${wrapText(`  ${paint("hint:", "cyan", options)} ${logLine(hint)}`, options.width)}`;
 }
 
+/** Joins the sections that aren't empty, with a blank line between them. */
 export function joinSections(sections: readonly string[]): string {
   return `${sections.filter((section) => section !== "").join("\n\n")}\n`;
 }
@@ -39,6 +41,12 @@ export interface Cell {
   readonly color?: Color | undefined;
 }
 
+/** A state in both formats: Markdown puts the icon before the text, and a terminal colors the text. */
+export interface Badge extends Cell {
+  readonly icon: string;
+}
+
+/** Lays out rows as an indented table without borders. */
 export function alignColumns(rows: readonly (readonly Cell[])[], options: ColorOption): string {
   const widths = (rows[0] ?? [])
     .slice(0, -1)

@@ -1,0 +1,73 @@
+/** The node table of a diff. Markdown and the terminal only format these rows. */
+
+import type { SafeText } from "../../redaction/redact-data.ts";
+import type { SafeImage, SafeNodeDiff, SafePlan } from "../../redaction/redacted.ts";
+import { plural, roleText } from "../text/plain-text.ts";
+import type { Badge } from "../text/terminal.ts";
+import { countChanges, rebootCause } from "./summarize-plan.ts";
+
+export interface NodeRow {
+  readonly name: SafeText;
+  readonly role: string | undefined;
+  readonly config: Badge;
+  readonly isChanged: boolean;
+  /** Why a sync would reboot the node. `pending`: only for changes that the default branch has too. */
+  readonly reboot: "upgrade" | "config" | "pending" | undefined;
+  readonly image: ImageChange | undefined;
+}
+
+export interface ImageChange {
+  readonly liveVersion: string;
+  /** Undefined if the version stays. */
+  readonly newVersion: string | undefined;
+  readonly changesSchematic: boolean;
+}
+
+/**
+ * Describes each node of the plan in one row.
+ *
+ * @param pending the collapsed part of the plan. Its reboots are named here too.
+ */
+export function nodeRows(plan: SafePlan, pending?: SafePlan): readonly NodeRow[] {
+  return plan.nodes.map((node) => ({
+    name: node.name,
+    role: "role" in node ? roleText(node.role) : undefined,
+    config: configBadge(node),
+    isChanged: node.kind === "changed",
+    reboot: rebootCause(node) ?? pendingReboot(node, pending),
+    image: "image" in node && node.image ? imageChange(node.image) : undefined,
+  }));
+}
+
+function configBadge(node: SafeNodeDiff): Badge {
+  switch (node.kind) {
+    case "unchanged":
+      return { icon: "🟢", text: "unchanged", color: "green" };
+    case "changed":
+      return { icon: "🟡", text: plural(countChanges(node), "change"), color: "yellow" };
+    case "unreachable":
+      return { icon: "⚪", text: node.reason, color: "red" };
+    case "invalid":
+      return { icon: "🔴", text: "invalid", color: "red" };
+    case "withheld":
+      return { icon: "⚫", text: `${plural(node.changes, "change")}, withheld`, color: "red" };
+    default:
+      return node satisfies never;
+  }
+}
+
+function pendingReboot({ name }: SafeNodeDiff, pending: SafePlan | undefined): NodeRow["reboot"] {
+  const reboots = pending?.nodes.some((node) => node.name === name && rebootCause(node));
+  return reboots ? "pending" : undefined;
+}
+
+function imageChange({ liveVersion, desiredVersion, upgrade }: SafeImage): ImageChange {
+  const changesBoth = upgrade === "version-and-schematic";
+  const changesVersion = changesBoth || upgrade === "version";
+
+  return {
+    liveVersion,
+    newVersion: changesVersion ? (desiredVersion ?? "unknown") : undefined,
+    changesSchematic: changesBoth || upgrade === "schematic",
+  };
+}
