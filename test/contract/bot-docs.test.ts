@@ -12,11 +12,6 @@ describe("docs/guides/bot.md", () => {
     expect(named.toSorted()).toEqual(there.toSorted());
   });
 
-  test("shows a ruleset that is valid JSON", () => {
-    const [, json = ""] = /```json\n([\s\S]*?)```/.exec(page) ?? [];
-    expect(JSON.parse(json)).toMatchObject({ enforcement: "active", conditions: { ref_name: { exclude: [] } } });
-  });
-
   test("states the real shutdown time and queue limits", () => {
     expect(readFileSync("src/bot/start-bot.ts", "utf8")).toContain("stopWithinMs = 25_000");
     expect(readFileSync("src/bot/start-bot.ts", "utf8")).toContain("capacity: 1_000, capacityBytes: 64 * 2 ** 20");

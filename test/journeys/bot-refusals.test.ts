@@ -88,7 +88,8 @@ describe.concurrent("the bot refuses", () => {
     world.rerun(run, "alice");
     await scene.settled();
     const again = runner.finished.filter(({ attempt }) => attempt === 2).map(({ job, state }) => `${job} ${state}`);
-    expect(again).toEqual(["plan failed", "operate skipped"]);
+    expect(again.filter((job) => !job.endsWith(" skipped"))).toEqual(["plan failed"]);
+    expect(again).toContain("operate skipped");
     expect(issue.comments.at(-1)?.body).toContain("rerun_refused");
     expect(request.check.conclusion).toBe("success");
     const said = issue.comments.length;

@@ -181,7 +181,7 @@ describe("planChanges() against live nodes", () => {
     await simulated.node("w2").stop();
     const result = await plan(simulated);
     expect(kinds(result)).toEqual(["cp unchanged", "w1 unchanged", "w2 unreachable"]);
-    expect(result.plan.nodes[2]).toMatchObject({ problem: { kind: "rebooting" } });
+    expect(result.plan.nodes[2]).toMatchObject({ problem: { kind: "unreachable" } });
   });
 
   it("names a missing reference and fails the nodes that use it", async () => {
@@ -242,10 +242,11 @@ describe("planChanges() offline", () => {
   });
 
   it.each([
+    // No Kubernetes image is pinned here, and these Talos versions have different defaults.
     { from: "installer:v1.11.5", to: "installer:v1.13.8", codes: ["dangerous_change", "version_skips_minor"] },
-    { from: "installer:v1.13.8", to: "installer:v1.13.1", codes: ["version_downgrade"] },
-    { from: "installer:v1.13.8", to: "installer:v1.13.9", codes: [] },
-    { from: "installer:latest", to: "installer:v1.13.9", codes: [] },
+    { from: "installer:v1.13.8", to: "installer:v1.13.1", codes: ["dangerous_change", "version_downgrade"] },
+    { from: "installer:v1.13.8", to: "installer:v1.13.9", codes: ["dangerous_change"] },
+    { from: "installer:latest", to: "installer:v1.13.9", codes: ["dangerous_change"] },
     { from: "installer-secureboot:v1.13.8", to: "installer:v1.13.8", codes: ["secureboot_installer_lost"] },
     { from: "kubelet:v1.34.3", to: "kubelet:v1.35.0", codes: ["kubernetes_change"] },
   ])("checks the step from $from to $to like a live plan", async ({ from, to, codes }) => {

@@ -53,7 +53,7 @@ function noDisruption(node: string, budget: DisruptionBudget, pods: readonly Kub
   ];
   const hint =
     currentHealthy > 0 && currentHealthy <= desiredHealthy
-      ? "Add a replica, or allow one disruption in the budget. Some operators move the pod themselves. To stop it with its node, add `--drain-exclude <selector>`."
+      ? "Add a replica, or allow one disruption in the budget. Some operators move the pod themselves. To stop it with its node, give the operation `--drain-exclude <selector>`."
       : "Wait until its pods are healthy.";
   return { code: "budget_blocks_drain", severity: "warning", message, evidence, hint, node };
 }

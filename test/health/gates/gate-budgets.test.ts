@@ -27,7 +27,7 @@ describe("gateBudgets()", () => {
         severity: "warning",
         message: "PodDisruptionBudget media/web blocks the drain of talos-w01: 1 healthy, 1 needed",
         evidence: ["media/web: 0 disruptions allowed, 1 healthy, 1 needed", "media/web-1 on talos-w01"],
-        hint: "Add a replica, or allow one disruption in the budget. Some operators move the pod themselves. To stop it with its node, add `--drain-exclude <selector>`.",
+        hint: "Add a replica, or allow one disruption in the budget. Some operators move the pod themselves. To stop it with its node, give the operation `--drain-exclude <selector>`.",
         node: "talos-w01",
       },
     ]);
