@@ -14,6 +14,7 @@ export interface Validation {
   readonly talosVersion: string | undefined;
   readonly secretSchemes: readonly string[];
   readonly notes: Note[];
+  readonly ignores?: ((value: ConfigValue) => boolean) | undefined;
   /** Checked last, so that the CEL library is loaded only for a config that needs it. */
   readonly expressions: Map<ConfigValue, ExpressionScope>;
 }
@@ -151,10 +152,12 @@ export class ConfigValue {
 
   /** `problem` continues a sentence that starts with the value's name. */
   error(code: RefusalCode, problem: string, hint?: string): void {
+    if (this.validation.ignores?.(this)) return;
     this.validation.notes.push(finding("error", code, `${this.name} ${problem}`, { written: this, hint }));
   }
 
   warn(code: string, problem: string, hint?: string): void {
+    if (this.validation.ignores?.(this)) return;
     this.validation.notes.push(finding("warning", code, `${this.name} ${problem}`, { written: this, hint }));
   }
 

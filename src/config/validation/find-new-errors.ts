@@ -1,6 +1,8 @@
 import type { Note } from "../../shared/errors.ts";
-import type { MachineConfig } from "../tree/machine-config.ts";
-import { validateConfig } from "./validate-config.ts";
+import type { ConfigPath } from "../tree/config-node.ts";
+import { type DocumentId, formatDocumentId, type MachineConfig } from "../tree/machine-config.ts";
+import type { ConfigValue } from "./config-value.ts";
+import { type ValidationContext, validateConfig } from "./validate-config.ts";
 
 /** Returns the errors that a config has on one Talos version, but not on the one that it was written for. */
 export async function findNewErrors(
@@ -17,15 +19,39 @@ export async function findNewErrors(
   return (await errorsOn(versions.on)).filter(({ message }) => !known.includes(message));
 }
 
+interface ChangedDocument {
+  readonly id: DocumentId;
+  readonly changes: readonly { readonly kind: string; readonly path: ConfigPath }[];
+}
+
+/**
+ * Returns a check for the live values that a diff replaces. Their findings excuse nothing in the desired config:
+ * Talos hasn't accepted the new value, and a match would confirm a guess at a document's name.
+ */
+export function replacedBy(documents: readonly ChangedDocument[]): (value: ConfigValue) => boolean {
+  return ({ document, path, field }) =>
+    documents
+      .filter(({ id }) => formatDocumentId(id) === formatDocumentId(document.id))
+      .flatMap(({ changes }) => changes)
+      // A key that we don't know stays accepted with another value.
+      .filter(({ kind }) => field !== undefined || kind !== "changed")
+      .some((change) => change.path.every((step, index) => step === path[index]));
+}
+
 /** Whether a config adds a kind, key or value that only a Talos newer than the table may know. */
-export async function addsUnknownNames(config: MachineConfig, live: MachineConfig, talosVersion: string) {
-  const unknownIn = async (one: MachineConfig) =>
-    (await validateConfig(one, { talosVersion }))
+export async function addsUnknownNames(
+  config: MachineConfig,
+  live: MachineConfig,
+  talosVersion: string,
+  documents: readonly ChangedDocument[],
+) {
+  const unknownIn = async (one: MachineConfig, ignores?: ValidationContext["ignores"]) =>
+    (await validateConfig(one, { talosVersion, ignores }))
       .filter(({ severity, code }) => severity === "warning" && unknownCodes.includes(code))
       .map(({ message }) => message);
 
   const names = await unknownIn(config);
-  const accepted = names.length === 0 ? [] : await unknownIn(live);
+  const accepted = names.length === 0 ? [] : await unknownIn(live, replacedBy(documents));
   return names.some((name) => !accepted.includes(name));
 }
 

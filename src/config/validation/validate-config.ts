@@ -26,12 +26,20 @@ export interface ValidationContext {
   readonly role?: Role;
   /** Schemes of the cluster's secret stores. The content of a secret isn't checked. */
   readonly secretSchemes?: readonly string[];
+  /** Leaves out what the rules find at these values. */
+  readonly ignores?: Validation["ignores"];
 }
 
 export async function validateConfig(config: MachineConfig, context: ValidationContext): Promise<readonly Note[]> {
   const talosVersion = parseTalosVersion(context.talosVersion ?? "") && context.talosVersion;
   const secretSchemes = [...knownSchemes, ...(context.secretSchemes ?? [])];
-  const validation: Validation = { talosVersion, secretSchemes, notes: [], expressions: new Map() };
+  const validation: Validation = {
+    talosVersion,
+    secretSchemes,
+    notes: [],
+    expressions: new Map(),
+    ignores: context.ignores,
+  };
   const documents = config.documents.map((document) => new ConfigValue(validation, document));
   const root = documents.find(({ kind }) => kind === "v1alpha1");
   for (const document of documents) {

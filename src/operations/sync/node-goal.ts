@@ -130,7 +130,8 @@ export async function timeConfig(gap: NodeGap): Promise<"before" | "with" | "aft
   const isDowngrade = (minorsBetween(facts.version, target.version) ?? 0) < 0;
   if (isDowngrade) return "before";
 
-  if (await addsUnknownNames(config, parseLiveConfig(desired.node, live).config, target.version)) return "after";
+  if (await addsUnknownNames(config, parseLiveConfig(desired.node, live).config, target.version, documents))
+    return "after";
   return documents.some(affectsInstaller) ? "before" : "with";
 }
 

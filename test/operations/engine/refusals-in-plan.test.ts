@@ -26,6 +26,12 @@ describe("prepareOperation() and invalid configs", () => {
     expect(severities(await prepare("sync"), "config_invalid")).toEqual([]);
   });
 
+  it("refuses another invalid value in place of one that the nodes run with", async () => {
+    const withTimeout = (value: string) => ({ machine: `  time: { bootTimeout: ${value} }\n` });
+    const { prepare } = await operateScene(syncing(withTimeout("soon"), withTimeout("later")));
+    expect(severities(await prepare("sync w1"), "config_invalid")).toEqual(["error"]);
+  });
+
   it("accepts a field that the nodes already run with", async () => {
     const { prepare } = await operateScene(syncing({ machine: typo }, { machine: typo + needsNoReboot }));
     expect(severities(await prepare("sync"), "config_invalid")).toEqual([]);

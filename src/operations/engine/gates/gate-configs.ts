@@ -2,7 +2,9 @@
 import type { Node } from "../../../cluster/cluster.ts";
 import type { DesiredNode } from "../../../config/desired-node.ts";
 import type { MachineConfig } from "../../../config/tree/machine-config.ts";
+import { replacedBy } from "../../../config/validation/find-new-errors.ts";
 import { validateConfig } from "../../../config/validation/validate-config.ts";
+import { compareConfigs } from "../../../diff/compare-configs.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import { warnOfBootDangers } from "../../../diff/dangers/find-dangers.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
@@ -47,10 +49,13 @@ async function errorsOnRunningVersion(desired: DesiredNode, { version }: LiveNod
   return (await errorsOn(version, desired.config, desired.node)).map((error) => ({ ...error, hint }));
 }
 
-/** If the node already runs a config with the same error, Talos accepts it. Our mistake must not block a repair. */
-async function withoutAccepted(errors: readonly Note[], { node }: DesiredNode, live: LiveNode) {
+/** If the node already runs the same value with the same error, Talos accepts it. Our mistake must not block a repair. */
+async function withoutAccepted(errors: readonly Note[], { node, config }: DesiredNode, live: LiveNode) {
   if (errors.length === 0) return [];
-  const accepted = await errorsOn(live.version, parseLiveConfig(node, live).config, node);
+  const running = parseLiveConfig(node, live).config;
+  const ignores = replacedBy(compareConfigs(config, running));
+  const notes = await validateConfig(running, { talosVersion: live.version, role: node.role, ignores });
+  const accepted = notes.filter(({ severity }) => severity === "error");
   return errors.filter((error) => !accepted.some(({ message }) => message === error.message));
 }
 
