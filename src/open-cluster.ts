@@ -27,6 +27,8 @@ export interface ClusterOptions extends SecretStoresOptions, SnapshotOptions {
   readonly onSecret?: (value: string) => void;
   /** The same for each secret from a store. */
   readonly onResolved?: (value: string) => void;
+  /** Gets each reference before it is read, because a store's error can quote it. */
+  readonly onVisible?: (text: string) => void;
   readonly signal: AbortSignal;
 }
 
@@ -119,6 +121,7 @@ export async function openStores(
     .map((store) => ({
       ...store,
       async read(references, waiting) {
+        for (const { text } of references) options.onVisible?.(text);
         const lookups = await store.read(references, waiting);
         for (const lookup of lookups) if (lookup.kind === "found") options.onResolved?.(lookup.value);
         return lookups;

@@ -18,7 +18,7 @@ export async function planChanges(
   { signal }: { readonly signal: AbortSignal },
 ): Promise<PlanResult> {
   const { files, base, command, cluster } = request;
-  const redactor = createRedactor({ isPublished: ports.isPublished });
+  const redactor = createRedactor(ports);
   const head = await openRevision(cluster, files, ports, signal);
   redactor.addVisible([cluster.name, command, ...head.nodes.map(({ name }) => name)]);
 

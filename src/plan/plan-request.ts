@@ -36,6 +36,8 @@ export interface PlanPorts {
   readonly factory?: ImageFactory;
   /** Anyone can read the plan, so it hides live text that Git lacks. */
   readonly isPublished?: boolean | undefined;
+  /** As `SecretScope.onVisible`. */
+  readonly onVisible?: ((text: string) => void) | undefined;
   readonly onProgress?: (progress: PlanProgress) => void;
   /** Nodes processed in parallel (default: 8). */
   readonly concurrency?: number;

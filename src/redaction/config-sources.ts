@@ -18,6 +18,11 @@ export class ConfigSources {
   private readonly trustedValues = new Set<string>();
   private readonly trustedLines = new Set<string>();
   private readonly referencePlaces = new Set<string>();
+  private readonly onVisible: ((text: string) => void) | undefined;
+
+  constructor(onVisible?: (text: string) => void) {
+    this.onVisible = onVisible;
+  }
 
   add({ documents }: MachineConfig, source: ConfigSource): void {
     this.kinds.add(source);
@@ -44,8 +49,9 @@ export class ConfigSources {
     return this.referencePlaces.has(path);
   }
 
-  private addVisible(text: string, source: ConfigSource): void {
+  addVisible(text: string, source: ConfigSource): void {
     this.visibleTexts.add(text);
+    this.onVisible?.(text);
     if (source === "trusted") this.trustedTexts.add(text);
   }
 

@@ -45,13 +45,16 @@ export interface Redactor {
   hasKey(text: string): boolean;
 }
 
-/**
- * Creates a redactor that knows no secret yet.
- *
- * @param options.isPublished whether anyone can read the reports. Live text that Git lacks is then hidden.
- */
-export function createRedactor({ isPublished = false }: { readonly isPublished?: boolean | undefined } = {}): Redactor {
-  const secrets = new KnownSecrets(isPublished);
+interface RedactorOptions {
+  /** Whether anyone can read the reports. Live text that Git lacks is then hidden. */
+  readonly isPublished?: boolean | undefined;
+  /** Gets each text that no learned value hides. */
+  readonly onVisible?: ((text: string) => void) | undefined;
+}
+
+/** Creates a redactor that knows no secret yet. */
+export function createRedactor({ isPublished = false, onVisible }: RedactorOptions = {}): Redactor {
+  const secrets = new KnownSecrets(isPublished, onVisible);
   const { text } = secrets;
   return {
     addSource(config, source) {

@@ -18,7 +18,7 @@ export interface Scrubber {
 
 /** The values that must not be shown. A form that is visible in Git isn't one: redacting it would confirm a guess. */
 export class KnownSecrets implements Scrubber {
-  readonly sources = new ConfigSources();
+  readonly sources: ConfigSources;
   /** The `valueKey` of each live value in the place of a reference. */
   readonly liveValues = new Set<string>();
   readonly isPublished: boolean;
@@ -31,7 +31,8 @@ export class KnownSecrets implements Scrubber {
   private readonly publicTokens = new Set<string>();
   private readonly learned = new Map<string, Set<string>>();
 
-  constructor(isPublished: boolean) {
+  constructor(isPublished: boolean, onVisible?: (text: string) => void) {
+    this.sources = new ConfigSources(onVisible);
     this.isPublished = isPublished;
   }
 
@@ -49,7 +50,7 @@ export class KnownSecrets implements Scrubber {
   }
 
   addVisible(texts: readonly string[]): void {
-    for (const text of texts) this.sources.visibleTexts.add(text);
+    for (const text of texts) this.sources.addVisible(text, "proposed");
     this.formsInGit.clear();
   }
 
@@ -60,6 +61,12 @@ export class KnownSecrets implements Scrubber {
       this.short.add(`${key}=${value}`);
       return;
     }
+    this.addEverywhere(value, kind);
+  }
+
+  /** Redacts a value of six or more characters everywhere, even if it is a plain word or number. */
+  addEverywhere(value: string, kind: PlaceholderKind = "secret"): void {
+    if (squeeze(value).length < 6) return;
     this.kinds.set(value, kind);
     for (const part of [value, ...secretParts(value)]) this.addForms(this.index, part, value);
   }

@@ -4,7 +4,9 @@ import { expect, it } from "vitest";
 import type { SecretStore } from "../../src/config/secrets/secret-store.ts";
 import { operate, prepareOperation } from "../../src/operations/operate.ts";
 import { createRedactor } from "../../src/redaction/create-redactor.ts";
+import { withSecretScope } from "../../src/redaction/secret-scope.ts";
 import { describePreparation } from "../../src/report/operation/operation-plan.ts";
+import { UserError } from "../../src/shared/errors.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 import { operateScene, portsOf } from "../support/world/operate-scene.ts";
 import { versionedConfig } from "../support/world/sync-configs.ts";
@@ -88,6 +90,50 @@ it("prepareOperation() doesn't compare a secret as a part of etcd's version", as
     return (await prepareOperation(spec, ports, { signal })).findings;
   };
   expect(await findingsFor("7")).toEqual(await findingsFor("3"));
+});
+
+it("prepareOperation() confirms no guess at the name of a live document that fails validation", async () => {
+  const layout = asNames("ExtensionServiceConfig", "environment: [A=b]\nnewField: 1");
+  const findingsFor = async (secret: string) => {
+    const { spec, ports } = await openPullRequest("sync w1", layout, layout(["wrong", "orchard", "meadow"]), secret);
+    return (await prepareOperation(spec, ports, { signal })).findings;
+  };
+  expect(await findingsFor("orchard")).toEqual(await findingsFor("meadow"));
+});
+
+it("prepareOperation() confirms no guess in the names of an inline manifest's objects", async () => {
+  const layout = layouts["a list"];
+  const contents = "{ apiVersion: v1, kind: Namespace, metadata: { name: summer-2024 } }";
+  const upgraded = layout([reference]).replaceAll(/v1\.3\d\.\d+/g, "v1.34.9");
+  const head = `${upgraded}  inlineManifests: [{ name: a, contents: "${contents}" }]\n`;
+
+  const { spec, ports } = await openPullRequest("sync", layout, head, "summer-2024");
+  const { objects, redactor } = await prepareOperation(spec, ports, { signal });
+  expect(redactor.data(objects)).toContainEqual(expect.objectContaining({ name: "summer-2024" }));
+});
+
+it("withSecretScope() leaves a right guess readable in an error that follows the plan", async () => {
+  const layout = layouts["a list"];
+  const { spec, ports } = await openPullRequest("sync w1", layout, layout([reference, "summer-2024"]), "summer-2024");
+
+  const failing = withSecretScope(async ({ onResolved, onVisible }) => {
+    onResolved("summer-2024");
+    await prepareOperation(spec, { ...ports, onVisible }, { signal });
+    throw new UserError("Cannot use summer-2024", { code: "input_invalid" });
+  });
+  await expect(failing).rejects.toThrow("Cannot use summer-2024");
+});
+
+it.each(["739146", "orchard", "summer-2024"])("withSecretScope() removes %s from an error", async (secret) => {
+  const failing = withSecretScope(async ({ onResolved }) => {
+    onResolved(secret);
+    throw new UserError(`Cannot use ${secret}`, { code: "input_invalid", hint: btoa(secret) });
+  });
+  await expect(failing).rejects.toMatchObject({
+    code: "input_invalid",
+    message: "Cannot use <secret>",
+    hint: "<secret>",
+  });
 });
 
 it("operate() shows the same log for each secret, whatever the pull request has guessed", async () => {

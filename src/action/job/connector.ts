@@ -11,6 +11,7 @@ import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import type { ClusterOptions } from "../../open-cluster.ts";
 import type { OperatePorts } from "../../operations/engine/planning/operation-spec.ts";
 import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
+import { type SecretScope, withSecretScope } from "../../redaction/secret-scope.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Inputs } from "./inputs.ts";
 import type { RunLog } from "./run-log.ts";
@@ -25,6 +26,8 @@ export interface Connector {
   signerFor(cluster: Cluster): Promise<ClusterSigner>;
   /** Opens the cluster, and closes it when `work` ends. */
   withCluster<T>(cluster: Cluster, files: RepositoryFiles, work: (ports: ClusterPorts) => Promise<T>): Promise<T>;
+  /** As `withCluster`, for a request that nobody has approved. The run's log doesn't learn the resolved secrets. */
+  readonly withUnapproved: Connector["withCluster"];
 }
 
 export type ClusterPorts = Omit<OperatePorts, "holder" | "onOperation">;
@@ -59,6 +62,29 @@ export function createConnector(
       signal,
     };
   };
+  const withCluster = async <T>(
+    cluster: Cluster,
+    files: RepositoryFiles,
+    work: (ports: ClusterPorts) => Promise<T>,
+    scope?: SecretScope,
+  ) => {
+    const { openCluster } = await import("../../open-cluster.ts");
+    const { read, write, factory, close } = await openCluster(cluster, files, { ...optionsFor(cluster), ...scope });
+    try {
+      const runner = findRunnerPlace(environment);
+      return await work({
+        access: read,
+        write,
+        factory,
+        runner,
+        pace: realPace,
+        isPublished,
+        onVisible: scope?.onVisible,
+      });
+    } finally {
+      close();
+    }
+  };
   return {
     hasTalosconfig: talosconfig !== undefined,
     isPublished,
@@ -69,16 +95,8 @@ export function createConnector(
       close();
       return signer;
     },
-    async withCluster(cluster, files, work) {
-      const { openCluster } = await import("../../open-cluster.ts");
-      const { read, write, factory, close } = await openCluster(cluster, files, optionsFor(cluster));
-      try {
-        const runner = findRunnerPlace(environment);
-        return await work({ access: read, write, factory, runner, pace: realPace, isPublished });
-      } finally {
-        close();
-      }
-    },
+    withCluster,
+    withUnapproved: (cluster, files, work) => withSecretScope((scope) => withCluster(cluster, files, work, scope)),
   };
 }
 

@@ -7,7 +7,7 @@ import { renderErrorText } from "../../report/render-error.ts";
 import { visibleText } from "../../report/text/plain-text.ts";
 
 export interface RunLog {
-  /** Knows every secret that this run has read. */
+  /** Knows every secret that this run has read, except those of a `SecretScope`. */
   readonly redactor: Redactor;
   /** Before approval, it knows only the run's own credentials. */
   readonly credentials: Redactor;

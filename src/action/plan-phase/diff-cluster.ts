@@ -4,6 +4,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { openFactory, openPlanAccess } from "../../open-cluster.ts";
 import { planChanges } from "../../plan/plan-changes.ts";
 import type { PlanProgress, PlanResult } from "../../plan/plan-request.ts";
+import { withSecretScope } from "../../redaction/secret-scope.ts";
 import type { Connector } from "../job/connector.ts";
 import { talosconfigMissing } from "../job/connector.ts";
 import type { Repository, Selection } from "../job/repository.ts";
@@ -34,13 +35,15 @@ export async function diffCluster(
   const request = { cluster, files, selectors, command: `diff ${selectors.join(" ")}` };
   const ports = { isPublished: connector.isPublished, onProgress };
   if (isLive) {
-    const openAccess = () => openPlanAccess(cluster, files, connector.optionsFor(cluster));
     const live = {
       ...request,
       marksPending: target.pullRequest !== undefined,
       ...(sha !== settingsSha && { earlier: filesAt(settingsSha) }),
     };
-    return planChanges(live, { ...ports, openAccess, factory: await openFactory(cluster) }, { signal });
+    return withSecretScope(async (scope) => {
+      const openAccess = () => openPlanAccess(cluster, files, { ...connector.optionsFor(cluster), ...scope });
+      return planChanges(live, { ...ports, ...scope, openAccess, factory: await openFactory(cluster) }, { signal });
+    });
   }
   const base = mustBeLive ? undefined : await target.readBase();
   if (base === undefined) throw talosconfigMissing(cluster);

@@ -39,7 +39,7 @@ export async function answerLockCommand(
   refuseFork(target);
   verifyRun(run, target.defaultBranch);
   const answer = (text: string): CommandResult => ({ answers: [{ kind: "said", message: redactor.text(text) }] });
-  return connector.withCluster(cluster, filesAt(target.settingsSha), async ({ write: { lock }, ...ports }) => {
+  return connector.withUnapproved(cluster, filesAt(target.settingsSha), async ({ write: { lock }, ...ports }) => {
     const watching = { pace: ports.pace, signal, say: log.info };
     if (command.name === "abort") {
       const onCancel = (record: OperationRecord) => showDiscarded(record, "It was aborted while it waited.", publisher);

@@ -43,7 +43,7 @@ export async function proposeOperation(
     return scheduled({ ...operation, digest: approval.digest, lastComment: approval.commentId }, policy);
   }
   publisher.log.info(`Planning ${command.name} on ${cluster.name} at ${sha.slice(0, 12)}`);
-  const plan = await connector.withCluster(cluster, files, ({ write: _, ...ports }) =>
+  const plan = await connector.withUnapproved(cluster, files, ({ write: _, ...ports }) =>
     prepareOperation(spec, ports, { signal }),
   );
   const findings = [...plan.findings, ...noteDefaultBranch(await context.target())];

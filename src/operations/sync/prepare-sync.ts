@@ -32,7 +32,7 @@ import type { PlannedWork } from "../execution/node-work.ts";
 import type { WorkKind } from "../state/durations.ts";
 import { desiredUpgrade } from "../upgrade/upgrade-target.ts";
 import { desiredKubernetesVersion } from "../upgrade-kubernetes/desired-version.ts";
-import { listObjects } from "../upgrade-kubernetes/list-objects.ts";
+import { editedNames, listObjects } from "../upgrade-kubernetes/list-objects.ts";
 import type { DesiredImage } from "../upgrade-kubernetes/plan-kubernetes.ts";
 import { planKubernetesRound } from "../upgrade-kubernetes/prepare-kubernetes.ts";
 import { gateInactiveSync } from "./gate-inactive.ts";
@@ -75,6 +75,7 @@ export async function prepareSync(
   for (const token of publicTokens(observation, targets)) bound.redactor.allow(token);
   const isDisruptive = kubernetes.target !== undefined || steps.some(({ disrupts }) => disrupts);
   const closed = isDisruptive && !command.now && pace && gateWindow(cluster, pace.now());
+  bound.redactor.addVisible(editedNames(sourceOfSync(forecasts)));
   const listed = await listObjects(sourceOfSync(forecasts), request, { access, observation, signal });
   const findings: readonly GateFinding[] = [
     ...blocked.flatMap((work) => (work.blocked ? [unplannable(work.intent.node.name, work.blocked)] : [])),

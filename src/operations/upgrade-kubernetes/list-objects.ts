@@ -9,7 +9,7 @@ import { UserError } from "../../shared/errors.ts";
 import type { OperationSpec, ReadAccess } from "../engine/planning/operation-spec.ts";
 import { isWritten, type ObjectChange, objectTitle, partName } from "../state/object-change.ts";
 import { type ChangesBefore, forecastManifests, isProxy, manifestSource } from "./forecast-manifests.ts";
-import { usesInventory } from "./inventory.ts";
+import { objectName, usesInventory } from "./inventory.ts";
 import type { KubernetesPlan } from "./plan-kubernetes.ts";
 import { type PlannedObject, planManifests } from "./plan-manifests.ts";
 
@@ -41,6 +41,13 @@ export function sourceOfUpgrade(
   const proxyImage = source.targets.find(({ component }) => component === "kube-proxy")?.image;
   const passes = [{ proxyImage, applies: usesInventory(observation) }];
   return { node: source.intent.node, config: source.config, version: to, passes };
+}
+
+/** Lists the names of the objects that are read from Git. Redacting one would confirm a guess at a secret. */
+export function editedNames(source: ManifestSource | undefined): readonly string[] {
+  const manifests = source?.passes.flatMap((pass) => forecastManifests([], pass)) ?? [];
+  const objects = manifests.flatMap(({ edited = [] }) => edited);
+  return objects.flatMap((object) => [object.apiVersion, objectTitle(objectName(object))]);
 }
 
 /** A failed read is a finding. @param source undefined if no manifests are applied */

@@ -79,6 +79,8 @@ export interface PreparePorts {
   readonly factory?: ImageFactory;
   /** As `PlanPorts.isPublished`. */
   readonly isPublished?: boolean | undefined;
+  /** As `SecretScope.onVisible`. */
+  readonly onVisible?: ((text: string) => void) | undefined;
   readonly onProgress?: (progress: PlanProgress) => void;
   readonly concurrency?: number;
 }
