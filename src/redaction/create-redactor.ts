@@ -28,6 +28,8 @@ export interface Redactor {
   allow(token: string): void;
   /** Redacts known secrets in any encoding, and anything that looks like a secret. */
   text(text: string): SafeText;
+  /** Redacts text from a node that hasn't seen the pull request. A guessed secret stays hidden. */
+  liveText(text: string): string;
   /** Redacts the log of a node's service or pod, which can quote these configs. */
   log(text: string, configs: LoggedConfigs): string;
   tree(document: MapNode, id: DocumentId): SafeTree;
@@ -67,6 +69,7 @@ export function createRedactor({ isPublished = false, onVisible }: RedactorOptio
     learnValue: (value) => secrets.addSecret(value, "secret"),
     allow: (token) => secrets.addPublic(token),
     text,
+    liveText: (live) => secrets.forLive.replace(live, "text"),
     log: (log, configs) => withoutConfigValues(secrets.forLive.replace(log, "text"), configs),
     tree: (document, id) => redactTree(document, id, secrets),
     data: (value) => redactData(value, text),

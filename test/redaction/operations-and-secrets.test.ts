@@ -152,6 +152,36 @@ it("operate() shows the same log for each secret, whatever the pull request has 
   await fc.assert(property, { numRuns: 6 });
 });
 
+const guessRight = (line: string) => {
+  const layout = layouts["a list"];
+  return openPullRequest(line, layout, layout([reference, "summer-2023", "summer-2024"]), "summer-2024");
+};
+
+it("operate() hides a guessed secret and a wrong guess alike in a warning from Talos", async () => {
+  const { world, spec, ports } = await guessRight("apply w1");
+  const { apply } = ports.write.nodes;
+  ports.write.nodes.apply = async (...call) => ({
+    ...(await apply(...call)),
+    warnings: ["summer-2023 or summer-2024"],
+  });
+
+  const result = await world.time.pass(operate(spec, ports, undefined, { signal, stop: signal }), () => false);
+  expect(JSON.stringify(result?.progress)).toContain("<value> or <value>");
+});
+
+it("prepareOperation() hides a guessed secret in the reason why a node isn't ready", async () => {
+  const { spec, ports } = await guessRight("sync w1");
+  const { observe } = ports.access.nodes;
+  const unready = { ready: false, unmetConditions: [{ name: "services", reason: "no summer-2024" }] };
+  ports.access.nodes.observe = async (...call) => {
+    const reading = await observe(...call);
+    return reading.kind === "read" ? { ...reading, facts: { ...reading.facts, ...unready } } : reading;
+  };
+
+  const { findings, redactor } = await prepareOperation(spec, ports, { signal });
+  expect(JSON.stringify(redactor.data(findings))).toContain("services: no <secret>");
+});
+
 it("text() doesn't uncover a secret that begins inside another value", () => {
   const redactor = createRedactor();
   for (const value of ["summer-2024", "cannot use s"]) redactor.learnValue(value);

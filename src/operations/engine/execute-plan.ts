@@ -24,7 +24,7 @@ import type {
   OperationSpec,
 } from "./planning/operation-spec.ts";
 import { findAccepted, repairsApi } from "./planning/plan-repair.ts";
-import { withRedactedLogs } from "./redact-logs.ts";
+import { withRedactedLogs, withRedactedWarnings } from "./redact-logs.ts";
 import { reportLateFailures, verifyCluster, verifyLeftovers } from "./rollout/look-again.ts";
 
 export interface OperationContext {
@@ -115,7 +115,7 @@ export async function executePlan(
       components: withRedactedLogs(access, plan.prepared),
       machines: access.machines,
       liveNodes: access.liveNodes,
-      nodeControl: write.nodes,
+      nodeControl: withRedactedWarnings(write.nodes, plan.prepared),
       kubernetesControl: write.kubernetes,
       openHelmfile: write.openHelmfile,
       snapshots: write.snapshots,

@@ -16,6 +16,7 @@ import type { OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
 import { findRunnerNode, orderNodes } from "./planning/order-nodes.ts";
 import { findRepairable } from "./planning/plan-repair.ts";
 import { withNewSchematics } from "./planning/submit-schematics.ts";
+import { withRedactedReasons } from "./redact-logs.ts";
 
 /**
  * Reads the repository and the cluster, asks the command's planner, and runs the gates that all plans share.
@@ -52,11 +53,12 @@ async function readInputs(
   const selectors = traits.bindsAllNodes ? [] : selectorsOf(command);
   const chosen = selectors.length === 0 ? nodes : selectNodes(cluster.name, revision.nodes, selectors);
 
-  const [bound, observation] = await Promise.all([
+  const [bound, observed] = await Promise.all([
     definition.usesDiff?.(command) ? planFromRepository(request, selectors, ports, signal) : bind(request, chosen),
     observeCluster(nodes, access, { signal, concurrency: ports.concurrency }),
   ]);
-  for (const token of publicTokens(observation)) bound.redactor.allow(token);
+  for (const token of publicTokens(observed)) bound.redactor.allow(token);
+  const observation = withRedactedReasons(observed, bound.redactor);
 
   const place = findRunnerNode(runner, observation);
   const repairable = findRepairable(request, traits, observation);

@@ -2,7 +2,10 @@
 
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import type { LiveReading } from "../../diff/live-nodes.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
 import type { ComponentProbe } from "../../health/probes.ts";
+import type { Redactor } from "../../redaction/create-redactor.ts";
+import type { NodeControl } from "../ports/node-control.ts";
 import type { OperationPlan, ReadAccess } from "./planning/operation-spec.ts";
 
 /** Returns a probe that gives a log only after the redactor has learned the node's config. */
@@ -25,6 +28,36 @@ export function withRedactedLogs(
       return redactor.log(lines.join("\n"), { live: config, desired: desired?.config }).split("\n");
     },
   };
+}
+
+/** Returns a control whose warnings are redacted like logs, because they can quote both a secret and a guess at it. */
+export function withRedactedWarnings(control: NodeControl, { redactor, evidence }: OperationPlan): NodeControl {
+  return {
+    ...control,
+    apply: async (node, request, waiting) => {
+      const answer = await control.apply(node, request, waiting);
+      const { desired, live } = evidence.find(({ name }) => name === node.name) ?? {};
+      if (live === undefined || answer.warnings.length === 0) return answer;
+
+      const configs = { live: parseLiveConfig(node, live).config, desired: desired?.config };
+      return { ...answer, warnings: answer.warnings.map((warning) => redactor.log(warning, configs)) };
+    },
+  };
+}
+
+/** Redacts why nodes aren't ready, before a finding mixes that with text from Git. */
+export function withRedactedReasons(observation: ClusterObservation, redactor: Redactor): ClusterObservation {
+  const nodes = observation.nodes.map(({ node, reading }) => {
+    if (reading.kind !== "read") return { node, reading };
+
+    const { facts } = reading;
+    const unmetConditions = facts.unmetConditions.map(({ name, reason }) => ({
+      name,
+      reason: redactor.liveText(reason),
+    }));
+    return { node, reading: { ...reading, facts: { ...facts, unmetConditions } } };
+  });
+  return { ...observation, nodes };
 }
 
 /** The kubelet logs the spec of a container that can't start, and the commands and output of probes and hooks. */
