@@ -34,7 +34,7 @@ export interface LiveNode extends BootFacts {
 export interface NodeProblem {
   readonly kind: "credential" | "unreachable" | "rebooting" | "maintenance" | "refused" | "unsupported" | "timeout";
   readonly message: string;
-  readonly hint?: string;
+  readonly hint?: string | undefined;
 }
 
 export type LiveReading =

@@ -135,7 +135,7 @@ export type KubernetesReading =
 export interface KubernetesProblem {
   readonly kind: "unreachable" | "credential" | "refused" | "timeout";
   readonly message: string;
-  readonly hint?: string;
+  readonly hint?: string | undefined;
 }
 
 export interface KubernetesFacts {
@@ -155,7 +155,7 @@ export interface KubernetesNode {
   /** The kubelet runs, and reports that the pod network is missing. */
   readonly awaitsCni?: true;
   readonly unschedulable: boolean;
-  readonly cordon?: CordonMark;
+  readonly cordon?: CordonMark | undefined;
   readonly kubeletVersion: string;
 }
 
@@ -171,12 +171,12 @@ export interface KubernetesPod {
   readonly namespace: string;
   readonly name: string;
   readonly uid: string;
-  readonly node?: string;
+  readonly node?: string | undefined;
   readonly phase: string;
   readonly ready: boolean;
   readonly labels: Readonly<Record<string, string>>;
   /** Kind of the controlling owner, `DaemonSet`. */
-  readonly owner?: string;
+  readonly owner?: string | undefined;
   /** A static pod's mirror. */
   readonly mirror: boolean;
   /** For a mirror: the manifest that runs, as in `StaticPodFacts`. */

@@ -30,13 +30,17 @@ interface Listed {
 /** Lists the runners of the repository and its organization. Needs `administration: read`, which no workflow token has. */
 export async function listRunners(github: GitHub, options: CallOptions): Promise<Lookup<Runners>> {
   const { rest, repo, request } = await openApi(github, options);
-  const ownCall = rest.actions.listSelfHostedRunnersForRepo({ ...repo, per_page: 100 });
-  const own = await lookUp(ownCall, "list the runners", ({ runners }) => runners.map(toRunner));
-  if (own.kind !== "found") return own;
-  const sharedCall = rest.actions.listSelfHostedRunnersForOrg({ org: repo.owner, per_page: 100, request });
-  const shared = await lookUp(sharedCall, "list the organization's runners", ({ runners }) => runners.map(toRunner));
-  const complete = shared.kind === "found";
-  return { kind: "found", value: { runners: [...own.value, ...(complete ? shared.value : [])], complete } };
+  const repositoryCall = rest.actions.listSelfHostedRunnersForRepo({ ...repo, per_page: 100 });
+  const repository = await lookUp(repositoryCall, "list the runners", ({ runners }) => runners.map(toRunner));
+  if (repository.kind !== "found") return repository;
+
+  const organizationCall = rest.actions.listSelfHostedRunnersForOrg({ org: repo.owner, per_page: 100, request });
+  const organization = await lookUp(organizationCall, "list the organization's runners", ({ runners }) =>
+    runners.map(toRunner),
+  );
+
+  if (organization.kind !== "found") return { kind: "found", value: { runners: repository.value, complete: false } };
+  return { kind: "found", value: { runners: [...repository.value, ...organization.value], complete: true } };
 }
 
 function toRunner({ name, status, labels, ephemeral, version }: Listed): Runner {
@@ -55,6 +59,7 @@ export interface WorkflowPermissions {
   readonly approvesPullRequests: boolean;
 }
 
+/** Reads what a workflow's token may do by default. */
 export async function readWorkflowPermissions(
   github: GitHub,
   options: CallOptions,

@@ -17,10 +17,15 @@ export interface AppEnvironment {
   readonly PRIVATE_KEY_PATH?: string | undefined;
 }
 
-/** @returns undefined if none of the variables is set. Errors name a variable but never show its value. */
+/**
+ * Reads the App's ID and private key from the environment.
+ *
+ * @returns undefined if none of the variables is set. Errors name a variable but never show its value.
+ */
 export async function readAppCredentials(environment: AppEnvironment): Promise<AppCredentials | undefined> {
   const { APP_ID = "", PRIVATE_KEY = "", PRIVATE_KEY_PATH = "" } = environment;
   if (APP_ID === "" && PRIVATE_KEY === "" && PRIVATE_KEY_PATH === "") return undefined;
+
   if (!/^[1-9][0-9]{0,14}$/.test(APP_ID)) {
     throw invalid("APP_ID isn't a number", "Copy the App ID from the App's settings page.");
   }
@@ -30,6 +35,7 @@ export async function readAppCredentials(environment: AppEnvironment): Promise<A
       "Set PRIVATE_KEY_PATH to the .pem file that GitHub gave you, or PRIVATE_KEY to its text.",
     );
   }
+
   const name = PRIVATE_KEY === "" ? "PRIVATE_KEY_PATH" : "PRIVATE_KEY";
   const text = PRIVATE_KEY === "" ? await readKeyFile(PRIVATE_KEY_PATH) : PRIVATE_KEY;
   return { appId: Number(APP_ID), privateKey: checkKey(name, text) };
@@ -64,7 +70,10 @@ export type PrivateKey =
   | { readonly kind: "no-key" }
   | { readonly kind: "not-rsa" };
 
-/** Environment files can't hold line breaks, so this also accepts `\n` escapes and base64. */
+/**
+ * Parses an RSA private key in PEM.
+ * Environment files can't hold line breaks, so this also accepts `\n` escapes and base64.
+ */
 export function parsePrivateKey(text: string): PrivateKey {
   try {
     const pem = toPem(text);

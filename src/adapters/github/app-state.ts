@@ -39,14 +39,17 @@ export interface Deliveries {
   readonly failed: readonly { readonly event: string; readonly status: number }[];
 }
 
+/** Reads the App that is signed in, with the permissions and events that it asks for. */
 export async function readApp(app: GitHub, options: CallOptions): Promise<App> {
   const { rest, request } = await openApi(app, options);
   const { data } = await awaitApi(rest.apps.getAuthenticated({ request }), "read the GitHub App");
   if (data === null) throw new Error("GitHub returned no App for a valid key");
+
   const { id, slug = "", html_url: url, events } = data;
   return { id, slug, url, permissions: accessLevels(data.permissions), events };
 }
 
+/** Reads the App's installation on this repository, with what it was granted. */
 export async function readInstallation(app: GitHub, options: CallOptions): Promise<Lookup<Installation>> {
   const { rest, repo } = await openApi(app, options);
   return lookUp(rest.apps.getRepoInstallation(repo), "find the App's installation", (data) => ({
@@ -60,6 +63,7 @@ export async function readInstallation(app: GitHub, options: CallOptions): Promi
   }));
 }
 
+/** Reads the settings of the App's webhook. */
 export async function readWebhook(app: GitHub, options: CallOptions): Promise<Webhook> {
   const { rest, request } = await openApi(app, options);
   const { data } = await awaitApi(rest.apps.getWebhookConfigForApp({ request }), "read the App's webhook");
@@ -79,6 +83,7 @@ export async function readDeliveries(
   const { attempts } = await listDeliveries(await app.octokit(), undefined, options);
   const recent = attempts.filter(({ at }) => at >= options.since.getTime());
   const deliveries = [...Map.groupBy(recent, ({ guid }) => guid).values()];
+
   const failed = deliveries
     .filter((all) => !all.some(({ status }) => status >= 200 && status < 400))
     .flatMap(([newest]) => (newest ? [{ event: newest.event, status: newest.status }] : []));

@@ -14,6 +14,7 @@ export interface ArtifactOptions {
   readonly runUrl: string;
 }
 
+/** Opens the workflow artifacts as a destination for snapshots. It lists only those from the default branch. */
 export function openArtifacts(github: GitHub, { repositoryUrl, runUrl }: ArtifactOptions): Destination {
   return {
     location: "the workflow artifacts",
@@ -27,11 +28,20 @@ async function list(github: GitHub, repositoryUrl: string, waiting: Waiting): Pr
   const branch = await readDefaultBranch(github, waiting);
   const call = paginate(rest.actions.listArtifactsForRepo, { ...repo, per_page: 100 });
   const artifacts = await awaitApi(call, "list the artifacts", "actions: read");
+
   return artifacts.flatMap(({ id, name, size_in_bytes: bytes, expired, workflow_run: run }): StoredFile[] => {
     // Any pull request, also from a fork, can upload an artifact and encrypt it to the public key.
     if (expired || run?.head_branch !== branch.name || run.head_repository_id !== run.repository_id) return [];
     const location = `${repositoryUrl}/actions/runs/${run.id}/artifacts/${id}`;
-    return [{ name, bytes, location, read: download.bind(null, github, id), remove: remove.bind(null, github, id) }];
+    return [
+      {
+        name,
+        bytes,
+        location,
+        read: (options) => download(github, id, options),
+        remove: (options) => remove(github, id, options),
+      },
+    ];
   });
 }
 
@@ -41,6 +51,7 @@ async function* download(github: GitHub, id: number, waiting: Waiting): AsyncGen
   const request = { ...repo.request, redirect: "manual" } as const;
   const call = rest.actions.downloadArtifact({ ...repo, request, artifact_id: id, archive_format: "zip" });
   const { headers } = await awaitApi(call, "download the artifact", "actions: read");
+
   const { body } = await fetchContent(headers.location ?? "", waiting);
   try {
     yield* body ?? [];
@@ -71,7 +82,10 @@ async function upload(path: string, { signal }: Waiting): Promise<number> {
   return id;
 }
 
-/** The package takes no signal, so a cancelled job only stops waiting for it. */
+/**
+ * Waits for the work, or rejects on abort.
+ * The package takes no signal, so a cancelled job only stops waiting for it.
+ */
 function untilAborted<Value>(work: Promise<Value>, signal: AbortSignal): Promise<Value> {
   return new Promise((resolve, reject) => {
     const listener = addAbortListener(signal, () => reject(signal.reason));
@@ -79,7 +93,7 @@ function untilAborted<Value>(work: Promise<Value>, signal: AbortSignal): Promise
   });
 }
 
-/** Never uses the error's message, because it can quote a signed URL. */
+/** Says why an upload failed. Never uses the error's message, because it can quote a signed URL. */
 function explainUploadError(error: unknown): string {
   if (!(error instanceof Error)) return "the transfer failed";
   if (error.name === "GHESNotSupportedError") return "this runner has no artifact service";
@@ -89,7 +103,7 @@ function explainUploadError(error: unknown): string {
   return "the transfer failed";
 }
 
-/** Never shows the URL, because it can contain a signature. */
+/** Fetches an artifact's content. Never shows the URL, because it can contain a signature. */
 async function fetchContent(url: string, { signal }: Waiting): Promise<Response> {
   const response = await fetchRetrying(url, {}, { signal, timeoutMs: transferTimeoutMs }).catch((error: unknown) => {
     signal.throwIfAborted();

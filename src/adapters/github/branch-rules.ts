@@ -29,7 +29,10 @@ export async function readBranchRules(github: GitHub, branch: string, options: C
   return { kind: "open" };
 }
 
-/** Only its text tells this answer from a missing permission, which must never lead to repository secrets. */
+/**
+ * Ignores the 403 for a GitHub plan without rulesets.
+ * Only its text tells this answer from a missing permission, which must never lead to repository secrets.
+ */
 function ignorePlanLimit(error: unknown): undefined {
   if (failureStatus(error) !== 403 || !String(error).includes("Upgrade to GitHub")) throw error;
 }
@@ -44,7 +47,8 @@ async function readExemptions(github: GitHub, id: number, options: CallOptions):
     .filter(({ actor_type }) => actor_type !== "OrganizationAdmin")
     .map(({ actor_type, actor_id }) => `${actor_type} ${actor_id ?? ""}`.trim())
     .filter((actor) => actor !== `RepositoryRole ${roleIds.admin}`);
-  return exempt.includes(`RepositoryRole ${roleIds.write}`) ? { kind: "open" } : { kind: "reviewed", exempt };
+  const writersCanBypass = exempt.includes(`RepositoryRole ${roleIds.write}`);
+  return writersCanBypass ? { kind: "open" } : { kind: "reviewed", exempt };
 }
 
 /** Adds a ruleset that requires a review. Admins may bypass it: they could delete it anyway, and may work alone. */

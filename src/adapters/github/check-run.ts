@@ -27,6 +27,7 @@ export interface CheckRun {
 // GitHub's limit: https://docs.github.com/en/rest/checks/runs
 const annotationsPerRequest = 50;
 
+/** Creates a check run that is in progress. */
 export async function beginCheckRun(
   github: GitHub,
   check: { readonly name: string; readonly sha: string; readonly detailsUrl?: string; readonly externalId?: string },
@@ -41,14 +42,16 @@ export async function beginCheckRun(
     ...(check.detailsUrl !== undefined && { details_url: check.detailsUrl }),
     ...(check.externalId !== undefined && { external_id: check.externalId }),
   });
+
   const { data } = await awaitApi(call, "create the check run", "checks: write");
   return { id: data.id, url: data.html_url ?? "" };
 }
 
-/** Sends the annotations in batches. The last batch sets the conclusion. */
+/** Completes a check run. Sends the annotations in batches. The last batch sets the conclusion. */
 export async function finishCheckRun(github: GitHub, { id }: CheckRun, result: CheckResult, options: CallOptions) {
   const { rest, repo } = await openApi(github, options);
   const { conclusion, title, summary, text } = result;
+
   const remaining = result.annotations.map(toApi);
   do {
     const annotations = remaining.splice(0, annotationsPerRequest);
@@ -78,6 +81,7 @@ export async function recordCheckRun(
   );
 }
 
+/** Tells whether the commit has a check run with this name, from any App. */
 export async function hasCheckRun(github: GitHub, { name, sha }: CheckPlace, options: CallOptions): Promise<boolean> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.checks.listForRef({ ...repo, ref: sha, check_name: name, per_page: 1 });

@@ -14,12 +14,17 @@ export interface ReadComment {
   readonly number: number;
 }
 
-/** @returns undefined if the comment was deleted */
+/**
+ * Reads a comment as it is now.
+ *
+ * @returns undefined if the comment was deleted
+ */
 export async function readComment(github: GitHub, id: number, options: CallOptions): Promise<ReadComment | undefined> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.issues.getComment({ ...repo, comment_id: id }).catch(ignoreStatus(404));
   const response = await awaitApi(call, "read the comment", "pull-requests: read");
   if (response === undefined) return undefined;
+
   const { body = "", user, created_at: createdAt, updated_at, issue_url } = response.data;
   const author = { login: user?.login ?? "ghost", id: user?.id ?? 0 };
   return { id, body, author, createdAt, edited: updated_at !== createdAt, number: Number(issue_url.split("/").at(-1)) };
@@ -64,15 +69,19 @@ export async function listNewComments(
   return listed.flatMap(({ id, body = "", user, performed_via_github_app: app, created_at: createdAt, ...comment }) => {
     const number = Number(/\/pull\/(\d+)#/.exec(comment.html_url)?.[1]);
     const isNew = comment.updated_at === createdAt && Date.parse(createdAt) > Date.parse(since);
-    if (!number || !isNew || user?.type !== "User" || app) return [];
+    const isByPerson = user?.type === "User" && !app;
+    if (!number || !isNew || !isByPerson) return [];
 
     return { id, body, author: { login: user.login, id: user.id }, createdAt, edited: false, number };
   });
 }
 
-/** Whether this is the first part of the App's comment with that key. */
-export function isOwnComment({ author, appId, body }: RecentComment, own: { appId: number; key: string }): boolean {
-  return author.isBot && appId === own.appId && body.startsWith(`${commentMarker(own.key, 1)}\n`);
+/** Tells whether this is the first part of the App's comment with that key. */
+export function isOwnComment(
+  { author, appId, body }: RecentComment,
+  expected: { appId: number; key: string },
+): boolean {
+  return author.isBot && appId === expected.appId && body.startsWith(`${commentMarker(expected.key, 1)}\n`);
 }
 
 /** Edits a comment that the action posted, under whichever bot account. Does nothing if there is none. */
@@ -87,12 +96,14 @@ export async function editBotComment(
   const comments = await listRecentComments(github, place, options);
   const found = comments.find(({ author, body }) => author.isBot && body.startsWith(marker));
   if (found === undefined) return;
+
   const call = rest.issues.updateComment({ ...repo, comment_id: found.id, body: `${marker}\n${edit(found.body)}` });
   await awaitApi(call, "update the comment", "pull-requests: write");
 }
 
 export type Reaction = "eyes" | "rocket" | "+1" | "-1" | "confused";
 
+/** Adds a reaction to a comment. */
 export async function reactToComment(
   github: GitHub,
   { commentId, content }: { readonly commentId: number; readonly content: Reaction },

@@ -7,6 +7,7 @@ export interface DefaultBranch {
   readonly isPublic: boolean;
 }
 
+/** Reads the default branch's name and head, and whether the repository is public. */
 export async function readDefaultBranch(github: GitHub, options: CallOptions): Promise<DefaultBranch> {
   const { rest, repo } = await openApi(github, options);
   const { data } = await awaitApi(rest.repos.get(repo), "find the default branch", "contents: read");
@@ -14,13 +15,18 @@ export async function readDefaultBranch(github: GitHub, options: CallOptions): P
   return { name, sha: await readBranchHead(github, name, options), isPublic: !data.private };
 }
 
+/** Returns the SHA of the branch's latest commit. */
 export async function readBranchHead(github: GitHub, name: string, options: CallOptions): Promise<string> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.git.getRef({ ...repo, ref: `heads/${name}` });
   return (await awaitApi(call, "find the default branch", "contents: read")).data.object.sha;
 }
 
-/** @returns `base` if the two histories have no common commit */
+/**
+ * Finds the latest commit that `base` and `head` have in common.
+ *
+ * @returns `base` if the two histories have no common commit
+ */
 export async function readMergeBase(
   github: GitHub,
   { base, head }: { readonly base: string; readonly head: string },
@@ -32,7 +38,10 @@ export async function readMergeBase(
   return response === undefined ? base : response.data.merge_base_commit.sha;
 }
 
-/** That a commit exists proves nothing: GitHub also serves the commits of every fork. */
+/**
+ * Tells whether `commit` is `of`, or part of its history.
+ * That a commit exists proves nothing: GitHub also serves the commits of every fork.
+ */
 export async function isAncestor(
   github: GitHub,
   { commit, of }: { readonly commit: string; readonly of: string },
@@ -41,7 +50,10 @@ export async function isAncestor(
   return commit === of || (await readMergeBase(github, { base: of, head: commit }, options)) === commit;
 }
 
-/** Includes the old paths of renamed files. GitHub lists at most 3,000 files. */
+/**
+ * Lists the paths that a pull request changes.
+ * Includes the old paths of renamed files. GitHub lists at most 3,000 files.
+ */
 export async function listChangedFiles(github: GitHub, number: number, options: CallOptions): Promise<string[]> {
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.pulls.listFiles, { ...repo, pull_number: number, per_page: 100 });
@@ -49,7 +61,10 @@ export async function listChangedFiles(github: GitHub, number: number, options: 
   return files.flatMap(({ filename, previous_filename: previous }) => (previous ? [filename, previous] : [filename]));
 }
 
-/** The time is GitHub's, in whole seconds. Commit dates can't be trusted, because the author chooses them. */
+/**
+ * Reads the last push or merge to the branch, if GitHub lists one.
+ * The time is GitHub's, in whole seconds. Commit dates can't be trusted, because the author chooses them.
+ */
 export async function readLastPush(github: GitHub, branch: string, options: CallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.listActivities({ ...repo, ref: `refs/heads/${branch}`, per_page: 1 });
@@ -66,13 +81,19 @@ export async function readHeadsSince(
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.listActivities({ ...repo, ref: `refs/heads/${branch}`, per_page: 100 });
   const response = await awaitApi(call.catch(ignoreStatus(404)), "list the branch's pushes", "contents: read");
+
+  const sinceMs = Math.floor(Date.parse(since) / 1000) * 1000;
   const shas = (response?.data ?? [])
-    .filter(({ timestamp }) => Date.parse(timestamp) >= Math.floor(Date.parse(since) / 1000) * 1000)
+    .filter(({ timestamp }) => Date.parse(timestamp) >= sinceMs)
     .flatMap(({ before, after }) => [after, before]);
   return [...new Set(shas)].filter((sha) => !/^0+$/.test(sha));
 }
 
-/** @param ref a branch, tag or commit. @returns undefined if it doesn't exist, or if the repository is private */
+/**
+ * Resolves a branch, tag or commit of a public repository to its SHA.
+ *
+ * @returns undefined if it doesn't exist, or if the repository is private
+ */
 export async function findPublicCommit(github: GitHub, ref: string, options: CallOptions): Promise<string | undefined> {
   const { rest, repo } = await openApi(github, options);
   const call = Promise.all([rest.repos.get(repo), rest.repos.getCommit({ ...repo, ref, per_page: 1 })]);

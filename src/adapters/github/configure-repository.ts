@@ -27,6 +27,7 @@ export async function protectEnvironment(
   await awaitApi(call, `protect the environment ${name}`, "administration: write");
 }
 
+/** Lets a branch use the environment. */
 export async function allowBranch(github: GitHub, environment: string, name: string, options: CallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.createDeploymentBranchPolicy({
@@ -38,6 +39,7 @@ export async function allowBranch(github: GitHub, environment: string, name: str
   await awaitApi(call, `allow ${name} to use ${environment}`, "administration: write");
 }
 
+/** Makes the workflow runs of all external contributors wait for approval. */
 export async function requireForkApproval(github: GitHub, options: CallOptions) {
   const { repo } = await openApi(github, options);
   const { request } = await github.octokit();
@@ -109,11 +111,13 @@ export async function lacksWorkflowScope(github: GitHub, options: CallOptions): 
   return scopes !== "" && !scopes.split(/, */).includes("workflow");
 }
 
+/** Looks up a label's ID. */
 export async function findLabel(github: GitHub, name: string, options: CallOptions) {
   const { rest, repo } = await openApi(github, options);
   return lookUp(rest.issues.getLabel({ ...repo, name }), `find the label ${name}`, ({ id }) => id);
 }
 
+/** Creates a label in the repository. */
 export async function createLabel(github: GitHub, name: string, options: CallOptions) {
   const { rest, repo } = await openApi(github, options);
   await awaitApi(

@@ -14,6 +14,7 @@ export async function connectApp(
   return connectGitHub({ ...connection, token });
 }
 
+/** Sets the secret with which GitHub signs the App's webhook deliveries. */
 export async function setWebhookSecret(app: GitHub, secret: string, options: CallOptions): Promise<void> {
   const { rest, request } = await openApi(app, options);
   await awaitApi(rest.apps.updateWebhookConfigForApp({ secret, request }), "set the webhook secret");
@@ -28,6 +29,7 @@ export async function convertManifest(
   // The code is the only credential.
   const anonymous = connectGitHub({ ...server, token: "", repository: "", paced: false });
   const { rest, request } = await openApi(anonymous, options);
+
   const call = rest.apps.createFromManifest({ code, request: { ...request, retries: 0 } });
   const response = await awaitApi(call.catch(ignoreStatus(404, 422)), "create the GitHub App");
   if (response === undefined) {
@@ -36,6 +38,7 @@ export async function convertManifest(
       hint: "Start the setup again.",
     });
   }
+
   const { id: appId, slug = "", html_url: url, pem: privateKey, webhook_secret } = response.data;
   return { appId, slug, url, privateKey, webhookSecret: webhook_secret ?? undefined };
 }

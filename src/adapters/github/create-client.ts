@@ -13,6 +13,7 @@ const requestTimeoutMs = 30_000;
 const maxPauseSeconds = 120;
 const maxLimitRetries = 2;
 
+/** Creates an Octokit client with timeouts, retries and rate limit handling. */
 export function createClient(connection: GitHubConnection): RepositoryClient {
   return new Client({ auth: connection.token, ...clientOptions(connection) });
 }
@@ -25,6 +26,7 @@ export function clientOptions(connection: GitHubConnection) {
     log.warn(`GitHub's ${kind} rate limit is exceeded: ${wait ? `waiting ${seconds} s` : `${seconds} s is too long`}`);
     return wait;
   };
+
   return {
     baseUrl: apiUrl.replace(/\/+$/, ""),
     userAgent: "talos-chatops",

@@ -22,7 +22,11 @@ export interface DeploymentStatus {
 // GitHub's limit: https://docs.github.com/en/rest/deployments/statuses
 const maxDescription = 140;
 
-/** @returns the deployment's id */
+/**
+ * Records a deployment of a commit.
+ *
+ * @returns the deployment's id
+ */
 export async function createDeployment(github: GitHub, fields: NewDeployment, options: CallOptions): Promise<number> {
   const { rest, repoWithoutRetry } = await openApi(github, options);
   const call = rest.repos.createDeployment({
@@ -37,11 +41,13 @@ export async function createDeployment(github: GitHub, fields: NewDeployment, op
     required_contexts: [],
     transient_environment: false,
   });
+
   const { data } = await awaitApi(call, "record the deployment", "deployments: write");
   if (!("id" in data)) throw new Error("GitHub merged instead of recording a deployment");
   return data.id;
 }
 
+/** Adds a status to a deployment. */
 export async function setDeploymentStatus(github: GitHub, id: number, status: DeploymentStatus, options: CallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.createDeploymentStatus({

@@ -15,6 +15,7 @@ export interface DispatchedRun {
 }
 
 /**
+ * Starts a workflow, and returns its run.
  * Never retries, because a lost response would start the workflow twice.
  *
  * @returns undefined if the server doesn't return the run (GitHub Enterprise Server up to 3.20)
@@ -22,15 +23,14 @@ export interface DispatchedRun {
 export async function dispatchWorkflow(github: GitHub, dispatch: Dispatch, options: CallOptions) {
   const { rest, repoWithoutRetry } = await openApi(github, options);
   const { workflow, ref, inputs } = dispatch;
+
   const create = rest.actions.createWorkflowDispatch;
-  const send = (withDetails: boolean) =>
-    create({
-      ...repoWithoutRetry,
-      workflow_id: workflow,
-      ref,
-      inputs,
-      ...(withDetails && { return_run_details: true }),
-    });
+  const parameters = { ...repoWithoutRetry, workflow_id: workflow, ref, inputs };
+  const send = (withDetails: boolean) => {
+    if (withDetails) return create({ ...parameters, return_run_details: true });
+    return create(parameters);
+  };
+
   const what = `start the workflow ${workflow}`;
   const call = sendCompatibly(send, create.endpoint.DEFAULTS.baseUrl).catch((error: unknown) => {
     throw explain(what, dispatch, error);
@@ -58,16 +58,22 @@ function explain(what: string, { workflow, ref }: Dispatch, cause: unknown): unk
 /** Servers that reject `return_run_details`. */
 const withoutDetails = new Set<string>();
 
-/** An older server rejects the unknown parameter and starts nothing. */
+/**
+ * Dispatches with `return_run_details`, and without it if that is rejected.
+ * An older server rejects the unknown parameter and starts nothing.
+ */
 async function sendCompatibly<T>(send: (withDetails: boolean) => Promise<T>, host: string): Promise<T> {
-  const detailed = withoutDetails.has(host) ? undefined : await send(true).catch(ignoreStatus(400, 422));
-  if (detailed !== undefined) return detailed;
+  if (!withoutDetails.has(host)) {
+    const detailed = await send(true).catch(ignoreStatus(400, 422));
+    if (detailed !== undefined) return detailed;
+  }
+
   const response = await send(false);
   withoutDetails.add(host);
   return response;
 }
 
-/** Octokit's types don't cover a response without a body. */
+/** Reads the run from the response. Octokit's types don't cover a response without a body. */
 function runOf(data: unknown): DispatchedRun | undefined {
   if (typeof data !== "object" || data === null) return undefined;
   if (!("workflow_run_id" in data) || !("html_url" in data)) return undefined;
@@ -105,6 +111,7 @@ export async function listRequestRuns(github: GitHub, { workflow, branch, reques
   const query = { ...repo, workflow_id: workflow, event: "workflow_dispatch", branch, per_page: 100 };
   const call = rest.actions.listWorkflowRuns(query).catch(ignoreStatus(404));
   const response = await awaitApi(call, `list the runs of ${workflow}`, "actions: read");
+
   return (response?.data.workflow_runs ?? [])
     .filter((run) => run.head_branch === branch && requestOfTitle(run.display_title) === requestId)
     .flatMap(({ id: runId, html_url: url, created_at: createdAt, actor, status }) =>

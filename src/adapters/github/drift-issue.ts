@@ -21,6 +21,7 @@ export interface PublishedIssue {
 /** The issue is found by this label. If you remove it, the next run opens a new issue. */
 export const driftLabel = "talos-drift";
 
+/** Opens, updates, reopens or closes the cluster's drift issue, so that it matches the drift. */
 export function publishDriftIssue(github: GitHub, drift: DriftIssue, options: CallOptions): Promise<PublishedIssue> {
   return awaitApi(publish(github, drift, options), "update the drift issue", "issues: write");
 }
@@ -30,14 +31,18 @@ async function publish(github: GitHub, drift: DriftIssue, options: CallOptions):
   const issue = await findIssue(github, drift.key, options);
   const isOpen = issue?.state === "open";
   if (drift.body === undefined) return isOpen ? close(github, issue.number, options) : { action: "untouched" };
+
   const text = { title: drift.title, body: `${marker(drift.key)}\n${drift.body}` };
   if (issue === undefined) {
     // A retry could open two issues. If this call fails, the next run opens one.
     const { data } = await rest.issues.create({ ...repoWithoutRetry, ...text, labels: [driftLabel] });
     return { action: "opened", number: data.number, url: data.html_url };
   }
+
   const { number, html_url: url } = issue;
-  if (isOpen && issue.body === text.body && issue.title === text.title) return { action: "untouched", number, url };
+  const isCurrent = isOpen && issue.body === text.body && issue.title === text.title;
+  if (isCurrent) return { action: "untouched", number, url };
+
   await rest.issues.update({ ...repo, issue_number: number, ...text, state: "open" });
   return { action: isOpen ? "updated" : "reopened", number, url };
 }

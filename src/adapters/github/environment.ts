@@ -14,6 +14,7 @@ export type EnvironmentProtection =
   /** The token can't read it. */
   | { readonly kind: "unknown" };
 
+/** Reads whether an environment has reviewers and limits its branches. */
 export async function readEnvironment(
   github: GitHub,
   name: string,
@@ -21,6 +22,7 @@ export async function readEnvironment(
 ): Promise<EnvironmentProtection> {
   const found = await lookUpEnvironment(github, name, options);
   if (found.kind !== "found") return { kind: found.kind === "missing" ? "missing" : "unknown" };
+
   const { reviewers, preventsSelfReview, policy } = found.value;
   return { kind: "found", reviewers: reviewers.length, preventsSelfReview, limitsBranches: Boolean(policy) };
 }
@@ -34,6 +36,7 @@ export interface EnvironmentRules {
   readonly adminsBypass: boolean | undefined;
 }
 
+/** Reads who reviews an environment's deployments, and which branches may use it. */
 export async function readEnvironmentRules(
   github: GitHub,
   name: string,
@@ -41,9 +44,12 @@ export async function readEnvironmentRules(
 ): Promise<Lookup<EnvironmentRules>> {
   const found = await lookUpEnvironment(github, name, options);
   if (found.kind !== "found") return found;
+
   const { policy, ...rules } = found.value;
-  const branches = policy && (policy.protected_branches ? "protected" : await readPatterns(github, name, options));
-  return { kind: "found", value: { ...rules, branches: branches ?? "all" } };
+  let branches: EnvironmentRules["branches"] = "all";
+  if (policy?.protected_branches) branches = "protected";
+  else if (policy) branches = await readPatterns(github, name, options);
+  return { kind: "found", value: { ...rules, branches } };
 }
 
 async function lookUpEnvironment(github: GitHub, name: string, options: CallOptions) {
@@ -71,12 +77,15 @@ async function readPatterns(github: GitHub, name: string, options: CallOptions):
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.listDeploymentBranchPolicies({ ...repo, environment_name: name, per_page: 100 });
   const found = await lookUp(call, `list the branches of the environment ${name}`, (data) => data.branch_policies);
-  return found.kind === "found"
-    ? found.value.map(({ name = "", type }) => (type === "tag" ? `tag ${name}` : name))
-    : [];
+  if (found.kind !== "found") return [];
+  return found.value.map(({ name = "", type }) => (type === "tag" ? `tag ${name}` : name));
 }
 
-/** @returns no reviews if an admin bypassed the rule, undefined if the token can't read them */
+/**
+ * Lists who approved or rejected a run's deployments to the environment (default: any).
+ *
+ * @returns no reviews if an admin bypassed the rule, undefined if the token can't read them
+ */
 export async function readDeploymentReviews(
   github: GitHub,
   { runId, environment }: { readonly runId: number; readonly environment?: string },
@@ -85,6 +94,7 @@ export async function readDeploymentReviews(
   const { rest, repo } = await openApi(github, options);
   const call = rest.actions.getReviewsForRun({ ...repo, run_id: runId }).catch(ignoreStatus(403, 404));
   const response = await awaitApi(call, "look up who approved the run", "actions: read");
+
   const matches = ({ name }: { name?: string }) => name?.toLowerCase() === environment?.toLowerCase();
   return response?.data
     .filter(({ environments }) => environment === undefined || environments.some(matches))
@@ -93,11 +103,16 @@ export async function readDeploymentReviews(
     );
 }
 
-/** @returns an empty list if the token can't read them */
+/**
+ * Lists the environments that a run waits for, with their reviewers.
+ *
+ * @returns an empty list if the token can't read them
+ */
 export async function readPendingDeployments(github: GitHub, runId: number, options: CallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.actions.getPendingDeploymentsForRun({ ...repo, run_id: runId }).catch(ignoreStatus(403, 404));
   const response = await awaitApi(call, "list the run's pending deployments", "actions: read");
+
   return (response?.data ?? []).map(({ environment, reviewers, wait_timer: waitMinutes }) => ({
     environment: environment.name ?? "",
     reviewers: reviewers.flatMap(({ reviewer }) => (reviewer === undefined ? [] : [reviewerName(reviewer)])),

@@ -40,32 +40,35 @@ export async function awaitApi<T>(
   }
 }
 
-/** For `.catch()`: turns these HTTP statuses into undefined. */
+/** Returns a `catch` handler that turns these HTTP statuses into undefined. */
 export function ignoreStatus(...statuses: readonly number[]): (error: unknown) => undefined {
   return (error) => {
     if (!statuses.includes(failureStatus(error) ?? 0)) throw error;
   };
 }
 
-/** The HTTP status of a failed call; undefined when GitHub was not reached at all. */
+/** Returns the HTTP status of a failed call, or undefined if no response arrived. */
 export function failureStatus(error: unknown): number | undefined {
   return answerOf(error)?.status;
 }
 
-/** After a server or connection error, the call may still have taken effect. */
+/** Tells whether a failed call may still have taken effect, as after a server or connection error. */
 export function mayHaveHappened(error: unknown): boolean {
   const status = failureStatus(error);
   return !isAbort(error) && (status === undefined || status >= 500);
 }
 
-/** Whether an error from `awaitApi` is permanent, so that a retry would fail too. */
+/** Tells whether an error from `awaitApi` is permanent, so that a retry would fail too. */
 export function isRefused(error: unknown): boolean {
   const answer = error instanceof UserError ? answerOf(error.cause) : undefined;
   if (answer === undefined || answer.status >= 500) return false;
-  return answer.status !== 408 && answer.status !== 429 && !(answer.status === 403 && isRateLimit(answer));
+
+  const isTimeout = answer.status === 408;
+  const isThrottled = answer.status === 429 || (answer.status === 403 && isRateLimit(answer));
+  return !isTimeout && !isThrottled;
 }
 
-/** Like `mayHaveHappened`, for an error from `awaitApi`. */
+/** Tells whether the call behind an error from `awaitApi` may still have taken effect. */
 export function isLost(error: unknown): error is UserError {
   if (!(error instanceof UserError) || isRefused(error)) return false;
   return mayHaveHappened(error.cause);
@@ -78,6 +81,7 @@ interface Answer {
 
 function explain(answer: Answer | undefined, needs: TokenPermission): readonly [reason: string, hint: string] {
   if (answer === undefined) return ["GitHub could not be reached", "Check the network and GitHub's status page."];
+
   const { status } = answer;
   const fact = `GitHub answered ${status}`;
   if (status === 401) return [`${fact}, the token is invalid`, "Check the input github-token."];
@@ -96,7 +100,10 @@ function explain(answer: Answer | undefined, needs: TokenPermission): readonly [
 // A workflow's `permissions:` can't grant this.
 const teamHint = "Set the input team-token to a token that can read the organization's members.";
 
-/** GitHub lists the permissions that would work, as `issues=write; pull_requests=write`. */
+/**
+ * Names the missing permissions.
+ * GitHub lists the permissions that would work, as `issues=write; pull_requests=write`.
+ */
 function lacking(answer: Answer | undefined): string | undefined {
   const accepted = answer?.headers["x-accepted-github-permissions"];
   if (typeof accepted !== "string" || !/^[a-z_=;, ]{1,200}$/.test(accepted)) return undefined;
@@ -107,11 +114,12 @@ function isRateLimit(answer: Answer | undefined): boolean {
   return answer?.headers["x-ratelimit-remaining"] === "0" || answer?.headers["retry-after"] !== undefined;
 }
 
-/** Octokit reports a failed connection as status 500, but without a response. */
+/** Returns the response in an error. Octokit reports a failed connection as status 500, but without a response. */
 function answerOf(error: unknown): Answer | undefined {
   if (!(error instanceof Error) || !("response" in error) || !("status" in error)) return undefined;
   const { response, status } = error;
   if (typeof status !== "number" || typeof response !== "object" || response === null) return undefined;
+
   const headers = "headers" in response && typeof response.headers === "object" ? response.headers : {};
   return { status, headers: { ...headers } };
 }
@@ -125,7 +133,10 @@ export type Lookup<T> =
   | { readonly kind: "missing" }
   | { readonly kind: "forbidden" };
 
-/** Like `awaitApi`, for data that the token may not be allowed to read. GitHub hides some of it behind a 404. */
+/**
+ * Waits for a call that the token may not be allowed to make. GitHub hides some such data behind a 404.
+ * Returns `missing` or `forbidden` for those cases. Other failures throw as in `awaitApi`.
+ */
 export function lookUp<T, Value>(
   call: Promise<{ data: T }>,
   what: string,

@@ -21,16 +21,18 @@ interface Search {
 /** Each commit costs a call, also in a repository without pull requests. */
 const maxPushesInRow = 30;
 
-/** Newest first. It reads only as far as the caller does. */
+/** Yields the merged pull requests that changed the paths, newest first. It reads only as far as the caller does. */
 export async function* listMerges(github: GitHub, search: Search, options: CallOptions): AsyncGenerator<MergedPull> {
   const lists = search.paths.map((path) => listMergesOf(github, search, path, options));
   const next = await Promise.all(lists.map(async (list) => (await list.next()).value));
+
   const seen = new Set<number>();
   for (;;) {
     const [newest] = next.filter((merge) => merge !== undefined).sort((a, b) => b.at - a.at);
     if (newest === undefined) return;
     if (!seen.has(newest.number)) yield newest;
     seen.add(newest.number);
+
     const index = next.indexOf(newest);
     next[index] = (await lists[index]?.next())?.value;
   }
@@ -44,10 +46,11 @@ async function* listMergesOf(
 ): AsyncGenerator<MergedPull, undefined> {
   let pushes = 0;
   for await (const { sha } of listCommits(github, head, path, options)) {
-    if (pushes === maxPushesInRow)
-      return void warn(
-        `Older merges that changed ${path} start no sync: ${pushes} commits without a pull request follow them`,
-      );
+    if (pushes === maxPushesInRow) {
+      warn(`Older merges that changed ${path} start no sync: ${pushes} commits without a pull request follow them`);
+      return;
+    }
+
     const pull = await findMergedPull(github, sha, options);
     pushes = pull ? 0 : pushes + 1;
     if (pull?.merged_at) yield { number: pull.number, sha, at: Date.parse(pull.merged_at) };
@@ -58,6 +61,7 @@ async function findMergedPull(github: GitHub, sha: string, options: CallOptions)
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.listPullRequestsAssociatedWithCommit({ ...repo, commit_sha: sha });
   const { data } = await awaitApi(call, "find the commit's pull request", "pull-requests: read");
+
   // In a fork, a commit can belong to a pull request of the parent.
   return data.find(
     ({ merged_at, base }) =>

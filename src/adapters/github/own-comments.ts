@@ -12,7 +12,9 @@ export interface OwnComment {
   readonly part: number;
 }
 
-/** The first line of our comments. It counts only there and only from our own account, so it can't be forged. */
+/**
+ * Returns the first line of our comments. It counts only there and only from our own account, so it can't be forged.
+ */
 export function commentMarker(key: string, part: number): string {
   return `${markerStart(key)}${part} -->`;
 }
@@ -21,6 +23,7 @@ export function commentMarker(key: string, part: number): string {
 export async function listOwnComments(github: GitHub, { number, key }: CommentTarget, options: CallOptions) {
   const { rest, repo, paginate } = await openApi(github, options);
   const identity = await readIdentity(github, options);
+
   const call = paginate(rest.issues.listComments, { ...repo, issue_number: number, per_page: 100 }, ({ data }) =>
     data.flatMap(
       ({ id, body = "", html_url: url, created_at: createdAt, updated_at: updatedAt, user }): OwnComment[] => {
@@ -46,7 +49,7 @@ function markedPart(body: string, key: string): number | undefined {
 
 export interface Identity {
   readonly login: string;
-  readonly id?: number;
+  readonly id?: number | undefined;
 }
 
 // The account behind a workflow's own token. A person's login can't contain brackets.
@@ -54,19 +57,24 @@ export const actionsLogin = "github-actions[bot]";
 
 const known = new WeakMap<GitHub, Promise<Identity>>();
 
+/** Reads the account that the token belongs to, once per connection. Falls back to `github-actions[bot]`. */
 export function readIdentity(github: GitHub, options: CallOptions): Promise<Identity> {
   const identity = known.get(github) ?? queryViewer(github, options);
   known.set(github, identity);
   return identity;
 }
 
-/** Only GraphQL tells an installation token who it is. At worst, the fallback causes a second comment. */
+/**
+ * Asks GitHub for the token's account.
+ * Only GraphQL tells an installation token who it is. At worst, the fallback causes a second comment.
+ */
 async function queryViewer(github: GitHub, { signal }: CallOptions): Promise<Identity> {
   const { graphql } = await github.octokit();
   const call = graphql("{ viewer { login databaseId } }", { request: { ...(signal && { signal }), retries: 1 } });
   return parseViewer(await call.catch(() => signal?.throwIfAborted())) ?? { login: actionsLogin };
 }
 
+/** Tells whether the author has the identity's ID or login. */
 export function isAuthor(identity: Identity, author: { readonly login: string; readonly id: number } | null): boolean {
   if (author === null) return false;
   return identity.id === author.id || identity.login === author.login;
@@ -77,8 +85,9 @@ function parseViewer(answer: unknown): Identity | undefined {
   const { viewer } = answer;
   if (typeof viewer !== "object" || viewer === null || !("login" in viewer)) return undefined;
   if (typeof viewer.login !== "string") return undefined;
+
   const id = "databaseId" in viewer && typeof viewer.databaseId === "number" ? viewer.databaseId : undefined;
-  return { login: viewer.login, ...(id !== undefined && { id }) };
+  return { login: viewer.login, id };
 }
 
 export interface CommentTarget {

@@ -2,7 +2,11 @@ import type { Identity, People, Person, RepositoryRole } from "../../chatops/per
 import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus, type Lookup, lookUp } from "./github-error.ts";
 
-/** @param teams a separate connection for team members, which a workflow's own token can't read */
+/**
+ * Creates the lookups of roles, user IDs and team members.
+ *
+ * @param teams a separate connection for team members, which a workflow's own token can't read
+ */
 export function connectPeople(
   github: GitHub,
   { teams = github }: { readonly teams?: GitHub | undefined } = {},
@@ -16,23 +20,29 @@ export function connectPeople(
   };
 }
 
-/** Returns `none` if the login now belongs to another person. */
+/** Reads a person's role in the repository. Returns `none` if the login now belongs to another person. */
 export async function readRole(github: GitHub, person: Identity, options: CallOptions): Promise<Person["role"]> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.getCollaboratorPermissionLevel({ ...repo, username: person.login });
   const data = (await awaitApi(call.catch(ignoreStatus(404)), "look up the person's permission"))?.data;
   if (data?.user?.id !== person.id) return "none";
+
   // A custom role counts as its base permission.
   return roles.find((role) => role === data.role_name) ?? roles.find((role) => role === data.permission) ?? "none";
 }
 
+/** Returns the ID of the user with this login, or undefined if there is none. */
 export async function findUserId(github: GitHub, username: string, options: CallOptions): Promise<number | undefined> {
   const { rest, request } = await openApi(github, options);
   const call = rest.users.getByUsername({ username, request }).catch(ignoreStatus(404));
   return (await awaitApi(call, `look up the user ${username}`))?.data.id;
 }
 
-/** @param team `organization/team` */
+/**
+ * Tells whether the user is an active member of the team.
+ *
+ * @param team `organization/team`
+ */
 export async function isTeamMember(github: GitHub, team: string, username: string, options: CallOptions) {
   const { rest, request } = await openApi(github, options);
   const [org = "", slug = ""] = team.split("/");
@@ -43,7 +53,7 @@ export async function isTeamMember(github: GitHub, team: string, username: strin
 
 const roles: readonly RepositoryRole[] = ["read", "triage", "write", "maintain", "admin"];
 
-/** GitHub hides teams from anyone outside the organization. */
+/** Looks up the ID of `organization/team`. GitHub hides teams from anyone outside the organization. */
 export async function findTeam(github: GitHub, team: string, options: CallOptions): Promise<Lookup<{ id: number }>> {
   const { rest, request } = await openApi(github, options);
   const [org = "", slug = ""] = team.split("/");

@@ -14,15 +14,16 @@ export interface PullRequest {
   readonly merged?: { readonly by: Identity; readonly at: string };
 }
 
-/** The head can move at any time. Read it once per command and keep the result. */
+/** Reads a pull request. The head can move at any time. Read it once per command and keep the result. */
 export async function readPullRequest(github: GitHub, number: number, options: CallOptions): Promise<PullRequest> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.pulls.get({ ...repo, pull_number: number });
   const { data } = await awaitApi(call, `read pull request ${number}`, "pull-requests: read");
+
   const { state, head, base, merged_at: at, merged_by: by } = data;
   const pull = { number, open: state === "open", headSha: head.sha, headRef: head.ref, baseSha: base.sha };
-  if (at === null || base.ref !== base.repo.default_branch)
-    return { ...pull, fork: isFork(head.repo?.id, base.repo.id) };
+  const isMergedIntoDefault = at !== null && base.ref === base.repo.default_branch;
+  if (!isMergedIntoDefault) return { ...pull, fork: isFork(head.repo?.id, base.repo.id) };
   return { ...pull, fork: false, merged: { by: { login: by?.login ?? "ghost", id: by?.id ?? 0 }, at } };
 }
 
@@ -49,6 +50,7 @@ export async function listBranchPulls(
 }
 
 /**
+ * Tells whether a pull request comes from another repository.
  * A deleted fork has no head repository. GitHub's `fork` flag doesn't help, because our repository can be a fork too.
  */
 export function isFork(headRepositoryId: unknown, baseRepositoryId: unknown): boolean {
@@ -64,6 +66,7 @@ export async function findLabeling(
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.issues.listEvents, { ...repo, issue_number: claim.number, per_page: 100 });
   const events = await awaitApi(call.catch(ignoreStatus(404)), "read who added the label", "issues: read");
+
   const distance = (at: string) => Math.abs(Date.parse(at) - Date.parse(claim.at));
   return events
     ?.filter((event) => event.event === "labeled" && event.actor?.id === claim.by)
@@ -72,6 +75,7 @@ export async function findLabeling(
     .toSorted((a, b) => distance(a.at) - distance(b.at) || a.id - b.id)[0];
 }
 
+/** Removes a label from a pull request, if it has it. */
 export async function removeLabel(
   github: GitHub,
   { number, label }: { readonly number: number; readonly label: string },

@@ -16,7 +16,10 @@ const defaultLimits: FileLimits = { maxBytes: 1024 * 1024, maxFiles: 2000 };
 /** Contents by object id: two commits of one repository share most of them. */
 const blobs = new WeakMap<GitHub, Map<string, Promise<string>>>();
 
-/** Reading refuses symbolic links, submodules, large files and anything that isn't UTF-8. */
+/**
+ * Opens the files of a commit through GitHub's API, without a checkout.
+ * Reading refuses symbolic links, submodules, large files and anything that isn't UTF-8.
+ */
 export function openRepositoryFiles(
   github: GitHub,
   revision: string,
@@ -25,6 +28,7 @@ export function openRepositoryFiles(
   const texts = blobs.get(github) ?? new Map<string, Promise<string>>();
   blobs.set(github, texts);
   const requested = new Set<string>();
+
   let tree: ReturnType<typeof listTree> | undefined;
   const entries = (signal: AbortSignal | undefined) => {
     tree ??= listTree(github, revision, signal);
@@ -32,13 +36,17 @@ export function openRepositoryFiles(
     tree.catch(() => (tree = undefined));
     return tree;
   };
+
   return {
     revision,
     async read(path, { signal } = {}) {
       const entry = await (await entries(signal)).find(path);
       if (entry === undefined || entry.kind === "directory") return undefined;
+
       refuseOddFile(path, entry, limits);
-      if (requested.add(entry.sha).size > limits.maxFiles) throw tooMany(limits);
+      requested.add(entry.sha);
+      if (requested.size > limits.maxFiles) throw tooMany(limits);
+
       const text = texts.get(entry.sha) ?? readBlob(github, path, entry.sha, signal);
       texts.set(entry.sha, text);
       text.catch(() => texts.delete(entry.sha));
@@ -61,7 +69,7 @@ export async function listFileIds(github: GitHub, revision: string, paths: reado
     const entry = await tree.find(path);
     const isFile = entry !== undefined && entry.kind !== "directory";
     const entries = isFile ? [entry] : await tree.below(path === "." ? "" : path);
-    for (const one of entries) if (one.kind !== "directory") ids.set(one.path, one.sha);
+    for (const file of entries) if (file.kind !== "directory") ids.set(file.path, file.sha);
   }
   return ids;
 }
@@ -149,7 +157,7 @@ function indexEntries(entries: readonly TreeEntry[]): TreeListing {
   };
 }
 
-/** GitHub truncates a recursive listing at 100,000 entries. */
+/** Lists a tree folder by folder, on demand. GitHub truncates a recursive listing at 100,000 entries. */
 function walkFolders(github: GitHub, revision: string, signal: AbortSignal | undefined): TreeListing {
   const folders = new Map<string, Promise<readonly TreeEntry[]>>();
   const listFolder = (sha: string, prefix: string): Promise<readonly TreeEntry[]> => {
@@ -158,20 +166,28 @@ function walkFolders(github: GitHub, revision: string, signal: AbortSignal | und
     folders.set(prefix, listed);
     return listed;
   };
+
   const find = async (path: string): Promise<TreeEntry | undefined> => {
-    const cut = path.lastIndexOf("/");
-    const parent = cut < 0 ? undefined : await find(path.slice(0, cut));
-    if (cut >= 0 && parent?.kind !== "directory") return undefined;
-    const siblings = await listFolder(parent?.sha ?? revision, cut < 0 ? "" : path.slice(0, cut));
+    const slash = path.lastIndexOf("/");
+    if (slash < 0) return (await listFolder(revision, "")).find((entry) => entry.path === path);
+
+    const parentPath = path.slice(0, slash);
+    const parent = await find(parentPath);
+    if (parent?.kind !== "directory") return undefined;
+
+    const siblings = await listFolder(parent.sha, parentPath);
     return siblings.find((entry) => entry.path === path);
   };
+
   const below = async (directory: string): Promise<readonly TreeEntry[]> => {
     const folder = directory === "" ? undefined : await find(directory);
     if (directory !== "" && folder?.kind !== "directory") return [];
+
     const entries = await listFolder(folder?.sha ?? revision, directory);
     const deeper = entries.filter(({ kind }) => kind === "directory").map(({ path }) => below(path));
     return [...entries, ...(await Promise.all(deeper)).flat()].toSorted((a, b) => (a.path < b.path ? -1 : 1));
   };
+
   return { find, below };
 }
 

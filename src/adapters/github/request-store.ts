@@ -35,7 +35,10 @@ interface AppCommit {
 
 type Check = Awaited<ReturnType<typeof listChecks>>[number];
 
-/** Never retries: the caller has to know which check run it created, because it starts that one's run. */
+/**
+ * Records a request as a queued check run.
+ * Never retries: the caller has to know which check run it created, because it starts that one's run.
+ */
 export async function createRequest(github: GitHub, record: RequestRecord, options: CallOptions): Promise<BotRequest> {
   const { rest, repoWithoutRetry } = await openApi(github, options);
   const call = rest.checks.create({
@@ -46,10 +49,16 @@ export async function createRequest(github: GitHub, record: RequestRecord, optio
     status: "queued",
     output: { title: "Received", summary: "Starting the workflow run.", text: formatRecord(record) },
   });
-  return toRequest((await awaitApi(call, "record the request", "checks: write")).data) ?? unexpectedResponse();
+
+  const { data } = await awaitApi(call, "record the request", "checks: write");
+  return toRequest(data) ?? unexpectedResponse();
 }
 
-/** @returns undefined if the check run doesn't exist or isn't a request */
+/**
+ * Reads the request in a check run. It doesn't check which App created it.
+ *
+ * @returns undefined if the check run doesn't exist or isn't a request
+ */
 export async function readRequest(github: GitHub, id: number, options: CallOptions): Promise<BotRequest | undefined> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.checks.get({ ...repo, check_run_id: id }).catch(ignoreStatus(404));
@@ -57,7 +66,7 @@ export async function readRequest(github: GitHub, id: number, options: CallOptio
   return response && toRequest(response.data);
 }
 
-/** Oldest first, including duplicates. */
+/** Lists the App's requests on a commit, oldest first, including duplicates. */
 export async function listRequests(github: GitHub, commit: AppCommit, options: CallOptions): Promise<BotRequest[]> {
   return (await listChecks(github, commit, options)).flatMap((check) => toRequest(check) ?? []);
 }
@@ -72,9 +81,12 @@ export async function bindRun(
   const { rest, repo } = await openApi(github, options);
   const start = status === "queued" && { status: "in_progress" as const };
   const call = rest.checks.update({ ...repo, check_run_id: id, details_url: runUrl, ...start });
-  return toRequest((await awaitApi(call, "bind the run to the request", "checks: write")).data) ?? unexpectedResponse();
+
+  const { data } = await awaitApi(call, "bind the run to the request", "checks: write");
+  return toRequest(data) ?? unexpectedResponse();
 }
 
+/** Updates the title and summary of a request's check run, and completes it if the status says so. */
 export async function showRequest(
   github: GitHub,
   request: Pick<BotRequest, "id" | "record" | "status">,
@@ -83,13 +95,16 @@ export async function showRequest(
 ): Promise<void> {
   const { rest, repo } = await openApi(github, options);
   // Sending any other status could reopen a request that another process has just completed.
-  const end = status === "completed" && request.status !== "completed" && { status, conclusion };
+  const isCompleting = status === "completed" && request.status !== "completed";
+  const end = isCompleting ? { status, conclusion } : {};
   // GitHub replaces the whole output, so the record is sent again.
   const output = { title, summary, text: formatRecord(request.record) };
+
   const call = rest.checks.update({ ...repo, check_run_id: request.id, ...end, output });
   await awaitApi(call, "update the request", "checks: write");
 }
 
+/** Records an approval or rejection as a completed check run. */
 export async function createApproval(
   github: GitHub,
   { sha, record }: { readonly sha: string; readonly record: ApprovalRecord },
@@ -98,6 +113,7 @@ export async function createApproval(
   const { rest, repo } = await openApi(github, options);
   const { decision, person, request } = record;
   const title = `${decision === "approved" ? "Approved" : "Rejected"} by ${person.login}`;
+
   const call = rest.checks.create({
     ...repo,
     name: `talos ${decision} ${request}`,
@@ -108,10 +124,12 @@ export async function createApproval(
     conclusion: decision === "approved" ? "success" : "neutral",
     output: { title, summary: `${person.login} ${decision} request ${request}.`, text: formatApproval(record) },
   });
-  return toApproval((await awaitApi(call, "record the decision", "checks: write")).data) ?? unexpectedResponse();
+
+  const { data } = await awaitApi(call, "record the decision", "checks: write");
+  return toApproval(data) ?? unexpectedResponse();
 }
 
-/** Oldest first. Only the first decision on a request counts. */
+/** Lists the decisions that the App recorded on a commit, oldest first. Only the first one on a request counts. */
 export async function listApprovals(
   github: GitHub,
   query: AppCommit & { readonly request?: number },
@@ -133,9 +151,11 @@ async function listChecks(github: GitHub, { sha, appId }: AppCommit, options: Ca
 function toRequest(check: Check): BotRequest | undefined {
   const record = parseRecord(check.output.text);
   if (record === undefined || check.app === null) return undefined;
+
   const key = requestKey(record.origin);
   // Ignore a record that was copied from another check run.
   if (check.external_id !== key || check.head_sha !== record.headSha) return undefined;
+
   return {
     id: check.id,
     url: check.html_url ?? "",
@@ -151,7 +171,7 @@ function toRequest(check: Check): BotRequest | undefined {
   };
 }
 
-/** Until a run is bound, GitHub returns the App's homepage here. */
+/** Reads the run's ID from the details URL. Until a run is bound, GitHub returns the App's homepage here. */
 function runIdOf(url: string | null): number | undefined {
   const id = /\/actions\/runs\/([1-9]\d{0,15})$/.exec(url ?? "")?.[1];
   return id === undefined ? undefined : Number(id);
@@ -164,6 +184,7 @@ function statusOf(status: string): BotRequest["status"] {
 function toApproval(check: Check): StoredApproval | undefined {
   const record = parseApproval(check.output.text);
   if (record === undefined || check.app === null) return undefined;
+
   const key = approvalKey(record);
   if (check.external_id !== key) return undefined;
   return { id: check.id, appId: check.app.id, sha: check.head_sha, key, record };

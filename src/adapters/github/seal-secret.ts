@@ -2,14 +2,17 @@ import { hsalsa, secretbox } from "@noble/ciphers/salsa.js";
 import { x25519 } from "@noble/curves/ed25519.js";
 import { blake2b } from "@noble/hashes/blake2.js";
 
-/** GitHub accepts a secret only in a sealed box: https://doc.libsodium.org/public-key_cryptography/sealed_boxes */
+/**
+ * Encrypts a value to a public key.
+ * GitHub accepts a secret only in a sealed box: https://doc.libsodium.org/public-key_cryptography/sealed_boxes
+ */
 export function sealSecret(value: string, recipient: Uint8Array): Buffer {
   const { secretKey, publicKey } = x25519.keygen();
   const box = sealedBox(x25519.getSharedSecret(secretKey, recipient), publicKey, recipient);
   return Buffer.concat([publicKey, box.seal(Buffer.from(value))]);
 }
 
-/** The cipher that both sides derive from their shared secret and their public keys. */
+/** Returns the cipher that both sides derive from their shared secret and their public keys. */
 export function sealedBox(shared: Uint8Array, sender: Uint8Array, recipient: Uint8Array) {
   const words = (bytes: Uint8Array) => new Uint32Array(Uint8Array.from(bytes).buffer);
   const key = new Uint32Array(8);

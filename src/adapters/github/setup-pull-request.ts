@@ -20,7 +20,10 @@ export interface ProposedFiles {
 
 const branchPrefix = (command: ProposedFiles["command"]) => `talos-chatops/${command}-`;
 
-/** Only the user's own pull request counts, because `setup` trusts its settings. */
+/**
+ * Finds the branch of an open setup pull request.
+ * Only the user's own pull request counts, because `setup` trusts its settings.
+ */
 export async function findSetupBranch(
   github: GitHub,
   login: string,
@@ -39,6 +42,7 @@ export async function findSetupBranch(
 export async function proposeFiles(github: GitHub, base: SetupBranch, proposal: ProposedFiles, options: CallOptions) {
   const { rest, repo } = await openApi(github, options);
   const sha = await awaitApi(commitFiles(github, base.sha, proposal, options), "commit the files", "workflows: write");
+
   if (base.pullRequest !== undefined) {
     await awaitApi(
       rest.git.updateRef({ ...repo, ref: `heads/${base.name}`, sha }),
@@ -47,6 +51,7 @@ export async function proposeFiles(github: GitHub, base: SetupBranch, proposal: 
     );
     return base.pullRequest;
   }
+
   // The branch of an earlier pull request may still exist.
   const head = `${branchPrefix(proposal.command)}${sha.slice(0, 7)}`;
   await awaitApi(
@@ -54,6 +59,7 @@ export async function proposeFiles(github: GitHub, base: SetupBranch, proposal: 
     "push the commit",
     "workflows: write",
   );
+
   const call = rest.pulls.create({ ...repo, head, base: base.name, title: proposal.title, body: proposal.body });
   return (await awaitApi(call, `open a pull request for ${head}`, "pull-requests: write")).data.html_url;
 }

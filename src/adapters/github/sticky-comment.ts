@@ -19,27 +19,34 @@ export interface PublishedComment {
   readonly deleted: number;
 }
 
-/** Creates, updates and removes parts as needed. If two runs post at once, the newer duplicate is removed. */
+/**
+ * Publishes a comment that later runs edit in place.
+ * Creates, updates and removes parts as needed. If two runs post at once, the newer duplicate is removed.
+ */
 export async function publishStickyComment(
   github: GitHub,
   comment: StickyComment,
   options: CallOptions,
 ): Promise<PublishedComment> {
   const bodies = comment.parts.map((text, index) => `${commentMarker(comment.key, index + 1)}\n${text}`);
+
   const before = await listOwnComments(github, comment, options);
   const missing = bodies.filter((_, index) => !before.some(({ part }) => part === index + 1));
   for (const body of missing) await createOnce(github, comment, body, options);
-  const now = missing.length === 0 ? before : await listOwnComments(github, comment, options);
-  const kept = bodies.map((_, index) => now.find(({ part }) => part === index + 1));
-  const surplus = now.filter((own) => !kept.includes(own));
-  const stale = kept.flatMap((own, index) => {
+
+  const current = missing.length === 0 ? before : await listOwnComments(github, comment, options);
+  const kept = bodies.map((_, index) => current.find(({ part }) => part === index + 1));
+  const surplus = current.filter((posted) => !kept.includes(posted));
+  const stale = kept.flatMap((posted, index) => {
     const body = bodies[index];
-    return own && body !== undefined && !sameText(own.body, body) ? [{ id: own.id, body }] : [];
+    return posted && body !== undefined && !sameText(posted.body, body) ? [{ id: posted.id, body }] : [];
   });
+
   for (const { id, body } of stale) {
     await awaitApi(update(github, id, body, options), "post the comment", "pull-requests: write");
   }
-  for (const own of surplus) await remove(github, own, options);
+  for (const posted of surplus) await remove(github, posted, options);
+
   return {
     url: kept[0]?.url ?? "",
     lastId: kept.at(-1)?.id,
@@ -49,8 +56,9 @@ export async function publishStickyComment(
   };
 }
 
+/** Deletes all parts of our comment with this key. */
 export async function removeStickyComment(github: GitHub, target: CommentTarget, options: CallOptions): Promise<void> {
-  for (const own of await listOwnComments(github, target, options)) await remove(github, own, options);
+  for (const posted of await listOwnComments(github, target, options)) await remove(github, posted, options);
 }
 
 /** Makes each part of the comment end with this text. */
@@ -61,15 +69,16 @@ export async function appendToComment(github: GitHub, target: CommentTarget, tex
   }
 }
 
-/** If the response is lost, the comment may exist. Look for it before trying again. */
+/** Posts a comment. If the response is lost, the comment may exist. Look for it before trying again. */
 async function createOnce(github: GitHub, target: CommentTarget, body: string, options: CallOptions): Promise<void> {
   const { rest, repo, request } = await openApi(github, options);
   const create = (retries: number) =>
     rest.issues.createComment({ ...repo, issue_number: target.number, body, request: { ...request, retries } });
+
   const call = create(0).catch(async (error: unknown) => {
     if (!mayHaveHappened(error)) throw error;
     const current = await listOwnComments(github, target, options);
-    if (!current.some((own) => sameText(own.body, body))) await create(2);
+    if (!current.some((posted) => sameText(posted.body, body))) await create(2);
   });
   await awaitApi(call, "post the comment", "pull-requests: write");
 }
@@ -85,10 +94,10 @@ async function remove(github: GitHub, { id }: OwnComment, options: CallOptions):
   await awaitApi(call, "remove a comment part", "pull-requests: write");
 }
 
-/** GitHub may change line endings and surrounding white space. */
-export function sameText(one: string, other: string): boolean {
+/** Tells whether two comments have the same text. GitHub may change line endings and surrounding white space. */
+export function sameText(first: string, second: string): boolean {
   const plain = (text: string) => text.replaceAll("\r\n", "\n").trim();
-  return plain(one) === plain(other);
+  return plain(first) === plain(second);
 }
 
 export interface LiveComment {
@@ -99,7 +108,7 @@ export interface LiveComment {
 }
 
 /**
- * For frequent updates: looks the comment up once, then edits it by id.
+ * Opens a comment for frequent updates. It is looked up once, then edited by id.
  *
  * @param formerKey A comment with this key is taken over: it gets the target's key.
  */
@@ -107,6 +116,7 @@ export function openLiveComment(github: GitHub, target: CommentTarget, formerKey
   let known: OwnComment | undefined;
   const find = async (key: string, options: CallOptions) =>
     (await listOwnComments(github, { ...target, key }, options)).find(({ part }) => part === 1);
+
   return {
     get url() {
       return known?.url;
@@ -114,9 +124,15 @@ export function openLiveComment(github: GitHub, target: CommentTarget, formerKey
     async write(edit, options) {
       if (formerKey !== undefined) known ??= await find(formerKey, options);
       known ??= await find(target.key, options);
-      const body = `${commentMarker(target.key, 1)}\n${edit(known?.body.replace(/^.*\r?\n/, "") ?? "")}`;
-      const call = known && update(github, known.id, body, options).catch(ignoreStatus(404));
-      if (call && (await awaitApi(call, "update the comment", "pull-requests: write"))) return;
+
+      const withoutMarker = known?.body.replace(/^.*\r?\n/, "") ?? "";
+      const body = `${commentMarker(target.key, 1)}\n${edit(withoutMarker)}`;
+      if (known !== undefined) {
+        const call = update(github, known.id, body, options).catch(ignoreStatus(404));
+        const updated = await awaitApi(call, "update the comment", "pull-requests: write");
+        if (updated) return;
+      }
+
       await createOnce(github, target, body, options);
       known = await find(target.key, options);
     },

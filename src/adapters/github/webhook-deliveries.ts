@@ -30,12 +30,13 @@ export async function listDeliveries(app: AppClient, cursor: string | undefined,
   return awaitApi(call, "list the App's webhook deliveries");
 }
 
+/** Asks GitHub to send a webhook delivery again. */
 export async function redeliver(app: AppClient, attemptId: string, { signal }: { signal: AbortSignal }): Promise<void> {
   const route = `POST /app/hook/deliveries/${encodeURIComponent(attemptId)}/attempts`;
   await awaitApi(app.request(route, { request: { signal } }), "request a redelivery");
 }
 
-/** The unparsed body is a stream, despite Octokit's types. */
+/** Reads the unparsed body, which is a stream despite Octokit's types. */
 async function readText(body: unknown): Promise<string> {
   return body instanceof ReadableStream ? await new Response(body).text() : String(body);
 }
@@ -44,10 +45,12 @@ function parseAttempts(text: string): readonly DeliveryAttempt[] {
   const exactIds = (key: string, value: unknown, context?: { readonly source?: string }) =>
     key === "id" && typeof value === "number" ? (context?.source ?? String(value)) : value;
   const list: unknown = JSON.parse(text, exactIds);
+
   return (Array.isArray(list) ? list : []).flatMap((entry: Record<string, unknown> | null) => {
     const { id, guid, delivered_at, status_code, event, action } = entry ?? {};
     const at = Date.parse(String(delivered_at));
     if (typeof id !== "string" || typeof guid !== "string" || typeof event !== "string" || Number.isNaN(at)) return [];
+
     const status = typeof status_code === "number" ? status_code : 0;
     return [{ id, guid, at, status, event, action: typeof action === "string" ? action : undefined }];
   });
@@ -55,5 +58,6 @@ function parseAttempts(text: string): readonly DeliveryAttempt[] {
 
 function nextCursor(link: string | undefined): string | undefined {
   const url = /<([^>]+)>;\s*rel="next"/.exec(link ?? "")?.[1];
-  return url === undefined || !URL.canParse(url) ? undefined : (new URL(url).searchParams.get("cursor") ?? undefined);
+  if (url === undefined || !URL.canParse(url)) return undefined;
+  return new URL(url).searchParams.get("cursor") ?? undefined;
 }

@@ -27,7 +27,11 @@ export interface RunJob extends RequestJob {
   readonly startedAt: string;
 }
 
-/** @returns undefined if the run was deleted */
+/**
+ * Reads the first attempt of a workflow run.
+ *
+ * @returns undefined if the run was deleted
+ */
 export async function readRun(github: GitHub, id: number, options: CallOptions): Promise<WorkflowRun | undefined> {
   const call = readFirstAttempt(github, id, options).catch(ignoreStatus(404));
   return awaitApi(call, "read the workflow run", "actions: read");
@@ -39,6 +43,7 @@ async function readFirstAttempt(github: GitHub, id: number, options: CallOptions
   const latest = await rest.actions.getWorkflowRun(run);
   const attempts = latest.data.run_attempt ?? 1;
   const { data } = attempts === 1 ? latest : await rest.actions.getWorkflowRunAttempt({ ...run, attempt_number: 1 });
+
   return {
     id,
     attempts,
@@ -60,6 +65,7 @@ export async function listJobs(github: GitHub, runId: number, options: CallOptio
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.actions.listJobsForWorkflowRun, { ...repo, run_id: runId, filter: "all", per_page: 100 });
   const jobs = await awaitApi(call.catch(ignoreStatus(404)), "read the run's jobs", "actions: read");
+
   return (jobs ?? [])
     .filter(({ run_attempt: attempt = 1 }) => attempt === 1)
     .toSorted((a, b) => a.id - b.id)
@@ -78,7 +84,11 @@ export async function listJobs(github: GitHub, runId: number, options: CallOptio
 /** This App creates a check run for each job, with the job's id. */
 const actionsApp = "github-actions";
 
-/** @param jobs completed jobs. GitHub shows annotations only after a job has ended. */
+/**
+ * Reads the notes that jobs left for a request in their annotations.
+ *
+ * @param jobs completed jobs. GitHub shows annotations only after a job has ended.
+ */
 export async function readRunNotes(
   github: GitHub,
   { jobs, request }: { readonly jobs: readonly Pick<RunJob, "id">[]; readonly request: number },
@@ -93,21 +103,31 @@ export async function readRunNotes(
   return notes;
 }
 
-/** A job writes one note per phase. If two differ, another workflow's token added one, so neither is trusted. */
+/**
+ * Keeps one note for each phase whose notes agree.
+ * A job writes one note per phase. If two differ, another workflow's token added one, so neither is trusted.
+ */
 function consistentNotes(notes: readonly RunNote[]): readonly RunNote[] {
-  return [...Map.groupBy(notes, ({ phase }) => phase).values()].flatMap(([first, ...others]) =>
-    first !== undefined && others.every((other) => formatRunNote(other) === formatRunNote(first)) ? [first] : [],
-  );
+  const byPhase = Map.groupBy(notes, ({ phase }) => phase);
+  return [...byPhase.values()].flatMap(([first, ...others]) => {
+    if (first === undefined) return [];
+    const allAgree = others.every((other) => formatRunNote(other) === formatRunNote(first));
+    return allAgree ? [first] : [];
+  });
 }
 
 async function readJobNotes(github: GitHub, job: number, options: CallOptions): Promise<readonly RunNote[]> {
   const { rest, repo, paginate } = await openApi(github, options);
   const { data: check } = await rest.checks.get({ ...repo, check_run_id: job });
   if (check.app?.slug !== actionsApp || check.output.annotations_count === 0) return [];
+
   const annotations = await paginate(rest.checks.listAnnotations, { ...repo, check_run_id: job, per_page: 100 });
-  return annotations.flatMap(({ title, message }) => (title === runNoteTitle && parseRunNote(message ?? "")) || []);
+  return annotations
+    .filter(({ title }) => title === runNoteTitle)
+    .flatMap(({ message }) => parseRunNote(message ?? "") ?? []);
 }
 
+/** Cancels a workflow run, unless it has ended or was deleted. */
 export async function cancelRun(github: GitHub, id: number, options: CallOptions): Promise<void> {
   const { rest, repoWithoutRetry } = await openApi(github, options);
   // 409 means that the run has already ended. Octokit would retry it.
@@ -115,7 +135,7 @@ export async function cancelRun(github: GitHub, id: number, options: CallOptions
   await awaitApi(call, "cancel the workflow run", "actions: write");
 }
 
-/** In a reusable workflow, the job is named `caller / plan`. */
+/** Tells whether this is the plan job. In a reusable workflow, the job is named `caller / plan`. */
 export function isPlanJob({ name }: RunJob): boolean {
   return /(^|\/ )plan$/.test(name);
 }

@@ -15,9 +15,11 @@ type Environment = Readonly<Record<string, string | undefined>>;
 const inherited =
   /^(PATH|HOME|SYSTEMROOT|(HTTPS?|NO)_PROXY|SSL_CERT_(FILE|DIR)|(HELM|XDG)_(CACHE|CONFIG|DATA)_HOME|HELM_(PLUGINS|REGISTRY_CONFIG))$/i;
 
+/** Creates the calls that run helmfile, on a temporary copy of its inputs and with a filtered environment. */
 export function createHelmfile(environment: Environment): Helmfile & { readonly version: HelmVersions } {
   const env = Object.fromEntries(Object.entries(environment).filter(([name]) => inherited.test(name)));
   const cwd = environment["RUNNER_TEMP"] || tmpdir();
+
   const run = async (action: string, args: readonly string[], call: HelmfileCall) => {
     const folder = await mkdtemp(join(cwd, "talos-chatops-helmfile-"));
     try {
@@ -28,6 +30,7 @@ export function createHelmfile(environment: Environment): Helmfile & { readonly 
       await rm(folder, { recursive: true, force: true, maxRetries: 3 });
     }
   };
+
   return {
     async version(program, { signal }) {
       const args = program === "helm" ? ["version", "--short"] : ["--version"];
@@ -45,7 +48,10 @@ export function createHelmfile(environment: Environment): Helmfile & { readonly 
   };
 }
 
-/** Returns the variables that point to the files. helmfile writes rendered values to TMPDIR. */
+/**
+ * Writes the inputs and the kubeconfig into the folder.
+ * Returns the variables that point to the files. helmfile writes rendered values to TMPDIR.
+ */
 async function writeInputs(folder: string, { inputs, kubeconfig }: HelmfileCall) {
   const paths = { ROOT_DIR: join(folder, "repository"), KUBECONFIG: join(folder, "kubeconfig"), TMPDIR: folder };
   for (const [path, text] of inputs) {
@@ -54,6 +60,7 @@ async function writeInputs(folder: string, { inputs, kubeconfig }: HelmfileCall)
     await mkdir(dirname(file), { recursive: true });
     await writeFile(file, text, { mode: text.startsWith("#!") ? 0o700 : 0o600 });
   }
+
   await writeFile(paths.KUBECONFIG, kubeconfig, { mode: 0o600 });
   return paths;
 }

@@ -28,22 +28,29 @@ process.stdin.resume().on("close", () => {
   require("node:fs").rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
 });`;
 
-/** Returns stdout. helmfile writes its log, and the output of helm and hooks, to stderr. */
+/**
+ * Runs helmfile and returns its stdout. It writes its log, and the output of helm and hooks, to stderr.
+ *
+ * @throws UserError `helmfile_failed`, or the signal's reason
+ */
 export async function spawnHelmfile(args: readonly string[], options: SpawnOptions): Promise<string> {
   const { cwd, env, folder, signal } = options;
   // In its own process group, the first Ctrl-C doesn't reach helm.
   const group = { detached: true, windowsHide: true };
+
   signal.throwIfAborted();
   const child = spawn("helmfile", args, { ...group, cwd, env, stdio: ["ignore", "pipe", "pipe"] });
   await once(child, "spawn").catch((error: unknown) => {
     throw failure(options, `helmfile doesn't start (${systemErrorCode(error)})`);
   });
+
   const watchdog = spawn(process.execPath, ["-e", watchdogScript, String(child.pid), folder], {
     ...group,
     env: {},
     stdio: ["pipe", "ignore", "ignore"],
   });
   const cleanedUp = once(watchdog, "exit");
+
   try {
     const closed = once(child, "close", { signal });
     const [[code, killedBy], output, cause] = await Promise.all([
@@ -52,10 +59,8 @@ export async function spawnHelmfile(args: readonly string[], options: SpawnOptio
       followLog(child.stderr, options),
     ]);
     if (code === 0) return output;
-    throw failure(
-      options,
-      killedBy ? `helmfile was killed by ${killedBy}` : cause || `helmfile exited with code ${code}`,
-    );
+    if (killedBy) throw failure(options, `helmfile was killed by ${killedBy}`);
+    throw failure(options, cause || `helmfile exited with code ${code}`);
   } catch (error) {
     signal.throwIfAborted();
     throw error;
@@ -71,26 +76,39 @@ const maxLineLength = 4000;
 async function followLog(input: Readable, { cwd, onLine }: SpawnOptions): Promise<string> {
   const causes = { helm: "", helmfile: "", last: "" };
   let isInKey = false;
+
   for await (const raw of createInterface({ input })) {
     // Redaction recognizes neither a single line of a key nor a secret that is cut in half.
-    isInKey ||= /BEGIN [A-Z0-9 ]*PRIVATE KEY/.test(raw);
-    const shown = isInKey ? "(private key not shown)" : raw.length > maxLineLength ? "(long line not shown)" : raw;
-    isInKey &&= !/END [A-Z0-9 ]*PRIVATE KEY/.test(raw);
+    if (/BEGIN [A-Z0-9 ]*PRIVATE KEY/.test(raw)) isInKey = true;
+    const shown = showLine(raw, isInKey);
+    if (/END [A-Z0-9 ]*PRIVATE KEY/.test(raw)) isInKey = false;
+
     const line = stripVTControlCharacters(shown).replaceAll(`${cwd}/`, "").trim();
     if (line === "") continue;
     onLine(line);
+
     if (/^error\b.*: /i.test(line)) causes.helm = line.replace(/^error: /i, "");
     if (/^in \S+: /.test(line)) causes.helmfile = line;
     causes.last = line;
   }
+
   return causes.helm || causes.helmfile.replace(/:$/, () => `: ${causes.last}`) || causes.last;
 }
 
+function showLine(line: string, isInKey: boolean): string {
+  if (isInKey) return "(private key not shown)";
+  if (line.length > maxLineLength) return "(long line not shown)";
+  return line;
+}
+
 function failure({ action }: SpawnOptions, cause: string): UserError {
-  const hint = /no such file|does not exist|path .* not found/.test(cause)
-    ? "If the file is in the repository, add it to bootstrap.include in the settings."
-    : /required env var/.test(cause)
-      ? "Add the variable to bootstrap.variables in the settings."
-      : "Fix the cause, then run `bootstrap` again. The log has helmfile's output.";
-  return new UserError(`Cannot ${action}: ${cause}`, { code: "helmfile_failed", hint });
+  return new UserError(`Cannot ${action}: ${cause}`, { code: "helmfile_failed", hint: hintFor(cause) });
+}
+
+function hintFor(cause: string): string {
+  if (/no such file|does not exist|path .* not found/.test(cause)) {
+    return "If the file is in the repository, add it to bootstrap.include in the settings.";
+  }
+  if (/required env var/.test(cause)) return "Add the variable to bootstrap.variables in the settings.";
+  return "Fix the cause, then run `bootstrap` again. The log has helmfile's output.";
 }

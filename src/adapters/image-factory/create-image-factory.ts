@@ -16,7 +16,7 @@ export interface ImageFactoryOptions {
 
 const maxBytes = 64 * 1024;
 
-/** A client for https://github.com/siderolabs/image-factory. Failures have the code `factory_failed`. */
+/** Creates a client for https://github.com/siderolabs/image-factory. Failures have the code `factory_failed`. */
 export function createImageFactory(options: ImageFactoryOptions): ImageFactory {
   const base = new URL(options.url);
   const request = { timeoutMs: options.timeoutMs ?? 120_000, delayMs: options.retryDelayMs, fetch: options.fetch };
@@ -33,6 +33,7 @@ async function submit(base: URL, schematic: string, request: RetryOptions): Prom
     if (request.signal.aborted) throw error;
     throw submitFailed(base, describeFailure(error, request.timeoutMs), error);
   });
+
   if (status === 400) {
     throw new UserError(`Cannot submit the schematic: the image factory ${base.host} rejected it`, {
       code: "factory_failed",
@@ -40,6 +41,7 @@ async function submit(base: URL, schematic: string, request: RetryOptions): Prom
     });
   }
   if (status !== 200 && status !== 201) throw submitFailed(base, `it responded with ${status}`);
+
   const id = textField(parseJson(text), "id") ?? "";
   if (!/^[0-9a-f]{64}$/.test(id)) throw submitFailed(base, "its response has no schematic ID");
   return id;
@@ -86,7 +88,7 @@ interface ImageLookup extends ImageQuery {
 }
 
 async function hasManifest(factory: URL, reference: string, options: RetryOptions): Promise<boolean> {
-  const response = await askRegistry("HEAD", { factory, reference, options });
+  const response = await callRegistry("HEAD", { factory, reference, options });
   if (response.ok) return true;
   // 400: the factory can't build the image, because an extension doesn't exist for this version.
   if (response.status === 404 || response.status === 400) return false;
@@ -101,7 +103,10 @@ const manifestSchema = z.object({
   config: z.optional(z.object({ digest: z.string().check(z.regex(/^[a-z0-9]+:[0-9a-f]+$/)) })),
 });
 
-/** An index lists its platforms, with `unknown` for attestations. A single image names its own in its config. */
+/**
+ * Lists the architectures of an image.
+ * An index lists its platforms, with `unknown` for attestations. A single image names its own in its config.
+ */
 async function readArchitectures(query: ImageQuery): Promise<readonly string[]> {
   const { manifests = [], config } = manifestSchema.safeParse(await readJson(query)).data ?? {};
   if (config === undefined)
@@ -112,7 +117,7 @@ async function readArchitectures(query: ImageQuery): Promise<readonly string[]> 
 }
 
 async function readJson(query: ImageQuery, path?: string): Promise<unknown> {
-  const response = await askRegistry("GET", query, path);
+  const response = await callRegistry("GET", query, path);
   const text = await readText(response, maxBytes).catch((error: unknown) => {
     throw checkFailed(query.reference, describeFailure(error, query.options.timeoutMs), error);
   });
@@ -125,7 +130,7 @@ async function readJson(query: ImageQuery, path?: string): Promise<unknown> {
  *
  * @param path below the image's repository. Default: its manifest.
  */
-async function askRegistry(method: ImageLookup["method"], query: ImageQuery, path?: string): Promise<Response> {
+async function callRegistry(method: ImageLookup["method"], query: ImageQuery, path?: string): Promise<Response> {
   const { factory, reference } = query;
   const { host, name, tag, digest } = pattern.exec(reference)?.groups ?? {};
   if (host === undefined || name === undefined) throw checkFailed(reference, "it isn't a full image reference");
@@ -133,21 +138,25 @@ async function askRegistry(method: ImageLookup["method"], query: ImageQuery, pat
   const lookup = { ...query, name, method };
   const scheme = host === factory.host ? factory.protocol : "https:";
   const manifest = `manifests/${digest ?? tag ?? "latest"}`;
-  const url = allowed(`${scheme}//${host}/v2/${name}/${path ?? manifest}`, lookup);
+  const url = requireAllowedUrl(`${scheme}//${host}/v2/${name}/${path ?? manifest}`, lookup);
+
   const first = await follow(url, lookup);
-  return first.status === 401 ? follow(url, lookup, await getToken(first, lookup)) : first;
+  if (first.status !== 401) return first;
+  return follow(url, lookup, await getToken(first, lookup));
 }
 
 /** Follows redirects manually, to check each address. */
 async function follow(url: URL, lookup: ImageLookup, token?: string): Promise<Response> {
   let target = url;
   for (let redirects = 0; redirects <= maxRedirects; redirects++) {
-    const withToken = token !== undefined && target.host === url.host;
-    const headers = { accept, ...(withToken && { authorization: `Bearer ${token}` }) };
+    const headers: Record<string, string> = { accept };
+    if (token !== undefined && target.host === url.host) headers["authorization"] = `Bearer ${token}`;
     const response = await send(target, { method: lookup.method, redirect: "manual", headers }, lookup);
-    const location = response.status >= 300 && response.status < 400 ? response.headers.get("location") : null;
+
+    const isRedirect = response.status >= 300 && response.status < 400;
+    const location = isRedirect ? response.headers.get("location") : null;
     if (location === null || !URL.canParse(location, target.href)) return response;
-    target = allowed(new URL(location, target).href, lookup);
+    target = requireAllowedUrl(new URL(location, target).href, lookup);
   }
   throw checkFailed(lookup.reference, "its registry redirects too often");
 }
@@ -155,10 +164,12 @@ async function follow(url: URL, lookup: ImageLookup, token?: string): Promise<Re
 async function getToken(refusal: Response, lookup: ImageLookup): Promise<string> {
   const challenge = readChallenge(refusal.headers.get("www-authenticate") ?? "");
   if (challenge === undefined) throw checkFailed(lookup.reference, "its registry requires a login");
-  const realm = allowed(challenge.realm, lookup);
+
+  const realm = requireAllowedUrl(challenge.realm, lookup);
   if (challenge.service !== undefined) realm.searchParams.set("service", challenge.service);
   realm.searchParams.set("scope", `repository:${lookup.name}:pull`);
   const response = await send(realm, { method: "GET", redirect: "error" }, lookup);
+
   const body = response.ok ? parseJson(await readText(response, maxTokenBytes)) : undefined;
   const token = textField(body, "token") ?? textField(body, "access_token");
   if (token !== undefined) return token;
@@ -174,27 +185,32 @@ async function send(url: URL, init: RequestInit, { reference, options }: ImageLo
   }
 }
 
-function allowed(address: string, { factory, reference }: ImageLookup): URL {
+/** Parses an address. Throws unless it is the configured factory, or HTTPS with a domain name. */
+function requireAllowedUrl(address: string, { factory, reference }: ImageLookup): URL {
   const url = URL.canParse(address) ? new URL(address) : undefined;
   if (url === undefined || url.username !== "" || url.password !== "") {
     throw checkFailed(reference, "its registry's address is not valid");
   }
   if (url.host === factory.host && url.protocol === factory.protocol) return url;
+
   const { protocol, hostname } = url;
   const isName = hostname.includes(".") && !hostname.startsWith("[") && isIP(hostname) === 0;
   if (protocol === "https:" && isName) return url;
   throw checkFailed(reference, "its registry is neither the configured image factory nor a public HTTPS host");
 }
 
-function readChallenge(header: string): { realm: string; service?: string } | undefined {
+function readChallenge(header: string): { realm: string; service: string | undefined } | undefined {
   if (!/^bearer\s/i.test(header)) return undefined;
   const parameter = (name: string) => new RegExp(`[\\s,]${name}="([^"]*)"`, "i").exec(header)?.[1];
   const realm = parameter("realm");
   const service = parameter("service");
-  return realm === undefined ? undefined : { realm, ...(service !== undefined && { service }) };
+  return realm === undefined ? undefined : { realm, service };
 }
 
-/** The reference is safe to show, because readInstallImage rejects one that contains a secret. */
+/**
+ * Creates the error for a failed lookup.
+ * The reference is safe to show, because readInstallImage rejects one that contains a secret.
+ */
 function checkFailed(reference: string, reason: string, cause?: unknown): UserError {
   return new UserError(`Cannot check that the image ${reference} exists: ${reason}`, {
     code: "factory_failed",

@@ -24,6 +24,11 @@ export interface DownloadedImage {
 const maxAttempts = 5;
 const retryHint = "Run the command again. It resumes the download if the server allows it.";
 
+/**
+ * Downloads an image to `path`, and compares its checksum if there is one. Resumes an interrupted download.
+ *
+ * @throws UserError `factory_failed`, or `input_invalid` if the file can't be written
+ */
 export async function downloadImage(download: Download): Promise<DownloadedImage> {
   const { path, signal } = download;
   try {
@@ -40,7 +45,10 @@ export async function downloadImage(download: Download): Promise<DownloadedImage
   }
 }
 
-/** Only the enterprise edition has checksums. Others respond with 402, and older ones with 400 or 404. */
+/**
+ * Fetches the image's published SHA-256.
+ * Only the enterprise edition has checksums. Others respond with 402, and older ones with 400 or 404.
+ */
 async function readChecksum(download: Download): Promise<string | undefined> {
   const response = await get(`${download.url}.sha256`, {}, download);
   const checksum = /^[0-9a-f]{64}\b/.exec((await readText(response, 4096)) ?? "")?.[0];
@@ -60,11 +68,15 @@ async function fillPart(part: FileHandle, download: Download): Promise<void> {
   }
 }
 
-/** The factory can rebuild an image with other bytes. So a download resumes only if the ETag is the same. */
+/**
+ * Requests the missing bytes, or else empties the partial file and requests the whole image.
+ * The factory can rebuild an image with other bytes. So a download resumes only if the ETag is the same.
+ */
 async function requestRest(part: FileHandle, download: Download): Promise<Response> {
   const { url, path } = download;
   const { size } = await part.stat();
   const etag = await readFile(`${path}.etag`, "utf8").catch(() => "");
+
   if (size > 0 && etag.startsWith('"')) {
     const rest = await get(url, { range: `bytes=${size}-` }, download);
     const [, first, last, total] = /^bytes (\d+)-(\d+)\/(\d+)$/.exec(rest.headers.get("content-range") ?? "") ?? [];
@@ -72,17 +84,19 @@ async function requestRest(part: FileHandle, download: Download): Promise<Respon
     if (isRest && rest.headers.get("etag") === etag) return rest;
     await rest.body?.cancel();
   }
+
   const whole = await get(url, {}, download);
   if (whole.status !== 200) {
     const hint = whole.status < 500 ? "Check the Talos version and the schematic's extensions." : retryHint;
     throw failed(download, `the factory responded with ${whole.status}`, hint);
   }
+
   await part.truncate();
   await writeFile(`${path}.etag`, whole.headers.get("etag") ?? "");
   return whole;
 }
 
-/** `fetch` throws if the body is shorter than announced. */
+/** Appends the response to the partial file. `fetch` throws if the body is shorter than announced. */
 async function append({ body, headers }: Response, part: FileHandle, { onProgress }: Download): Promise<void> {
   let { size } = await part.stat();
   const total = size + Number(headers.get("content-length"));
@@ -99,11 +113,13 @@ async function finish(download: Download, expected: string | undefined): Promise
   const hash = createHash("sha256");
   for await (const chunk of createReadStream(`${path}.part`, { signal })) hash.update(chunk);
   const sha256 = hash.digest("hex");
+
   await rm(`${path}.etag`);
   if (expected !== undefined && expected !== sha256) {
     await rm(`${path}.part`);
     throw failed(download, `its SHA-256 is ${sha256}, not ${expected}`, "Check the checksum, then download it again.");
   }
+
   await rename(`${path}.part`, path);
   return { sha256, verified: expected !== undefined };
 }
@@ -113,7 +129,7 @@ function get(url: string, headers: Record<string, string>, { signal }: Download)
   return fetchRetrying(url, init, { signal, timeoutMs: transferTimeoutMs });
 }
 
-/** `fetch` wraps the errors of its own system calls. */
+/** Tells whether the error comes from the disk. `fetch` wraps the errors of its own system calls. */
 const isDiskError = (error: unknown): boolean => error instanceof Error && "syscall" in error;
 
 function failed({ url }: Download, reason: string, hint = retryHint): UserError {

@@ -34,13 +34,14 @@ export interface KubernetesConnection {
   close(): void;
 }
 
-/** Connects on first use. */
+/** Creates the probe, the control and the lock for a cluster's Kubernetes API. Connects on first use. */
 export function connectKubernetes(options: KubernetesOptions): KubernetesConnection {
   const { lockNamespace, signer, now, timers = createTimers() } = options;
   const credentials = createCredentials(options.kubeconfig, options.servers);
   const limits = { ...defaultLimits, ...options.limits };
   const call = createCallApi(credentials, limits);
   const control = createControl(call);
+
   return {
     probe: {
       ...createProbe(call),

@@ -43,8 +43,10 @@ async function authenticate(
       : { "access-type": "jwt", jwt: await login.getToken() };
   const body = { "access-id": login.accessId, ...credential };
   const response = await requestJson(service, { method: "POST", path: "/auth", body, signal });
+
   const token = textField(response.body, "token");
   if (response.status === 200 && token !== undefined && token !== "") return token;
+
   if (response.status >= 400 && response.status !== 404) throw refused(service, login, response.status);
   throw new UserError(`Cannot log in to Akeyless: ${new URL(service.baseUrl).host} doesn't serve its API`, {
     code: "secret_store_failed",
@@ -71,11 +73,15 @@ async function readNames(
   const texts = new Map<string, SecretLookup>();
   const readOne = async (name: string) =>
     texts.set(name, textOf(name, await getSecretValue(service, token, [name], options)));
+
   for (let start = 0; start < names.length; start += namesPerRequest) {
     const batch = names.slice(start, start + namesPerRequest);
-    const all = await getSecretValue(service, token, batch, options);
-    if (all.kind === "read" || batch.length === 1) for (const name of batch) texts.set(name, textOf(name, all));
-    else await pMap(batch, readOne, { concurrency });
+    const result = await getSecretValue(service, token, batch, options);
+    if (result.kind === "read" || batch.length === 1) {
+      for (const name of batch) texts.set(name, textOf(name, result));
+    } else {
+      await pMap(batch, readOne, { concurrency });
+    }
   }
   return texts;
 }
@@ -96,6 +102,7 @@ async function getSecretValue(
     body: { names, token },
     signal,
   });
+
   if (status === 200) return { kind: "read", values: body };
   if (status === 401) {
     throw new UserError("Cannot read secrets from Akeyless: it rejected the token that it just issued", {
@@ -106,7 +113,7 @@ async function getSecretValue(
   return { kind: "refused", reason: status === 403 ? "access is denied" : "there is no such secret" };
 }
 
-/** Akeyless may add a leading slash to the name. */
+/** Picks one secret from a batch. Akeyless may add a leading slash to the name. */
 function textOf(name: string, response: BatchResult): SecretLookup {
   if (response.kind === "refused") return missing(response.reason);
   const value = field(response.values, name) ?? field(response.values, `/${name}`);

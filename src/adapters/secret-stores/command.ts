@@ -37,6 +37,7 @@ const defaultVariables = [
 export function createCommandStore(options: CommandStoreOptions): SecretStore {
   const [program, ...programArguments] = options.command;
   if (program === undefined || !isTrusted(program, options.root)) throw untrusted(options.scheme, program);
+
   const run = (input: string, signal: AbortSignal) =>
     runProgram(program, programArguments, {
       input,
@@ -45,6 +46,7 @@ export function createCommandStore(options: CommandStoreOptions): SecretStore {
       directory: options.root,
       maxBytes: options.maxBytes ?? defaultMaxBytes,
     });
+
   return {
     scheme: options.scheme,
     read: (references, { signal }) =>
@@ -78,15 +80,15 @@ function untrusted(scheme: string, program: string | undefined): UserError {
 
 /** Keeps the job's tokens from the program, and repository folders out of its PATH. */
 function environmentOf({ scheme, root, environment, variables }: CommandStoreOptions): Record<string, string> {
-  const prefix = `${scheme
-    .replace(/^ref\+/, "")
-    .toUpperCase()
-    .replace(/[^A-Z0-9]/g, "_")}_`;
+  const storeName = scheme.replace(/^ref\+/, "").toUpperCase();
+  const prefix = `${storeName.replace(/[^A-Z0-9]/g, "_")}_`;
   const allowed = new Set([...defaultVariables, ...variables]);
   const passed = Object.entries(environment).filter(([name]) => allowed.has(name) || name.startsWith(prefix));
+
   const folders = (environment["PATH"] ?? "")
     .split(delimiter)
     .filter((folder) => isAbsolute(folder) && !isInside(root, folder));
+
   return {
     // A workflow passes a secret that isn't set as an empty variable. A program could take that for a credential.
     ...Object.fromEntries(passed.flatMap(([name, value]) => (value ? [[name, value]] : []))),
@@ -104,17 +106,18 @@ async function readAll(
   const all = await read(references);
   if (all.kind === "done") return all.lookups;
   if (references.length === 1) throw programFailed(scheme, program, all.reason);
-  // One unknown reference fails the whole call. ReadOptions them one by one to find it.
+
+  // One unknown reference fails the whole call. Read them one by one to find it.
   const lookups: SecretLookup[] = [];
   for (const reference of references) {
-    const one = await read([reference]);
-    lookups.push(
-      one.kind === "done"
-        ? (one.lookups[0] ?? missing("the program returned no value"))
-        : missing(`${program} failed: ${one.reason}`),
-    );
-    if (lookups.length === maxFailures && lookups.every(({ kind }) => kind === "missing")) break;
+    const reading = await read([reference]);
+    if (reading.kind === "done") lookups.push(reading.lookups[0] ?? missing("the program returned no value"));
+    else lookups.push(missing(`${program} failed: ${reading.reason}`));
+
+    const isProgramBroken = lookups.length === maxFailures && lookups.every(({ kind }) => kind === "missing");
+    if (isProgramBroken) break;
   }
+
   if (lookups.some(({ kind }) => kind === "found")) return lookups;
   throw programFailed(scheme, program, all.reason);
 }
@@ -134,6 +137,7 @@ async function readOnce(run: Run, references: readonly SecretReference[], signal
   const { request, read } = exchangeReferences(references);
   const result = await run(request, signal);
   if (result.kind === "failed") return result;
+
   const lookups = read(result.output);
   if (lookups !== undefined) return { kind: "done", lookups };
   return { kind: "failed", reason: "its output is neither the resolved input nor a JSON object" };

@@ -24,6 +24,7 @@ export interface SecretStoresOptions {
 export function createSecretStores(settings: SecretSettings, options: SecretStoresOptions): readonly SecretStore[] {
   const { environment, root, fetch } = options;
   const { akeyless, onepassword, file, commands } = settings;
+
   const stores = [
     akeyless &&
       createAkeylessStore({ gateway: akeyless.gateway, login: () => akeylessLogin(akeyless, options), fetch }),
@@ -34,23 +35,29 @@ export function createSecretStores(settings: SecretSettings, options: SecretStor
       createCommandStore({ scheme, command, root, environment, variables: settings.commandEnvironment ?? [] }),
     ),
   ].filter((store) => store !== undefined);
+
   refuseDuplicates(stores);
   return stores;
 }
 
-/** A folder outside the repository is allowed. A folder inside it must not link to the outside. */
+/**
+ * Resolves the secrets folder.
+ * A folder outside the repository is allowed. A folder inside it must not link to the outside.
+ */
 function fileStoreOptions(directory: string, root: string): FileStoreOptions {
   const path = resolve(root, directory);
-  return { directory: path, ...(path.startsWith(join(resolve(root), sep)) && { within: root }) };
+  const isInRepository = path.startsWith(join(resolve(root), sep));
+  return { directory: path, within: isInRepository ? root : undefined };
 }
 
 function refuseDuplicates(stores: readonly SecretStore[]): void {
   const schemes = stores.map(({ scheme }) => scheme);
-  const twice = schemes.find((scheme, index) => schemes.indexOf(scheme) !== index);
-  if (twice === undefined) return;
-  throw new UserError(`Cannot use the settings: two stores are set up for ${twice}:// references`, {
+  const duplicate = schemes.find((scheme, index) => schemes.indexOf(scheme) !== index);
+  if (duplicate === undefined) return;
+
+  throw new UserError(`Cannot use the settings: two stores are set up for ${duplicate}:// references`, {
     code: "settings_invalid",
-    hint: `Remove secrets.commands.${twice} or the other store.`,
+    hint: `Remove secrets.commands.${duplicate} or the other store.`,
   });
 }
 
@@ -60,8 +67,10 @@ function akeylessLogin(
 ): AkeylessLogin {
   const accessId = settings.accessId ?? environment["AKEYLESS_ACCESS_ID"];
   if (!accessId) throw noCredential("the access id", "Set secrets.akeyless.accessId, or $AKEYLESS_ACCESS_ID.");
+
   const accessKey = environment["AKEYLESS_ACCESS_KEY"];
-  const type = settings.accessType ?? (accessKey || getIdToken === undefined ? "api_key" : "github");
+  const defaultType = accessKey || getIdToken === undefined ? "api_key" : "github";
+  const type = settings.accessType ?? defaultType;
   if (type === "api_key") {
     if (accessKey) return { kind: "api_key", accessId, accessKey };
     throw noCredential(
@@ -69,6 +78,7 @@ function akeylessLogin(
       "Set $AKEYLESS_ACCESS_KEY, or accessType: github to use the job's OIDC token.",
     );
   }
+
   if (getIdToken === undefined) throw noIdToken();
   return {
     kind: "jwt",
@@ -97,7 +107,7 @@ function connectToken(environment: Readonly<Record<string, string | undefined>>)
   });
 }
 
-/** `env://NAME`. Only the listed names can be read, because any pull request can add a reference. */
+/** Reads `env://NAME`. Only the listed names can be read, because any pull request can add a reference. */
 function createEnvironmentStore(
   names: readonly string[],
   environment: SecretStoresOptions["environment"],

@@ -11,12 +11,12 @@ export interface Exchange {
   read(output: string): readonly SecretLookup[] | undefined;
 }
 
-/** All references must have the same scheme. */
+/** Builds the input for a secrets program, and the reader for its output. All references must have the same scheme. */
 export function exchangeReferences(references: readonly SecretReference[]): Exchange {
   return references[0]?.scheme.startsWith("ref+") ? exchangeWithVals(references) : exchangeLines(references);
 }
 
-/** `vals eval` reads a YAML map and writes it with the values filled in. */
+/** Builds a YAML map, which `vals eval` writes back with the values filled in. */
 function exchangeWithVals(references: readonly SecretReference[]): Exchange {
   return {
     request: references.map(({ text }, index) => `value${index}: ${JSON.stringify(text)}\n`).join(""),
@@ -31,7 +31,7 @@ function exchangeWithVals(references: readonly SecretReference[]): Exchange {
   };
 }
 
-/** One reference per line, between boundaries. They are random, so that no value can imitate one. */
+/** Writes one reference per line, between boundaries. They are random, so that no value can imitate one. */
 function exchangeLines(references: readonly SecretReference[]): Exchange {
   const boundary = `talos-chatops-${randomBytes(16).toString("hex")}`;
   // Without braces, `op inject` may end a reference at a space.
@@ -39,6 +39,7 @@ function exchangeLines(references: readonly SecretReference[]): Exchange {
     `${boundary}-${index}`,
     text.includes(" ") ? `{{ ${text} }}` : text,
   ]);
+
   return {
     request: `${[...lines, `${boundary}-${references.length}`].join("\n")}\n`,
     read: (output) => cutOut(output, references, boundary) ?? readDocument(output, references),
@@ -54,10 +55,13 @@ function cutOut(
   let rest = `\n${output}\n`;
   for (const [index, { text }] of references.entries()) {
     const after = cutAt(rest, `${boundary}-${index}`)?.after;
-    const end = after === undefined ? undefined : cutAt(after, `${boundary}-${index + 1}`);
-    if (after === undefined || end === undefined) return undefined;
+    if (after === undefined) return undefined;
+    const end = cutAt(after, `${boundary}-${index + 1}`);
+    if (end === undefined) return undefined;
+
     const isUntouched = end.before.trim() === text;
-    values.push(isUntouched ? missing("the program didn't resolve it") : { kind: "found", value: end.before.slice(1) });
+    if (isUntouched) values.push(missing("the program didn't resolve it"));
+    else values.push({ kind: "found", value: end.before.slice(1) });
     rest = after;
   }
   return values;

@@ -7,7 +7,7 @@ import { findValues, missing } from "./find-values.ts";
 export interface FileStoreOptions {
   readonly directory: string;
   /** The directory's real path must be in this folder. A pull request could replace it with a link. */
-  readonly within?: string;
+  readonly within?: string | undefined;
   /** Lets a folder replace another store (default: `file`). */
   readonly scheme?: string;
 }
@@ -15,6 +15,8 @@ export interface FileStoreOptions {
 const maxBytes = 1024 * 1024;
 
 /**
+ * Creates a store that reads secrets from the files in a folder.
+ *
  * `file://talos/token` is the file `talos/token`, or the key `token` in the JSON file `talos` or `talos.json`.
  * Paths can't escape the folder, through either `..` or a link.
  */
@@ -62,6 +64,7 @@ async function readInside(root: string, name: string): Promise<SecretLookup | un
   try {
     const file = await realpath(resolve(root, name));
     if (!isBelow(root, file)) return missing("it links to a file outside the folder");
+
     const found = await stat(file);
     if (!found.isFile()) return undefined;
     if (found.size > maxBytes) return missing(`its file is larger than ${maxBytes} bytes`);

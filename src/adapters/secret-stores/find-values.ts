@@ -4,27 +4,34 @@ import { field, parseJson } from "../../shared/untrusted-json.ts";
 /** The result has an entry for every name. */
 export type ReadNames = (names: readonly string[]) => Promise<ReadonlyMap<string, SecretLookup>>;
 
-/** Tries the whole path as a secret's name. If that fails, the last segment is a key in its parent's JSON. */
+/**
+ * Looks up each reference in a store of named secrets.
+ * Tries the whole path as a secret's name. If that fails, the last segment is a key in its parent's JSON.
+ */
 export async function findValues(
   references: readonly SecretReference[],
   readNames: ReadNames,
 ): Promise<readonly SecretLookup[]> {
   const whole = await readNames(unique(references.map(({ path }) => path)));
-  const split = references.flatMap(({ path }) => {
+
+  const parentNames = references.flatMap(({ path }) => {
     if (whole.get(path)?.kind === "found") return [];
     const parts = splitPath(path);
     return parts === undefined ? [] : [parts.parent];
   });
-  const parents = split.length === 0 ? new Map<string, SecretLookup>() : await readNames(unique(split));
+  const parents = parentNames.length === 0 ? new Map<string, SecretLookup>() : await readNames(unique(parentNames));
+
   return references.map(({ path }) => {
     const value = whole.get(path);
     if (value?.kind === "found") return value;
+
     const parts = splitPath(path);
     if (parts === undefined) return value ?? missing("there is no such secret");
     return keyOf(parts.parent, parts.key, parents.get(parts.parent) ?? missing("there is no such secret"));
   });
 }
 
+/** Creates the result for a secret that wasn't found. */
 export function missing(reason: string): Extract<SecretLookup, { kind: "missing" }> {
   return { kind: "missing", reason };
 }
@@ -35,13 +42,13 @@ function unique(names: readonly string[]): readonly string[] {
 
 function splitPath(path: string): { parent: string; key: string } | undefined {
   const slash = path.lastIndexOf("/");
-  return slash <= 0 || slash === path.length - 1
-    ? undefined
-    : { parent: path.slice(0, slash), key: path.slice(slash + 1) };
+  if (slash <= 0 || slash === path.length - 1) return undefined;
+  return { parent: path.slice(0, slash), key: path.slice(slash + 1) };
 }
 
 function keyOf(parent: string, key: string, stored: SecretLookup): SecretLookup {
   if (stored.kind === "missing") return missing(`neither it nor ${parent} can be read: ${stored.reason}`);
+
   const object = parseJson(stored.value);
   if (typeof object !== "object" || object === null || Array.isArray(object)) {
     return missing(`there is no such secret, and ${parent} isn't a JSON object with the key ${key}`);
@@ -50,7 +57,7 @@ function keyOf(parent: string, key: string, stored: SecretLookup): SecretLookup 
   return plainValue(field(object, key), `the key ${key} of ${parent}`);
 }
 
-/** Accepts strings, integers and booleans. */
+/** Turns a string, safe integer or boolean into a secret's text. Any other value counts as missing. */
 export function plainValue(value: unknown, name: string): SecretLookup {
   if (typeof value === "string") return { kind: "found", value };
   if (typeof value === "boolean" || Number.isSafeInteger(value)) return { kind: "found", value: String(value) };

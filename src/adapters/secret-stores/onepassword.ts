@@ -12,8 +12,11 @@ export interface OnePasswordOptions extends HttpOptions {
 }
 
 /**
- * `op://vault/item/field` and `op://vault/item/section/field`, through a 1Password Connect server
- * (https://developer.1password.com/docs/connect/api-reference). Each part is an ID or a case-insensitive name.
+ * Creates a store that reads from a 1Password Connect server
+ * (https://developer.1password.com/docs/connect/api-reference).
+ *
+ * References are `op://vault/item/field` or `op://vault/item/section/field`. Each part is an ID or a case-insensitive
+ * name.
  */
 export function createOnePasswordStore({ host, token, ...rest }: OnePasswordOptions): SecretStore {
   const service: JsonServiceOptions = { name: "1Password Connect", baseUrl: host, ...rest };
@@ -28,6 +31,7 @@ export function createOnePasswordStore({ host, token, ...rest }: OnePasswordOpti
 
 async function lookUp(session: Session, { path }: SecretReference): Promise<SecretLookup> {
   if (path.includes("?")) return missing("attributes are not supported; use secrets.commands.op instead");
+
   const parts = path.split("/");
   const [vaultName, itemName] = parts;
   const fieldName = parts.at(-1);
@@ -35,10 +39,14 @@ async function lookUp(session: Session, { path }: SecretReference): Promise<Secr
   if (!isWhole || parts.length < 3 || parts.length > 4) {
     return missing("it is not of the form op://vault/item/field or op://vault/item/section/field");
   }
+
   const vault = await session.vault(vaultName);
   if (typeof vault !== "string") return vault;
   const item = await session.item(vault, itemName);
-  return item.kind === "item" ? fieldOf(item.body, parts.length === 4 ? parts[2] : undefined, fieldName) : item;
+  if (item.kind !== "item") return item;
+
+  const section = parts.length === 4 ? parts[2] : undefined;
+  return fieldOf(item.body, section, fieldName);
 }
 
 type Item = { readonly kind: "item"; readonly body: unknown } | Extract<SecretLookup, { kind: "missing" }>;
@@ -86,12 +94,13 @@ class Session {
     return found.length === 1 ? id : missing(`several items are called ${name}; use the item's ID`);
   }
 
-  /** Undefined for 404. */
+  /** Fetches a path. Returns undefined for 404. */
   private async get(path: string): Promise<unknown> {
     const headers = { authorization: `Bearer ${this.token}` };
     const { status, body } = await requestJson(this.service, { path, headers, signal: this.signal });
     if (status === 200) return body;
     if (status === 404) return undefined;
+
     const host = new URL(this.service.baseUrl).host;
     throw new UserError(`Cannot read secrets from 1Password Connect at ${host}: it responded with ${status}`, {
       code: "secret_store_failed",
@@ -108,12 +117,13 @@ function isNamed(body: unknown, key: string, name: string): boolean {
   return textField(body, key)?.toLowerCase() === name.toLowerCase() || textField(body, "id") === name;
 }
 
-/** If the reference names no section, a field without a section takes precedence. */
+/** Reads an item's field. If the reference names no section, a field without a section takes precedence. */
 function fieldOf(item: unknown, section: string | undefined, name: string): SecretLookup {
-  const named = list(field(item, "fields")).filter((one) => isNamed(one, "label", name));
-  const outside = named.filter((one) => field(one, "section") === undefined);
-  const preferred = outside.length > 0 ? outside : named;
-  const candidates = section === undefined ? preferred : named.filter((one) => isInSection(item, one, section));
+  const named = list(field(item, "fields")).filter((entry) => isNamed(entry, "label", name));
+  const withoutSection = named.filter((entry) => field(entry, "section") === undefined);
+  const preferred = withoutSection.length > 0 ? withoutSection : named;
+  const candidates = section === undefined ? preferred : named.filter((entry) => isInSection(item, entry, section));
+
   if (candidates.length > 1)
     return missing(`the item has several fields ${name}; add the section or use the field's ID`);
   const value = textField(candidates[0], "value");
@@ -122,8 +132,8 @@ function fieldOf(item: unknown, section: string | undefined, name: string): Secr
   return value === undefined ? missing(`the field ${name} is empty`) : { kind: "found", value };
 }
 
-function isInSection(item: unknown, one: unknown, section: string): boolean {
-  const id = textField(field(one, "section"), "id");
+function isInSection(item: unknown, entry: unknown, section: string): boolean {
+  const id = textField(field(entry, "section"), "id");
   const described = list(field(item, "sections")).find((candidate) => textField(candidate, "id") === id);
-  return id !== undefined && (id === section || isNamed(described ?? field(one, "section"), "label", section));
+  return id !== undefined && (id === section || isNamed(described ?? field(entry, "section"), "label", section));
 }

@@ -2,16 +2,16 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 
-/** The keys that SOPS would use, as the text of one key file. */
+/** Reads the keys that SOPS would use, as the text of one key file. */
 export async function readAgeKeys(environment: Readonly<Record<string, string | undefined>>): Promise<string> {
   const { SOPS_AGE_KEY: text, SOPS_AGE_KEY_FILE: file, XDG_CONFIG_HOME: configHome, HOME: home } = environment;
   const folder = configHome || (home && join(home, ".config"));
-  const usual = folder && (await readFile(join(folder, "sops/age/keys.txt"), "utf8").catch(() => ""));
-  const named = file && (await readFile(file, "utf8").catch((error) => (text ? "" : refuse(error))));
-  return [text, named, usual].join("\n");
+  const defaultKeys = folder && (await readFile(join(folder, "sops/age/keys.txt"), "utf8").catch(() => ""));
+  const fileKeys = file && (await readFile(file, "utf8").catch((error) => (text ? "" : refuse(error))));
+  return [text, fileKeys, defaultKeys].join("\n");
 }
 
-/** Doesn't name the path: the variable may hold the key itself by mistake. */
+/** Throws for an unreadable key file. Doesn't name the path: the variable may hold the key itself by mistake. */
 function refuse(error: unknown): never {
   throw new UserError(`Cannot read the age key in $SOPS_AGE_KEY_FILE (${systemErrorCode(error)})`, {
     code: "secret_store_failed",

@@ -32,34 +32,36 @@ export interface JsonRequest {
 
 const maxBytes = 4 * 1024 * 1024;
 
-/** Throws for network errors, 429 and 5xx. Doesn't follow redirects, because the request contains a credential. */
+/**
+ * Sends a request to a secret store, with retries, and parses the response.
+ * Throws for network errors, 429 and 5xx. Doesn't follow redirects, because the request contains a credential.
+ */
 export async function requestJson(service: JsonServiceOptions, request: JsonRequest): Promise<JsonResponse> {
   const { name, baseUrl, fetch, timeoutMs = 10_000, retryDelayMs } = service;
-  const response = await fetchRetrying(
-    `${baseUrl.replace(/\/+$/, "")}${request.path}`,
-    {
-      method: request.method ?? "GET",
-      redirect: "error",
-      headers: {
-        accept: "application/json",
-        ...(request.body !== undefined && { "content-type": "application/json" }),
-        ...request.headers,
-      },
-      ...(request.body !== undefined && { body: JSON.stringify(request.body) }),
-    },
-    { signal: request.signal, timeoutMs, fetch, delayMs: retryDelayMs },
-  ).catch((error: unknown) => {
+  const url = `${baseUrl.replace(/\/+$/, "")}${request.path}`;
+  const retrying = { signal: request.signal, timeoutMs, fetch, delayMs: retryDelayMs };
+
+  const response = await fetchRetrying(url, toRequestInit(request), retrying).catch((error: unknown) => {
     if (request.signal.aborted) throw error;
     throw failed(name, baseUrl, describeFailure(error, timeoutMs), error);
   });
+
   if (response.status === 429 || response.status >= 500)
     throw failed(name, baseUrl, `it responded with ${response.status}`);
+
   const text = await readText(response, maxBytes).catch((error: unknown) => {
     if (request.signal.aborted) throw error;
     throw failed(name, baseUrl, "its response was interrupted", error);
   });
   if (text === undefined) throw failed(name, baseUrl, "its response is too large or isn't text");
   return { status: response.status, body: parseJson(text) };
+}
+
+function toRequestInit({ method = "GET", headers, body }: JsonRequest): RequestInit {
+  const init: RequestInit = { method, redirect: "error" };
+  const accept = "application/json";
+  if (body === undefined) return { ...init, headers: { accept, ...headers } };
+  return { ...init, headers: { accept, "content-type": "application/json", ...headers }, body: JSON.stringify(body) };
 }
 
 function failed(name: string, baseUrl: string, reason: string, cause?: unknown): UserError {

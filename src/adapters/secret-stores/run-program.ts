@@ -23,6 +23,7 @@ export async function runProgram(
 ): Promise<ProgramResult> {
   const { signal, maxBytes } = options;
   signal.throwIfAborted();
+
   const { promise, resolve, reject } = Promise.withResolvers<ProgramResult>();
   const child = spawn(program, programArguments, {
     cwd: options.directory,
@@ -30,6 +31,7 @@ export async function runProgram(
     stdio: ["pipe", "pipe", "ignore"],
     windowsHide: true,
   });
+
   const chunks: Buffer[] = [];
   let length = 0;
   const stop = () => {
@@ -41,6 +43,7 @@ export async function runProgram(
     reject(signal.reason);
   };
   signal.addEventListener("abort", cancel, { once: true });
+
   child.on("error", (error) => resolve({ kind: "failed", reason: describeStart(error) }));
   child.stdout.on("data", (chunk: Buffer) => {
     length += chunk.length;
@@ -50,9 +53,11 @@ export async function runProgram(
     resolve({ kind: "failed", reason: `it wrote more than ${maxBytes} bytes` });
   });
   child.on("close", (code, killedBy) => resolve(finish(code, killedBy, Buffer.concat(chunks))));
+
   // A program that ignores its input closes stdin early.
   child.stdin.on("error", () => undefined);
   child.stdin.end(options.input);
+
   try {
     return await promise;
   } finally {

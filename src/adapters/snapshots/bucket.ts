@@ -16,10 +16,12 @@ interface Bucket extends BucketSettings {
   readonly location: string;
 }
 
+/** Opens an S3 bucket as a destination for snapshots. The access key is read for each call. */
 export function openBucket(settings: BucketSettings, environment: Environment): Destination {
   const url = settings.url.replace(/\/$/, "");
   const prefix = settings.prefix?.replace(/\/?$/, "/") ?? "";
   const bucket = { ...settings, environment, url, prefix, location: `${url}/${prefix}` };
+
   return {
     location: bucket.location,
     list: (waiting) => list(bucket, waiting),
@@ -36,6 +38,7 @@ async function list(bucket: Bucket, waiting: Waiting): Promise<readonly StoredFi
     waiting,
   );
   if (objects === null) throw failed(bucket, action, "the bucket doesn't exist");
+
   return objects.map(({ Key: key, Size: bytes }) => ({
     name: key.slice(bucket.prefix.length),
     location: `${bucket.url}/${key}`,
@@ -48,8 +51,11 @@ async function list(bucket: Bucket, waiting: Waiting): Promise<readonly StoredFi
 }
 
 async function upload(bucket: Bucket, path: string, waiting: Waiting): Promise<string> {
-  const [action, name, content] = ["upload the snapshot to", basename(path), await openAsBlob(path)];
+  const action = "upload the snapshot to";
+  const name = basename(path);
+  const content = await openAsBlob(path);
   await call(bucket, action, (s3) => s3.putAnyObject(bucket.prefix + name, content), waiting);
+
   // S3 can respond with 200 to a multipart upload that failed.
   const stored = (await list(bucket, waiting)).find((file) => file.name === name);
   if (stored?.bytes !== content.size) throw failed(bucket, action, "the bucket doesn't list the complete file");
@@ -60,6 +66,7 @@ async function* read(bucket: Bucket, key: string, waiting: Waiting): AsyncGenera
   const action = "download the snapshot from";
   const response = await call(bucket, action, (s3) => s3.getObjectResponse(key), waiting);
   if (!response?.body) throw failed(bucket, action, "it was deleted");
+
   try {
     yield* response.body;
   } catch (error) {
@@ -70,17 +77,20 @@ async function* read(bucket: Bucket, key: string, waiting: Waiting): AsyncGenera
 async function call<T>(bucket: Bucket, action: string, send: (s3: S3mini) => Promise<T>, { signal }: Waiting) {
   const { url: endpoint, region = "us-east-1" } = bucket;
   const { accessKeyId, secretAccessKey } = await requireAccessKey(bucket, action);
+
   const fetch: Fetch = async (url, init) => {
     const response = await fetchRetrying(
       String(url),
       { ...init, redirect: "manual" },
       { signal, timeoutMs: transferTimeoutMs },
     );
+
     // The client would read a login page as an empty list.
     const isList = response.ok && String(url).includes("list-type=");
     if (!isList || (await response.clone().text()).includes("ListBucketResult")) return response;
     throw failed(bucket, action, "this isn't the URL of a bucket");
   };
+
   try {
     return await untilAborted(
       () => send(new S3mini({ endpoint, region, accessKeyId, secretAccessKey, fetch })),
@@ -100,7 +110,7 @@ export async function requireAccessKey(bucket: Pick<Bucket, "environment" | "loc
   return { accessKeyId, secretAccessKey };
 }
 
-/** Only codes: the server's message can quote the access key. */
+/** Describes a failure only by its codes, because the server's message can quote the access key. */
 function explain(error: unknown): string {
   const code = /^\w{1,60}$/.exec(systemErrorCode(error))?.[0];
   if (error instanceof S3ServiceError) return `it responded with ${error.status} ${code ?? ""}`.trimEnd();

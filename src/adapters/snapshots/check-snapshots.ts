@@ -12,6 +12,7 @@ export interface CheckOptions {
 
 type SnapshotCluster = Pick<Cluster, "name" | "snapshots">;
 
+/** Creates the checks that tell a plan why a snapshot couldn't be saved or restored. */
 export function createSnapshotChecks(
   cluster: SnapshotCluster,
   source: SnapshotSource,

@@ -12,12 +12,13 @@ export async function readIdentities(name: string, environment: Environment): Pr
   // Don't show the path. It could be a key that was set by mistake.
   const unreadable = () => Promise.reject(keyError(name, `the file in ${fileVariable} can't be read`));
   const text = environment[keyVariable] || (path ? await readFile(path, "utf8").catch(unreadable) : "");
+
   const identities = text.match(/AGE-SECRET-KEY-[A-Z0-9-]+/g);
   if (identities === null) throw keyError(name, "no age private key is set");
   return identities;
 }
 
-/** Drops the library's errors, because they can quote a key. */
+/** Decrypts a stream with the first identity that fits. Drops the library's errors, because they can quote a key. */
 export async function* decryptAge(
   name: string,
   chunks: AsyncIterable<Uint8Array>,
@@ -30,10 +31,12 @@ export async function* decryptAge(
   } catch {
     throw keyError(name, "the age private key is invalid");
   }
+
   // The library tries identities in order, so it reaches this one only if no other fits.
   decrypter.addIdentity({
     unwrapFileKey: () => Promise.reject(keyError(name, "it is encrypted to another key")),
   });
+
   try {
     yield* await decrypter.decrypt(ReadableStream.from(chunks));
   } catch (error) {

@@ -17,7 +17,7 @@ export async function deleteOld(saved: string, keep: Retention, place: SnapshotP
   let deleted = 0;
   try {
     for (const { file, signatures } of await findExpired(saved, keep, place, waiting)) {
-      for (const one of [file, ...signatures]) await one.remove(waiting);
+      for (const stored of [file, ...signatures]) await stored.remove(waiting);
       deleted += 1;
     }
     return { deleted };
@@ -27,7 +27,10 @@ export async function deleteOld(saved: string, keep: Retention, place: SnapshotP
   }
 }
 
-/** Oldest first. Counts from the new snapshot, so that one from a wrong clock can't push it out. */
+/**
+ * Lists the signed snapshots that have expired, oldest first.
+ * Counts from the new snapshot, so that one from a wrong clock can't push it out.
+ */
 async function findExpired(
   saved: string,
   { last = defaultLast, days = 0 }: Retention,
@@ -35,15 +38,15 @@ async function findExpired(
   waiting: Waiting,
 ) {
   // By name, so that copies of an artifact count once.
-  const own = new Map<string, SnapshotFile>();
-  for await (const one of listSnapshots(place, waiting)) {
-    if (one.snapshot.signed && one.snapshot.name <= saved) own.set(one.snapshot.name, one);
+  const signedByName = new Map<string, SnapshotFile>();
+  for await (const stored of listSnapshots(place, waiting)) {
+    if (stored.snapshot.signed && stored.snapshot.name <= saved) signedByName.set(stored.snapshot.name, stored);
   }
 
-  const newest = own.get(saved);
+  const newest = signedByName.get(saved);
   if (newest === undefined) return [];
 
   const timeOf = ({ snapshot }: SnapshotFile) => Date.parse(snapshot.takenAt ?? "");
-  const older = [...own.values()].slice(Math.max(last, minLast));
-  return older.filter((one) => timeOf(newest) - timeOf(one) > days * dayMs).toReversed();
+  const older = [...signedByName.values()].slice(Math.max(last, minLast));
+  return older.filter((stored) => timeOf(newest) - timeOf(stored) > days * dayMs).toReversed();
 }

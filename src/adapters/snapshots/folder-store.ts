@@ -26,17 +26,22 @@ interface FolderStore {
 
 const defaultMaxBytes = 64 * 1024 ** 3;
 
+/** Creates a store that verifies a snapshot while it writes it to a folder. It encrypts if there are recipients. */
 export function createFolderStore({ maxBytes = defaultMaxBytes, ...options }: FolderStoreOptions): FolderStore {
   const directory = resolve(options.directory);
   return {
     async keep(request, { signal }) {
       if (!/^\w[\w.-]*$/.test(request.name)) throw new RangeError(`invalid file name: ${request.name}`);
+
       const encrypt = options.recipients.length === 0 ? undefined : await encryptAge(options.recipients);
-      const path = join(directory, `${request.name}.db${encrypt === undefined ? "" : ".age"}`);
+      const extension = encrypt === undefined ? ".db" : ".db.age";
+      const path = join(directory, request.name + extension);
+
       signal.throwIfAborted();
       const { bytes, sha256, written } = await writeAtomically(path, directory, (file) =>
         writeChecked(file, request, { encrypt, maxBytes, signal }),
       );
+
       const file = { name: basename(path), ...written };
       return { file, name: request.name, location: path, bytes, sha256, encrypted: encrypt !== undefined };
     },
@@ -51,7 +56,7 @@ export function writeSignature(path: string, text: string): Promise<void> {
   });
 }
 
-/** The file gets its name only when it is complete. A failure leaves nothing behind. */
+/** Writes a file that gets its name only when it is complete. A failed write leaves no partial file. */
 async function writeAtomically<Value>(
   path: string,
   directory: string,

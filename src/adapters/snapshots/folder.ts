@@ -4,6 +4,7 @@ import { basename, join } from "node:path";
 import type { Destination, StoredFile } from "../../operations/ports/snapshot-store.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 
+/** Opens a local folder as a destination for snapshots. A missing folder counts as empty. */
 export function openFolder(directory: string): Destination {
   return {
     location: directory,
@@ -15,9 +16,11 @@ export function openFolder(directory: string): Destination {
   };
 }
 
+/** Returns the file at this path, or undefined if there is no regular file. */
 export async function findFile(path: string): Promise<StoredFile | undefined> {
   const status = await stat(path).catch(unlessMissing(path));
   if (!status?.isFile()) return undefined;
+
   return {
     name: basename(path),
     location: path,
@@ -52,7 +55,7 @@ const diskProblems: Readonly<Record<string, string>> = {
   EROFS: "the file system is read-only",
 };
 
-/** Returns other errors unchanged. */
+/** Turns a known file system error into a UserError. Returns other errors unchanged. */
 export function diskError(action: string, cause: unknown): unknown {
   const problem = diskProblems[systemErrorCode(cause)];
   if (problem === undefined) return cause;

@@ -32,6 +32,7 @@ export interface SnapshotOptions extends Pick<SnapshotSourceOptions, "currentFol
 
 type SnapshotCluster = Pick<Cluster, "name" | "snapshots">;
 
+/** Opens the place where the cluster's snapshots are kept: a bucket, workflow artifacts or a folder. */
 export async function openSnapshots(
   cluster: SnapshotCluster,
   options: SnapshotOptions & { readonly signer: ClusterSigner },
@@ -41,15 +42,18 @@ export async function openSnapshots(
   const isTemporary =
     configured === undefined ||
     options.jobFolders?.some((folder) => (directory + sep).startsWith(resolve(folder) + sep));
+
   const destination = (await openRemote(cluster, options)) ?? openFolder(directory);
   const place = { cluster: cluster.name, destination, signer: options.signer };
   const source = createSnapshotSource({ ...options, ...place });
+
   return {
     ...source,
     ...createSnapshotChecks(cluster, source, options),
     async keep(request, waiting) {
       await refuseUnencrypted(cluster, options);
       if (destination.upload && recipients.length === 0) throw new Error("uploads must be encrypted");
+
       const { file, ...local } = await createFolderStore({ directory, recipients }).keep(request, waiting);
       const location = await signAndUpload(local.location, file, place, waiting);
       if (isTemporary && !destination.upload) return { ...local, temporary: true };
@@ -84,7 +88,8 @@ async function removeLocal(path: string): Promise<void> {
 
 async function openRemote({ snapshots }: SnapshotCluster, options: SnapshotOptions): Promise<Destination | undefined> {
   if (snapshots.s3) return (await import("./bucket.ts")).openBucket(snapshots.s3, options.environment);
-  return snapshots.artifact ? (options.openArtifacts?.() ?? unreachableArtifacts) : undefined;
+  if (!snapshots.artifact) return undefined;
+  return options.openArtifacts?.() ?? unreachableArtifacts;
 }
 
 const unreachableArtifacts: Destination = {

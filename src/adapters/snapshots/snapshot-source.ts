@@ -18,6 +18,7 @@ export interface SnapshotSourceOptions extends SnapshotPlace {
   readonly currentFolder?: string | undefined;
 }
 
+/** Creates the source that lists, finds and verifies stored snapshots. */
 export function createSnapshotSource(options: SnapshotSourceOptions): SnapshotSource {
   return {
     async list(waiting) {
@@ -79,29 +80,37 @@ function withHash({ snapshot, signedHash }: SnapshotFile, fileHash: string) {
   return { ...snapshot, fileHash };
 }
 
+/** Reads the whole snapshot to verify it. Each later read throws at its end if the content has changed. */
 async function verify(found: SnapshotFile, environment: Environment, waiting: Waiting): Promise<VerifiedSnapshot> {
   const { snapshot, file } = found;
   const { name, encrypted } = snapshot;
   const identities = encrypted ? await readIdentities(name, environment) : [];
   let sha256 = "";
+
   async function* plaintextOf(stored: AsyncIterable<Uint8Array>, { signal }: Waiting) {
     const check = createSnapshotCheck();
+    const plaintext = encrypted ? decryptAge(name, stored, identities) : stored;
     try {
-      for await (const chunk of encrypted ? decryptAge(name, stored, identities) : stored) {
+      for await (const chunk of plaintext) {
         check.update(chunk);
         yield chunk;
       }
     } catch (error) {
       throw signal.aborted ? signal.reason : error;
     }
+
     const checked = check.finish();
     if (checked.state === "truncated") throw invalid(name, "it is truncated, or has no checksum");
     if (checked.state === "damaged") throw invalid(name, "its checksum doesn't match");
     sha256 ||= checked.sha256;
     if (checked.sha256 !== sha256) throw invalid(name, "it was replaced after it was verified");
   }
+
   const hash = createHash("sha256");
-  for await (const _ of plaintextOf(hashed(file.read(waiting), hash), waiting));
+  for await (const _ of plaintextOf(hashed(file.read(waiting), hash), waiting)) {
+    // Reading to the end runs the checks and fills both hashes.
+  }
+
   const chunks = (reading: Waiting) => plaintextOf(file.read(reading), reading);
   return { ...withHash(found, hash.digest("hex")), sha256, chunks };
 }

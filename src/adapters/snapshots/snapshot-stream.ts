@@ -16,11 +16,15 @@ export interface CheckedSnapshot {
   readonly state: "complete" | "truncated" | "damaged";
 }
 
-/** A snapshot is pages of 512 bytes, followed by their SHA-256. So the last 32 bytes are held back from the hash. */
+/**
+ * Creates a check of an etcd snapshot's length and checksum, which is fed chunk by chunk.
+ * A snapshot is pages of 512 bytes, followed by their SHA-256. So the last 32 bytes are held back from the hash.
+ */
 export function createSnapshotCheck(): SnapshotCheck {
   const hash = createHash("sha256");
   let held = Buffer.alloc(0);
   let length = 0;
+
   return {
     update(bytes) {
       length += bytes.length;
@@ -29,6 +33,7 @@ export function createSnapshotCheck(): SnapshotCheck {
         held = Buffer.from(bytes.subarray(-tailBytes));
         return;
       }
+
       const joined = Buffer.concat([held, bytes]);
       const split = Math.max(0, joined.length - tailBytes);
       hash.update(joined.subarray(0, split));
@@ -36,10 +41,11 @@ export function createSnapshotCheck(): SnapshotCheck {
     },
     finish() {
       const digest = hash.digest();
+      const facts = { bytes: length, sha256: digest.toString("hex") };
+
       const hasValidLength = length > tailBytes && length % pageBytes === tailBytes;
-      const isSame = digest.equals(held);
-      const state = hasValidLength ? (isSame ? "complete" : "damaged") : "truncated";
-      return { bytes: length, sha256: digest.toString("hex"), state };
+      if (!hasValidLength) return { ...facts, state: "truncated" };
+      return { ...facts, state: digest.equals(held) ? "complete" : "damaged" };
     },
   };
 }
@@ -53,7 +59,7 @@ export interface BufferedWriter {
 
 const bufferBytes = 1024 * 1024;
 
-/** Fills one buffer while the other is being written. */
+/** Creates a writer that fills one buffer while the other is being written. */
 export function createBufferedWriter(file: FileHandle): BufferedWriter {
   let filling = Buffer.allocUnsafe(bufferBytes);
   let spare = Buffer.allocUnsafe(bufferBytes);
@@ -76,6 +82,7 @@ export function createBufferedWriter(file: FileHandle): BufferedWriter {
     async write(bytes) {
       hash.update(bytes);
       total += bytes.length;
+
       for (let taken = 0; taken < bytes.length; ) {
         if (used === filling.length) await swap();
         const taking = Math.min(filling.length - used, bytes.length - taken);

@@ -12,7 +12,7 @@ import { dialAhead } from "./connection/dial-ahead.ts";
 import type { OpenNodes } from "./open-nodes.ts";
 import { createSigner } from "./talosconfig/create-signer.ts";
 import { findTalosconfig, type TalosconfigSearch } from "./talosconfig/find-talosconfig.ts";
-import { parseEndpoint, parseTalosconfig, type TalosContext } from "./talosconfig/parse-talosconfig.ts";
+import { type Endpoint, parseEndpoint, parseTalosconfig, type TalosContext } from "./talosconfig/parse-talosconfig.ts";
 import { type ClientCertificate, type Credential, readCredential } from "./talosconfig/read-credential.ts";
 import type { IssuedTalosconfig, TalosconfigRequest } from "./writing/issue-talosconfig.ts";
 
@@ -44,26 +44,30 @@ export interface TalosConnection {
 }
 
 /**
+ * Creates the connection to a cluster's Talos API. No node is contacted before the first call.
  * Reads the talosconfig now and for each new connection, because a mounted one is renewed every few hours.
+ *
  * @throws UserError `talosconfig_invalid` or `credential_invalid`
  */
 export async function connectTalos(options: TalosOptions): Promise<TalosConnection> {
   const { talosconfig, context, now, limits, maintenanceAddresses = {} } = options;
   const load = () => readContext(talosconfig, context);
-  const found = await load();
-  let credential: Credential = readCredential(found, { now: now() });
-  let keys = found;
-  let isFresh = true;
-  const renewed = async () => {
-    if (!isFresh) {
+  const initial = await load();
+
+  let credential: Credential = readCredential(initial, { now: now() });
+  let keys = initial;
+  let isFirstDial = true;
+  const currentSecureContext = async () => {
+    if (!isFirstDial) {
       const latest = await load();
       credential = readCredential(latest, { now: now() });
       keys = latest;
     }
-    isFresh = false;
+    isFirstDial = false;
     return credential.secureContext;
   };
-  const endpoints = found.endpoints.map(parseEndpoint);
+
+  const endpoints = initial.endpoints.map(parseEndpoint);
   const open = async () => {
     const [first] = endpoints;
     const ahead = first && dialAhead(first);
@@ -74,26 +78,29 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
       endpoints,
       ahead,
       limits: { ...defaultLimits, ...limits },
-      secureContext: renewed,
+      secureContext: currentSecureContext,
       roles: () => credential.certificate.roles,
-      headers: { runtime: "Talos", ...(found.cluster === undefined ? {} : { context: found.cluster }) },
+      headers: callHeaders(initial),
     });
   };
+
   let opened: Promise<OpenNodes> | undefined;
   const nodes = () => {
     opened ??= open();
     return opened;
   };
   const control = async () => (await nodes()).control();
+
   const maintenance = () => import("./maintenance.ts");
-  const direct = ({ name, address }: Node, { signal }: Waiting) => {
-    const given = Object.hasOwn(maintenanceAddresses, name) ? maintenanceAddresses[name] : undefined;
-    const endpoint = parseEndpoint(given ?? endpoints.find(({ host }) => host === address)?.label ?? address);
-    return { endpoint, limits: { ...defaultLimits, ...limits }, signal };
-  };
+  const maintenanceOptions = (node: Node, { signal }: Waiting) => ({
+    endpoint: maintenanceEndpoint(node, maintenanceAddresses, endpoints),
+    limits: { ...defaultLimits, ...limits },
+    signal,
+  });
+
   const labels = endpoints.map(({ label }) => label);
   return {
-    context: found.name,
+    context: initial.name,
     endpoints: labels,
     certificate: credential.certificate,
     signer: createSigner(() => keys),
@@ -111,11 +118,11 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
     machines: {
       hasEtcdData: async (...args) => (await control()).hasEtcdData(...args),
       volumes: async (node, waiting) => (await nodes()).volumes(node, waiting),
-      inspect: async (node, waiting) => (await maintenance()).inspectMachine(node, direct(node, waiting)),
+      inspect: async (node, waiting) => (await maintenance()).inspectMachine(node, maintenanceOptions(node, waiting)),
     },
     control: {
       applyFirstConfig: async (node, request, waiting) =>
-        (await maintenance()).applyFirstConfig(node, request, direct(node, waiting)),
+        (await maintenance()).applyFirstConfig(node, request, maintenanceOptions(node, waiting)),
       bootstrap: async (...args) => (await control()).bootstrap(...args),
       uploadSnapshot: async (...args) => (await control()).uploadSnapshot(...args),
       apply: async (...args) => (await control()).apply(...args),
@@ -138,7 +145,7 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
     issueTalosconfig: async (node, request, waiting) =>
       (await control()).issueTalosconfig(
         node,
-        { ...request, context: found.name, endpoints: found.endpoints },
+        { ...request, context: initial.name, endpoints: initial.endpoints },
         waiting,
       ),
     close: () => {
@@ -147,8 +154,25 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
   };
 }
 
+function callHeaders({ cluster }: TalosContext): Record<string, string> {
+  if (cluster === undefined) return { runtime: "Talos" };
+  return { runtime: "Talos", context: cluster };
+}
+
+/** Chooses where to dial a machine in maintenance mode: by the settings, the talosconfig, or else its address. */
+function maintenanceEndpoint(
+  { name, address }: Node,
+  addresses: NonNullable<Cluster["maintenanceAddresses"]>,
+  endpoints: readonly Endpoint[],
+): Endpoint {
+  const configured = Object.hasOwn(addresses, name) ? addresses[name] : undefined;
+  const listed = endpoints.find(({ host }) => host === address)?.label;
+  return parseEndpoint(configured ?? listed ?? address);
+}
+
 async function readContext(talosconfig: TalosOptions["talosconfig"], context?: string): Promise<TalosContext> {
-  const { text, path } =
-    "text" in talosconfig ? { text: talosconfig.text, path: "the talosconfig" } : await findTalosconfig(talosconfig);
+  if ("text" in talosconfig) return parseTalosconfig(talosconfig.text, { file: "the talosconfig", context });
+
+  const { text, path } = await findTalosconfig(talosconfig);
   return parseTalosconfig(text, { file: path, context });
 }

@@ -20,29 +20,39 @@ interface MachineOptions extends Waiting {
   readonly limits: CallLimits;
 }
 
+/** Reads a machine that waits in maintenance mode, or reports that it is configured or unreachable. */
 export async function inspectMachine(node: Node, options: MachineOptions): Promise<MachineReading> {
   const { endpoint, limits, signal } = options;
   const socket = await dialUnverified(endpoint, limits.dialMs);
   if (socket === undefined) return { kind: "unreachable", message: `${endpoint.label} doesn't respond` };
+
   try {
     if (!hasMaintenanceName(socket)) return { kind: "configured" };
+
     const identity = { endpoint: endpoint.label, fingerprint: fingerprintOf(socket) };
     const result = await callOver(socket, options, (call) =>
       queryNode(node, readMachine, { call, neededRole: "os:reader", nodeMs: limits.nodeMs, signal }),
     );
     if (result.kind === "problem") return { kind: "unreachable", message: result.problem.message };
     if (result.value === undefined) return { kind: "unreachable", message: `${endpoint.label} is booting` };
+
     return { kind: "maintenance", machine: { ...identity, ...result.value } };
   } finally {
     socket.destroy();
   }
 }
 
+/**
+ * Sends a machine in maintenance mode its config, if its key still has the fingerprint from the plan.
+ *
+ * @throws UserError `plan_changed` for another fingerprint, `unreachable` if the machine doesn't respond
+ */
 export async function applyFirstConfig(node: Node, { config, fingerprint }: FirstConfig, options: MachineOptions) {
   const { endpoint, limits, signal } = options;
   const cannot = `Cannot send the config of ${node.name}: ${endpoint.label}`;
   const socket = await dialUnverified(endpoint, limits.dialMs);
   if (socket === undefined) throw new UserError(`${cannot} doesn't respond`, { code: "unreachable" });
+
   try {
     if (fingerprintOf(socket) !== fingerprint) {
       throw new UserError(`${cannot} has rebooted, or is another machine than in the plan`, {
@@ -50,6 +60,7 @@ export async function applyFirstConfig(node: Node, { config, fingerprint }: Firs
         hint: "Run the command again, and compare the new fingerprint with the machine's console.",
       });
     }
+
     // Maintenance mode lets anyone apply a config.
     await callOver(socket, options, (call) =>
       apply(node, { config, mode: "auto" }, { execute: createExecute(call, () => ["os:admin"]), signal }),
@@ -66,21 +77,22 @@ function fingerprintOf(socket: TLSSocket): string {
     .digest("base64");
 }
 
-/** Never reconnects, because another machine could answer then. */
+/** Runs `use` with calls that go over this socket. Never reconnects, because another machine could answer then. */
 async function callOver<Value>(
   socket: TLSSocket,
   { endpoint, limits }: MachineOptions,
   use: (call: CallNode) => Promise<Value>,
 ) {
-  const unused = [socket];
+  let isSocketUsed = false;
   const connection = createConnection(endpoint, {
     limits,
     createConnection: () => {
-      const next = unused.pop();
-      if (next === undefined) throw new DialError("silent", endpoint);
-      return next;
+      if (isSocketUsed) throw new DialError("silent", endpoint);
+      isSocketUsed = true;
+      return socket;
     },
   });
+
   const channel = { endpoint, open: async () => connection, close: () => connection.sessions.abort() };
   const call = createCallNode({ channels: [channel], limits, roles: () => [], headers: {} });
   // With another address, the call would ask the machine to forward it.

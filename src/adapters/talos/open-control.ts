@@ -20,9 +20,11 @@ export interface OpenControl extends Omit<NodeControl, "applyFirstConfig"> {
   issueTalosconfig(node: Node, request: ContextRequest, waiting: Waiting): Promise<IssuedTalosconfig>;
 }
 
+/** Creates the calls that change nodes, or fetch credentials and snapshots from them. */
 export function openControl(call: CallNode, roles: () => readonly string[], limits: CallLimits): OpenControl {
   const { readyMs, startMs, workMs } = limits;
   const execute = createExecute(call, roles);
+
   return {
     ...createSequences({ execute, readyMs, startMs, workMs }),
     ...createImages({ execute, workMs }),

@@ -24,11 +24,13 @@ export interface OpenNodes
   close(): void;
 }
 
+/** Creates a channel for each endpoint, and the calls that read nodes. The code that writes is loaded by `control`. */
 export function openNodes({ endpoints, ahead, limits, secureContext, roles, headers }: OpenNodesOptions): OpenNodes {
   const channels = endpoints.map((endpoint, index) =>
     createChannel(endpoint, { limits, secureContext, ahead: index === 0 ? ahead : undefined }),
   );
   const call = createCallNode({ channels, limits, roles, headers });
+
   return {
     read: (node, { signal }) => readLiveNode(node, { call, nodeMs: limits.nodeMs, signal }),
     observe: (node, { signal }) => observeNode(node, { call, nodeMs: limits.nodeMs, signal, roles: roles() }),

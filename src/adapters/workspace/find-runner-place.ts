@@ -1,15 +1,20 @@
 import { existsSync, readFileSync } from "node:fs";
 import type { RunnerPlace } from "../../operations/engine/planning/operation-spec.ts";
 
-/** Tries the usual variable names of the downward API and of Actions Runner Controller. */
+/**
+ * Finds out whether this process runs in Kubernetes, and on which node and in which pod.
+ * Tries the usual variable names of the downward API and of Actions Runner Controller.
+ */
 export function findRunnerPlace(environment: NodeJS.ProcessEnv): RunnerPlace {
   const first = (...names: readonly string[]) => names.map((name) => environment[name]).find((value) => value);
   const inCluster = first("KUBERNETES_SERVICE_HOST") !== undefined;
+
   // npm sets NODE to the path of Node.js. In a shell, it often names the node to change.
   const fallback = inCluster && !first("NODE")?.includes("/") && first("NODE");
   const node = first("TALOS_CHATOPS_NODE", "NODE_NAME", "K8S_NODE_NAME", "KUBERNETES_NODE_NAME") ?? fallback;
-  const place = { inCluster, ...(node && { node }) };
+  const place = node ? { inCluster, node } : { inCluster };
   if (!inCluster) return place;
+
   const name = first("ACTIONS_RUNNER_POD_NAME", "POD_NAME", "HOSTNAME");
   const namespace = first("POD_NAMESPACE") ?? readNamespace();
   return name && namespace ? { ...place, pod: { namespace, name } } : place;

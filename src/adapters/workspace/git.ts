@@ -19,8 +19,10 @@ export async function openRevision(folder: string, revision: string): Promise<Re
       hint: "Pass a folder instead, or set --root to a Git repository.",
     });
   }
+
   const sha = (await git(["rev-parse", "--verify", "--quiet", "--end-of-options", `${revision}^{commit}`]))?.trim();
   if (sha === undefined) return undefined;
+
   return {
     revision: sha,
     read: (path, { signal } = {}) => git(["cat-file", "blob", `${sha}:${prefix}${path}`], maxBytes, signal),
@@ -29,20 +31,28 @@ export async function openRevision(folder: string, revision: string): Promise<Re
       const listed = (await git(args, maxListBytes, signal)) ?? "";
       const paths = listed
         .split("\0")
-        .map((entry) => entry.slice(entry.indexOf("\t") + 1) + (links && /^1[26]0000/.test(entry) ? "/" : ""))
+        .map((entry) => treeEntryPath(entry, links))
         .filter((path) => path !== "" && path.startsWith(prefix));
       return paths.map((path) => path.slice(prefix.length)).sort();
     },
   };
 }
 
-/** Returns undefined if git exits with an error. */
+/** Returns the path in an entry of `git ls-tree`. With `markLinks`, links and submodules end with a slash. */
+function treeEntryPath(entry: string, markLinks: boolean | undefined): string {
+  const path = entry.slice(entry.indexOf("\t") + 1);
+  const isLinkOrSubmodule = /^1[26]0000/.test(entry);
+  return markLinks && isLinkOrSubmodule ? `${path}/` : path;
+}
+
+/** Runs git in the folder, and returns its output. Returns undefined if git exits with an error. */
 export async function runGit(folder: string, args: readonly string[], maxBuffer = maxListBytes, signal?: AbortSignal) {
   try {
     // Take no locks, because the user may be working in this tree.
     return (await run("git", ["--no-optional-locks", "-C", folder, ...args], { maxBuffer, signal })).stdout;
   } catch (error) {
-    if (error instanceof Error && "code" in error && typeof error.code === "number") return undefined;
+    const hasExitCode = error instanceof Error && "code" in error && typeof error.code === "number";
+    if (hasExitCode) return undefined;
     throw failure(error);
   }
 }
@@ -62,16 +72,20 @@ export interface Head {
   readonly isChanged: boolean;
 }
 
-/** Returns undefined outside a repository, before the first commit, or if git isn't installed. */
+/**
+ * Reads the current commit, and whether the folder differs from it.
+ * Returns undefined outside a repository, before the first commit, or if git isn't installed.
+ */
 export async function readHead(folder: string): Promise<Head | undefined> {
   const git = (...args: readonly string[]) => runGit(folder, args).catch(() => undefined);
   const commit = await git("rev-parse", "--verify", "--quiet", "HEAD^{commit}");
   if (commit === undefined) return undefined;
+
   const status = await git("status", "--porcelain", "--", ".");
   return status === undefined ? undefined : { commit: commit.trim(), isChanged: status.trim() !== "" };
 }
 
-/** The default branch of `origin` when it was cloned, else `master` if there is no `main`. */
+/** Returns the default branch of `origin` when it was cloned. Otherwise `main`, or `master` if only that exists. */
 export async function guessDefaultBranch(folder: string): Promise<string> {
   const git = (...args: readonly string[]) => runGit(folder, args).catch(() => undefined);
   const names =
@@ -80,7 +94,10 @@ export async function guessDefaultBranch(folder: string): Promise<string> {
   return names?.split("\n")[0]?.replace(/^origin\//, "") || "main";
 }
 
-/** Looks for `.git` itself, so that a failing git can't make a repository pass for a plain folder. */
+/**
+ * Tells whether the folder is in a Git repository.
+ * Looks for `.git` itself, so that a failing git can't make a repository pass for a plain folder.
+ */
 export function isInRepository(folder: string): boolean {
   if (existsSync(join(folder, ".git"))) return true;
   return folder !== dirname(folder) && isInRepository(dirname(folder));
@@ -111,7 +128,10 @@ export async function readRemote(folder: string): Promise<Remote | undefined> {
   return parseRemote(url?.trim() ?? "");
 }
 
-/** `https://github.com/owner/name.git`, `git@github.com:owner/name.git`, `ssh://git@github.com/owner/name`. */
+/**
+ * Reads the host and repository from a remote's address, such as
+ * `https://github.com/owner/name.git`, `git@github.com:owner/name.git`, `ssh://git@github.com/owner/name`.
+ */
 export function parseRemote(address: string): Remote | undefined {
   const [, host, owner, name] =
     /^(?:(?:https?|ssh|git):\/\/)?(?:[^@/]*@)?([A-Za-z0-9.-]+)(?::\d+)?[/:]([\w.-]+)\/([\w.-]+?)(?:\.git)?\/?$/.exec(
@@ -121,7 +141,7 @@ export function parseRemote(address: string): Remote | undefined {
   return { host: host.toLowerCase(), repository: `${owner}/${name}` };
 }
 
-/** Those of `paths` that Git ignores. Outside a repository, there are none. */
+/** Lists those of `paths` that Git ignores. Outside a repository, there are none. */
 export async function findIgnored(folder: string, paths: readonly string[]): Promise<readonly string[]> {
   const args = ["ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--", ...paths];
   return (await runGit(folder, args).catch(() => undefined))?.split("\0").filter(Boolean) ?? [];

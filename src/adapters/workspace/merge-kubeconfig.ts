@@ -23,25 +23,37 @@ type Kind = "cluster" | "user" | "context";
 
 const authority = "certificate-authority-data";
 
-/** @throws UserError `input_invalid` if the file exists and isn't a kubeconfig */
+/**
+ * Reads the user's kubeconfig. A missing file counts as an empty kubeconfig.
+ *
+ * @throws UserError `input_invalid` if the file exists and isn't a kubeconfig
+ */
 export async function readKubeconfigFile(path: string) {
   const text = await readFile(path, "utf8").catch((error: unknown) => {
     if (systemErrorCode(error) === "ENOENT") return "";
     throw cannotSave(path, `it can't be read (${systemErrorCode(error)})`);
   });
+
   const document = parseDocument(text.trim() === "" ? "apiVersion: v1\nkind: Config\n" : text, { compat: "yaml-1.1" });
   const content = document.errors.length === 0 ? schema.safeParse(document.toJS()).data : undefined;
   if (content === undefined) throw cannotSave(path, "it isn't a valid kubeconfig");
   return { text, document, content };
 }
 
-/** @param issued a kubeconfig with one cluster and one user. @param name the cluster's name in the settings */
+/**
+ * Merges an issued kubeconfig into the one at `path`, and selects its context. Nothing is saved before `write`.
+ *
+ * @param issued a kubeconfig with one cluster and one user
+ * @param name the cluster's name in the settings
+ */
 export async function mergeKubeconfig(path: string, issued: string, name: string): Promise<KubeconfigMerge> {
   const { text, document, content } = await readKubeconfigFile(path);
   const { clusters, users } = schema.parse(parseDocument(issued).toJS());
-  const [cluster, user] = [clusters?.[0]?.cluster, users?.[0]?.user];
+  const cluster = clusters?.[0]?.cluster;
+  const user = users?.[0]?.user;
   const clusterName = chooseName(content, name, cluster?.[authority]);
   const context = `admin@${clusterName}`;
+
   const put = (kind: Kind, name: string, value: unknown) => {
     const list = content[`${kind}s`] ?? [];
     const index = list.findIndex((entry) => entry.name === name);
@@ -52,6 +64,7 @@ export async function mergeKubeconfig(path: string, issued: string, name: string
   put("user", context, user);
   put("context", context, { ...find(content, "context", context), cluster: clusterName, user: context });
   document.set("current-context", context);
+
   const isCurrent =
     find(content, "cluster", clusterName)?.["server"] === cluster?.["server"] &&
     find(content, "context", context) !== undefined &&
@@ -63,15 +76,18 @@ function find(content: Kubeconfig, kind: Kind, name: string) {
   return content[`${kind}s`]?.find((entry) => entry.name === name)?.[kind] ?? undefined;
 }
 
-/** Many clusters are called `main`. As in talosctl, a name that another cluster has gets a number. */
-function chooseName(content: Kubeconfig, base: string, ownAuthority: unknown): string {
+/**
+ * Chooses the cluster's name in the file.
+ * Many clusters are called `main`. As in talosctl, a name that another cluster has gets a number.
+ */
+function chooseName(content: Kubeconfig, base: string, issuedAuthority: unknown): string {
   for (let number = 0; ; number++) {
     const name = number === 0 ? base : `${base}-${number}`;
     const taken =
       find(content, "cluster", name) ??
       find(content, "user", `admin@${name}`) ??
       find(content, "context", `admin@${name}`);
-    if (taken === undefined || taken[authority] === ownAuthority) return name;
+    if (taken === undefined || taken[authority] === issuedAuthority) return name;
   }
 }
 
@@ -86,6 +102,7 @@ function isUnexpired(base64: unknown): boolean {
 async function writeWithBackup(path: string, before: string, after: string): Promise<string | undefined> {
   const backup = before === "" ? undefined : `${path}.backup`;
   const options = { replace: true, mode: 0o600 };
+
   try {
     if (backup !== undefined) await writeFileAtomically(backup, before, options);
     // Renaming would replace a symbolic link.

@@ -42,9 +42,11 @@ async function readText(
   signal?.throwIfAborted();
   const file = await realpath(inside(root, path)).catch(ignoreMissing);
   if (file === undefined) return undefined;
+
   if (!isInside(root, file)) throw refused(path, "it links to a file outside the folder");
   // A checkout's .git/config may hold the job's token.
   if (relative(root, file).split(sep).includes(".git")) throw refused(path, "it is inside .git");
+
   const stats = await stat(file);
   if (!stats.isFile()) return undefined;
   if (stats.size > maxBytes) throw refused(path, `it is larger than ${maxBytes} bytes`);
@@ -62,21 +64,25 @@ function decode(path: string, bytes: Uint8Array): string {
 async function listFiles(root: string, directory: string, { signal, links }: ListOptions): Promise<readonly string[]> {
   const found: string[] = [];
   const folders = [inside(root, directory)];
+
   for (let folder = folders.pop(); folder !== undefined; folder = folders.pop()) {
     signal?.throwIfAborted();
     for (const entry of await readFolder(root, folder)) {
       const path = join(folder, entry.name);
       if (entry.isDirectory() && !skipped.has(entry.name)) folders.push(path);
+
       const name = relative(root, path).split(sep).join("/");
-      if (entry.isFile() || (entry.isSymbolicLink() && (await isFileInside(root, path)))) found.push(name);
+      const isFile = entry.isFile() || (entry.isSymbolicLink() && (await isFileInside(root, path)));
+      if (isFile) found.push(name);
       else if (links && entry.isSymbolicLink()) found.push(`${name}/`);
     }
     if (found.length > maxListed) throw refused(directory, `it contains more than ${maxListed} files`);
   }
+
   return found.sort();
 }
 
-/** Listing doesn't follow links to folders, which could form a loop. */
+/** Lists a folder inside the root. Listing doesn't follow links to folders, which could form a loop. */
 async function readFolder(root: string, folder: string): Promise<readonly Dirent[]> {
   const real = await realpath(folder).catch(ignoreMissing);
   if (real === undefined || !isInside(root, real)) return [];

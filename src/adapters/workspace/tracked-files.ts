@@ -25,7 +25,9 @@ export async function onlyTracked(root: string, files: RepositoryFiles): Promise
 
     // Most files are unchanged, and starting git for each would be slow.
     const text = entry.isLink ? undefined : await files.read(path);
-    return text !== undefined && blobId(text) === entry.blob ? text : runGit(root, ["cat-file", "blob", entry.blob]);
+    const isUnchanged = text !== undefined && blobId(text) === entry.blob;
+    if (isUnchanged) return text;
+    return runGit(root, ["cat-file", "blob", entry.blob]);
   };
 
   return {
@@ -34,7 +36,9 @@ export async function onlyTracked(root: string, files: RepositoryFiles): Promise
     async read(given) {
       const path = posix.normalize(given);
       const text = await readEntry(path);
-      return text && index.get(path)?.isLink ? readEntry(posix.join(path, "..", text)) : text;
+      // A link's content is the path of its target.
+      if (text && index.get(path)?.isLink) return readEntry(posix.join(path, "..", text));
+      return text;
     },
   };
 }

@@ -3,7 +3,10 @@ import { link, mkdir, rename, unlink, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { systemErrorCode } from "../../shared/errors.ts";
 
-/** Creates missing folders. Returns false if the file exists and `replace` is off. */
+/**
+ * Writes a file under a temporary name, then moves it into place.
+ * Creates missing folders. Returns false if the file exists and `replace` is off.
+ */
 export async function writeFileAtomically(
   path: string,
   content: string | Uint8Array,
@@ -11,8 +14,10 @@ export async function writeFileAtomically(
 ): Promise<boolean> {
   const folder = dirname(path);
   await mkdir(folder, { recursive: true });
+
   const temporary = join(folder, `.${basename(path)}.${randomBytes(6).toString("hex")}`);
   await writeFile(temporary, content, { flag: "wx", mode: options.mode ?? 0o644, flush: true });
+
   try {
     if (options.replace) await rename(temporary, path);
     else await link(temporary, path);

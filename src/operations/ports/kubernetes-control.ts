@@ -5,7 +5,7 @@ import type { ManifestObject, ObjectName, ObjectProbe, Waiting } from "../../hea
 export type Eviction =
   | { readonly kind: "evicted" }
   | { readonly kind: "gone" }
-  | { readonly kind: "blocked"; readonly budget?: string; readonly retryAfterSeconds?: number };
+  | { readonly kind: "blocked"; readonly budget?: string | undefined; readonly retryAfterSeconds?: number | undefined };
 
 export interface AdminKubeconfig {
   /** Contains a private key. */

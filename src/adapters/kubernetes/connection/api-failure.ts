@@ -5,7 +5,7 @@ import type { KubernetesProblem } from "../../../health/observation.ts";
 import { type ErrorCode, UserError } from "../../../shared/errors.ts";
 import type { ApiResponse } from "./send-request.ts";
 
-/** Internal to this adapter. Callers get a KubernetesProblem or a UserError. */
+/** Reports a failed call. Internal to this adapter. Callers get a KubernetesProblem or a UserError. */
 export class ApiFailure extends Error {
   readonly problem: KubernetesProblem;
 
@@ -15,6 +15,7 @@ export class ApiFailure extends Error {
   }
 }
 
+/** Creates a failure that waiting won't fix. */
 export const refused = (message: string, hint: string): ApiFailure =>
   new ApiFailure({ kind: "refused", message, hint });
 
@@ -36,7 +37,7 @@ export async function attempt<Value>(action: string, run: () => Promise<Value>):
   }
 }
 
-/** An error response (`kind: Status`). */
+/** Reports an error response (`kind: Status`). */
 export class Refusal extends ApiFailure {
   readonly status: number;
   readonly retryAfterSeconds: number | undefined;
@@ -47,27 +48,31 @@ export class Refusal extends ApiFailure {
     const { reason = "", message = "", details } = readStatus(response.text);
     const summary = `Kubernetes answered ${response.status} ${reason}`.trim();
     const text = message ? `${summary}: ${withoutValues(message, isSecret)}` : summary;
-    super(
-      isTemporary(response)
-        ? { kind: "unreachable", message: text, hint: "Check the control plane nodes and etcd with `status`." }
-        : { kind: "refused", message: text, hint: "Fix what Kubernetes reports, then run the command again." },
-    );
+
+    super(problemOf(response, text));
     this.status = response.status;
     this.retryAfterSeconds = details?.retryAfterSeconds;
     this.causes = details?.causes ?? [];
   }
 }
 
+function problemOf(response: ApiResponse, message: string): KubernetesProblem {
+  if (isTemporary(response)) {
+    return { kind: "unreachable", message, hint: "Check the control plane nodes and etcd with `status`." };
+  }
+  return { kind: "refused", message, hint: "Fix what Kubernetes reports, then run the command again." };
+}
+
 /** The API server also answers 500 to these requests, which can never succeed. */
 const permanentErrors =
   /typed patch object|failed to convert new object|more than one PodDisruptionBudget|request is too large|larger than max/;
 
-/** Whether a retry may succeed: the server is starting, stopping or overloaded, or etcd has no leader. */
+/** Tells whether a retry may succeed: the server is starting, stopping or overloaded, or etcd has no leader. */
 export function isTemporary({ status, text }: ApiResponse): boolean {
   return [429, 500, 502, 503, 504].includes(status) && !permanentErrors.test(text);
 }
 
-/** A `catch` handler that replaces these error statuses with a value. */
+/** Returns a `catch` handler that replaces these error statuses with a value. */
 export function onRefusal<Value>(statuses: readonly number[], instead: (refusal: Refusal) => Value) {
   return (error: unknown): Value => {
     if (error instanceof Refusal && statuses.includes(error.status)) return instead(error);
@@ -75,14 +80,16 @@ export function onRefusal<Value>(statuses: readonly number[], instead: (refusal:
   };
 }
 
+/** Turns a 404 into undefined, as a `catch` handler. */
 export const ignoreNotFound = onRefusal([404], () => undefined);
 
-/** For fields that every server sends, although their type is optional. */
+/** Returns a field that every server sends, although its type is optional. Throws ApiFailure if it is missing. */
 export function expectPresent<Value>(value: Value | undefined): Value {
   if (value === undefined) throw unexpectedResponse();
   return value;
 }
 
+/** Creates the failure for a response that doesn't have the expected shape. */
 export const unexpectedResponse = (cause?: unknown): ApiFailure =>
   new ApiFailure(
     {
@@ -93,7 +100,7 @@ export const unexpectedResponse = (cause?: unknown): ApiFailure =>
     cause,
   );
 
-/** A proxy in front of the server may respond in its own format. */
+/** Parses an error's body. A proxy in front of the server may respond in its own format. */
 function readStatus(text: string): V1Status {
   try {
     return JSON.parse(text) ?? {};
@@ -106,7 +113,11 @@ function readStatus(text: string): V1Status {
 const rejectedValue =
   /\b(Invalid value|Unsupported value|Duplicate value|Not found): (?:"(?:\\.|[^"\\])*"|(?!: |, [\w.[\]]+: ).)*/g;
 
-/** The API repeats values that it rejects. They may come from a live object or a remote manifest, unknown to the redactor. */
+/**
+ * Removes values from an error message.
+ * The API repeats values that it rejects. They may come from a live object or a remote manifest, unknown to the
+ * redactor.
+ */
 function withoutValues(message: string, isSecret: boolean): string {
   // Further lines can hold a diff of the whole object.
   const [firstLine = ""] = message.replace(/:\n\s*/, ": ").split(/\p{Cc}/u);

@@ -30,8 +30,13 @@ const rounds = 3;
 const firstPauseMs = 200;
 const maxPauseMs = 5_000;
 
+/**
+ * Creates the function that calls the Kubernetes API, with failover between the servers.
+ * It retries temporary errors, and fetches a new kubeconfig once per call if the credential is rejected.
+ */
 export function createCallApi(credentials: Credentials, limits: CallLimits): CallApi {
   let preferred = "";
+
   return async (request, { signal, isFinal = () => false, withinMs = limits.totalMs }) => {
     const deadline = AbortSignal.timeout(withinMs);
     const call: ApiCall = {
@@ -40,6 +45,7 @@ export function createCallApi(credentials: Credentials, limits: CallLimits): Cal
       signal: AbortSignal.any([signal, deadline]),
       isSettled: (response) => !isTemporary(response) || isFinal(response),
     };
+
     try {
       return await sendWithCredential(call);
     } catch (error) {
@@ -52,10 +58,11 @@ export function createCallApi(credentials: Credentials, limits: CallLimits): Cal
     const access = await accessFor(call);
     const outcome = await sendWithRetries(call, access);
     if (!isUnauthorized(outcome)) return unwrap(outcome);
+
     credentials.renew(access);
-    const again = await sendWithRetries(call, await accessFor(call));
-    if ("response" in again && again.response.status === 401) throw notAccepted();
-    return unwrap(again);
+    const retried = await sendWithRetries(call, await accessFor(call));
+    if ("response" in retried && retried.response.status === 401) throw notAccepted();
+    return unwrap(retried);
   }
 
   function accessFor({ signal }: ApiCall): Promise<Access> {
@@ -66,7 +73,8 @@ export function createCallApi(credentials: Credentials, limits: CallLimits): Cal
 
   async function sendWithRetries(call: ApiCall, { servers }: Access): Promise<Outcome> {
     let outcome = await tryServers(call, servers);
-    for (let round = 1; round < rounds && "response" in outcome && !call.isSettled(outcome.response); round++) {
+    for (let round = 1; round < rounds; round++) {
+      if (!("response" in outcome) || call.isSettled(outcome.response)) break;
       await sleep(pauseBefore(round, outcome.response), undefined, { signal: call.signal });
       outcome = await tryServers(call, servers);
     }
@@ -78,19 +86,21 @@ export function createCallApi(credentials: Credentials, limits: CallLimits): Cal
     const tries: FailedAttempt[] = [];
     let unsettled: Outcome | undefined;
     for (const server of inOrder(servers)) {
-      const tried = await tryServer(call, server).catch((error: unknown) => {
+      const result = await tryServer(call, server).catch((error: unknown) => {
         // A short call, such as a heartbeat, ends before a hanging server times out. The next call must start elsewhere.
         preferred = servers[servers.indexOf(server) + 1]?.label ?? "";
         throw error;
       });
-      if ("error" in tried) {
-        tries.push(tried);
+      if ("error" in result) {
+        tries.push(result);
         continue;
       }
+
       preferred = server.label;
-      if (call.isSettled(tried.response)) return tried;
-      unsettled = tried;
+      if (call.isSettled(result.response)) return result;
+      unsettled = result;
     }
+
     // Don't wait for a cluster that is down. Only the caller knows how long that may take.
     return unsettled ?? { tries, limits: call.limits };
   }
@@ -120,8 +130,12 @@ async function tryServer(
     options.signal.throwIfAborted();
     return { server, error };
   };
+
   // A pooled connection may have died unnoticed. The second attempt opens a new one.
-  return attempt().catch((error: unknown) => (isBroken(error) ? attempt().catch(failed) : failed(error)));
+  return attempt().catch((error: unknown) => {
+    if (isBroken(error)) return attempt().catch(failed);
+    return failed(error);
+  });
 }
 
 function isUnauthorized(outcome: Outcome): boolean {

@@ -24,32 +24,38 @@ const hints: Readonly<Record<Kind, string>> = {
   unreachable: "Check that the control plane nodes are up and reachable from here.",
 };
 
+/** Combines the failed attempts at all servers into one failure that names each server. */
 export function classifyAttempts(tries: readonly FailedAttempt[], limits: CallLimits): ApiFailure {
   const described = tries.map(({ server, error }) => ({ server, error, ...describe(error, limits) }));
-  const kind = order.find((one) => described.some((tried) => tried.kind === one)) ?? "unreachable";
-  const each = new Set(described.map(({ server, text }) => `${server.label} ${text}`));
-  const message = `Kubernetes is unreachable: ${[...each].join(", ")}`;
+  const kind = order.find((candidate) => described.some((tried) => tried.kind === candidate)) ?? "unreachable";
+
+  const reasons = new Set(described.map(({ server, text }) => `${server.label} ${text}`));
+  const message = `Kubernetes is unreachable: ${[...reasons].join(", ")}`;
   return new ApiFailure({ kind, message, hint: hints[kind] }, described.find((tried) => tried.kind === kind)?.error);
 }
 
+/** Tells whether the server rejected the client certificate at the TLS level. */
 export const isRefusedCredential = (error: unknown): boolean => isRejectedCertificate(systemErrorCode(error));
 
+/** Tells whether the peer closed the connection. */
 export const isBroken = (error: unknown): boolean => ["ECONNRESET", "EPIPE"].includes(systemErrorCode(error));
 
-/** For a kubeconfig that couldn't be fetched or parsed. */
+/** Turns the UserError for a kubeconfig that couldn't be fetched or parsed into an ApiFailure. Returns others as is. */
 export function classifyCredentialFailure(error: unknown): unknown {
   if (!(error instanceof UserError)) return error;
   const { message, hint, code } = error;
   const kind = code === "unreachable" || code === "timeout" ? "unreachable" : "credential";
-  return new ApiFailure({ kind, message, ...(hint === undefined ? {} : { hint }) }, error);
+  return new ApiFailure({ kind, message, hint }, error);
 }
 
 function describe(error: unknown, limits: CallLimits): { readonly kind: Kind; readonly text: string } {
   if (isRefusedCredential(error)) return { kind: "credential", text: "rejected the client certificate" };
+
   const code = systemErrorCode(error);
   if (isUnknownAuthority(code)) return { kind: "credential", text: "has a certificate from an unknown CA" };
   const known = failures[code];
   if (known !== undefined) return known;
+
   if (code === connectTimeoutCode) {
     return { kind: "unreachable", text: `didn't accept a connection within ${limits.connectMs / 1000} s` };
   }

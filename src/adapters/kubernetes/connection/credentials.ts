@@ -29,9 +29,11 @@ export interface Credentials {
 
 const connectionsPerServer = 16;
 
+/** Creates a cache for the kubeconfig, with a connection pool for each API server. */
 export function createCredentials(kubeconfig: () => Promise<string>, servers: readonly string[]): Credentials {
   let current: Promise<Access> | undefined;
   let latest: Access | undefined;
+
   const load = async () => {
     latest = accessOf(await kubeconfig(), servers);
     return latest;
@@ -44,6 +46,7 @@ export function createCredentials(kubeconfig: () => Promise<string>, servers: re
     });
     return current;
   };
+
   return {
     access,
     renew(refused) {
@@ -66,6 +69,7 @@ function openServer(url: URL, { authorities, certificate, key, serverName, token
   const host = url.hostname.replace(/^\[|\]$/g, "");
   // SNI doesn't allow IP addresses. Node checks those against the certificate through `host`.
   const servername = serverName ?? (isIP(host) === 0 ? host : "");
+
   const tls = { ca: authorities, cert: certificate, key, minVersion: "TLSv1.2" } as const;
   try {
     createSecureContext(tls);
@@ -75,6 +79,7 @@ function openServer(url: URL, { authorities, certificate, key, serverName, token
       cause: error,
     });
   }
+
   return {
     url,
     label: url.host,
@@ -89,10 +94,12 @@ function dropConnections({ servers }: Access): void {
 
 const apiPort = 6443;
 
-/** `10.0.0.11`, `10.0.0.11:6443`, `fd00::11`, `node.example.com` or a URL. */
+/** Turns `10.0.0.11`, `10.0.0.11:6443`, `fd00::11` or `node.example.com` into an API server's URL. Keeps a URL. */
 export function serverUrl(address: string): string {
   if (address.includes("://")) return new URL(address).href;
-  const url = new URL(`https://${isIPv6(address) ? `[${address}]` : address}`);
+
+  const host = isIPv6(address) ? `[${address}]` : address;
+  const url = new URL(`https://${host}`);
   if (url.port === "") url.port = String(apiPort);
   return url.href;
 }

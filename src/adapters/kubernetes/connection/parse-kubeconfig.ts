@@ -38,17 +38,22 @@ const kubeconfigSchema = z.object({
   users: z.array(z.object({ name: text, user: userSchema })),
 });
 
-/** The kubeconfig comes from a node, so only inline data is read. Files and programs that it names are ignored. */
+/**
+ * Returns the server and credentials of the kubeconfig's current context.
+ * The kubeconfig comes from a node, so only inline data is read. Files and programs that it names are ignored.
+ */
 export function parseKubeconfig(source: string): Kubeconfig {
   const file = parseFile(source);
   const current = file["current-context"];
   const context = named(file.contexts, current, "context").context;
   const { cluster } = named(file.clusters, context.cluster, "cluster");
   const { user } = named(file.users, context.user, "user");
+
   if (cluster["insecure-skip-tls-verify"]) throw invalid("it disables TLS verification");
   if (!URL.canParse(cluster.server) || new URL(cluster.server).protocol !== "https:") {
     throw invalid("its server isn't an HTTPS URL");
   }
+
   return {
     server: cluster.server,
     authorities: decodePem("CA", cluster["certificate-authority-data"]),
@@ -59,7 +64,10 @@ export function parseKubeconfig(source: string): Kubeconfig {
   };
 }
 
-/** Keeps only the fields that we know, so a node can't make kubectl or helm run a program. */
+/**
+ * Rewrites a kubeconfig for another server.
+ * Keeps only the fields that we know, so a node can't make kubectl or helm run a program.
+ */
 export function withServer(source: string, server: string): string {
   const file = parseFile(source);
   const clusters = file.clusters.map(({ name, cluster }) => ({ name, cluster: { ...cluster, server } }));
@@ -73,10 +81,13 @@ function parseFile(source: string): z.infer<typeof kubeconfigSchema> {
   } catch {
     throw invalid("it is not valid YAML");
   }
+
   const result = kubeconfigSchema.safeParse(value);
   if (result.success) return result.data;
+
   const paths = result.error.issues.map(({ path }) => path.join(".")).filter((path) => path !== "");
-  throw invalid(paths.length === 0 ? "it isn't a YAML mapping" : `invalid value at ${paths.join(", ")}`);
+  if (paths.length === 0) throw invalid("it isn't a YAML mapping");
+  throw invalid(`invalid value at ${paths.join(", ")}`);
 }
 
 function named<Entry extends { readonly name: string }>(entries: readonly Entry[], name: string, kind: string): Entry {

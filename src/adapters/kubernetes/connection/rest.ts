@@ -10,16 +10,28 @@ export const fieldManager = "talos-chatops";
 const pageSize = "500";
 const maxPages = 200;
 
-/** RFC 7386: null removes a field. If the body has a resource version that is out of date, the server responds 409. */
+/**
+ * Builds a JSON merge patch request.
+ * RFC 7386: null removes a field. If the body has a resource version that is out of date, the server responds 409.
+ */
 export function mergePatch(path: string, body: object): ApiRequest {
   return { method: "PATCH", path, query: { fieldManager }, contentType: "application/merge-patch+json", body };
 }
 
-/** @throws Refusal for an error status, ApiFailure if there is no usable response */
+/**
+ * Sends a request and parses the response. The body isn't validated against `Body`.
+ *
+ * @throws Refusal for an error status, ApiFailure if there is no usable response
+ */
 export async function requestJson<Body>(call: CallApi, request: ApiRequest, options: CallOptions): Promise<Body> {
   return readJson(await call(request, options), request);
 }
 
+/**
+ * Parses a successful response.
+ *
+ * @throws Refusal for an error status, ApiFailure if the body isn't JSON
+ */
 export function readJson<Body>(response: ApiResponse, { path }: ApiRequest): Body {
   if (response.status < 200 || response.status >= 300) throw new Refusal(response, path.includes("/secrets"));
   return decode(() => expectPresent(JSON.parse(response.text) ?? undefined));
@@ -31,6 +43,7 @@ interface Page<Item> {
   readonly items?: readonly Item[] | null;
 }
 
+/** Fetches all pages of a list, and converts each item with `read`. */
 export async function listAll<Item, Value>(
   call: CallApi,
   { path, query }: ApiRequest,
@@ -39,15 +52,26 @@ export async function listAll<Item, Value>(
 ): Promise<readonly Value[]> {
   let values: Value[] = [];
   let token: string | undefined;
+
   for (let pages = 0; pages < maxPages; pages++) {
-    const request = { path, query: { ...query, limit: pageSize, ...(token && { continue: token }) } };
-    // The continue token can expire (410 Gone). Start the list again.
-    const expired = onRefusal(token ? [410] : [], () => undefined);
-    const page = await requestJson<Page<Item>>(call, request, options).catch(expired);
-    values = page === undefined ? [] : [...values, ...decode(() => expectPresent(page.items)?.map(read) ?? [])];
-    token = page?.metadata?.continue;
-    if (page !== undefined && !token) return values;
+    const pageQuery: Record<string, string> = { ...query, limit: pageSize };
+    if (token) pageQuery["continue"] = token;
+    const ignoreExpired = onRefusal(token ? [410] : [], () => undefined);
+    const page = await requestJson<Page<Item>>(call, { path, query: pageQuery }, options).catch(ignoreExpired);
+
+    if (page === undefined) {
+      // The continue token has expired (410 Gone). Start the list again.
+      values = [];
+      token = undefined;
+      continue;
+    }
+
+    const items = decode(() => expectPresent(page.items)?.map(read) ?? []);
+    values = [...values, ...items];
+    token = page.metadata?.continue;
+    if (!token) return values;
   }
+
   throw refused(`Kubernetes returned more than ${maxPages} pages`, "Find out what creates so many objects.");
 }
 
@@ -64,12 +88,14 @@ export async function findCollection(
   { apiVersion, kind, namespace }: Collection,
   options: CallOptions,
 ): Promise<string | undefined> {
-  const path = [apiVersion.includes("/") ? "/apis" : "/api", ...apiVersion.split("/").map(encodeURIComponent)].join(
-    "/",
-  );
+  const root = apiVersion.includes("/") ? "/apis" : "/api";
+  const path = [root, ...apiVersion.split("/").map(encodeURIComponent)].join("/");
   const list = await requestJson<V1APIResourceList>(call, { path }, options).catch(ignoreNotFound);
   // Subresources, such as `pods/eviction`, have a kind too.
-  const found = decode(() => list?.resources.find((one) => one.kind === kind && !one.name.includes("/")));
+  const found = decode(() =>
+    list?.resources.find((resource) => resource.kind === kind && !resource.name.includes("/")),
+  );
+
   const scope = found?.namespaced && namespace !== undefined ? `/namespaces/${encodeURIComponent(namespace)}` : "";
   return found && `${path}${scope}/${found.name}`;
 }

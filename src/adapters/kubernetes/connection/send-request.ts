@@ -44,7 +44,11 @@ export const responseTooLargeCode = "KUBERNETES_RESPONSE_TOO_LARGE";
 
 const codedError = (code: string): Error => Object.assign(new Error(code), { code });
 
-/** @throws an Error with a `code`, or the signal's reason */
+/**
+ * Sends one request to one server, and returns the response, whatever its status.
+ *
+ * @throws an Error with a `code`, or the signal's reason
+ */
 export async function sendRequest(
   server: Server,
   apiRequest: ApiRequest,
@@ -52,11 +56,13 @@ export async function sendRequest(
 ): Promise<ApiResponse> {
   signal.throwIfAborted();
   const outgoing = openRequest(server, apiRequest);
+
   const giveUp = (code: string) => () => outgoing.destroy(codedError(code));
   const stop = giveUp("ABORT_ERR");
   const deadline = setTimeout(giveUp(callTimeoutCode), limits.callMs);
   signal.addEventListener("abort", stop, { once: true });
   limitConnecting(outgoing, limits.connectMs, giveUp(connectTimeoutCode));
+
   try {
     const incoming = await new Promise<IncomingMessage>((resolve, reject) => {
       outgoing.once("response", resolve).on("error", reject);
@@ -76,13 +82,14 @@ function openRequest({ url, agent, headers }: Server, apiRequest: ApiRequest): C
   const target = new URL(url);
   target.pathname = url.pathname.replace(/\/$/, "") + path;
   target.search = new URLSearchParams(query).toString();
+
   const json = body && JSON.stringify(body);
   // Node doesn't set the length for the body of a DELETE.
   const content = json && { "content-type": contentType, "content-length": Buffer.byteLength(json) };
   return request(target, { agent, method, headers: { accept: "application/json", ...headers, ...content } }).end(json);
 }
 
-/** Time spent waiting for a free socket in the pool doesn't count. */
+/** Calls `giveUp` if connecting takes too long. Time spent waiting for a free socket in the pool doesn't count. */
 function limitConnecting(outgoing: ClientRequest, connectMs: number, giveUp: () => void): void {
   outgoing.once("socket", (socket: Socket) => {
     // `reusedSocket` is false for a socket that goes straight to a queued request.
@@ -102,6 +109,7 @@ async function readResponse(incoming: IncomingMessage, maxBytes: number): Promis
     if (length > maxBytes) throw codedError(responseTooLargeCode);
     chunks.push(chunk);
   }
+
   return {
     status: incoming.statusCode ?? 0,
     headers: Object.fromEntries(Object.entries(incoming.headers).map(([name, value]) => [name, String(value)])),

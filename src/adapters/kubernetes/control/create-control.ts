@@ -10,6 +10,7 @@ import { cordonAnnotation, readPod } from "../reading/create-probe.ts";
 import { evict } from "./evict.ts";
 import { createManifestControl } from "./manifests.ts";
 
+/** Creates the calls that cordon nodes, evict pods and write manifests. */
 export function createControl(call: CallApi): Omit<KubernetesControl, "kubeconfig"> {
   return {
     cordon: (node, mark, waiting) => attempt(`cordon ${node}`, () => cordon(call, node, mark, waiting)),
@@ -21,11 +22,8 @@ export function createControl(call: CallApi): Omit<KubernetesControl, "kubeconfi
       }),
     volumesOn: (node, waiting) =>
       attempt(`read the volumes of ${node}`, async () => {
-        const { status } = await requestJson<V1Node>(
-          call,
-          { path: `/api/v1/nodes/${encodeURIComponent(node)}` },
-          waiting,
-        );
+        const path = `/api/v1/nodes/${encodeURIComponent(node)}`;
+        const { status } = await requestJson<V1Node>(call, { path }, waiting);
         return { attached: status?.volumesAttached?.map(({ name }) => name) ?? [], inUse: status?.volumesInUse ?? [] };
       }),
     ...createManifestControl(call),
@@ -36,6 +34,7 @@ export function createControl(call: CallApi): Omit<KubernetesControl, "kubeconfi
 /** Nodes are updated every few seconds, so conflicts are normal. */
 const maxTries = 10;
 
+/** Cordons the node, and marks the cordon as ours. Leaves an existing cordon without our mark as it is. */
 export async function cordon(
   call: CallApi,
   nodeName: string,
@@ -45,17 +44,19 @@ export async function cordon(
   return changeNode(call, nodeName, waiting, (node) => {
     if (node === undefined)
       throw refused("Kubernetes has no node of that name", "Compare the names: kubectl get nodes.");
+
     const isMarked = node.metadata?.annotations?.[cordonAnnotation] !== undefined;
     if (node.spec?.unschedulable && !isMarked) return { result: "cordoned-by-other" };
     return { result: "cordoned", change: { mark: JSON.stringify(mark), unschedulable: true } };
   });
 }
 
-/** Only removes a cordon that has our annotation. */
+/** Makes the node schedulable again. Only removes a cordon that has our annotation. */
 export async function uncordon(call: CallApi, nodeName: string, waiting: Waiting): Promise<void> {
   return changeNode(call, nodeName, waiting, (node) => {
     const isMarked = node?.metadata?.annotations?.[cordonAnnotation] !== undefined;
-    return { result: undefined, ...(isMarked ? { change: { mark: null, unschedulable: null } } : {}) };
+    if (!isMarked) return { result: undefined };
+    return { result: undefined, change: { mark: null, unschedulable: null } };
   });
 }
 
@@ -77,11 +78,13 @@ async function changeNode<Result>(
     const node = await requestJson<V1Node>(call, { path }, waiting).catch(ignoreNotFound);
     const { result, change } = decide(node);
     if (change === undefined || node === undefined) return result;
+
     const resourceVersion = expectPresent(node.metadata?.resourceVersion);
     const metadata = { resourceVersion, annotations: { [cordonAnnotation]: change.mark } };
     const patch = mergePatch(path, { metadata, spec: { unschedulable: change.unschedulable } });
     const patched = await requestJson<V1Node>(call, patch, waiting).catch(onRefusal([409], () => undefined));
     if (patched !== undefined) return result;
   }
+
   throw refused(`another client changed the node during all ${maxTries} attempts`, "Find out what keeps updating it.");
 }

@@ -14,6 +14,7 @@ type PodId = Pick<KubernetesPod, "namespace" | "name" | "uid">;
 const budgetCause = "DisruptionBudget";
 const terminatingCause = "NamespaceTerminating";
 
+/** Asks Kubernetes to evict a pod, without waiting until it is gone. A blocking budget is a result, not an error. */
 export async function evict(call: CallApi, pod: PodId, { signal }: Waiting): Promise<Eviction> {
   const body: V1Eviction = {
     apiVersion: "policy/v1",
@@ -23,6 +24,7 @@ export async function evict(call: CallApi, pod: PodId, { signal }: Waiting): Pro
   };
   const path = `/api/v1/namespaces/${encodeURIComponent(pod.namespace)}/pods/${encodeURIComponent(pod.name)}/eviction`;
   const isFinal = (response: ApiResponse) => response.status === 429 && isFromBudget(new Refusal(response));
+
   try {
     await requestJson(call, { method: "POST", path, query: { fieldManager }, body }, { signal, isFinal });
     return { kind: "evicted" };
@@ -50,9 +52,5 @@ function blockedBy({ causes, retryAfterSeconds }: Refusal): Eviction {
   const message = causes.find(({ reason }) => reason === budgetCause)?.message ?? "";
   // "The disruption budget web needs 1 healthy pods and has 1 currently". Accept only a valid DNS name.
   const budget = /disruption budget ([a-z0-9][a-z0-9.-]{0,252}) /.exec(message)?.[1];
-  return {
-    kind: "blocked",
-    ...(budget === undefined ? {} : { budget }),
-    ...(retryAfterSeconds === undefined ? {} : { retryAfterSeconds }),
-  };
+  return { kind: "blocked", budget, retryAfterSeconds };
 }

@@ -12,24 +12,28 @@ const talos = "talos";
 /** Others may change an object between reading and replacing it. */
 const maxTries = 10;
 
+/** Creates the calls that read, preview, write and remove objects of any kind. */
 export function createManifestControl(call: CallApi): ManifestControl {
   const withObject = <Result>(verb: string, name: ObjectName, work: Work<Result>, waiting: Waiting) =>
     attempt(`${verb} ${titleOf(name)}`, async () => {
       const api = await findObjectApi(call, name, waiting);
       return api && work(api);
     });
+
   return {
     readObject: (name, waiting) => withObject("read", name, readObject, waiting),
-    previewObject: async (object, { applies, signal }) =>
-      (await withObject("compare", nameOf(object), (api) => previewObject(api, object, applies), { signal })) ??
-      "rejected",
-    applyObject: async (object, { manager = talos, signal }) =>
-      (await withObject("apply", nameOf(object), (api) => applyObject(api, object, manager).then(describeChange), {
-        signal,
-      })) ?? "unknown-kind",
-    putObject: async (object, waiting) =>
-      (await withObject("put", nameOf(object), (api) => putObject(api, object).then(describeChange), waiting)) ??
-      "unknown-kind",
+    async previewObject(object, { applies, signal }) {
+      const preview = (api: ObjectApi) => previewObject(api, object, applies);
+      return (await withObject("compare", nameOf(object), preview, { signal })) ?? "rejected";
+    },
+    async applyObject(object, { manager = talos, signal }) {
+      const apply = (api: ObjectApi) => applyObject(api, object, manager).then(describeChange);
+      return (await withObject("apply", nameOf(object), apply, { signal })) ?? "unknown-kind";
+    },
+    async putObject(object, waiting) {
+      const put = (api: ObjectApi) => putObject(api, object).then(describeChange);
+      return (await withObject("put", nameOf(object), put, waiting)) ?? "unknown-kind";
+    },
     removeObject: (name, waiting) => withObject("remove", name, removeObject, waiting),
   };
 }
@@ -58,14 +62,16 @@ interface ObjectApi {
 
 type Work<Result> = (api: ObjectApi) => Promise<Result>;
 
-/** Returns undefined for an unknown kind. */
+/** Discovers where the API serves this object. Returns undefined for an unknown kind. */
 async function findObjectApi(call: CallApi, object: ObjectName, waiting: Waiting): Promise<ObjectApi | undefined> {
   const { group, kind, name, namespace = "default" } = object;
   const version = object.version ?? (group === "" ? "v1" : await preferredVersion(call, group, waiting));
   if (version === undefined) return undefined;
+
   const apiVersion = group === "" ? version : `${group}/${version}`;
   const collection = await findCollection(call, { apiVersion, kind, namespace }, waiting);
   if (collection === undefined) return undefined;
+
   const path = `${collection}/${encodeURIComponent(name)}`;
   return { apiVersion, kind, collection, send: (request) => requestJson(call, { path, ...request }, waiting) };
 }
@@ -86,15 +92,17 @@ function toManifestObject(found: KubernetesObject, { apiVersion, kind }: ObjectA
 
 /** Sends the requests of the real write as a dry run. Undefined if validation or an admission webhook refuses it. */
 async function previewObject(api: ObjectApi, object: ManifestObject, applies: boolean) {
-  const send: ObjectApi["send"] = (request) =>
-    api.send(request.method === "GET" ? request : { ...request, query: { ...request.query, dryRun: "All" } });
+  const send: ObjectApi["send"] = (request) => {
+    if (request.method === "GET") return api.send(request);
+    return api.send({ ...request, query: { ...request.query, dryRun: "All" } });
+  };
 
   const writing = applies ? applyObject({ ...api, send }, object, talos) : putObject({ ...api, send }, object);
   const change = await writing.catch(onRefusal([400, 403, 422], () => undefined));
   return change && toManifestObject(change.after, api);
 }
 
-/** Server-side apply. It takes the fields over from any other manager. */
+/** Writes the object with server-side apply. It takes the fields over from any other manager. */
 async function applyObject(api: ObjectApi, body: ManifestObject, manager: string): Promise<Change> {
   const before = await readObject(api);
   const query = { fieldManager: manager, force: "true" };
@@ -105,21 +113,27 @@ async function applyObject(api: ObjectApi, body: ManifestObject, manager: string
 async function putObject(api: ObjectApi, object: ManifestObject): Promise<Change> {
   for (let tries = 0; tries < maxTries; tries++) {
     const before = await readObject(api);
-    const putting =
-      before === undefined
-        ? api.send({ method: "POST", path: api.collection, query: { fieldManager }, body: object })
-        : api.send({ method: "PUT", query: { fieldManager }, body: basedOn(object, before) });
-    const after = await putting.catch(onRefusal([409], () => undefined));
+    const after = await createOrReplace(api, object, before).catch(onRefusal([409], () => undefined));
     if (after !== undefined) return { before, after };
   }
   throw refused(`another client changed it during all ${maxTries} attempts`, "Find out what keeps updating it.");
 }
 
-/** An update replaces the whole object. Keep what controllers added, or they add it again after every sync. */
+function createOrReplace(api: ObjectApi, object: ManifestObject, before: ManifestObject | undefined) {
+  const query = { fieldManager };
+  if (before === undefined) return api.send({ method: "POST", path: api.collection, query, body: object });
+  return api.send({ method: "PUT", query, body: basedOn(object, before) });
+}
+
+/**
+ * Builds the body of an update.
+ * An update replaces the whole object. Keep what controllers added, or they add it again after every sync.
+ */
 function basedOn({ metadata, ...object }: ManifestObject, before: ManifestObject): object {
   const live = before.metadata as V1ObjectMeta; // it comes from the API server
   const kept = Object.entries(live.annotations ?? {}).filter(([key]) => !isFromManifest(key, live));
   const annotations = { ...Object.fromEntries(kept), ...metadata.annotations };
+
   const resourceVersion = expectPresent(live.resourceVersion);
   return { ...object, metadata: { finalizers: live.finalizers, ...metadata, annotations, resourceVersion } };
 }
@@ -135,10 +149,11 @@ function describeChange({ before, after }: Change): "changed" | "unchanged" {
   return before?.metadata["resourceVersion"] === version ? "unchanged" : "changed";
 }
 
-/** The uid keeps a retry from deleting a new object with the same name. */
+/** Deletes the object, if it exists. The uid keeps a retry from deleting a new object with the same name. */
 async function removeObject({ send }: ObjectApi): Promise<void> {
   const found = await send({ method: "GET" }).catch(ignoreNotFound);
   if (found === undefined) return;
+
   const body = { preconditions: { uid: expectPresent(found.metadata?.uid) }, propagationPolicy: "Background" };
   await send({ method: "DELETE", body }).catch(ignoreNotFound);
 }

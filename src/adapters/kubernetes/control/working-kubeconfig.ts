@@ -18,6 +18,7 @@ export function workingKubeconfig(
       throw classifyCredentialFailure(error);
     });
     const parsed = parseKubeconfig(kubeconfig);
+
     const tries: FailedAttempt[] = [];
     let refusal: Refusal | undefined;
     for (const server of servers) {
@@ -25,10 +26,12 @@ export function workingKubeconfig(
         signal.throwIfAborted();
         tries.push({ server, error });
       });
+
       const url = server === servers[0] ? parsed.server : server.url.origin;
       if (response?.status === 200) return { text: withServer(kubeconfig, url), server: url, endpoint: parsed.server };
       if (response) refusal = new Refusal(response);
     }
+
     throw refusal ?? classifyAttempts(tries, limits);
   });
 }

@@ -24,6 +24,7 @@ export interface CheckpointStore {
   update(fields: Checkpoint, options: CallOptions): Promise<void>;
 }
 
+/** Creates the store for the checkpoint: a ConfigMap with the journal's current version and the last abort. */
 export function createCheckpointStore(call: CallApi, namespace: string): CheckpointStore {
   const collection = `/api/v1/namespaces/${encodeURIComponent(namespace)}/configmaps`;
   const path = `${collection}/${leaseName}`;

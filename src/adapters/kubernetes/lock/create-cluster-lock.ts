@@ -24,6 +24,7 @@ export interface LockOptions {
   readonly timers: Timers;
 }
 
+/** Creates the cluster lock, which is a Kubernetes Lease that also holds the signed journal. */
 export function createClusterLock(call: CallApi, options: LockOptions): ClusterLock {
   const lock = new LeaseLock(call, options);
   return {
@@ -62,7 +63,9 @@ class LeaseLock {
   async read(waiting: Waiting): Promise<LockState> {
     const state = await this.#readState(waiting);
     // A holder may have saved its journal between our reads of the Lease and the checkpoint.
-    return state.kind !== "person" && state.hasInvalidJournal ? this.#readState(waiting) : state;
+    const shouldReadAgain = state.kind !== "person" && state.hasInvalidJournal;
+    if (shouldReadAgain) return this.#readState(waiting);
+    return state;
   }
 
   async readDurations(waiting: Waiting): Promise<Durations> {
@@ -73,27 +76,39 @@ class LeaseLock {
     const acquisition = randomUUID();
     let acquiredAt = momentOf({ timers: this.#timers, now: this.#now });
     let found: FoundJournal = { previous: undefined, knownAbort: undefined };
-    const lease = await this.#settle<Lease>(waiting, async (current) => {
+
+    const lease = await this.#update<Lease>(waiting, async (current) => {
       this.#refuseWhenHeld(current, holder, "operation");
       found = await this.#findJournal(current, holder, waiting);
       acquiredAt = momentOf({ timers: this.#timers, now: this.#now });
       return { change: acquired(current, { holder, acquisition, at: this.#clock.stamp() }) };
     });
-    const parts = { store: this.#store, clock: this.#clock, timers: this.#timers, now: this.#now };
-    return holdLock({ ...parts, ...found, checkpoints: this.#checkpoints, signer: this.#signer, lease, acquiredAt });
+
+    return holdLock({
+      store: this.#store,
+      clock: this.#clock,
+      timers: this.#timers,
+      now: this.#now,
+      previous: found.previous,
+      knownAbort: found.knownAbort,
+      checkpoints: this.#checkpoints,
+      signer: this.#signer,
+      lease,
+      acquiredAt,
+    });
   }
 
   async lockFor(holder: LockHolder, reason: string | undefined, waiting: Waiting): Promise<void> {
-    await this.#settle(waiting, (lease) => {
+    await this.#update(waiting, (lease) => {
       this.#refuseWhenHeld(lease, holder, "person");
       return { change: heldByPerson(lease, { holder, reason, at: this.#clock.stamp() }) };
     });
   }
 
   async unlock(waiting: Waiting): Promise<void> {
-    await this.#settle<Lease | undefined>(waiting, (lease) => {
+    await this.#update<Lease | undefined>(waiting, (lease) => {
       if (lease?.holder === undefined) return { result: lease };
-      if (lease.person === undefined && this.#clock.untilExpiry(lease) > 0) throw this.#held(lease, lease.holder);
+      if (this.#isRunning(lease)) throw this.#heldError(lease, lease.holder);
       return { change: released() };
     });
   }
@@ -102,7 +117,7 @@ class LeaseLock {
     await this.#checkpoints.update({ abortedAt: this.#now().toISOString(), abortedBy: by }, waiting);
 
     let isRequested = false;
-    await this.#settle<Lease | undefined>(waiting, (lease) => {
+    await this.#update<Lease | undefined>(waiting, (lease) => {
       isRequested = this.#isRunning(lease);
       if (!isRequested || lease?.abortedBy !== undefined) return { result: lease };
       return { change: abortRequested(by, this.#now()) };
@@ -111,7 +126,7 @@ class LeaseLock {
   }
 
   /** Writes only if the Lease hasn't changed since the decision. Otherwise decides again. */
-  async #settle<Result>(
+  async #update<Result>(
     waiting: Waiting,
     decide: (lease: Lease | undefined) => Decision<Result> | Promise<Decision<Result>>,
   ): Promise<Result | Lease> {
@@ -119,6 +134,7 @@ class LeaseLock {
       const lease = await this.#readLease(waiting);
       const decision = await decide(lease);
       if ("result" in decision) return decision.result;
+
       const written = await this.#store.change(lease, decision.change, waiting);
       if (written !== "conflict") return written;
     }
@@ -147,32 +163,38 @@ class LeaseLock {
 
     const record = withAbort(verifyJournal(lease?.journal, checkpoint, this.#signer), checkpoint);
     const hasInvalidJournal = lease?.journal && record === undefined ? true : undefined;
-    const kept = { record, hasInvalidJournal, abortedAt: readTime(checkpoint.abortedAt)?.getTime() };
+    const journalState = { record, hasInvalidJournal, abortedAt: readTime(checkpoint.abortedAt)?.getTime() };
 
     const { holder, person, renewedAt, since = "" } = lease ?? {};
-    if (lease === undefined || holder === undefined) return { kind: "free", ...kept };
+    if (lease === undefined || holder === undefined) return { kind: "free", ...journalState };
     if (person !== undefined) return { kind: "person", holder, since, ...person };
+
     const expiresInMs = this.#clock.untilExpiry(lease);
-    return { kind: "operation", holder, since, expired: expiresInMs === 0, expiresInMs, renewedAt, ...kept };
+    return { kind: "operation", holder, since, expired: expiresInMs === 0, expiresInMs, renewedAt, ...journalState };
   }
 
   #isRunning(lease: Lease | undefined): boolean {
     return lease?.holder !== undefined && lease.person === undefined && this.#clock.untilExpiry(lease) > 0;
   }
 
-  /** The same identity is the same run or person, so a later step can take over from an earlier one. */
+  /**
+   * Throws `lock_held` unless the lock is free, expired or already ours.
+   * The same identity is the same run or person, so a later step can take over from an earlier one.
+   */
   #refuseWhenHeld(lease: Lease | undefined, { identity }: LockHolder, as: "operation" | "person"): void {
     const holder = lease?.holder;
     if (lease === undefined || holder === undefined) return;
-    const isHeldAs = lease.person === undefined ? "operation" : "person";
-    const isExpired = isHeldAs === "operation" && this.#clock.untilExpiry(lease) === 0;
-    const isOurs = isHeldAs === as && holder.identity === identity;
-    if (!isExpired && !isOurs) throw this.#held(lease, holder);
+
+    const heldAs = lease.person === undefined ? "operation" : "person";
+    const isExpired = heldAs === "operation" && this.#clock.untilExpiry(lease) === 0;
+    const isOurs = heldAs === as && holder.identity === identity;
+    if (!isExpired && !isOurs) throw this.#heldError(lease, holder);
   }
 
-  #held(lease: Lease, holder: LockHolder): UserError {
+  #heldError(lease: Lease, holder: LockHolder): UserError {
     const who = describeHolder(holder);
     const since = /^[0-9T:.-]+Z$/.test(lease.since) ? ` since ${lease.since.replace(/\.\d+Z$/, "Z")}` : "";
+
     if (lease.person !== undefined) {
       return new UserError(`The cluster is locked by ${who}${since}`, {
         code: "lock_held",

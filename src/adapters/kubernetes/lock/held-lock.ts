@@ -39,7 +39,11 @@ export interface Moment {
 
 const maxTries = 10;
 
-/** @throws UserError `lock_held` if acquiring took so long that the lock may have expired */
+/**
+ * Keeps an acquired lock alive with heartbeats, until it is released or lost.
+ *
+ * @throws UserError `lock_held` if acquiring took so long that the lock may have expired
+ */
 export function holdLock(options: HeldLockOptions): HeldLock {
   const held = new Heartbeat(options);
   held.start();
@@ -60,8 +64,8 @@ class Heartbeat {
   #lease: Lease;
   /** When the last successful write was sent. We can't be sure that we held the lock any later. */
   #confirmedAt: Moment;
-  #nextBeat: () => void = () => undefined;
-  #giveUp: () => void = () => undefined;
+  #cancelHeartbeat: () => void = () => undefined;
+  #cancelLossTimer: () => void = () => undefined;
   /** Serializes writes. */
   #queue: Promise<unknown> = Promise.resolve();
   #stampMs: number;
@@ -83,7 +87,7 @@ class Heartbeat {
   }
 
   start(): void {
-    this.#refuseWhenOver();
+    this.#requireHeld();
     this.#adopt(this.#lease);
     this.#watch();
     this.#schedule(heartbeatMs);
@@ -94,17 +98,19 @@ class Heartbeat {
   }
 
   check(): void {
-    this.#refuseWhenOver();
+    this.#requireHeld();
   }
 
   async release(keep: OperationRecord | undefined, durations: Durations | undefined): Promise<void> {
     if (this.#isOver) return;
-    this.#nextBeat();
+    this.#cancelHeartbeat();
+
     const options = { signal: this.lost, withinMs: releaseTimeoutMs };
     const saveAndRelease = async () => {
       await this.#save(keep, options);
       await this.#write(() => released(durations && { ...this.#lease.durations, ...durations }), options, true);
     };
+
     try {
       await attempt("release the lock", () => this.#inOrder(saveAndRelease));
     } catch (error) {
@@ -115,7 +121,7 @@ class Heartbeat {
   }
 
   #schedule(delayMs: number): void {
-    if (!this.#isOver) this.#nextBeat = this.#options.timers.after(delayMs, () => void this.#beat());
+    if (!this.#isOver) this.#cancelHeartbeat = this.#options.timers.after(delayMs, () => void this.#beat());
   }
 
   async #beat(): Promise<void> {
@@ -132,9 +138,9 @@ class Heartbeat {
   /** Marks the lock as lost unless it is renewed in time. */
   #watch(): void {
     const { timers } = this.#options;
-    this.#giveUp();
-    const leftMs = Math.max(0, loseAfterMs - (timers.elapsedMs() - this.#confirmedAt.elapsedMs));
-    this.#giveUp = timers.after(leftMs, () => this.#lose(notRenewed()));
+    this.#cancelLossTimer();
+    const remainingMs = Math.max(0, loseAfterMs - (timers.elapsedMs() - this.#confirmedAt.elapsedMs));
+    this.#cancelLossTimer = timers.after(remainingMs, () => this.#lose(notRenewed()));
   }
 
   #inOrder(write: () => Promise<void>): Promise<void> {
@@ -147,7 +153,7 @@ class Heartbeat {
   async #save(record: OperationRecord | undefined, given: CallOptions): Promise<void> {
     const { checkpoints, signer, knownAbort } = this.#options;
     const options = { ...given, signal: AbortSignal.any([given.signal, this.lost]) };
-    this.#refuseWhenOver();
+    this.#requireHeld();
 
     const checkpoint = await checkpoints.read(options);
     if (checkpoint.abortedAt !== knownAbort) this.#abort.abort(describeHolder({ name: checkpoint.abortedBy ?? "" }));
@@ -156,30 +162,37 @@ class Heartbeat {
     if (checkpoint.version === undefined) await checkpoints.update({ version: position.replaces }, options);
     await this.#write((at) => saved(at, record && signJournal(record, position, signer)), options);
 
-    this.#refuseWhenOver();
+    this.#requireHeld();
     await checkpoints.update({ version: position.version }, options);
   }
 
+  /** Writes a change to the Lease. After a conflict, it tries again only if the lock is still ours. */
   async #write(change: Change, { signal, ...options }: CallOptions, isRelease = false): Promise<void> {
     const { store, clock } = this.#options;
-    const calling = { ...options, signal: AbortSignal.any([signal, this.lost]) };
+    const callOptions = { ...options, signal: AbortSignal.any([signal, this.lost]) };
+
     for (let tries = 0; tries < maxTries; tries++) {
-      this.#refuseWhenOver();
+      this.#requireHeld();
       const sentAt = momentOf(this.#options);
       const stamp = this.#nextStamp();
-      const written = await store.change(this.#lease, change(stamp), calling);
+      const written = await store.change(this.#lease, change(stamp), callOptions);
       if (written !== "conflict") return this.#renewed(written, sentAt);
-      const { lease, date } = await store.read(calling);
+
+      const { lease, date } = await store.read(callOptions);
       clock.learn(date);
       // The conflict may come from our own first attempt, if only its response was lost.
       if (isRelease && lease?.holder === undefined) return;
       this.#expectOurs(lease);
       if (lease?.renewedAt === stamp.getTime()) return this.#renewed(this.#lease, sentAt);
     }
+
     throw this.#lose(notRenewed());
   }
 
-  /** Timestamps are unique, so that we recognize our own write after a lost response. */
+  /**
+   * Returns the next heartbeat time.
+   * Timestamps are unique, so that we recognize our own write after a lost response.
+   */
   #nextStamp(): Date {
     this.#stampMs = Math.max(this.#stampMs + 1, this.#options.clock.stamp().getTime());
     return new Date(this.#stampMs);
@@ -191,7 +204,10 @@ class Heartbeat {
     if (!this.#isOver) this.#watch();
   }
 
-  /** Other programs change only the holder identity, not the acquisition. */
+  /**
+   * Adopts the Lease if we still hold it. Otherwise marks the lock as lost, and throws.
+   * Other programs change only the holder identity, not the acquisition.
+   */
   #expectOurs(lease: Lease | undefined): void {
     const isOurs =
       lease?.acquisition === this.#lease.acquisition && lease?.holder?.identity === this.#lease.holder?.identity;
@@ -204,10 +220,14 @@ class Heartbeat {
     if (lease.abortedBy !== undefined && !this.#abort.signal.aborted) this.#abort.abort(lease.abortedBy);
   }
 
-  /** Also checks the wall clock, because the monotonic clock stops while the machine sleeps. */
-  #refuseWhenOver(): void {
+  /**
+   * Throws if the lock is lost, released, or wasn't renewed in time.
+   * Also checks the wall clock, because the monotonic clock stops while the machine sleeps.
+   */
+  #requireHeld(): void {
     this.lost.throwIfAborted();
     if (this.#isOver) throw notHeld();
+
     const { elapsedMs, wallMs } = momentOf(this.#options);
     const sinceMs = Math.max(elapsedMs - this.#confirmedAt.elapsedMs, wallMs - this.#confirmedAt.wallMs);
     if (sinceMs >= loseAfterMs) throw this.#lose(notRenewed());
@@ -221,14 +241,15 @@ class Heartbeat {
 
   #end(): void {
     this.#isOver = true;
-    this.#nextBeat();
-    this.#giveUp();
+    this.#cancelHeartbeat();
+    this.#cancelLossTimer();
   }
 }
 
 type Change = (at: Date) => LeaseChange;
 const releaseTimeoutMs = 20_000;
 
+/** Reads the monotonic clock and the wall clock. */
 export function momentOf({ timers, now }: Pick<HeldLockOptions, "timers" | "now">): Moment {
   return { elapsedMs: timers.elapsedMs(), wallMs: now().getTime() };
 }

@@ -10,18 +10,24 @@ export interface LeaseChange {
   readonly spec: { readonly [Field in keyof V1LeaseSpec]?: string | number | null };
 }
 
-/** Keeps the journal, and an abort request for the same holder. */
+/**
+ * Returns the change that gives the lock to an operation.
+ * Keeps the journal, and an abort request for the same holder.
+ */
 export function acquired(
   lease: Lease | undefined,
   { holder, acquisition, at }: { readonly holder: LockHolder; readonly acquisition: string; readonly at: Date },
 ): LeaseChange {
+  const notes: Record<string, string | null> = {
+    [annotations.holder]: JSON.stringify(holder),
+    [annotations.acquisition]: acquisition,
+    [annotations.person]: null,
+  };
+  const isSameHolder = lease?.holder?.identity === holder.identity;
+  if (!isSameHolder) notes[annotations.abort] = null;
+
   return {
-    notes: {
-      [annotations.holder]: JSON.stringify(holder),
-      [annotations.acquisition]: acquisition,
-      [annotations.person]: null,
-      ...(lease?.holder?.identity === holder.identity ? {} : { [annotations.abort]: null }),
-    },
+    notes,
     spec: {
       holderIdentity: holder.identity,
       leaseDurationSeconds: leaseSeconds,
@@ -32,18 +38,18 @@ export function acquired(
   };
 }
 
-/** A heartbeat. */
+/** Returns the change for a heartbeat. */
 export function renewed(at: Date): LeaseChange {
   return { notes: {}, spec: { renewTime: microTime(at) } };
 }
 
-/** A heartbeat that also replaces or removes the journal. */
+/** Returns the change for a heartbeat that also replaces or removes the journal. */
 export function saved(at: Date, journal: SignedJournal | undefined): LeaseChange {
   const notes = { [annotations.record]: journal?.record ?? null, [annotations.signature]: journal?.signature ?? null };
   return { ...renewed(at), notes };
 }
 
-/** A person's lock has no heartbeat and doesn't expire. */
+/** Returns the change that gives the lock to a person. Such a lock has no heartbeat and doesn't expire. */
 export function heldByPerson(
   lease: Lease | undefined,
   { holder, reason, at }: { readonly holder: LockHolder; readonly reason: string | undefined; readonly at: Date },
@@ -65,25 +71,25 @@ export function heldByPerson(
   };
 }
 
-/** Keeps the journal. */
+/** Returns the change that frees the lock. Keeps the journal. */
 export function released(durations?: Durations): LeaseChange {
-  return {
-    notes: {
-      [annotations.holder]: null,
-      [annotations.acquisition]: null,
-      [annotations.person]: null,
-      [annotations.abort]: null,
-      ...(durations && { [annotations.durations]: JSON.stringify(durations) }),
-    },
-    spec: { holderIdentity: null, leaseDurationSeconds: null, acquireTime: null, renewTime: null },
+  const notes: Record<string, string | null> = {
+    [annotations.holder]: null,
+    [annotations.acquisition]: null,
+    [annotations.person]: null,
+    [annotations.abort]: null,
   };
+  if (durations) notes[annotations.durations] = JSON.stringify(durations);
+
+  return { notes, spec: { holderIdentity: null, leaseDurationSeconds: null, acquireTime: null, renewTime: null } };
 }
 
+/** Returns the change that asks the holder to stop. */
 export function abortRequested(by: string, at: Date): LeaseChange {
   return { notes: { [annotations.abort]: JSON.stringify({ by, at: at.toISOString() }) }, spec: {} };
 }
 
-/** The API server requires exactly six fractional digits. */
+/** Formats a time for the Lease. The API server requires exactly six fractional digits. */
 const microTime = (date: Date): string => date.toISOString().replace("Z", "000Z");
 
 function transitionsAfter(lease: Lease | undefined, { identity }: LockHolder): number {

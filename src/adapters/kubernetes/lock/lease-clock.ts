@@ -5,6 +5,8 @@ import { type Lease, leaseSeconds } from "./lease.ts";
 const skewMs = 30_000;
 
 /**
+ * Decides when a Lease expires.
+ *
  * Doesn't trust any single clock. A lock has expired if either is true:
  *
  * - We saw no change for its whole duration, by our monotonic clock. Kubernetes leader election does the same.
@@ -24,21 +26,26 @@ export class LeaseClock {
     this.#timers = timers;
   }
 
+  /** Records the server's time, from the `Date` header of a response. */
   learn(date: Date | undefined): void {
     if (date !== undefined) this.#serverOffsetMs = date.getTime() - this.#timers.elapsedMs();
   }
 
-  /** Uses the clock that is ahead, so that a slow clock can't make the heartbeat look old. */
+  /**
+   * Returns the time for a heartbeat.
+   * Uses the clock that is ahead, so that a slow clock can't make the heartbeat look old.
+   */
   stamp(): Date {
     return new Date(Math.max(...this.#readings()));
   }
 
-  /** In milliseconds; 0 if it has expired. */
+  /** Returns the milliseconds until the Lease expires, or 0 if it has expired. */
   untilExpiry(lease: Lease): number {
     const durationMs = lease.durationSeconds * 1000;
     const unchangedFor = this.#unchangedForMs(lease);
     const byWatching = durationMs - unchangedFor;
     if (lease.renewedAt === undefined) return Math.max(0, byWatching);
+
     const age = Math.min(...this.#readings()) - lease.renewedAt;
     return Math.max(0, Math.min(byWatching, durationMs + skewMs - age));
   }
@@ -51,8 +58,9 @@ export class LeaseClock {
   }
 
   #readings(): readonly number[] {
-    const own = this.#now().getTime();
-    return this.#serverOffsetMs === undefined ? [own] : [own, this.#serverOffsetMs + this.#timers.elapsedMs()];
+    const localMs = this.#now().getTime();
+    if (this.#serverOffsetMs === undefined) return [localMs];
+    return [localMs, this.#serverOffsetMs + this.#timers.elapsedMs()];
   }
 }
 
@@ -71,7 +79,7 @@ export interface Timers {
   after(delayMs: number, action: () => void): () => void;
 }
 
-/** These timers don't keep the process alive. */
+/** Creates real timers that don't keep the process alive. */
 export function createTimers(): Timers {
   return {
     elapsedMs: () => performance.now(),

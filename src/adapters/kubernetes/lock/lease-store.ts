@@ -18,13 +18,20 @@ export interface LeaseStore {
   change(lease: Lease | undefined, change: LeaseChange, options: CallOptions): Promise<Lease | "conflict">;
 }
 
+/**
+ * Creates the store that reads and writes the Lease. A write succeeds only if the Lease hasn't changed since the read.
+ */
 export function createLeaseStore(call: CallApi, namespace: string): LeaseStore {
   const collection = `/apis/coordination.k8s.io/v1/namespaces/${encodeURIComponent(namespace)}/leases`;
   const path = `${collection}/${leaseName}`;
-  const toRequest = (lease: Lease | undefined, { notes, spec }: LeaseChange): ApiRequest =>
-    lease === undefined
-      ? { method: "POST", path: collection, query: { fieldManager }, body: newLease({ notes, spec }) }
-      : mergePatch(path, { metadata: { resourceVersion: lease.resourceVersion, annotations: notes }, spec });
+
+  const toRequest = (lease: Lease | undefined, { notes, spec }: LeaseChange): ApiRequest => {
+    if (lease === undefined) {
+      return { method: "POST", path: collection, query: { fieldManager }, body: newLease({ notes, spec }) };
+    }
+    return mergePatch(path, { metadata: { resourceVersion: lease.resourceVersion, annotations: notes }, spec });
+  };
+
   return {
     async read(options) {
       const response = await call({ path }, options);
@@ -35,8 +42,10 @@ export function createLeaseStore(call: CallApi, namespace: string): LeaseStore {
       refuseTooLong(change);
       const request = toRequest(lease, change);
       const response = await (lease ? call(request, options) : createInNamespace(call, namespace, request, options));
+
       const wasDeleted = response.status === 404 && lease !== undefined;
-      return wasDeleted || response.status === 409 ? "conflict" : readLease(readJson(response, request));
+      if (wasDeleted || response.status === 409) return "conflict";
+      return readLease(readJson(response, request));
     },
   };
 }

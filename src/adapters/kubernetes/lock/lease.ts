@@ -33,18 +33,18 @@ export interface SignedJournal {
 export interface Lease {
   readonly resourceVersion: string;
   /** Undefined when nobody holds it. */
-  readonly holder?: LockHolder;
-  readonly acquisition?: string;
+  readonly holder?: LockHolder | undefined;
+  readonly acquisition?: string | undefined;
   /** ISO 8601. */
   readonly since: string;
   /** The last heartbeat, in Unix milliseconds. */
-  readonly renewedAt?: number;
+  readonly renewedAt?: number | undefined;
   readonly durationSeconds: number;
   readonly transitions: number;
-  readonly person?: { readonly reason?: string };
+  readonly person?: { readonly reason?: string } | undefined;
   /** Not verified yet. */
   readonly journal: SignedJournal | undefined;
-  readonly abortedBy?: string;
+  readonly abortedBy?: string | undefined;
   readonly durations?: Durations | undefined;
 }
 
@@ -58,6 +58,7 @@ const personSchema = z.object({ reason: z.optional(z.string()) });
 const durationsSchema = z.record(z.string(), z.int().check(z.gte(0)));
 const abortSchema = z.object({ by: z.string() });
 
+/** Reads the lock's state from a Kubernetes Lease. Invalid annotations are ignored, and the journal isn't verified. */
 export function readLease({ metadata = {}, spec }: V1Lease): Lease {
   const notes = metadata.annotations ?? {};
   const identity = spec?.holderIdentity ?? "";
@@ -65,39 +66,42 @@ export function readLease({ metadata = {}, spec }: V1Lease): Lease {
   const person = readAnnotation(notes[annotations.person], personSchema);
   const abort = readAnnotation(notes[annotations.abort], abortSchema);
   const record = notes[annotations.record];
-  const { acquisition } = annotations;
+  const holder = readAnnotation(notes[annotations.holder], holderSchema);
+
   return {
     resourceVersion: expectPresent(metadata.resourceVersion),
-    ...(identity === "" ? {} : { holder: holderOf(identity, readAnnotation(notes[annotations.holder], holderSchema)) }),
-    ...(notes[acquisition] === undefined ? {} : { acquisition: notes[acquisition] }),
+    holder: identity === "" ? undefined : holderOf(identity, holder),
+    acquisition: notes[annotations.acquisition],
     since: readTime(spec?.acquireTime)?.toISOString() ?? "",
-    ...(renewedAt === undefined ? {} : { renewedAt: renewedAt.getTime() }),
+    renewedAt: renewedAt?.getTime(),
     durationSeconds: Math.min(spec?.leaseDurationSeconds ?? leaseSeconds, maxLeaseSeconds),
     durations: readAnnotation(notes[annotations.durations], durationsSchema),
     transitions: spec?.leaseTransitions ?? 0,
-    ...(person === undefined ? {} : { person: withoutUndefined(person) }),
+    person: person && withoutUndefined(person),
     journal: record === undefined ? undefined : { record, signature: notes[annotations.signature] ?? "" },
-    ...(abort === undefined ? {} : { abortedBy: describeHolder({ name: abort.by }) }),
+    abortedBy: abort && describeHolder({ name: abort.by }),
   };
 }
 
+/** Parses a time. Returns undefined if it is missing or invalid. */
 export function readTime(time: Date | string | undefined): Date | undefined {
   const date = new Date(time ?? "");
   return Number.isNaN(date.getTime()) ? undefined : date;
 }
 
-/** The annotation counts only if it matches the holder identity. */
+/** Returns the holder. The annotation counts only if it matches the holder identity. */
 function holderOf(identity: string, note: z.infer<typeof holderSchema> | undefined): LockHolder {
   if (note?.identity !== identity) return { name: describeHolder({ name: identity }), identity };
-  const { url } = note;
-  return { name: describeHolder(note), identity, ...(url === undefined ? {} : { url }) };
+
+  const holder = { name: describeHolder(note), identity };
+  return note.url === undefined ? holder : { ...holder, url: note.url };
 }
 
 function withoutUndefined({ reason }: z.infer<typeof personSchema>): { readonly reason?: string } {
   return reason === undefined ? {} : { reason };
 }
 
-/** Returns undefined for a missing or invalid annotation. */
+/** Parses an annotation's JSON. Returns undefined for a missing or invalid annotation. */
 export function readAnnotation<Schema extends z.ZodMiniType>(
   text: string | undefined,
   schema: Schema,

@@ -25,13 +25,17 @@ const signatureSchema = z.object({
   value: z.string(),
 });
 
+/** Serializes the record, and signs it together with its version. */
 export function signJournal(record: OperationRecord, position: Position, signer: ClusterSigner): SignedJournal {
   const text = JSON.stringify(record);
   const value = signer.sign(statementOf(text, record, position));
   return { record: text, signature: JSON.stringify({ ...position, value }) };
 }
 
-/** Returns undefined for a journal that was edited, has been replaced since, or comes from another cluster. */
+/**
+ * Checks the journal's signature and version, and returns its content.
+ * Returns undefined for a journal that was edited, has been replaced since, or comes from another cluster.
+ */
 export function verifyJournal(
   journal: SignedJournal | undefined,
   checkpoint: Checkpoint,
@@ -54,8 +58,10 @@ export function withAbort(
   journal: VerifiedJournal | undefined,
   { abortedAt }: Checkpoint,
 ): OperationRecord | undefined {
-  if (journal === undefined || journal.knownAbort === abortedAt || journal.record.state === "failed")
-    return journal?.record;
+  if (journal === undefined) return undefined;
+
+  const hasNewAbort = journal.knownAbort !== abortedAt;
+  if (!hasNewAbort || journal.record.state === "failed") return journal.record;
   return { ...journal.record, state: "cancelled" };
 }
 

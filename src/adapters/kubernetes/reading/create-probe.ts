@@ -20,6 +20,7 @@ import { ApiFailure, attempt, expectPresent, unexpectedResponse } from "../conne
 import type { CallApi } from "../connection/call-api.ts";
 import { findCollection, listAll, requestJson } from "../connection/rest.ts";
 
+/** Creates the read-only calls that observe the cluster and list objects for checks. */
 export function createProbe(call: CallApi): Omit<KubernetesProbe, "isServing"> {
   return {
     observe: (waiting) => observe(call, waiting),
@@ -28,10 +29,11 @@ export function createProbe(call: CallApi): Omit<KubernetesProbe, "isServing"> {
         const { apiVersion, kind, name, labels } = selection;
         const path = await findCollection(call, selection, waiting);
         if (path === undefined) return [];
-        const query = {
-          ...(name && { fieldSelector: `metadata.name=${name}` }),
-          ...(labels && { labelSelector: labels }),
-        };
+
+        const query: Record<string, string> = {};
+        if (name) query["fieldSelector"] = `metadata.name=${name}`;
+        if (labels) query["labelSelector"] = labels;
+
         // List items have no apiVersion or kind.
         return listAll(call, { path, query }, (item: object) => ({ apiVersion, kind, ...item }), waiting);
       }),
@@ -42,6 +44,7 @@ async function observe(call: CallApi, { signal }: Waiting): Promise<KubernetesRe
   // If one request fails, cancel the others.
   const stop = new AbortController();
   const options = { signal: AbortSignal.any([signal, stop.signal]) };
+
   try {
     const [{ gitVersion }, nodes, pods, allBudgets] = await Promise.all([
       requestJson<VersionInfo>(call, { path: "/version" }, options),
@@ -64,11 +67,12 @@ export const cordonAnnotation = "talos-chatops/cordon";
 
 const controlPlaneLabel = "node-role.kubernetes.io/control-plane";
 
-/** Reduces Nodes, Pods and PodDisruptionBudgets to what gates and drains need. */
+/** Reduces a Node to what gates and drains need. */
 function readNode({ metadata = {}, spec, status }: V1Node): KubernetesNode {
   const addresses = (status?.addresses ?? []).filter(({ type }) => type === "InternalIP" || type === "ExternalIP");
   const ready = status?.conditions?.find(({ type }) => type === "Ready");
   const cordon = readCordonMark(metadata.annotations?.[cordonAnnotation]);
+
   return {
     name: expectPresent(metadata.name),
     addresses: addresses.map(({ address }) => address),
@@ -77,14 +81,14 @@ function readNode({ metadata = {}, spec, status }: V1Node): KubernetesNode {
     // The condition's reason is always KubeletNotReady. The container runtime's reason is part of the message.
     ...(ready?.status === "False" && ready.message?.includes("NetworkPluginNotReady") && { awaitsCni: true }),
     unschedulable: spec?.unschedulable ?? false,
-    ...(cordon === undefined ? {} : { cordon }),
+    cordon,
     kubeletVersion: status?.nodeInfo?.kubeletVersion ?? "",
   };
 }
 
 const markSchema = z.object({ operation: z.string(), at: z.string() });
 
-/** An unreadable annotation still marks the cordon as ours. */
+/** Parses our cordon annotation. An unreadable annotation still marks the cordon as ours. */
 function readCordonMark(text: string | undefined): CordonMark | undefined {
   if (text === undefined) return undefined;
   try {
@@ -102,17 +106,18 @@ function readManifestVersion(annotations: Readonly<Record<string, string>>): str
   return versions.some(Boolean) ? versions.join("/") : undefined;
 }
 
+/** Reduces a Pod to what gates and drains need. */
 export function readPod({ metadata = {}, spec, status }: V1Pod): KubernetesPod {
   const owner = metadata.ownerReferences?.find(({ controller }) => controller === true)?.kind;
   return {
     namespace: expectPresent(metadata.namespace),
     name: expectPresent(metadata.name),
     uid: expectPresent(metadata.uid),
-    ...(spec?.nodeName ? { node: spec.nodeName } : {}),
+    node: spec?.nodeName || undefined,
     phase: status?.phase ?? "Unknown",
     ready: status?.conditions?.some(({ type, status: is }) => type === "Ready" && is === "True") ?? false,
     labels: metadata.labels ?? {},
-    ...(owner === undefined ? {} : { owner }),
+    owner,
     manifestVersion: readManifestVersion(metadata.annotations ?? {}),
     mirror: metadata.annotations?.[mirrorAnnotation] !== undefined,
     deleting: metadata.deletionTimestamp !== undefined,
@@ -129,6 +134,7 @@ export function readPod({ metadata = {}, spec, status }: V1Pod): KubernetesPod {
 function readBudget({ metadata, spec, status }: V1PodDisruptionBudget): DisruptionBudget | undefined {
   const selector = spec?.selector;
   if (selector === undefined) return undefined;
+
   return {
     namespace: expectPresent(metadata?.namespace),
     name: expectPresent(metadata?.name),
@@ -145,7 +151,7 @@ function readBudget({ metadata, spec, status }: V1PodDisruptionBudget): Disrupti
 type Requirement = DisruptionBudget["selector"]["matchExpressions"][number];
 
 function readRequirement({ key, operator, values = [] }: V1LabelSelectorRequirement): Requirement {
-  const known = (["In", "NotIn", "Exists", "DoesNotExist"] as const).find((one) => one === operator);
+  const known = (["In", "NotIn", "Exists", "DoesNotExist"] as const).find((candidate) => candidate === operator);
   if (known === undefined) throw unexpectedResponse();
   return { key, operator: known, values };
 }

@@ -33,16 +33,29 @@ export interface CallFailure {
 
 type Marks = Partial<Pick<CallFailure, "lost" | "elsewhere" | "absent" | "unanswered" | "namesAction">>;
 
+/** Creates a failure of the endpoint. By default, the next endpoint is tried. */
 export const aboutEndpoint = (problem: NodeProblem, marks: Marks = {}): CallFailure => ({
-  ...{ problem, about: "endpoint", lost: false, elsewhere: true, absent: false, unanswered: false },
+  problem,
+  about: "endpoint",
+  lost: false,
+  elsewhere: true,
+  absent: false,
+  unanswered: false,
   ...marks,
 });
 
+/** Creates a failure of the node itself. By default, no other endpoint is tried. */
 export const aboutNode = (problem: NodeProblem, marks: Marks = {}): CallFailure => ({
-  ...{ problem, about: "node", lost: false, elsewhere: false, absent: false, unanswered: false },
+  problem,
+  about: "node",
+  lost: false,
+  elsewhere: false,
+  absent: false,
+  unanswered: false,
   ...marks,
 });
 
+/** Creates the failure for a call that passed its deadline. The node may have received it. */
 export function timedOut({ node, endpoint, action, limitMs }: Attempt): CallFailure {
   const message = `Cannot ${action}: ${node.name} didn't respond through ${endpoint.label} within ${limitMs / 1000} s`;
   const hint = "Check the node's console. It may be frozen or overloaded.";
@@ -55,6 +68,7 @@ export const retryAfterReboot = "Try again when the node is back. It is probably
 export const compareClocks = "Compare the clocks of the node and of this machine.";
 export const readNodeLog = "Read the node's log: talosctl dmesg.";
 
+/** Returns the message and hint for a client certificate that lacks the needed role. */
 export function missingRole({
   node,
   action,
@@ -68,7 +82,7 @@ export function missingRole({
   };
 }
 
-/** Every `code` in an error and its causes, outermost first. */
+/** Lists every string `code` in an error and its causes, outermost first. */
 export function errorCodes(error: unknown): readonly string[] {
   const codes: string[] = [];
   const seen = new Set<unknown>();

@@ -26,7 +26,7 @@ export interface NodeCall<Value> {
   readonly run: (transport: Transport, options: DataCallOptions, sessions: Sessions) => Promise<Value>;
 }
 
-/** See CallFailure for the fields. */
+/** Reports a call that has failed for good. See CallFailure for the fields. */
 export class NodeCallError extends Error {
   override readonly name = "NodeCallError";
   readonly problem: NodeProblem;
@@ -61,6 +61,7 @@ export interface Caller {
 }
 
 /**
+ * Creates the function that calls a node, with failover between the endpoints.
  * Tries the node itself first if it is an endpoint: other endpoints back off for up to 20 s after it was down.
  * Then tries the endpoint that worked last, then the rest.
  */
@@ -70,26 +71,28 @@ export function createCallNode(caller: Caller): CallNode {
   return async (node, call, { signal }) => {
     const failures: CallFailure[] = [];
     for (const channel of inOrder(node, lastGood, caller.channels)) {
-      const tried = await tryChannel(channel, { caller, node, call, signal });
-      if (tried.kind === "answered") {
+      const result = await tryChannel(channel, { caller, node, call, signal });
+      if (result.kind === "answered") {
         lastGood = channel;
-        return tried.value;
+        return result.value;
       }
-      failures.push(tried.failure);
-      if (mayNotRepeat(call, tried.failure)) throw new NodeCallError(tried.failure);
-      if (!tried.failure.elsewhere || isHopeless(failures)) break;
+
+      failures.push(result.failure);
+      if (mayNotRepeat(call, result.failure)) throw new NodeCallError(result.failure);
+      if (!result.failure.elsewhere || isHopeless(failures)) break;
     }
+
     throw new NodeCallError(mostUseful(failures));
   };
 }
 
 const mayNotRepeat = ({ once }: NodeCall<unknown>, { unanswered }: CallFailure) => once === true && unanswered;
 
-const isOwn = ({ endpoint }: Channel, { address }: Node): boolean => endpoint.host === address;
+const isDirect = ({ endpoint }: Channel, { address }: Node): boolean => endpoint.host === address;
 
 function inOrder(node: Node, lastGood: Channel | undefined, channels: readonly Channel[]): readonly Channel[] {
-  const own = channels.find((channel) => isOwn(channel, node));
-  return [...new Set([own, lastGood, ...channels])].filter((channel) => channel !== undefined);
+  const direct = channels.find((channel) => isDirect(channel, node));
+  return [...new Set([direct, lastGood, ...channels])].filter((channel) => channel !== undefined);
 }
 
 interface CallContext<Value> {
@@ -103,11 +106,14 @@ type CallResult<Value> =
   | { readonly kind: "answered"; readonly value: Value }
   | { readonly kind: "failed"; readonly failure: CallFailure };
 
-/** An open connection may have died unnoticed, so try a new one before the next endpoint. */
+/**
+ * Calls through one endpoint, and once more if the connection was lost and the call may be repeated.
+ * An open connection may have died unnoticed, so try a new one before the next endpoint.
+ */
 async function tryChannel<Value>(channel: Channel, details: CallContext<Value>): Promise<CallResult<Value>> {
-  const tried = await tryOnce(channel, details);
-  const again = tried.kind === "failed" && tried.failure.lost && !mayNotRepeat(details.call, tried.failure);
-  return again ? tryOnce(channel, details) : tried;
+  const result = await tryOnce(channel, details);
+  const shouldRetry = result.kind === "failed" && result.failure.lost && !mayNotRepeat(details.call, result.failure);
+  return shouldRetry ? tryOnce(channel, details) : result;
 }
 
 async function tryOnce<Value>(
@@ -116,10 +122,11 @@ async function tryOnce<Value>(
 ): Promise<CallResult<Value>> {
   const limitMs = call.limitMs ?? caller.limits.callMs;
   let connected: Connection | undefined;
+
   try {
     connected = await untilAborted(() => channel.open(), signal);
     // With a `node` header, apid would forward the call to itself over a second connection.
-    const headers = isOwn(channel, node) ? caller.headers : { ...caller.headers, node: node.address };
+    const headers = isDirect(channel, node) ? caller.headers : { ...caller.headers, node: node.address };
     const { transport, sessions } = connected;
     return { kind: "answered", value: await call.run(transport, { headers, timeoutMs: limitMs, signal }, sessions) };
   } catch (error) {
@@ -137,7 +144,10 @@ async function tryOnce<Value>(
   }
 }
 
-/** A node that stays silent through two endpoints would also do so through the third. */
+/**
+ * Tells whether to skip the remaining endpoints.
+ * A node that stays silent through two endpoints would also do so through the third.
+ */
 const isHopeless = (failures: readonly CallFailure[]): boolean =>
   failures.filter(({ problem }) => problem.kind === "timeout").length >= 2;
 
@@ -158,7 +168,10 @@ const kindsByWeight: readonly NodeProblem["kind"][] = [
 
 const rank = ({ about, problem }: CallFailure): number => (about === "node" ? -1 : kindsByWeight.indexOf(problem.kind));
 
-/** The result never includes text from the node, which may contain secrets. */
+/**
+ * Turns a call's error into a problem, and decides whether another attempt could help.
+ * The result never includes text from the node, which may contain secrets.
+ */
 export function classifyFailure(error: unknown, attempt: Attempt): CallFailure {
   const repairable = userErrorIn(error);
   if (repairable !== undefined) return fromUserError(repairable);
@@ -172,9 +185,9 @@ function userErrorIn(error: unknown): UserError | undefined {
   return undefined;
 }
 
-/** The talosconfig was read again for a new connection, and is no longer valid. */
+/** Describes a talosconfig that was read again for a new connection, and is no longer valid. */
 function fromUserError({ message, hint }: UserError): CallFailure {
-  return aboutEndpoint({ kind: "credential", message, ...(hint === undefined ? {} : { hint }) }, { namesAction: true });
+  return aboutEndpoint({ kind: "credential", message, hint }, { namesAction: true });
 }
 
 function undecodable({ node, action }: Attempt): CallFailure {

@@ -23,6 +23,7 @@ export interface Connection {
   readonly sessions: SessionManager;
 }
 
+/** Reports that no connection to an endpoint could be opened. */
 export class DialError extends Error {
   override readonly name = "DialError";
   readonly reason: "silent" | "failed" | "maintenance";
@@ -44,6 +45,7 @@ export interface ChannelOptions {
   readonly ahead: AheadConnection | undefined;
 }
 
+/** Creates the channel to one endpoint. It dials on first use, and concurrent calls share that dial. */
 export function createChannel(endpoint: Endpoint, { limits, secureContext, ahead }: ChannelOptions): Channel {
   let current: Connection | undefined;
   let dialling: Promise<Connection> | undefined;
@@ -51,9 +53,11 @@ export function createChannel(endpoint: Endpoint, { limits, secureContext, ahead
 
   async function dial(): Promise<Connection> {
     if (performance.now() < silentUntil) throw new DialError("silent", endpoint);
+
     const connector = tlsConnector(endpoint, { secureContext: await secureContext(), socket: ahead?.take() });
     const dialled = createConnection(endpoint, { limits, createConnection: connector });
     current = dialled;
+
     const state = await settledWithin(dialled.sessions.connect(), limits.dialMs);
     if (state === "error") throw await dialErrorOf(endpoint, dialled.sessions.error(), limits);
     if (state === undefined) {
@@ -78,6 +82,7 @@ export function createChannel(endpoint: Endpoint, { limits, secureContext, ahead
   };
 }
 
+/** Creates a gRPC transport and its HTTP/2 session manager, without connecting yet. */
 export function createConnection(endpoint: Endpoint, options: SessionOptions): Connection {
   const baseUrl = `https://${endpoint.label}`;
   const sessions = new SessionManager(baseUrl, options);
@@ -98,12 +103,12 @@ async function dialErrorOf(endpoint: Endpoint, cause: unknown, limits: CallLimit
   return new DialError(maintenance ? "maintenance" : "failed", endpoint, { cause });
 }
 
-/** Returns undefined on timeout. */
+/** Waits for the promise. Returns undefined on timeout. */
 async function settledWithin<Value>(promise: Promise<Value>, limitMs: number): Promise<Value | undefined> {
-  const { promise: late, resolve } = Promise.withResolvers<undefined>();
+  const { promise: timeout, resolve } = Promise.withResolvers<undefined>();
   const timer = setTimeout(() => resolve(undefined), limitMs);
   try {
-    return await Promise.race([promise, late]);
+    return await Promise.race([promise, timeout]);
   } finally {
     clearTimeout(timer);
   }
@@ -112,7 +117,10 @@ async function settledWithin<Value>(promise: Promise<Value>, limitMs: number): P
 /** The certificate name of a node in maintenance mode. */
 const maintenanceName = "maintenance-service.talos.dev";
 
-/** Only reads the certificate, so it is safe to skip verification. */
+/**
+ * Tells whether the endpoint is in maintenance mode.
+ * Only reads the certificate, so it is safe to skip verification.
+ */
 export async function isInMaintenance(endpoint: Endpoint, { limitMs }: { readonly limitMs: number }): Promise<boolean> {
   const socket = await dialUnverified(endpoint, limitMs);
   const isMaintenance = socket !== undefined && hasMaintenanceName(socket);
@@ -120,9 +128,10 @@ export async function isInMaintenance(endpoint: Endpoint, { limitMs }: { readonl
   return isMaintenance;
 }
 
+/** Tells whether the peer's certificate has the name of maintenance mode. Anyone can issue such a certificate. */
 export const hasMaintenanceName = (socket: TLSSocket) => socket.getPeerCertificate().subject?.CN === maintenanceName;
 
-/** Undefined if the handshake fails. */
+/** Opens a TLS connection without verifying the peer. Returns undefined if that fails or times out. */
 export async function dialUnverified({ host, port }: Endpoint, limitMs: number): Promise<TLSSocket | undefined> {
   const { promise, resolve } = Promise.withResolvers<TLSSocket | undefined>();
   const socket = connect({ host, port, ALPNProtocols: ["h2"], rejectUnauthorized: false }, () => resolve(socket));

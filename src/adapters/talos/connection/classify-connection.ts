@@ -17,15 +17,19 @@ import {
 import { DialError } from "./channel.ts";
 import { silentPeerCode } from "./session-manager.ts";
 
+/** Explains a failure without a gRPC status from the server, such as a failed dial or a lost connection. */
 export function classifyConnection(error: DialError | ConnectError, attempt: Attempt): CallFailure {
   if (error instanceof DialError && error.reason !== "failed") return endpointFailure(byReason[error.reason], attempt);
+
   const codes = errorCodes(error);
   const known = codes.map(problemOfCode).find((problem) => problem !== undefined);
   if (known !== undefined) {
     const lost = codes.includes(silentPeerCode);
     return endpointFailure(known, attempt, { lost, unanswered: lost });
   }
-  return error instanceof DialError ? endpointFailure(byReason.failed, attempt) : classifyCall(error, attempt);
+
+  if (error instanceof DialError) return endpointFailure(byReason.failed, attempt);
+  return classifyCall(error, attempt);
 }
 
 function classifyCall(error: ConnectError, attempt: Attempt): CallFailure {
@@ -37,9 +41,9 @@ function classifyCall(error: ConnectError, attempt: Attempt): CallFailure {
     );
   }
   if (isNotGrpc(error)) return endpointFailure(otherProtocol, attempt);
-  const unanswered = { unanswered: true };
-  if (!attempt.authenticated) return endpointFailure(closedAfterHandshake, attempt, unanswered);
-  return endpointFailure(interrupted, attempt, { lost: true, ...unanswered });
+
+  if (!attempt.authenticated) return endpointFailure(closedAfterHandshake, attempt, { unanswered: true });
+  return endpointFailure(interrupted, attempt, { lost: true, unanswered: true });
 }
 
 /** Completes a message that begins with the endpoint. */

@@ -14,7 +14,7 @@ import {
   timedOut,
 } from "./call-failure.ts";
 
-/** The status can come from the endpoint or from the node behind it. */
+/** Explains a gRPC error status. The status can come from the endpoint or from the node behind it. */
 export function classifyStatus(error: ConnectError, attempt: Attempt): CallFailure {
   switch (error.code) {
     case Code.PermissionDenied:
@@ -79,7 +79,7 @@ function classifyDenial(error: ConnectError, attempt: Attempt): CallFailure {
   return aboutNode({ kind: "credential", ...missingRole(attempt) }, { absent: true, namesAction: true });
 }
 
-/** This endpoint couldn't reach the node, but another one might. */
+/** Explains why this endpoint couldn't reach the node. Another one might. */
 function classifyUnavailable({ rawMessage }: ConnectError, { node, endpoint }: Attempt): CallFailure {
   const { pattern: _, ...problem } = unavailable.find(({ pattern }) => pattern.test(rawMessage)) ?? unanswered;
   const message = `${node.name} (${node.address}) ${problem.message} (reported by ${endpoint.label})`;

@@ -9,15 +9,17 @@ export interface AheadConnection {
   drop(): void;
 }
 
-/** Errors are ignored here, because the regular dial reports them. */
+/** Starts a TCP connection for later use. Errors are ignored here, because the regular dial reports them. */
 export function dialAhead({ host, port }: Endpoint): AheadConnection {
   const socket = connect({ host, port });
   socket.on("error", () => undefined);
+
   let isGone = false;
   const drop = () => {
     if (!isGone) socket.destroy();
     isGone = true;
   };
+
   return {
     take() {
       if (isGone || socket.readyState !== "open") {

@@ -30,6 +30,7 @@ export interface SessionOptions {
   readonly createConnection: () => TLSSocket;
 }
 
+/** Manages an HTTP/2 session with a large window, and pings the endpoint when a call goes silent. */
 export class SessionManager extends Http2SessionManager {
   /** Whether the endpoint sent anything after the TLS handshake. It doesn't if it rejects our certificate. */
   authenticated = false;
@@ -66,6 +67,7 @@ export class SessionManager extends Http2SessionManager {
     // Node's default omits the brackets around an IPv6 address.
     const withAuthority = { ":authority": new URL(this.authority).host, ...headers };
     const stream = await super.request(method, path, withAuthority, options);
+
     const { session } = stream;
     if (session !== undefined) this.#watch(stream, session);
     return readByEvents(stream);
@@ -87,7 +89,8 @@ export class SessionManager extends Http2SessionManager {
         this.authenticated = true;
       });
     }
-    this.#await(stream, session);
+
+    this.#schedulePing(stream, session);
     stream.once("response", () => this.#onData(stream));
     stream.once("close", () => clearTimeout(this.#timers.get(stream)));
   }
@@ -95,25 +98,27 @@ export class SessionManager extends Http2SessionManager {
   #onData(stream: ClientHttp2Stream): void {
     if (stream.session === undefined || stream.closed) return;
     this.#pings.delete(stream.session);
-    this.#await(stream, stream.session);
+    this.#schedulePing(stream, stream.session);
   }
 
-  #await(stream: ClientHttp2Stream, session: Http2Session): void {
+  #schedulePing(stream: ClientHttp2Stream, session: Http2Session): void {
     clearTimeout(this.#timers.get(stream));
+
     const waitMs = (this.#pings.get(session) ?? 0) < freePings ? this.#limits.silenceMs : pauseMs;
     const timer = setTimeout(() => {
       if (stream.closed) return;
       this.#ping(session);
-      this.#await(stream, session);
+      this.#schedulePing(stream, session);
     }, waitMs);
     this.#timers.set(stream, timer.unref());
   }
 
-  /** At most one at a time, however many streams wait. */
+  /** Pings the endpoint, and destroys the session if it doesn't answer. Sends one ping at a time. */
   #ping(session: Http2Session): void {
     if (session.destroyed || this.#pinging.has(session)) return;
     this.#pinging.add(session);
     this.#pings.set(session, (this.#pings.get(session) ?? 0) + 1);
+
     const overdue = setTimeout(
       () => session.destroy(new SilentPeerError("no answer to a ping"), constants.NGHTTP2_CANCEL),
       this.#limits.pingMs,
@@ -125,7 +130,10 @@ export class SessionManager extends Http2SessionManager {
   }
 }
 
-/** The first connection uses `socket`, if there is one. */
+/**
+ * Returns a function that opens verified TLS connections to the endpoint.
+ * The first connection uses `socket`, if there is one.
+ */
 export function tlsConnector(
   { host, port }: Endpoint,
   { secureContext, socket }: { readonly secureContext: SecureContext; readonly socket: Socket | undefined },
@@ -134,9 +142,9 @@ export function tlsConnector(
   // SNI doesn't allow IP addresses. Node checks those against the certificate through `host`.
   const servername = isIP(host) === 0 ? { servername: host } : {};
   return () => {
-    const over = unused === undefined || unused.destroyed ? { port } : { socket: unused };
+    const target = unused === undefined || unused.destroyed ? { port } : { socket: unused };
     unused = undefined;
-    return connect({ ...over, ...servername, host, secureContext, ALPNProtocols: ["h2"] });
+    return connect({ ...target, ...servername, host, secureContext, ALPNProtocols: ["h2"] });
   };
 }
 

@@ -7,7 +7,11 @@ export type Sessions = Pick<SessionManager, "request" | "notifyResponseByteRead"
 
 export type DataCallOptions = CallOptions & { readonly timeoutMs: number };
 
-/** Sends an empty request to `path`. Throws ConnectError. */
+/**
+ * Sends an empty request to `path`, and yields the bytes of the `common.Data` messages in the response.
+ *
+ * @throws ConnectError, or RangeError for a malformed stream
+ */
 export async function* streamData(
   sessions: Sessions,
   path: string,
@@ -16,21 +20,23 @@ export async function* streamData(
   const { signal, timeoutMs } = options;
   const stream = await openStream(sessions, path, options);
   const checkStatus = watchStatus(stream);
+
   const cancel = () => stream.close(constants.NGHTTP2_CANCEL);
-  const late = setTimeout(() => stream.destroy(new ConnectError("timed out", Code.DeadlineExceeded)), timeoutMs);
+  const deadline = setTimeout(() => stream.destroy(new ConnectError("timed out", Code.DeadlineExceeded)), timeoutMs);
   signal?.addEventListener("abort", cancel, { once: true });
+
   try {
     const read = createDataReader();
-    for await (const piece of stream) {
+    for await (const chunk of stream) {
       sessions.notifyResponseByteRead(stream);
-      const data = read(piece);
+      const data = read(chunk);
       if (data.length > 0) yield data;
     }
     checkStatus();
   } catch (error) {
     throw asConnectError(error);
   } finally {
-    clearTimeout(late);
+    clearTimeout(deadline);
     signal?.removeEventListener("abort", cancel);
     cancel();
   }
@@ -40,6 +46,7 @@ async function openStream(sessions: Sessions, path: string, options: DataCallOpt
   const { headers, timeoutMs } = options;
   const fixed = { "content-type": "application/grpc", te: "trailers", "grpc-timeout": `${timeoutMs}m` };
   const stream = await sessions.request("POST", path, { ...Object.fromEntries(new Headers(headers)), ...fixed }, {});
+
   // Errors can still arrive after the reader has stopped.
   stream.on("error", () => undefined);
   // The frame of an empty message.
@@ -47,7 +54,10 @@ async function openStream(sessions: Sessions, path: string, options: DataCallOpt
   return stream;
 }
 
-/** The status is in the trailers, or in the headers of a response without a body. */
+/**
+ * Returns a function that throws unless the call has ended with the status OK.
+ * The status is in the trailers, or in the headers of a response without a body.
+ */
 function watchStatus(stream: ClientHttp2Stream): () => void {
   let trailers: IncomingHttpHeaders = {};
   let isGrpc = false;
@@ -58,6 +68,7 @@ function watchStatus(stream: ClientHttp2Stream): () => void {
   stream.on("trailers", (received) => {
     trailers = { ...trailers, ...received };
   });
+
   return () => {
     const status = trailers["grpc-status"];
     if (status === undefined) throw new ConnectError(isGrpc ? "no status" : "HTTP 1", Code.Unknown);
@@ -70,7 +81,7 @@ function statusError(status: string, message: string): ConnectError {
   return new ConnectError(decode(message), code, { "grpc-status": status });
 }
 
-/** gRPC percent-encodes the message. */
+/** Decodes a status message, which gRPC percent-encodes. */
 function decode(message: string): string {
   try {
     return decodeURIComponent(message);
@@ -84,7 +95,10 @@ function asConnectError(error: unknown): unknown {
   return new ConnectError("the connection was lost", Code.Unavailable, undefined, undefined, error);
 }
 
+/** The field number of `bytes` in common.Data. */
 const dataField = 2;
+/** From https://protobuf.dev/programming-guides/encoding/. */
+const wireTypes = { varint: 0, lengthDelimited: 2 };
 const maxMessageBytes = 32 * 1024 * 1024;
 
 type Part = "frame" | "tag" | "varint" | "length" | "data" | "other";
@@ -95,20 +109,22 @@ type Part = "frame" | "tag" | "varint" | "length" | "data" | "other";
  * The returned function takes the chunks of the response in order, and overwrites each with its data.
  * It throws RangeError for a malformed stream.
  */
-export function createDataReader(): (piece: Buffer) => Buffer {
+export function createDataReader(): (chunk: Buffer) => Buffer {
   let part: Part = "frame";
   /** How many bytes of the frame header have been read. */
   let headUsed = 0;
-  let messageLeft = 0;
+  let messageRemaining = 0;
   let field = 0;
   /** The number that is being decoded. */
   let value = 0;
   let shift = 0;
-  let contentLeft = 0;
+  let contentRemaining = 0;
 
   const begin = (next: Part) => {
-    part = next === "tag" && messageLeft === 0 ? "frame" : next;
-    [value, shift, headUsed] = [0, 0, 0];
+    part = next === "tag" && messageRemaining === 0 ? "frame" : next;
+    value = 0;
+    shift = 0;
+    headUsed = 0;
   };
 
   const readHead = (byte: number) => {
@@ -116,14 +132,15 @@ export function createDataReader(): (piece: Buffer) => Buffer {
     value = headUsed === 0 ? 0 : value * 256 + byte;
     headUsed += 1;
     if (headUsed < 5) return;
+
     if (value > maxMessageBytes) throw new RangeError("a message that is too long");
-    messageLeft = value;
+    messageRemaining = value;
     begin("tag");
   };
 
   const readNumber = (byte: number) => {
-    if (messageLeft === 0 || shift > 28) throw new RangeError("a malformed message");
-    messageLeft -= 1;
+    if (messageRemaining === 0 || shift > 28) throw new RangeError("a malformed message");
+    messageRemaining -= 1;
     value += (byte & 0x7f) * 2 ** shift;
     shift += 7;
     if (byte < 0x80) endNumber();
@@ -134,39 +151,41 @@ export function createDataReader(): (piece: Buffer) => Buffer {
     if (part === "tag") {
       const wireType = value & 7;
       field = value >>> 3;
-      if (wireType !== 2 && wireType !== 0) throw new RangeError("an unsupported wire type");
-      return begin(wireType === 2 ? "length" : "varint");
+      if (wireType === wireTypes.lengthDelimited) return begin("length");
+      if (wireType === wireTypes.varint) return begin("varint");
+      throw new RangeError("an unsupported wire type");
     }
-    if (value > messageLeft) throw new RangeError("a field longer than its message");
-    contentLeft = value;
+
+    if (value > messageRemaining) throw new RangeError("a field longer than its message");
+    contentRemaining = value;
     begin(field === dataField ? "data" : "other");
-    if (contentLeft === 0) begin("tag");
+    if (contentRemaining === 0) begin("tag");
   };
 
-  const readContent = (piece: Buffer, from: number, to: number) => {
-    const length = Math.min(contentLeft, piece.length - from);
+  const readContent = (chunk: Buffer, from: number, to: number) => {
+    const length = Math.min(contentRemaining, chunk.length - from);
     const isData = part === "data";
-    if (isData) piece.copyWithin(to, from, from + length);
-    contentLeft -= length;
-    messageLeft -= length;
-    if (contentLeft === 0) begin("tag");
+    if (isData) chunk.copyWithin(to, from, from + length);
+    contentRemaining -= length;
+    messageRemaining -= length;
+    if (contentRemaining === 0) begin("tag");
     return { length, data: isData ? length : 0 };
   };
 
-  return (piece) => {
+  return (chunk) => {
     let used = 0;
-    for (let at = 0; at < piece.length; ) {
+    for (let at = 0; at < chunk.length; ) {
       if (part === "data" || part === "other") {
-        const { length, data } = readContent(piece, at, used);
+        const { length, data } = readContent(chunk, at, used);
         used += data;
         at += length;
         continue;
       }
-      const byte = piece[at] ?? 0;
+      const byte = chunk[at] ?? 0;
       at += 1;
       if (part === "frame") readHead(byte);
       else readNumber(byte);
     }
-    return piece.subarray(0, used);
+    return chunk.subarray(0, used);
   };
 }

@@ -22,7 +22,7 @@ export const hostnameCall: ApiCall<string> = {
   },
 };
 
-/** Unix seconds. */
+/** Reads the boot time, in Unix seconds. */
 export const bootTimeCall: ApiCall<number> = {
   action: "read the boot time",
   run: async (transport, options) => {
@@ -57,6 +57,7 @@ export const extensionsCall: ApiCall<readonly Extension[]> = {
 const schematicName = "schematic";
 const modulesIndexName = "modules.dep";
 
+/** Splits the extensions that a node lists into its schematic and its real extensions. */
 export function describeImage(all: readonly Extension[]): Pick<LiveNode, "schematicId" | "schematic" | "extensions"> {
   const schematic = all.find(({ name }) => name === schematicName);
   const extensions = all.filter(({ name }) => name !== schematicName && name !== modulesIndexName);

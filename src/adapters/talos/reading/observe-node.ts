@@ -26,12 +26,14 @@ export interface ObserveOptions extends Omit<QueryOptions, "neededRole"> {
   readonly roles: readonly string[];
 }
 
+/** Reads the facts about a node that health reports and gates need. A node's failure is returned, not thrown. */
 export async function observeNode(node: Node, { roles, ...options }: ObserveOptions): Promise<NodeReading> {
   const mayReadConfig = roles.includes("os:admin");
   const result = await queryNode(node, (callApi) => readFacts(node, callApi, mayReadConfig), {
     ...options,
     neededRole: "os:reader",
   });
+
   if (result.kind === "read") return { kind: "read", facts: result.value };
   return result.problem.kind === "maintenance" ? { kind: "maintenance" } : result;
 }
@@ -75,6 +77,7 @@ async function readFacts(node: Node, callApi: CallApi, mayReadConfig: boolean): 
     isControlPlane ? readStaticPods(callApi) : undefined,
     isControlPlane ? ifPresent(callApi(kubePrismCall)) : undefined,
   ]);
+
   const facts = {
     hostname,
     role,
@@ -125,7 +128,8 @@ const servicesCall: ApiCall<readonly ServiceFacts[]> = {
     const { messages } = await createClient(MachineService, transport).serviceList({}, options);
     return (messages[0]?.services ?? []).map(({ id, state, health }) => {
       // Some services have no health check. etcd has one, so "unknown" means that it hasn't passed yet.
-      const passes = health === undefined || health.unknown ? id !== "etcd" : health.healthy;
+      const isUnknown = health === undefined || health.unknown;
+      const passes = isUnknown ? id !== "etcd" : health.healthy;
       return { id, state, healthy: state === "Running" && passes };
     });
   },
@@ -164,6 +168,7 @@ export const statusCall: ApiCall<Status> = {
     const resource = await getResource(transport, kind, options);
     const { stage, status } = parseSpec(resource, statusSchema);
     const created = resource.metadata?.created;
+
     return {
       // Talos creates this resource once per boot. It has no resource with a boot id before 1.14.
       bootId: created && `${created.seconds}:${created.nanos}`,
@@ -193,7 +198,9 @@ const stagedConfigCall: ApiCall<boolean> = {
     const kind = { namespace: "config", type: "MachineConfigs.config.talos.dev" };
     const resources = await listResources(transport, kind, options);
     const contentOf = (id: string) => resources.find(({ metadata }) => metadata?.id === id)?.spec?.protoSpec;
-    const [active, persistent] = [contentOf("v1alpha1"), contentOf("persistent")];
+    const active = contentOf("v1alpha1");
+    const persistent = contentOf("persistent");
+
     // A node has no `persistent` until it saves a config. Until then only a try and its revert raise the version from 1.
     if (persistent === undefined)
       return resources.some(({ metadata }) => metadata?.id === "v1alpha1" && Number(metadata.version) % 2 === 0);
@@ -203,7 +210,10 @@ const stagedConfigCall: ApiCall<boolean> = {
 
 const addressSchema = z.object({ address: z.string() });
 
-/** Only admins can read the virtual IP's settings. Readers can see unmerged addresses, whose ID names their source. */
+/**
+ * Reads the virtual IPs that the node holds.
+ * Only admins can read the virtual IP's settings. Readers can see unmerged addresses, whose ID names their source.
+ */
 const virtualAddressesCall: ApiCall<readonly string[]> = {
   action: "read the virtual addresses",
   run: async (transport, options) => {

@@ -24,7 +24,10 @@ export interface QueryOptions {
   readonly signal: AbortSignal;
 }
 
-/** Returns a node's failure as a problem. Throws only for a bug or an abort. */
+/**
+ * Runs several calls to one node under a common deadline.
+ * Returns a node's failure as a problem. Throws only for a bug or an abort.
+ */
 export async function queryNode<Value>(
   node: Node,
   read: (callApi: CallApi) => Promise<Value>,
@@ -34,6 +37,7 @@ export async function queryNode<Value>(
   // If one call fails, cancel the others.
   const settled = new AbortController();
   const options = { signal: AbortSignal.any([signal, limit, settled.signal]) };
+
   try {
     return { kind: "read", value: await read((apiCall) => call(node, { ...apiCall, neededRole }, options)) };
   } catch (error) {
@@ -79,6 +83,7 @@ export function resourceCall<Value>(
   };
 }
 
+/** Fetches one COSI resource. */
 export async function getResource(
   transport: Transport,
   { id, ...kind }: ResourceKind & { readonly id: string },
@@ -93,6 +98,11 @@ export async function getResource(
 const maxResources = 1_000;
 const maxSpecLength = 256 * 1024;
 
+/**
+ * Lists the COSI resources of one kind.
+ *
+ * @throws RangeError if there are more than 1,000
+ */
 export async function listResources(
   transport: Transport,
   kind: ResourceKind,
@@ -106,7 +116,7 @@ export async function listResources(
   return resources;
 }
 
-/** Nodes send the content of every resource as YAML. */
+/** Parses and validates a resource's content, which nodes send as YAML. Throws if it is too long or invalid. */
 export function parseSpec<Value>(resource: Resource, schema: z.ZodMiniType<Value>, maxLength = maxSpecLength): Value {
   const text = resource.spec?.yamlSpec ?? "";
   if (text.length > maxLength) throw new RangeError(`a resource of more than ${maxLength} characters`);

@@ -3,13 +3,15 @@ import { type CallOptions, createClient, type Transport } from "@connectrpc/conn
 import { type Event, ServiceStateEventSchema } from "../proto/machine/events_pb.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 
-/** Until etcd has started, only the events of this boot show that the node has accepted a bootstrap. */
+/** Tells whether the node has accepted a bootstrap. Until etcd has started, only the events of this boot show that. */
 export async function readBootstrap(transport: Transport, options: CallOptions): Promise<boolean> {
   // The stream never ends, so find out first which event is the last one. Each stream starts with an empty event.
   const last = await findEvent(transport, options, 1, ({ data }) => Boolean(data?.typeUrl));
-  return isBootstrap(await findEvent(transport, options, -1, (event) => event.id === last.id || isBootstrap(event)));
+  const found = await findEvent(transport, options, -1, (event) => event.id === last.id || isBootstrap(event));
+  return isBootstrap(found);
 }
 
+/** Returns the first match among the last `tailEvents` events (-1 for all) and those that follow. */
 async function findEvent(
   transport: Transport,
   options: CallOptions,
@@ -18,6 +20,7 @@ async function findEvent(
 ): Promise<Event> {
   const stop = new AbortController();
   const signal = AbortSignal.any([stop.signal, options.signal ?? stop.signal]);
+
   let found: Event | undefined;
   try {
     // Leaving the loop early would keep the stream and its deadline timer alive.
@@ -29,6 +32,7 @@ async function findEvent(
   } catch (error) {
     if (found === undefined) throw error;
   }
+
   if (found === undefined) throw new TypeError("an incomplete list of events");
   return found;
 }

@@ -25,18 +25,22 @@ const neededRole = "os:admin";
 
 type Options = Omit<QueryOptions, "neededRole">;
 
+/** Reads the images and command lines of the node's kubelet and enabled control plane components. */
 export function readComponents(node: Node, options: Options): Promise<ComponentFacts> {
   return queryOrThrow(node, readAll, options);
 }
 
+/** Reads the node's bootstrap manifests, sorted by ID. */
 export function readManifests(node: Node, options: Options): Promise<readonly Manifest[]> {
   return queryOrThrow(node, (callApi) => callApi(manifestsCall), options);
 }
 
+/** Reads the last ten lines that a service or container has logged. They aren't redacted. */
 export function readLogTail(node: Node, source: LogSource, options: Options): Promise<readonly string[]> {
   return queryOrThrow(node, (callApi) => callApi(logCall(source)), options);
 }
 
+/** Lists the node's volumes. */
 export function readVolumes(node: Node, options: Options): Promise<readonly NodeVolume[]> {
   return queryOrThrow(node, (callApi) => callApi(volumesCall), options);
 }
@@ -48,6 +52,7 @@ async function queryOrThrow<Value>(
 ): Promise<Value> {
   const result = await queryNode(node, read, { ...options, neededRole });
   if (result.kind === "read") return result.value;
+
   const { kind, message, hint } = result.problem;
   const code = kind === "credential" ? "credential_invalid" : "unreachable";
   throw new UserError(message, { code, hint });
@@ -69,6 +74,7 @@ async function readAll(callApi: CallApi): Promise<ComponentFacts> {
       container: (await ifPresent(callApi(podCall(pod))))?.spec.containers[0],
     })),
   ]);
+
   const running = found.filter(({ config }) => config !== undefined && config.enabled !== false);
   return {
     images: {
@@ -92,6 +98,7 @@ const podSchema = z.object({
   }),
 });
 
+/** Creates the call that reads a static pod's image, and whether it is enabled. */
 export const configCall = (pod: StaticPod, type: string) =>
   resourceCall("read the Kubernetes config", { namespace: "controlplane", type, id: pod }, configSchema);
 
@@ -134,16 +141,21 @@ const manifestsCall: ApiCall<readonly Manifest[]> = {
 const tailLines = 10;
 const maxLogBytes = 256 * 1024;
 
-function logCall({ name, pod }: LogSource): ApiCall<readonly string[]> {
-  const source =
-    pod === undefined
-      ? { namespace: "system", driver: ContainerDriver.CONTAINERD, id: name }
-      : { namespace: "k8s.io", driver: ContainerDriver.CRI, id: `${pod}:${name}` };
+function containerOf({ name, pod }: LogSource) {
+  if (pod === undefined) return { namespace: "system", driver: ContainerDriver.CONTAINERD, id: name };
+  return { namespace: "k8s.io", driver: ContainerDriver.CRI, id: `${pod}:${name}` };
+}
+
+function logCall(source: LogSource): ApiCall<readonly string[]> {
+  const container = containerOf(source);
   return {
-    action: `read the log of ${name}`,
+    action: `read the log of ${source.name}`,
     run: async (transport, options) => {
       let log = Buffer.alloc(0);
-      for await (const { bytes } of createClient(MachineService, transport).logs({ ...source, tailLines }, options)) {
+      for await (const { bytes } of createClient(MachineService, transport).logs(
+        { ...container, tailLines },
+        options,
+      )) {
         log = Buffer.concat([log, bytes]);
         if (log.length > maxLogBytes) throw new RangeError(`a log of more than ${maxLogBytes} bytes`);
       }

@@ -10,15 +10,21 @@ import type { ApiCall, CallApi } from "./query-node.ts";
 const unhealthyLimits = { limitMs: 2000, once: true };
 
 /**
+ * Reads the status of the node's etcd member, and the members and alarms that it knows.
+ *
  * Talos leaves a call hanging if etcd can't answer it, so each answer decides which calls follow.
  * Undefined if etcd gives no status. Throws if the node itself is unreachable.
  */
 export async function readEtcd(callApi: CallApi, services: readonly ServiceFacts[]): Promise<EtcdFacts | undefined> {
   const service = services.find(({ id }) => id === "etcd");
   if (service?.state !== "Running") return undefined;
-  const status = await ifAnswered(callApi({ ...statusCall, ...(!service.healthy && unhealthyLimits) }));
+
+  const limits = service.healthy ? {} : unhealthyLimits;
+  const status = await ifAnswered(callApi({ ...statusCall, ...limits }));
   if (status === undefined) return undefined;
-  if (status.leader === 0n || status.isLearner) return describeStatus(status);
+  const hasLeader = status.leader !== 0n;
+  if (!hasLeader || status.isLearner) return describeStatus(status);
+
   const [members, alarms] = await Promise.all([ifAnswered(callApi(membersCall)), ifAnswered(callApi(alarmsCall))]);
   return { ...describeStatus(status), ...(members && { members }), ...(alarms && { alarms }) };
 }
@@ -32,7 +38,7 @@ async function ifAnswered<Value>(call: Promise<Value>): Promise<Value | undefine
   }
 }
 
-/** These concern the whole node, not only etcd. */
+/** Tells whether the failure concerns the whole node, not only etcd. */
 const isNodeFailure = ({ problem }: NodeCallError): boolean =>
   problem.kind === "unreachable" || problem.kind === "rebooting" || problem.kind === "maintenance";
 
@@ -87,5 +93,5 @@ function describeStatus(status: EtcdMemberStatus): EtcdFacts {
   };
 }
 
-/** IDs don't fit into a JavaScript number. etcd prints them without leading zeros. */
+/** Formats an ID as etcd does, without leading zeros. IDs don't fit into a JavaScript number. */
 const hex = (id: bigint): string => id.toString(16);

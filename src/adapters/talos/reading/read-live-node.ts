@@ -13,6 +13,7 @@ import { type Meta, metaCall, unknownInstall } from "./read-meta.ts";
 /** Only admins can read the machine config. */
 const neededRole = "os:admin";
 
+/** Reads the node's live config and system for a diff. A node's failure is returned, not thrown. */
 export async function readLiveNode(node: Node, options: Omit<QueryOptions, "neededRole">): Promise<LiveReading> {
   const result = await queryNode(node, readAll, { ...options, neededRole });
   return result.kind === "read" ? { kind: "read", live: result.value } : result;
@@ -30,6 +31,7 @@ async function readAll(callApi: CallApi): Promise<LiveNode> {
       ifPresent(callApi(bootTimeCall)),
       readBoot(callApi),
     ]);
+
   const staged = persistentConfig !== undefined && Buffer.compare(config, persistentConfig) !== 0;
   const live = {
     hostname,
@@ -51,7 +53,7 @@ async function readBoot(callApi: CallApi): Promise<Omit<BootFacts, "install"> & 
   return { install, bootId: (await ifPresent(callApi(statusCall)))?.bootId, entry: await readEntry(callApi) };
 }
 
-/** `v1alpha1` is the active config, `persistent` the one on disk. */
+/** Creates the call that reads a config. `v1alpha1` is the active config, `persistent` the one on disk. */
 const configCall = (id: "v1alpha1" | "persistent"): ApiCall<Uint8Array> => ({
   action: "read the machine config",
   run: async (transport, options) => {

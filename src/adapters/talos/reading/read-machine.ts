@@ -6,9 +6,10 @@ import { versionCall } from "./node-calls.ts";
 import { statusCall } from "./observe-node.ts";
 import { type ApiCall, type CallApi, ifPresent, listResources, parseSpec } from "./query-node.ts";
 
-/** Undefined if the machine doesn't wait for a config. */
+/** Reads the version and disks of a machine in maintenance mode. Returns undefined in any other stage. */
 export async function readMachine(callApi: CallApi) {
   if ((await callApi(statusCall)).stage !== "maintenance") return undefined;
+
   const [version, disks, volumes, devices, [system]] = await Promise.all([
     // Before Talos 1.13, maintenance mode doesn't answer this call.
     ifPresent(callApi(versionCall)),
@@ -17,6 +18,7 @@ export async function readMachine(callApi: CallApi) {
     callApi(listCall("BlockDevices", deviceSchema)),
     callApi(listCall("SystemDisks", z.object({ devPath: z.string() }))),
   ]);
+
   const all = [...volumes, ...undiscovered(devices, volumes)];
   return {
     version: version?.version.slice(0, 64),
@@ -72,7 +74,10 @@ const listCall = <Value>(type: string, schema: z.ZodMiniType<Value>): ApiCall<re
   },
 });
 
-/** Talos reads only GPT, so a disk with an MBR looks empty. The kernel has a device for each of its partitions. */
+/**
+ * Lists the partitions that Talos hasn't discovered.
+ * Talos reads only GPT, so a disk with an MBR looks empty. The kernel has a device for each of its partitions.
+ */
 function undiscovered(devices: readonly z.infer<typeof deviceSchema>[], volumes: readonly Volume[]): readonly Volume[] {
   return devices.flatMap(({ devicePath, parent }) => {
     const path = `/dev/${basename(devicePath)}`;
@@ -84,9 +89,11 @@ function undiscovered(devices: readonly z.infer<typeof deviceSchema>[], volumes:
 function volumesOn(device: string, all: readonly Volume[]): readonly DiskVolume[] | undefined {
   const whole = all.find(({ dev_path }) => dev_path === device);
   if (whole === undefined) return undefined;
+
   // Ceph, LVM and ZFS can use a disk without a partition table.
   const unpartitioned = whole.name === "" || whole.name === "gpt" ? [] : [whole];
-  return [...unpartitioned, ...all.filter(({ parent_dev_path }) => parent_dev_path === device)].map((volume) => ({
+  const partitions = all.filter(({ parent_dev_path }) => parent_dev_path === device);
+  return [...unpartitioned, ...partitions].map((volume) => ({
     device: volume.dev_path,
     label: volume.partition_label || volume.label,
     format: volume.name,

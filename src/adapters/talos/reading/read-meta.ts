@@ -31,11 +31,11 @@ export const metaCall: ApiCall<Meta> = {
       return resource ? parseSpec(resource, keySchema).value : "";
     };
 
-    const ownKey = userKeys.find((key) => valueAt(key).startsWith(recordPrefix));
+    const usedKey = userKeys.find((key) => valueAt(key).startsWith(recordPrefix));
     return {
       hasFallback: valueAt(fallbackKey) !== "",
-      install: ownKey === undefined ? undefined : parseRecord(valueAt(ownKey)),
-      recordKey: ownKey ?? userKeys.find((key) => valueAt(key) === ""),
+      install: usedKey === undefined ? undefined : parseRecord(valueAt(usedKey)),
+      recordKey: usedKey ?? userKeys.find((key) => valueAt(key) === ""),
     };
   },
 };
@@ -65,7 +65,7 @@ export function formatRecord(record: InstallRecord): string {
   return recordPrefix + JSON.stringify(recordSchema.parse(record));
 }
 
-/** A damaged record must not pass for "nothing is installed". */
+/** Parses the install record. A damaged record must not pass for "nothing is installed". */
 function parseRecord(value: string): InstallRecord | "damaged" {
   return recordSchema.safeParse(parseJson(value.slice(recordPrefix.length))).data ?? "damaged";
 }

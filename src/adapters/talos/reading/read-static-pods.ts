@@ -16,6 +16,7 @@ export async function readStaticPods(callApi: CallApi): Promise<readonly StaticP
     if (name === "kube-apiserver" || manifests?.has(name)) return true;
     return (await ifPresent(callApi(configCall(name, type))))?.enabled !== false;
   };
+
   const pods = podSources.map(async ([name, type]): Promise<readonly StaticPodFacts[]> => {
     const status = findStatus(statuses ?? [], name);
     if (status === undefined && !(await isEnabled(name, type))) return [];
@@ -31,7 +32,10 @@ const statusSchema = z.object({
 
 type Status = z.infer<typeof statusSchema> & { readonly id: string };
 
-/** Ids end with the node's name. A user's own pod, such as `kube-scheduler-gpu`, has a longer one. */
+/**
+ * Finds a component's status.
+ * Ids end with the node's name. A user's own pod, such as `kube-scheduler-gpu`, has a longer one.
+ */
 function findStatus(statuses: readonly Status[], name: StaticPod): Status | undefined {
   return statuses
     .filter(({ id }) => id.startsWith(`kube-system/${name}-`))
@@ -60,9 +64,9 @@ const manifestsCall: ApiCall<ReadonlyMap<string, string>> = {
   run: async (transport, options) => {
     const kind = { namespace: "k8s", type: "StaticPods.kubernetes.talos.dev" };
     const resources = await listResources(transport, kind, options);
-    const own = resources.filter(({ metadata }) => podSources.some(([name]) => name === metadata?.id));
+    const components = resources.filter(({ metadata }) => podSources.some(([name]) => name === metadata?.id));
     return new Map(
-      own.map((resource) => {
+      components.map((resource) => {
         const { annotations } = parseSpec(resource, manifestSchema).metadata;
         const versions = ["config", "config-file", "secrets"].map((part) => annotations[`talos.dev/${part}-version`]);
         return [resource.metadata?.id ?? "", versions.join("/")];

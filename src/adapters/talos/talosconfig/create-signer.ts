@@ -16,7 +16,11 @@ const signingRoles: Readonly<Record<Statement["purpose"], readonly string[]>> = 
   snapshot: ["os:admin", "os:operator", "os:etcd:backup"],
 };
 
-/** @param current returns the keys in use, which can be renewed during an operation */
+/**
+ * Creates a signer that signs with the talosconfig's key, and verifies against its CA.
+ *
+ * @param current returns the keys in use, which can be renewed during an operation
+ */
 export function createSigner(current: () => Keys): ClusterSigner {
   return {
     sign: (statement) => signWith(current(), statement),
@@ -49,19 +53,22 @@ function verifyWith(keys: Keys, statement: Statement, signature: string): boolea
   return verify(hashFor(publicKey), encode(statement), publicKey, Buffer.from(proof, "base64"));
 }
 
-/** A talosconfig without a CA trusts only itself, and never the system's CAs. */
+/**
+ * Tells whether the certificate is ours, or was issued by the cluster's CA.
+ * A talosconfig without a CA trusts only itself, and never the system's CAs.
+ */
 function isTrusted(certificate: X509Certificate, keys: Keys): boolean {
-  const isOwn = certificate.raw.equals(new X509Certificate(keys.certificate).raw);
+  const isOurCertificate = certificate.raw.equals(new X509Certificate(keys.certificate).raw);
   const authorities = keys.authorities?.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
-  return isOwn || authorities.some((pem) => certificate.verify(new X509Certificate(pem).publicKey));
+  return isOurCertificate || authorities.some((pem) => certificate.verify(new X509Certificate(pem).publicKey));
 }
 
-/** The key also signs TLS handshakes. None of them starts like this. */
+/** Returns the bytes to sign. The key also signs TLS handshakes. None of them starts like this. */
 function encode({ purpose, at, fields }: Statement): Buffer {
   return Buffer.from(JSON.stringify(["talos-chatops", purpose, at, ...fields]));
 }
 
-/** Ed25519 has its own hash. */
+/** Chooses the hash for a key. Ed25519 has its own hash. */
 function hashFor({ asymmetricKeyType }: KeyObject): string | undefined {
   return asymmetricKeyType === "ed25519" ? undefined : "sha256";
 }

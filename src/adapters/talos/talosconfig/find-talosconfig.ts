@@ -17,15 +17,16 @@ export interface TalosconfigSearch {
   readonly inClusterPath?: string | undefined;
 }
 
-/** The paths to try, first to last. */
+/** Lists the paths to try, first to last. */
 export function talosconfigPlaces(search: TalosconfigSearch): readonly string[] {
   if (search.path) return [search.path];
+
   const folder = talosFolder(search);
-  return [
-    ...(search.TALOSCONFIG ? [search.TALOSCONFIG] : []),
-    ...(folder === undefined ? [] : [join(folder, "config")]),
-    search.inClusterPath ?? inClusterPath,
-  ];
+  const paths: string[] = [];
+  if (search.TALOSCONFIG) paths.push(search.TALOSCONFIG);
+  if (folder !== undefined) paths.push(join(folder, "config"));
+  paths.push(search.inClusterPath ?? inClusterPath);
+  return paths;
 }
 
 /** Reads the first talosconfig that exists. */
@@ -35,13 +36,17 @@ export async function findTalosconfig(search: TalosconfigSearch): Promise<{ path
     const text = await readIfPresent(path);
     if (text !== undefined) return { path, text };
   }
+
   throw new UserError(`Cannot find a talosconfig: there is no file at ${places.map(describePlace).join(", ")}`, {
     code: "talosconfig_invalid",
     hint: "Set TALOSCONFIG to the path of the file that `talosctl gen config` wrote.",
   });
 }
 
-/** People sometimes pass the file's content instead of its path. It contains a key, so never print it. */
+/**
+ * Returns the path for a message, unless it looks like a file's content.
+ * People sometimes pass the file's content instead of its path. It contains a key, so never print it.
+ */
 function describePlace(path: string): string {
   const isPath = path.length <= 200 && !/[{}\n]|: |[^/]{80}/.test(path);
   return isPath ? path : "(a value that isn't a path)";

@@ -12,12 +12,12 @@ export interface TalosContext {
   /** As written: hosts, `host:port` or URLs. At least one. */
   readonly endpoints: readonly string[];
   /** PEM (default: the system's CAs). */
-  readonly authorities?: string;
+  readonly authorities?: string | undefined;
   /** PEM of the client certificate and its private key. */
   readonly certificate: string;
   readonly key: string;
   /** Selects the cluster at a proxy that serves several. */
-  readonly cluster?: string;
+  readonly cluster?: string | undefined;
 }
 
 const optionalText = z.nullish(z.string());
@@ -41,7 +41,11 @@ const talosconfigSchema = z.object({
   contexts: z.nullish(z.record(z.string(), contextSchema)),
 });
 
-/** `context` defaults to the file's current context. `file` is only used in messages. */
+/**
+ * Parses a talosconfig, and returns one context (default: the current one). `file` is only used in messages.
+ *
+ * @throws UserError `talosconfig_invalid`
+ */
 export function parseTalosconfig(
   text: string,
   { file, context: requested }: { readonly file: string; readonly context?: string | undefined },
@@ -50,17 +54,20 @@ export function parseTalosconfig(
   const [name, entry] = chooseContext(new Map(Object.entries(contexts ?? {})), requested ?? active ?? "", file);
   const where = `the context ${name} of ${file}`;
   refuseUnsupported(entry, where);
-  const endpoints = [...(entry.endpoints ?? []), ...(entry.target ? [entry.target] : [])];
+
+  const endpoints = [...(entry.endpoints ?? [])];
+  if (entry.target) endpoints.push(entry.target);
   if (endpoints.length === 0) {
     throw invalid(`Cannot use ${where}: it has no endpoints`, `Add them: talosctl config endpoint <address> …`);
   }
+
   return {
     name,
     endpoints,
-    ...(entry.ca ? { authorities: decodePem(entry.ca, `ca of ${where}`) } : {}),
+    authorities: entry.ca ? decodePem(entry.ca, `ca of ${where}`) : undefined,
     certificate: decodePem(entry.crt, `crt of ${where}`),
     key: fixKeyLabel(decodePem(entry.key, `key of ${where}`)),
-    ...(entry.cluster ? { cluster: entry.cluster } : {}),
+    cluster: entry.cluster || undefined,
   };
 }
 
@@ -71,8 +78,10 @@ function parseFile(text: string, file: string): z.infer<typeof talosconfigSchema
     const line = text.slice(0, problem.pos[0]).split("\n").length;
     throw invalid(`Cannot read ${file}: it is not valid YAML at line ${line}`);
   }
+
   const result = talosconfigSchema.safeParse(document.toJS({ maxAliasCount: 10 }) ?? {});
   if (result.success) return result.data;
+
   const paths = result.error.issues.map((issue) => issue.path.join(".")).filter((path) => path !== "");
   if (paths.length > 0) throw invalid(`Cannot read ${file}: invalid value at ${paths.join(", ")}`);
   throw invalid(`Cannot read ${file}: it isn't a talosconfig`, "Use the file that `talosctl gen config` wrote.");
@@ -84,14 +93,14 @@ function chooseContext(contexts: Map<string, ContextEntry>, name: string, file: 
   const chosen = name === "" ? (only ?? "") : name;
   const entry = contexts.get(chosen);
   if (entry !== undefined) return [chosen, entry];
+
   if (names.length === 0) throw invalid(`Cannot use ${file}: it has no contexts`);
   const list = `Contexts: ${names.join(", ")}.`;
   if (name === "") throw invalid(`Cannot use ${file}: it has no current context`, list);
+
   const nearest = nearestName(name, names);
-  throw invalid(
-    `Cannot use ${file}: it has no context named ${name}`,
-    nearest === undefined ? list : `Did you mean ${nearest}? ${list}`,
-  );
+  const hint = nearest === undefined ? list : `Did you mean ${nearest}? ${list}`;
+  throw invalid(`Cannot use ${file}: it has no context named ${name}`, hint);
 }
 
 function refuseUnsupported(entry: ContextEntry, where: string): void {
@@ -100,6 +109,7 @@ function refuseUnsupported(entry: ContextEntry, where: string): void {
     throw invalid(`Cannot use ${where}: it signs in through Omni (auth.siderov1)`, withCertificate);
   if (entry.auth?.basic)
     throw invalid(`Cannot use ${where}: it signs in with a password (auth.basic)`, withCertificate);
+
   const proxy = entry["proxy-url"];
   if (proxy && proxy !== "direct") {
     throw invalid(`Cannot use ${where}: proxy-url isn't supported`, "Connect to the endpoints directly.");
@@ -108,10 +118,13 @@ function refuseUnsupported(entry: ContextEntry, where: string): void {
 
 function decodePem(base64: string | null | undefined, what: string): string {
   if (!base64) throw invalid(`Cannot use the ${what}: it is missing`);
+
   const compact = base64.replaceAll(/\s/g, "");
-  if (!/^[A-Za-z0-9+/]+={0,2}$/.test(compact) || compact.length % 4 !== 0) {
+  const isBase64 = /^[A-Za-z0-9+/]+={0,2}$/.test(compact) && compact.length % 4 === 0;
+  if (!isBase64) {
     throw invalid(`Cannot use the ${what}: it is not base64`);
   }
+
   const pem = Buffer.from(compact, "base64").toString("latin1");
   if (!pem.includes("-----BEGIN ")) throw invalid(`Cannot use the ${what}: the decoded value is not PEM`);
   return pem;
@@ -130,18 +143,25 @@ export interface Endpoint {
 
 const talosPort = 50_000;
 
-/** Accepts `host`, `host:port`, IPv6 with or without brackets, and URLs (`https` defaults to port 443). */
+/**
+ * Splits an endpoint into its host and port (default: 50000).
+ * Accepts `host`, `host:port`, IPv6 with or without brackets, and URLs (`https` defaults to port 443).
+ */
 export function parseEndpoint(text: string): Endpoint {
   const trimmed = text.trim();
   if (isAddress(trimmed)) return endpointOf(trimmed, talosPort);
+
   const scheme = /^([a-z][a-z0-9+.-]*):\/\//i.exec(trimmed)?.[1]?.toLowerCase();
   const authority = scheme === undefined ? trimmed : trimmed.slice(scheme.length + 3).replace(/[/?#].*$/s, "");
   const [, bracketed, name, port] = /^(?:\[([^\]]+)\]|([^:\s/@]+))(?::(\d{1,5}))?$/.exec(authority) ?? [];
   const host = bracketed ?? name;
-  if (host === undefined || (bracketed !== undefined && !isAddress(bracketed)) || !isPort(port)) {
+  const hasInvalidBrackets = bracketed !== undefined && !isAddress(bracketed);
+  if (host === undefined || hasInvalidBrackets || !isPort(port)) {
     throw invalid(`Cannot use the endpoint ${JSON.stringify(text)} of the talosconfig: expected host or host:port`);
   }
-  return endpointOf(host, port === undefined ? (scheme === "https" ? 443 : talosPort) : Number(port));
+
+  const defaultPort = scheme === "https" ? 443 : talosPort;
+  return endpointOf(host, Number(port ?? defaultPort));
 }
 
 function endpointOf(host: string, port: number): Endpoint {
@@ -150,7 +170,7 @@ function endpointOf(host: string, port: number): Endpoint {
 
 const isPort = (text: string | undefined): boolean => text === undefined || (Number(text) > 0 && Number(text) < 65_536);
 
-/** An IPv6 address without a zone (`%eth0`), which a URL cannot carry. */
+/** Tells whether this is an IPv6 address without a zone (`%eth0`), which a URL cannot carry. */
 const isAddress = (text: string): boolean => isV6(text) && !text.includes("%");
 
 /** The first call of isIPv6 takes milliseconds to compile a pattern, so avoid it if possible. */

@@ -22,7 +22,11 @@ export interface Credential {
 
 const dayMs = 86_400_000;
 
-/** @throws UserError `credential_invalid` (expired, not yet valid) or `talosconfig_invalid` (unreadable) */
+/**
+ * Checks the dates of the client certificate, and builds the TLS context.
+ *
+ * @throws UserError `credential_invalid` (expired, not yet valid) or `talosconfig_invalid` (unreadable)
+ */
 export function readCredential(context: TalosContext, { now }: { readonly now: Date }): Credential {
   const certificate = describeCertificate(context, now);
   return { secureContext: secureContextOf(context), certificate };
@@ -32,6 +36,7 @@ function describeCertificate(context: TalosContext, now: Date): ClientCertificat
   const parsed = attempt(context, "crt", () => new X509Certificate(context.certificate));
   const expires = parsed.validToDate;
   const begins = parsed.validFromDate;
+
   if (expires <= now) {
     throw new UserError(
       `Cannot sign in with the context ${context.name}: its client certificate expired on ${dateOf(expires)} (days ago: ${daysBetween(expires, now)})`,
@@ -47,6 +52,7 @@ function describeCertificate(context: TalosContext, now: Date): ClientCertificat
       { code: "credential_invalid", hint: "Check this machine's clock." },
     );
   }
+
   const shortLived = daysBetween(begins, expires) <= 1;
   return { roles: rolesOf(parsed), expires, daysLeft: daysBetween(now, expires), shortLived };
 }
@@ -58,7 +64,10 @@ function secureContextOf({ authorities, ...context }: TalosContext): SecureConte
   );
 }
 
-/** Talos puts several roles into one part of the subject: `O=os:reader + O=os:etcd:backup`. */
+/**
+ * Lists the certificate's Talos roles.
+ * Talos puts several roles into one part of the subject: `O=os:reader + O=os:etcd:backup`.
+ */
 export function rolesOf(certificate: X509Certificate): readonly string[] {
   const attributes = certificate.subject?.split(/\n| \+ /) ?? [];
   return attributes.filter((text) => text.startsWith("O=")).map((text) => text.slice(2));

@@ -7,6 +7,8 @@ import { MachineService, ApplyConfigurationRequest_Mode as Mode } from "../proto
 import type { ControlCall, Execute, Refusal } from "./execute.ts";
 
 /**
+ * Sends a config to the node. Returns the mode that Talos used, and its warnings.
+ *
  * If the response is lost, only dry runs and idempotent modes are retried.
  * `auto` may reboot, and a second `try` would revert to the config of the first.
  */
@@ -17,7 +19,8 @@ export function apply(
 ): Promise<ApplyAnswer> {
   const { config: data, mode, dryRun = false, revertAfterSeconds } = request;
   const timeout = revertAfterSeconds === undefined ? {} : { tryModeTimeout: { seconds: BigInt(revertAfterSeconds) } };
-  const operation: ControlCall<ApplyAnswer> = {
+
+  const call: ControlCall<ApplyAnswer> = {
     action: "apply the config",
     roles: ["os:admin"],
     once: !dryRun && (mode === "auto" || mode === "try"),
@@ -33,7 +36,8 @@ export function apply(
       return { resolved: resolvedModes[answer.mode] ?? "no-reboot", warnings: answer.warnings };
     },
   };
-  return execute(node, operation, { signal });
+
+  return execute(node, call, { signal });
 }
 
 /** Always set a mode. The default is REBOOT, which Talos 1.14 removed. */
@@ -55,22 +59,28 @@ const resolvedModes: Readonly<Partial<Record<Mode, ApplyAnswer["resolved"]>>> = 
 
 const refusals: readonly Refusal[] = [
   {
-    ...{ code: Code.InvalidArgument, text: /immediate mode/i, as: "operation_refused" },
+    code: Code.InvalidArgument,
+    text: /immediate mode/i,
+    as: "operation_refused",
     message: "needs a reboot for this change",
     hint: "Use --mode auto, or stage the change and reboot.",
   },
   {
-    ...{ code: Code.InvalidArgument, as: "config_rejected" },
+    code: Code.InvalidArgument,
+    as: "config_rejected",
     message: "rejected it as invalid",
     hint: "Run talosctl apply-config --dry-run to see why. The reason may contain secrets.",
   },
   {
-    ...{ code: Code.FailedPrecondition, text: /until next reboot|rebooting/i, as: "node_busy" },
+    code: Code.FailedPrecondition,
+    text: /until next reboot|rebooting/i,
+    as: "node_busy",
     message: "is about to reboot with an earlier change",
     hint: "Try again when it is back.",
   },
   {
-    ...{ code: Code.FailedPrecondition, as: "node_busy" },
+    code: Code.FailedPrecondition,
+    as: "node_busy",
     message: "is busy with another apply",
     hint: "Try again in a moment.",
   },

@@ -12,7 +12,7 @@ import type { ControlCall, Execute } from "./execute.ts";
 
 type Etcd = Pick<NodeControl, "forfeitLeadership" | "removeMember" | "bootstrap" | "uploadSnapshot">;
 
-/** All calls but `bootstrap` are idempotent, so they are safe to retry. */
+/** Creates the calls that change etcd. All calls but `bootstrap` are idempotent, so they are safe to retry. */
 export function createEtcd(execute: Execute, workMs: number): Etcd {
   return {
     forfeitLeadership: async (node, waiting) => {
@@ -30,7 +30,9 @@ const bootstrap = (recoverEtcd: boolean): ControlCall<void> => ({
   once: true,
   refusals: [
     {
-      ...{ code: Code.FailedPrecondition, text: /time is not in sync/, as: "node_busy" },
+      code: Code.FailedPrecondition,
+      text: /time is not in sync/,
+      as: "node_busy",
       message: "hasn't synchronized its clock yet",
       hint: "Check that it can reach its time servers.",
     },
@@ -50,7 +52,9 @@ export const etcdDataCall: ControlCall<boolean> = {
     const files = [];
     for await (const file of client.list({ root: "/var/lib/etcd" }, options)) files.push(file);
     if (files.length === 0 || files.some(({ error }) => error !== "")) throw new TypeError("an incomplete list");
-    return files.some(({ relativeName }) => relativeName !== ".") || readBootstrap(transport, options);
+
+    const hasFiles = files.some(({ relativeName }) => relativeName !== ".");
+    return hasFiles || readBootstrap(transport, options);
   },
 };
 
@@ -77,7 +81,8 @@ const forfeit: ControlCall<void> = {
   roles: ["os:admin"],
   refusals: [
     {
-      ...{ code: Code.Unknown, as: "operation_refused" },
+      code: Code.Unknown,
+      as: "operation_refused",
       message: "got no response from etcd, or found no member to take over",
       hint: "Check the members: talosctl etcd status.",
     },
@@ -87,7 +92,8 @@ const forfeit: ControlCall<void> = {
       await createClient(MachineService, transport).etcdForfeitLeadership({}, options);
     } catch (error) {
       // A single member stays the leader.
-      if (!(error instanceof ConnectError && /only one member/.test(error.rawMessage))) throw error;
+      const isOnlyMember = error instanceof ConnectError && /only one member/.test(error.rawMessage);
+      if (!isOnlyMember) throw error;
     }
   },
 };
@@ -97,7 +103,8 @@ const remove = (via: Node, memberId: string): ControlCall<void> => ({
   roles: ["os:admin"],
   refusals: [
     {
-      ...{ code: Code.Unknown, as: "operation_refused" },
+      code: Code.Unknown,
+      as: "operation_refused",
       message: "got no response from etcd, or too few members would remain",
       hint: "Check the members: talosctl etcd members.",
     },
@@ -107,7 +114,8 @@ const remove = (via: Node, memberId: string): ControlCall<void> => ({
     try {
       await createClient(MachineService, transport).etcdRemoveMemberByID(request, options);
     } catch (error) {
-      if (!(error instanceof ConnectError && error.code === Code.NotFound)) throw error;
+      const isAlreadyRemoved = error instanceof ConnectError && error.code === Code.NotFound;
+      if (!isAlreadyRemoved) throw error;
     }
   },
 });
@@ -124,17 +132,22 @@ export interface SnapshotOptions extends Waiting {
   readonly limitMs: number;
 }
 
-/** A node can end the stream early without an error, so the caller must verify the snapshot. */
+/**
+ * Yields an etcd snapshot in chunks.
+ * A node can end the stream early without an error, so the caller must verify the snapshot.
+ */
 export async function* streamSnapshot(
   node: Node,
   { execute, limitMs, signal }: SnapshotOptions,
 ): AsyncGenerator<Uint8Array> {
-  const over = new AbortController();
-  const waiting = { signal: AbortSignal.any([signal, over.signal]) };
+  const stop = new AbortController();
+  const waiting = { signal: AbortSignal.any([signal, stop.signal]) };
+
   try {
-    const { first, rest } = await execute(node, { ...firstPiece, limitMs }, waiting);
+    const { first, rest } = await execute(node, { ...firstChunk, limitMs }, waiting);
     if (first.done === true) return;
     yield first.value;
+
     for (;;) {
       const next = await rest.next().catch(() => {
         signal.throwIfAborted();
@@ -144,12 +157,12 @@ export async function* streamSnapshot(
       yield next.value;
     }
   } finally {
-    over.abort();
+    stop.abort();
   }
 }
 
-/** Failover to another endpoint is only possible before the first chunk. */
-const firstPiece: Omit<ControlCall<FirstPiece>, "limitMs"> = {
+/** Starts the snapshot. Failover to another endpoint is only possible before the first chunk. */
+const firstChunk: Omit<ControlCall<FirstChunk>, "limitMs"> = {
   action: "take an etcd snapshot",
   roles: ["os:etcd:backup", "os:operator"],
   run: async (_transport, options, sessions) => {
@@ -158,7 +171,7 @@ const firstPiece: Omit<ControlCall<FirstPiece>, "limitMs"> = {
   },
 };
 
-interface FirstPiece {
+interface FirstChunk {
   readonly first: IteratorResult<Uint8Array, void>;
   readonly rest: AsyncIterator<Uint8Array, void>;
 }

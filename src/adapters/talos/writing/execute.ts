@@ -15,30 +15,34 @@ export interface ControlCall<Value> extends Omit<NodeCall<Value>, "neededRole"> 
   readonly refusals?: readonly Refusal[];
 }
 
-/** The node may have received the call, but no response arrived. */
+/** Reports that the node may have received the call, but no response arrived. */
 export class UnansweredError extends UserError {}
 
 export interface Execute {
   /** @throws UserError, or the signal's reason when it is aborted */
-  <Value>(node: Node, operation: ControlCall<Value>, waiting: Waiting): Promise<Value>;
+  <Value>(node: Node, controlCall: ControlCall<Value>, waiting: Waiting): Promise<Value>;
   /** Checks the role early, before any preparing calls. Throws `credential_invalid`. */
-  requireRole(node: Node, operation: Pick<ControlCall<unknown>, "action" | "roles">): void;
+  requireRole(node: Node, controlCall: Pick<ControlCall<unknown>, "action" | "roles">): void;
 }
 
+/** Creates the function that checks our role, calls a node, and turns its failure into a UserError. */
 export function createExecute(call: CallNode, roles: () => readonly string[]): Execute {
-  const requireRole: Execute["requireRole"] = (node, operation) => checkRole(node, operation, roles());
-  const execute = async <Value>(node: Node, operation: ControlCall<Value>, waiting: Waiting): Promise<Value> => {
-    requireRole(node, operation);
-    const [neededRole = admin] = operation.roles;
-    const run: NodeCall<Settled<Value>>["run"] = (...connection) => settle(node, operation, connection);
+  const requireRole: Execute["requireRole"] = (node, controlCall) => checkRole(node, controlCall, roles());
+
+  const execute = async <Value>(node: Node, controlCall: ControlCall<Value>, waiting: Waiting): Promise<Value> => {
+    requireRole(node, controlCall);
+
+    const [neededRole = admin] = controlCall.roles;
+    const run: NodeCall<Settled<Value>>["run"] = (...connection) => settle(node, controlCall, connection);
     try {
-      const settled = await call(node, { ...operation, neededRole, run }, waiting);
+      const settled = await call(node, { ...controlCall, neededRole, run }, waiting);
       if (settled.kind === "refused") throw settled.error;
       return settled.value;
     } catch (error) {
-      throw error instanceof NodeCallError ? failureOf(error, node, operation) : error;
+      throw error instanceof NodeCallError ? failureOf(error, node, controlCall) : error;
     }
   };
+
   return Object.assign(execute, { requireRole });
 }
 
@@ -47,10 +51,11 @@ const admin = "os:admin";
 function checkRole(
   node: Node,
   { action, roles }: Pick<ControlCall<unknown>, "action" | "roles">,
-  ours: readonly string[],
+  grantedRoles: readonly string[],
 ): void {
-  if (ours.includes(admin) || roles.some((role) => ours.includes(role))) return;
-  const { message, hint } = missingRole({ node, action, neededRole: roles[0] ?? admin, roles: ours });
+  if (grantedRoles.includes(admin) || roles.some((role) => grantedRoles.includes(role))) return;
+
+  const { message, hint } = missingRole({ node, action, neededRole: roles[0] ?? admin, roles: grantedRoles });
   throw new UserError(message, { code: "credential_invalid", hint });
 }
 
@@ -120,10 +125,12 @@ interface FailedCall {
   readonly refusals: readonly Refusal[];
 }
 
-/** Returns undefined for connection and permission failures. */
+/** Explains an error status from the node. Returns undefined for connection and permission failures. */
 export function refusalIn(error: unknown, { node, action, refusals }: FailedCall): UserError | undefined {
-  if (!(error instanceof ConnectError) || !error.metadata.has("grpc-status") || connectionCodes.has(error.code))
-    return undefined;
+  if (!(error instanceof ConnectError)) return undefined;
+  const isFromNode = error.metadata.has("grpc-status") && !connectionCodes.has(error.code);
+  if (!isFromNode) return undefined;
+
   const { as, message, hint } = refusals.find((refusal) => matches(refusal, error)) ?? generalRefusal(error.code);
   return new UserError(`Cannot ${action}: ${node.name} ${message}`, { code: as, hint });
 }

@@ -23,7 +23,10 @@ export interface FollowOptions {
   readonly signal: AbortSignal;
 }
 
-/** Resolves once subscribed. The stream ends without an error on disconnect or abort. */
+/**
+ * Subscribes to the node's sequence events.
+ * Resolves once subscribed. The stream ends without an error on disconnect or abort.
+ */
 export async function followEvents(
   node: Node,
   { execute, limitMs, past = false, signal }: FollowOptions,
@@ -44,6 +47,7 @@ export async function followEvents(
     },
     { signal },
   );
+
   // Read once more after an abort. Otherwise the call's deadline timer keeps the process alive.
   signal.addEventListener("abort", () => void stream.next().catch(() => undefined), { once: true });
   return readEvents(stream);
@@ -61,6 +65,7 @@ async function* readEvents(stream: AsyncIterator<Event>): AsyncGenerator<NodeEve
 function readEvent({ data, actorId: actor }: Event): NodeEvent | undefined {
   // The type URL is `talos/runtime/machine.SequenceEvent`.
   if (!data?.typeUrl.endsWith(`/${SequenceEventSchema.typeName}`)) return undefined;
+
   try {
     const { action, error, sequence: name } = fromBinary(SequenceEventSchema, data.value);
     if (error !== undefined) return { actor, name, state: error.code === TalosCode.LOCKED ? "locked" : "failed" };

@@ -18,6 +18,7 @@ export function createPullMeter(onProgress: ((percent: number) => void) | undefi
     reported = percent;
     onProgress?.(percent);
   };
+
   return {
     update({ layerId, progress }) {
       if (progress === undefined) return;
@@ -29,7 +30,7 @@ export function createPullMeter(onProgress: ((percent: number) => void) | undefi
   };
 }
 
-/** Stops at 99, because more layers may follow. */
+/** Returns the downloaded percentage. Stops at 99, because more layers may follow. */
 function percentOf(layers: readonly { readonly done: bigint; readonly total: bigint }[]): number {
   const total = layers.reduce((sum, layer) => sum + layer.total, 0n);
   const done = layers.reduce((sum, layer) => sum + layer.done, 0n);
@@ -54,6 +55,7 @@ export function createLineSplitter(onLine: ((line: string) => void) | undefined)
     const trimmed = line.trimEnd();
     if (trimmed !== "") onLine?.(trimmed);
   };
+
   return {
     add(text) {
       const lines = `${pending}${text}`.split("\n");

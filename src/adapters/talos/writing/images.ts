@@ -23,17 +23,22 @@ const stores = {
   system: { driver: ContainerDriver.CRI, namespace: ContainerdNamespace.NS_SYSTEM },
 } as const satisfies Readonly<Record<Store, object>>;
 
+/**
+ * Creates the calls that pull and install images. Before Talos 1.13, a pull uses the older API and an install fails.
+ */
 export function createImages({ execute, workMs }: { readonly execute: Execute; readonly workMs: number }): Images {
   const isModern = async (node: Node, signal: AbortSignal) => {
     const { version } = await execute(node, { ...versionCall, roles: ["os:reader", "os:operator"] }, { signal });
     return hasLifecycleService(version);
   };
+
   return {
     // A pull is safe to retry.
     pullImage: async (node, image, { signal, onProgress, store = "system" }) => {
       const legacy = { ...legacyPull(image, store), limitMs: workMs };
       execute.requireRole(node, legacy);
       if (!(await isModern(node, signal))) return execute(node, legacy, { signal });
+
       const modern = { ...modernPull(image, store, onProgress), limitMs: workMs };
       try {
         return await execute(node, modern, { signal });
@@ -43,15 +48,15 @@ export function createImages({ execute, workMs }: { readonly execute: Execute; r
       }
     },
     installImage: async (node, image, { signal, onMessage }) => {
-      const operation = { ...install(node, image, onMessage), limitMs: workMs };
-      execute.requireRole(node, operation);
+      const call = { ...install(node, image, onMessage), limitMs: workMs };
+      execute.requireRole(node, call);
       if (!(await isModern(node, signal))) throw needsLaterTalos(node);
-      await execute(node, operation, { signal });
+      await execute(node, call, { signal });
     },
   };
 }
 
-/** Talos 1.13 added LifecycleService and ImageService. If the version can't be parsed, try them. */
+/** Tells whether Talos has LifecycleService and ImageService, which 1.13 added. An unparsable version counts as new. */
 function hasLifecycleService(version: string): boolean {
   const [, major, minor] = /^v?(\d+)\.(\d+)\./.exec(version) ?? [];
   if (major === undefined || minor === undefined) return true;
@@ -67,13 +72,15 @@ const needsLaterTalos = ({ name }: Node): UserError =>
 
 const pullRefusals: readonly Refusal[] = [
   {
-    ...{ code: Code.NotFound, as: "operation_refused" },
+    code: Code.NotFound,
+    as: "operation_refused",
     message: "didn't find it in the registry",
     hint: "Check the image name. An extension may not exist for that version.",
   },
   ...[Code.Unknown, Code.Internal].map(
     (code): Refusal => ({
-      ...{ code, as: "operation_refused" },
+      code,
+      as: "operation_refused",
       message: "failed to download it",
       hint: "Check the image name, and that the node can reach the registry.",
     }),
@@ -92,9 +99,11 @@ const modernPull = (image: string, store: Store, onProgress?: (percent: number) 
       if (response.case === "name") pinned = response.value;
       if (response.case === "pullProgress") meter.update(response.value);
     }
+
     if (pinned === undefined) throw missingResult("pull the image");
     meter.finish();
-    return /^[\w.:/-]+@sha256:[0-9a-f]{64}$/.test(pinned) ? pinned : image;
+    const hasDigest = /^[\w.:/-]+@sha256:[0-9a-f]{64}$/.test(pinned);
+    return hasDigest ? pinned : image;
   },
 });
 
@@ -111,19 +120,23 @@ const legacyPull = (image: string, store: Store): ControlCall<string> => ({
 
 const installRefusals: readonly Refusal[] = [
   {
-    ...{ code: Code.FailedPrecondition, text: /in progress/i, as: "node_busy" },
+    code: Code.FailedPrecondition,
+    text: /in progress/i,
+    as: "node_busy",
     message: "is busy with another installation",
     hint: "Wait until it is done.",
   },
   notInstalled,
   {
-    ...{ code: Code.Internal, text: /not found/i, as: "operation_refused" },
+    code: Code.Internal,
+    text: /not found/i,
+    as: "operation_refused",
     message: "no longer has the image",
     hint: "Pull it again.",
   },
 ];
 
-/** Never retried, because the installer may keep running after a disconnect. */
+/** Creates the install call. Never retried, because the installer may keep running after a disconnect. */
 const install = (node: Node, image: string, onMessage?: (line: string) => void): ControlCall<void> => ({
   action: "install the image",
   roles: ["os:admin"],
@@ -138,12 +151,13 @@ const install = (node: Node, image: string, onMessage?: (line: string) => void):
       if (progress?.response.case === "exitCode") exitCode = progress.response.value;
     }
     lines.end();
+
     if (exitCode === undefined) throw missingResult("install the image");
     if (exitCode !== 0) throw installerFailed(node, exitCode);
   },
 });
 
-/** A stream can end with status OK before it has sent a result. */
+/** Creates the error for a stream that ended with status OK before it sent a result. */
 const missingResult = (action: string): UserError =>
   new UserError(`Cannot ${action}: the node's response ended without a result`, {
     code: "node_failed",

@@ -26,6 +26,7 @@ export interface ContextRequest extends TalosconfigRequest {
   readonly endpoints: readonly string[];
 }
 
+/** Has the node issue a client certificate with these roles, and returns a talosconfig with it. */
 export async function issueTalosconfig(
   node: Node,
   { roles, hours, context, endpoints }: ContextRequest,
@@ -42,10 +43,12 @@ export async function issueTalosconfig(
     },
     { signal },
   );
+
   const [issued] = messages;
   if (!issued?.crt.length) {
     throw new UserError(`Cannot issue a talosconfig: ${node.name} sent no certificate`, { code: "node_failed" });
   }
+
   const [ca, crt, key] = [issued.ca, issued.crt, issued.key].map((pem) => Buffer.from(pem).toString("base64"));
   return {
     text: stringify({ context, contexts: { [context]: { endpoints, ca, crt, key } } }),

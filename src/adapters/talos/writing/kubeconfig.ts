@@ -12,6 +12,7 @@ import type { Execute } from "./execute.ts";
 const maxBytes = 1024 * 1024;
 const unpack = promisify(gunzip);
 
+/** Downloads the admin kubeconfig from a control plane node. The text contains a private key. */
 export function fetchKubeconfig(
   node: Node,
   { execute, signal }: Waiting & { readonly execute: Execute },
@@ -58,9 +59,11 @@ export function readTarFile(archive: Uint8Array, name: string): Uint8Array {
   const header = archive.subarray(0, blockBytes);
   if (header.length < blockBytes || readOctal(header, 148, 8) !== checksum(header))
     throw new RangeError("not a tar archive");
+
   const type = header[156];
   const isFile = type === 0 || type === "0".charCodeAt(0);
   if (!isFile || readText(header, 0, 100) !== name) throw new RangeError("unexpected file");
+
   const size = readOctal(header, 124, 12);
   const content = archive.subarray(blockBytes, blockBytes + size);
   if (content.length !== size) throw new RangeError("truncated file");
@@ -77,7 +80,7 @@ function readOctal(header: Uint8Array, start: number, length: number): number {
   return /^[0-7]+$/.test(digits) ? Number.parseInt(digits, 8) : Number.NaN;
 }
 
-/** The checksum field itself counts as spaces. */
+/** Sums the bytes of a tar header. The checksum field itself counts as spaces. */
 function checksum(header: Uint8Array): number {
   return header.reduce((sum, byte, index) => sum + (index >= 148 && index < 156 ? 32 : byte), 0);
 }

@@ -7,6 +7,7 @@ import { MachineService } from "../proto/machine/machine_pb.ts";
 import { fallbackKey, formatRecord, metaCall } from "../reading/read-meta.ts";
 import { type ControlCall, type Execute, notInstalled } from "./execute.ts";
 
+/** Creates the calls that write the install record and the boot fallback to the node's META partition. */
 export function createMeta(execute: Execute): Pick<NodeControl, "recordInstall" | "setFallback"> {
   return {
     recordInstall: async (node, record, waiting) => {

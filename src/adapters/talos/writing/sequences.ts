@@ -14,11 +14,15 @@ import { type SequenceRequest, type StartOptions, startSequence } from "./start-
 
 type Sequences = Pick<NodeControl, "reboot" | "shutdown" | "reset" | "rollback" | "upgradeAtOnce">;
 
-/** These requests are never retried, even if the response is lost. */
+/**
+ * Creates the calls that take a node down. Each resolves once its sequence has started.
+ * These requests are never retried, even if the response is lost.
+ */
 export function createSequences(options: Omit<StartOptions, "signal">): Sequences {
   const start = (node: Node, request: SequenceRequest, { signal }: { readonly signal: AbortSignal }) =>
     startSequence(node, request, { ...options, signal });
   const { workMs } = options;
+
   return {
     reboot: (node, mode, waiting) => start(node, rebootRequest(mode), waiting),
     shutdown: (node, { force }, waiting) => start(node, shutdownRequest(force), waiting),
@@ -62,7 +66,9 @@ const resetRequest = ({ partitions, graceful, reboot }: ResetRequest): SequenceR
   refusals: [
     notInstalled,
     {
-      ...{ code: Code.Unknown, text: /volume|partition/i, as: "operation_refused" },
+      code: Code.Unknown,
+      text: /volume|partition/i,
+      as: "operation_refused",
       message: "does not have one of the partitions",
       hint: "List its partitions: talosctl get volumestatus.",
     },
@@ -79,9 +85,11 @@ const resetRequest = ({ partitions, graceful, reboot }: ResetRequest): SequenceR
   },
 });
 
-/** With no partition named, Talos wipes the whole system disk. */
+/** Throws unless the reset names valid partitions. With no partition named, Talos wipes the whole system disk. */
 function refuseWholeDisk({ name }: Node, { partitions }: ResetRequest): void {
-  if (partitions.length > 0 && partitions.every((label) => /^[A-Z][A-Z0-9_-]*$/i.test(label))) return;
+  const hasValidLabels = partitions.every((label) => /^[A-Z][A-Z0-9_-]*$/i.test(label));
+  if (partitions.length > 0 && hasValidLabels) return;
+
   throw new UserError(`Cannot reset ${name}: without valid partition labels, Talos would wipe the whole disk`, {
     code: "operation_refused",
     hint: "Name the partitions, such as STATE and EPHEMERAL.",
@@ -95,7 +103,9 @@ const rollbackRequest: SequenceRequest = {
   refusals: [
     notInstalled,
     {
-      ...{ code: Code.Unknown, text: /rollback|revert|boot ?loader|label|UKI/i, as: "operation_refused" },
+      code: Code.Unknown,
+      text: /rollback|revert|boot ?loader|label|UKI/i,
+      as: "operation_refused",
       message: "has no previous boot entry",
     },
   ],
@@ -106,7 +116,10 @@ const rollbackRequest: SequenceRequest = {
   },
 };
 
-/** `preserve` and `force` stay false, because either one makes Talos skip its etcd check. */
+/**
+ * Creates the request that installs and reboots in one step.
+ * `preserve` and `force` stay false, because either one makes Talos skip its etcd check.
+ */
 const upgradeRequest = (image: string, stage: boolean, mode: RebootMode): SequenceRequest => ({
   action: "start the upgrade",
   sequence: stage ? "stageUpgrade" : "upgrade",
@@ -114,17 +127,23 @@ const upgradeRequest = (image: string, stage: boolean, mode: RebootMode): Sequen
   refusals: [
     notInstalled,
     {
-      ...{ code: Code.Unknown, text: /upgrade mutex/i, as: "node_busy" },
+      code: Code.Unknown,
+      text: /upgrade mutex/i,
+      as: "node_busy",
       message: "must wait for another control plane node that is upgrading",
       hint: "Wait until it is done.",
     },
     {
-      ...{ code: Code.Unknown, text: /installer image/i, as: "operation_refused" },
+      code: Code.Unknown,
+      text: /installer image/i,
+      as: "operation_refused",
       message: "cannot pull the image, or it isn't an installer",
       hint: "Check the image name, and that the node can reach the registry.",
     },
     {
-      ...{ code: Code.Unknown, text: /etcd/i, as: "operation_refused" },
+      code: Code.Unknown,
+      text: /etcd/i,
+      as: "operation_refused",
       message: "reports that etcd has only two members, or an unhealthy one",
       hint: "Check the members: talosctl etcd status.",
     },

@@ -22,23 +22,30 @@ export interface StartOptions extends Waiting, Pick<CallLimits, "readyMs" | "sta
 
 const reconnectMs = 200;
 
-/** Resolves once the sequence has started, or the node has gone down after the request. */
+/**
+ * Requests a sequence, such as a reboot, and follows the node's events to confirm it.
+ * Resolves once the sequence has started, or the node has gone down after the request.
+ */
 export async function startSequence(node: Node, request: SequenceRequest, options: StartOptions): Promise<void> {
   const { execute, startMs, workMs, signal } = options;
   execute.requireRole(node, request);
+
   const isStale = expiresAfter(options.readyMs);
-  const over = new AbortController();
-  const following = { execute, limitMs: workMs, signal: AbortSignal.any([signal, over.signal]) };
+  const stop = new AbortController();
+  const following = { execute, limitMs: workMs, signal: AbortSignal.any([signal, stop.signal]) };
+
   try {
     const [events, bootTime] = await Promise.all([followEvents(node, following), readBootTime(node, following)]);
     const sent = await sendRequest(node, request, { execute, signal, isStale });
-    const late = setTimeout(() => over.abort(), startMs);
+
+    const deadline = setTimeout(() => stop.abort(), startMs);
     const pending = { node, request, actor: sent.actor, bootTime, following };
-    await untilStarted(events, pending).finally(() => clearTimeout(late));
+    await untilStarted(events, pending).finally(() => clearTimeout(deadline));
+
     signal.throwIfAborted();
-    if (over.signal.aborted) throw sent.failure ?? neverStarted(node, request, startMs);
+    if (stop.signal.aborted) throw sent.failure ?? neverStarted(node, request, startMs);
   } finally {
-    over.abort();
+    stop.abort();
   }
 }
 
@@ -57,6 +64,7 @@ async function sendRequest(
     if (isStale()) throw tookTooLong(node, request);
     return request.run(...connection);
   };
+
   try {
     return { actor: await execute(node, { ...request, once: true, run }, { signal }) };
   } catch (error) {
@@ -65,9 +73,13 @@ async function sendRequest(
   }
 }
 
-/** Uses both clocks: the monotonic one stops during sleep, and the wall clock can be set back. */
+/**
+ * Returns a function that tells whether `ms` have passed.
+ * Uses both clocks: the monotonic one stops during sleep, and the wall clock can be set back.
+ */
 function expiresAfter(ms: number): () => boolean {
-  const [steady, wall] = [performance.now(), Date.now()];
+  const steady = performance.now();
+  const wall = Date.now();
   return () => Math.max(performance.now() - steady, Date.now() - wall) > ms;
 }
 
@@ -89,16 +101,24 @@ interface PendingSequence {
 
 async function untilStarted(events: AsyncIterable<NodeEvent>, pending: PendingSequence): Promise<void> {
   for await (const event of events) if (hasStarted(event, pending)) return;
+
   // The stream ended. Either the node is going down, or only the connection was lost.
-  for (let again = await followAgain(pending); again !== undefined; again = await followAgain(pending)) {
-    for await (const event of again) if (mayBeOurs(event, pending) && hasStarted(event, pending)) return;
+  for (;;) {
+    const resumed = await followAgain(pending);
+    if (resumed === undefined) return;
+    for await (const event of resumed) {
+      if (mayBeOurs(event, pending) && hasStarted(event, pending)) return;
+    }
   }
 }
 
-/** A replayed event without an actor ID may be from an earlier request. */
+/** Rules out a replayed event without an actor ID, which may be from an earlier request. */
 const mayBeOurs = (event: NodeEvent, { actor }: PendingSequence): boolean => actor === "" || event.actor !== "";
 
-/** Returns undefined if the node is down or has already rebooted. Actor IDs don't survive a reboot. */
+/**
+ * Subscribes to the events again.
+ * Returns undefined if the node is down or has already rebooted. Actor IDs don't survive a reboot.
+ */
 async function followAgain(pending: PendingSequence): Promise<AsyncIterable<NodeEvent> | undefined> {
   const { node, actor, bootTime, following } = pending;
   try {
@@ -119,8 +139,10 @@ const clockStepSeconds = 2;
 const readBootTime = (node: Node, { execute, signal }: FollowOptions): Promise<number> =>
   execute(node, { ...bootTimeCall, roles: ["os:reader", "os:operator"] }, { signal });
 
+/** Tells whether the event shows that our sequence has started. Throws if it failed, or another one blocks it. */
 function hasStarted(event: NodeEvent, { node, request, actor }: PendingSequence): boolean {
   if (event.name !== request.sequence) return false;
+
   const isOurs = actor === "" || event.actor === actor;
   // Talos reports a locked sequence without an actor ID.
   if (event.state === "locked" && (isOurs || event.actor === "")) {
@@ -135,6 +157,7 @@ function hasStarted(event: NodeEvent, { node, request, actor }: PendingSequence)
       hint: readNodeLog,
     });
   }
+
   return isOurs && event.state !== "locked";
 }
 
