@@ -37,9 +37,10 @@ const variables = ["object", "self", "status"] as const;
 const environment = new Environment({ homogeneousAggregateLiterals: false, enableOptionalTypes: true, limits });
 for (const name of variables) environment.registerVariable(name, "dyn");
 
-/** Also checks types, so that an unknown name fails before an operation starts. */
+/** Parses a CEL expression. Also checks its types, so that an unknown name fails before an operation starts. */
 export function parseExpression(text: string): ParsedExpression {
   if (text.length > maxCharacters) return { kind: "invalid", reason: `is longer than ${maxCharacters} characters` };
+
   try {
     const expression = environment.parse(text);
     const { valid, type, error } = expression.check();
@@ -48,6 +49,7 @@ export function parseExpression(text: string): ParsedExpression {
     if (nestedMacros(expression.ast) > maxNestedMacros) {
       return { kind: "invalid", reason: `has more than ${maxNestedMacros} nested macros` };
     }
+
     const paths = pathsOf(expression.ast);
     return { kind: "expression", evaluate: (object) => evaluate(expression, object, paths) };
   } catch (error) {
@@ -58,8 +60,10 @@ export function parseExpression(text: string): ParsedExpression {
 function invalid(text: string, error: unknown): ParsedExpression {
   if (!(error instanceof ParseError) && !(error instanceof CelTypeError) && !(error instanceof EvaluationError))
     throw error;
+
   const reason = lowerFirst(error.summary);
   if (error.range === undefined) return { kind: "invalid", reason };
+
   const before = text.slice(0, error.range.start).split("\n");
   return { kind: "invalid", reason, line: before.length, column: (before.at(-1) ?? "").length + 1 };
 }
@@ -75,6 +79,7 @@ function evaluate(expression: Expression, object: unknown, paths: readonly (read
     const data = toCel(object);
     const status = isRecord(data) && isRecord(data["status"]) ? data["status"] : {};
     const context = { object: data, self: data, status };
+
     const result: unknown = expression(context);
     if (result === true) return { kind: "true" };
     if (result === false)
@@ -100,7 +105,7 @@ function describeFailure(error: unknown): string {
   return quotesNoValue.has(error.code) ? lowerFirst(error.summary) : error.code.replaceAll("_", " ");
 }
 
-/** CEL has a separate integer type. JSON doesn't. */
+/** Converts whole numbers to bigint, recursively. CEL has a separate integer type, and JSON doesn't. */
 function toCel(value: unknown): unknown {
   if (typeof value === "number") return Number.isSafeInteger(value) ? BigInt(value) : value;
   if (Array.isArray(value)) return value.map(toCel);
@@ -132,23 +137,27 @@ function describeList(list: readonly unknown[]): string {
     if (!isRecord(item) || typeof item["type"] !== "string" || typeof item["status"] !== "string") return [];
     return [`${item["type"]}=${item["status"]}`];
   });
+
   if (conditions.length === 0 || conditions.length < list.length) return `a list of ${list.length}`;
   return describeValue(conditions.join(", "));
 }
 
-/** The field paths that the expression reads. */
+/** Lists the field paths that the expression reads, each once. */
 function pathsOf(node: ASTNode): readonly (readonly string[])[] {
   const path = pathOf(node);
-  const paths = path === undefined ? childNodes(node.args).flatMap(pathsOf) : path.length > 1 ? [path] : [];
-  const known = new Set<string>();
-  return paths.filter((one) => !known.has(one.join(".")) && known.add(one.join(".")));
+  if (path !== undefined) return path.length > 1 ? [path] : [];
+
+  const paths = childNodes(node.args).flatMap(pathsOf);
+  const byText = new Map(paths.map((steps) => [steps.join("."), steps]));
+  return [...byText.values()];
 }
 
 function pathOf(node: ASTNode): readonly string[] | undefined {
   if (node.op === "id") return variables.some((name) => name === node.args) ? [node.args] : undefined;
   if (node.op !== "." && node.op !== ".?") return undefined;
-  const [of, field] = node.args;
-  const path = pathOf(of);
+
+  const [parent, field] = node.args;
+  const path = pathOf(parent);
   return path && [...path, field];
 }
 

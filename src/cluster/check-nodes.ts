@@ -16,13 +16,14 @@ export function checkNodes(
 
 function checkSelector(
   placed: PlacedSelector,
-  ofCommand: string | undefined,
+  commandCluster: string | undefined,
   clusters: readonly KnownCluster[],
 ): CommandProblem | undefined {
   const { selector, offset, length } = placed;
   const slash = selector.indexOf("/");
-  const clusterName = slash === -1 ? ofCommand : selector.slice(0, slash);
+  const clusterName = slash === -1 ? commandCluster : selector.slice(0, slash);
   const candidates = clusterName === undefined ? clusters : clusters.filter(({ name }) => name === clusterName);
+
   if (candidates.length === 0) {
     const at = slash === -1 ? { offset, length } : { offset, length: slash };
     return {
@@ -33,6 +34,7 @@ function checkSelector(
     };
   }
   if (candidates.some((cluster) => hasNodes(cluster, [selector]))) return undefined;
+
   const names = candidates.flatMap(({ nodes }) => nodes);
   const start = slash + 1;
   const suggestion = suggest(selector.slice(start), names, ["all", "controlplane", "workers"]);
@@ -43,6 +45,7 @@ function checkSelector(
 function suggest(text: string, known: readonly { readonly name: string }[], groups: readonly string[] = []) {
   const nearest = nearestName(text, [...known.map(({ name }) => name), ...groups]);
   if (nearest !== undefined) return { nearest };
+
   const names = known.slice(0, 10).map(({ name }) => name);
   const more = known.length > names.length ? ` and ${known.length - names.length} more` : "";
   return { hint: `There are ${names.join(", ")}${more}.` };

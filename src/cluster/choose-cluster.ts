@@ -3,12 +3,9 @@ import { UserError } from "../shared/errors.ts";
 import { nearestName } from "../shared/nearest-name.ts";
 import type { Cluster, Settings } from "./cluster.ts";
 
-/** Uses the given name, the prefix of a `<cluster>/<node>` selector, or the only cluster. */
-export function chooseCluster(
-  settings: Settings,
-  request: { readonly name?: string; readonly selectors?: readonly string[] },
-): Cluster {
-  const [named, other] = namesIn(request);
+/** Chooses one cluster: by the given name, by the prefix of a `<cluster>/<node>` selector, or the only one. */
+export function chooseCluster(settings: Settings, choice: ClusterChoice): Cluster {
+  const [named, other] = namesIn(choice);
   if (other !== undefined) {
     throw new UserError(`Cannot work on two clusters at once: ${named} and ${other}`, {
       code: "cluster_unknown",
@@ -16,6 +13,7 @@ export function chooseCluster(
     });
   }
   if (named !== undefined) return findCluster(settings, named);
+
   const [only, another] = settings.clusters;
   if (only !== undefined && another === undefined) return only;
   throw new UserError(`Cannot choose a cluster: ${settings.path} has ${settings.clusters.length}`, {
@@ -24,17 +22,24 @@ export function chooseCluster(
   });
 }
 
-function namesIn(request: { readonly name?: string; readonly selectors?: readonly string[] }): readonly string[] {
-  const prefixes = (request.selectors ?? [])
+interface ClusterChoice {
+  readonly name?: string | undefined;
+  readonly selectors?: readonly string[];
+}
+
+function namesIn({ name, selectors = [] }: ClusterChoice): readonly string[] {
+  const prefixes = selectors
     .flatMap((selector) => selector.split(","))
     .filter((selector) => selector.includes("/"))
     .map((selector) => selector.slice(0, selector.indexOf("/")));
-  return [...new Set([...(request.name === undefined ? [] : [request.name]), ...prefixes])];
+  const names = name === undefined ? prefixes : [name, ...prefixes];
+  return [...new Set(names)];
 }
 
 function findCluster(settings: Settings, name: string): Cluster {
   const found = settings.clusters.find((cluster) => cluster.name === name);
   if (found !== undefined) return found;
+
   const nearest = nearestName(
     name,
     settings.clusters.map((cluster) => cluster.name),
@@ -49,16 +54,20 @@ function listNames(settings: Settings): string {
   return settings.clusters.map((cluster) => cluster.name).join(", ");
 }
 
-/** A read-only command can cover every cluster with a matching node. If none has one, each reports that. */
+/**
+ * Chooses the clusters of a read-only command: the named one, or every cluster with a matching node. If none has one,
+ * it returns all, and each reports that.
+ */
 export function chooseClusters(
   settings: Settings,
   { name, selectors }: { readonly name?: string; readonly selectors: readonly string[] },
 ): readonly Cluster[] {
   if (name !== undefined || selectors.some((selector) => selector.includes("/"))) {
-    return [chooseCluster(settings, { ...(name !== undefined && { name }), selectors })];
+    return [chooseCluster(settings, { name, selectors })];
   }
-  const fitting = settings.clusters.filter((cluster) => hasNodes(cluster, selectors));
-  return fitting.length > 0 ? fitting : settings.clusters;
+
+  const matching = settings.clusters.filter((cluster) => hasNodes(cluster, selectors));
+  return matching.length > 0 ? matching : settings.clusters;
 }
 
 export interface KnownCluster {
@@ -66,6 +75,7 @@ export interface KnownCluster {
   readonly nodes: readonly Selectable[];
 }
 
+/** Checks whether the selectors are valid for the cluster and match at least one node. */
 export function hasNodes({ name, nodes }: KnownCluster, selectors: readonly string[]): boolean {
   try {
     return selectNodes(name, nodes, selectors).length > 0;

@@ -199,7 +199,7 @@ export interface Approvals {
   readonly destroy: "environment" | "comment" | "cli";
 }
 
-/** It follows merges, and resumes a sync in the next window. */
+/** Checks whether the cluster needs the workflow that follows merges and resumes a sync in the next window. */
 export function usesSyncWorkflow({ onMerge, windows }: Cluster): boolean {
   return onMerge !== "plan" || windows.length > 0;
 }

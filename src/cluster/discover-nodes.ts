@@ -17,9 +17,12 @@ export async function discoverNodes(
   options: { readonly signal?: AbortSignal } = {},
 ): Promise<DiscoveredNodes> {
   if (config.topf !== undefined) {
-    const nodes = await (await import("./read-topf-nodes.ts")).readTopfNodes(config.topf, files, options);
-    return nodes instanceof UserError ? { nodes: [], ambiguous: [], problem: nodes } : { nodes, ambiguous: [] };
+    const { readTopfNodes } = await import("./read-topf-nodes.ts");
+    const nodes = await readTopfNodes(config.topf, files, options);
+    if (nodes instanceof UserError) return { nodes: [], ambiguous: [], problem: nodes };
+    return { nodes, ambiguous: [] };
   }
+
   const found = new Map<string, { entry: NodeEntry; path: string; layer: PatchLayer }>();
   const ambiguous = new Map<string, Set<string>>();
   for (const layer of config.patches.filter((patch) => patch.path.includes("{node}"))) {
@@ -34,29 +37,34 @@ export async function discoverNodes(
       if (before === undefined || before.entry.role === undefined) found.set(entry.name, { entry, path, layer });
     }
   }
+
   return {
     nodes: [...found.values()].map(({ entry }) => entry).sort((a, b) => compareNames(a.name, b.name)),
     ambiguous: [...ambiguous].map(([name, paths]) => ({ name, paths: [...paths] })),
   };
 }
 
-/** The deepest folder before the first placeholder. */
+/** Returns the deepest folder before the first placeholder. */
 function fixedFolder(path: string): string {
   const fixed = path.slice(0, path.indexOf("{"));
   return fixed.slice(0, Math.max(0, fixed.lastIndexOf("/")));
 }
 
+/** Builds a function that finds the node of a file. Shared files and schematics belong to no node. */
 function pathMatcher(path: string, config: ConfigSources): (path: string) => NodeEntry | undefined {
   const pattern = pathPattern(path, config);
-  const shared = [config.base, ...config.patches.map((patch) => patch.path)].filter((one) => !one.includes("{node}"));
-  const others = [...shared, config.schematic ?? ""].map((one) => pathPattern(one, config));
+  const shared = [config.base, ...config.patches.map((patch) => patch.path)].filter((file) => !file.includes("{node}"));
+  const others = [...shared, config.schematic ?? ""].map((file) => pathPattern(file, config));
+
   return (candidate) => {
     const groups = pattern.exec(candidate)?.groups;
     const name = groups?.["node"];
     if (name === undefined || others.some((other) => other.test(candidate))) return undefined;
     if (/(^|[._-])schematic($|[._-])/.test(name)) return undefined;
+
     const role = roleNamed(groups?.["role"], config);
-    return { name, ...(role !== undefined && { role }), variables: {} };
+    if (role === undefined) return { name, variables: {} };
+    return { name, role, variables: {} };
   };
 }
 
@@ -66,6 +74,7 @@ function pathPattern(path: string, config: ConfigSources): RegExp {
     ["{node}", "[A-Za-z0-9][A-Za-z0-9._-]*"],
     ["{role}", roles],
   ]);
+
   const source = path.split(/(\{node\}|\{role\})/).map((part, index, parts) => {
     if (!groups.has(part)) return escapeRegExp(part);
     const name = part.slice(1, -1);
@@ -105,7 +114,7 @@ export function compareNames(a: string, b: string): number {
 
 export type NodeSources = ConfigSources & { readonly fileName: string };
 
-/** The cluster's `config` with one node's own settings applied. */
+/** Returns the cluster's `config` with one node's overrides applied. */
 export function nodeSources({ config, nodes }: Cluster, name: string): NodeSources {
   const entry = nodes.find((node) => node.name === name);
   return {
@@ -116,6 +125,7 @@ export function nodeSources({ config, nodes }: Cluster, name: string): NodeSourc
   };
 }
 
+/** Fills in `{node}` and `{role}` in a path. */
 export function layerPath(
   path: string,
   node: { readonly name: string; readonly role: Role },

@@ -5,7 +5,7 @@ import type { RawCluster } from "./settings-schema.ts";
 
 type RawRule = NonNullable<RawCluster["permissions"]>[number];
 
-/** The first permission rule that allows everyone, or that no command reaches. */
+/** Finds the first permission rule that allows everyone, or that no command reaches. */
 export function findWrongRule(rules: readonly RawRule[]) {
   const reached = reachedRules(rules);
   for (const [index, rule] of rules.entries()) {
@@ -24,9 +24,9 @@ export function findWrongRule(rules: readonly RawRule[]) {
 }
 
 function reachedRules(rules: readonly RawRule[]): ReadonlySet<number> {
-  const asked = commandTable.filter(isRuled);
+  const commands = commandTable.filter(isRuled);
   return new Set(
-    asked.flatMap((command) => {
+    commands.flatMap((command) => {
       const isForNodes = command.args.some(({ kind }) => kind === "node" || kind === "nodes");
       const roles = rolesToCheck(command.name, isForNodes ? ["controlplane", "worker"] : []);
       return roles.map((role) => rules.findIndex((rule) => ruleMatches(rule, command, role)));

@@ -3,6 +3,7 @@ import type { RawCluster, RawSettings } from "./settings-schema.ts";
 
 const seconds = (text: string | undefined, fallback: number) => durationSeconds(text ?? "") ?? fallback;
 
+/** Applies the defaults of `operations`, and converts its durations to seconds. */
 export function toOperations(raw: RawCluster["operations"]): OperationSettings {
   return {
     lockNamespace: raw?.lockNamespace ?? "talos-chatops",
@@ -17,11 +18,16 @@ export function toOperations(raw: RawCluster["operations"]): OperationSettings {
   };
 }
 
+/** Applies the defaults of `bot`. */
 export function toBot({ appId, workflow, expires }: NonNullable<RawSettings["bot"]>): BotSettings {
   return { appId, workflow: workflow ?? "talos-chatops.yaml", expiresSeconds: seconds(expires, 24 * 3600) };
 }
 
-/** By default, destructive commands need the admin role. All others need write. */
+/**
+ * Returns the permission rules, or the default ones.
+ *
+ * By default, destructive commands need the admin role. All others need write.
+ */
 export function toPermissions(raw: RawCluster["permissions"]): readonly PermissionRule[] {
   return raw ?? [{ commands: ["destroy"], role: "admin" }, { role: "write" }];
 }
@@ -31,6 +37,7 @@ const unitSeconds = { ms: 0.001, s: 1, m: 60, h: 3600 } as const;
 /** Parses a Go duration such as `90s` or `1h30m`. */
 export function durationSeconds(text: string): number | undefined {
   if (!/^(\d+(\.\d+)?(ms|s|m|h))+$/.test(text)) return undefined;
+
   let seconds = 0;
   for (const [, amount, unit] of text.matchAll(/(\d+(?:\.\d+)?)(ms|s|m|h)/g)) {
     seconds += Number(amount) * unitSeconds[unit as keyof typeof unitSeconds]; // The pattern allows only these units.

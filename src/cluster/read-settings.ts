@@ -22,7 +22,11 @@ export interface ReadSettingsOptions {
   readonly signal?: AbortSignal;
 }
 
-/** `files` must be a trusted revision. An error has the line and column of the first problem. */
+/**
+ * Reads and validates the settings file, applies defaults, and discovers unlisted nodes.
+ *
+ * `files` must be a trusted revision. An error has the line and column of the first problem.
+ */
 export async function readSettings(files: RepositoryFiles, options: ReadSettingsOptions = {}): Promise<Settings> {
   const path = options.path ?? defaultSettingsPath;
   const text = await files.read(path, options);
@@ -33,20 +37,25 @@ export async function readSettings(files: RepositoryFiles, options: ReadSettings
       location: { file: path },
     });
   }
+
   const source = parse(path, text);
   const raw = validate(source);
+
   const clusters: Cluster[] = [];
   for (const [name, cluster] of Object.entries(raw.clusters)) {
     clusters.push(await completeCluster(source, name, cluster, files, options));
   }
   if (clusters.length === 0) throw settingsError(source, { path: ["clusters"], message: "names no cluster" });
-  return { path, clusters, ...(raw.bot && { bot: toBot(raw.bot) }) };
+
+  if (raw.bot === undefined) return { path, clusters };
+  return { path, clusters, bot: toBot(raw.bot) };
 }
 
 function parse(path: string, text: string): SettingsDocument {
   if (text.length > maxCharacters) {
     throw unreadable(path, `it is longer than ${maxCharacters} characters`);
   }
+
   const lines = new LineCounter();
   let document: SettingsDocument["document"];
   try {
@@ -55,21 +64,25 @@ function parse(path: string, text: string): SettingsDocument {
     if (error instanceof RangeError) throw unreadable(path, "its values are nested too deep");
     throw error;
   }
+
   const [problem] = document.errors;
   if (problem !== undefined) {
     const { line, col } = lines.linePos(problem.pos[0]);
     throw unreadable(path, firstLine(problem.message), { line, column: col });
   }
+
   clearPlaceholders(document);
   return { path, document, lines };
 }
 
-/** `NAME: "" # TODO` has no value yet, just like `NAME:`. */
+/** Sets placeholders to null: `NAME: "" # TODO` has no value yet, just like `NAME:`. */
 function clearPlaceholders(document: SettingsDocument["document"]): void {
   visit(document, {
     Scalar(_, scalar, ancestors) {
       if (scalar.value !== "" || !/\bTODO\b/i.test(scalar.comment ?? "")) return;
-      if (/^(variables|definitions)$/.test(String(ancestors.filter(isPair).at(-2)?.key))) scalar.value = null;
+
+      const section = String(ancestors.filter(isPair).at(-2)?.key);
+      if (section === "variables" || section === "definitions") scalar.value = null;
     },
   });
 }
@@ -110,24 +123,30 @@ async function completeCluster(
   options: ReadSettingsOptions,
 ): Promise<Cluster> {
   const config = toSources(source, ["clusters", name, "config"], raw.config);
+
   const wrongRule = findWrongRule(raw.permissions ?? []);
   if (wrongRule !== undefined) {
     const { index, message, hint } = wrongRule;
     throw settingsError(source, { path: ["clusters", name, "permissions", index], message, hint });
   }
+
   const { nodesFrom = files } = options;
   const nodes =
     raw.nodes === undefined ? await findNodes(source, name, config, nodesFrom, options) : listNodes(raw.nodes);
   if (nodes.length === 0) throw settingsError(source, { path: ["clusters", name, "nodes"], message: "names no node" });
+
+  let defaultBranchNodes = nodes;
+  if (raw.nodes === undefined && nodesFrom !== files) {
+    defaultBranchNodes = (await discoverNodes(config, files, options)).nodes;
+  }
+
   return {
     name,
     ...raw,
     config,
     nodes,
-    defaultBranchNodes:
-      raw.nodes !== undefined || nodesFrom === files ? nodes : (await discoverNodes(config, files, options)).nodes,
+    defaultBranchNodes,
     findsNodes: raw.nodes === undefined,
-    ...(raw.maintenanceAddresses && { maintenanceAddresses: raw.maintenanceAddresses }),
     factory: (raw.factory ?? "https://factory.talos.dev").replace(/\/+$/, ""),
     secrets: toSecrets(raw.secrets ?? {}),
     checks: await toChecks(source, name, raw.checks),
@@ -136,7 +155,6 @@ async function completeCluster(
     permissions: toPermissions(raw.permissions),
     snapshots: { recipients: [], beforeControlPlanes: true, ...raw.snapshots },
     operations: toOperations(raw.operations),
-    ...(raw.acceptDowntime && { acceptDowntime: true }),
     windows: raw.windows ?? [],
   };
 }
@@ -152,15 +170,29 @@ function toSources(source: SettingsDocument, path: readonly string[], raw: RawCl
       hint: "Set base, topf or generate.",
     });
   }
-  const isUnused = (key: string) =>
-    topf ? !settingsWithTopf.includes(key) : key === "secretsBundle" || (key === "base" && generate);
-  const unused = Object.keys(raw).find(isUnused);
+
+  const layout = layoutOf(raw);
+  const unused = Object.keys(raw).find((key) => !isUsedBy(layout, key));
   if (unused !== undefined) {
-    const message = `can't be used together with ${topf ? "topf" : generate ? "generate" : "base"}`;
+    const message = `can't be used together with ${layout}`;
     throw settingsError(source, { path: [...path, unused], message, atKey: true });
   }
+
   const roleNames = { controlplane: "controlplane", worker: "worker", ...raw.roleNames };
   return { variables: {}, definitions: {}, ...raw, base, roleNames, patches: patches.map(toLayer) };
+}
+
+type Layout = "topf" | "generate" | "base";
+
+function layoutOf({ topf, generate }: RawCluster["config"]): Layout {
+  if (topf) return "topf";
+  return generate ? "generate" : "base";
+}
+
+function isUsedBy(layout: Layout, key: string): boolean {
+  if (layout === "topf") return settingsWithTopf.includes(key);
+  if (key === "base") return layout === "base";
+  return key !== "secretsBundle";
 }
 
 function toLayer(path: string): PatchLayer {
@@ -188,6 +220,7 @@ async function findNodes(
       atKey: true,
     });
   }
+
   const { nodes, ambiguous, problem } = await discoverNodes(config, files, options);
   if (problem !== undefined) throw problem;
   const [twice] = ambiguous;
@@ -195,6 +228,7 @@ async function findNodes(
     const message = `finds node ${twice.name} twice: ${twice.paths.join(", ")}`;
     throw settingsError(source, { path: place, message, hint: "Remove one of the files, or list the nodes." });
   }
+
   if (nodes.length === 0) {
     throw settingsError(source, { path: place, message: `finds no node: no file matches ${patterns.join(" or ")}` });
   }
@@ -202,11 +236,9 @@ async function findNodes(
 }
 
 function toSecrets({ akeyless, ...others }: NonNullable<RawCluster["secrets"]>): Cluster["secrets"] {
-  return {
-    commands: {},
-    ...others,
-    ...(akeyless && { akeyless: { gateway: "https://api.akeyless.io", ...akeyless } }),
-  };
+  const secrets = { commands: {}, ...others };
+  if (akeyless === undefined) return secrets;
+  return { ...secrets, akeyless: { gateway: "https://api.akeyless.io", ...akeyless } };
 }
 
 type RawCheck = NonNullable<RawCluster["checks"]>[number];
@@ -225,11 +257,11 @@ async function toChecks(
       const message = "can't be used together with name";
       throw settingsError(source, { path: [...path, "labelSelector"], message, atKey: true });
     }
+
     const parsed = parseExpression(check.expr);
     if (parsed.kind === "invalid") {
       const { reason, line, column } = parsed;
-      const place =
-        column === undefined ? "" : ` (${line === 1 ? "" : `line ${line}, `}column ${column} of the expression)`;
+      const place = describePosition(line, column);
       const hint = "Write CEL that uses object, self or status, such as status.ceph.health in ['HEALTH_OK']";
       throw settingsError(source, {
         path: [...path, "expr"],
@@ -239,4 +271,10 @@ async function toChecks(
     }
     return check;
   });
+}
+
+function describePosition(line: number | undefined, column: number | undefined): string {
+  if (column === undefined) return "";
+  if (line === 1) return ` (column ${column} of the expression)`;
+  return ` (line ${line}, column ${column} of the expression)`;
 }

@@ -28,7 +28,7 @@ const schema = z.object(
   "must be a map",
 );
 
-/** The nodes in a topf.yaml, or why they can't be read. */
+/** Reads the nodes in a topf.yaml. If the file is missing or invalid, it returns the error instead of throwing it. */
 export async function readTopfNodes(
   file: string,
   files: RepositoryFiles,
@@ -42,26 +42,32 @@ export async function readTopfNodes(
       hint: "Fix the file. See docs/guides/topf.md.",
       location: { file, line: lineCounter.linePos(offset).line },
     });
+
   if (text === undefined)
     return new UserError(`Cannot find ${file}`, { code: "file_missing", hint: "Check config.topf in the settings." });
+
   // SOPS turns a comment in a list into an item.
   const source = text.replace(/^ *- ENC\[.*,type:comment\]$/gm, "");
   const document = parseDocument(source, { lineCounter, merge: true, uniqueKeys: false, logLevel: "silent" });
   if (document.errors[0]) return invalid("it isn't valid YAML", document.errors[0].pos[0]);
+
   const offsetOf = (path: readonly PropertyKey[]) =>
-    [path, path.slice(0, -1)].map((one) => document.getIn(one, true)).find(isNode)?.range?.[0];
+    [path, path.slice(0, -1)].map((steps) => document.getIn(steps, true)).find(isNode)?.range?.[0];
+
   let data: unknown;
   try {
     data = document.toJS({ maxAliasCount: 1000 });
   } catch {
     return invalid("an alias can't be resolved");
   }
+
   const result = z.safeParse(schema, data);
   const [issue] = result.error?.issues ?? [];
   if (issue) return invalid(`${issue.path.join(".") || "it"} ${issue.message}`, offsetOf(issue.path));
+
   const nodes = result.data?.nodes.map(toEntry) ?? [];
-  const twice = nodes.findIndex(({ name }, index) => nodes.findIndex((other) => other.name === name) < index);
-  return twice < 0 ? nodes : invalid("two nodes have the same host", offsetOf(["nodes", twice]));
+  const duplicate = nodes.findIndex(({ name }, index) => nodes.findIndex((other) => other.name === name) < index);
+  return duplicate < 0 ? nodes : invalid("two nodes have the same host", offsetOf(["nodes", duplicate]));
 }
 
 function toEntry({ host, role, ip }: z.infer<typeof nodeSchema>): NodeEntry {

@@ -14,6 +14,7 @@ export interface ListOptions {
   readonly links?: boolean;
 }
 
+/** Wraps `files` so that every read stores its path and text in `used`. */
 export function recordReads(files: RepositoryFiles, used: Map<string, string | undefined>): RepositoryFiles {
   return {
     ...files,

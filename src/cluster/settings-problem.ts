@@ -29,11 +29,12 @@ export function settingsProblem(source: SettingsDocument, issues: readonly Issue
   const problems = [...issues].sort((a, b) => rank(a) - rank(b)).flatMap((issue) => describe(source, issue));
   const [first, ...others] = problems;
   if (first === undefined) throw new Error("a refused settings file must have an issue");
+
   const more = others.length === 0 ? "" : ` (and ${others.length} more)`;
   return settingsError(source, { ...first, message: `${first.message}${more}` });
 }
 
-/** An error about the settings at a path; `message` continues "Cannot use FILE: PATH". */
+/** Builds an error about the settings at a path; `message` continues "Cannot use FILE: PATH". */
 export function settingsError(source: SettingsDocument, problem: Problem): UserError {
   const place = problem.path.length === 0 ? "" : `${formatSettingsPath(problem.path)} `;
   return new UserError(`Cannot use ${source.path}: ${place}${problem.message}`, {
@@ -64,7 +65,7 @@ function wrongChoice(source: SettingsDocument, { path, values }: z.core.$ZodIssu
   return { path, message: `must be one of ${choices.join(", ")}`, hint: nearest && `Did you mean ${nearest}?` };
 }
 
-/** "Invalid input" is zod's default message. */
+/** Returns the issue's message, unless it is zod's default. */
 function messageOf(issue: Issue | undefined): string | undefined {
   return issue === undefined || issue.message === "Invalid input" ? undefined : issue.message;
 }
@@ -87,13 +88,11 @@ const typeNames: Readonly<Record<string, string>> = {
 function wrongType(source: SettingsDocument, issue: z.core.$ZodIssueInvalidType): Problem {
   const value = source.document.getIn([...issue.path]);
   if (value === undefined) return { path: issue.path, message: "is missing" };
+
   const message = `must be ${typeNames[issue.expected] ?? issue.expected}`;
-  const isPlain = issue.expected === "string" && ["boolean", "number"].includes(typeof value);
-  return {
-    path: issue.path,
-    message,
-    ...(isPlain && { hint: `Write it in quotes: ${JSON.stringify(String(value))}.` }),
-  };
+  const needsQuotes = issue.expected === "string" && ["boolean", "number"].includes(typeof value);
+  const hint = needsQuotes ? `Write it in quotes: ${JSON.stringify(String(value))}.` : undefined;
+  return { path: issue.path, message, hint };
 }
 
 /** zod's base type doesn't declare the fields of its subclasses. */
@@ -105,6 +104,7 @@ type Definition = z.core.$ZodTypeDef &
 function knownKeys(path: SettingsPath, schema: z.core.$ZodType = settingsSchema): readonly string[] {
   const { innerType, shape = {}, valueType, element }: Definition = schema._zod.def;
   if (innerType) return knownKeys(path, innerType);
+
   const [step, ...rest] = path;
   if (step === undefined) return Object.keys(shape);
   const child = shape[step] ?? valueType ?? element;
@@ -118,11 +118,12 @@ function locate(source: SettingsDocument, path: SettingsPath, atKey: boolean): S
   return { file: source.path, line, column: col };
 }
 
-/** The position of the value, or else of the nearest key. */
+/** Finds the position of the value, or else of the nearest key. */
 function offsetOf(document: Document.Parsed, path: SettingsPath, atKey: boolean): number | undefined {
   const keys = path.filter((step) => typeof step !== "symbol");
   const value = document.getIn(keys, true) as Node | undefined;
   if (!atKey && isScalar(value) && value.range) return value.range[0];
+
   for (let length = keys.length; length > 0; length--) {
     const range = keyAt(document, keys.slice(0, length))?.range;
     if (range) return range[0];
@@ -134,13 +135,14 @@ function keyAt(document: Document.Parsed, path: readonly (string | number)[]): N
   const parent = path.length === 1 ? document.contents : document.getIn(path.slice(0, -1), true);
   const last = path.at(-1);
   if (!isMap(parent)) return document.getIn(path, true) as Node | undefined;
+
   const pair: Pair | undefined = parent.items.find(
     (item) => isPair(item) && isScalar(item.key) && item.key.value === last,
   );
   return pair?.key as Node | undefined;
 }
 
-/** `clusters.main.config.patches[0]` */
+/** Formats a path like `clusters.main.config.patches[0]`. */
 function formatSettingsPath(path: SettingsPath): string {
   return path.reduce<string>((text, step) => {
     if (typeof step === "number") return `${text}[${step}]`;

@@ -21,7 +21,7 @@ const name = matching(namePattern, nameRule);
 
 const reserved = new Set(["all", "controlplane", "workers"]);
 
-/** These words select nodes, so no node can have them as its name. */
+/** Appends `-node` to a name that is reserved as a selector, such as `all`. */
 export const usableName = (text: string): string => (reserved.has(text) ? `${text}-node` : text);
 
 const nodeName = name.check(

@@ -22,17 +22,18 @@ export interface WindowOpening {
 const minuteMs = 60_000;
 const dayMinutes = 24 * 60;
 
-/** Without windows, it is always true. */
+/** Checks whether a window is open at `now` (Unix milliseconds). Without windows, it is always true. */
 export function isWindowOpen(windows: readonly MaintenanceWindow[], now: number): boolean {
   return windows.length === 0 || windows.some((window) => contains(window, wallClock(now, window.timezone)));
 }
 
-/** Undefined while a window is open. */
+/** Finds the next opening of a window. Returns undefined while one is open, or if there are none. */
 export function nextWindow(windows: readonly MaintenanceWindow[], now: number): WindowOpening | undefined {
   if (isWindowOpen(windows, now)) return undefined;
   return windows.map((window) => nextOpening(window, now)).sort((a, b) => a.opensAt - b.opensAt)[0];
 }
 
+/** Checks whether the runtime knows a time zone, such as `Europe/Berlin`. */
 export function isTimezone(name: string): boolean {
   try {
     formatFor(name);
@@ -42,7 +43,11 @@ export function isTimezone(name: string): boolean {
   }
 }
 
-/** A window opens at its time, or when the clock jumps into it. Clocks jump only on UTC's half hours. */
+/**
+ * Steps forward in time until the window is open.
+ *
+ * A window opens at its time, or when the clock jumps into it. Clocks jump only on UTC's half hours.
+ */
 function nextOpening(window: MaintenanceWindow, now: number): WindowOpening {
   for (let minute = Math.floor(now / minuteMs); ; ) {
     const clock = wallClock(minute * minuteMs, window.timezone);
@@ -53,10 +58,11 @@ function nextOpening(window: MaintenanceWindow, now: number): WindowOpening {
 
 function contains({ days = weekdays, from, to }: MaintenanceWindow, { day, time }: WallClock): boolean {
   const openedOn = weekdays.at(time >= from ? day : day - 1);
-  return days.some((one) => one === openedOn) && minutesUntil(from, time) % dayMinutes < minutesUntil(from, to);
+  const minutesSinceOpening = minutesUntil(from, time) % dayMinutes;
+  return days.some((weekday) => weekday === openedOn) && minutesSinceOpening < minutesUntil(from, to);
 }
 
-/** Between one minute and a whole day. */
+/** Counts the minutes from one time of day to the next. Equal times are a whole day apart. */
 function minutesUntil(from: string, to: string): number {
   const minutesOf = (time: string) => Number(time.slice(0, 2)) * 60 + Number(time.slice(3));
   return (minutesOf(to) - minutesOf(from) + dayMinutes) % dayMinutes || dayMinutes;
