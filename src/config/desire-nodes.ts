@@ -19,7 +19,7 @@ export interface DesireOptions {
   readonly onRendered?: (node: string) => void;
 }
 
-/** Keeps the order of the nodes. Secret references stay unresolved. */
+/** Renders the config of each node, and keeps their order. Secret references stay unresolved. */
 export async function desireNodes(
   cluster: Cluster,
   nodes: readonly IdentifiedNode[],
@@ -38,22 +38,28 @@ export async function desireNodes(
       throw error;
     }
   };
+
   return pMap(nodes, desire, { concurrency: options.concurrency, signal: context.signal });
 }
 
-/** Looks up each reference once. A missing secret fails only the nodes that use it. */
+/**
+ * Resolves the secrets in the rendered configs.
+ *
+ * Looks up each reference once. A missing secret fails only the nodes that use it.
+ */
 export async function resolveDesired(
   built: readonly Desired[],
   stores: readonly SecretStore[],
   signal: AbortSignal,
 ): Promise<readonly Desired[]> {
-  const configs = built.flatMap((one) => (one.kind === "built" ? [one.desired.config] : []));
+  const configs = built.flatMap((node) => (node.kind === "built" ? [node.desired.config] : []));
   const results = (await resolveSecrets(configs, { stores, signal })).values();
-  return built.map((one): Desired => {
-    if (one.kind === "failed") return one;
+
+  return built.map((node): Desired => {
+    if (node.kind === "failed") return node;
     const result = results.next().value;
     if (result === undefined) throw new Error("a configuration was lost while resolving secrets");
-    if (result.kind === "failed") return { kind: "failed", name: one.name, error: result.error };
-    return { ...one, desired: { ...one.desired, config: result.config } };
+    if (result.kind === "failed") return { kind: "failed", name: node.name, error: result.error };
+    return { ...node, desired: { ...node.desired, config: result.config } };
   });
 }

@@ -10,19 +10,24 @@ export type AddressFinding =
  * Finds a static address in the node's own patches, within the kubelet's `validSubnets`.
  * Prefers the link with the default route, then the one with the VIP, then one with DHCP.
  */
-export function findAddress(own: readonly ConfigNode[], shared: readonly ConfigNode[]): AddressFinding {
-  const subnets = [...own, ...shared].flatMap((document) => textsAt(document, "machine.kubelet.nodeIP.validSubnets"));
-  const ownAddresses = new Set(readLinks(own).flatMap((link) => link.addresses));
-  const links = readLinks([...shared, ...own]);
+export function findAddress(nodeDocuments: readonly ConfigNode[], shared: readonly ConfigNode[]): AddressFinding {
+  const subnets = [...nodeDocuments, ...shared].flatMap((document) =>
+    textsAt(document, "machine.kubelet.nodeIP.validSubnets"),
+  );
+  const nodeAddresses = new Set(readLinks(nodeDocuments).flatMap((link) => link.addresses));
+  const links = readLinks([...shared, ...nodeDocuments]);
   const usable = (link: Link) =>
-    link.addresses.filter((address) => ownAddresses.has(address) && isInSubnets(withoutLength(address), subnets));
+    link.addresses.filter((address) => nodeAddresses.has(address) && isInSubnets(withoutLength(address), subnets));
+
   for (const claim of claims) {
     const claiming = links.filter(claim);
     const [address] = claiming.flatMap(usable);
     if (address !== undefined) return { kind: "found", address: withoutLength(address) };
   }
+
   const rest = links.flatMap(usable).map(withoutLength);
   if (rest.length > 1) return { kind: "ambiguous", addresses: rest };
+
   const isReachedOtherwise = subnets.length === 0 && links.some((link) => claims.some((claim) => claim(link)));
   const [only] = rest;
   return only === undefined || isReachedOtherwise ? { kind: "none" } : { kind: "found", address: only };
@@ -34,7 +39,11 @@ const claims: readonly ((link: Link) => boolean)[] = [
   (link) => link.usesDhcp,
 ];
 
-/** A subnet that starts with `!` is excluded. If none is included, all other addresses match. */
+/**
+ * Checks an address against the kubelet's `validSubnets`.
+ *
+ * A subnet that starts with `!` is excluded. If none is included, all other addresses match.
+ */
 function isInSubnets(address: string, subnets: readonly string[]): boolean {
   const excluded = subnets.filter((subnet) => subnet.startsWith("!")).map((subnet) => subnet.slice(1));
   const included = subnets.filter((subnet) => !subnet.startsWith("!"));
@@ -104,12 +113,13 @@ function readTypedDocument(document: ConfigNode): readonly Link[] {
   if (kind === "DHCPv4Config" || kind === "DHCPv6Config") return [{ ...empty, name, usesDhcp: true }];
   if (kind === "Layer2VIPConfig") return [{ ...empty, name: textAt(document, "link") ?? "", hasVip: true }];
   if (!linkKinds.has(kind)) return [];
+
   const addresses = itemsAt(document, "addresses").flatMap((entry) => textAt(entry, "address") ?? []);
   const hasDefaultRoute = itemsAt(document, "routes").some((route) => isDefaultRoute(route, "destination"));
   return [{ ...empty, name, addresses, hasDefaultRoute }];
 }
 
-/** Routes in other tables don't carry the node's own traffic. */
+/** Checks for a default route in the main table. Routes in other tables don't carry the node's own traffic. */
 function isDefaultRoute(route: ConfigNode, target: string): boolean {
   const destination = textAt(route, target) ?? "";
   const table = textAt(route, "table") ?? "main";

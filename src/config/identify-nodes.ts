@@ -17,8 +17,10 @@ export type IdentifiedNode = Node | { readonly name: string; readonly error: Use
 /** Files may come from the GitHub API, which has rate limits. */
 const concurrency = 16;
 
+/** Determines the role and address of every node: from the settings, its patches or topf.yaml. */
 export async function identifyNodes(cluster: Cluster, context: RenderContext): Promise<readonly IdentifiedNode[]> {
   if (cluster.config.topf !== undefined) return identifyTopfNodes(cluster, context);
+
   const isComplete = cluster.nodes.every((node) => node.role !== undefined && node.address !== undefined);
   const shared = isComplete ? [] : await renderShared(cluster, { name: "", variables: {} }, context);
   return pMap(cluster.nodes, (entry) => identify(cluster, entry, shared, context), {
@@ -36,6 +38,7 @@ async function identifyTopfNodes(
     const listed = found.nodes.find(({ fileName }) => fileName === (entry.fileName ?? entry.name));
     const { name, role, address } = { ...listed, ...entry };
     if (listed && role && address) return { name, role, address };
+
     const hint = "Add it there, or remove it from the settings.";
     return {
       name,
@@ -53,6 +56,7 @@ async function identify(
   const { name } = entry;
   if (entry.role !== undefined && entry.address !== undefined)
     return { name, role: entry.role, address: entry.address };
+
   try {
     const layers = await readLayers(cluster, entry, context);
     const documents: ConfigNode[] = [];
@@ -61,8 +65,10 @@ async function identify(
       refuseUnfinished(nodeSources(cluster, name));
       throw error;
     };
+
     for (const layer of layers)
       documents.push(...(await renderLayer(cluster, entry, layer.path, context).catch(explain)));
+
     const role =
       entry.role ??
       layers.find((layer) => layer.role)?.role ??
@@ -76,7 +82,7 @@ async function identify(
   }
 }
 
-interface OwnLayer {
+interface NodeLayer {
   readonly path: string;
   /** Set if the path contains `{role}`. */
   readonly role?: Role;
@@ -84,19 +90,21 @@ interface OwnLayer {
 
 const roles: readonly Role[] = ["controlplane", "worker"];
 
-/** The files that belong to this node alone. */
-async function readLayers(cluster: Cluster, entry: NodeEntry, context: RenderContext): Promise<readonly OwnLayer[]> {
+/** Finds the files that belong to this node alone. Throws `file_missing` if there are none. */
+async function readLayers(cluster: Cluster, entry: NodeEntry, context: RenderContext): Promise<readonly NodeLayer[]> {
   const { base, patches, roleNames } = cluster.config;
   const patterns = [base, ...patches.map((patch) => patch.path)].filter((path) => path.includes("{node}"));
   const name = entry.fileName ?? entry.name;
-  const candidates = patterns.flatMap((pattern): readonly OwnLayer[] => {
+  const candidates = patterns.flatMap((pattern): readonly NodeLayer[] => {
     if (!pattern.includes("{role}")) return [{ path: pattern.replaceAll("{node}", name) }];
     const possible = entry.role === undefined ? roles : [entry.role];
     return possible.map((role) => ({ path: layerPath(pattern, { name, role }, roleNames), role }));
   });
+
   const found = await Promise.all(candidates.map((layer) => context.files.read(layer.path)));
   const layers = candidates.filter((_, index) => found[index] !== undefined);
   if (layers.length > 0) return layers;
+
   const paths = list(candidates);
   const reason = paths === "" ? "it has no patch of its own" : `there is no ${paths}`;
   throw new UserError(`Cannot determine the role and address of ${entry.name}: ${reason}`, {
@@ -117,12 +125,17 @@ async function renderLayer(
   const definitionFiles = (sources.definitionFiles ?? []).map((file) => layerPath(file, place, sources.roleNames));
   const scope = { node: { name, role, address, schematic: "" }, cluster: { name: cluster.name } };
   const values = await nodeVariables({ ...sources, definitionFiles }, scope, context);
+
   // The schematic isn't known yet, so some names may be undefined.
   const rendered = await context.render(path, { ...values, strict: false });
   return parseYaml(rendered.text, { file: path, origins: rendered.origins });
 }
 
-/** Shared files only help to choose an address. Their errors are reported when the node is rendered. */
+/**
+ * Renders the files that all nodes share, and skips the broken ones.
+ *
+ * Shared files only help to choose an address. Their errors are reported when the node is rendered.
+ */
 async function renderShared(
   cluster: Cluster,
   entry: NodeEntry,
@@ -141,23 +154,24 @@ async function renderShared(
   return (await Promise.all(documents)).flat();
 }
 
-/** The shared files decide the role only if their machine.type doesn't depend on the role. */
+/** Reads the role from the shared files, but only if their machine.type doesn't depend on the role. */
 async function sharedRole(cluster: Cluster, entry: NodeEntry, context: RenderContext): Promise<Role | undefined> {
   if (cluster.config.patches.some(({ path }) => path.includes("{role}"))) return undefined;
+
   const [first, second] = await Promise.all(
     roles.map(async (role) => machineType(await renderShared(cluster, { ...entry, role }, context))),
   );
   return first === second ? first : undefined;
 }
 
-/** `init` and `join` are the old names of the two roles. */
+/** Reads the role from the last machine.type. `init` and `join` are the old names of the two roles. */
 function machineType(documents: readonly ConfigNode[]): Role | undefined {
   const type = documents.flatMap((document) => scalarAt(document, "machine.type")?.text ?? []).at(-1);
   if (type === "controlplane" || type === "init") return "controlplane";
   return type === "worker" || type === "join" ? "worker" : undefined;
 }
 
-function missingRole(name: string, layers: readonly OwnLayer[]): never {
+function missingRole(name: string, layers: readonly NodeLayer[]): never {
   throw new UserError(`Cannot determine the role of ${name}: ${list(layers)} sets no machine.type`, {
     code: "settings_invalid",
     hint: `Set machine.type there, or write role: controlplane or role: worker for ${name} into the settings.`,
@@ -169,7 +183,7 @@ function readAddress(
   name: string,
   documents: readonly ConfigNode[],
   shared: readonly ConfigNode[],
-  layers: readonly OwnLayer[],
+  layers: readonly NodeLayer[],
 ): string {
   const finding = findAddress(documents, shared);
   if (finding.kind === "found") return finding.address;
@@ -185,6 +199,6 @@ function readAddress(
   });
 }
 
-function list(layers: readonly OwnLayer[]): string {
+function list(layers: readonly NodeLayer[]): string {
   return layers.map((layer) => layer.path).join(", ");
 }

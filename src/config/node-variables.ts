@@ -14,14 +14,20 @@ export type VariableScope = {
 type Sources = Pick<ConfigSources, "variables" | "definitions" | "definitionFiles">;
 type Revision = { readonly files: RepositoryFiles; readonly signal?: AbortSignal };
 
-/** Each value is a small template: `{{ node.role }}`, `{{ files['talos/version.yaml'].talos }}`. */
+/**
+ * Computes the `ENV.*` variables and top-level names for one node's templates.
+ *
+ * Each value is a small template: `{{ node.role }}`, `{{ files['talos/version.yaml'].talos }}`.
+ */
 export async function nodeVariables(sources: Sources, scope: VariableScope, revision: Revision) {
   const files = new Map<string, InlineValue>();
   for (const file of valueFiles(sources))
     files.set(file, parseDataFile(await read(file, revision), file, { asText: true }));
+
   const data: [string, InlineValue][] = [];
   for (const file of sources.definitionFiles ?? [])
     data.push(...Object.entries(parseDefinitions(await read(file, revision), file)));
+
   const names = { ...scope, files: Object.fromEntries(files) };
   const variables = Object.entries(sources.variables).map(
     ([name, text]) => [name, render(name, text ?? "", names)] as const,
@@ -32,7 +38,7 @@ export async function nodeVariables(sources: Sources, scope: VariableScope, revi
   return { environment: Object.fromEntries(variables), definitions: Object.fromEntries([...data, ...definitions]) };
 }
 
-/** The files that values name as `files['path']`. */
+/** Lists the files that values name as `files['path']`. */
 export function valueFiles({ variables, definitions }: Sources): ReadonlySet<string> {
   const texts = [...Object.values(variables), ...Object.values(definitions)].filter(
     (value) => typeof value === "string",
@@ -43,20 +49,25 @@ export function valueFiles({ variables, definitions }: Sources): ReadonlySet<str
 async function read(file: string, revision: Revision): Promise<string> {
   const text = await revision.files.read(file, revision);
   if (text !== undefined) return text;
+
   throw new UserError(`Cannot read values from ${file}: there is no such file`, {
     code: "file_missing",
     hint: "Check the path in the settings. It starts at the repository root.",
   });
 }
 
-/** A single expression keeps its type. As text, `false` would count as true in an `if`. */
+/**
+ * Renders a definition.
+ *
+ * A single expression keeps its type. As text, `false` would count as true in an `if`.
+ */
 function define(name: string, value: Definition, names: InlineNames): InlineValue {
   if (typeof value !== "string") return value;
+
   const text = render(name, value, names);
   const expression = /^\{\{[-+]?((?:(?!\{\{).)*?)[-+]?\}\}$/.exec(value)?.[1];
-  return expression === undefined || text === ""
-    ? text
-    : JSON.parse(render(name, `{{ (${expression}) | tojson }}`, names));
+  if (expression === undefined || text === "") return text;
+  return JSON.parse(render(name, `{{ (${expression}) | tojson }}`, names));
 }
 
 function render(name: string, source: string, names: InlineNames): string {

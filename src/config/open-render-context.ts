@@ -22,6 +22,7 @@ export interface RenderContext {
   render(file: string, values: Pick<RenderOptions, "environment" | "definitions" | "strict">): Promise<RenderedText>;
 }
 
+/** Reads a revision's template settings, and returns a context that caches its reads and renders. */
 export async function openRenderContext(
   source: RepositoryFiles,
   { signal, factory }: Pick<RenderContext, "signal" | "factory">,
@@ -35,6 +36,7 @@ export async function openRenderContext(
     list: (directory, options) =>
       once(lists, `${options?.links} ${directory}`, () => source.list(directory, { ...options, signal })),
   };
+
   const templates = await readTemplateSettings(files, { signal });
   const render: RenderContext["render"] = (file, values) =>
     once(results, JSON.stringify([file, values], withType), () =>
@@ -43,7 +45,7 @@ export async function openRenderContext(
   return { files, templates, factory, signal, render };
 }
 
-/** Notes about Jinja's settings, if the cluster uses Jinja. */
+/** Returns the notes about Jinja's settings, if the cluster uses Jinja. */
 export function templateNotes({ config }: Cluster, { templates }: RenderContext): TemplateSettings["notes"] {
   return config.topf === undefined ? templates.notes : [];
 }
@@ -54,7 +56,11 @@ function once<Result>(cache: Map<string, Result>, key: string, compute: () => Re
   return result;
 }
 
-/** Plain JSON has no bigint, and can't tell `1.0` from `1` or NaN from null. */
+/**
+ * Tags a scalar with its type, for a cache key.
+ *
+ * Plain JSON has no bigint, and can't tell `1.0` from `1` or NaN from null.
+ */
 function withType(_: string, value: unknown): unknown {
   if (value instanceof Float) return `float ${value.value}`;
   return typeof value === "object" ? value : `${typeof value} ${value}`;

@@ -17,6 +17,7 @@ export function parseDataFile(text: string, file: string, { asText = false } = {
       "Use secret references for its values. See docs/guides/secrets.md.",
     );
   }
+
   if (/\.env(\.\w+)?$/.test(file) && !/\.(ya?ml|json|toml)$/.test(file)) return parseEnv(text);
   if (file.endsWith(".toml")) return readToml(text, file);
   const documents = parseYaml(text, { file }).map((document) => toData(document, asText));
@@ -30,6 +31,7 @@ export function parseDefinitions(text: string, file: string): InlineNames {
   throw invalid(file, "it isn't a single map", "Write one `name: value` for each name.");
 }
 
+/** Checks whether a template value is a map. */
 export function isMap(value: InlineValue): value is InlineNames {
   return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Float);
 }
@@ -39,9 +41,11 @@ function toData(node: ConfigNode, asText: boolean): InlineValue {
   if (node.kind === "map")
     return Object.fromEntries([...node.entries].map(([key, item]) => [key, toData(item, asText)]));
   if (typeof node.value === "object") return asText ? undefined : null;
+
   // minijinja-cli reads digits with a leading zero as text
   if (asText || /^[-+]?0\d+$/.test(node.text)) return node.text;
-  return typeof node.value === "number" && /^[-+]?\d*[.eE]/.test(node.text) ? new Float(node.value) : node.value;
+  if (typeof node.value === "number" && /^[-+]?\d*[.eE]/.test(node.text)) return new Float(node.value);
+  return node.value;
 }
 
 function readToml(text: string, file: string): InlineValue {

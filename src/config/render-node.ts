@@ -20,14 +20,19 @@ import { validateConfig } from "./validation/validate-config.ts";
 /** Its merge rules apply if neither the settings nor the install image have a version. */
 const newestTalos = "v1.14.0";
 
-/** @throws UserError if the config can't be built. Validation errors are notes instead. */
+/**
+ * Builds one node's desired config from its base and patches, and validates it.
+ * @throws UserError if the config can't be built. Validation errors are notes instead.
+ */
 export async function renderNode(cluster: Cluster, node: Node, context: RenderContext): Promise<DesiredNode> {
   refuseUnfinished(nodeSources(cluster, node.name));
+
   const { base, patches, schematic, talosVersion, notes } = await readLayers(cluster, node, context);
   const merged = applyPatches(base, patches, {
     talosVersion: talosVersion ?? readInstallImage(base)?.tag ?? newestTalos,
   });
   const image = readInstallImage(merged.config);
+
   const isGenerated = cluster.config.topf !== undefined || cluster.config.generate !== undefined;
   return {
     node,
@@ -49,6 +54,7 @@ export async function renderNode(cluster: Cluster, node: Node, context: RenderCo
   };
 }
 
+/** Throws `settings_invalid` if the settings still have a missing value or an open question from `init`. */
 export function refuseUnfinished({ variables, definitions, todo = [] }: NodeSources): void {
   const missing = Object.entries({ variables, definitions }).flatMap(([key, values]) =>
     Object.keys(values).flatMap((name) => (values[name] === null ? [`${key}.${name}`] : [])),
@@ -59,6 +65,7 @@ export function refuseUnfinished({ variables, definitions, todo = [] }: NodeSour
       hint: 'Fill in each value under config. For an empty value, write "" and remove the TODO comment.',
     });
   }
+
   if (todo.length === 0) return;
   throw new UserError(`The settings have an open question: ${todo[0]}`, {
     code: "settings_invalid",
@@ -68,10 +75,14 @@ export function refuseUnfinished({ variables, definitions, todo = [] }: NodeSour
 
 async function readLayers(cluster: Cluster, node: Node, context: RenderContext): Promise<ConfigLayers> {
   const { topf, generate } = cluster.config;
-  if (topf !== undefined)
-    return (await import("./topf/read-topf-layers.ts")).readTopfLayers(topf, cluster, node, context);
+  if (topf !== undefined) {
+    const { readTopfLayers } = await import("./topf/read-topf-layers.ts");
+    return readTopfLayers(topf, cluster, node, context);
+  }
+
   const schematic = await renderSchematic(cluster, node, context);
   const render = await renderer(cluster, node, context, schematic?.id);
+
   const file = nodePath(cluster.config.base, cluster, node);
   if (cluster.config.base.includes("{node}") && (await context.files.read(file, context)) === undefined) {
     throw new UserError(`Cannot find the node's config ${cluster.config.base}`, {
@@ -79,10 +90,16 @@ async function readLayers(cluster: Cluster, node: Node, context: RenderContext):
       hint: "If a tool generates it, run that first, such as talhelper genconfig.",
     });
   }
-  const scope = { node: { ...node, schematic: schematic?.id ?? "" }, cluster: { name: cluster.name } };
-  const base = generate
-    ? await (await import("./generate/generate-base.ts")).generateBase(generate, scope, context)
-    : parseBase(file, await render(file));
+
+  let base: MachineConfig;
+  if (generate) {
+    const scope = { node: { ...node, schematic: schematic?.id ?? "" }, cluster: { name: cluster.name } };
+    const { generateBase } = await import("./generate/generate-base.ts");
+    base = await generateBase(generate, scope, context);
+  } else {
+    base = parseBase(file, await render(file));
+  }
+
   const layers = cluster.config.patches.map((layer) => renderLayer(cluster, layer, node, render, context));
   const patches = (await Promise.all(layers)).filter((patch) => patch !== undefined);
   const notes = base.documents.length === 0 ? [emptyBase(file)] : [];
@@ -102,7 +119,7 @@ function parseBase(file: string, rendered: RenderedText): MachineConfig {
   return parsed;
 }
 
-/** This can be intended, but more often the file lost its content. */
+/** Warns about an empty base. This can be intended, but more often the file lost its content. */
 function emptyBase(file: string): Note {
   const message = `${file} renders to nothing, so the config consists only of patches`;
   return { code: "base_empty", severity: "warning", message, location: { file } };
@@ -115,7 +132,9 @@ async function renderer(cluster: Cluster, node: Node, context: RenderContext, sc
   const definitionFiles = (sources.definitionFiles ?? []).map((path) => nodePath(path, cluster, node));
   const scope = { node: { ...node, schematic }, cluster: { name: cluster.name } };
   const values = await nodeVariables({ ...sources, definitionFiles }, scope, context);
-  return (path) => context.render(path, { ...values, ...(strict !== undefined && { strict }) });
+
+  const options = strict === undefined ? values : { ...values, strict };
+  return (path) => context.render(path, options);
 }
 
 async function renderSchematic(
@@ -125,6 +144,7 @@ async function renderSchematic(
 ): Promise<DesiredSchematic | undefined> {
   const { schematic } = nodeSources(cluster, node.name);
   if (schematic === undefined) return undefined;
+
   const file = nodePath(schematic, cluster, node);
   const render = await renderer(cluster, node, context);
   const { text, origins } = await render(file);
@@ -139,7 +159,11 @@ async function renderLayer(cluster: Cluster, layer: PatchLayer, node: Node, rend
   return parsePatch(text, { file, origins });
 }
 
-/** An upgrade to an image with a different schematic can lose extensions. */
+/**
+ * Warns if the install image names another schematic than the schematic file gives.
+ *
+ * An upgrade to an image with a different schematic can lose extensions.
+ */
 export function checkInstallSchematic(
   image: InstallImage | undefined,
   schematic: DesiredSchematic | undefined,

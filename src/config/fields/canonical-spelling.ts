@@ -2,14 +2,14 @@ import { unescape as percentDecode } from "node:querystring";
 import type { Field } from "./field.ts";
 import { parseBoolean, parseByteSize, parseDuration, parseNumber } from "./parse-scalar.ts";
 
-/** One spelling for all texts that Talos reads as the same value. A text that it can't read stays as it is. */
+/** Returns one spelling for all texts that Talos reads as the same value. A text that it can't read stays as it is. */
 export function canonicalSpelling(text: string, field: Field): string {
   if (field.trimmed) return text.replace(/^[\t\n\v\f\r]+/, "");
   if (field.kind === "enum") return field.values.find((value) => value.toLowerCase() === text.toLowerCase()) ?? text;
   return spellings[field.kind]?.(text) ?? text;
 }
 
-/** The canonical spelling of Go's zero value for a scalar field. */
+/** Returns the canonical spelling of Go's zero value for a scalar field. */
 export function zeroSpelling(field: Field): string {
   return field.zero ?? zeros[field.kind] ?? "";
 }
@@ -49,7 +49,10 @@ function parseInteger(text: string): number | undefined {
   return Number.isSafeInteger(number) ? number : undefined;
 }
 
-/** @see https://pkg.go.dev/time#Duration.String */
+/**
+ * Writes a duration as Go does.
+ * @see https://pkg.go.dev/time#Duration.String
+ */
 function spellDuration(text: string): string | undefined {
   const seconds = parseDuration(text);
   if (seconds === undefined) return undefined;
@@ -60,7 +63,9 @@ function formatSeconds(seconds: number): string {
   const ns = Math.round(seconds * 1e9);
   if (ns === 0) return "0s";
   if (ns < 1e3) return `${ns}ns`;
-  if (ns < 1e9) return ns < 1e6 ? `${ns / 1e3}µs` : `${ns / 1e6}ms`;
+  if (ns < 1e6) return `${ns / 1e3}µs`;
+  if (ns < 1e9) return `${ns / 1e6}ms`;
+
   const minutes = Math.floor(ns / 60e9);
   const rest = ((ns % 60e9) / 1e9).toFixed(9).replace(/\.?0+$/, "");
   return `${Math.floor(minutes / 60)}h${minutes % 60}m${rest}s`.replace(/^0h(0m)?/, "");
@@ -68,7 +73,7 @@ function formatSeconds(seconds: number): string {
 
 const sizeUnits = ["TiB", "TB", "GiB", "GB", "MiB", "MB", "KiB", "kB", "B"];
 
-/** The largest unit that is exact with one decimal place. */
+/** Writes a size in the largest unit that is exact with one decimal place. */
 function spellSize(text: string): string | undefined {
   const bytesOf = (size: string) => Math.floor(parseByteSize(size) ?? Number.NaN);
   const bytes = bytesOf(text);
@@ -99,16 +104,25 @@ function spellPorts(text: string): string | undefined {
   return [...new Set(text.split("-").map(Number))].join("-");
 }
 
-/** Go escapes the user and the path anew. Unlike `URL`, it keeps the host, a default port and `..` as they are. */
+/**
+ * Writes a URL as Go does.
+ *
+ * Go escapes the user and the path anew. Unlike `URL`, it keeps the host, a default port and `..` as they are.
+ */
 function spellUrl(text: string): string | undefined {
   const [, scheme, user, host, path = "", rest = ""] =
     /^(https?|tcp|udp|grpc):\/\/(?:([^/?#]*)@)?([^/?#]*)([^?#]*)(.*)$/is.exec(text) ?? [];
   const hasSecretReference = text.split("://").length > 2;
   if (scheme === undefined || hasSecretReference) return undefined;
-  const [name = "", ...password] = user?.split(":").map((part) => escapeAnew(part, /[^\w.~$&+,;=-]+/g)) ?? [];
-  const login = user === undefined ? "" : `${name}${password.length > 0 ? ":" : ""}${password.join("%3A")}@`;
+
+  const login = user === undefined ? "" : `${spellLogin(user)}@`;
   const escapedPath = /[^\w.~$&+,;=:@/!'()*[\]%-]/.test(path) ? escapeAnew(path, /[^\w.~$&+,;=:@/-]+/g) : path;
   return `${scheme.toLowerCase()}://${login}${host}${escapedPath}${rest.replace(/#$/, "")}`;
+}
+
+function spellLogin(user: string): string {
+  const [name = "", ...password] = user.split(":").map((part) => escapeAnew(part, /[^\w.~$&+,;=-]+/g));
+  return password.length > 0 ? `${name}:${password.join("%3A")}` : name;
 }
 
 function escapeAnew(text: string, reserved: RegExp): string {

@@ -72,15 +72,18 @@ function toField(spec: FieldSpec): Field {
 
 const mark = (spec: FieldSpec, marks: Marks): Field => ({ ...toField(spec), ...marks });
 
-/** Fixed keys, in the order in which Talos writes them. */
+/** Declares a struct with fixed keys, in the order in which Talos writes them. */
 export const object = (fields: Readonly<Record<string, FieldSpec>>): Field => ({
   kind: "object",
   fields: new Map(Object.entries(fields).map(([name, spec]) => [name, toField(spec)])),
 });
-/** Keys that the user chooses. */
+/** Declares a map whose keys the user chooses. */
 export const map = (item: FieldSpec): Field => ({ kind: "map", item: toField(item) });
+/** Declares a list of items of one type. */
 export const list = (item: FieldSpec): Field => ({ kind: "list", item: toField(item) });
+/** Declares an enum. */
 export const oneOf = (...values: string[]): Field => ({ kind: "enum", values });
+/** Declares an integer from `min` to `max`, both included. */
 export const int = (min: number, max = Number.POSITIVE_INFINITY): Field => ({ kind: "int", min, max });
 
 export const uint = int(0);
@@ -88,15 +91,25 @@ export const uint8 = int(0, 2 ** 8 - 1);
 export const uint16 = int(0, 2 ** 16 - 1);
 export const uint32 = int(0, 2 ** 32 - 1);
 
+/** Sets the first Talos version that has a field. */
 export const since = (version: string, spec: FieldSpec) => mark(spec, { since: version });
+/** Marks a field that must not be absent or empty. */
 export const required = (spec: FieldSpec) => mark(spec, { required: true });
+/** Marks a field whose zero value differs from an absent one. */
 export const pointer = (spec: FieldSpec) => mark(spec, { pointer: true });
+/** Marks a field that Talos writes even when it is zero. */
 export const kept = (spec: FieldSpec) => mark(spec, { kept: true });
+/** Sets how a field and everything below it is redacted. */
 export const shown = (visibility: Visibility, spec: FieldSpec) => mark(spec, { shown: visibility });
+/** Sets the text that Go reads as the field's zero value. */
 export const zero = (text: string, spec: FieldSpec) => mark(spec, { zero: text });
+/** Marks a pointer that has no effect while it is `false` or `{}`. */
 export const offByDefault = (spec: FieldSpec) => mark(spec, { offByDefault: true });
+/** Marks a text whose leading newlines and tabs Talos drops. */
 export const trimmed = (spec: FieldSpec) => mark(spec, { trimmed: true });
+/** Sets how a patch is merged into a field. */
 export const merged = (merge: MergeMark, spec: FieldSpec) => mark(spec, { merge });
+/** Marks a field that changes without a reboot, also up to Talos 1.13. */
 export const immediate = (spec: FieldSpec) => mark(spec, { immediate: true });
 
 export const requiredString = required(kept("string"));

@@ -19,12 +19,12 @@ export const documentFields: ReadonlyMap<string, Field> = new Map(
   Object.entries({ ...rootFields, ...kubernetesFields, ...networkFields, ...storageFields, ...systemFields }),
 );
 
-/** The field at a path in any Talos version. The root document has no kind. */
+/** Finds the field at a path in any Talos version. The root document has no kind. */
 export function findField(kind: string | undefined, path: ConfigPath = []): Field | undefined {
   return path.reduce(childField, documentFields.get(kind ?? "v1alpha1"));
 }
 
-/** The field below a key or list position. Everything below `any` is `any`. */
+/** Finds the field below a key or list position. Everything below `any` is `any`. */
 export function childField(parent: Field | undefined, step: string | number): Field | undefined {
   if (parent?.kind === "object") return parent.fields.get(String(step));
   if (parent?.kind === "list" || parent?.kind === "map") return parent.item;
@@ -32,7 +32,7 @@ export function childField(parent: Field | undefined, step: string | number): Fi
   return parent?.kind === "any" ? parent : undefined;
 }
 
-/** Whether a Talos version has the field, if it has the parent. An unknown version has every field. */
+/** Checks whether a Talos version has the field, if it has the parent. An unknown version has every field. */
 export function existsIn(field: Pick<Field, "since">, talosVersion: string | undefined): boolean {
   if (field.since === undefined || talosVersion === undefined) return true;
   // `1.13` stands for its last patch release.

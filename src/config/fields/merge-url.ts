@@ -1,4 +1,7 @@
-/** Talos merges URLs part by part. Returns undefined if both have user information, which it can't merge. */
+/**
+ * Merges two URLs part by part, as Talos does: each part that `right` has wins. Returns undefined if both have user
+ * information, which Talos can't merge.
+ */
 export function mergeUrls(left: string, right: string): string | undefined {
   const [a, b] = [splitUrl(left), splitUrl(right)];
   if (a.user !== "" && b.user !== "") return undefined;
@@ -28,8 +31,10 @@ function joinUrl(parts: ReturnType<typeof splitUrl>): string {
   const query = parts.query === "" ? "" : `?${parts.query}`;
   const fragment = parts.fragment === "" ? "" : `#${parts.fragment}`;
   if (parts.opaque !== "") return `${scheme}${parts.opaque}${query}${fragment}`;
+
   const user = parts.user === "" ? "" : `${parts.user}@`;
   const hasAuthority = parts.host !== "" || user !== "" || (scheme !== "" && parts.path !== "");
-  const path = parts.path !== "" && parts.host !== "" && !parts.path.startsWith("/") ? `/${parts.path}` : parts.path;
+  const needsSlash = parts.path !== "" && parts.host !== "" && !parts.path.startsWith("/");
+  const path = needsSlash ? `/${parts.path}` : parts.path;
   return `${scheme}${hasAuthority ? "//" : ""}${user}${parts.host}${path}${query}${fragment}`;
 }

@@ -1,10 +1,12 @@
 /** Scalars as Go reads them. Each function returns undefined for a text that Go refuses. */
 
+/** Parses a YAML 1.1 boolean, such as `true`, `yes` or `off`. */
 export function parseBoolean(text: string): boolean | undefined {
   if (/^([Tt]rue|TRUE|[Yy]es|YES|[Oo]n|ON|[Yy])$/.test(text)) return true;
   return /^([Ff]alse|FALSE|[Nn]o|NO|[Oo]ff|OFF|[Nn])$/.test(text) ? false : undefined;
 }
 
+/** Parses a number. It may contain `_`, and `0644` is octal. */
 export function parseNumber(text: string): number | undefined {
   const [, sign, digits] = /^([-+]?)([\d.]\S*)$/.exec(text) ?? [];
   const number = Number(digits?.replaceAll("_", "").replace(/^0(?=[0-7]+$)/, "0o"));
@@ -23,30 +25,39 @@ const unitSeconds: Readonly<Record<string, number>> = {
   h: 3600,
 };
 
-/** In seconds. */
+/** Parses a Go duration such as `1h30m` into seconds. */
 export function parseDuration(text: string): number | undefined {
   const unsigned = text.replace(/^[-+]/, "");
   if (unsigned === "0") return 0;
+
   const parts = [...unsigned.matchAll(/(\d+(?:\.\d*)?|\.\d+)([nuµμm]?s|m|h)/gy)];
   if (unsigned === "" || parts.map(([part]) => part).join("") !== unsigned) return undefined;
+
   const seconds = parts.reduce((sum, [, count, unit = ""]) => sum + Number(count) * (unitSeconds[unit] ?? 0), 0);
   return text.startsWith("-") ? -seconds : seconds;
 }
 
+const prefixExponents: Readonly<Record<string, number>> = { k: 1, m: 2, g: 3, t: 4, p: 5, e: 6 };
+
+/** Parses a size such as `10GB` or `1.5 GiB` into bytes. */
 export function parseByteSize(text: string): number | undefined {
-  const [, digits, prefix = " ", binary] =
+  const [, digits, prefix = "", binary] =
     /^([\d.,]+)\s*(?:([kmgtpe])(i)?)?b?$/.exec(text.trimEnd().toLowerCase()) ?? [];
-  const bytes = Number(digits?.replaceAll(",", "")) * (binary ? 1024 : 1000) ** " kmgtpe".indexOf(prefix);
+  const base = binary ? 1024 : 1000;
+  const exponent = prefixExponents[prefix] ?? 0;
+
+  const bytes = Number(digits?.replaceAll(",", "")) * base ** exponent;
   return bytes < 2 ** 64 ? bytes : undefined;
 }
 
-/** IPv4 has no leading zeros. IPv6 may end in an IPv4 address and a zone. */
+/** Checks whether Go accepts an IP address. IPv4 has no leading zeros. IPv6 may end in an IPv4 address and a zone. */
 export function isIp(text: string): boolean {
   if (!text.includes(":")) return isIpAddress(text) && !/\b0\d/.test(text);
   const address = text.replace(/%[^%/]+$/, "");
   return isIpAddress(address.replace(/(?<=:)[\d.]{7,15}$/, (tail) => (isIp(tail) ? "0:0" : tail)));
 }
 
+/** Parses an address with a prefix length, such as `10.0.0.1/24`. */
 export function parseCidr(text: string) {
   const [, address = "", length] = /^([^/%]+)\/(0|[1-9]\d*)$/.exec(text) ?? [];
   const family = address.includes(":") ? 6 : 4;
@@ -54,12 +65,17 @@ export function parseCidr(text: string) {
   return isIp(address) && hostBits >= 0 ? { address, family, length: Number(length), hostBits } : undefined;
 }
 
+/** Splits `host:port` or `[ipv6]:port`, without validating the parts. */
 export function parseHostPort(text: string) {
   const [, ipv6, host = "", port] = /^(?:\[([^[\]]*)\]|([^:[\]]*)):([^:[\]]*)$/.exec(text) ?? [];
   return port === undefined ? undefined : { host: ipv6 ?? host, port };
 }
 
-/** `URL.parse` doesn't fit: it refuses relative URLs, repairs others and drops default ports. */
+/**
+ * Splits a URL as Go does.
+ *
+ * `URL.parse` doesn't fit: it refuses relative URLs, repairs others and drops default ports.
+ */
 export function parseUrl(text: string) {
   const [, scheme = "", authority = "", path = ""] =
     /^(?:([a-z][a-z\d+.-]*):)?(?:\/\/([^/?#]*))?([^?#]*)/i.exec(text) ?? [];
@@ -74,17 +90,19 @@ interface IpAddress {
   readonly bits: 32 | 128;
 }
 
+/** Checks for a plain IPv4 or IPv6 address. Unlike `isIp`, it allows leading zeros, but no zone or IPv4 ending. */
 export function isIpAddress(text: string): boolean {
   return parseAddress(text) !== undefined;
 }
 
-/** False if the address or the prefix is invalid. */
+/** Checks whether an address is in a prefix such as `10.0.0.0/8`. False if either is invalid. */
 export function isInPrefix(address: string, prefix: string): boolean {
   const [network = "", length = ""] = prefix.split("/");
-  const [one, other] = [parseAddress(address), parseAddress(network)];
-  if (one === undefined || other === undefined || one.bits !== other.bits || !/^\d{1,3}$/.test(length)) return false;
-  const ignored = BigInt(one.bits - Number(length));
-  return ignored >= 0n && one.value >> ignored === other.value >> ignored;
+  const [host, subnet] = [parseAddress(address), parseAddress(network)];
+  if (host === undefined || subnet === undefined || host.bits !== subnet.bits || !/^\d{1,3}$/.test(length))
+    return false;
+  const ignored = BigInt(host.bits - Number(length));
+  return ignored >= 0n && host.value >> ignored === subnet.value >> ignored;
 }
 
 function parseAddress(text: string): IpAddress | undefined {
@@ -100,15 +118,18 @@ function parseIpv4(text: string): IpAddress | undefined {
 function parseIpv6(text: string): IpAddress | undefined {
   const halves = text.split("::");
   if (halves.length > 2) return undefined;
+
   const [head = [], tail = []] = halves.map((half) => (half === "" ? [] : half.split(":")));
   const missing = 8 - head.length - tail.length;
-  if (halves.length === 1 ? missing !== 0 : missing < 1) return undefined;
+  const hasValidLength = halves.length === 1 ? missing === 0 : missing >= 1;
+  if (!hasValidLength) return undefined;
+
   const groups = [...head, ...Array.from({ length: missing }, () => "0"), ...tail];
   if (!groups.every((group) => /^[0-9A-Fa-f]{1,4}$/.test(group))) return undefined;
   return { value: groups.reduce((value, group) => (value << 16n) | BigInt(`0x${group}`), 0n), bits: 128 };
 }
 
-/** Whether a prefix has bits set after its length, like `10.0.0.1/8`. */
+/** Checks whether a prefix has bits set after its length, like `10.0.0.1/8`. */
 export function hasHostBits(prefix: string): boolean {
   const [, network = "", length] = /^([^/]*)\/(\d{1,3})$/.exec(prefix) ?? [];
   const address = parseAddress(network);

@@ -8,6 +8,7 @@ import type { MachineConfig } from "../tree/machine-config.ts";
 import { generateConfig } from "./generate-config.ts";
 import { readSecretsBundle } from "./secrets-bundle.ts";
 
+/** Generates a node's base config from `config.generate`, after rendering the templates in its options. */
 export async function generateBase(
   { secretsBundle, additionalSans, ...options }: GenerateSettings,
   scope: VariableScope & { readonly node: { readonly role: Role } },
@@ -17,6 +18,7 @@ export async function generateBase(
   const { environment: values } = await nodeVariables({ variables, definitions: {} }, scope, context);
   const origin = { file: defaultSettingsPath };
   const option = (name: keyof typeof variables) => buildScalar(values[name] ?? "", origin);
+
   return generateConfig({
     role: scope.node.role,
     bundle: await readSecretsBundle(secretsBundle, { files: context.files, folder: "" }),

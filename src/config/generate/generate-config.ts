@@ -24,6 +24,7 @@ export interface GeneratorInput {
   readonly origin: Origin;
 }
 
+/** Generates a node's config like `talosctl gen config`. Throws `config_invalid` unless Talos is v1.8 or a later v1. */
 export function generateConfig(input: GeneratorInput): MachineConfig {
   const minor = contractOf(input.talosVersion);
   const [root, ...others] = minor < 14 ? singleDocumentForm(input, minor) : multiDocumentForm(input);
@@ -67,7 +68,7 @@ const podSecurity = {
   },
 };
 
-/** Up to Talos 1.13. */
+/** Builds the documents for Talos up to 1.13. `buildMap` leaves out the undefined entries. */
 function singleDocumentForm(input: GeneratorInput, minor: number): readonly MapData[] {
   const { bundle, role } = input;
   const machine = {
@@ -77,12 +78,12 @@ function singleDocumentForm(input: GeneratorInput, minor: number): readonly MapD
       defaultRuntimeSeccompProfileEnabled: true,
       disableManifestsDirectory: true,
     },
-    ...(minor < 13 && { network: {} }),
+    network: minor < 13 ? {} : undefined,
     install: {
       disk: input.installDisk,
       image: input.installImage,
       wipe: false,
-      ...(minor >= 12 && { grubUseUKICmdline: true }),
+      grubUseUKICmdline: minor >= 12 ? true : undefined,
     },
     features: {
       ...(minor < 12 && { rbac: true, stableHostname: true, apidCheckExtKeyUsage: true }),
@@ -90,8 +91,9 @@ function singleDocumentForm(input: GeneratorInput, minor: number): readonly MapD
       kubePrism: { enabled: true, port: 7445 },
       hostDNS,
     },
-    ...(role === "controlplane" && { nodeLabels: noLoadBalancers }),
+    nodeLabels: role === "controlplane" ? noLoadBalancers : undefined,
   };
+
   const cluster = {
     id: bundle.clusterId,
     secret: bundle.clusterSecret,
@@ -103,20 +105,23 @@ function singleDocumentForm(input: GeneratorInput, minor: number): readonly MapD
     ...(role === "controlplane" && controlPlaneSections(input, minor)),
     discovery: { enabled: true, registries: { kubernetes: { disabled: true }, service: {} } },
   };
-  return [{ machine, cluster }, ...(minor >= 12 ? [hostname] : [])];
+
+  const root = { machine, cluster };
+  return minor >= 12 ? [root, hostname] : [root];
 }
 
 function controlPlaneSections(input: GeneratorInput, minor: number): MapData {
   const { bundle, additionalSans = [] } = input;
-  const certSANs = [...(minor < 12 ? [endpointHost(input.endpoint)] : []), ...additionalSans];
+  const certSANs = minor < 12 ? [endpointHost(input.endpoint), ...additionalSans] : additionalSans;
+
   return {
     secretboxEncryptionSecret: bundle.secretbox,
     aggregatorCA: bundle.aggregator,
     serviceAccount: { key: bundle.serviceAccountKey },
     apiServer: {
       image: image("kube-apiserver", input),
-      ...(certSANs.length > 0 && { certSANs }),
-      ...(minor < 12 && { disablePodSecurityPolicy: true }),
+      certSANs: certSANs.length > 0 ? certSANs : undefined,
+      disablePodSecurityPolicy: minor < 12 ? true : undefined,
       admissionControl: [podSecurity],
       auditPolicy,
     },
@@ -139,7 +144,7 @@ function endpointHost(endpoint: ScalarNode): ScalarNode {
   });
 }
 
-/** From Talos 1.14. Later versions get this form too, and `checkNewerTalos` warns of that. */
+/** Builds the documents for Talos 1.14. Later versions get this form too, and `checkNewerTalos` warns of that. */
 function multiDocumentForm(input: GeneratorInput): readonly MapData[] {
   const { bundle, installDisk } = input;
   const isControlPlane = input.role === "controlplane";
@@ -151,10 +156,11 @@ function multiDocumentForm(input: GeneratorInput): readonly MapData[] {
     taints: { [controlPlaneRole]: "NoSchedule" },
   };
   const install = { kind: "UnattendedInstallConfig", installer: { image: input.installImage }, provisioning };
+
   return [
     {
       machine: { ...machineIdentity(input), features: { diskQuotaSupport: true } },
-      cluster: { token: bundle.bootstrapToken, ...(isControlPlane && { etcd: { ca: bundle.etcd } }) },
+      cluster: { token: bundle.bootstrapToken, etcd: isControlPlane ? { ca: bundle.etcd } : undefined },
     },
     { kind: "DiscoveryServiceConfig", name: "default", endpoint: "https://discovery.talos.dev/" },
     { kind: "DiscoveryIdentityConfig", clusterID: bundle.clusterId, clusterSecret: bundle.clusterSecret },
@@ -186,6 +192,7 @@ function controlPlaneDocuments(input: GeneratorInput): readonly MapData[] {
   const providers = Object.entries({ key2: bundle.secretbox, key1: bundle.aescbc }).flatMap(([name, secret]) =>
     secret ? [{ secretbox: { keys: [{ name, secret }] } }] : [],
   );
+
   return [
     { kind: "KubeAggregatorCAConfig", ...issuingCA(bundle.aggregator) },
     { kind: "KubeAdmissionControlConfig", ...podSecurity },
@@ -201,7 +208,7 @@ function controlPlaneDocuments(input: GeneratorInput): readonly MapData[] {
     {
       kind: "KubeAPIServerConfig",
       image: image("kube-apiserver", input),
-      ...(certExtraSANs.length > 0 && { certExtraSANs }),
+      certExtraSANs: certExtraSANs.length > 0 ? certExtraSANs : undefined,
     },
     { kind: "KubeControllerManagerConfig", image: image("kube-controller-manager", input) },
     { kind: "KubeSchedulerConfig", image: image("kube-scheduler", input), config: {} },
@@ -223,6 +230,7 @@ function issuingCA({ crt, key }: SecretsBundle["os"]): MapData {
   return { issuingCA: { cert: pem(crt), key: pem(key) } };
 }
 
+/** Decodes base64 to PEM. A secret reference gets a filter, which decodes it when it is resolved. */
 function pem(node: ScalarNode): ScalarNode {
   const isBase64 = /^[A-Za-z\d+/=\s]*$/.test(node.text);
   return withText(node, isBase64 ? Buffer.from(node.text, "base64").toString() : `${node.text}|b64dec`);

@@ -6,12 +6,14 @@ import { type ConfigNode, type ScalarNode, scalarAt } from "../tree/config-node.
 /** What `talosctl gen secrets` writes. Each value is plain text or a secret reference. */
 export type SecretsBundle = ReturnType<typeof parseSecretsBundle>;
 
+/** Reads a secrets bundle from the repository without decrypting it. Encrypted values become references. */
 export async function readSecretsBundle(file: string, base: ReferenceBase): Promise<SecretsBundle> {
   const hint = "Commit the cluster's secrets bundle, encrypted with SOPS or with secret references as its values.";
   const [root] = await readWithReferences(file, base, hint);
   return parseSecretsBundle(root, file);
 }
 
+/** Picks the values of a secrets bundle from its YAML. Throws `config_invalid` if a required one is missing. */
 export function parseSecretsBundle(root: ConfigNode | undefined, file: string) {
   const need = (path: string): ScalarNode => {
     const node = scalarAt(root, path);
@@ -22,6 +24,7 @@ export function parseSecretsBundle(root: ConfigNode | undefined, file: string) {
       location: { file },
     });
   };
+
   const authority = (name: string) => ({ crt: need(`certs.${name}.crt`), key: need(`certs.${name}.key`) });
   const aescbc = scalarAt(root, "secrets.aescbcencryptionsecret");
   const secretbox = "secrets.secretboxencryptionsecret";

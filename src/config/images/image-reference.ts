@@ -18,7 +18,7 @@ export interface ImageReference {
 
 export interface FactoryInstaller {
   /** Undefined in the older form, which serves every platform. */
-  readonly platform?: string;
+  readonly platform?: string | undefined;
   readonly secureBoot: boolean;
   /** Not validated. See `isSchematicId`. */
   readonly schematic: string;
@@ -36,12 +36,13 @@ const schematicId = /^[0-9a-f]{64}$/;
 
 const maxLength = 512;
 
-/** Follows the OCI distribution grammar. Returns undefined for an invalid reference. */
+/** Splits an image reference by the OCI distribution grammar. Returns undefined for an invalid reference. */
 export function parseImageReference(reference: string): ImageReference | undefined {
   if (reference.length > maxLength) return undefined;
   const { registry: host, path, tag, digest } = pattern.exec(reference)?.groups ?? {};
   if (path === undefined) return undefined;
   if (host !== undefined && !isHost(host) && !folder.test(host)) return undefined;
+
   const split = host === undefined || isHost(host) ? { registry: host, path } : { path: `${host}/${path}` };
   const installer = parseInstaller(split.path);
   return {
@@ -55,30 +56,38 @@ export function parseImageReference(reference: string): ImageReference | undefin
   };
 }
 
+/** Checks whether a text has the form of a schematic id: 64 lowercase hex digits. */
 export function isSchematicId(text: string): boolean {
   return schematicId.test(text);
 }
 
-/** Whether the installer is neither Sidero's stock one nor from an Image Factory. Its name then says nothing reliable. */
+/**
+ * Checks whether the installer is neither Sidero's stock one nor from an Image Factory. Its name then says nothing
+ * reliable.
+ */
 export function isCustomInstaller(reference: string): boolean {
   const { installer, path = "" } = parseImageReference(reference) ?? {};
   return !isSchematicId(installer?.schematic ?? "") && !/(^|\/)siderolabs\/installer(-secureboot)?$/.test(path);
 }
 
-/** Whether the installer is signed for Secure Boot. Undefined for a custom one whose name doesn't say so. */
+/**
+ * Tells from its name whether an installer is signed for Secure Boot. Undefined for a custom one whose name doesn't
+ * say so.
+ */
 export function isSecureBootInstaller(reference: string): boolean | undefined {
   if (reference.includes("-secureboot")) return true;
   return isCustomInstaller(reference) ? undefined : false;
 }
 
-/** Without a dot or a port, the first component is a Docker Hub namespace. */
+/** Checks whether the first component is a registry. Without a dot or a port, it is a Docker Hub namespace. */
 function isHost(text: string): boolean {
   return /[.:[]/.test(text) || text === "localhost";
 }
 
 function parseInstaller(path: string): FactoryInstaller | undefined {
   const { platform, secureBoot, schematic } = factoryForm.exec(path)?.groups ?? {};
-  return schematic ? { ...(platform && { platform }), secureBoot: secureBoot !== undefined, schematic } : undefined;
+  if (!schematic) return undefined;
+  return { platform, secureBoot: secureBoot !== undefined, schematic };
 }
 
 export interface InstallImage extends Pick<ImageReference, "reference" | "repository" | "tag" | "digest"> {
@@ -87,12 +96,18 @@ export interface InstallImage extends Pick<ImageReference, "reference" | "reposi
   readonly origin?: Origin | undefined;
 }
 
-/** Throws for an invalid reference or schematic id, such as the `null` that a failed script leaves. */
+/**
+ * Reads the install image from `machine.install` or UnattendedInstallConfig.
+ *
+ * Throws for an invalid reference or schematic id, such as the `null` that a failed script leaves.
+ */
 export function readInstallImage(config: MachineConfig): InstallImage | undefined {
   const node = imageNode(config);
   if (node === undefined || typeof node.value !== "string") return undefined;
+
   const image = parseImageReference(node.value);
   if (image === undefined) throw invalid(node, "it isn't an image reference");
+
   const schematic = schematicOf(image, node);
   const { registry, path, installer, ...parts } = image;
   return { ...parts, ...(schematic !== undefined && { schematic }), origin: node.origin };
@@ -129,7 +144,11 @@ export interface InstallerParts {
   readonly version: string;
 }
 
-/** From Talos 1.10, the Image Factory has one installer per platform. */
+/**
+ * Builds the reference of an Image Factory installer. Throws `schematic_invalid` for a malformed id.
+ *
+ * From Talos 1.10, the Image Factory has one installer per platform.
+ */
 export function installerImage(parts: InstallerParts): string {
   if (!isSchematicId(parts.schematic)) {
     throw new UserError("Cannot determine the installer image: its schematic is not 64 hex digits", {
@@ -137,6 +156,7 @@ export function installerImage(parts: InstallerParts): string {
       hint: "Check it with talos-chatops schematic.",
     });
   }
+
   const prefix = atLeast(parts.version, "1.10") ? `${parts.platform}-` : "";
   const name = `${prefix}installer${parts.secureBoot ? "-secureboot" : ""}`;
   return `${new URL(parts.factory).host}/${name}/${parts.schematic}:${parts.version}`;

@@ -29,36 +29,46 @@ export interface ImagePlace {
   readonly path: readonly string[];
   /** For messages: `cluster.apiServer.image`. */
   readonly title: string;
-  readonly node?: ScalarNode;
+  readonly node?: ScalarNode | undefined;
 }
 
+/** Finds where a component's image is set: in its typed document if there is one, else in the root document. */
 export function imagePlace(config: MachineConfig, component: Component): ImagePlace {
   const { kind, section } = componentPlaces[component];
-  const own = config.documents.find(({ id }) => id.kind === kind);
-  if (own !== undefined) {
-    const node = scalarAt(own.root, "image");
-    return { kind, path: ["image"], title: `${kind} image`, ...(node && { node }) };
+  const document = config.documents.find(({ id }) => id.kind === kind);
+  if (document !== undefined) {
+    const node = scalarAt(document.root, "image");
+    return { kind, path: ["image"], title: `${kind} image`, node };
   }
+
   const title = `${section}.image`;
   const node = scalarAt(rootDocument(config)?.root, title);
-  return { path: title.split("."), title, ...(node && { node }) };
+  return { path: title.split("."), title, node };
 }
 
+/** Checks whether the config turns off kube-proxy. */
 export function isProxyDisabled(config: MachineConfig): boolean {
-  const own = config.documents.find(({ id }) => id.kind === componentPlaces["kube-proxy"].kind);
-  if (own !== undefined) return scalarAt(own.root, "enabled")?.value === false;
+  const document = config.documents.find(({ id }) => id.kind === componentPlaces["kube-proxy"].kind);
+  if (document !== undefined) return scalarAt(document.root, "enabled")?.value === false;
   return scalarAt(rootDocument(config)?.root, "cluster.proxy.disabled")?.value === true;
 }
 
-/** Keeps the registry mirror and the kubelet's flavour. Drops the digest, which belongs to the old version. */
+/**
+ * Builds the reference of a component's image for another version.
+ *
+ * Keeps the registry mirror and the kubelet's flavour. Drops the digest, which belongs to the old version.
+ */
 export function imageOf(component: Component, version: string, current: string | undefined): string {
   const parsed = current === undefined ? undefined : parseImageReference(current);
   const registry = component === "kubelet" ? "ghcr.io/siderolabs" : "registry.k8s.io";
-  const flavour = component === "kubelet" ? (/-(?:fat|slim)$/.exec(parsed?.tag ?? "")?.[0] ?? "") : "";
-  return `${parsed?.repository ?? `${registry}/${component}`}:${version}${flavour}`;
+  const repository = parsed?.repository ?? `${registry}/${component}`;
+  if (component !== "kubelet") return `${repository}:${version}`;
+
+  const flavour = /-(?:fat|slim)$/.exec(parsed?.tag ?? "")?.[0] ?? "";
+  return `${repository}:${version}${flavour}`;
 }
 
-/** The image's tag without the kubelet's flavour. */
+/** Returns the image's tag without the kubelet's flavour. */
 export function versionOf(image: string | undefined): string | undefined {
   return image === undefined ? undefined : parseImageReference(image)?.tag?.replace(/-(?:fat|slim)$/, "");
 }

@@ -11,14 +11,16 @@ export interface TalosVersion {
 
 const pattern = /^v?(\d{1,5})\.(\d{1,5})(?:\.(\d{1,5}))?(?:-([0-9A-Za-z.-]+))?(?:\+[0-9A-Za-z.-]+)?$/;
 
-/** Returns undefined for text such as `latest`. The patch number defaults to 0. */
+/** Parses a version. Returns undefined for text such as `latest`. The patch number defaults to 0. */
 export function parseTalosVersion(text: string): TalosVersion | undefined {
   const match = pattern.exec(text);
   if (match === null) return undefined;
+
   const [, major, minor, patch = "0", suffix = ""] = match;
   return { major: Number(major), minor: Number(minor), patch: Number(patch), suffix };
 }
 
+/** Formats a version like `v1.14.0-rc.1`. */
 export function formatTalosVersion(version: TalosVersion): string {
   const suffix = version.suffix === "" ? "" : `-${version.suffix}`;
   return `v${version.major}.${version.minor}.${version.patch}${suffix}`;
@@ -31,17 +33,25 @@ export function releaseOf(text: string): string {
   return formatTalosVersion({ ...version, suffix: /^(alpha|beta|rc)\.\d+/.exec(version.suffix)?.[0] ?? "" });
 }
 
-/** Negative when `a` is older, 0 when equal; a pre-release is older than its release (semver 2.0, section 11). */
+/**
+ * Compares two versions, for sorting.
+ *
+ * Negative when `a` is older, 0 when equal; a pre-release is older than its release (semver 2.0, section 11).
+ */
 export function compareTalosVersions(a: TalosVersion, b: TalosVersion): number {
   return a.major - b.major || a.minor - b.minor || a.patch - b.patch || compareSuffixes(a.suffix, b.suffix);
 }
 
-/** Undefined across major versions. */
+/** Counts the minor versions from one version to another: negative downwards, undefined across major versions. */
 export function minorDistance(from: TalosVersion, to: TalosVersion): number | undefined {
   return from.major === to.major ? to.minor - from.minor : undefined;
 }
 
-/** A pre-release counts as its release. An invalid version counts as the newest. */
+/**
+ * Checks whether a version is `minimum` or newer.
+ *
+ * A pre-release counts as its release. An invalid version counts as the newest.
+ */
 export function atLeast(version: string, minimum: string): boolean {
   const have = parseTalosVersion(version);
   const want = parseTalosVersion(minimum);
@@ -52,6 +62,7 @@ export function atLeast(version: string, minimum: string): boolean {
 function compareSuffixes(a: string, b: string): number {
   if (a === b) return 0;
   if (a === "" || b === "") return a === "" ? 1 : -1;
+
   const left = a.split(".");
   const right = b.split(".");
   for (const [index, part] of left.entries()) {
@@ -71,22 +82,29 @@ function compareIdentifiers(a: string, b: string): number {
   return a < b ? -1 : 1;
 }
 
-/** Talos supports upgrades by one minor version at a time. A possible downgrade is only a warning. */
+/**
+ * Checks whether a node can go directly from one Talos version to another.
+ *
+ * Talos supports upgrades by one minor version at a time. A possible downgrade is only a warning.
+ */
 export function checkVersionPath(from: string, to: string): readonly Note[] {
   const [running, target] = [from, to].map((version) => parseTalosVersion(releaseOf(version)));
   if (running === undefined || target === undefined) {
     const which = running === undefined ? "The running Talos version" : "The target Talos version";
     return [note("error", "version_unknown", `${which} isn't valid`, "Write it as v1.13.8.")];
   }
+
   if (!isAccepted(running, target)) {
     const message = `The installer of ${formatTalosVersion(target)} refuses a node that runs ${formatTalosVersion(running)}`;
     return [note("error", "version_path_refused", message, stepHint(running, target))];
   }
+
   const distance = minorDistance(running, target) ?? 0;
   if (distance > 1) {
     const message = `From ${formatTalosVersion(running)} to ${formatTalosVersion(target)} skips ${distance - 1} minor version`;
     return [note("error", "version_skips_minor", message, stepHint(running, target))];
   }
+
   if (compareTalosVersions(target, running) >= 0) return [];
   const message = `${formatTalosVersion(target)} is older than the running ${formatTalosVersion(running)}`;
   const hint = "The command needs `--allow downgrade`. A merge alone won't install it.";

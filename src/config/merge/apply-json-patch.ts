@@ -20,6 +20,7 @@ export function applyJsonPatch(config: MachineConfig, patch: JsonPatch): Machine
 function onlyDocument(config: MachineConfig, patch: JsonPatch): ConfigDocument {
   const [document] = config.documents;
   if (config.documents.length === 1 && document !== undefined) return document;
+
   const count = config.documents.length;
   const hint = "Use a strategic merge patch instead.";
   const reason = `JSON patches need a config with one document, but this one has ${count}`;
@@ -81,7 +82,7 @@ class TreeEdit {
     throw this.failure("the whole document cannot be the source");
   }
 
-  /** Undefined for a map key that is missing; a missing parent or position is an error. */
+  /** Returns the value at a path, or undefined for a missing map key. A missing parent or position is an error. */
   get(root: ConfigNode, steps: readonly string[]): ConfigNode | undefined {
     const [step, ...rest] = steps;
     if (step === undefined) return root;
@@ -122,6 +123,7 @@ class TreeEdit {
     if (step === undefined) throw this.failure("the whole document cannot be the target");
     if (root.kind === "scalar") throw this.missing();
     if (rest.length === 0) return change(root, step);
+
     const child = this.child(root, step);
     if (child === undefined) throw this.missing();
     return this.withChild(root, step, this.edit(child, rest, change));
@@ -138,7 +140,7 @@ class TreeEdit {
     return node.items[this.position(step, node.items.length)];
   }
 
-  /** A list position below `size`; `-1` is the last one. */
+  /** Parses a list position below `size`; `-1` is the last one. */
   private position(step: string, size: number): number {
     if (!/^[+-]?\d{1,9}$/.test(step)) throw this.failure("a list index must be a number");
     const index = Number(step) < 0 ? Number(step) + size : Number(step);
@@ -153,11 +155,11 @@ class TreeEdit {
 
 /** Counts a shared branch each time it occurs, and stops at the limit. */
 function exceedsNodes(root: ConfigNode, limit: number): boolean {
-  let left = limit;
+  let remaining = limit;
   const pending: ConfigNode[] = [root];
   for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
-    left -= 1;
-    if (left < 0) return true;
+    remaining -= 1;
+    if (remaining < 0) return true;
     if (node.kind === "list") pending.push(...node.items);
     if (node.kind === "map") pending.push(...node.entries.values());
   }

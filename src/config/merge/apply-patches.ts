@@ -36,12 +36,17 @@ export function applyPatches(
     if (patch.kind === "json6902") return applyJsonPatch(current, patch);
     return applyStrategicPatch(current, patch, talosVersion, notes);
   }, config);
+
   const isRewritten = patches.some(({ kind }) => kind === "strategic");
   const documents = isRewritten ? patched.documents.map(trimDocument) : patched.documents;
   return { config: patches.length === 0 ? config : withoutEmptyRoot({ documents }), notes };
 }
 
-/** Deletions can empty the root document, and Talos can't load an empty one. */
+/**
+ * Drops the root document if it is empty.
+ *
+ * Deletions can empty the root document, and Talos can't load an empty one.
+ */
 function withoutEmptyRoot(config: MachineConfig): MachineConfig {
   const root = rootDocument(config);
   if (root === undefined || !isEmptyRoot(root.root)) return config;
@@ -51,27 +56,36 @@ function withoutEmptyRoot(config: MachineConfig): MachineConfig {
 /** Merges documents with the same apiVersion, kind and name, and appends the others. */
 function applyStrategicPatch(config: MachineConfig, patch: StrategicPatch, talosVersion: string, notes: Note[]) {
   refuseRepeated(patch, talosVersion);
+
   const documents = new Map(config.documents.map((document) => [documentKey(document.id), document]));
   for (const { id, deletes, root, origin } of patch.documents) {
     const context = { file: patch.file, document: id, talosVersion, notes };
     for (const deletion of deletes) applyDeletion(documents, deletion, context);
     if (root === undefined) continue;
+
     const old = documents.get(documentKey(id));
     if (old === undefined) checkSecretNames(documents, root, context);
     const merged = old ? mergeNodes(old.root, root, new MergePlace(context)) : root;
     if (merged.kind === "map") documents.set(documentKey(id), { id, origin, ...old, root: merged });
   }
+
   return { documents: rootFirst(documents.values()) };
 }
 
-/** Comparing the resolved names instead would let a pull request test its guesses of a secret. */
+/**
+ * Warns if a document is added next to others of its kind, and one of their names is a secret.
+ *
+ * Comparing the resolved names instead would let a pull request test its guesses of a secret.
+ */
 function checkSecretNames(
   documents: ReadonlyMap<string, ConfigDocument>,
   added: ConfigNode,
   context: MergeContext,
 ): void {
   const others = [...documents.values()].map(({ id }) => id).filter(({ kind }) => kind === context.document.kind);
-  if (others.length === 0 || ![context.document, ...others].some(({ name }) => name?.includes("ref+"))) return;
+  const hasSecretName = [context.document, ...others].some(({ name }) => name?.includes("ref+"));
+  if (others.length === 0 || !hasSecretName) return;
+
   const reason = "is added as a new document, because documents can't be matched by a secret name";
   new MergePlace(context).warn(
     "merge_key_secret",
@@ -89,7 +103,11 @@ function applyDeletion(documents: Map<string, ConfigDocument>, deletion: Deletio
   else documents.set(key, { ...old, root: deleteAt(old.root, deletion, new MergePlace(context)) });
 }
 
-/** Talos 1.14 skips the deletion. Older versions append an empty document, and the node can't boot. */
+/**
+ * Reports a deletion in a missing document: as a warning from Talos 1.14 on, and as an error before.
+ *
+ * Talos 1.14 skips the deletion. Older versions append an empty document, and the node can't boot.
+ */
 function reportMissing(deletion: Deletion, context: MergeContext): void {
   const reason = `cannot be deleted: there is no document ${formatDocumentId(context.document)}`;
   const hint = "Delete only what an earlier layer has written.";
@@ -97,9 +115,10 @@ function reportMissing(deletion: Deletion, context: MergeContext): void {
   new MergePlace(context).warn("patch_deletes_nothing", deletion, reason, hint);
 }
 
-/** Up to Talos 1.13, a patch can't contain the same document twice. */
+/** Refuses a patch that contains the same document twice, as Talos does up to 1.13. */
 function refuseRepeated(patch: StrategicPatch, talosVersion: string): void {
   if (atLeast(talosVersion, "1.14")) return;
+
   const seen = new Set<string>();
   for (const document of patch.documents) {
     const key = documentKey(document.id);
@@ -122,12 +141,16 @@ function trimDocument(document: ConfigDocument): ConfigDocument {
 
 function trim(node: ConfigNode, field: Field | undefined): ConfigNode | undefined {
   if (node.kind !== "scalar") {
-    if (isEmpty(node) && node.kind === field?.kind && !field.kept && !field.pointer) return undefined;
-    return mapChildren(
-      node,
-      (child, step) => trim(child, childField(field, step)) ?? (node.kind === "list" ? child : undefined),
-    );
+    const isOmitted = isEmpty(node) && node.kind === field?.kind && !field.kept && !field.pointer;
+    if (isOmitted) return undefined;
+
+    return mapChildren(node, (child, step) => {
+      const trimmed = trim(child, childField(field, step));
+      // A list keeps its empty items.
+      return node.kind === "list" ? (trimmed ?? child) : trimmed;
+    });
   }
+
   if (!field?.trimmed || typeof node.value !== "string") return node;
   const text = canonicalSpelling(node.text, field);
   return { ...node, value: text, text };

@@ -11,11 +11,13 @@ import type { MergePlace } from "./merge-place.ts";
 export function deleteAt(map: MapNode, deletion: Deletion, place: MergePlace): MapNode {
   const [step, ...path] = deletion.path;
   if (typeof step !== "string") throw missing(deletion, place);
+
   const below = place.below(step);
   const child = map.entries.get(step);
   // A field of a struct always exists. A key of a map has to be set.
   const isMissing = child === undefined && (place.isFreeYaml || place.field?.kind === "map");
   if (isMissing || isClosed(place)) throw missing(deletion, below);
+
   const rest = deleteFrom(child, { ...deletion, path }, below);
   return mapChildren(map, (value, key) => (key === step ? rest : value));
 }
@@ -27,25 +29,31 @@ function deleteFrom(node: ConfigNode | undefined, deletion: Deletion, place: Mer
     if (!node && place.rule === "struct") return deleteAt({ kind: "map", entries: new Map() }, deletion, place);
     throw missing(deletion, place);
   }
+
   if (element === undefined) {
     if (!node)
       place.warn("patch_deletes_nothing", deletion, "isn't set, so there is nothing to delete", "Remove the deletion.");
     return undefined;
   }
+
   if (node?.kind !== "list" || place.isFreeYaml) throw missing(deletion, place);
   const index = node.items.findIndex((item) => item.kind === "map" && hasText(item, element.key, element.value));
   if (index < 0) throw missing(deletion, place);
   return { ...node, items: node.items.toSpliced(index, 1) };
 }
 
-/** Talos compares only string fields. A number or a boolean never matches, and an absent field is empty. */
+/**
+ * Checks whether a list item has this text at a key.
+ *
+ * Talos compares only string fields. A number or a boolean never matches, and an absent field is empty.
+ */
 function hasText(item: MapNode, key: string, text: string): boolean {
   const value = item.entries.get(key);
   if (value === undefined) return text === "";
   return value.kind === "scalar" && (value.quoted || typeof value.value === "string") && value.text === text;
 }
 
-/** Talos can't delete inside these values. */
+/** Checks whether this is one of the values that Talos can't delete inside. */
 function isClosed(place: MergePlace): boolean {
   if (place.rule === "pair" || place.rule === "url") return true;
   return place.field?.kind === "map" && place.field.item.kind === "any" && !place.since("1.12");

@@ -10,47 +10,57 @@ import {
 } from "../tree/config-node.ts";
 import type { MergePlace } from "./merge-place.ts";
 
-type MergeNodes = (left: ConfigNode, right: ConfigNode, place: MergePlace) => ConfigNode;
+type MergeNodes = (base: ConfigNode, patch: ConfigNode, place: MergePlace) => ConfigNode;
 
-/** Lists append, except those that are replaced or whose elements have a key. */
-export function mergeLists(left: ListNode, right: ListNode, place: MergePlace, mergeNodes: MergeNodes): ListNode {
-  if (place.rule === "replace") return right;
-  if (place.rule === "images") return replaceByImage(left, right);
+/**
+ * Merges a patch's list into the base list. Lists append, except those that are replaced or whose elements have a key.
+ */
+export function mergeLists(base: ListNode, patch: ListNode, place: MergePlace, mergeNodes: MergeNodes): ListNode {
+  if (place.rule === "replace") return patch;
+  if (place.rule === "images") return replaceByImage(base, patch);
+
   const matches = elementMatcher(place);
-  if (matches === undefined) return append(left, right, place);
-  const items = [...left.items];
-  for (const item of right.items) {
+  if (matches === undefined) return append(base, patch, place);
+
+  const items = [...base.items];
+  for (const item of patch.items) {
     const index = items.findIndex((old) => matches(old, item));
     const old = items[index];
-    if (old === undefined) checkSecretKeys(left, item, place);
-    if (old === undefined) items.push(item);
-    else items[index] = mergeNodes(old, item, place.below(index));
+    if (old === undefined) {
+      checkSecretKeys(base, item, place);
+      items.push(item);
+    } else {
+      items[index] = mergeNodes(old, item, place.below(index));
+    }
   }
-  return { ...left, items };
+  return { ...base, items };
 }
 
-/** Two different references may stand for the same key. */
+/** Warns if an unmatched item or its list has a secret key. Two different references may stand for the same key. */
 function checkSecretKeys({ items }: ListNode, item: ConfigNode, place: MergePlace): void {
   const keys = typeof place.rule === "object" ? [place.rule.key] : ["interface", "deviceSelector"];
   const isSecret = (node: ConfigNode) => keys.some((key) => meaning(nodeAt(node, key)).includes("ref+"));
   if (items.length === 0 || ![item, ...items].some(isSecret)) return;
+
   const hint = `To change an existing entry, write ${keys.join(" or ")} as plain text.`;
   place.warn("merge_key_secret", item, "gets a new entry, because entries can't be matched by a secret", hint);
 }
 
+/** Checks whether the items of this list are matched by a key and then merged. */
 export function isKeyed(place: MergePlace): boolean {
   return elementMatcher(place) !== undefined;
 }
 
-function append(left: ListNode, right: ListNode, place: MergePlace): ListNode {
-  if (left.items.length === 0) return right;
-  const known = new Set(left.items.map(meaning));
-  const repeated = place.isFreeYaml ? undefined : right.items.find((item) => known.has(meaning(item)));
+function append(base: ListNode, patch: ListNode, place: MergePlace): ListNode {
+  if (base.items.length === 0) return patch;
+
+  const known = new Set(base.items.map(meaning));
+  const repeated = place.isFreeYaml ? undefined : patch.items.find((item) => known.has(meaning(item)));
   if (repeated !== undefined) {
     const hint = "Talos appends this list: keep the entry in one layer only.";
     place.warn("duplicate_list_entry", repeated, "holds the same entry twice after this patch", hint);
   }
-  return { ...left, items: [...left.items, ...right.items] };
+  return { ...base, items: [...base.items, ...patch.items] };
 }
 
 type Matches = (old: ConfigNode, item: ConfigNode) => boolean;
@@ -65,6 +75,7 @@ function elementMatcher(place: MergePlace): Matches | undefined {
 function sameInterface(old: ConfigNode, item: ConfigNode): boolean {
   const name = keyText(item, "interface");
   if (name !== "") return keyText(old, "interface") === name;
+
   const [a, b] = [selectorOf(old), selectorOf(item)];
   if (a === undefined || b === undefined) return false;
   // Go compares the structs, and two pointers to equal booleans differ.
@@ -76,21 +87,25 @@ function selectorOf(node: ConfigNode): MapNode | undefined {
   return selector?.kind === "map" ? mapChildren(selector, (_, key) => scalarAt(selector, String(key))) : undefined;
 }
 
-/** Empty for an absent key: Go's zero value equals itself. */
+/** Returns an item's key as text. It is empty for an absent key: Go's zero value equals itself. */
 function keyText(node: ConfigNode, key: string): string {
   const value = node.kind === "map" ? node.entries.get(key) : undefined;
   if (value?.kind !== "scalar" || value.value === null || value.value === 0) return "";
   return typeof value.value === "number" ? String(value.value) : value.text;
 }
 
-/** Talos matches only the existing rules, so duplicates within the patch are kept. */
-function replaceByImage(left: ListNode, right: ListNode): ListNode {
-  const items = [...left.items];
-  const known = new Map(left.items.map((item, index) => [keyText(item, "image"), index]));
-  for (const item of right.items) {
+/**
+ * Replaces each rule that has the same `image`, and appends the others.
+ *
+ * Talos matches only the existing rules, so duplicates within the patch are kept.
+ */
+function replaceByImage(base: ListNode, patch: ListNode): ListNode {
+  const items = [...base.items];
+  const known = new Map(base.items.map((item, index) => [keyText(item, "image"), index]));
+  for (const item of patch.items) {
     const index = known.get(keyText(item, "image"));
     if (index === undefined) items.push(item);
     else items[index] = item;
   }
-  return { ...left, items };
+  return { ...base, items };
 }

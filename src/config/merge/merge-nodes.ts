@@ -5,81 +5,96 @@ import { type ConfigNode, isNull, type MapNode, type ScalarNode } from "../tree/
 import { isKeyed, mergeLists } from "./merge-lists.ts";
 import type { MergePlace } from "./merge-place.ts";
 
-/** Talos' strategic merge. Each value keeps the origin of the layer that wrote it. Throws `patch_failed`. */
-export function mergeNodes(left: ConfigNode, right: ConfigNode, place: MergePlace): ConfigNode {
-  if (isNull(left)) return right;
-  if (isNull(right)) return mergeNull(left, right, place);
+/**
+ * Merges a patch's value into the base value, like Talos' strategic merge. Each value keeps the origin of the layer
+ * that wrote it. Throws `patch_failed`.
+ */
+export function mergeNodes(base: ConfigNode, patch: ConfigNode, place: MergePlace): ConfigNode {
+  if (isNull(base)) return patch;
+  if (isNull(patch)) return mergeNull(base, patch, place);
   if (place.rule === "refused") {
     const hint = "Write the value in one layer only, or replace it with a JSON patch.";
-    throw place.fail(right, "is already set, and Talos cannot merge a second value into it", hint);
+    throw place.fail(patch, "is already set, and Talos cannot merge a second value into it", hint);
   }
-  refuseOtherType(left, right, place);
-  if (left.kind === "map" && right.kind === "map") return mergeMaps(left, right, place);
-  if (left.kind === "list" && right.kind === "list") return mergeLists(left, right, place, mergeNodes);
-  if (left.kind === "scalar" && right.kind === "scalar") return mergeScalars(left, right, place);
-  return right;
+  refuseOtherType(base, patch, place);
+
+  if (base.kind === "map" && patch.kind === "map") return mergeMaps(base, patch, place);
+  if (base.kind === "list" && patch.kind === "list") return mergeLists(base, patch, place, mergeNodes);
+  if (base.kind === "scalar" && patch.kind === "scalar") return mergeScalars(base, patch, place);
+  return patch;
 }
 
-function mergeMaps(left: MapNode, right: MapNode, place: MergePlace): MapNode {
-  if (place.rule === "replace") return right.entries.size === 0 ? left : right;
-  if (place.rule === "pair") return mergePair(left, right, place);
-  const entries = new Map(left.entries);
+function mergeMaps(base: MapNode, patch: MapNode, place: MergePlace): MapNode {
+  if (place.rule === "replace") return patch.entries.size === 0 ? base : patch;
+  if (place.rule === "pair") return mergePair(base, patch, place);
+
+  const entries = new Map(base.entries);
   const replacesValues = place.rule === "values";
-  for (const [key, value] of right.entries) {
+  for (const [key, value] of patch.entries) {
     entries.set(key, replacesValues ? value : mergeEntry(entries.get(key), value, place.below(key)));
   }
-  clearOmitted(entries, right, place);
-  return { ...left, entries };
+
+  clearOmitted(entries, patch, place);
+  return { ...base, entries };
 }
 
-/** Go merges a new keyed list into an empty one, which combines items with the same key. */
+/**
+ * Merges one entry of a map.
+ *
+ * Go merges a new keyed list into an empty one, which combines items with the same key.
+ */
 function mergeEntry(old: ConfigNode | undefined, value: ConfigNode, place: MergePlace): ConfigNode {
   if (old !== undefined) return mergeNodes(old, value, place);
   if (value.kind !== "list" || !isKeyed(place)) return value;
   return mergeLists({ ...value, items: [] }, value, place, mergeNodes);
 }
 
-/** Talos clears some fields if a patch changes their struct and omits them. */
-function clearOmitted(entries: Map<string, ConfigNode>, right: MapNode, place: MergePlace): void {
+/** Removes from `entries` the fields that Talos clears if a patch changes their struct and omits them. */
+function clearOmitted(entries: Map<string, ConfigNode>, patch: MapNode, place: MergePlace): void {
   for (const [key, old] of entries) {
-    const given = right.entries.get(key);
+    const given = patch.entries.get(key);
     if (isNull(old) || (given !== undefined && !isNull(given))) continue;
+
     const below = place.below(key);
     if (below.rule === "cleared") {
       entries.delete(key);
       const reason = "is removed, because this patch changes the same document without repeating it";
-      below.warn("patch_clears_sibling", right, reason, "Repeat the value in this patch to keep it.");
+      below.warn("patch_clears_sibling", patch, reason, "Repeat the value in this patch to keep it.");
     } else if (below.rule === "struct" && old.kind === "map") {
-      entries.set(key, mergeMaps(old, { ...right, entries: new Map() }, below));
+      entries.set(key, mergeMaps(old, { ...patch, entries: new Map() }, below));
     }
   }
 }
 
-function mergePair(left: MapNode, right: MapNode, place: MergePlace): MapNode {
-  const entries = new Map(right.entries);
-  for (const [field, old] of left.entries) {
-    const given = right.entries.get(field);
+function mergePair(base: MapNode, patch: MapNode, place: MergePlace): MapNode {
+  const entries = new Map(patch.entries);
+  for (const [field, old] of base.entries) {
+    const given = patch.entries.get(field);
     if (given !== undefined && !isNull(given)) continue;
     if (old.kind === "scalar" && isZero(old, place.below(field))) continue;
-    entries.set(field, { kind: "scalar", value: "", text: "", quoted: true, origin: right.origin });
+
+    entries.set(field, { kind: "scalar", value: "", text: "", quoted: true, origin: patch.origin });
     const hint = "Write certificate and key together in one patch.";
     place
       .below(field)
-      .warn("certificate_pair_incomplete", right, "is blanked, because this patch holds only the other half", hint);
+      .warn("certificate_pair_incomplete", patch, "is blanked, because this patch holds only the other half", hint);
   }
-  return { ...right, entries };
+  return { ...patch, entries };
 }
 
-function mergeScalars(left: ScalarNode, right: ScalarNode, place: MergePlace): ScalarNode {
-  if (place.rule === "cleared" || place.rule === "zero-wins") return right;
-  if (isZero(right, place)) return left;
-  if (place.rule === "url") return mergeUrlNodes(left, right, place);
-  if (place.rule === "size" && isPercentage(right) && left.text !== "" && !isPercentage(left)) {
+function mergeScalars(base: ScalarNode, patch: ScalarNode, place: MergePlace): ScalarNode {
+  if (place.rule === "cleared" || place.rule === "zero-wins") return patch;
+  if (isZero(patch, place)) return base;
+  if (place.rule === "url") return mergeUrlNodes(base, patch, place);
+
+  const replacesBytesByPercentage =
+    place.rule === "size" && isPercentage(patch) && base.text !== "" && !isPercentage(base);
+  if (replacesBytesByPercentage) {
     const hint = "Set it once, or delete it with $patch: delete in an earlier patch.";
-    place.warn("patch_ignored", right, "stays as it is: Talos does not replace a size in bytes by a percentage", hint);
-    return left;
+    place.warn("patch_ignored", patch, "stays as it is: Talos does not replace a size in bytes by a percentage", hint);
+    return base;
   }
-  return right;
+  return patch;
 }
 
 /** Whether Go decodes the value to zero, which a merge takes for "not given". */
@@ -93,28 +108,29 @@ function isPercentage(node: ScalarNode): boolean {
   return node.text.includes("%");
 }
 
-function mergeUrlNodes(left: ScalarNode, right: ScalarNode, place: MergePlace): ScalarNode {
+function mergeUrlNodes(base: ScalarNode, patch: ScalarNode, place: MergePlace): ScalarNode {
   // The parts of a secret reference aren't those of its URL. `resolveSecrets` checks that no part is lost.
-  if (left.replacedUrl || [left, right].some((node) => findReferences(node, anyScheme).length > 0))
-    return { ...right, replacedUrl: left };
-  const url = mergeUrls(left.text, right.text);
-  if (url === undefined) throw place.fail(right, "cannot be merged: both URLs hold user information");
-  return url === right.text ? right : { ...right, value: url, text: url };
+  const hasReference = (node: ScalarNode) => findReferences(node, anyScheme).length > 0;
+  if (base.replacedUrl || hasReference(base) || hasReference(patch)) return { ...patch, replacedUrl: base };
+
+  const url = mergeUrls(base.text, patch.text);
+  if (url === undefined) throw place.fail(patch, "cannot be merged: both URLs hold user information");
+  return url === patch.text ? patch : { ...patch, value: url, text: url };
 }
 
-/** Talos ignores `null`, except in free YAML. */
-function mergeNull(left: ConfigNode, right: ConfigNode, place: MergePlace): ConfigNode {
-  if (!place.isFreeYaml) return left;
-  throw place.fail(right, "is null, which Talos cannot merge into free YAML", "Write $patch: delete.");
+/** Keeps the base value, because Talos ignores `null` in a patch. In free YAML, it fails instead. */
+function mergeNull(base: ConfigNode, patch: ConfigNode, place: MergePlace): ConfigNode {
+  if (!place.isFreeYaml) return base;
+  throw place.fail(patch, "is null, which Talos cannot merge into free YAML", "Write $patch: delete.");
 }
 
-function refuseOtherType(left: ConfigNode, right: ConfigNode, place: MergePlace): void {
-  const [old, given] = place.isFreeYaml ? [goType(left), goType(right)] : [left.kind, right.kind];
+function refuseOtherType(base: ConfigNode, patch: ConfigNode, place: MergePlace): void {
+  const [old, given] = place.isFreeYaml ? [goType(base), goType(patch)] : [base.kind, patch.kind];
   if (old === given) return;
-  throw place.fail(right, `is a ${given} in the patch and a ${old} in the config`);
+  throw place.fail(patch, `is a ${given} in the patch and a ${old} in the config`);
 }
 
-/** The type that Go infers in free YAML. Integers follow YAML 1.1: `0644`, `1_000`. */
+/** Names the type that Go infers in free YAML. Integers follow YAML 1.1: `0644`, `1_000`. */
 function goType(node: ConfigNode): string {
   if (node.kind !== "scalar") return node.kind;
   if (node.value === null) return "null";

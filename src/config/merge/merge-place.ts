@@ -16,7 +16,7 @@ export interface MergeContext {
   readonly notes: Note[];
 }
 
-/** A place in the document being patched, with its field and merge rule. */
+/** Tracks a place in the document being patched: it gives the field and merge rule, and reports problems there. */
 export class MergePlace {
   readonly field: Field | undefined;
   private readonly context: MergeContext;
@@ -77,7 +77,7 @@ export type MergeRule =
   /** A struct that always exists. A patch of its parent reaches its `cleared` fields. */
   | "struct";
 
-/** Most rules follow from the field's Go type. */
+/** Chooses the merge rule of a field. Most rules follow from its Go type. */
 function mergeRule(field: Field, talosVersion: string): MergeRule | undefined {
   if (field.merge !== undefined) return field.merge;
   switch (field.kind) {
@@ -111,6 +111,7 @@ export interface PatchPlace {
   readonly origin?: Origin | undefined;
 }
 
+/** Builds a `patch_failed` error. `reason` follows the name of the document and field. */
 export function patchError(place: PatchPlace, reason: string, hint?: string): UserError {
   return new UserError(`Cannot apply the patch ${place.file}: ${formatPlace(place)}${reason}`, {
     code: "patch_failed",
@@ -123,9 +124,10 @@ function locationOf(place: PatchPlace): SourceLocation {
   return place.origin ?? { file: place.file };
 }
 
-/** `VolumeConfig EPHEMERAL provisioning.minSize `, with a trailing space unless empty. */
+/** Formats a place like `VolumeConfig EPHEMERAL provisioning.minSize `, with a trailing space unless empty. */
 function formatPlace(place: PatchPlace): string {
-  const document = place.document?.kind === undefined ? [] : [formatDocumentId(place.document)];
-  const path = place.path === undefined || place.path.length === 0 ? [] : [formatPath(place.path)];
-  return [...document, ...path, ""].join(" ");
+  let text = "";
+  if (place.document?.kind !== undefined) text += `${formatDocumentId(place.document)} `;
+  if (place.path !== undefined && place.path.length > 0) text += `${formatPath(place.path)} `;
+  return text;
 }

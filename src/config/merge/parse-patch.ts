@@ -4,15 +4,21 @@ import type { ConfigPatch, JsonOperation } from "./config-patch.ts";
 import { patchError } from "./merge-place.ts";
 import { readPatchDocument } from "./read-patch-document.ts";
 
-/** Maps are a strategic merge patch. A single list is an RFC 6902 patch. Empty text changes nothing. */
+/**
+ * Parses the text of a patch file.
+ *
+ * Maps are a strategic merge patch. A single list is an RFC 6902 patch. Empty text changes nothing.
+ */
 export function parsePatch(text: string, options: ParseOptions): ConfigPatch {
   return readPatchDocuments(parseYaml(text, options), options.file);
 }
 
+/** Reads parsed YAML documents as one patch, like `parsePatch`. Throws `patch_failed` if they aren't one. */
 export function readPatchDocuments(documents: readonly ConfigNode[], file: string): ConfigPatch {
   const [first] = documents;
   if (first?.kind === "list" && documents.length === 1)
     return { kind: "json6902", file, operations: first.items.map((item) => readOperation(item, file)) };
+
   return {
     kind: "strategic",
     file,
@@ -31,6 +37,7 @@ export function readPatchDocuments(documents: readonly ConfigNode[], file: strin
 function readOperation(node: ConfigNode, file: string): JsonOperation {
   const place = { file, origin: node.origin };
   if (node.kind !== "map") throw patchError(place, "a JSON patch operation must be a map with op and path");
+
   const { origin } = node;
   const op = text(node, "op", file);
   const path = pointer(node, "path", file);
@@ -54,7 +61,7 @@ function readOperation(node: ConfigNode, file: string): JsonOperation {
   }
 }
 
-/** https://www.rfc-editor.org/rfc/rfc6901 */
+/** Reads a JSON pointer: https://www.rfc-editor.org/rfc/rfc6901 */
 function pointer(node: MapNode, key: string, file: string): string {
   const value = text(node, key, file);
   if (value === "" || (value.startsWith("/") && !/~(?![01])/.test(value))) return value;

@@ -16,11 +16,13 @@ export function readPatchDocument(node: MapNode, file: string): readonly PatchDo
     if (id.kind !== undefined) return [{ id, deletes: [{ path: [], origin }], origin }];
     throw patchError({ file, origin: node.origin }, "the v1alpha1 document cannot be deleted");
   }
+
   const deletes: Deletion[] = [];
   const root = extractDeletions(node, [], file, deletes);
   if (root?.kind !== "map" || isEmptyRoot(root)) {
     return deletes.length === 0 ? [] : [{ id, deletes, origin }];
   }
+
   refuseUnknown(root, id, file);
   return [{ id, deletes, root, origin }];
 }
@@ -34,19 +36,20 @@ function identify(node: MapNode, file: string): DocumentId {
 
 function refuseUnknown(root: MapNode, id: DocumentId, file: string): void {
   if (id.kind !== undefined || rootKeys.some((key) => root.entries.has(key))) return;
+
   const [first = ""] = root.entries.keys();
   const nearest = nearestName(first, rootKeys);
-  throw patchError(
-    { file, origin: root.entries.get(first)?.origin ?? root.origin },
-    nearest === undefined
-      ? "a document has neither kind nor any key of the v1alpha1 document"
-      : `${nearest} is misspelt, and the document has no kind`,
-    nearest === undefined
-      ? "A patch of the v1alpha1 document starts with machine: or cluster:."
-      : `Write ${nearest}: instead of ${first}:.`,
-  );
+  const place = { file, origin: root.entries.get(first)?.origin ?? root.origin };
+  if (nearest !== undefined) {
+    const hint = `Write ${nearest}: instead of ${first}:.`;
+    throw patchError(place, `${nearest} is misspelt, and the document has no kind`, hint);
+  }
+
+  const hint = "A patch of the v1alpha1 document starts with machine: or cluster:.";
+  throw patchError(place, "a document has neither kind nor any key of the v1alpha1 document", hint);
 }
 
+/** Checks whether a document has no key besides `version`. */
 export function isEmptyRoot(root: MapNode): boolean {
   return [...root.entries].every(([key, value]) => key === "version" && value.kind === "scalar");
 }
@@ -63,6 +66,7 @@ function extractDeletions(
     deletes.push(readDeletion(node, path, file));
     return undefined;
   }
+
   const rest = mapChildren(node, (child, step) => extractDeletions(child, [...path, step], file, deletes));
   return isEmpty(rest) ? undefined : rest;
 }
@@ -75,6 +79,7 @@ function readDeletion({ entries, origin }: MapNode, markerPath: ConfigPath, file
     throw patchError({ file, path, origin }, "cannot be deleted: it is inside a list element", hint);
   }
   if (!isItem) return { path, origin };
+
   const [key, value] = [...entries].find(([name]) => name !== "$patch") ?? [];
   if (key !== undefined) return { path, origin, element: { key, value: value?.kind === "scalar" ? value.text : "" } };
   const hint = "Add one of the element's keys next to $patch: delete.";

@@ -5,6 +5,7 @@ import { type Overlay, parseSchematic, type Schematic } from "./parse-schematic.
 /** Explains why two schematics have different ids. Values that may hold secrets aren't shown. */
 export function compareSchematics(live: string | undefined, desired: string): readonly string[] {
   if (live === undefined) return ["the content of the booted schematic is unknown"];
+
   const from = read(live);
   const to = read(desired);
   if (from === undefined) return ["the booted schematic has unknown fields"];
@@ -24,8 +25,12 @@ function read(text: string): Schematic | undefined {
 function explain(from: Schematic, to: Schematic): readonly string[] {
   const extensions = compareExtensions(from.officialExtensions, to.officialExtensions);
   const kernelArguments = compareLists(from.extraKernelArgs, to.extraKernelArgs, describeArgument);
-  const hiddenChange = (name: string, key: keyof Schematic) =>
-    from[key] === to[key] ? [] : [`${name} ${from[key] ? (to[key] ? "changed" : "removed") : "added"}`];
+  const hiddenChange = (name: string, key: keyof Schematic) => {
+    if (from[key] === to[key]) return [];
+    if (!from[key]) return [`${name} added`];
+    if (!to[key]) return [`${name} removed`];
+    return [`${name} changed`];
+  };
   const others = [
     ...changeOf("owner", from.owner, to.owner),
     ...compareOverlays(from.overlay, to.overlay),
@@ -36,8 +41,12 @@ function explain(from: Schematic, to: Schematic): readonly string[] {
     ...compareMeta(from, to),
     ...hiddenChange("embedded machine configuration", "embeddedMachineConfiguration"),
   ];
+
   const sentences = [...extensions.sentences, ...kernelArguments.sentences, ...others];
-  const moved = [...(extensions.moved ? ["extensions"] : []), ...(kernelArguments.moved ? ["kernel arguments"] : [])];
+  const moved: string[] = [];
+  if (extensions.moved) moved.push("extensions");
+  if (kernelArguments.moved) moved.push("kernel arguments");
+
   if (moved.length === 0) return sentences;
   if (sentences.length === 0) return [`same content in another order (${moved.join(" and ")})`];
   return [...sentences, `${moved.join(" and ")} in another order`];
@@ -55,6 +64,7 @@ function compareExtensions(from: readonly string[], to: readonly string[]): List
     const current = extensionName(name);
     return current !== name && !after.has(name) && after.has(current) && !before.has(current);
   };
+
   const updated = from.map((name) => (isRenamed(name) ? extensionName(name) : name));
   const { sentences, moved } = compareLists(updated, to, (name) => name);
   return {
@@ -72,6 +82,7 @@ function compareLists(
   const removed = without(from, to);
   const kept = without(from, removed);
   const moved = without(to, added).some((item, index) => item !== kept[index]);
+
   const [before, after] = [new Set(from), new Set(to)];
   return {
     sentences: [
@@ -84,16 +95,16 @@ function compareLists(
 
 /** Subtracts `other` from `list`, counting duplicates. */
 function without(list: readonly string[], other: readonly string[]): readonly string[] {
-  const left = new Map<string, number>();
-  for (const item of other) left.set(item, (left.get(item) ?? 0) + 1);
+  const remaining = new Map<string, number>();
+  for (const item of other) remaining.set(item, (remaining.get(item) ?? 0) + 1);
   return list.filter((item) => {
-    const count = left.get(item) ?? 0;
-    left.set(item, count - 1);
+    const count = remaining.get(item) ?? 0;
+    remaining.set(item, count - 1);
     return count <= 0;
   });
 }
 
-/** The value may be a URL with a token, or a whole config. */
+/** Names a kernel argument, and hides a value that may be a URL with a token, or a whole config. */
 function describeArgument(argument: string): string {
   const [name = argument] = argument.split("=", 1);
   const value = argument.slice(name.length + 1);
@@ -108,6 +119,7 @@ function compareOverlays(from: Overlay, to: Overlay): readonly string[] {
     const [before, after] = [from, to].map((overlay) => overlay.options?.entries.get(key));
     return !before || !after || !equalNodes(before, after);
   });
+
   return [
     ...changeOf("overlay", describe(from), describe(to)),
     ...changed.map((key) => `overlay option ${key} changed`),
@@ -141,6 +153,7 @@ const renamed: ReadonlyMap<string, string> = new Map([
   ["siderolabs/xe-guest-utilities", "siderolabs/xen-guest-agent"],
 ]);
 
+/** Returns the current name of an extension that may have been renamed. */
 export function extensionName(name: string): string {
   return renamed.get(name) ?? name;
 }

@@ -11,7 +11,7 @@ export type Overlay = Schematic["overlay"];
 export interface ParsedSchematic {
   readonly schematic: Schematic;
   /** Set if the Image Factory might read the text differently. */
-  readonly doubt?: string;
+  readonly doubt?: string | undefined;
 }
 
 const bootloaders = ["none", "dual-boot", "sd-boot", "grub"];
@@ -34,12 +34,16 @@ const keys = {
   diskImage: ["sectorSize"],
 } as const;
 
-/** Refuses unknown fields, as the Image Factory does. Throws `schematic_invalid` with file and line. */
+/**
+ * Parses an Image Factory schematic.
+ *
+ * Refuses unknown fields, as the Image Factory does. Throws `schematic_invalid` with file and line.
+ */
 export function parseSchematic(text: string, options: ParseOptions): ParsedSchematic {
   const reader = new Reader(options);
   const schematic = readSchematic(reader, readRoot(text, options));
   const doubt = reader.doubt ?? (/(^|[\s[{,])![!<]|^%TAG/m.test(text) ? "it has YAML tags" : undefined);
-  return { schematic, ...(doubt !== undefined && { doubt }) };
+  return { schematic, doubt };
 }
 
 /** Parses a schematic that may be unknown, or that a node reported in a form that we can't read. */
@@ -55,7 +59,10 @@ export function tryParseSchematic(text: string | undefined): Schematic | undefin
 function readRoot(text: string, { file }: ParseOptions): MapNode {
   const [root, ...more] = parseDocuments(text, file);
   if (root?.kind === "map" && more.length === 0) return root;
-  const reason = root === undefined ? "it is empty" : more.length > 0 ? "it has several documents" : "it isn't a map";
+
+  let reason = "it isn't a map";
+  if (root === undefined) reason = "it is empty";
+  else if (more.length > 0) reason = "it has several documents";
   throw new UserError(`Cannot use the schematic ${file}: ${reason}`, {
     code: "schematic_invalid",
     hint: "For an empty schematic, write customization: {}",
@@ -80,6 +87,7 @@ function readSchematic(reader: Reader, root: MapNode) {
   const extensions = reader.map(customization, "systemExtensions", keys.systemExtensions);
   const secureboot = reader.map(customization, "secureboot", keys.secureboot);
   const diskImage = reader.map(customization, "diskImage", keys.diskImage);
+
   return {
     owner: reader.text(root, "owner"),
     overlay: readOverlay(reader, reader.map(root, "overlay", keys.overlay)),
@@ -99,6 +107,7 @@ function refuseReferences(reader: Reader, node: ConfigNode): void {
     for (const child of node.kind === "map" ? node.entries.values() : node.items) refuseReferences(reader, child);
     return;
   }
+
   const [reference] = findReferences(node, knownSchemes);
   if (reference === undefined) return;
   const hint = "Move the secret to the machine config. Anyone who knows a schematic's id can download its image.";
@@ -114,13 +123,15 @@ function readOverlay(reader: Reader, overlay: MapNode) {
   };
 }
 
-/** The id depends on the exact bytes that the repository's own zstd writes, so the early config can't be made here. */
+/**
+ * Reads the kernel arguments, and refuses an early or inline config that isn't base64 yet.
+ *
+ * The id depends on the exact bytes that the repository's own zstd writes, so the early config can't be made here.
+ */
 function readKernelArguments(reader: Reader, customization: MapNode): readonly string[] {
-  const early = reader
-    .list(customization, "extraKernelArgs")
-    .find(
-      (item) => item.kind === "scalar" && /^talos\.config\.(early|inline)=(?![A-Za-z0-9+/]{12,}=*$)/.test(item.text),
-    );
+  const unpackedConfig = /^talos\.config\.(early|inline)=(?![A-Za-z0-9+/]{12,}=*$)/;
+  const items = reader.list(customization, "extraKernelArgs");
+  const early = items.find((item) => item.kind === "scalar" && unpackedConfig.test(item.text));
   if (early?.kind !== "scalar") return reader.texts(customization, "extraKernelArgs");
   throw reader.invalid(
     `${early.text.split("=")[0]} doesn't hold a compressed config, and talos-chatops can't build one from a file`,
@@ -156,6 +167,7 @@ class Reader {
   allow(map: MapNode, place: string, known: readonly string[]): void {
     for (const [key, value] of map.entries) {
       if (known.includes(key)) continue;
+
       const nearest = nearestName(key, known);
       const path = place === "" ? JSON.stringify(key) : `${JSON.stringify(key)} in ${place}`;
       throw new UserError(`Cannot use the schematic ${this.options.file}: ${path} is an unknown field`, {
@@ -203,6 +215,7 @@ class Reader {
     if (node.quoted || !/^(y|n|yes|no|on|off)$/i.test(node.text)) {
       throw this.invalid(`${key} must be true or false`, node);
     }
+
     this.doubt ??= `${key} is written as ${node.text}`;
     return /^(y|yes|on)$/i.test(node.text);
   }
@@ -210,6 +223,7 @@ class Reader {
   integer(parent: MapNode, key: string, max: number): number {
     const node = this.scalar(parent, key, "a number");
     if (node === undefined) return 0;
+
     const { value } = node;
     if (typeof value !== "number" || !Number.isInteger(value) || value < 0 || value > max) {
       throw this.invalid(`${key} must be a whole number from 0 to ${max}`, node);

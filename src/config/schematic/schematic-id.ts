@@ -17,12 +17,15 @@ export type SchematicId =
   | { readonly kind: "needs-factory"; readonly reason: string };
 
 /**
+ * Computes a schematic's id offline, or says why only the factory can.
+ *
  * The id is the SHA-256 of the schematic as Go writes it, without empty fields.
  * The field order is from pkg/schematic in https://github.com/siderolabs/image-factory.
  */
 export function schematicId(text: string, options: ParseOptions): SchematicId {
   const { schematic, doubt } = parseSchematic(text, options);
   if (doubt !== undefined) return { kind: "needs-factory", reason: doubt };
+
   try {
     const canonical = `${mapLines(toTree(schematic), "").join("\n")}\n`;
     return { kind: "computed", id: createHash("sha256").update(canonical).digest("hex"), canonical };
@@ -80,11 +83,14 @@ function text(name: string, value: string): Tree | undefined {
   return value === "" ? undefined : scalar(name, value);
 }
 
-/** Go sorts keys in natural order. That equals code point order only for letters. */
+/**
+ * Sorts and converts overlay options. Go sorts keys in natural order, which equals code point order only for letters.
+ */
 function optionsTree(options: MapNode): Tree {
   const keys = [...options.entries.keys()];
   if (!keys.every((key) => /^[A-Za-z]+$/.test(key)))
     throw new NeedsFactory("overlay.options has keys that are not letters only");
+
   const entries = keys.sort().map((key) => [scalar("overlay.options", key), option(options.entries.get(key))]);
   return fields(Object.fromEntries(entries));
 }
@@ -92,8 +98,11 @@ function optionsTree(options: MapNode): Tree {
 function option(node: ConfigNode | undefined): Tree | undefined {
   if (node?.kind === "map") return node.entries.size === 0 ? "{}" : optionsTree(node);
   if (node?.kind === "list") return node.items.length === 0 ? "[]" : node.items.map(optionItem);
-  if (node === undefined || !literalBlock.test(node.text)) return node && optionScalar(node);
-  return `${node.text.endsWith("\n") ? "|" : "|-"}\n${node.text.trimEnd()}`;
+  if (node === undefined) return undefined;
+  if (!literalBlock.test(node.text)) return optionScalar(node);
+
+  const header = node.text.endsWith("\n") ? "|" : "|-";
+  return `${header}\n${node.text.trimEnd()}`;
 }
 
 /** Several lines, none of them empty or with a space at either end, such as a Raspberry Pi's `configTxt`. */
@@ -157,6 +166,7 @@ export async function resolveSchematicId(text: string, options: ResolveSchematic
   const { file, factory, signal } = options;
   const computed = schematicId(text, options);
   if (computed.kind === "computed") return computed.id;
+
   if (factory === undefined) {
     throw new UserError(`Cannot compute the id of the schematic ${file}: ${computed.reason}`, {
       code: "schematic_invalid",
@@ -164,6 +174,7 @@ export async function resolveSchematicId(text: string, options: ResolveSchematic
       location: { file },
     });
   }
+
   const id = await factory.submit(text, { signal });
   if (isSchematicId(id)) return id;
   throw new UserError(`Cannot use the image factory's answer for ${file}: it isn't a schematic id`, {

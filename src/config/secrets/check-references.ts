@@ -13,7 +13,7 @@ interface Problem {
   readonly hint: string;
 }
 
-/** One error for each kind of problem, at the first field that has it. */
+/** Finds references and placeholders that can't be resolved. Reports each kind of problem once, at its first field. */
 export function checkReferences(config: MachineConfig, schemes: readonly string[]): readonly Note[] {
   const notes = new Map<string, Note>();
   for (const document of config.documents) {
@@ -27,6 +27,7 @@ export function checkReferences(config: MachineConfig, schemes: readonly string[
         location: origin,
       });
     };
+
     const visit = (node: ConfigNode, path: ConfigPath, field: Field | undefined, inherited?: Visibility): void => {
       const shown = field?.shown ?? inherited;
       if (node.kind === "scalar") report(checkValue(node, shown, schemes), path, node);
@@ -36,15 +37,16 @@ export function checkReferences(config: MachineConfig, schemes: readonly string[
         else visit(child, [...path, step], childField(field, step), shown);
       }
     };
+
     visit(document.root, [], findField(document.id.kind));
   }
   return [...notes.values()];
 }
 
+/** Names a field for a message. Outside the v1alpha1 document, the name starts with the document's id. */
 export function formatField({ id }: ConfigDocument, path: ConfigPath): string {
-  return id.kind === undefined && path.length > 0
-    ? formatPath(path)
-    : `${formatDocumentId(id)} ${formatPath(path)}`.trimEnd();
+  if (id.kind === undefined && path.length > 0) return formatPath(path);
+  return `${formatDocumentId(id)} ${formatPath(path)}`.trimEnd();
 }
 
 export const sopsValue = "ENC[AES256_GCM,";
@@ -60,6 +62,7 @@ function checkKey(text: string, schemes: readonly string[]): Problem | undefined
 function checkValue(node: ScalarNode, shown: Visibility | undefined, schemes: readonly string[]): Problem | undefined {
   const { value: text, quoted, replacedUrl } = node;
   if (typeof text !== "string") return undefined;
+
   let rest = "";
   let end = 0;
   for (const reference of findReferences({ text, quoted }, schemes)) {
@@ -68,9 +71,10 @@ function checkValue(node: ScalarNode, shown: Visibility | undefined, schemes: re
     rest += `${text.slice(end, reference.index)} `;
     end = reference.end;
   }
-  return (
-    checkPlainText(rest + text.slice(end), shown, schemes) ?? (replacedUrl && checkValue(replacedUrl, shown, schemes))
-  );
+
+  const problem = checkPlainText(rest + text.slice(end), shown, schemes);
+  if (problem) return problem;
+  return replacedUrl && checkValue(replacedUrl, shown, schemes);
 }
 
 function checkReference(reference: FoundReference, text: string, schemes: readonly string[]): Problem | undefined {
@@ -84,7 +88,11 @@ function checkReference(reference: FoundReference, text: string, schemes: readon
   return scheme.startsWith("ref+") ? checkValsParameters(reference) : undefined;
 }
 
-/** With `?address=…`, a pull request could make vals send its token to any server. */
+/**
+ * Refuses all parameters of a vals reference except format, region and version.
+ *
+ * With `?address=…`, a pull request could make vals send its token to any server.
+ */
 function checkValsParameters({ scheme, path }: FoundReference): Problem | undefined {
   if (/^[^?]*(?:\?(?:(?:format|region|version)=[\w-]+(?:&|(?=#|$)))+(?:#[^?]*)?)?$/.test(path)) return undefined;
   return {
@@ -100,13 +108,17 @@ function checkPlainText(text: string, shown: Visibility | undefined, schemes: re
       hint: "Keep it in a SOPS file of its own, and refer to it as ref+sops://FILE#/path/of/key.",
     };
   }
+
   const isCredential = shown === "secret" || shown === "certificate";
-  const scheme = (knownScheme.exec(text) ?? (isCredential ? /^([a-z][a-z0-9+-]{0,20}):\/\//i.exec(text) : null))?.[1];
+  let scheme = knownScheme.exec(text)?.[1];
+  if (isCredential) scheme ??= /^([a-z][a-z0-9+-]{0,20}):\/\//i.exec(text)?.[1];
   if (scheme !== undefined) {
     const hasStore = schemes.includes(scheme) || scheme === "ref+op";
     return hasStore ? malformed(scheme) : noStore(scheme);
   }
-  if (!hasVariable(text, shown) && !(isCredential && credentialPlaceholder.test(text))) return undefined;
+
+  const isPlaceholder = hasVariable(text, shown) || (isCredential && credentialPlaceholder.test(text));
+  if (!isPlaceholder) return undefined;
   return {
     subject: "a placeholder for envsubst or a similar tool",
     hint: "Use a reference such as env://NAME for a secret, or {{ ENV.NAME }} for any other value.",
@@ -115,7 +127,11 @@ function checkPlainText(text: string, shown: Visibility | undefined, schemes: re
 
 const credentialPlaceholder = /^(?:\$[A-Z_][A-Z0-9_]*|\$\{.*\}|\$\(.*\)|\{\{.*\}\}|<[\w:/#. -]+>)\n?$/;
 
-/** Scripts, manifests, pods and udev rules have variables of their own. So has the URL in `talos.config`. */
+/**
+ * Checks for a variable that a tool like envsubst should have replaced.
+ *
+ * Scripts, manifests, pods and udev rules have variables of their own. So has the URL in `talos.config`.
+ */
 function hasVariable(text: string, shown: Visibility | undefined): boolean {
   if (!variable.test(text) || shown === "opaque" || text.startsWith("talos.config=")) return false;
   const isFreeText = shown === "hidden" || shown === "file" || shown === "public";
@@ -123,15 +139,18 @@ function hasVariable(text: string, shown: Visibility | undefined): boolean {
 }
 
 function noStore(scheme: string): Problem {
+  const subject = `the ${scheme}:// reference`;
+  const isUnsafe = /^ref\+(?:exec|file|envsubst|http)/.test(scheme);
+  if (isUnsafe) {
+    return {
+      subject,
+      hint: "Use env:// or file:// instead. This backend would give pull requests access to the runner.",
+    };
+  }
+
   const program = scheme.startsWith("ref+") ? '[vals, eval, -f, "-"]' : "a program that reads such references";
   const setting = scheme === "file" ? "secrets.file" : `secrets.commands.${scheme} to ${program}`;
-  const isUnsafe = /^ref\+(?:exec|file|envsubst|http)/.test(scheme);
-  return {
-    subject: `the ${scheme}:// reference`,
-    hint: isUnsafe
-      ? "Use env:// or file:// instead. This backend would give pull requests access to the runner."
-      : `Set ${setting} in the settings.`,
-  };
+  return { subject, hint: `Set ${setting} in the settings.` };
 }
 
 function malformed(scheme: string): Problem {

@@ -21,7 +21,7 @@ export const knownSchemes: readonly string[] = [
   ...["akv", "awssecrets", "awssm", "awsssm", "azkv", "azurekeyvault", "gcpsecrets", "gcpsm", "gsm", "ssm"],
 ];
 
-/** The built-in schemes and those that the settings add. */
+/** Lists the built-in schemes and those that the settings add. */
 export function configuredSchemes({ file, commands }: SecretSettings): readonly string[] {
   return [...wellKnownSchemes, "ref+sops", ...(file ? ["file"] : []), ...Object.keys(commands)];
 }
@@ -37,9 +37,12 @@ export function findReferences(
   schemes: readonly string[],
 ): readonly FoundReference[] {
   if (!text.includes("://")) return [];
-  if (schemes.includes("op") && (quoted ? quotedOnePassword : plainOnePassword).test(text)) {
+
+  const wholeOnePassword = quoted ? quotedOnePassword : plainOnePassword;
+  if (schemes.includes("op") && wholeOnePassword.test(text)) {
     return [{ ...parseReference(text, schemes), index: 0, end: text.length }];
   }
+
   return [...text.matchAll(patternOf(schemes.join(" ")))].map(({ 0: written, groups, index }) => ({
     ...parseReference(groups?.["vals"] ?? groups?.["braced"] ?? groups?.["plain"] ?? written, schemes),
     ...(groups?.["filter"] && { filter: groups["filter"] }),
@@ -50,7 +53,7 @@ export function findReferences(
 
 export const anyScheme = [...knownSchemes, "file"];
 
-/** Whether a text only names a secret. */
+/** Checks whether a text only names a secret, and holds none. */
 export function isReference(text: string): boolean {
   const [first] = findReferences({ text, quoted: false }, anyScheme);
   // ref+echo:// holds its value, and parameters may hold a token.
@@ -76,7 +79,11 @@ const paths: ReadonlyMap<string, RegExp> = new Map([
 ]);
 const commandPath = /[\w/.#%+=~-]+/;
 
-/** A scheme isn't the end of a longer one: neither `break://x` nor `ref+ak://x` is `ak://x`. */
+/**
+ * Builds the pattern for references. `schemes` is separated by spaces.
+ *
+ * A scheme isn't the end of a longer one: neither `break://x` nor `ref+ak://x` is `ak://x`.
+ */
 const patternOf = memoize((schemes) => {
   const plain = (schemes.match(/\S+/g) ?? []).map(
     (scheme) => `${scheme.replace(/[.+]/g, "\\$&")}://${(paths.get(scheme) ?? commandPath).source}`,

@@ -29,6 +29,7 @@ export async function lookUpReferences(
       code: "secret_store_failed",
     });
   }
+
   const groups = Map.groupBy(references, ({ scheme }) => scheme);
   const answers = await withDeadline(options, [...groups.keys()], (signal) =>
     Promise.all([...groups].map(([scheme, group]) => readStore(scheme, group, stores, signal))),
@@ -49,6 +50,7 @@ async function readStore(
     const reason = `no store is set up for ${scheme}://; add ${settingFor.get(scheme) ?? "one"} to the settings`;
     return references.map(({ text }) => [text, { kind: "missing", reason }]);
   }
+
   const lookups = await store.read(references, { signal });
   return references.map(({ text }, index) => {
     const lookup = lookups[index];
@@ -73,13 +75,15 @@ async function withDeadline<T>(
   read: (signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   signal.throwIfAborted();
+
   const deadline = AbortSignal.timeout(timeoutMs);
   const end = new AbortController();
   const ended = AbortSignal.any([signal, deadline, end.signal]);
-  const { promise: cut, reject } = Promise.withResolvers<never>();
+  const { promise: aborted, reject } = Promise.withResolvers<never>();
   ended.addEventListener("abort", () => reject(ended.reason), { once: true });
+
   try {
-    return await Promise.race([read(ended), cut]);
+    return await Promise.race([read(ended), aborted]);
   } catch (error) {
     if (signal.aborted) throw signal.reason;
     if (!deadline.aborted) throw error;

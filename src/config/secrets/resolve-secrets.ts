@@ -41,17 +41,19 @@ export async function resolveSecrets(
 ): Promise<readonly ResolvedConfig[]> {
   const { stores, signal, timeoutMs = 30_000 } = options;
   const schemes = [...new Set([...wellKnownSchemes, ...stores.map((store) => store.scheme)])];
+
   const problems = configs.map((config) => checkReferences(config, schemes)[0]);
   const accepted = configs.filter((_, index) => problems[index] === undefined);
   const lookups = await lookUpReferences(collectReferences(accepted, schemes), stores, { signal, timeoutMs });
+
   return configs.map((config, index) => {
     const problem = problems[index];
     if (problem)
       return { kind: "failed", error: new UserError(problem.message, { ...problem, code: "secret_missing" }) };
+
     const { documents, missing } = replaceReferences(config, schemes, (text) => lookups.get(text));
-    return missing.length === 0
-      ? { kind: "resolved", config: { documents } }
-      : { kind: "failed", error: missingError(missing) };
+    if (missing.length > 0) return { kind: "failed", error: missingError(missing) };
+    return { kind: "resolved", config: { documents } };
   });
 }
 
@@ -66,13 +68,18 @@ export function checkStores(config: MachineConfig, settings: SecretSettings): re
   const { akeyless, onepassword, environment, commands } = settings;
   const lacksStore = ({ scheme, path }: SecretReference) =>
     !commands[scheme] && { ak: !akeyless, op: !onepassword, env: !environment?.includes(path) }[scheme];
+
   const references = collectReferences([config], configuredSchemes(settings)).filter(lacksStore);
-  return [...Map.groupBy(references, ({ scheme }) => scheme)].map(([scheme, group]) => ({
-    code: "secret_unresolvable",
-    severity: "error",
-    message: `The settings have no store for ${scheme === "env" ? group.map(({ text }) => text).join(", ") : `${scheme}:// references`}`,
-    hint: `${scheme === "env" ? "Add each name to" : "Set"} ${settingFor.get(scheme)}.`,
-  }));
+  return [...Map.groupBy(references, ({ scheme }) => scheme)].map(([scheme, group]) => {
+    const subject = scheme === "env" ? group.map(({ text }) => text).join(", ") : `${scheme}:// references`;
+    const action = scheme === "env" ? "Add each name to" : "Set";
+    return {
+      code: "secret_unresolvable",
+      severity: "error",
+      message: `The settings have no store for ${subject}`,
+      hint: `${action} ${settingFor.get(scheme)}.`,
+    };
+  });
 }
 
 type LookUp = (reference: string) => SecretLookup | undefined;
@@ -80,10 +87,15 @@ type LookUp = (reference: string) => SecretLookup | undefined;
 function collectReferences(configs: readonly MachineConfig[], schemes: readonly string[]): readonly SecretReference[] {
   const found = new Map<string, SecretReference>();
   const visit = (node: ConfigNode): void => {
-    if (node.kind !== "scalar") for (const [, child] of childrenOf(node)) visit(child);
-    else for (const { scheme, path, text } of referencesOf(node, schemes)) found.set(text, { scheme, path, text });
-    if (node.kind === "scalar" && node.replacedUrl) visit(node.replacedUrl);
+    if (node.kind !== "scalar") {
+      for (const [, child] of childrenOf(node)) visit(child);
+      return;
+    }
+
+    for (const { scheme, path, text } of referencesOf(node, schemes)) found.set(text, { scheme, path, text });
+    if (node.replacedUrl) visit(node.replacedUrl);
   };
+
   for (const { documents } of configs) for (const { root } of documents) visit(root);
   return [...found.values()];
 }
@@ -113,8 +125,10 @@ function replaceReferences(config: MachineConfig, schemes: readonly string[], lo
 
     function replaceScalar(node: ScalarNode, path: ConfigPath): ScalarNode {
       if (node.replacedUrl === undefined) return insertSecrets(node, path);
-      const { replacedUrl, ...own } = node;
-      const [earlier, later] = [replaceScalar(replacedUrl, path), insertSecrets(own, path)];
+
+      const { replacedUrl, ...scalar } = node;
+      const earlier = replaceScalar(replacedUrl, path);
+      const later = insertSecrets(scalar, path);
       // Merging would cut a secret into parts that the redaction doesn't know.
       if (missing.length === 0 && mergeUrls(reveal(earlier), reveal(later)) !== mergeUrls("", reveal(later)))
         missing.push({ ...partlyReplaced, place: formatField(document, path), origin: node.origin });
@@ -124,6 +138,7 @@ function replaceReferences(config: MachineConfig, schemes: readonly string[], lo
     function insertSecrets(node: ScalarNode, path: ConfigPath): ScalarNode {
       const references = referencesOf(node, schemes);
       if (references.length === 0 || typeof node.value !== "string") return node;
+
       const written = node.value;
       const pieces: SecretPiece[] = [];
       let end = 0;
@@ -135,6 +150,7 @@ function replaceReferences(config: MachineConfig, schemes: readonly string[], lo
           missing.push({ text, reason: lookup.reason, place: formatField(document, path), origin: node.origin });
           continue;
         }
+
         const inserted = insertedText(lookup, reference, node);
         if (node.breaksYaml?.(inserted))
           missing.push({ ...readAsYaml, text, place: formatField(document, path), origin: node.origin });
@@ -142,6 +158,7 @@ function replaceReferences(config: MachineConfig, schemes: readonly string[], lo
         end = next;
       }
       pieces.push({ text: written.slice(end) });
+
       const texts = references.map(({ text }) => text);
       const secret = new Secret(joinPieces(pieces), texts, pieces);
       return { ...node, value: secret, text: secret.toString() };
@@ -172,10 +189,12 @@ function insertedText(
   if (value === text) return text;
   if (filter === "quote") return JSON.stringify(exact).slice(1, -1);
   if (filter === "b64dec") return decodePem(value);
-  return node.quoted && index === 0 && end === node.text.length ? exact : value;
+
+  const isWholeQuotedValue = node.quoted && index === 0 && end === node.text.length;
+  return isWholeQuotedValue ? exact : value;
 }
 
-/** Decodes nothing else: the redaction might not recognize a few odd bytes of a secret. */
+/** Decodes base64 only if it holds PEM: the redaction might not recognize a few odd bytes of another secret. */
 function decodePem(base64: string): string {
   const text = Buffer.from(base64, "base64").toString();
   return text.includes("-----BEGIN ") ? text : base64;
@@ -186,10 +205,11 @@ const maxNamed = 5;
 /** Groups the references by reason, because they usually fail for the same one. */
 function missingError(missing: readonly MissingReference[]): UserError {
   const described = [...Map.groupBy(missing, ({ reason }) => reason)].map(([reason, references]) => {
-    const named = references.slice(0, maxNamed).map((one) => nameReference(one, missing.length === 1));
+    const named = references.slice(0, maxNamed).map((reference) => nameReference(reference, missing.length === 1));
     const more = references.length - named.length;
     return `${named.join(", ")}${more === 0 ? "" : ` and ${more} more`}: ${reason}`;
   });
+
   const what = missing.length === 1 ? "the secret reference" : `${missing.length} secret references:`;
   const message = `Cannot resolve ${what} ${described.join("; ")}`;
   const location = missing.find(({ origin }) => origin !== undefined)?.origin;
@@ -200,7 +220,8 @@ function missingError(missing: readonly MissingReference[]): UserError {
   });
 }
 
-/** For a single reference, the error's location already has the line. */
+/** Names a reference and its place. For a single reference, the error's location already has the line. */
 function nameReference({ text, place, origin }: MissingReference, isSingle: boolean): string {
-  return `${text} (${origin === undefined || isSingle ? place : `${place}, ${formatLocation(origin)}`})`;
+  if (origin === undefined || isSingle) return `${text} (${place})`;
+  return `${text} (${place}, ${formatLocation(origin)})`;
 }

@@ -21,13 +21,19 @@ const maxReferences = 1000;
 const maxLength = 4_000_000;
 const limitHint = "Look for a runaway loop, or split the file.";
 
+/**
+ * Inlines `ref+file://`, turns `ref+envsubst://` into `ref+env://`, and pins `ref+sops://` to its file and version.
+ * Throws `secret_missing` if a target is missing or not allowed.
+ */
 export async function adaptReferences(
   documents: readonly ConfigNode[],
   base: ReferenceBase,
 ): Promise<readonly ConfigNode[]> {
   const adapted = new Map<ScalarNode, ScalarNode>();
   const reading = { ...base, sopsFiles: new Map() };
-  let [references, length] = [0, 0];
+  let references = 0;
+  let length = 0;
+
   for (const node of documents.flatMap(scalarsOf).filter(({ text }) => text.includes("ref+"))) {
     references += node.text.split("ref+").length - 1;
     if (references > maxReferences) throw unresolved(node, "the file has too many", limitHint);
@@ -36,14 +42,17 @@ export async function adaptReferences(
     if (length > maxLength) throw unresolved(node, "the file includes too much text", limitHint);
     adapted.set(node, result);
   }
+
   return documents.map((root) => mapScalars(root, (node) => adapted.get(node) ?? node));
 }
 
 async function adapt(node: ScalarNode, base: Reading): Promise<ScalarNode> {
   const variable = /^ref\+envsubst:\/\/\$\{?(\w+)\}?\+?$/.exec(node.text)?.[1];
   if (variable !== undefined) return withText(node, `ref+env://${variable}+`);
+
   const included = /^ref\+file:\/\/([\w.][\w./-]*)$/.exec(node.text)?.[1];
   if (included !== undefined) return { ...withText(node, await readIncluded(included, node, base)), quoted: true };
+
   let { text } = node;
   for (const reference of findReferences(node, ["ref+sops"]).toReversed()) {
     const target = await findSopsValue(reference, node, base);
@@ -55,7 +64,11 @@ async function adapt(node: ScalarNode, base: Reading): Promise<ScalarNode> {
   return withText(node, text);
 }
 
-/** A working tree may hold keys that aren't in Git, such as age.key in its root. */
+/**
+ * Reads the file of a `ref+file://`. Refuses age keys, and files outside the base folder.
+ *
+ * A working tree may hold keys that aren't in Git, such as age.key in its root.
+ */
 async function readIncluded(name: string, node: ScalarNode, base: ReferenceBase): Promise<string> {
   const { file, text } = await findFile(name, node, base);
   if (text.includes("AGE-SECRET-KEY-"))
@@ -64,16 +77,21 @@ async function readIncluded(name: string, node: ScalarNode, base: ReferenceBase)
   throw unresolved(node, `${file} is outside ${base.folder}/`);
 }
 
-/** As if the value were encrypted in place. So it has its type and version, and a wrong path is found without the key. */
+/**
+ * Finds the target of a `ref+sops://`, as if the value were encrypted in place. So it has its type and version, and a
+ * wrong path is found without the key.
+ */
 async function findSopsValue({ text }: FoundReference, node: ScalarNode, base: Reading) {
   const [, name, pointer = ""] = /^ref\+sops:\/\/([\w./-]+)(?:\?format=\w+)?(?:#\/?(.*))?$/.exec(text) ?? [];
   if (name === undefined) return undefined;
+
   const found = await findFile(name, node, base);
   if (!base.sopsFiles.has(found.file)) {
     const source = parseSopsFile(found.text, found.file);
     if (source.metadata === undefined) throw unresolved(node, `${found.file} isn't encrypted with SOPS`);
     base.sopsFiles.set(found.file, withReferences(source)[0]);
   }
+
   const target = scalarBelow(base.sopsFiles.get(found.file), pointer.split("/"));
   if (target === undefined) throw unresolved(node, `${found.file} has no single value at #/${pointer}`);
   return target;
@@ -81,7 +99,10 @@ async function findSopsValue({ text }: FoundReference, node: ScalarNode, base: R
 
 async function findFile(name: string, node: ScalarNode, { files, folder }: ReferenceBase) {
   for (const file of [posix.join(folder, name), posix.normalize(name)]) {
-    const text = name.startsWith("/") || file.startsWith("../") ? undefined : await files.read(file);
+    const isOutsideRepository = name.startsWith("/") || file.startsWith("../");
+    if (isOutsideRepository) continue;
+
+    const text = await files.read(file);
     if (text !== undefined) return { file, text };
   }
   throw unresolved(node, `the repository has no file ${name}`);

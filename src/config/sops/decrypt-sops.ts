@@ -19,14 +19,14 @@ const onlyEncryptedPrefix = "8a3fd2ad54ce66527b1034f3d147be0b0b975b3bf44f72c6fda
 const restoreHint = "Restore the file from Git, and change it only with sops edit.";
 
 /**
- * The result holds secrets as plain text.
- *
+ * Decrypts a SOPS file and verifies its MAC. The result holds secrets as plain text.
  * @param keys the text of an age key file
  */
 export async function decryptSops(source: SopsFile, keys: string): Promise<readonly ConfigNode[]> {
   const key = await openDataKey(source, keys);
   const isPartial = scalarAt(source.metadata, "mac_only_encrypted")?.value === true;
   const mac = createHash("sha512").update(isPartial ? onlyEncryptedPrefix : "", "hex");
+
   const open = (node: ScalarNode, path: ConfigPath): ScalarNode => {
     const encrypted = parseEncrypted(node);
     const names = path.filter((step) => typeof step === "string");
@@ -35,11 +35,13 @@ export async function decryptSops(source: SopsFile, keys: string): Promise<reado
       if (!isPartial) mac.update(macText(node));
       return node;
     }
+
     const bytes = decrypt(encrypted, key, `${names.join(":")}:`);
     if (bytes === undefined) throw failed(source, "a value was changed or moved", restoreHint, node);
     mac.update(bytes);
     return { ...node, ...typed(bytes.toString(), encrypted.type) };
   };
+
   const documents = source.documents.map((root) => mapScalars(root, open));
   if (readMac(source, key) === mac.digest("hex").toUpperCase()) return documents;
   throw failed(source, "its MAC doesn't match its content", restoreHint);
@@ -52,9 +54,11 @@ async function openDataKey(source: SopsFile, keys: string): Promise<Uint8Array> 
     const hint = "Add an age recipient to .sops.yaml, and run sops updatekeys. Use only one key group.";
     throw failed(source, "it isn't encrypted with SOPS and age", hint);
   }
+
   const identities = keys.replace(/#.*/g, "").match(/AGE-SECRET-KEY-[A-Z\d-]+/g) ?? [];
   const hint = "Set $SOPS_AGE_KEY or $SOPS_AGE_KEY_FILE to the key of one of its recipients.";
   if (identities.length === 0) throw failed(source, "there is no age key", hint);
+
   for (const text of sealed) {
     for (const identity of identities) {
       // The library's errors may quote the key.
@@ -71,7 +75,11 @@ async function unseal(text: string, identity: string): Promise<Uint8Array> {
   return decrypter.decrypt(armor.decode(text));
 }
 
-/** Rules with a regular expression aren't evaluated: a pull request could write one that never ends. */
+/**
+ * Checks whether the file's `unencrypted_suffix` requires a value to be encrypted.
+ *
+ * Rules with a regular expression aren't evaluated: a pull request could write one that never ends.
+ */
 function needsEncryption({ metadata }: SopsFile, { value }: ScalarNode, names: readonly string[]): boolean {
   const suffix = scalarAt(metadata, "unencrypted_suffix")?.text;
   return suffix !== undefined && value !== null && value !== "" && !names.some((name) => name.endsWith(suffix));
@@ -94,7 +102,11 @@ function decrypt({ data, iv, tag }: EncryptedValue, key: Uint8Array, place: stri
   }
 }
 
-/** Nothing authenticates the type. So it must not change a text that doesn't have that type. */
+/**
+ * Converts decrypted text to the type that SOPS recorded.
+ *
+ * Nothing authenticates the type. So it must not change a text that doesn't have that type.
+ */
 function typed(text: string, type: string): Pick<ScalarNode, "value" | "text" | "quoted"> {
   if (type === "bool" && /^(True|False)$/.test(text))
     return { value: text === "True", text: text.toLowerCase(), quoted: false };

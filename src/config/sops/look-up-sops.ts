@@ -13,6 +13,7 @@ interface SopsAccess {
   readonly signal: AbortSignal;
 }
 
+/** Looks up `ref+sops://` references, and returns the results in their order. Each file is decrypted once. */
 export async function lookUpSops(
   references: readonly SecretReference[],
   access: SopsAccess,
@@ -20,6 +21,7 @@ export async function lookUpSops(
   const places = references.map(parsePlace);
   const names = [...new Set(places.map(({ file }) => file))];
   const opened = new Map(await Promise.all(names.map(async (file) => [file, await open(file, access)] as const)));
+
   return places.map(({ file, version, steps }) => {
     const documents = opened.get(file);
     if (documents === undefined) return { kind: "missing", reason: `there is no file ${file}` };
@@ -27,9 +29,8 @@ export async function lookUpSops(
       .map((root) => scalarBelow(root, steps))
       .findIndex((node) => node !== undefined && (version === undefined || versionOf(node) === version));
     const value = scalarBelow(documents.decrypted[index], steps)?.text;
-    return value === undefined
-      ? { kind: "missing", reason: `${file} has no single value at that path` }
-      : { kind: "found", value, exact: value };
+    if (value === undefined) return { kind: "missing", reason: `${file} has no single value at that path` };
+    return { kind: "found", value, exact: value };
   });
 }
 

@@ -6,7 +6,10 @@ import { type ConfigNode, type MapNode, mapScalars, withText } from "../tree/con
 import { adaptReferences, type ReferenceBase } from "./adapt-references.ts";
 import { parseEncrypted, parseSopsFile, withReferences } from "./sops-file.ts";
 
-/** @param hint what to do if the file is missing */
+/**
+ * Reads the documents of a YAML file, with a reference in place of each encrypted value.
+ * @param hint what to do if the file is missing
+ */
 export async function readWithReferences(
   file: string,
   base: ReferenceBase,
@@ -16,6 +19,7 @@ export async function readWithReferences(
   return withReferences({ ...source, documents: await adaptReferences(source.documents.map(recoverStructure), base) });
 }
 
+/** Reads a file of the repository, or throws `file_missing`. */
 export async function readRequired(
   file: string,
   files: RepositoryFiles,
@@ -26,15 +30,21 @@ export async function readRequired(
   throw new UserError(`Cannot read ${file}: there is no such file`, { code: "file_missing", hint });
 }
 
-/** Merging needs these values. Each can be only one word of its length, which SOPS doesn't hide. */
+/**
+ * Recovers an encrypted `apiVersion`, `version`, `kind` or `$patch` without the key.
+ *
+ * Merging needs these values. Each can be only one word of its length, which SOPS doesn't hide.
+ */
 function recoverStructure(root: ConfigNode): ConfigNode {
   if (root.kind !== "map") return root;
   return mapScalars(root, (node, path) => {
     const length = parseEncrypted(node)?.data.length;
-    const words =
-      length === undefined ? undefined : path.at(-1) === "$patch" ? ["delete"] : wordsFor(path.join(), root);
+    if (length === undefined) return node;
+
+    const words = path.at(-1) === "$patch" ? ["delete"] : wordsFor(path.join(), root);
     if (words === undefined) return node;
-    const [word, other] = words.filter((one) => one.length === length);
+
+    const [word, other] = words.filter((candidate) => candidate.length === length);
     if (word !== undefined && other === undefined) return withText(node, word);
     throw new UserError(`Cannot merge a patch: its ${path.at(-1)} is encrypted`, {
       code: "config_invalid",

@@ -18,10 +18,12 @@ export interface SopsFile {
   readonly metadata: ConfigNode | undefined;
 }
 
+/** Splits a YAML file into its documents and its SOPS metadata. It decrypts nothing, and also accepts a plain file. */
 export function parseSopsFile(text: string, file: string): SopsFile {
   const all = parseYaml(text, { file });
   const metadata = nodeAt(all[0], "sops.mac") && nodeAt(all[0], "sops");
   if (metadata === undefined) return { file, documents: all, metadata };
+
   const documents = all
     .map((root) => (root.kind === "map" ? mapChildren(root, (node, key) => (key === "sops" ? undefined : node)) : root))
     .map((root) => mapScalars(root, (node) => (parseEncrypted(node)?.type === "comment" ? undefined : node)));
@@ -36,6 +38,7 @@ export interface EncryptedValue {
   readonly type: string;
 }
 
+/** Parses an `ENC[AES256_GCM,…]` value. Returns undefined for anything else. */
 export function parseEncrypted(node: ConfigNode | undefined): EncryptedValue | undefined {
   const text = node?.kind === "scalar" ? node.text : "";
   const [, data, iv, tag, type] = /^ENC\[AES256_GCM,data:([^,]*),iv:([^,]+),tag:([^,]+),type:(\w+)\]$/.exec(text) ?? [];
@@ -46,6 +49,7 @@ export function parseEncrypted(node: ConfigNode | undefined): EncryptedValue | u
 /** Replaces each encrypted value by a `ref+sops://` reference to it. */
 export function withReferences({ file, documents, metadata }: SopsFile): readonly ConfigNode[] {
   if (metadata === undefined) return documents;
+
   const replace = (node: ScalarNode, path: ConfigPath): ScalarNode => {
     const encrypted = parseEncrypted(node);
     if (encrypted === undefined) return node;
@@ -54,10 +58,15 @@ export function withReferences({ file, documents, metadata }: SopsFile): readonl
     const value = encrypted.type === "bool" ? encrypted.data.length === "true".length : reference;
     return { ...node, value, text: String(value), quoted: !["bool", "int", "float"].includes(encrypted.type) };
   };
+
   return documents.map((root) => mapScalars(root, replace));
 }
 
-/** Changes when the value is encrypted again, so that an offline diff shows a new secret. */
+/**
+ * Returns a short hash of the ciphertext.
+ *
+ * Changes when the value is encrypted again, so that an offline diff shows a new secret.
+ */
 export function versionOf({ text }: ScalarNode): string {
   return createHash("sha256").update(text).digest("hex").slice(0, 8);
 }
@@ -67,6 +76,7 @@ function encodePath(path: ConfigPath): string {
   return path.map((step) => String(step).replace(/[^\w.-]+/g, encode)).join("/");
 }
 
+/** Finds the scalar at a path of map keys and list positions. A null counts as missing. */
 export function scalarBelow(node: ConfigNode | undefined, [step, ...rest]: readonly string[]): ScalarNode | undefined {
   if (step === undefined) return node?.kind === "scalar" && node.value !== null ? node : undefined;
   if (node?.kind === "list") return scalarBelow(node.items[Number(step)], rest);

@@ -27,6 +27,7 @@ function toReferences(node: ScalarNode): ScalarNode {
     return prefix + reference + (mark?.startsWith("\\") ? "|quote" : "");
   });
   if (text === node.text) return node;
+
   const frame = withText(node, node.text.replace(parsed, "1"));
   const breaksYaml = (secret: string) =>
     [...patterns].some((pattern) => pattern.test(secret)) || isRespelled(secret, frame);
@@ -43,11 +44,20 @@ const unsafe = {
   json: /[<>&]/,
 };
 
-function unsafeAt({ 2: first, 3: second, 4: mark, index }: RegExpExecArray, { quoted }: ScalarNode): readonly RegExp[] {
-  if (first === "!") return mark ? [] : [unsafe.anywhere, unsafe.double];
-  const always = [unsafe.anywhere, ...(mark?.endsWith("\\u0026") ? [unsafe.json] : [])];
-  if (quoted) return [...always, second === "'" ? unsafe.single : unsafe.block];
-  return [...always, unsafe.plain, ...(index === 0 ? [unsafe.plainStart] : [])];
+/** Lists the patterns that a secret must not match, given the quoting around its placeholder. */
+function unsafeAt(match: RegExpExecArray, { quoted }: ScalarNode): readonly RegExp[] {
+  const [, , firstHalf, secondHalf, mark] = match;
+  const isDoubleQuoted = firstHalf === "!";
+  const isSingleQuoted = secondHalf === "'";
+  if (isDoubleQuoted) return mark ? [] : [unsafe.anywhere, unsafe.double];
+
+  const patterns = [unsafe.anywhere];
+  if (mark?.endsWith("\\u0026")) patterns.push(unsafe.json);
+  if (quoted) return [...patterns, isSingleQuoted ? unsafe.single : unsafe.block];
+
+  patterns.push(unsafe.plain);
+  if (match.index === 0) patterns.push(unsafe.plainStart);
+  return patterns;
 }
 
 /** Whether topf would read another type and write it differently. @param frame the value with 1 for each secret */

@@ -31,6 +31,7 @@ import {
 
 export const emptySchematic = "376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba";
 
+/** Generates one node's base config from topf.yaml, and reads its schematic and patches. */
 export async function readTopfLayers(
   file: string,
   cluster: Cluster,
@@ -42,17 +43,22 @@ export async function readTopfLayers(
   const version = desiredVersion(topf, entry, cluster);
   const talosVersion = context.runningVersion ?? version.text;
   const environment = await readEnvironment(cluster, node, context);
+
   const spent = { work: 0 };
   const renderer = (schematicId: string): Render => {
     const data = templateData(topf, entry, { schematicId, talosVersion });
     return async (path) =>
       renderGoTemplate(await readRequired(path, topf.files), { file: path, data, environment, spent });
   };
+
   const written = inherited(topf, entry, "schematicId");
-  const schematic = written?.text.startsWith("@")
-    ? await readSchematic(pathOf(topf, withText(written, written.text.slice(1))), renderer(written.text), context)
-    : undefined;
+  let schematic: DesiredSchematic | undefined;
+  if (written?.text.startsWith("@")) {
+    const schematicFile = pathOf(topf, withText(written, written.text.slice(1)));
+    schematic = await readSchematic(schematicFile, renderer(written.text), context);
+  }
   const schematicId = schematic?.id ?? written?.text ?? emptySchematic;
+
   const base = generateConfig({
     role: requiredAt(entry, "role").text === "worker" ? "worker" : "controlplane",
     bundle: await readSecretsBundle(cluster.config.secretsBundle ?? bundlePath(topf), topf),
@@ -63,12 +69,13 @@ export async function readTopfLayers(
     installImage: withText(version, `${installer(topf, entry)}/${schematicId}:v${version.text.replace(/^v/, "")}`),
     origin: { file },
   });
+
   const patches = await readPatches(topf, entry, renderer(schematicId));
   return { base, patches, schematic, talosVersion, notes: [...checkKeys(topf, entry), ...checkAddress(entry, node)] };
 }
 
 function findEntry({ nodes, root }: TopfFile, host: string): ConfigNode {
-  const entry = nodes.find((one) => plainAt(one, "host")?.text === host);
+  const entry = nodes.find((node) => plainAt(node, "host")?.text === host);
   if (entry === undefined) throw topfError(root, `it has no node ${host}`, "Add it, or remove it from the settings.");
   return entry;
 }
@@ -77,7 +84,10 @@ function inherited({ root }: TopfFile, entry: ConfigNode, key: string): ScalarNo
   return plainAt(entry, key) ?? plainAt(root, key);
 }
 
-/** topf's own default depends on which topf is installed. */
+/**
+ * Reads the Talos version from topf.yaml or the settings. There is no default: topf's own depends on which topf is
+ * installed.
+ */
 function desiredVersion(topf: TopfFile, entry: ConfigNode, { talosVersion }: Cluster): ScalarNode {
   const fromSettings = talosVersion === undefined ? undefined : buildScalar(talosVersion, { file: topf.file });
   return inherited(topf, entry, "talosVersion") ?? fromSettings ?? requiredAt(topf.root, "talosVersion");
@@ -102,6 +112,7 @@ async function readSchematic(file: string, render: Render, context: RenderContex
       "a schematic can't be encrypted",
       "Decrypt it, or set schematicId to its id.",
     );
+
   return { id: await resolveSchematicId(text, { ...context, file, ...lines }), text, file };
 }
 
@@ -120,6 +131,7 @@ function installer(topf: TopfFile, entry: ConfigNode): string {
 function checkAddress(entry: ConfigNode, { name, address }: Node): readonly Note[] {
   const ip = scalarAt(entry, "ip");
   if (ip === undefined || !isSecret(ip) || address !== scalarAt(entry, "host")?.text) return [];
+
   const message = `The ip of ${name} is a secret, so the node is contacted by its name`;
   const hint = "If DNS doesn't know the name, set the node's address in the settings.";
   return [{ code: "address_secret", severity: "warning", message, hint, location: ip.origin }];

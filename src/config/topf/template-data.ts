@@ -13,19 +13,20 @@ interface NodeFacts {
   readonly talosVersion: string;
 }
 
+/** Builds the value of `.` for one node's topf templates. */
 export function templateData(
   { root, nodes }: TopfFile,
   node: ConfigNode,
   { schematicId, talosVersion }: NodeFacts,
 ): Value {
-  const order = (one: ConfigNode) => `${scalarAt(one, "role")?.text} ${scalarAt(one, "host")?.text}`;
+  const order = (entry: ConfigNode) => `${scalarAt(entry, "role")?.text} ${scalarAt(entry, "host")?.text}`;
   return new Struct({
     ...sharedFields(root),
     ClusterName: textAt(root, "clusterName"),
     ClusterEndpoint: textAt(root, "clusterEndpoint"),
     KubernetesVersion: textAt(root, "kubernetesVersion"),
     SchematicID: schematicId,
-    Nodes: nodes.toSorted((a, b) => compareBytes(order(a), order(b))).map((one) => new Struct(nodeFields(one))),
+    Nodes: nodes.toSorted((a, b) => compareBytes(order(a), order(b))).map((entry) => new Struct(nodeFields(entry))),
     Node: new Struct({
       ...nodeFields(node),
       ResolvedSchematicID: schematicId.startsWith("@") ? "" : schematicId,
@@ -62,15 +63,18 @@ function nodeFields(node: ConfigNode): Record<string, Value> {
 
 function textAt(map: ConfigNode, key: string): string | Placeholder {
   const node = scalarAt(map, key);
-  return node !== undefined && isSecret(node) ? toPlaceholder(node) : (node?.text ?? "");
+  if (node === undefined) return "";
+  return isSecret(node) ? toPlaceholder(node) : node.text;
 }
 
+/** Converts YAML to a Go template value. Secrets become placeholders. */
 export function toValue(node: ConfigNode): Value {
   if (node.kind === "list") return node.items.map(toValue);
   if (node.kind === "scalar") return isSecret(node) ? toPlaceholder(node) : topfScalar(node);
   return new Map([...node.entries].map(([key, item]) => [key, toValue(item)]));
 }
 
+/** Reads a scalar as topf does. Throws for a date without quotes, which topf would rewrite. */
 export function topfScalar(node: ScalarNode) {
   if (isGoTime(node)) throw topfError(node, "topf would rewrite this date", "Put it in quotes.");
   return goScalar(node);

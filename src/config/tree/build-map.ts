@@ -8,12 +8,14 @@ type Data = string | number | boolean | ConfigNode | readonly Data[] | MapData;
 
 /** Builds a tree from an object in the code. Undefined entries are left out, and nodes keep their own origin. */
 export function buildMap(data: MapData, origin: Origin): MapNode {
-  const entries = Object.entries(data).flatMap(([key, value]) =>
-    value === undefined ? [] : [[key, build(value, origin)] as const],
-  );
-  return { kind: "map", entries: new Map(entries), origin };
+  const entries = new Map<string, ConfigNode>();
+  for (const [key, value] of Object.entries(data)) {
+    if (value !== undefined) entries.set(key, build(value, origin));
+  }
+  return { kind: "map", entries, origin };
 }
 
+/** Builds a scalar node. A string counts as quoted, so that it stays a string. */
 export function buildScalar(value: string | number | boolean, origin: Origin | undefined): ScalarNode {
   return { kind: "scalar", value, text: String(value), quoted: typeof value === "string", origin };
 }

@@ -44,7 +44,7 @@ export type ConfigNode = ScalarNode | ListNode | MapNode;
 /** Map keys and list positions from a document's root. */
 export type ConfigPath = readonly (string | number)[];
 
-/** `machine.network.interfaces[0].mtu`; a key that holds a dot or bracket is quoted. */
+/** Formats a path like `machine.network.interfaces[0].mtu`. A key that holds a dot or bracket is quoted. */
 export function formatPath(path: ConfigPath): string {
   return path.reduce<string>((text, step) => {
     if (typeof step === "number") return `${text}[${step}]`;
@@ -53,27 +53,30 @@ export function formatPath(path: ConfigPath): string {
   }, "");
 }
 
+/** Checks whether a node is YAML's null. */
 export function isNull(node: ConfigNode): boolean {
   return node.kind === "scalar" && node.value === null;
 }
 
-/** The value at `machine.install.image`. Null counts as absent. */
+/** Finds the value at a path of map keys, such as `machine.install.image`. Null counts as absent. */
 export function nodeAt(root: ConfigNode | undefined, path: string): ConfigNode | undefined {
   const found = path.split(".").reduce((node, key) => (node?.kind === "map" ? node.entries.get(key) : undefined), root);
   return found && !isNull(found) ? found : undefined;
 }
 
+/** Returns the items of the list at a path, or none if there is no list. */
 export function itemsAt(root: ConfigNode | undefined, path: string): readonly ConfigNode[] {
   const list = nodeAt(root, path);
   return list?.kind === "list" ? list.items : [];
 }
 
-/** An empty string counts as absent too. */
+/** Finds the scalar at a path. Null and an empty string count as absent. */
 export function scalarAt(root: ConfigNode | undefined, path: string): ScalarNode | undefined {
   const found = nodeAt(root, path);
   return found?.kind === "scalar" && found.text !== "" ? found : undefined;
 }
 
+/** Lists a node's children, each with its map key or list position. */
 export function childrenOf(node: ConfigNode): Iterable<readonly [string | number, ConfigNode]> {
   if (node.kind === "scalar") return [];
   return node.kind === "map" ? node.entries : node.items.entries();
@@ -89,6 +92,7 @@ export function mapChildren<Parent extends MapNode | ListNode>(
     const isSame = parent.items.every((item, index) => item === items[index]);
     return isSame ? parent : { ...parent, items: items.filter((item) => item !== undefined) };
   }
+
   let entries: Map<string, ConfigNode> | undefined;
   parent.entries.forEach((child, key) => {
     const changed = change(child, key);
@@ -112,21 +116,25 @@ export function mapScalars(
   );
 }
 
+/** Lists all scalars of a tree, in document order. */
 export function scalarsOf(node: ConfigNode): readonly ScalarNode[] {
   return node.kind === "scalar" ? [node] : [...childrenOf(node)].flatMap(([, child]) => scalarsOf(child));
 }
 
+/** Copies a scalar with another string as its value. It keeps the origin and the quoting. */
 export const withText = (node: ScalarNode, text: string): ScalarNode => ({ ...node, value: text, text });
 
+/** Checks whether a map or list has no children. */
 export function isEmpty(node: MapNode | ListNode): boolean {
   return (node.kind === "map" ? node.entries.size : node.items.length) === 0;
 }
 
-/** Ignores key order, quotes and origins. Null equals an absent node. */
+/** Compares two trees. It ignores key order, quotes and origins. Null equals an absent node. */
 export function equalNodes(a: ConfigNode | undefined, b: ConfigNode | undefined): boolean {
   return meaning(a) === meaning(b);
 }
 
+/** Serializes a tree for comparison, so that equal trees give equal text. Secrets appear as their references. */
 export function meaning(node: ConfigNode | undefined): string {
   return JSON.stringify(plain(node));
 }

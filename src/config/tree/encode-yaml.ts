@@ -52,7 +52,11 @@ function toSecret(text: string, node: ScalarNode): Scalar {
   return isPlainSecret(text, node) ? new Scalar(new Verbatim(text)) : toText(text, true);
 }
 
-/** A reference without quotes may stand for a number (`mtu: ak://net/MTU`). Go accepts a plain number as text too. */
+/**
+ * Checks whether a resolved secret is written without quotes, as a number or a boolean.
+ *
+ * A reference without quotes may stand for a number (`mtu: ak://net/MTU`). Go accepts a plain number as text too.
+ */
 export function isPlainSecret(text: string, node: ScalarNode): boolean {
   const isWhole = node.value instanceof Secret && node.value.revealPieces().some((piece) => piece.text === text);
   const isSignedOrDecimal = isWhole && /^-?(0|[1-9]\d*)(\.\d*[1-9])?$/.test(text);
@@ -76,11 +80,9 @@ const unprintable = /[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]
 const readableBlock = /^\S[\s\S]*\n/;
 
 function toText(text: string, quoted: boolean): Scalar {
-  if (
-    unprintable.test(text) ||
-    (text.includes("\n") && !readableBlock.test(text)) ||
-    (quoted && ambiguous.test(text))
-  ) {
+  const isUnreadableBlock = text.includes("\n") && !readableBlock.test(text);
+  const couldChangeType = quoted && ambiguous.test(text);
+  if (unprintable.test(text) || isUnreadableBlock || couldChangeType) {
     return new Scalar(new Verbatim(doubleQuoted(text)));
   }
   return new Scalar(text);

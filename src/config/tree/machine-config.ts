@@ -24,28 +24,32 @@ export interface MachineConfig {
   readonly documents: readonly ConfigDocument[];
 }
 
-/** `v1alpha1` for the root document, otherwise like `VolumeConfig EPHEMERAL`. */
+/** Names a document: `v1alpha1` for the root document, otherwise like `VolumeConfig EPHEMERAL`. */
 export function formatDocumentId(id: DocumentId): string {
   if (id.kind === undefined) return "v1alpha1";
   return id.name === undefined ? id.kind : `${id.kind} ${id.name}`;
 }
 
-/** Talos treats documents with the same key as one. */
+/** Builds a map key from a document's id. Talos treats documents with the same key as one. */
 export function documentKey(id: DocumentId): string {
   return JSON.stringify([id.apiVersion ?? "", id.kind ?? "", id.name ?? ""]);
 }
 
-/** The key that a node sees. It may hold a secret name, whereas the `id` keeps the reference. */
+/** Builds the document key that a node sees. It reveals a secret name, whereas the `id` keeps the reference. */
 export function resolvedKey({ id, root }: ConfigDocument): string {
   const name = scalarAt(root, "name")?.value;
   return documentKey(name instanceof Secret ? { ...id, name: name.reveal() } : id);
 }
 
+/** Finds the v1alpha1 document, which has no kind. */
 export function rootDocument(config: MachineConfig): ConfigDocument | undefined {
   return config.documents.find((document) => document.id.kind === undefined);
 }
 
-/** @throws UserError `config_invalid` for invalid YAML, or a document that is a duplicate or isn't a map. */
+/**
+ * Parses a machine config into its documents. It doesn't validate their fields.
+ * @throws UserError `config_invalid` for invalid YAML, or a document that is a duplicate or isn't a map.
+ */
 export function parseMachineConfig(text: string, options: ParseOptions): MachineConfig {
   const documents = parseYaml(text, options).map((node) => {
     if (node.kind === "map") return { id: documentId(node), root: node, origin: node.origin };
@@ -54,10 +58,12 @@ export function parseMachineConfig(text: string, options: ParseOptions): Machine
       location: node.origin ?? { file: options.file },
     });
   });
+
   refuseDuplicates(documents, options.file);
   return { documents };
 }
 
+/** Reads a document's apiVersion, kind and name. The id is empty if there is no kind. */
 export function documentId(root: MapNode): DocumentId {
   const [apiVersion, kind, name] = ["apiVersion", "kind", "name"].map((key) => scalarAt(root, key)?.text);
   if (kind === undefined) return {};
@@ -79,7 +85,11 @@ function refuseDuplicates(documents: readonly ConfigDocument[], file: string): v
   }
 }
 
-/** With `reveal`, the text contains secrets. It may go to a node, but never into a report. */
+/**
+ * Writes a config as YAML, with the root document first.
+ *
+ * With `reveal`, the text contains secrets. It may go to a node, but never into a report.
+ */
 export function encodeMachineConfig(
   config: MachineConfig,
   { secrets }: { readonly secrets: "reveal" | "redact" },
@@ -90,6 +100,10 @@ export function encodeMachineConfig(
     .join("---\n");
 }
 
+/** Moves the root document to the front, and keeps the order of the others. */
 export function rootFirst(documents: Iterable<ConfigDocument>): readonly ConfigDocument[] {
-  return [...documents].sort((a, b) => Number(a.id.kind !== undefined) - Number(b.id.kind !== undefined));
+  const all = [...documents];
+  const roots = all.filter(({ id }) => id.kind === undefined);
+  const typed = all.filter(({ id }) => id.kind !== undefined);
+  return [...roots, ...typed];
 }

@@ -31,7 +31,11 @@ const maxAliases = 1000;
 const maxNodes = 200_000;
 const maxDepth = 100;
 
-/** Supports anchors and merge keys, and skips empty documents. Errors never quote the text: it may hold a secret. */
+/**
+ * Parses YAML into one tree for each document. Throws `config_invalid`.
+ *
+ * Supports anchors and merge keys, and skips empty documents. Errors never quote the text: it may hold a secret.
+ */
 export function parseYaml(text: string, options: ParseOptions): readonly ConfigNode[] {
   refuseLarge(text, options);
   try {
@@ -43,7 +47,7 @@ export function parseYaml(text: string, options: ParseOptions): readonly ConfigN
   }
 }
 
-/** The library's syntax trees, with source positions. They are shared, so don't change them. */
+/** Parses YAML into the library's syntax trees, with source positions. They are cached, so don't change them. */
 export const parseDocuments = memoize((text) => {
   const lineCounter = new LineCounter();
   const documents = parseAllDocuments(text, {
@@ -55,11 +59,12 @@ export const parseDocuments = memoize((text) => {
     prettyErrors: false,
     logLevel: "silent",
   });
+
   if (!text.endsWith("\n")) dropAddedNewline(documents.at(-1)?.contents, text);
   return { documents, lineCounter };
 });
 
-/** The library ends a block text with a newline even if the file ends without one. Talos doesn't. */
+/** Removes the newline that the library adds to a block text if the file ends without one. Talos adds none. */
 function dropAddedNewline(node: unknown, text: string): void {
   if (isMap(node)) dropAddedNewline(node.items.at(-1)?.value, text);
   if (isSeq(node)) dropAddedNewline(node.items.at(-1), text);
@@ -71,6 +76,7 @@ function dropAddedNewline(node: unknown, text: string): void {
 function refuseLarge(text: string, options: ParseOptions): void {
   const maxBytes = options.maxBytes ?? 4 * 1024 * 1024;
   if (Buffer.byteLength(text) > maxBytes) throw tooMuch(options.file, `it is larger than ${maxBytes} bytes`);
+
   const separators = text.match(/^(---|\.\.\.)/gm)?.length ?? 0;
   if (separators > maxDocuments) throw tooMuch(options.file, `it has more than ${maxDocuments} documents`);
 }
@@ -107,9 +113,11 @@ class Reader {
     const problem = document.errors[0] ?? document.warnings[0];
     if (problem !== undefined) throw this.invalid(describeYamlProblem(problem.code), problem.pos[0]);
     if (document.contents === null) return [];
+
     this.anchors.clear();
     const node = this.convert(document.contents, 0);
-    return node.kind === "scalar" && node.value === null && node.text === "" ? [] : [node];
+    const isEmptyDocument = node.kind === "scalar" && node.value === null && node.text === "";
+    return isEmptyDocument ? [] : [node];
   }
 
   private convert(node: ParsedNode, depth: number): ConfigNode {
@@ -117,10 +125,12 @@ class Reader {
     if (this.nodes > maxNodes) throw this.invalid(`more than ${maxNodes} values`, node.range[0]);
     if (depth > maxDepth) throw this.invalid(`values are nested deeper than ${maxDepth}`, node.range[0]);
     if (isAlias(node)) return this.followAlias(node, depth);
+
     if (node.anchor !== undefined && this.expanding === 0) this.anchors.set(node.anchor, node);
     if (node.tag !== undefined && !supportedTags.has(node.tag)) {
       throw this.invalid("a tag is not supported", node.range[0]);
     }
+
     if (isMap(node)) return this.convertBracedReference(node) ?? this.convertMap(node as YAMLMap.Parsed, depth);
     if (isSeq(node)) {
       const items = node.items.map((item) => this.convert(item as ParsedNode, depth + 1));
@@ -134,13 +144,14 @@ class Reader {
     if (this.aliases > maxAliases) throw this.invalid(`more than ${maxAliases} aliases`, alias.range[0]);
     const target = this.anchors.get(alias.source);
     if (target === undefined) throw this.invalid("an alias has no anchor before it", alias.range[0]);
+
     this.expanding += 1;
     const node = this.convert(target, depth + 1);
     this.expanding -= 1;
     return node;
   }
 
-  /** To YAML, 1Password's `{{ op://… }}` without quotes is a map in a map. */
+  /** Reads 1Password's `{{ op://… }}` without quotes as text. To YAML, it is a map in a map. */
   private convertBracedReference({ range: [start, end] }: ParsedNode): ScalarNode | undefined {
     const text = this.text.slice(start, end);
     if (!/^\{\{ *op:\/\/[^{}\n]*\}\}$/.test(text)) return undefined;
@@ -150,6 +161,7 @@ class Reader {
   private convertMap(map: YAMLMap.Parsed, depth: number): MapNode {
     const entries = new Map<string, ConfigNode>();
     const merged = new Set<string>();
+
     for (const { key, value } of map.items) {
       if (key === null || !isScalar(key)) throw this.invalid("a key must be a plain value", (key ?? map).range[0]);
       const name = scalarText(key as Scalar.Parsed);
@@ -157,12 +169,14 @@ class Reader {
         this.mergeInto(entries, merged, value, depth, key.range[0]);
         continue;
       }
+
       if (entries.has(name) && !merged.delete(name)) {
         throw this.invalid("a key occurs twice in one map", key.range[0]);
       }
       const node = value === null ? { ...empty, origin: this.originAt(key.range[0]) } : this.convert(value, depth + 1);
       entries.set(name, this.withKeyOrigin(node, key.range[0]));
     }
+
     return { kind: "map", entries, origin: this.originAt(map.range[0]) };
   }
 
@@ -172,7 +186,7 @@ class Reader {
     return origin === undefined || origin.line === node.origin?.line ? node : { ...node, keyOrigin: origin };
   }
 
-  /** The map's own keys win, then the first merged map: https://yaml.org/type/merge.html */
+  /** Applies a `<<` key. The map's own keys win, then the first merged map: https://yaml.org/type/merge.html */
   private mergeInto(
     entries: Map<string, ConfigNode>,
     merged: Set<string>,
@@ -180,8 +194,10 @@ class Reader {
     depth: number,
     offset: number,
   ): void {
-    const source = value === null ? undefined : this.convert(value, depth + 1);
-    const maps = source?.kind === "list" ? source.items : source === undefined ? [] : [source];
+    if (value === null) return;
+
+    const source = this.convert(value, depth + 1);
+    const maps = source.kind === "list" ? source.items : [source];
     for (const map of maps) {
       if (map.kind !== "map") throw this.invalid("<< merges only maps", offset);
       for (const [key, entry] of map.entries) {
@@ -215,10 +231,11 @@ class Reader {
     const source = this.text.slice(this.lineCounter.lineStarts[line - 1], this.lineCounter.lineStarts[line]);
     const where =
       this.options.origins === undefined ? `line ${line}, column ${col}` : `line ${line} of the rendered text`;
+
     return new UserError(`Cannot read ${this.options.file}: ${reason} (${where})`, {
       code: "config_invalid",
       location,
-      ...(/\{\{ *op:\/\//.test(source) && { hint: "Put quotes around the value that contains {{ op://… }}." }),
+      hint: /\{\{ *op:\/\//.test(source) ? "Put quotes around the value that contains {{ op://… }}." : undefined,
     });
   }
 }

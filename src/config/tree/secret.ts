@@ -6,11 +6,12 @@ export interface SecretPiece {
   readonly reference?: string;
 }
 
+/** Joins pieces into the whole value, with its secrets in plain text. */
 export const joinPieces = (pieces: readonly SecretPiece[]): string => pieces.map(({ text }) => text).join("");
 
 const placeholder = "<secret>";
 
-/** Always prints as `<secret>`. Only `reveal()` returns the value. */
+/** Holds a secret value, and always prints as `<secret>`. Only `reveal()` and `revealPieces()` return the value. */
 export class Secret {
   readonly #value: string;
   /** The references that went into the value, as written in the repository (`ak://talos/MACHINE_TOKEN`). */
@@ -23,12 +24,12 @@ export class Secret {
     this.#pieces = pieces;
   }
 
-  /** Only for a config that goes to a node, and for redaction. */
+  /** Returns the plain value. Only for a config that goes to a node, and for redaction. */
   reveal(): string {
     return this.#value;
   }
 
-  /** The value in pieces, for redaction. */
+  /** Returns the plain value in pieces, for redaction. */
   revealPieces(): readonly SecretPiece[] {
     return this.#pieces;
   }

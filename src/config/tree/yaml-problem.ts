@@ -26,7 +26,11 @@ const texts: Record<ErrorCode, string> = {
   UNEXPECTED_TOKEN: "the YAML is invalid: check the indentation and quotes",
 };
 
-/** The parser's own messages may quote the document, which may hold a secret. */
+/**
+ * Describes an error of the YAML parser with a fixed text.
+ *
+ * The parser's own messages may quote the document, which may hold a secret.
+ */
 export function describeYamlProblem(code: ErrorCode): string {
   return texts[code];
 }

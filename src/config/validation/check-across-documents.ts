@@ -26,6 +26,7 @@ export function checkAcrossDocuments(documents: readonly ConfigValue[]): void {
     const found = documents.filter((document) => document.kind === kind);
     return patterns.length === 0 ? found : found.flatMap((document) => document.all(...patterns)).filter(isUsed);
   };
+
   checkNames(documents);
   checkDependencies(find);
   checkContainerOrder(find("ContainerConfig"));
@@ -33,6 +34,7 @@ export function checkAcrossDocuments(documents: readonly ConfigValue[]): void {
     requireUntilReplaced(root.at("machine.install"), find("UnattendedInstallConfig"));
     requireUntilReplaced(root.at("cluster.controlPlane"), find("KubeClusterConfig"));
   }
+
   if (!find("v1alpha1").every(isWorker)) return;
   for (const document of controlPlaneKinds.flatMap((kind) => find(kind))) document.forbid("on a worker");
 }
@@ -58,10 +60,12 @@ function checkDependencies(find: Find): void {
   const has = (kind: string, ...patterns: string[]) => find(kind, ...patterns).length > 0;
   const report = (need: string, ...values: ConfigValue[]) =>
     values.find((value) => value.since("1.14"))?.error("value_missing", `needs ${need}`);
+
   const roots = find("v1alpha1");
   if (!has("DiscoveryIdentityConfig") && find("v1alpha1", "cluster.id", "cluster.secret").length < 2) {
     report("a DiscoveryIdentityConfig", ...find("DiscoveryServiceConfig"));
   }
+
   if (!has("DiscoveryServiceConfig") && !roots.some(usesDiscoveryService)) {
     report(
       "a DiscoveryServiceConfig",
@@ -69,9 +73,11 @@ function checkDependencies(find: Find): void {
       ...find("v1alpha1", "machine.network.kubespan.enabled"),
     );
   }
+
   if (!has("ResolverConfig", "hostDNS.enabled") && !has("v1alpha1", "machine.features.hostDNS.enabled")) {
     report("hostDNS.enabled for encrypted DNS", ...find("ResolverConfig", "nameservers.*").filter(isEncrypted));
   }
+
   const hasSecret = has("v1alpha1", "cluster.secretboxEncryptionSecret", "cluster.aescbcEncryptionSecret");
   if (roots.some(isControlPlane) && !hasSecret && !has("KubeEtcdEncryptionConfig")) {
     report(
@@ -96,6 +102,7 @@ function checkContainerOrder(containers: readonly ConfigValue[]): void {
     }
     states.set(container, "done");
   };
+
   containers.forEach(visit);
 }
 
@@ -143,7 +150,8 @@ const replacedFields: ReadonlyMap<string, string> = new Map(
 export function checkRootConflicts(root: ConfigValue, document: ConfigValue): void {
   for (const path of replacedPaths(document)) {
     const value = root.at(path.replace("!", ""));
-    if (!(path.endsWith("!") ? value.flag : value.isSet)) continue;
+    const conflicts = path.endsWith("!") ? value.flag : value.isSet;
+    if (!conflicts) continue;
     value.error(
       "value_conflict",
       `can't be used together with ${document.reference}`,
@@ -156,6 +164,7 @@ function replacedPaths(document: ConfigValue): readonly string[] {
   if (document.kind === "VolumeConfig" && document.at("encryption").isSet) {
     return [`machine.systemDiskEncryption.${document.at("name").text.toLowerCase()}`];
   }
+
   const paths = replacedFields.get(document.kind)?.split(/\s+/) ?? [];
   return document.at("hostDNS").isSet ? [...paths, "machine.features.hostDNS"] : paths;
 }

@@ -10,16 +10,26 @@ import type { ConfigValue } from "./config-value.ts";
 import type { RefusalCode } from "./finding.ts";
 import { alternatives, formats } from "./formats.ts";
 
-/** In a section that is switched off, Talos checks only names and YAML types. */
+/**
+ * Checks a value and everything below it against the field table.
+ *
+ * In a section that is switched off, Talos checks only names and YAML types.
+ */
 export function checkFields(value: ConfigValue, isActive = true): void {
   const { field, node } = value;
   if (field === undefined || node === undefined || field.kind === "any") return;
+
   const shape = shapeOf(field, value);
-  if (node.kind !== shape)
+  if (node.kind !== shape) {
     value.error("type_wrong", `must be ${shapes[shape].name}, not ${shapes[node.kind].name}`, shapes[shape].hint);
-  else if (field.kind === "object") checkObject(value, field.fields, isActive && !isSwitchedOff(value));
-  else if (node.kind !== "scalar") for (const child of value.children) checkFields(child, isActive);
-  else if (!value.isSecret) checkScalar(value, node, field, isActive);
+  } else if (field.kind === "object") {
+    checkObject(value, field.fields, isActive && !isSwitchedOff(value));
+  } else if (node.kind !== "scalar") {
+    for (const child of value.children) checkFields(child, isActive);
+  } else if (!value.isSecret) {
+    checkScalar(value, node, field, isActive);
+  }
+
   if (field.kind === "string-or-list" && shape === "list") requireVersion(value, "1.13", "as a list");
 }
 
@@ -47,6 +57,7 @@ function checkObject(value: ConfigValue, fields: ReadonlyMap<string, Field>, isA
     if (child.field === undefined) reportUnknown(child, "key_unknown", "is an unknown key", suggestKey(child, fields));
     else if (requireVersion(child, child.field.since)) checkFields(child, isActive);
   }
+
   const isEmptySection = typeof value.path.at(-1) === "string" && !value.isSet;
   if (!isActive || isEmptySection) return;
   for (const [key, field] of fields) if (field.required) value.at(key).require();
@@ -149,8 +160,11 @@ const stringEnums = /^(v1alpha1 (?!nodeAddress)|Kube|ContainerConfig |VolumeConf
 
 function checkEnum(value: ConfigValue, names: readonly string[]): void {
   const isString = stringEnums.test(`${value.kind} ${value.key}`);
-  if (value.text === "" && (isString || value.kind === "v1alpha1") && typeof value.path.at(-1) === "string") return;
+  const isNamedField = typeof value.path.at(-1) === "string";
+  const mayBeEmpty = isNamedField && (isString || value.kind === "v1alpha1");
+  if (value.text === "" && mayBeEmpty) return;
   if (names.some((name) => (isString ? name === value.text : value.is(name.toLowerCase())))) return;
+
   const nearest = nearestName(value.text, names);
   reportUnknown(value, "value_invalid", `must be ${alternatives(names)}`, { nearest });
 }

@@ -1,7 +1,7 @@
 import type { ConfigValue } from "./config-value.ts";
 import { atLeastOne, atMostOne, each, exactlyOne, forbidden, isUsed, needs, onlyWith, when } from "./rule.ts";
 
-/** Rules of `machine.network.interfaces`. */
+/** Checks `machine.network.interfaces`: each device, then the members of bonds and bridges. */
 export function checkInterfaces(interfaces: ConfigValue): void {
   each("*", atMostOne("bond", "bridge"), atMostOne("bond.interfaces", "bond.deviceSelectors"), checkDevice)(interfaces);
   checkMembers(interfaces.all("*"));
@@ -49,6 +49,7 @@ function checkMembers(devices: readonly ConfigValue[]): void {
       owners.set(member.text, device);
     }
   }
+
   for (const device of devices) {
     const owner = owners.get(nameOf(device));
     if (owner === undefined || device.at("ignore").flag) continue;

@@ -52,12 +52,12 @@ export class ConfigValue {
     this.origin = (node?.kind === "scalar" ? undefined : node?.keyOrigin) ?? node?.origin ?? parent?.origin;
   }
 
-  /** The value at `install.disk`. */
+  /** Returns the value at a path like `install.disk`, even if it is absent. */
   at(path: string): ConfigValue {
     return path.split(".").reduce<ConfigValue>((value, key) => value.child(key), this);
   }
 
-  /** The values that are present at patterns like `vlans.*.vip`. `*` is every key or list item. */
+  /** Lists the values that are present at patterns like `vlans.*.vip`. `*` is every key or list item. */
   all(...patterns: string[]): ConfigValue[] {
     const found: ConfigValue[] = [];
     for (const pattern of patterns) this.collect(pattern.split("."), found);
@@ -96,6 +96,7 @@ export class ConfigValue {
     const isStrayText =
       this.field === undefined && this.node === undefined && this.key !== "kind" && this.key !== "apiVersion";
     const path = formatPath(isStrayText ? steps.with(-1, "(key without a value)") : steps);
+
     const { id } = this.document;
     if (path === "") return formatDocumentId(id);
     return id.kind === undefined ? path : `${path} in ${formatDocumentId(id)}`;
@@ -141,7 +142,7 @@ export class ConfigValue {
     return names.includes(this.text.toLowerCase());
   }
 
-  /** `since` and `before` are both false if the Talos version is unknown. */
+  /** Checks for this Talos version or a newer one. `since` and `before` are both false if the version is unknown. */
   since(version: string): boolean {
     return this.validation.talosVersion !== undefined && existsIn({ since: version }, this.validation.talosVersion);
   }
@@ -150,7 +151,7 @@ export class ConfigValue {
     return this.validation.talosVersion !== undefined && !this.since(version);
   }
 
-  /** `problem` continues a sentence that starts with the value's name. */
+  /** Reports an error. `problem` continues a sentence that starts with the value's name. */
   error(code: RefusalCode, problem: string, hint?: string): void {
     if (this.validation.ignores?.(this)) return;
     this.validation.notes.push(finding("error", code, `${this.name} ${problem}`, { written: this, hint }));

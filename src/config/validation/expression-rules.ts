@@ -83,6 +83,7 @@ const scopes: Readonly<Record<ExpressionScope, Scope>> = {
 
 const environments: Partial<Record<ExpressionScope, Environment>> = {};
 
+/** Type-checks the CEL expressions that the rules collected, and reports each problem on its value. */
 export function checkExpressions(expressions: ReadonlyMap<ConfigValue, ExpressionScope>): void {
   for (const [value, scope] of expressions) {
     environments[scope] ??= createEnvironment(scopes[scope]);
@@ -96,6 +97,7 @@ function createEnvironment({ variables, functions = [] }: Scope): Environment {
     enableOptionalTypes: true,
     limits: { maxAstNodes: 2000 },
   });
+
   for (const [name, fields] of Object.entries(types)) environment.registerType(name, { fields: typesByName(fields) });
   for (const [name, type] of Object.entries(typesByName(variables))) environment.registerVariable(name, type);
   for (const signature of [...missingFunctions, ...functions]) environment.registerFunction(signature, () => undefined);
@@ -108,7 +110,11 @@ function typesByName(declarations: Declarations): Record<string, string> {
   );
 }
 
-/** The library's messages quote the expression, so only the position is taken from them. */
+/**
+ * Type-checks one expression.
+ *
+ * The library's messages quote the expression, so only the position is taken from them.
+ */
 function checkExpression(value: ConfigValue, environment: Environment, scope: Scope): void {
   const { type, error } = environment.check(value.text);
   const result = scope.result ?? "bool";
@@ -119,11 +125,16 @@ function checkExpression(value: ConfigValue, environment: Environment, scope: Sc
     for (const node of descendants(parsed.ast)) checkNode(value, node);
     return;
   }
+
   const start = error.range?.start ?? 0;
-  if (error.name === "ParseError") report(value, "a syntax error", start);
-  else if (/unknown_variable|no_such_key/.test(error.code))
-    report(value, "an unknown name", start, suggestName(value.text.slice(start).replace(/\W.*/s, ""), scope));
-  else report(value, "an unknown function or mismatched types", start, numberHint);
+  if (error.name === "ParseError") {
+    report(value, "a syntax error", start);
+  } else if (/unknown_variable|no_such_key/.test(error.code)) {
+    const name = value.text.slice(start).replace(/\W.*/s, "");
+    report(value, "an unknown name", start, suggestName(name, scope));
+  } else {
+    report(value, "an unknown function or mismatched types", start, numberHint);
+  }
 }
 
 const numberHint = "Use the same type on both sides. Sizes are unsigned: write 10u * GB.";
@@ -152,7 +163,7 @@ const isNode = (part: unknown): part is ASTNode => typeof part === "object" && p
 const extraMethods =
   /^(lowerAscii|upperAscii|trim|split|join|substring|indexOf|lastIndexOf|hex|base64|json|string|at|bind)$/;
 
-/** What the library accepts and Talos refuses. */
+/** Reports what the library accepts and Talos refuses. */
 function checkNode(value: ConfigValue, node: ASTNode): void {
   if (node.op === ".") {
     const name = value.text.slice(node.start, node.end);

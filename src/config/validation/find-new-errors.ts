@@ -38,7 +38,7 @@ export function replacedBy(documents: readonly ChangedDocument[]): (value: Confi
       .some((change) => change.path.every((step, index) => step === path[index]));
 }
 
-/** Whether a config adds a kind, key or value that only a Talos newer than the table may know. */
+/** Checks whether a config adds a kind, key or value that only a Talos newer than the table may know. */
 export async function addsUnknownNames(
   config: MachineConfig,
   live: MachineConfig,

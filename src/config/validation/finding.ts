@@ -19,11 +19,12 @@ const refusalCodes = [
 /** A reason why `talosctl validate` refuses a config. */
 export type RefusalCode = (typeof refusalCodes)[number];
 
+/** Checks whether a note is an error that `talosctl validate` would report too. */
 export function isRefusedByTalos(note: Pick<Note, "code" | "severity">): boolean {
   return note.severity === "error" && refusalCodes.some((code) => code === note.code);
 }
 
-/** A note that points to the template line that wrote `written`. */
+/** Builds a note that points to the template line that wrote `written`. */
 export function finding(
   severity: "error" | "warning",
   code: string,

@@ -2,6 +2,7 @@ import type { TextFormat } from "../fields/field.ts";
 import { isIp, parseByteSize, parseCidr, parseDuration, parseHostPort, parseUrl } from "../fields/parse-scalar.ts";
 import type { Format } from "./config-value.ts";
 
+/** Builds a format from a pattern. `name` completes "… must be". */
 export const matching = (pattern: RegExp, name: string): Format => ({ name, test: (text) => pattern.test(text) });
 
 const parsedBy = (parse: (text: string) => unknown, name: string): Format => ({
@@ -78,14 +79,18 @@ export const formats: Readonly<Record<TextFormat, Format>> = {
   url: parsedBy(parseUrl, "a URL like https://example.com:6443"),
 };
 
-/** A further demand on a field of the `url` format. What isn't a URL at all is reported by that format. */
+/** Builds a further demand on a field of the `url` format. What isn't a URL at all is reported by that format. */
 export function urlWith(part: string, test: (url: NonNullable<ReturnType<typeof parseUrl>>) => boolean): Format {
   return {
     name: `a URL with ${part}`,
-    test: (text) => [parseUrl(text)].every((url) => url === undefined || test(url)),
+    test(text) {
+      const url = parseUrl(text);
+      return url === undefined || test(url);
+    },
   };
 }
 
+/** Builds a format that demands one of these URL schemes. */
 export const urlScheme = (...schemes: string[]) =>
   urlWith(`the scheme ${alternatives(schemes)}`, ({ scheme }) => schemes.includes(scheme));
 export const urlWithHost = urlWith("a host", ({ host }) => host !== "");
@@ -95,7 +100,7 @@ export const endpointUrl = urlWith(
   ({ scheme, host, port }) => scheme !== "" && host !== "" && (port === "" || (isPort(port) && Number(port) > 0)),
 );
 
-/** `a, b or c` */
+/** Joins names like `a, b or c`. */
 export function alternatives(names: readonly string[]): string {
   return names.join(", ").replace(/, (?!.*, )/, " or ");
 }

@@ -17,7 +17,7 @@ const supported: Readonly<Record<number, { readonly oldest: number; readonly new
   15: { oldest: 33, newest: 38 },
 };
 
-/** Undefined for an unknown Talos version. */
+/** Returns the Kubernetes minor versions that a Talos version supports, or undefined for an unknown one. */
 export function kubernetesRange(talosVersion: string) {
   const talos = parseTalosVersion(talosVersion);
   return talos?.major === 1 ? supported[talos.minor] : undefined;
@@ -28,7 +28,11 @@ const imagePaths = new Map<string, readonly string[]>([
   ...Object.values(componentPlaces).map(({ kind }) => [kind, ["image"]] as const),
 ]);
 
-/** From Talos 1.11, an unsupported Kubernetes version fails after the reboot. Check the target before an upgrade. */
+/**
+ * Checks that the Kubernetes images in a config have versions that this Talos supports.
+ *
+ * From Talos 1.11, an unsupported Kubernetes version fails after the reboot. Check the target before an upgrade.
+ */
 export function checkKubernetes(talosVersion: string | undefined, config: MachineConfig): readonly Note[] {
   return config.documents.flatMap(({ id, root }) =>
     (imagePaths.get(id.kind ?? "v1alpha1") ?? []).flatMap((path) => {
@@ -42,21 +46,27 @@ export function checkKubernetes(talosVersion: string | undefined, config: Machin
 function checkImage(place: string, node: ScalarNode, talosVersion: string | undefined): readonly Note[] {
   // An unresolved secret reference.
   if (node.text.includes("://")) return [];
+
   const tag = parseImageReference(node.text)?.tag;
   if (tag === undefined) {
     const hint = "Add the Kubernetes version as the tag, even if there is a digest.";
     return [finding("error", "image_tag_missing", `${place} has no tag`, { written: node, hint })];
   }
+
   const version = /^v?(\d{1,4})\.(\d{1,4})\./.exec(tag);
   if (version === null) {
     const hint = "Talos reads the Kubernetes version from the tag: write it as v1.36.0.";
     const message = `${place} has a tag that isn't a version`;
     return [finding("error", "kubernetes_version_unknown", message, { written: node, hint })];
   }
+
   const range = kubernetesRange(talosVersion ?? "");
+  if (range === undefined) return [];
+
   const [, major, minor] = version.map(Number);
-  if (range === undefined || (major === 1 && minor !== undefined && minor >= range.oldest && minor <= range.newest))
-    return [];
+  const isSupported = major === 1 && minor !== undefined && minor >= range.oldest && minor <= range.newest;
+  if (isSupported) return [];
+
   const message = `${place} is Kubernetes ${major}.${minor}, Talos ${talosVersion} supports 1.${range.oldest} to 1.${range.newest}`;
   const hint = "Upgrade Kubernetes and Talos in steps that both support.";
   return [finding("error", "kubernetes_unsupported", message, { written: node, hint })];

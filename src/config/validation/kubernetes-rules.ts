@@ -30,6 +30,7 @@ const taint: Format = {
   },
 };
 
+/** Checks that a component's resources name only cpu and memory. */
 export const checkResources = each("resources.*", keyFormat(matching(/^(cpu|memory)$/, "cpu or memory")));
 
 const isEnabled = (component: ConfigValue) => component.at("enabled").flag !== false;
@@ -52,11 +53,13 @@ export const kubernetesRules: Rules = {
   KubeStaticPodConfig: [each("name", subdomain)],
 };
 
+/** Checks the names and values of node labels. */
 export function checkLabels(labels: ConfigValue): void {
   keyFormat(labelName)(labels);
   for (const label of labels.children) label.expect(labelValue);
 }
 
+/** Checks the names, values and effects of node taints. */
 export function checkTaints(taints: ConfigValue): void {
   keyFormat(labelName)(taints);
   for (const entry of taints.children) {
@@ -65,6 +68,7 @@ export function checkTaints(taints: ConfigValue): void {
   }
 }
 
+/** Checks the names and the total size of node annotations, and refuses those that Talos manages. */
 export function checkAnnotations(annotations: ConfigValue): void {
   keyFormat(labelName)(annotations);
   forbidKeys(annotations, (key) => /^talos\.dev\/owned-(labels|annotations|taints)$/.test(key));
@@ -75,6 +79,7 @@ export function checkAnnotations(annotations: ConfigValue): void {
 const managedKubeletKeys = `apiVersion authentication authorization cgroupRoot kind kubeletCgroups port
   protectKernelDefaults resolvConf rotateCertificates seccompDefault staticPodPath systemCgroups`.split(/\s+/);
 
+/** Reports the keys of a kubelet config that Talos manages. */
 export function checkKubeletConfig(config: ConfigValue): void {
   forbidKeys(config, (key) => managedKubeletKeys.includes(key));
 }
@@ -109,13 +114,16 @@ function checkFamilies(subnets: ConfigValue): void {
   if (new Set(families).size < families.length) subnets.invalid("at most one IPv4 and one IPv6 subnet");
 }
 
+const addressFamilies = [
+  { family: 4, bits: 32, defaultMask: 24 },
+  { family: 6, bits: 128, defaultMask: 64 },
+];
+
 function checkSubnetSizes(network: ConfigValue): void {
   const [pods, services] = [network.all("podSubnets.*"), network.all("serviceSubnets.*")];
   if (pods.length !== services.length) network.at("serviceSubnets").invalid("as long as podSubnets");
-  for (const [family, bits, defaultMask] of [
-    [4, 32, 24],
-    [6, 128, 64],
-  ] as const) {
+
+  for (const { family, bits, defaultMask } of addressFamilies) {
     const mask = network.at(`nodeCIDRMaskSizeIPv${family}`);
     const length = mask.number || defaultMask;
     if (length < 0 || length > bits) mask.invalid(`between 1 and ${bits}`);

@@ -108,6 +108,7 @@ function checkBgp(instance: ConfigValue): void {
   if (!instance.at("neighbors").isSet) instance.warn("value_doubtful", "has no neighbors");
   if (isUsed(vrf)) for (const bfd of instance.all("neighbors.*.bfd")) reportConflict(bfd, vrf);
   requireUnique(instance.all("name", "importRoutes.*.bgpInstance"));
+
   const prefixes = instance.all("importRoutes.*.prefixes.*").slice(0, maxComparedPrefixes);
   for (const prefix of prefixes) {
     const outer = prefixes.find((other) => other !== prefix && isInPrefix(prefix.text.replace(/\/.*/, ""), other.text));
@@ -125,6 +126,7 @@ function checkAutoHostname(document: ConfigValue): void {
   const [auto, hostname] = [document.at("auto"), document.at("hostname")];
   if (auto.is("stable") && hostname.isSet)
     hostname.error("value_conflict", `can't be used together with ${auto.reference}`, "Set auto to off.");
+
   const needsHostname = document.before(document.since("1.13") ? "1.13.3" : "1.12.9");
   if (auto.is("off") && needsHostname) hostname.require("if auto is off");
 }
@@ -135,15 +137,17 @@ function checkPorts(ports: ConfigValue): void {
     return { value, low, high };
   });
   ranges.sort((a, b) => a.low - b.low);
+
   for (const [index, { value, low, high }] of ranges.entries()) {
     const previous = ranges[index - 1];
-    if (value.node?.kind === "scalar" && value.node.quoted && /^\d+$/.test(value.text))
-      value.invalid("written without quotes");
+    const isQuotedNumber = value.node?.kind === "scalar" && value.node.quoted && /^\d+$/.test(value.text);
+    if (isQuotedNumber) value.invalid("written without quotes");
     if (low > high) value.invalid("a range that starts with the lower port");
     if (previous && low <= previous.high) value.error("value_conflict", `overlaps ${previous.value.reference}`);
   }
 }
 
+/** Checks whether a nameserver uses DNS over TLS or HTTPS. */
 export function isEncrypted(nameserver: ConfigValue): boolean {
   return nameserver.at("protocol").is("dot", "doh");
 }

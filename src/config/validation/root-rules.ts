@@ -23,9 +23,12 @@ import {
 import { checkEncryption } from "./storage-rules.ts";
 import { checkRuntimeSpec } from "./system-rules.ts";
 
+/** Checks whether machine.type is `controlplane`, or its old name `init`. */
 export const isControlPlane = (root: ConfigValue) => root.at("machine.type").is("controlplane", "init");
+/** Checks whether machine.type is `worker`, its old name `join`, or absent. */
 export const isWorker = (root: ConfigValue) => root.at("machine.type").is("worker", "join", "");
 
+/** Checks whether the root document enables discovery with the service registry. */
 export const usesDiscoveryService = (root: ConfigValue) =>
   root.at("cluster.discovery.enabled").flag && !root.at("cluster.discovery.registries.service.disabled").flag;
 

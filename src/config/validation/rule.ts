@@ -20,26 +20,31 @@ export function each(patterns: string, ...checks: (Rule | Format)[]): Rule {
   };
 }
 
+/** Applies rules only to a value that meets the condition. */
 export function when(condition: (value: ConfigValue) => boolean | undefined, ...rules: Rule[]): Rule {
   return (value) => {
     if (condition(value)) for (const rule of rules) rule(value);
   };
 }
 
+/** Applies rules from a Talos version on, and never if the version is unknown. */
 export const since = (version: string, ...rules: Rule[]) => when((value) => value.since(version), ...rules);
 
+/** Forbids the values at the patterns. `condition` completes "… isn't allowed". */
 export const forbidden = (patterns: string, condition: string, hint?: string) =>
   each(patterns, (value) => value.forbid(condition, hint));
 
-/** Set, and not a flag that is false. */
+/** Checks that a value is set, and isn't a flag that is false. */
 export const isUsed = (value: ConfigValue) => value.isSet && !(value.field?.kind === "bool" && value.flag === false);
 
+/** Requires that at least one of the keys is used. */
 export function atLeastOne(...keys: string[]): Rule {
   return (parent) => {
     if (!parent.all(...keys).some(isUsed)) parent.error("value_missing", `needs ${alternatives(keys)}`);
   };
 }
 
+/** Requires that at most one of the keys is used. */
 export function atMostOne(...keys: string[]): Rule {
   return (parent) => {
     const [first, second] = parent.all(...keys).filter(isUsed);
@@ -47,12 +52,20 @@ export function atMostOne(...keys: string[]): Rule {
   };
 }
 
-export const exactlyOne = (...keys: string[]) => when(() => true, atLeastOne(...keys), atMostOne(...keys));
+/** Requires that exactly one of the keys is used. */
+export function exactlyOne(...keys: string[]): Rule {
+  return (parent) => {
+    atLeastOne(...keys)(parent);
+    atMostOne(...keys)(parent);
+  };
+}
 
+/** Reports on `value` that it can't be used together with `other`. */
 export function reportConflict(value: ConfigValue, other: ConfigValue): void {
   value.error("value_conflict", `can't be used together with ${other.reference}`, "Remove one of them.");
 }
 
+/** Requires `otherKey` if `key` is used. */
 export function needs(key: string, otherKey: string): Rule {
   return (parent) => {
     const value = parent.at(key);
@@ -74,6 +87,7 @@ export function onlyWith(keys: string, enumKey: string, ...names: string[]): Rul
   );
 }
 
+/** Reports the second occurrence of each repeated value. */
 export function requireUnique(values: readonly ConfigValue[]): void {
   const identity = (value: ConfigValue) => (value.field?.kind === "int" && !value.isSecret ? value.number : value.text);
   for (const [first, second] of Map.groupBy(values, identity).values()) {
@@ -81,11 +95,13 @@ export function requireUnique(values: readonly ConfigValue[]): void {
   }
 }
 
+/** Requires that the values at a pattern differ from each other. */
 export const unique =
   (pattern: string): Rule =>
   (parent) =>
     requireUnique(parent.all(pattern));
 
+/** Requires that every key of a map has a format. */
 export function keyFormat({ name, test }: Format): Rule {
   return (map) => {
     for (const entry of map.children)
@@ -93,14 +109,17 @@ export function keyFormat({ name, test }: Format): Rule {
   };
 }
 
+/** Reports a negative number, size or duration. */
 export function notNegative(value: ConfigValue): void {
   if (value.text.startsWith("-")) value.invalid("zero or more");
 }
 
+/** Reports a duration below ten seconds, unless it is zero. */
 export function atLeastTenSeconds(value: ConfigValue): void {
   if (value.number !== 0 && value.number < 10) value.invalid("at least 10s");
 }
 
+/** Collects a CEL expression, which `checkExpressions` checks after all other rules. */
 export function expression(scope: ExpressionScope): Rule {
   return (value) => {
     if (value.text !== "" && !value.isSecret) value.validation.expressions.set(value, scope);

@@ -104,6 +104,7 @@ export const storageRules: Rules = {
   ],
 };
 
+/** Checks that each encryption key has its own slot and a source. */
 export function checkEncryption(encryption: ConfigValue): void {
   const keys = encryption.all("keys.*");
   requireUnique(keys.map((key) => key.at("slot")));

@@ -107,6 +107,7 @@ const runtimeSpecTypes = {
   boolean: "process.terminal process.noNewPrivileges root.readonly",
 };
 
+/** Checks the types of the common fields in an OCI runtime spec. */
 export function checkRuntimeSpec(spec: ConfigValue): void {
   for (const [type, patterns] of Object.entries(runtimeSpecTypes)) {
     for (const value of spec.all(...patterns.split(" "))) {

@@ -30,6 +30,10 @@ export interface ValidationContext {
   readonly ignores?: Validation["ignores"];
 }
 
+/**
+ * Validates a merged config like `talosctl validate --mode metal`, and returns the errors and warnings. It also
+ * reports values that Talos accepts but that won't work, such as an unsupported Kubernetes version.
+ */
 export async function validateConfig(config: MachineConfig, context: ValidationContext): Promise<readonly Note[]> {
   const talosVersion = parseTalosVersion(context.talosVersion ?? "") && context.talosVersion;
   const secretSchemes = [...knownSchemes, ...(context.secretSchemes ?? [])];
@@ -42,6 +46,7 @@ export async function validateConfig(config: MachineConfig, context: ValidationC
   };
   const documents = config.documents.map((document) => new ConfigValue(validation, document));
   const root = documents.find(({ kind }) => kind === "v1alpha1");
+
   for (const document of documents) {
     checkDocument(document);
     checkValues(document, context.role);
@@ -49,7 +54,12 @@ export async function validateConfig(config: MachineConfig, context: ValidationC
   }
   for (const file of root?.all("machine.files.*") ?? []) checkFile(file);
   checkAcrossDocuments(documents);
-  if (validation.expressions.size > 0) (await import("./expression-rules.ts")).checkExpressions(validation.expressions);
+
+  if (validation.expressions.size > 0) {
+    const { checkExpressions } = await import("./expression-rules.ts");
+    checkExpressions(validation.expressions);
+  }
+
   return [...validation.notes, ...checkInstallImage(config), ...checkKubernetes(talosVersion, config)];
 }
 
@@ -71,7 +81,7 @@ function checkDocument(document: ConfigValue): void {
   }
 }
 
-/** Their common ending would make all short kinds resemble each other. */
+/** Suggests a known kind. It ignores the ending `Config`, which would make all short kinds resemble each other. */
 function nearestKind(kind: string): string | undefined {
   const kinds = [...documentFields.keys()];
   if (!kind.endsWith("Config")) return nearestName(kind, kinds);
@@ -108,8 +118,10 @@ function checkValues(document: ConfigValue, role: Role | undefined): void {
         value.warn("value_doubtful", `should be ${format.name}`);
     }
   }
+
   const type = document.at("machine.type");
-  if (role !== undefined && (role === "worker" ? type.is("controlplane", "init") : type.is("worker", "join"))) {
+  const hasOtherRole = role === "worker" ? type.is("controlplane", "init") : type.is("worker", "join");
+  if (role !== undefined && hasOtherRole) {
     const message = `machine.type is ${type.text}, but the node's role in the settings is ${role}`;
     document.validation.notes.push(
       finding("error", "role_mismatch", message, { written: type, hint: "Fix one of them." }),
@@ -119,7 +131,7 @@ function checkValues(document: ConfigValue, role: Role | undefined): void {
 
 const creatablePath = /^(\/*var\/.+|\/etc\/kubernetes\/manifests\/[^/]+|\/etc\/cri\/conf\.d\/20-customization\.part)$/;
 
-/** Talos accepts these files, and then fails at every boot (`WriteUserFiles`). No consent can make them work. */
+/** Reports a file that Talos accepts, but fails on at every boot (`WriteUserFiles`). No consent can make it work. */
 function checkFile(file: ConfigValue): void {
   const [op, path] = [file.at("op"), file.at("path")];
   if (op.isSecret || file.node?.kind !== "map") return;
@@ -128,6 +140,7 @@ function checkFile(file: ConfigValue): void {
     const message = `${written.name} ${problem}, so the node's next boot would fail`;
     file.validation.notes.push(finding("error", "file_breaks_boot", message, { written, hint }));
   };
+
   if (!["create", "append", "overwrite"].includes(op.text)) {
     refuse(op, "isn't a known operation", "Use create, append or overwrite.");
   } else if (op.text === "create" && !path.isSecret && !creatablePath.test(path.text)) {
