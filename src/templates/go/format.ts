@@ -11,11 +11,16 @@ import {
   wrongType,
 } from "./values.ts";
 
-/** Where Go would print a complaint such as `%!d(string=a)`, this fails. */
+/**
+ * Formats values like Go's `fmt.Sprintf`, with the verbs v, t, s, q, d and x.
+ *
+ * Where Go would print a complaint such as `%!d(string=a)`, this fails.
+ */
 export function printf(format: string, values: readonly Value[]): string {
   const rest = values.values();
   const text = format.replace(/%([-0]?)(\d{0,2})(.?)/gs, (all, flag: string, width: string, verb: string) => {
     if (all === "%%") return "%";
+
     const { value } = rest.next();
     if (value === undefined) throw new TemplateError(`there is no value for ${all}`);
     const printed = formatValue(printedAs(value), verb);
@@ -23,6 +28,7 @@ export function printf(format: string, values: readonly Value[]): string {
       throw unsupported(`${all} for this value`);
     return flag === "-" ? printed.padEnd(Number(width)) : printed.padStart(Number(width), flag || " ");
   });
+
   if (!rest.next().done) throw new TemplateError("there are more values than the format uses");
   return text;
 }
@@ -32,6 +38,7 @@ function formatValue(value: Value, verb: string): string {
   if (verb === "v" || (verb === "t" && typeof value === "boolean")) return print(value);
   if (verb === "s") return print(secret === "string" ? value : asString(value));
   if (verb === "q") return quote(secret === "string" ? value : asString(value));
+
   if (verb !== "d" && verb !== "x") throw unsupported(`the format %${verb}`);
   if (verb === "d" && secret === "number") return print(value);
   if (typeof value !== "bigint") throw wrongType(value, "an integer");
@@ -41,18 +48,24 @@ function formatValue(value: Value, verb: string): string {
 /** Follows a quoted secret. Its escape shows later whether YAML has read the quotes, and its `&` whether `toJson` wrote them. */
 const quoteMark = "\\u007cquote&";
 
+/** Prints a value in double quotes. A secret in it gets a mark, so that it can be escaped when it is resolved. */
 export function quote(value: Value): string {
   const text = print(value);
   if (/(?![ \t\r\n])[\p{C}\p{Z}]/u.test(text)) throw unsupported("quoting an invisible character");
   if (!holdsSecret(value)) return JSON.stringify(text);
+
   if (text.includes(quoteMark)) throw unsupported("quoting a secret twice");
   return JSON.stringify(text).replace(/ref\+\w+:\/\/[^+]*\+/g, `$&${quoteMark}`);
 }
 
+/** Writes a value as compact JSON with sorted keys. */
 export function toJson(source: Value): string {
   const value = printedAs(source);
-  if (value instanceof Map) return `{${sortedEntries(value).map(([key, item]) => `${quote(key)}:${toJson(item)}`)}}`;
-  if (Array.isArray(value)) return `[${value.map(toJson)}]`;
+  if (value instanceof Map) {
+    const members = sortedEntries(value).map(([key, item]) => `${quote(key)}:${toJson(item)}`);
+    return `{${members.join(",")}}`;
+  }
+  if (Array.isArray(value)) return `[${value.map(toJson).join(",")}]`;
   if (value instanceof Placeholder && value.type === "number") return value.text;
   return typeof value === "string" || value instanceof Placeholder ? quote(value) : String(value);
 }

@@ -44,10 +44,11 @@ const logic: Table = {
 
 const collections: Table = {
   index: (owner = wrongCount(), ...keys) => keys.reduce(index, owner),
-  len: (value) =>
-    BigInt(
-      typeof value === "string" ? Buffer.byteLength(value) : value instanceof Map ? value.size : asList(value).length,
-    ),
+  len: (value) => {
+    if (typeof value === "string") return BigInt(Buffer.byteLength(value));
+    if (value instanceof Map) return BigInt(value.size);
+    return BigInt(asList(value).length);
+  },
   list: (...items) => items,
   first: (list) => asList(list)[0] ?? null,
   last: (list) => asList(list).at(-1) ?? null,
@@ -67,8 +68,11 @@ const collections: Table = {
     checkSize(length, 100_000);
     return Array.from({ length }, (_, step) => BigInt(step * Math.sign(asInteger(count))));
   },
-  dict: (...items) =>
-    new Map(items.flatMap((key, at) => (at % 2 ? [] : [[asString(key), orElse(items[at + 1], "")] as const]))),
+  dict: (...items) => {
+    const map = new Map<string, Value>();
+    for (let at = 0; at < items.length; at += 2) map.set(asString(items[at]), orElse(items[at + 1], ""));
+    return map;
+  },
   hasKey: (map, key) => asMap(map).has(asString(key)),
   get: (map, key) => orElse(asMap(map).get(asString(key)), ""),
   keys: (...maps) => maps.flatMap((map) => [...asMap(map).keys()]),
@@ -129,10 +133,14 @@ const strings: Readonly<Record<string, (...texts: string[]) => Value>> = {
 /** They copy their arguments into the result, so they work for secrets too. */
 const printers: Readonly<Record<string, (...values: Value[]) => string>> = {
   printf: (format = wrongCount(), ...values) => printf(asString(format), values),
-  print: (...values) =>
-    values
-      .map((value, at) => (at === 0 || values.slice(at - 1, at + 1).some(isText) ? "" : " ") + print(value))
-      .join(""),
+  print: (...values) => {
+    const parts = values.map((value, at) => {
+      // Go adds a space between two values if neither is a string.
+      const needsSpace = at > 0 && !values.slice(at - 1, at + 1).some(isText);
+      return needsSpace ? ` ${print(value)}` : print(value);
+    });
+    return parts.join("");
+  },
   toString: print,
   quote: (...values) => present(values).map(quote).join(" "),
   squote: (...values) =>
@@ -162,6 +170,7 @@ function keepingSecrets(compute: (...values: Value[]) => string): TemplateFuncti
   };
 }
 
+/** Calls a template function, after checking the number of arguments against its `length`. */
 export function callFunction<Argument, Result>(
   compute: ((...values: Argument[]) => Result) | undefined,
   values: readonly Argument[],
@@ -192,9 +201,8 @@ function isEqual(a: Value, b: Value): boolean {
 
 function compare(a: Value, b: Value): number {
   if (isEqual(a, b)) return 0;
-  return typeof a === "bigint" || typeof a === "number"
-    ? Number(a) - Number(b)
-    : compareBytes(asString(a), asString(b));
+  if (typeof a === "bigint" || typeof a === "number") return Number(a) - Number(b);
+  return compareBytes(asString(a), asString(b));
 }
 
 function index(owner: Value, key: Value): Value {
@@ -204,7 +212,10 @@ function index(owner: Value, key: Value): Value {
   return item;
 }
 
-/** sprig takes other text as octal or as 0, which is rarely intended. */
+/**
+ * Converts a value to an integer. Text must be decimal: sprig takes other text as octal or as 0, which is rarely
+ * intended.
+ */
 function toInteger(value: Value): bigint {
   if (typeof value === "number") return BigInt(Math.trunc(value));
   if (value === null || typeof value === "bigint" || typeof value === "boolean") return BigInt(value ?? 0);
@@ -247,13 +258,15 @@ function indent(width: Value, text: Value): string {
 
 function trunc(count: Value, text: Value): string {
   const length = asInteger(count);
-  return ascii(asString(text)).slice(...(length < 0 ? [length] : [0, length]));
+  const whole = ascii(asString(text));
+  return length < 0 ? whole.slice(length) : whole.slice(0, length);
 }
 
 function urlParse(text: string): Value {
   const pattern = /^([a-z]+):\/\/(([\w.-]+|\[[\da-fA-F:.]+\])(?::\d+)?)(\/[\w./~-]*)?(?:\?([^#\s]*))?$/;
   const [, scheme, host = "", name = "", path = "", query = ""] = pattern.exec(text) ?? [];
   if (scheme === undefined) throw unsupported("this form of URL");
+
   const hostname = name.replace(/[[\]]/g, "");
   return new Map(Object.entries({ scheme, host, hostname, path, query, opaque: "", fragment: "", userinfo: "" }));
 }

@@ -45,6 +45,7 @@ interface Parser {
   readonly isFunction: (name: string) => boolean;
 }
 
+/** Parses a Go template. It updates `cursor.line`, so that the caller can locate a TemplateError. */
 export function parseTemplate(source: string, cursor: Cursor, isFunction: Parser["isFunction"]): readonly Statement[] {
   const { body, closing } = parseBody({ parts: split(source, cursor), cursor, isFunction });
   if (closing !== undefined) throw new TemplateError(`unexpected ${closing[0]}`);
@@ -56,7 +57,8 @@ const token =
 const comment = /\/\*(?:(?!\*\/).)*\*\/(?:\}\}|[ \t\r\n]-\}\}[ \t\r\n]*)/sy;
 
 function* split(source: string, cursor: Cursor): Generator<Part, undefined> {
-  let [offset, line] = [0, 1];
+  let offset = 0;
+  let line = 1;
   const take = (pattern: RegExp) => {
     pattern.lastIndex = offset;
     const match = pattern.exec(source);
@@ -64,15 +66,21 @@ function* split(source: string, cursor: Cursor): Generator<Part, undefined> {
     line += match?.[0].match(/\n/g)?.length ?? 0;
     return match;
   };
+
   while (offset < source.length) {
     const start = line;
     const [, text = "", opening, trim] = take(/(.*?)(\{\{(-[ \t\r\n])?|$)/sy) ?? [];
     yield { line: start, content: trim ? text.replace(/(?<![ \t\r\n])[ \t\r\n]+$/, "") : text };
     cursor.line = line;
     if (!opening || take(comment)) continue;
+
     const tokens: string[] = [];
     let match = take(token);
-    for (; match?.[1] !== undefined; match = take(token)) checkSize(tokens.push(match[1]), 5000);
+    while (match?.[1] !== undefined) {
+      tokens.push(match[1]);
+      checkSize(tokens.length, 5000);
+      match = take(token);
+    }
     if (match === null) {
       const hint = 'Close it with }}. For a key with a dash, write index .Data "my-key".';
       throw new TemplateError("an action has an unexpected character or no end", hint);
@@ -98,30 +106,36 @@ function parseAction(tokens: string[], parser: Parser): Statement {
   const [kind, ...rest] = tokens;
   if (kind === "define" || kind === "template" || kind === "block") throw unsupported(`the action ${kind}`);
   if (kind === "break" || kind === "continue") return { kind, line };
+
   const isBlock = kind === "if" || kind === "with" || kind === "range";
   const operands = isBlock ? rest : tokens;
   const pipeline = parsePipeline(operands, parser);
   if (operands.length > 0) throw new TemplateError(`unexpected ${operands[0]}`);
   if (!isBlock) return { kind: "action", pipeline, line };
+
   const { body, closing = [] } = parseBody(parser);
   if (closing[0] === "else" && closing[1] === kind)
     return { kind, pipeline, body, otherwise: [parseAction(closing.slice(1), parser)], line };
+
   const last = closing.join() === "else" ? parseBody(parser) : { body: [], closing };
   if (last.closing?.join() === "end") return { kind, pipeline, body, otherwise: last.body, line };
+
   parser.cursor.line = line;
   throw new TemplateError(`this ${kind} has no matching end`);
 }
 
-/** Removes the tokens that it reads. */
+/** Parses a pipeline with its variables, and removes the tokens that it reads. */
 function parsePipeline(tokens: string[], parser: Parser): Pipeline {
   const head = /^\$\S* (, \$\S* )?:?=/.exec(tokens.slice(0, 4).join(" "))?.[0].split(" ") ?? [];
   tokens.splice(0, head.length);
+
   const commands: Pipeline["commands"][number][] = [];
   do {
     const command: [Operand, ...Operand[]] = [parseOperand(tokens, parser)];
     while (/^[^|)]/.test(tokens[0] ?? "")) command.push(parseOperand(tokens, parser));
     commands.push(command);
   } while (tokens[0] === "|" && tokens.shift());
+
   return { variables: head.filter((word) => word.startsWith("$")), declares: head.includes(":="), commands };
 }
 
@@ -134,12 +148,14 @@ function parseOperand(tokens: string[], parser: Parser): Operand {
     if (closing !== ")") throw new TemplateError("a parenthesis isn't closed");
     return { kind: "path", from, fields };
   }
+
   const value = parseLiteral(text);
   if (value !== undefined) return { kind: "literal", value };
   if (/^[$.]/.test(text)) {
     const [variable, ...fields] = text === "." ? [] : text.split(".");
     return { kind: "path", from: variable || ".", fields };
   }
+
   if (parser.isFunction(text)) return { kind: "function", name: text };
   throw /^\p{L}/u.test(text) ? unsupported(`the function ${text}`) : new TemplateError(`unexpected ${text}`);
 }

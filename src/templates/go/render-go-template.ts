@@ -32,24 +32,25 @@ export interface GoTemplateOptions {
   readonly spent?: { work: number };
 }
 
+/** Renders a Go template, and records the template line of each output line. Throws a UserError with file and line. */
 export function renderGoTemplate(source: string, { file, data, environment, spent = { work: 0 } }: GoTemplateOptions) {
   const known = new Map(functions).set("env", (name) => readVariable(asString(name), environment));
   const evaluation = new Evaluation(file, known, spent);
+
   try {
     const body = parseTemplate(source, evaluation, (name) => known.has(name) || name === "and" || name === "or");
-    const jump = evaluation.execute(body, [
-      new Map([
-        ["$", data],
-        [".", data],
-      ]),
+    const globals = new Map([
+      ["$", data],
+      [".", data],
     ]);
+    const jump = evaluation.execute(body, [globals]);
     if (jump !== undefined) throw new TemplateError(`${jump} is outside a range`);
     return { text: evaluation.text, origins: evaluation.origins };
   } catch (cause) {
-    const error =
-      cause instanceof RangeError
-        ? new TemplateError("it is too large or nested too deep", undefined, "template_limit")
-        : cause;
+    let error = cause;
+    if (cause instanceof RangeError) {
+      error = new TemplateError("it is too large or nested too deep", undefined, "template_limit");
+    }
     if (!(error instanceof TemplateError)) throw error;
     throw new UserError(`Cannot render ${file}: ${error.message}`, {
       ...error,
@@ -95,12 +96,19 @@ class Evaluation implements Cursor {
 
   private executeOne(statement: Statement, scopes: Scopes): Jump {
     if ("body" in statement) return this.executeBlock(statement, [new Map(), ...scopes]);
-    if (statement.kind === "text") this.write(statement.text, 1);
-    else if (statement.kind === "action") {
-      const value = this.evaluate(statement.pipeline, scopes);
-      if (statement.pipeline.variables.length === 0) this.write(print(value ?? "<no value>"), 0);
-    } else return statement.kind;
-    return undefined;
+
+    switch (statement.kind) {
+      case "text":
+        this.write(statement.text, 1);
+        return undefined;
+      case "action": {
+        const value = this.evaluate(statement.pipeline, scopes);
+        if (statement.pipeline.variables.length === 0) this.write(print(value ?? "<no value>"), 0);
+        return undefined;
+      }
+      default:
+        return statement.kind;
+    }
   }
 
   private executeBlock({ kind, pipeline, body, otherwise }: Block, scopes: Scopes): Jump {
@@ -109,6 +117,7 @@ class Evaluation implements Cursor {
       if (kind === "with" && isTrue(value)) scopes[0].set(".", value);
       return this.execute(isTrue(value) ? body : otherwise, scopes);
     }
+
     const entries = this.entriesOf(value);
     for (const [key, item] of entries) {
       assign(pipeline, pipeline.variables.length === 2 ? [key, item] : [item], scopes);
@@ -122,7 +131,7 @@ class Evaluation implements Cursor {
     return items instanceof Map ? sortedEntries(items) : asList(items).map((item, index) => [BigInt(index), item]);
   }
 
-  /** A line's origin is where its first visible character comes from. */
+  /** Appends text to the output. A line's origin is where its first visible character comes from. */
   private write(text: string, linesPerNewline: number): void {
     const lines = this.charge(text.split("\n"));
     for (const [index, line] of lines.entries()) {
@@ -140,6 +149,7 @@ class Evaluation implements Cursor {
       else if (operands.length + piped.length === 0) piped = [this.read(first, scopes)];
       else throw new TemplateError("only a function can take arguments");
     }
+
     assign(pipeline, piped, scopes);
     return piped[0] ?? null;
   }
@@ -149,9 +159,11 @@ class Evaluation implements Cursor {
     const isLogic = name === "and" || name === "or";
     for (const operand of operands) {
       const value = this.charge(this.read(operand, scopes));
-      if (isLogic && isTrue(value) === (name === "or")) return value;
+      if (name === "or" && isTrue(value)) return value;
+      if (name === "and" && !isTrue(value)) return value;
       values.push(value);
     }
+
     values.push(...piped.map((value) => this.charge(value)));
     return isLogic ? (values.at(-1) ?? null) : this.call(name, values);
   }
@@ -168,6 +180,7 @@ class Evaluation implements Cursor {
   private read(operand: Operand, scopes: Scopes): Value {
     if (operand.kind === "literal") return this.charge(operand.value);
     if (operand.kind === "function") return this.call(operand.name, []);
+
     const { from, fields } = operand;
     this.spent.work += scopes.length + fields.length;
     const start = typeof from === "string" ? scopeOf(from, scopes).get(from) : this.evaluate(from, scopes);
@@ -183,12 +196,14 @@ class Evaluation implements Cursor {
 }
 
 function assign({ variables, declares }: Pipeline, values: readonly Value[], scopes: Scopes): void {
-  for (const [index, name] of variables.entries())
-    (declares ? scopes[0] : scopeOf(name, scopes)).set(name, values[index] ?? null);
+  for (const [index, name] of variables.entries()) {
+    const scope = declares ? scopes[0] : scopeOf(name, scopes);
+    scope.set(name, values[index] ?? null);
+  }
 }
 
 function scopeOf(name: string, scopes: Scopes): Map<string, Value> {
-  const scope = scopes.find((one) => one.has(name));
+  const scope = scopes.find((candidate) => candidate.has(name));
   if (scope === undefined) throw new TemplateError(`unknown variable ${name}`);
   return scope;
 }
@@ -197,6 +212,7 @@ function readField(owner: Value, name: string): Value {
   if (!(owner instanceof Struct || owner instanceof Map)) throw wrongType(owner, `a map before .${name}`);
   const value = (owner instanceof Struct ? owner.fields : owner).get(name);
   if (value !== undefined) return value;
+
   if (owner instanceof Map)
     throw new TemplateError(`there is no key ${name}`, `Add it, or use index or hasKey if it is optional.`);
   const names = [...owner.fields.keys()].join(", ");

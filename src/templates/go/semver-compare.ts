@@ -7,19 +7,24 @@ interface Version {
   readonly prerelease: string | undefined;
 }
 
+/** Checks whether a version meets constraints such as `>=1.12 <1.14 || ^2`. */
 export function semverCompare(constraints: string, text: string): boolean {
   checkSize(constraints.length + text.length, 1000);
   const version = parseVersion(text);
   if (version === undefined) throw new TemplateError(`"${text}" isn't a version`);
+
   const groups = constraints.split("||").map((group) =>
     group
       .replace(/(?<=[<>=~^]) +/g, "")
       .trim()
       .split(/[ ,]+/),
   );
+
   // A prerelease matches only a group that names one.
   const admits = (group: readonly string[]) => version.prerelease === undefined || group.join().includes("-");
-  return groups.some((group) => group.map((one) => satisfies(version, one)).every(Boolean) && admits(group));
+  return groups.some(
+    (group) => group.map((constraint) => satisfies(version, constraint)).every(Boolean) && admits(group),
+  );
 }
 
 function parseVersion(text: string): Version | undefined {
@@ -33,10 +38,13 @@ function satisfies(version: Version, constraint: string): boolean {
   const isPartial = bound?.numbers.length !== 3;
   if (bound === undefined || (operator === "!=" && isPartial) || (bound.numbers[0] === 0 && !/[<>]/.test(operator)))
     throw unsupported(`the constraint "${constraint}"`);
+
+  /** Compares the first `count` numbers of the version and the bound. */
   const upTo = (count: number) =>
     [0, 1, 2].slice(0, count).reduce((order, at) => order || (version.numbers[at] ?? 0) - (bound.numbers[at] ?? 0), 0);
   const order = upTo(3) || comparePrereleases(version.prerelease, bound.prerelease);
   const rangeOrder = isPartial ? upTo(bound.numbers.length) : order;
+
   const results: Readonly<Record<string, boolean>> = {
     "!=": order !== 0,
     ">=": order >= 0,
@@ -50,11 +58,16 @@ function satisfies(version: Version, constraint: string): boolean {
 }
 
 function comparePrereleases(a: string | undefined, b: string | undefined): number {
-  if (a === undefined || b === undefined) return Number(a === undefined) - Number(b === undefined);
+  if (a === b) return 0;
+  // A release is newer than its prereleases.
+  if (a === undefined) return 1;
+  if (b === undefined) return -1;
+
   const sortable = (text: string) =>
     text
       .split(".")
       .map((part) => (/^\d+$/.test(part) ? part.padStart(20, "!") : part))
       .join(" ");
-  return Number(sortable(a) > sortable(b)) - Number(sortable(a) < sortable(b));
+  if (sortable(a) === sortable(b)) return 0;
+  return sortable(a) < sortable(b) ? -1 : 1;
 }

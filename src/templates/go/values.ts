@@ -24,7 +24,7 @@ export class Struct {
   }
 }
 
-/** May quote the template, which holds no secrets. */
+/** Reports a problem in a Go template. It may quote the template, which holds no secrets. */
 export class TemplateError extends Error {
   readonly code: ErrorCode;
   readonly hint: string | undefined;
@@ -36,10 +36,12 @@ export class TemplateError extends Error {
   }
 }
 
+/** Builds the error for a feature of Go templates that this engine lacks. */
 export function unsupported(feature: string, hint = "See docs/guides/topf.md for what you can use."): TemplateError {
   return new TemplateError(`${feature} is not supported`, hint, "template_unsupported");
 }
 
+/** Builds the error for a value of the wrong type. For a secret, it says that templates can't compute with one. */
 export function wrongType(value: Value | undefined, expected: string): TemplateError {
   if (!(value instanceof Placeholder)) return new TemplateError(`expected ${expected}`);
   return unsupported(
@@ -48,13 +50,14 @@ export function wrongType(value: Value | undefined, expected: string): TemplateE
   );
 }
 
-/** Call before building a value of this size. */
+/** Throws `template_limit` if a size is over the limit. Call it before building a value of this size. */
 export function checkSize(size: number, limit = 4_000_000): void {
   if (size <= limit) return;
   const hint = "Look for a runaway loop or a value that keeps growing.";
   throw new TemplateError("the template needs too much time or memory", hint, "template_limit");
 }
 
+/** Tests a value like Go's `if`. Throws for a secret number, which might be zero. */
 export function isTrue(value: Value | undefined): boolean {
   if (value instanceof Placeholder && value.type === "number") throw wrongType(value, "a plain number");
   if (value instanceof Struct) return value.fields.size > 0;
@@ -62,33 +65,39 @@ export function isTrue(value: Value | undefined): boolean {
   return Array.isArray(value) ? value.length > 0 : Boolean(value);
 }
 
+/** Returns the value if it is a string, or throws. */
 export function asString(value: Value | undefined): string {
   if (typeof value === "string") return value;
   throw wrongType(value, "a string");
 }
 
+/** Returns an integer as a JavaScript number, or throws. */
 export function asInteger(value: Value | undefined): number {
   if (typeof value === "bigint") return Number(value);
   throw wrongType(value, "an integer");
 }
 
+/** Returns the value if it is a list, or throws. */
 export function asList(value: Value | undefined): Value[] {
   if (Array.isArray(value)) return value;
   throw wrongType(value, "a list");
 }
 
+/** Returns the value if it is a map, or throws. nil counts as an empty map. */
 export function asMap(value: Value | undefined): Map<string, Value> {
   if (value instanceof Map || value === null) return value ?? new Map();
   throw wrongType(value, "a map");
 }
 
+/** Compares strings by their UTF-8 bytes, as Go does. */
 export const compareBytes = (a: string, b: string): number => Buffer.compare(Buffer.from(a), Buffer.from(b));
 
+/** Lists a map's entries sorted by key, as Go prints them. */
 export function sortedEntries(map: ReadonlyMap<string, Value>): [string, Value][] {
   return [...map].sort(([a], [b]) => compareBytes(a, b));
 }
 
-/** Go's `%v`. */
+/** Prints a value like Go's `%v`. */
 export function print(value: Value): string {
   if (value instanceof Placeholder) return value.text;
   if (value instanceof Struct) return print(printedAs(value));
@@ -97,6 +106,7 @@ export function print(value: Value): string {
   return typeof value === "number" ? printFloat(value) : String(value ?? "<nil>");
 }
 
+/** Replaces a struct by its `String`, or by nil if it is empty. Throws for any other struct. */
 export function printedAs(value: Value): Value {
   if (!(value instanceof Struct)) return value;
   if (value.fields.size > 0 && !value.fields.has("String")) throw unsupported("printing a whole struct");
@@ -108,14 +118,14 @@ function printFloat(value: number): string {
   return isShort ? String(value) : value.toExponential().replace(/(?<=e[-+])\d$/, "0$&");
 }
 
+/** Checks whether printing a value would print a secret's placeholder. */
 export function holdsSecret(value: Value): boolean {
   if (value instanceof Struct) return holdsSecret(value.fields.get("String") ?? null);
-  return value instanceof Map || Array.isArray(value)
-    ? [...value.values()].some(holdsSecret)
-    : value instanceof Placeholder;
+  if (value instanceof Map || Array.isArray(value)) return [...value.values()].some(holdsSecret);
+  return value instanceof Placeholder;
 }
 
-/** About the length of the printed value. */
+/** Estimates the length of the printed value. */
 export function sizeOf(value: Value): number {
   if (value instanceof Map) return sizeOf([...value].flat());
   if (Array.isArray(value)) return value.reduce<number>((sum, item) => sum + sizeOf(item), 8);

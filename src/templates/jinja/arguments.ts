@@ -16,7 +16,7 @@ export interface CallContext {
 
 export const undefinedHint = "Set the variable, or add `| default('…')`.";
 
-/** The arguments of one call, and the conversions that depend on strict mode and limits. */
+/** Hands out the arguments of one call, and makes the conversions that depend on strict mode and limits. */
 export class Arguments {
   readonly context: CallContext;
   readonly meter: Meter;
@@ -33,6 +33,7 @@ export class Arguments {
   passTo(filter: Filter, value?: Value): Value {
     for (const argument of [value, ...this.#positional]) this.meter.scan(textOf(argument));
     const result = filter(value, this);
+
     if (this.#positional.length > 0) throw new TemplateError("too many arguments");
     const [unknown] = this.#keywords.keys();
     if (unknown !== undefined) throw new TemplateError(`unknown keyword argument "${unknown}"`);
@@ -44,7 +45,7 @@ export class Arguments {
     return this.#positional.shift();
   }
 
-  /** `none` counts as not given. */
+  /** Takes the next positional argument, if there is one. `none` counts as not given. */
   optional<Result>(convert: (value: Value) => Result): Result | undefined {
     const value = this.#positional.shift();
     return isAbsent(value) ? undefined : convert(value);
@@ -64,9 +65,11 @@ export class Arguments {
     return new Map([...this.#keywords.keys()].map((name) => [name, this.keyword(name)]));
   }
 
-  /** As in minijinja, keyword arguments become one map at the end. */
+  /** Takes all remaining arguments. As in minijinja, keyword arguments become one map at the end. */
   rest(): List {
-    return this.#positional.splice(0).concat(this.#keywords.size > 0 ? [this.remainingKeywords()] : []);
+    const remaining = this.#positional.splice(0);
+    if (this.#keywords.size > 0) remaining.push(this.remainingKeywords());
+    return remaining;
   }
 
   defined(value: Value): Value {
@@ -83,6 +86,7 @@ export class Arguments {
   }
 }
 
+/** Lists the items that a loop goes over, and counts them towards the limits. */
 export function iterate(value: Value, meter: Meter): List {
   const items = itemsOf(value);
   meter.step(items.length);

@@ -94,12 +94,18 @@ export const globals: ReadonlyMap<string, Value> = new Map(
   [...builtins.function.keys(), ...unsupportedBuiltins.function].map((name) => [name, new Opaque(name)]),
 );
 
-/** A `computed` name could be a secret, so the error doesn't quote an unknown one. */
+/**
+ * Finds a filter, test or function by name, or throws.
+ *
+ * A `computed` name could be a secret, so the error doesn't quote an unknown one.
+ */
 export function findBuiltin(kind: BuiltinKind, name: string, { computed = false } = {}): Filter {
   const builtin = builtins[kind].get(name);
   if (builtin !== undefined) return builtin;
+
   if (unsupportedBuiltins[kind].includes(name)) throw unsupported(`the ${kind} "${name}"`);
   if (computed) throw new TemplateError(`the argument names an unknown ${kind}`);
+
   const nearest = nearestName(name, [...builtins[kind].keys()]);
   throw new TemplateError(`unknown ${kind} "${name}"`, nearest && `Did you mean "${nearest}"?`);
 }
@@ -111,6 +117,7 @@ function map(value: Value, args: Arguments): Value {
     args.remainingKeywords();
     return args.items(value).map(bind("filter", args.required(), args));
   }
+
   const path = textOf(attribute);
   const fallback = args.keyword("default");
   const onMissing = fallback === undefined ? undefined : () => fallback;
@@ -168,12 +175,16 @@ function entriesFrom(args: Arguments): [Value, Value][] {
 const maxRange = 100_000;
 
 function range(args: Arguments): Value {
-  const [first, second, step = 1] = [asIndex(args.required()), args.optional(asIndex), args.optional(asIndex)];
+  const first = asIndex(args.required());
+  const second = args.optional(asIndex);
+  const step = args.optional(asIndex) ?? 1;
   const [start, stop] = second === undefined ? [0, first] : [first, second];
   if (step === 0) throw new TemplateError("the step can't be 0");
+
   const length = Math.max(0, Math.ceil((stop - start) / step));
   if (length > maxRange) throw limitExceeded(`a range can't have more than ${maxRange} items`);
   if (![start, stop, stop - start].every(Number.isSafeInteger)) throw unsupported('a "range" beyond 53 bits');
+
   args.meter.allocateItems(length);
   return iterator(Array.from({ length }, (_, index) => BigInt(start + index * step)));
 }

@@ -46,11 +46,14 @@ function equals(left: Value, right: Value, meter: Meter): boolean {
   return compare(integerOf(left) ?? left, integerOf(right) ?? right, meter) === 0;
 }
 
+/** Orders two values by kind, then by content. Negative if `left` comes first. */
 export function compare(left: Value, right: Value, meter: Meter): number {
   meter.step();
   meter.scan(textOf(left));
+
   const byKind = kinds.indexOf(kindOf(left)) - kinds.indexOf(kindOf(right));
   if (byKind !== 0 || isAbsent(left)) return byKind;
+
   if (Number.isNaN(left) || Number.isNaN(right)) throw unsupported("comparing a float that is NaN");
   if (isNumber(left) && isNumber(right)) return left < right ? -1 : Number(left > right);
   if (isList(left) && isList(right)) return compareLists(left, right, meter);
@@ -70,6 +73,7 @@ function isIn(item: Value, container: Value, meter: Meter): boolean {
   if (isUndefined(container)) return false;
   if (isMap(container)) return container.has(identityOf(item));
   if (isList(container)) return container.some((candidate) => equals(candidate, item, meter));
+
   const text = textOf(container) ?? wrongType("a list, map or string", container);
   meter.scan(text);
   return text.includes(searchable(text, display(item, meter)));

@@ -18,6 +18,7 @@ export interface Evaluation extends CallContext {
   readonly scope: Scope;
 }
 
+/** Computes the value of an expression. An error gets the position of the innermost expression. */
 export function evaluate(expression: Expression, context: Evaluation): Value {
   try {
     context.meter.step();
@@ -27,17 +28,19 @@ export function evaluate(expression: Expression, context: Evaluation): Value {
   }
 }
 
-/** In strict mode, an undefined result is an error. */
+/** Evaluates an expression. In strict mode, an undefined result is an error. */
 export function evaluateDefined(expression: Expression, context: Evaluation): Value {
   const value = evaluate(expression, context);
   if (context.strict && value === undefined) throw undefinedError(expression);
   return value;
 }
 
+/** Evaluates a condition to true or false. */
 export function holds(condition: Expression, context: Evaluation): boolean {
   return isTrue(evaluateDefined(condition, context));
 }
 
+/** Evaluates the arguments of a call, and passes them with `value` to the filter, test or function. */
 export function callBuiltin(kind: BuiltinKind, call: Call, value: Value, context: Evaluation): Value {
   const builtin = findBuiltin(kind, call.name);
   const keywords = new Map([...call.keywords].map(([name, argument]) => [name, evaluate(argument, context)]));
@@ -69,9 +72,8 @@ function evaluateNode(expression: Expression, context: Evaluation): Value {
       return branch === undefined ? new Omitted() : evaluate(branch, context);
     }
     case "Unary":
-      return expression.operator === "not"
-        ? !holds(expression.target, context)
-        : negate(evaluate(expression.target, context));
+      if (expression.operator === "not") return !holds(expression.target, context);
+      return negate(evaluate(expression.target, context));
     case "Binary":
       return evaluateBinary(expression, context);
     case "Compare":
@@ -111,11 +113,12 @@ function evaluateBinary({ operator, left, right }: Node<"Binary">, context: Eval
   const first = evaluateDefined(left, context);
   if (operator === "or") return isTrue(first) ? first : evaluate(right, context);
   if (operator !== "and") return calculate(operator, first, evaluateDefined(right, context), context.meter);
+
   const result = isTrue(first) ? evaluate(right, context) : first;
   // minijinja folds constants while it compiles. That turns `1 and 0` into `False` instead of `0`.
-  return result !== false && !isTrue(result) && isConstant(right, context) && isConstant(left, context)
-    ? false
-    : result;
+  const isOtherFalsyValue = result !== false && !isTrue(result);
+  if (isOtherFalsyValue && isConstant(right, context) && isConstant(left, context)) return false;
+  return result;
 }
 
 function isConstant(expression: Expression, context: Evaluation): boolean {
@@ -133,6 +136,7 @@ function isFoldable(expression: Expression, meter: Meter): boolean {
   meter.step();
   const isLiteral = ({ typename }: Expression) => typename === "Literal";
   const folds = (operand: Expression) => isFoldable(operand, meter);
+
   if (expression.typename === "List") return expression.items.every(isLiteral);
   if (expression.typename === "Map") return expression.entries.flat().every(isLiteral);
   if (expression.typename === "Unary") return folds(expression.target);

@@ -45,6 +45,7 @@ interface Execution extends Template, ExecuteOptions, Evaluation {
 
 type Jump = "break" | "continue" | undefined;
 
+/** Parses and executes a template within the limits on steps and memory. The time limit is up to the caller. */
 export function executeTemplate(
   template: Template,
   variables: Map<string, Value>,
@@ -53,6 +54,7 @@ export function executeTemplate(
   const output = new Output(options.limits.outputLength);
   const meter = new Meter(options.limits);
   const captured = new CapturedOrigins();
+
   executeFile({ ...options, ...template, output, meter, captured, scope: { variables }, includeDepth: 0 });
   return output.finish(options.newline);
 }
@@ -132,10 +134,12 @@ function executeFor({ target, items, condition, body, otherwise }: Node<"For">, 
     assign(target, item, context);
     return holds(condition, context);
   });
+
   // minijinja doesn't know the length of a loop over a string.
   const hasLength = condition !== undefined || textOf(value) === undefined;
   let index = 0;
   const loop = new Opaque("loop", (name) => loopAttribute(name, selected, index, hasLength));
+
   for (; index < selected.length; index++) {
     context.meter.step();
     context.scope.variables.clear();
@@ -181,16 +185,23 @@ function capture({ target, filters, body, lineno }: Node<"Capture">, context: Ex
   const output = new Output(context.limits.outputLength);
   execute(body, { ...context, output });
   context.captured.remember(output.text, output.origins);
+
   let value: Value = context.autoescape === "none" ? output.text : new SafeText(output.text);
   for (const filter of filters) value = callBuiltin("filter", filter, value, context);
   return target === undefined ? writeValue(value, lineno, context) : assign(target, value, context);
 }
 
-/** An included file shares the current scope, so the variables that it sets stay set. */
+/**
+ * Executes the first of the named files that exists.
+ *
+ * An included file shares the current scope, so the variables that it sets stay set.
+ */
 function include({ name, ignoreMissing }: Node<"Include">, context: Execution): undefined {
   if (context.includeDepth >= context.limits.includeDepth) throw limitExceeded("includes are nested too deeply");
+
   const value = evaluate(name, context);
   const choices = (isList(value) ? value : [value]).map(asText);
+
   for (const choice of choices) {
     const template = context.load(choice, context.path);
     if (template === undefined) continue;
@@ -200,7 +211,7 @@ function include({ name, ignoreMissing }: Node<"Include">, context: Execution): 
   if (choices.length > 0 && !ignoreMissing) throw missingInclude(name);
 }
 
-/** Quotes only literal names. A computed name could be a secret. */
+/** Builds the error for a missing include. It quotes only literal names: a computed name could be a secret. */
 function missingInclude(name: Expression): TemplateError {
   const choices = name.typename === "List" ? name.items : [name];
   const quoted = choices.flatMap((choice) => (choice.typename === "Literal" ? [JSON.stringify(choice.value)] : []));

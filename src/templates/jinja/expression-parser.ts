@@ -11,6 +11,7 @@ export const constants = new Map(
   Object.entries({ true: true, True: true, false: false, False: false, none: null, None: null }),
 );
 
+/** Parses expressions by recursive descent. The statement parser extends it. */
 export class ExpressionParser extends nunjucks.Parser {
   #nesting = 0;
 
@@ -25,7 +26,9 @@ export class ExpressionParser extends nunjucks.Parser {
   }
 
   protected parseCondition(): Expression {
-    return this.#binary(["or"], () => this.#binary(["and"], () => this.#unary("not", () => this.#compare())));
+    const parseNot = () => this.#unary("not", () => this.#compare());
+    const parseAnd = () => this.#binary(["and"], parseNot);
+    return this.#binary(["or"], parseAnd);
   }
 
   #binary(operators: readonly Node<"Binary">["operator"][], operand: () => Expression): Expression {
@@ -38,9 +41,10 @@ export class ExpressionParser extends nunjucks.Parser {
 
   #unary(operator: "not" | "-", operand: () => Expression): Expression {
     const at = this.peek("an expression");
-    return this.nested(() =>
-      this.accept(operator) ? node("Unary", at, { operator, target: this.#unary(operator, operand) }) : operand(),
-    );
+    return this.nested(() => {
+      if (!this.accept(operator)) return operand();
+      return node("Unary", at, { operator, target: this.#unary(operator, operand) });
+    });
   }
 
   #compare(): Expression {
@@ -72,12 +76,14 @@ export class ExpressionParser extends nunjucks.Parser {
     // One argument needs no parentheses: `is divisibleby 3`.
     const isWord = this.peekToken()?.type !== lexer.TOKEN_OPERATOR && !this.isNext("and", "or", "else", "is");
     const hasBareArgument = isWord || this.isNext("[", "{", "-", "+");
-    const call = { ...this.parseCall(name), ...(hasBareArgument && { positional: [this.#operand()] }) };
+
+    let call = this.parseCall(name);
+    if (hasBareArgument) call = { ...call, positional: [this.#operand()] };
     const test = node("Test", name, { target, call });
     return negated ? node("Unary", target, { operator: "not", target: test }) : test;
   }
 
-  /** As in minijinja, `-a.b` means `(-a).b`. */
+  /** Parses a value with its sign, lookups and calls. As in minijinja, `-a.b` means `(-a).b`. */
   #operand(): Expression {
     return this.#postfix(this.#unary("-", () => this.#primary()));
   }
@@ -92,6 +98,7 @@ export class ExpressionParser extends nunjucks.Parser {
 
   protected parseAttribute(target: Expression): Node<"Lookup"> {
     if (this.peekToken()?.type === lexer.TOKEN_INT) return node("Lookup", target, { target, key: this.#primary() });
+
     const attribute = this.parseName();
     if (this.isNext("(")) {
       const hint = "Use a filter, such as `| items`, `| split` or `| default`. See docs/reference/templates.md.";
@@ -119,6 +126,7 @@ export class ExpressionParser extends nunjucks.Parser {
       else if (keywords.size === 0) positional.push(value);
       else throw new TemplateError("positional argument after a keyword argument").at(value);
     };
+
     if (this.accept("(")) this.parseItems(")", parseArgument);
     return { ...name, positional, keywords };
   }
@@ -131,6 +139,7 @@ export class ExpressionParser extends nunjucks.Parser {
     if (this.skip(lexer.TOKEN_INT)) return node("Literal", at, { value: BigInt(at.value) });
     if (this.skip(lexer.TOKEN_FLOAT)) return node("Literal", at, { value: Number(at.value) });
     if (at.type === lexer.TOKEN_STRING) return node("Literal", at, { value: this.#adjacentStrings() });
+
     const name = this.parseName("an expression");
     const value = constants.get(name.name);
     return value === undefined ? name : node("Literal", at, { value });
@@ -148,7 +157,7 @@ export class ExpressionParser extends nunjucks.Parser {
     return text;
   }
 
-  /** One expression, or a list if a comma follows it. */
+  /** Parses one expression, or a list if a comma follows it. */
   protected parseTuple(closing: string): Expression {
     const first = this.parseExpression();
     if (this.require(closing, ",") === closing) return first;

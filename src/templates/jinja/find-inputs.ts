@@ -19,7 +19,7 @@ interface Scope {
   readonly bound: Set<string>;
 }
 
-/** Lists every use, also in included files. */
+/** Lists every use of a variable, definition or include in a template and in its included files. */
 export function findInputs(file: string, texts: Scope["texts"]): readonly TemplateInput[] {
   return visitFile({ texts, file, visited: new Set(), bound: new Set(globals.keys()) });
 }
@@ -28,6 +28,7 @@ function visitFile(scope: Scope): readonly TemplateInput[] {
   const { texts, visited, file } = scope;
   if (visited.has(file)) return [];
   visited.add(file);
+
   // Plain YAML may have 1Password's braces.
   const source = texts.get(file)?.replace(/\{\{ *op:\/\/[^{}"']*\}\}/g, "") ?? "";
   try {
@@ -42,14 +43,17 @@ function visit(value: unknown, scope: Scope): readonly TemplateInput[] {
   if (typeof value !== "object" || value === null) return [];
   const node = value as Expression | Statement | Call; // or a list of them, which matches no case
   if ("positional" in node) return visit([node.positional, ...node.keywords.values()], scope);
+
   const input = inputOf(node, scope);
   if (input) return input.kind === "include" ? [input, ...visitFile({ ...scope, file: input.name })] : [input];
+
   const inner = (...names: string[]) => ({ ...scope, bound: new Set([...scope.bound, ...names]) });
   if (node.typename === "With") return visit(node.body, inner());
   if (node.typename === "For") {
     const inBody = visit([node.condition, node.body], inner("loop", ...namesOf(node.target)));
     return [...visit([node.items, node.otherwise], scope), ...inBody];
   }
+
   const target = node.typename === "Set" || node.typename === "Capture" ? node.target : undefined;
   const inputs = Object.values(node).flatMap((child) => (child === target ? [] : visit(child, scope)));
   for (const name of namesOf(target)) scope.bound.add(name);
@@ -57,7 +61,7 @@ function visit(value: unknown, scope: Scope): readonly TemplateInput[] {
 }
 
 function inputOf(node: Expression | Statement, { file, bound }: Scope): TemplateInput | undefined {
-  const isEnv = (one: Expression | Statement | undefined) => one?.typename === "Name" && one.name === "ENV";
+  const isEnv = (operand: Expression | Statement | undefined) => operand?.typename === "Name" && operand.name === "ENV";
   if (node.typename === "Lookup" && isEnv(node.target) && node.key.typename === "Literal")
     return { kind: "variable", name: String(node.key.value), file };
   if (node.typename === "Compare" && isEnv(node.rest[0]?.[1]) && node.first.typename === "Literal")

@@ -36,17 +36,17 @@ export class Meter {
     if (this.#steps > this.limits.steps) throw limitExceeded(`the template takes more than ${this.limits.steps} steps`);
   }
 
-  /** Call before reading a whole string. */
+  /** Counts the work of reading a whole string. Call it first. */
   scan(text = ""): void {
     this.step(Math.floor(text.length / unitsPerStep));
   }
 
-  /** Call before building a list. */
+  /** Counts the memory of a list. Call it before building the list. */
   allocateItems(count: number): void {
     this.allocate(count * unitsPerItem);
   }
 
-  /** Call before building a string. */
+  /** Counts the memory of a string. Call it before building the string. */
   allocate(length: number): void {
     const { outputLength, allocated } = this.limits;
     this.#allocated += length;
@@ -55,7 +55,11 @@ export class Meter {
   }
 }
 
-/** The time limit can't interrupt V8's string search, so refuse one whose worst case takes more than about a second. */
+/**
+ * Returns `part`, unless searching for it in `text` could take too long.
+ *
+ * The time limit can't interrupt V8's string search, so refuse one whose worst case takes more than about a second.
+ */
 export function searchable(text: string, part: string): string {
   if ((text.length - part.length) * part.length > 1e9) throw limitExceeded("a string is too long to search for");
   return part;
@@ -63,19 +67,23 @@ export function searchable(text: string, part: string): string {
 
 let context: Context | undefined;
 
-/** All calls share the time. node:vm is used only for its timeout, which interrupts even a regular expression. */
+/**
+ * Returns a function that runs synchronous work, and throws `template_limit` when the time is used up.
+ *
+ * All calls share the time. node:vm is used only for its timeout, which interrupts even a regular expression.
+ */
 export function createTimeLimit(limitMs: number): <Result>(work: () => Result) => Result {
-  let leftMs = limitMs;
+  let remainingMs = limitMs;
   return (work) => {
     context ??= createContext();
     const startedAt = performance.now();
     try {
-      return runInContext("work()", Object.assign(context, { work }), { timeout: Math.max(1, Math.ceil(leftMs)) });
+      return runInContext("work()", Object.assign(context, { work }), { timeout: Math.max(1, Math.ceil(remainingMs)) });
     } catch (error) {
       if (Object(error).code !== "ERR_SCRIPT_EXECUTION_TIMEOUT") throw error;
       throw limitExceeded(`the template takes longer than ${limitMs} ms`);
     } finally {
-      leftMs -= performance.now() - startedAt;
+      remainingMs -= performance.now() - startedAt;
     }
   };
 }

@@ -67,6 +67,7 @@ function last(value: Value): Value {
 function reverse(value: Value, args: Arguments): Value {
   if (isAbsent(value)) return value;
   if (isMap(value)) throw unsupported('"reverse" on a map', "Use `| list | reverse`.");
+
   const items = args.items(value).toReversed();
   return isList(value) ? iterator(items) : keepSafety(value, items.join(""));
 }
@@ -80,6 +81,7 @@ function sort(value: Value, args: Arguments): Value {
   const paths = asText(args.keyword("attribute") ?? "")
     .split(",")
     .filter((path) => path !== "");
+
   const refuse = () => {
     throw unsupported("sorting by a path that some items don't have", "Remove these items with `selectattr`.");
   };
@@ -87,6 +89,7 @@ function sort(value: Value, args: Arguments): Value {
     const keys = paths.map((path) => followPath(item, path.trim(), args.meter, refuse));
     return keys.length > 1 ? keys : keys[0];
   };
+
   return sortWithOptions(args.items(value), paths.length === 0 ? (item) => item : keyOf, args);
 }
 
@@ -102,10 +105,15 @@ function sortBy(items: List, keyOf: (item: Value) => Value, meter: Meter, direct
     .map(({ item }) => item);
 }
 
-/** JavaScript has no Unicode case folding. Lowercase gives the same result, except for letters such as ß. */
+/**
+ * Lowercases a string for sorting, and leaves other values alone.
+ *
+ * JavaScript has no Unicode case folding. Lowercase gives the same result, except for letters such as ß.
+ */
 function foldCase(value: Value, meter: Meter): Value {
   const text = textOf(value);
   if (text === undefined) return value;
+
   meter.scan(text);
   const lower = text.toLowerCase();
   if (lower.toUpperCase().toLowerCase() === lower && !lower.includes("ς")) return lower;
@@ -121,6 +129,7 @@ function unique(value: Value, args: Arguments): Value {
   const path = args.keyword("attribute");
   const caseSensitive = args.flag("case_sensitive");
   const seen: Value[] = [];
+
   return args.items(value).filter((item) => {
     const found = isAbsent(path) ? item : followPath(item, asText(path), args.meter, () => undefined);
     const key = caseSensitive ? found : (textOf(found)?.toLowerCase() ?? found);
@@ -135,6 +144,7 @@ function zip(value: Value, args: Arguments): Value {
     if (isAbsent(list)) throw unsupported('"zip" with none or an undefined value');
     return args.items(list);
   });
+
   const rows = Math.min(...lists.map((list) => list.length));
   return iterator(Array.from({ length: rows }, (_, row) => lists.map((list) => list[row])));
 }

@@ -49,6 +49,7 @@ export type Body = readonly Statement[];
 /** The left side of an assignment: `a`, `ns.a` or `a, b`. */
 export type Target = Node<"Name"> | Node<"Lookup"> | Target[];
 
+/** Builds a syntax node at the position of a token or of another node. */
 export function node<Name extends keyof Fields>(typename: Name, at: Position, fields: Fields[Name]): Node<Name> {
   return Object.assign({ typename, lineno: at.lineno, colno: at.colno }, fields);
 }

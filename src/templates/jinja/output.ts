@@ -24,12 +24,14 @@ export class Output implements RenderedText {
     this.text += text;
     if (this.text.length > this.#maxLength)
       throw limitExceeded(`the output is longer than ${this.#maxLength} characters`);
+
     text.split("\n").forEach((line, index, lines) => {
       if (index > 0) {
         this.origins.push(undefined);
         this.#lineIsBlank = true;
       }
       if (!this.#lineIsBlank || (line === "" && index === lines.length - 1)) return;
+
       this.#lineIsBlank = !/\S/.test(line);
       const last = this.origins.length - 1;
       if (!this.#lineIsBlank || this.origins[last] === undefined) this.origins[last] = originOf(index);
@@ -43,11 +45,12 @@ export class Output implements RenderedText {
   }
 }
 
-/** The origins of text from `set` and `filter` blocks, which is printed somewhere else. */
+/** Keeps the origins of text from `set` and `filter` blocks, which is printed somewhere else. */
 export class CapturedOrigins extends Map<string, readonly Origin[]> {
-  /** If two blocks produce the same text, its origin is unknown. */
+  /** Stores the origins of a text with several lines. If two blocks produce the same text, its origin is unknown. */
   remember(text: string, origins: readonly Origin[] | undefined): void {
     if (origins === undefined || !text.includes("\n")) return;
+
     const known = this.get(text) ?? origins;
     const common = origins.map((origin, index) =>
       origin?.file === known[index]?.file && origin?.line === known[index]?.line ? origin : undefined,

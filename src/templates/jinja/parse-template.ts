@@ -9,14 +9,17 @@ const cache = new Map<string, WhitespaceRules & { readonly body: Body }>();
 const maxCachedLength = 2_000_000;
 let cachedLength = 0;
 
+/** Parses a Jinja template into its statements. The result is cached, so don't change it. */
 export function parseTemplate(source: string, { trimBlocks, lstripBlocks }: WhitespaceRules): Body {
   const cached = cache.get(source);
   if (cached?.trimBlocks === trimBlocks && cached.lstripBlocks === lstripBlocks) return cached.body;
+
   const body = parse(new TemplateTokenizer(source, { trimBlocks, lstripBlocks }));
   if (cachedLength > maxCachedLength) {
     cache.clear();
     cachedLength = 0;
   }
+
   cache.set(source, { trimBlocks, lstripBlocks, body });
   cachedLength += source.length;
   return body;
@@ -50,9 +53,10 @@ class StatementParser extends ExpressionParser {
     this.require("}}");
   }
 
-  /** Returns null at the end of the current body. */
+  /** Parses the next statement. Returns null at the end of the current body. */
   override parseStatement(): Statement | null {
     if (this.isNext(...this.breakOnBlocks)) return null;
+
     const keyword = this.parseName("a statement");
     try {
       return this.nested(() => this.#statement(keyword));
@@ -72,6 +76,7 @@ class StatementParser extends ExpressionParser {
     if (name === "with") return this.#with(at);
     if (name === "filter") return this.#capture(at, undefined, [this.parseCall(this.parseName())]);
     if (name === "include") return this.#include(at);
+
     if (name === "do" || name === "autoescape") throw unsupported(`the statement "${name}"`).at(at);
     if (!reuseStatements.includes(name)) throw new TemplateError(`unknown statement "${name}"`).at(at);
     throw unsupported(
@@ -83,6 +88,7 @@ class StatementParser extends ExpressionParser {
   #if(at: Position): Statement {
     const condition = this.parseCondition();
     this.require("%}");
+
     const body = this.parseBody(["endif", "else", "elif"]);
     const otherwise = this.accept("elif") ? [this.nested(() => this.#if(at))] : this.#else("endif", this.#jumps);
     return node("If", at, { condition, body, otherwise });
@@ -95,6 +101,7 @@ class StatementParser extends ExpressionParser {
     const condition = this.accept("if") && this.parseExpression();
     if (this.isNext("recursive")) throw unsupported('a "recursive" loop').at(at);
     this.require("%}");
+
     const body = this.parseBody(["endfor", "else"], "allowed");
     const otherwise = this.#else("endfor", this.#jumps === "allowed" ? "allowed" : "unsupported");
     return node("For", at, { target, items, condition, body, otherwise });
@@ -168,10 +175,12 @@ class StatementParser extends ExpressionParser {
       this.require(")");
       return targets;
     }
+
     let target: Node<"Name"> | Node<"Lookup"> = this.parseName();
     if (constants.has(target.name) || ["loop", "self", "in"].includes(target.name)) {
       throw new TemplateError(`cannot assign to the reserved name "${target.name}"`).at(target);
     }
+
     while (allowAttributes && this.accept(".")) target = this.parseAttribute(target);
     return target;
   }

@@ -17,18 +17,19 @@ import {
 
 export type AutoEscape = "none" | "html" | "json";
 
-/** What `{{ value }}` writes. */
+/** Returns the text that `{{ value }}` writes in an autoescape mode. */
 export function escapeValue(value: Value, mode: AutoEscape, meter: Meter): string {
   if (mode === "none" || value instanceof SafeText) return display(value, meter);
   if (mode === "json") return toJson(value, meter);
   throw unsupported("HTML escaping", 'Set autoescape = "none" in .minijinja.toml.');
 }
 
+/** Prints a value without escaping. An undefined value prints as nothing. */
 export function display(value: Value, meter: Meter): string {
   return textOf(value) ?? (isUndefined(value) ? "" : inspect(value, meter));
 }
 
-/** How a value prints inside a list or map. */
+/** Prints a value as it appears inside a list or map. */
 function inspect(value: Value, meter: Meter): string {
   const print = (item: Value) => inspect(item, meter);
   if (isList(value)) return `[${joinTexts(value.map(print), ", ", meter)}]`;
@@ -41,7 +42,7 @@ function inspect(value: Value, meter: Meter): string {
   return isNumber(value) ? printNumber(value) : quote(asText(value), meter);
 }
 
-/** Rust and JavaScript print the same digits within this range. */
+/** Prints a number. Refuses floats outside the range in which Rust and JavaScript print the same digits. */
 function printNumber(value: number | bigint): string {
   if (typeof value === "bigint") return String(value);
   if (!Number.isFinite(value)) return String(value).replace("Infinity", "inf");
@@ -53,7 +54,7 @@ function printNumber(value: number | bigint): string {
 /** A string, because V8 would load the Unicode tables for a regular expression literal at startup. */
 const needsEscape = String.raw`(?! )["\\\p{C}\p{Z}\p{Grapheme_Extend}]`;
 
-/** Rust's `Debug` format. */
+/** Quotes a string in Rust's `Debug` format. */
 function quote(text: string, meter: Meter): string {
   meter.allocate(text.length);
   const escaped = text.replace(new RegExp(needsEscape, "gu"), (character) => {
@@ -63,14 +64,16 @@ function quote(text: string, meter: Meter): string {
   return `"${escaped}"`;
 }
 
-/** Without `indent`, the result is one line without spaces. */
+/** Writes a value as JSON. Without `indent`, the result is one line without spaces. */
 export function toJson(value: Value, meter: Meter, indent?: number, level = 0): string {
   if (!isList(value) && !isMap(value)) return scalarJson(value, meter);
+
   const print = (item: Value) => toJson(item, meter, indent, level + 1);
   const colon = indent === undefined ? ":" : ": ";
   const parts = isList(value)
     ? value.map(print)
     : entriesOf(value).map(([key, item]) => print(String(key)) + colon + print(item));
+
   meter.allocate((indent ?? 0) * (level + 1));
   const newline = (depth: number) =>
     indent === undefined || parts.length === 0 ? "" : `\n${" ".repeat(indent * depth)}`;
@@ -86,6 +89,7 @@ function scalarJson(value: Value, meter: Meter): string {
   return json;
 }
 
+/** Joins strings, after counting the result towards the limits. */
 export function joinTexts(parts: readonly string[], separator: string, meter: Meter): string {
   meter.step(parts.length);
   meter.allocate(parts.reduce((sum, part) => sum + part.length + separator.length, 0));

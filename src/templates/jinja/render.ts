@@ -22,21 +22,28 @@ export interface RenderOptions {
   readonly signal?: AbortSignal;
 }
 
-/** @throws UserError `template_invalid`, `template_unsupported`, `template_limit` or `file_missing` */
+/**
+ * Renders a template file and its includes, and records the template line of each output line.
+ * @throws UserError `template_invalid`, `template_unsupported`, `template_limit` or `file_missing`
+ */
 export async function renderTemplate(path: string, options: RenderOptions): Promise<RenderedText> {
   const { files, settings, signal } = options;
   const limits = { ...defaultLimits, ...options.limits };
   const withTimeLimit = createTimeLimit(limits.tookMs);
   const templates: Templates = new Map();
-  for (let next = path; ; ) {
+
+  let next = path;
+  while (true) {
     const source = await files.read(next, signal ? { signal } : {});
     signal?.throwIfAborted();
     const autoescape = autoescapeFor(next, settings);
     templates.set(next, source === undefined ? undefined : { path: next, source, autoescape });
+
     try {
       return withTimeLimit(() => renderLoaded(path, templates, limits, options));
     } catch (error) {
-      if (!(error instanceof UnreadFile)) throw error instanceof TemplateError ? error.toUserError(path) : error;
+      if (error instanceof TemplateError) throw error.toUserError(path);
+      if (!(error instanceof UnreadFile)) throw error;
       next = error.path;
     }
   }
@@ -64,6 +71,7 @@ function renderLoaded(path: string, templates: Templates, limits: Limits, option
       "file_missing",
     );
   }
+
   const load = (name: string, from: string) => {
     if (!settings.include) return undefined;
     const included = resolveInclude(name, from, roots);
@@ -71,6 +79,7 @@ function renderLoaded(path: string, templates: Templates, limits: Limits, option
     if (templates.size > limits.includes) throw limitExceeded(`more than ${limits.includes} files are included`);
     throw new UnreadFile(included);
   };
+
   const variables = toValues({ ENV: environment, ...settings.definitions, ...definitions });
   return executeTemplate(template, variables, { ...settings, strict, limits, load });
 }
@@ -78,8 +87,10 @@ function renderLoaded(path: string, templates: Templates, limits: Limits, option
 function resolveInclude(name: string, from: string, roots: readonly string[]): string {
   const hint = "Move the file into the template's folder, and use a relative path.";
   if (name.startsWith("/") || name.includes("\\")) throw unsupported("including an absolute path", hint);
+
   const path = posix.join(posix.dirname(from), name, ".");
-  if (path.startsWith("../") || !roots.some((root) => `/${path}`.startsWith(posix.normalize(`/${root}/`)))) {
+  const isInRoots = roots.some((root) => `/${path}`.startsWith(posix.normalize(`/${root}/`)));
+  if (path.startsWith("../") || !isInRoots) {
     throw unsupported("including a file from outside the template folders", hint);
   }
   if (`/${path}`.includes("/.")) throw unsupported("including a hidden file", "Remove the leading dot from its name.");

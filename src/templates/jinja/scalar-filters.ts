@@ -27,7 +27,7 @@ import {
 } from "./values.ts";
 
 export const scalarFilters: Readonly<Record<string, Filter>> = {
-  abs: (value) => (typeof value === "number" ? Math.abs(value) : asNumber(value) < 0 ? negate(value) : value),
+  abs,
   bool: (value, args) => isTrue(args.defined(value)),
   capitalize: textFilter(capitalize),
   d: withDefault,
@@ -63,6 +63,11 @@ function stringify(value: Value, args: Arguments): Value {
   return keepSafety(value, args.text(value));
 }
 
+function abs(value: Value): Value {
+  if (typeof value === "number") return Math.abs(value);
+  return asNumber(value) < 0 ? negate(value) : value;
+}
+
 function capitalize(text: string): string {
   const [first = ""] = text;
   return first.toUpperCase() + text.slice(first.length).toLowerCase();
@@ -71,14 +76,17 @@ function capitalize(text: string): string {
 function withDefault(value: Value, args: Arguments): Value {
   const given = args.rest();
   if (given.length > 2) throw new TemplateError("too many arguments");
+
   const replaceFalse = given.length === 2 && isTrue(args.defined(given[1]));
-  if (replaceFalse ? isTrue(value) : !isUndefined(value)) return value;
+  const keepsValue = replaceFalse ? isTrue(value) : !isUndefined(value);
+  if (keepsValue) return value;
   return given.length === 0 ? "" : given[0];
 }
 
 function toFloat(value: Value): number {
   const text = textOf(value);
   if (text === undefined) return isAbsent(value) ? 0 : asFloat(value);
+
   if (/^[-+]?(inf|infinity|nan)$/i.test(text)) throw unsupported("converting inf or NaN from a string");
   if (!/^[-+]?(\d+(\.\d*)?|\.\d+)(e[-+]?\d+)?$/i.test(text)) throw new TemplateError("the string isn't a number");
   return Number(text);
@@ -91,11 +99,12 @@ function toInteger(value: Value): bigint {
   return BigInt(/^[-+]?\d+$/.exec(textOf(value) ?? "")?.[0] ?? Math.trunc(float));
 }
 
-/** Enough of printf for names such as `node-%02d`. */
+/** Implements enough of printf for names such as `node-%02d`. */
 function format(value: Value, args: Arguments): Value {
   if (value instanceof SafeText) throw unsupported('"format" on a safe string');
   const text = asText(value).replace(/%(?:%|s|(0\d+)?([dx]))?/g, (field, width = "0", type?: string) => {
     if (field === "%%") return "%";
+
     const item = field === "%" ? undefined : args.required();
     const plain = field === "%s" && typeof item !== "number" ? display(item, args.meter) : undefined;
     args.meter.allocate(plain?.length ?? Number(width));
@@ -115,12 +124,15 @@ function indent(text: string, args: Arguments): string {
   const width = args.optional(asCount) ?? asCount(args.keyword("width") ?? 4n);
   const first = args.optional(asBoolean) ?? args.flag("first");
   const blank = args.optional(asBoolean) ?? args.flag("blank");
+
   const parts = withoutLastNewline(text).split("\n");
   args.meter.allocate(text.length + width * parts.length);
+  const isIndented = (line: string, index: number) => (index > 0 || first) && (line !== "" || blank);
   const indented = parts
-    .map((line, index) => ((index > 0 || first) && (line !== "" || blank) ? " ".repeat(width) + line : line))
+    .map((line, index) => (isIndented(line, index) ? " ".repeat(width) + line : line))
     .join("\n")
     .replace(/\r$/, "");
+
   args.context.captured.remember(indented, args.context.captured.get(text));
   return indented;
 }
@@ -140,7 +152,11 @@ function replace(value: Value, args: Arguments): Value {
   );
 }
 
-/** With autoescaping, one safe input makes the result safe. The other inputs are then escaped first. */
+/**
+ * Builds one string from several inputs.
+ *
+ * With autoescaping, one safe input makes the result safe. The other inputs are then escaped first.
+ */
 function combine(
   inputs: List,
   { context, meter }: Arguments,
@@ -160,6 +176,7 @@ function round(value: Value, args: Arguments): Value {
   const number = asNumber(value);
   if (typeof number === "bigint") return number;
   if (Math.abs(digits) > 22) throw unsupported('"round" with more than 22 digits');
+
   const factor = Number(`1e${digits}`);
   return (Math.sign(number) * Math.round(Math.abs(number) * factor)) / factor;
 }
@@ -169,11 +186,12 @@ function split(text: string, args: Arguments): string[] {
   const limit = args.optional(asIndex) ?? -1;
   if (separator === undefined && limit >= 0) throw unsupported('"split" with a limit but no separator');
   if (separator === undefined) return text.split(whitespace).filter((word) => word !== "");
+
   const parts = splitAt(text, separator);
   return limit < 0 || parts.length <= limit ? parts : [...parts.slice(0, limit), parts.slice(limit).join(separator)];
 }
 
-/** Rust finds an empty separator before and after each code point. */
+/** Splits a string as Rust does, which finds an empty separator before and after each code point. */
 function splitAt(text: string, separator: string): string[] {
   return separator === "" ? ["", ...text, ""] : text.split(searchable(text, separator));
 }
@@ -187,13 +205,19 @@ function title(value: Value, args: Arguments): Value {
 
 function tojson(value: Value, args: Arguments): Value {
   const width = args.optional((given) => given) ?? args.keyword("indent") ?? false;
-  const json = toJson(value, args.meter, width === false ? undefined : asCount(width === true ? 2n : width));
+  const json = toJson(value, args.meter, jsonIndent(width));
   return new SafeText(json.replace(/[<>&']/g, (character) => `\\u00${character.charCodeAt(0).toString(16)}`));
+}
+
+function jsonIndent(width: Value): number | undefined {
+  if (width === false) return undefined;
+  return width === true ? 2 : asCount(width);
 }
 
 function trim(text: string, args: Arguments): string {
   const unwanted = args.optional((given) => new Set(args.text(given)));
   if (unwanted === undefined) return trimEnd(trimStart(text));
+
   const characters = [...text];
   const isKept = (character: string) => !unwanted.has(character);
   return characters.slice(characters.findIndex(isKept), characters.findLastIndex(isKept) + 1).join("");
@@ -206,6 +230,7 @@ function urlencode(value: Value, args: Arguments): Value {
       .replaceAll("%2F", "/")
       .replace(/[!'()*~]/g, (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`);
   };
+
   if (!isMap(value)) return isAbsent(value) ? "" : encode(value);
   const entries = entriesOf(value).filter(([, item]) => !isAbsent(item));
   return entries.map((entry) => entry.map(encode).join("=")).join("&");

@@ -58,7 +58,7 @@ const defaultSyntax: Readonly<Record<string, string>> = {
   "line-comment-prefix": "",
 };
 
-/** Without the file, returns the defaults of minijinja-cli. */
+/** Reads `.minijinja.toml`. Without the file, returns the defaults of minijinja-cli. */
 export async function readTemplateSettings(
   files: TemplateFiles,
   options: { readonly signal?: AbortSignal } = {},
@@ -66,6 +66,7 @@ export async function readTemplateSettings(
   const source = await files.read(path, options);
   const file = parseSettings(source ?? "");
   refuseCustomSyntax(file);
+
   return {
     autoescape: file.autoescape ?? "auto",
     newline: file.newline ?? true,
@@ -78,6 +79,7 @@ export async function readTemplateSettings(
   };
 }
 
+/** Chooses how a file's values are escaped. With `auto`, its extension decides, without a final `.j2`. */
 export function autoescapeFor(name: string, { autoescape }: Pick<TemplateSettings, "autoescape">): AutoEscape {
   if (autoescape !== "auto") return autoescape;
   const extension = name.replace(/\.j2$/, "").split(".").at(-1) ?? "";
@@ -106,6 +108,7 @@ function invalid(problem: string, position = {}): UserError {
 function refuseCustomSyntax({ syntax = {} }: SettingsFile): void {
   const name = Object.keys(syntax).find((key) => syntax[key] !== defaultSyntax[key]);
   if (name === undefined) return;
+
   const message = `Cannot use ${path}: custom delimiters (syntax.${name}) are not supported`;
   throw new UserError(message, { code: "template_unsupported", hint: "Use the default delimiters.", location });
 }

@@ -20,7 +20,7 @@ export class TemplateError extends Error {
     this.hint = hint;
   }
 
-  /** The first call in each file wins, because it is the most precise. */
+  /** Sets the position. The first call in each file wins, because it is the most precise. */
   at(position: Position): this {
     this.position ??= position;
     return this;
@@ -37,10 +37,11 @@ export class TemplateError extends Error {
     const { message, code, hint, trace } = this;
     const includes = trace.length > 1 ? ` (${trace.map(formatLocation).join(", included from ")})` : "";
     const location = trace[0] ?? { file };
-    return new UserError(`Cannot render ${file}: ${message}${includes}`, { code, location, ...(hint && { hint }) });
+    return new UserError(`Cannot render ${file}: ${message}${includes}`, { code, location, hint });
   }
 }
 
+/** Builds the error for a feature of minijinja that this engine lacks. */
 export function unsupported(
   feature: string,
   hint = "See docs/reference/templates.md for what you can use.",
@@ -48,6 +49,7 @@ export function unsupported(
   return new TemplateError(`${feature} is not supported`, hint, "template_unsupported");
 }
 
+/** Builds the error for a template that exceeds a limit. */
 export function limitExceeded(message: string): TemplateError {
   return new TemplateError(message, "Look for a runaway loop or a value that keeps growing.", "template_limit");
 }

@@ -4,12 +4,14 @@ import { TemplateError } from "./template-error.ts";
 /** Rust counts U+0085 as whitespace, but not U+FEFF. */
 export const whitespace = /[^\S\ufeff]|\x85/;
 
+/** Removes leading whitespace, as Rust defines it. */
 export function trimStart(text: string): string {
   let start = 0;
   while (whitespace.test(text.charAt(start))) start++;
   return text.slice(start);
 }
 
+/** Removes trailing whitespace, as Rust defines it. */
 export function trimEnd(text: string): string {
   let end = text.length;
   while (whitespace.test(text.charAt(end - 1))) end--;
@@ -23,6 +25,7 @@ export function trimLineEnd(text: string): string {
   return text.slice(0, end);
 }
 
+/** Removes one final line ending: LF, CRLF or CR. */
 export function withoutLastNewline(text: string): string {
   return text.replace(/\n$/, "").replace(/\r$/, "");
 }
@@ -43,6 +46,7 @@ export function resolveEscapes(text: string): string {
     if ("bfnrt".includes(body)) return JSON.parse(`"${sequence}"`);
     return `"'/\\`.includes(body) ? body : sequence;
   });
+
   if (!resolved.isWellFormed()) throw new TemplateError("invalid escape \\u in a string");
   return resolved;
 }

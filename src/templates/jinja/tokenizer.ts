@@ -25,6 +25,7 @@ const codeTokens = [
   [lexer.TOKEN_STRING, /"[^"\\]*(?:\\.[^"\\]*)*"|'[^'\\]*(?:\\.[^'\\]*)*'/sy],
 ] as const;
 
+/** Splits a template into tokens for the parser, and applies whitespace control. */
 export class TemplateTokenizer extends BaseTokenizer {
   readonly #rules: WhitespaceRules;
   /** The delimiter that ends the current tag. */
@@ -45,7 +46,7 @@ export class TemplateTokenizer extends BaseTokenizer {
     return null;
   }
 
-  /** Faster than nunjucks, which moves one character at a time. */
+  /** Skips `count` characters at once. nunjucks moves one character at a time, which is slow. */
   override forwardN(count: number): void {
     const skipped = this.str.slice(this.index, this.index + count);
     const lastNewline = skipped.lastIndexOf("\n");
@@ -58,17 +59,21 @@ export class TemplateTokenizer extends BaseTokenizer {
     const tag = this.#match(tagStart);
     const [written = "", opening = "", control] = tag ?? [];
     if (tag?.index === this.index) return opening === "{#" ? this.#comment(written) : this.#tag(opening, written);
+
     const end = tag?.index ?? this.str.length;
     const before = trimLineEnd(this.str.slice(0, end)).at(-1) ?? "\n";
     return this.#text(end, control, opening !== "{{" && "\r\n".includes(before));
   }
 
-  /** `control` is the `-` or `+` of the tag that follows. */
+  /** Takes the text up to `end`. `control` is the `-` or `+` of the tag that follows. */
   #text(end: number, control: string | undefined, mayStrip: boolean): Token {
     const text = this.str.slice(this.index, end);
     if (control === "-") return this.#take(lexer.TOKEN_DATA, text, trimEnd(text));
-    const stripped = control === "" && mayStrip && this.#rules.lstripBlocks ? trimLineEnd(text) : text;
-    return this.#take(lexer.TOKEN_DATA, text, stripped === "" || stripped.endsWith("\n") ? stripped : text);
+
+    const stripsIndent = control === "" && mayStrip && this.#rules.lstripBlocks;
+    const stripped = stripsIndent ? trimLineEnd(text) : text;
+    const tagStartsLine = stripped === "" || stripped.endsWith("\n");
+    return this.#take(lexer.TOKEN_DATA, text, tagStartsLine ? stripped : text);
   }
 
   #comment(opening: string): undefined {
@@ -80,6 +85,7 @@ export class TemplateTokenizer extends BaseTokenizer {
   #tag(opening: string, written: string): Token {
     const raw = this.#match(rawStart);
     if (raw !== null) return this.#raw(raw);
+
     this.#closing = opening === "{%" ? "%}" : "}}";
     return this.#take(opening === "{%" ? lexer.TOKEN_BLOCK_START : lexer.TOKEN_VARIABLE_START, written, opening);
   }
@@ -87,6 +93,7 @@ export class TemplateTokenizer extends BaseTokenizer {
   #raw(start: RegExpExecArray): Token {
     const end = this.#match(rawEnd);
     if (end === null) throw new TemplateError("the raw block is not closed", "Add {% endraw %}.").at(this);
+
     this.#skipTag(start, start[1]);
     const token = this.#text(end.index, end[1], true);
     this.#skipTag(end, end[2]);
@@ -96,6 +103,7 @@ export class TemplateTokenizer extends BaseTokenizer {
   #tagEnd(): Token | undefined {
     const end = this.#match(tagEnd);
     if (end === null || end[2] !== this.#closing || this.#openBrackets !== 0) return undefined;
+
     const token = this.#take(lexer.TOKEN_OPERATOR, end[0], end[2]);
     this.#skipTag(end, end[1]);
     this.#closing = undefined;
@@ -107,8 +115,9 @@ export class TemplateTokenizer extends BaseTokenizer {
     this.forwardN(tag.index + tag[0].length - this.index);
     const rest = this.str.slice(this.index);
     if (control === "-") this.forwardN(rest.length - trimStart(rest).length);
-    if (control === "" && tag[0] !== "}}" && this.#rules.trimBlocks)
-      this.forwardN(/^\r?\n?/.exec(rest)?.[0].length ?? 0);
+
+    const trimsNewline = control === "" && tag[0] !== "}}" && this.#rules.trimBlocks;
+    if (trimsNewline) this.forwardN(/^\r?\n?/.exec(rest)?.[0].length ?? 0);
   }
 
   #code(): Token {
@@ -119,6 +128,7 @@ export class TemplateTokenizer extends BaseTokenizer {
       if (")]}".includes(written)) this.#openBrackets--;
       return this.#take(type, written, tokenValue(type, written));
     }
+
     const character = this.str.charAt(this.index);
     if (`"'`.includes(character)) throw new TemplateError("the string is not closed").at(this);
     if (character > "\x7f") throw unsupported("a non-ASCII character in a name", "Write map['key'].").at(this);
@@ -140,6 +150,7 @@ export class TemplateTokenizer extends BaseTokenizer {
 function tokenValue(type: string, written: string): string {
   if (type === lexer.TOKEN_STRING) return resolveEscapes(written.slice(1, -1));
   if (type !== lexer.TOKEN_INT && type !== lexer.TOKEN_FLOAT) return written;
+
   const digits = written.replaceAll("_", "");
   if (written.endsWith("_") || Number.isNaN(Number(digits))) throw new TemplateError(`invalid number ${written}`);
   if (type === lexer.TOKEN_INT && BigInt(digits) >= 2n ** 127n) throw unsupported("an integer of more than 127 bits");

@@ -59,6 +59,7 @@ export function iterator(items: List): List {
 /** In sort order. */
 export const kinds = ["undefined", "none", "boolean", "number", "string", "list", "map", "iterator"] as const;
 
+/** Names the kind of a value. Throws for `loop` and global functions, which can't be used as values. */
 export function kindOf(value: Value): (typeof kinds)[number] {
   if (value instanceof Opaque) throw unsupported(`using the built-in "${value.name}" as a value`);
   if (isAbsent(value)) return value === null ? "none" : "undefined";
@@ -68,66 +69,87 @@ export function kindOf(value: Value): (typeof kinds)[number] {
   return typeof value === "boolean" ? "boolean" : "string";
 }
 
+/** Checks for an undefined value, including the result of `a if false`. */
 export const isUndefined = (value: Value) => value === undefined || value instanceof Omitted;
+/** Checks for `none` or an undefined value. */
 export const isAbsent = (value: Value) => value === null || isUndefined(value);
+/** Checks for an integer or a float. */
 export const isNumber = (value: Value) => typeof value === "bigint" || typeof value === "number";
+/** Checks for a list, including an iterator. */
 export const isList = (value: Value): value is List => Array.isArray(value);
+/** Checks for a map, including a namespace. */
 export const isMap = (value: Value): value is ValueMap => value instanceof Map;
 
+/** Tests a value like Jinja's `if`. Unlike in JavaScript, empty lists and maps are false, and NaN is true. */
 export function isTrue(value: Value): boolean {
   if (isList(value)) return value.length > 0;
   if (isMap(value)) return value.size > 0;
   return !isUndefined(value) && (Boolean(textOf(value) ?? value) || Number.isNaN(value));
 }
 
+/** Returns the text of a plain or safe string, and undefined for other values. */
 export function textOf(value: Value): string | undefined {
   if (value instanceof SafeText) return value.text;
   return typeof value === "string" ? value : undefined;
 }
 
+/** Marks a text as safe if the value that it was made from is safe. */
 export function keepSafety(original: Value, text: string): Value {
   return original instanceof SafeText ? new SafeText(text) : text;
 }
 
-/** Booleans and whole floats count as integers. */
+/** Converts a value to an integer, or returns undefined. Booleans and whole floats count as integers. */
 export function integerOf(value: Value): bigint | undefined {
   if (typeof value === "bigint" || typeof value === "boolean") return BigInt(value);
   return typeof value === "number" && Number.isInteger(value) && Math.abs(value) < 2 ** 63 ? BigInt(value) : undefined;
 }
 
-/** Values that are the same map key, such as `1` and `1.0`, have the same identity. */
+/** Normalizes a map key, so that values such as `1` and `1.0` find the same entry. */
 export function identityOf(key: Value): Value {
   if (key instanceof Omitted) return undefined;
   return (typeof key === "number" ? integerOf(key) : textOf(key)) ?? key;
 }
 
+/** Lists a map's entries in insertion order. Those of a namespace are sorted by key. */
 export function entriesOf(map: ValueMap): [Value, Value][] {
   return map instanceof Namespace ? [...map].sort(([a], [b]) => compareText(asText(a), asText(b))) : [...map];
 }
 
-/** What a loop goes over: list items, map keys or characters. */
+/** Lists what a loop goes over: list items, map keys or characters. */
 export function itemsOf(value: Value): List {
   if (isList(value)) return value;
   if (isMap(value)) return entriesOf(value).map(([key]) => key);
-  return isAbsent(value) ? [] : [...(textOf(value) ?? wrongType("a list, map or string", value))];
+  if (isAbsent(value)) return [];
+
+  const text = textOf(value) ?? wrongType("a list, map or string", value);
+  return [...text];
 }
 
+/** Throws a type error that names the value's kind, but never its content. */
 export function wrongType(expected: string, value: Value): never {
   throw new TemplateError(`expected ${expected}, got ${kindOf(value)}`);
 }
 
+/** Returns the text of a plain or safe string, or throws. */
 export const asText = (value: Value) => textOf(value) ?? wrongType("a string", value);
+/** Returns the value if it is a list, or throws. */
 export const asList = (value: Value) => (isList(value) ? value : wrongType("a list", value));
+/** Returns the value if it is a map, or throws. */
 export const asMap = (value: Value) => (isMap(value) ? value : wrongType("a map", value));
+/** Returns the value if it is an integer or a float, or throws. */
 export const asNumber = (value: Value) => (isNumber(value) ? value : wrongType("a number", value));
+/** Converts a number or a boolean to a float, or throws. */
 export const asFloat = (value: Value) => Number(typeof value === "boolean" ? value : asNumber(value));
+/** Returns the value if it is a boolean, or throws. */
 export const asBoolean = (value: Value) => (typeof value === "boolean" ? value : wrongType("a boolean", value));
 
+/** Converts an integer to a JavaScript number, or throws. */
 export function asIndex(value: Value): number {
   const index = Number(integerOf(value));
   return Math.abs(index) <= 2 ** 63 ? index : wrongType("an integer", value);
 }
 
+/** Converts an integer like `asIndex`, and also throws if it is negative. */
 export function asCount(value: Value): number {
   if (asIndex(value) < 0) throw new TemplateError("a count can't be negative");
   return asIndex(value);
@@ -158,6 +180,7 @@ export class Float {
   }
 }
 
+/** Converts a caller's data to template variables. Objects become maps, and whole numbers become integers. */
 export function toValues(names: InlineNames): Map<string, Value> {
   return new Map(Object.entries(names).map(([key, value]) => [key, toValue(value)]));
 }
