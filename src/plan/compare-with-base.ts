@@ -7,6 +7,7 @@ import type { Redactor } from "../redaction/create-redactor.ts";
 import { type Compared, chooseNodes, desireOptions, invalid, type Revision } from "./open-revision.ts";
 import type { PlanPorts, PlanRequest } from "./plan-request.ts";
 
+/** Renders the selected nodes of both revisions and compares them, including added and removed nodes. */
 export async function compareWithBase(
   request: PlanRequest,
   head: Revision,
@@ -14,13 +15,15 @@ export async function compareWithBase(
   ports: PlanPorts,
   redactor: Redactor,
 ): Promise<readonly Compared[]> {
-  const added = new Set(head.nodes.map(({ name }) => name));
-  const known = [...head.nodes, ...base.nodes.filter(({ name }) => !added.has(name))];
+  const headNames = new Set(head.nodes.map(({ name }) => name));
+  const known = [...head.nodes, ...base.nodes.filter(({ name }) => !headNames.has(name))];
   const options = desireOptions(ports, selectNodes(request.cluster.name, known, request.selectors).length);
+
   const render = async (revision: Revision) => {
     const { cluster, nodes, context } = chooseNodes(revision, request, known);
-    return new Map((await desireNodes(cluster, nodes, context, options)).map((one) => [one.name, one]));
+    return new Map((await desireNodes(cluster, nodes, context, options)).map((result) => [result.name, result]));
   };
+
   const [now, old] = await Promise.all([render(head), render(base)]);
   return [...new Set([...now.keys(), ...old.keys()])].map((name) =>
     compareRevisionsOf(name, now.get(name), old.get(name), redactor),
@@ -35,9 +38,12 @@ function compareRevisionsOf(
 ): Compared {
   if (head?.kind === "failed") return invalid(name, head.error);
   if (head === undefined && base?.kind === "failed") return invalid(name, base.error);
-  for (const one of [head, base]) if (one?.kind === "built") redactor.addSource(one.desired.config, "trusted");
-  return {
-    diff: compareRevisions(head?.desired, base?.kind === "failed" ? base.error : base?.desired),
-    evidence: { name, ...(head && { desired: head.desired }) },
-  };
+
+  for (const result of [head, base]) {
+    if (result?.kind === "built") redactor.addSource(result.desired.config, "trusted");
+  }
+
+  const before = base?.kind === "failed" ? base.error : base?.desired;
+  const evidence = head ? { name, desired: head.desired } : { name };
+  return { diff: compareRevisions(head?.desired, before), evidence };
 }

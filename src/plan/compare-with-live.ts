@@ -15,6 +15,7 @@ import { desireForRunning, followsRunningVersion } from "./desire-for-running.ts
 import { type Compared, concurrencyOf, desireOptions, invalid, openBase, type Revision } from "./open-revision.ts";
 import type { PlanPorts, PlanRequest } from "./plan-request.ts";
 
+/** Compares each node's desired config with its live one, and teaches the redactor the secrets of both. */
 export async function compareWithLive(
   request: PlanRequest,
   { cluster, nodes, context }: Revision,
@@ -23,12 +24,17 @@ export async function compareWithLive(
 ): Promise<readonly Compared[]> {
   const { openAccess } = ports;
   if (openAccess === undefined) throw new Error("a live plan needs access to nodes");
-  const first = Promise.withResolvers<void>();
-  const building = desireNodes(cluster, nodes, context, desireOptions(ports, nodes.length, first.resolve));
+
+  const firstRendered = Promise.withResolvers<void>();
+  const building = desireNodes(cluster, nodes, context, desireOptions(ports, nodes.length, firstRendered.resolve));
   // If no node renders, don't contact nodes or stores.
-  const isNeeded = await Promise.race([first.promise.then(() => true), building.then((built) => built.some(isBuilt))]);
+  const isNeeded = await Promise.race([
+    firstRendered.promise.then(() => true),
+    building.then((built) => built.some(isBuilt)),
+  ]);
   const followsNodes = followsRunningVersion(request);
-  if (!isNeeded && !followsNodes) return (await building).map((one) => compareLiveNode(one, undefined, redactor));
+  if (!isNeeded && !followsNodes) return (await building).map((result) => compareLiveNode(result, undefined, redactor));
+
   const access = openAccess();
   try {
     const [forGit, readings, earlier] = await Promise.all([
@@ -36,6 +42,7 @@ export async function compareWithLive(
       access.then(({ liveNodes }) => readLiveNodes(nodes, liveNodes, ports, context.signal)),
       access.then(({ stores }) => learnEarlier(request, stores, ports, redactor, context.signal)),
     ]);
+
     const built = followsNodes
       ? await desireForRunning(request, { cluster, nodes, context }, forGit, readings)
       : forGit;
@@ -47,9 +54,10 @@ export async function compareWithLive(
     for (const config of configsOf(built)) redactor.addSource(markReferences(config, stores), source);
     redactor.addVisible(built.flatMap(renderedTexts));
 
-    const compared = desired.map((one, index) => compareLiveNode(one, readings[index], redactor));
+    const compared = desired.map((result, index) => compareLiveNode(result, readings[index], redactor));
     for (const config of configsOf(desired)) redactor.learnProposed(config);
-    return earlier && request.marksPending ? await withPending(compared, built, earlier, request) : compared;
+    if (earlier && request.marksPending) return await withPending(compared, built, earlier, request);
+    return compared;
   } finally {
     access.then(({ close }) => close()).catch(() => undefined);
   }
@@ -59,20 +67,26 @@ const isBuilt = ({ kind }: Desired): boolean => kind === "built";
 
 function markProposals(heads: readonly Desired[], trusted: readonly Desired[]): readonly Desired[] {
   const mark = createProposalMarker(configsOf(trusted));
-  return heads.map((one) => {
-    if (one.kind === "failed") return one;
-    return { ...one, desired: { ...one.desired, config: mark(one.desired.config) } };
+  return heads.map((result) => {
+    if (result.kind === "failed") return result;
+    return { ...result, desired: { ...result.desired, config: mark(result.desired.config) } };
   });
 }
 
-/** Rendering reads no secret, so its messages can only quote the repository. */
-function renderedTexts(one: Desired): readonly string[] {
-  const messages = one.kind === "failed" ? [one.error] : one.desired.notes;
+/**
+ * Lists the texts from a node's rendering that are safe to show.
+ *
+ * Rendering reads no secret, so its messages can only quote the repository.
+ */
+function renderedTexts(result: Desired): readonly string[] {
+  const messages = result.kind === "failed" ? [result.error] : result.desired.notes;
   const texts = messages.flatMap(({ message, hint = "", location }) => [message, hint, location?.file ?? ""]);
-  return one.kind === "failed" ? texts : [...texts, one.desired.node.address];
+  return result.kind === "failed" ? texts : [...texts, result.desired.node.address];
 }
 
 /**
+ * Renders the earlier revision, and teaches the redactor where it has secret references.
+ *
  * Removing a reference from a template must not reveal the live value in its place.
  * All nodes of the earlier revision count, because a node may have been renamed.
  */
@@ -84,6 +98,7 @@ async function learnEarlier(
   signal: AbortSignal,
 ): Promise<RenderedRevision | undefined> {
   if (earlier === undefined) return undefined;
+
   try {
     const { cluster, nodes, context } = await openBase(request.cluster, earlier, ports, signal);
     const built = await desireNodes(cluster, nodes, context, { concurrency: concurrencyOf(ports) });
@@ -98,6 +113,7 @@ async function learnEarlier(
 
 type RenderedRevision = Revision & { readonly built: readonly Desired[] };
 
+/** Marks the changes that the earlier revision would make too. */
 async function withPending(
   compared: readonly Compared[],
   heads: readonly Desired[],
@@ -107,23 +123,23 @@ async function withPending(
   const readings = new Map(
     compared.map(({ evidence: { name, live } }) => [name, live && { kind: "read" as const, live }]),
   );
-  const bases = followsRunningVersion(request)
-    ? await desireForRunning(
-        request,
-        earlier,
-        earlier.built,
-        earlier.nodes.map(({ name }) => readings.get(name)),
-      )
-    : earlier.built;
+
+  let bases = earlier.built;
+  if (followsRunningVersion(request)) {
+    const earlierReadings = earlier.nodes.map(({ name }) => readings.get(name));
+    bases = await desireForRunning(request, earlier, earlier.built, earlierReadings);
+  }
+
   return compared.map(({ diff, evidence }) => {
-    const [head, base] = [heads, bases].map((all) => all.find(({ name }) => name === evidence.name));
+    const head = heads.find(({ name }) => name === evidence.name);
+    const base = bases.find(({ name }) => name === evidence.name);
     const isRendered = head?.kind === "built" && base?.kind === "built";
     return { diff: isRendered ? markPending(diff, head.desired, base.desired) : diff, evidence };
   });
 }
 
 function configsOf(desired: readonly Desired[]) {
-  return desired.flatMap((one) => (one.kind === "built" ? [one.desired.config] : []));
+  return desired.flatMap((result) => (result.kind === "built" ? [result.desired.config] : []));
 }
 
 async function readLiveNodes(
@@ -141,18 +157,20 @@ async function readLiveNodes(
   return pMap(nodes, read, { concurrency: concurrencyOf(ports), signal });
 }
 
-function compareLiveNode(one: Desired, reading: LiveReading | undefined, redactor: Redactor): Compared {
-  if (one.kind === "failed") return invalid(one.name, one.error);
-  const { name, desired } = one;
+function compareLiveNode(result: Desired, reading: LiveReading | undefined, redactor: Redactor): Compared {
+  if (result.kind === "failed") return invalid(result.name, result.error);
+
+  const { name, desired } = result;
   if (reading === undefined) throw new Error(`${name} was not read`);
   if (reading.kind === "problem") {
     const { node, notes } = desired;
     return { diff: { kind: "unreachable", node, problem: reading.problem, notes }, evidence: { name, desired } };
   }
+
   try {
     const { live } = reading;
     const liveConfig = parseLiveConfig(desired.node, live);
-    for (const config of [liveConfig.config, liveConfig.persistent].filter((one) => one !== undefined)) {
+    for (const config of [liveConfig.config, liveConfig.persistent].filter((parsed) => parsed !== undefined)) {
       redactor.learn(config);
     }
     return { diff: compareNode(desired, live, liveConfig), evidence: { name, desired, live } };

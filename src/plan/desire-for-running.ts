@@ -5,13 +5,21 @@ import type { Note } from "../shared/errors.ts";
 import type { Revision } from "./open-revision.ts";
 import type { PlanRequest } from "./plan-request.ts";
 
-/** `sync` applies the config after the upgrade. If merging approves a sync, the diff has to show that config too. */
+/**
+ * Checks whether the configs are generated for the running Talos version.
+ *
+ * `sync` applies the config after the upgrade. If merging approves a sync, the diff has to show that config too.
+ */
 export function followsRunningVersion({ cluster, command }: PlanRequest): boolean {
   if (cluster.config.topf === undefined) return false;
   return /^apply\b/.test(command) || (/^diff\b/.test(command) && cluster.onMerge !== "sync");
 }
 
-/** @param built rendered for the versions in Git, in the order of `nodes` and `readings` */
+/**
+ * Renders each node again for the Talos that it runs, and warns if its patches fit only one of the versions.
+ *
+ * @param built rendered for the versions in Git, in the order of `nodes` and `readings`
+ */
 export function desireForRunning(
   { command }: PlanRequest,
   { cluster, nodes, context }: Revision,
@@ -21,25 +29,32 @@ export function desireForRunning(
   const desire = async (forGit: Desired, index: number): Promise<Desired> => {
     const reading = readings[index];
     if (reading?.kind !== "read") return forGit;
+
     const { version } = reading.live;
     const running = { ...context, runningVersion: version };
     const [forNode = forGit] = await desireNodes(cluster, nodes.slice(index, index + 1), running, { concurrency: 1 });
-    const [now, later] = [problemOf(forNode), problemOf(forGit)];
-    if (later && !now) return withNote(forNode, invalidAfterUpgrade(later));
-    if (!now || later) return forNode;
-    return withNote(/^diff\b/.test(command) ? forGit : forNode, needsUpgrade(version));
+
+    const problemNow = problemOf(forNode);
+    const problemAfterUpgrade = problemOf(forGit);
+    if (problemAfterUpgrade && !problemNow) return withNote(forNode, invalidAfterUpgrade(problemAfterUpgrade));
+    if (problemNow && !problemAfterUpgrade) {
+      const shown = /^diff\b/.test(command) ? forGit : forNode;
+      return withNote(shown, needsUpgrade(version));
+    }
+    return forNode;
   };
   return Promise.all(built.map(desire));
 }
 
 type Problem = Pick<Note, "message" | "location">;
 
-function problemOf(one: Desired): Problem | undefined {
-  return one.kind === "failed" ? one.error : one.desired.notes.find(({ severity }) => severity === "error");
+function problemOf(result: Desired): Problem | undefined {
+  return result.kind === "failed" ? result.error : result.desired.notes.find(({ severity }) => severity === "error");
 }
 
-function withNote(one: Desired, note: Note): Desired {
-  return one.kind === "failed" ? one : { ...one, desired: { ...one.desired, notes: [...one.desired.notes, note] } };
+function withNote(result: Desired, note: Note): Desired {
+  if (result.kind === "failed") return result;
+  return { ...result, desired: { ...result.desired, notes: [...result.desired.notes, note] } };
 }
 
 function invalidAfterUpgrade({ message, location }: Problem): Note {

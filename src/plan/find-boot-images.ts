@@ -20,7 +20,11 @@ export interface BootImage {
   readonly nodes: readonly string[];
 }
 
-/** Nodes can share an image. Submits each schematic, because the factory serves only those that it has seen. */
+/**
+ * Lists the boot images for the selected nodes.
+ *
+ * Nodes can share an image. Submits each schematic, because the factory serves only those that it has seen.
+ */
 export async function findBootImages(
   cluster: Cluster,
   files: RepositoryFiles,
@@ -29,9 +33,11 @@ export async function findBootImages(
 ): Promise<readonly BootImage[]> {
   const context = await openRenderContext(files, { signal, factory });
   const nodes = selectNodes(cluster.name, await identifyNodes(cluster, context), [command.node ?? "all"]);
+
   const images = new Map<string, BootImage>();
   for (const rendered of await desireNodes(cluster, nodes, context, { concurrency: 1 })) {
     if (rendered.kind === "failed") throw rendered.error;
+
     const { node, schematic } = rendered.desired;
     const image = bootImageOf(rendered.desired, command, cluster.factory);
     const sharing = images.get(image.url)?.nodes ?? [];
@@ -44,16 +50,26 @@ export async function findBootImages(
 /** The id of `customization: {}`. */
 const emptySchematic = "376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba";
 
-function bootImageOf({ node, image = "", schematic: own }: DesiredNode, command: DownloadCommand, factory: string) {
+function bootImageOf(
+  { node, image = "", schematic: declared }: DesiredNode,
+  command: DownloadCommand,
+  factory: string,
+) {
   const { installer, path, tag } = parseImageReference(image) ?? {};
-  const schematic = installer?.schematic ?? own?.id ?? (path === "siderolabs/installer" ? emptySchematic : "");
+  const fallback = path === "siderolabs/installer" ? emptySchematic : "";
+  const schematic = installer?.schematic ?? declared?.id ?? fallback;
   const version = command.version?.replace(/^v?/, "v") ?? tag ?? "";
   if (!isSchematicId(schematic)) throw unknown(node.name, "schematic", "Set config.schematic in the settings.");
   if (!/^v\d+\.\d+\.\d+/.test(version)) throw unknown(node.name, "Talos version", "Add --version.");
+
   // Single-board computers have an overlay, and boot from a disk image.
-  const isBoard = own !== undefined && Boolean(parseSchematic(own.text, own).schematic.overlay?.name);
+  const isBoard = declared !== undefined && Boolean(parseSchematic(declared.text, declared).schematic.overlay?.name);
   const arch = command.arch ?? (isBoard ? "arm64" : "amd64");
-  const name = `${installer?.platform ?? "metal"}-${arch}${installer?.secureBoot ? "-secureboot" : ""}.${isBoard ? "raw.xz" : "iso"}`;
+  const platform = installer?.platform ?? "metal";
+  const variant = installer?.secureBoot ? "-secureboot" : "";
+  const extension = isBoard ? "raw.xz" : "iso";
+
+  const name = `${platform}-${arch}${variant}.${extension}`;
   const url = `${factory.replace(/\/+$/, "")}/image/${schematic}/${version}/${name}`;
   return { url, schematic, file: `talos-${version}-${schematic.slice(0, 8)}-${name}` };
 }

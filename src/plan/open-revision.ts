@@ -16,13 +16,14 @@ export interface Revision {
   readonly context: RenderContext;
 }
 
+/** Prepares a revision for rendering, and identifies its nodes. */
 export async function openRevision(
   cluster: Cluster,
   files: RepositoryFiles,
   { factory }: PlanPorts,
   signal: AbortSignal,
 ): Promise<Revision> {
-  const context = await openRenderContext(files, { signal, ...(factory && { factory }) });
+  const context = await openRenderContext(files, { signal, factory });
   return { cluster, context, nodes: await identifyNodes(cluster, context) };
 }
 
@@ -31,7 +32,11 @@ export async function openBase(cluster: Cluster, files: RepositoryFiles, ports: 
   return openRevision(await clusterAt(cluster, files, { signal }), files, ports, signal);
 }
 
-/** @param known the nodes that selectors can match. In an offline plan, those of both revisions. */
+/**
+ * Limits a revision to the nodes that the selectors match.
+ *
+ * @param known the nodes that selectors can match. In an offline plan, those of both revisions.
+ */
 export function chooseNodes(
   revision: Revision,
   { cluster, selectors }: PlanRequest,
@@ -46,15 +51,21 @@ export interface Compared {
   readonly evidence: NodeEvidence;
 }
 
+/** Creates the result for a node whose config can't be built or compared. */
 export function invalid(name: string, error: UserError): Compared {
   return { diff: { kind: "invalid", node: { name }, error }, evidence: { name } };
 }
 
-/** More than eight at a time isn't faster, and needs 50 % more memory. */
+/**
+ * Returns how many nodes are processed in parallel.
+ *
+ * More than eight at a time isn't faster, and needs 50 % more memory.
+ */
 export function concurrencyOf({ concurrency = 8 }: PlanPorts): number {
   return concurrency;
 }
 
+/** Creates the options for rendering, which report each rendered node as progress. */
 export function desireOptions(ports: PlanPorts, total: number, onFirst?: () => void): DesireOptions {
   const onRendered = (node: string) => {
     onFirst?.();

@@ -11,7 +11,11 @@ import type { PlanPorts, PlanRequest, PlanResult } from "./plan-request.ts";
 
 export type { PlanAccess, PlanPorts, PlanProgress, PlanRequest, PlanResult } from "./plan-request.ts";
 
-/** A node's failure is part of the plan. A throw means that there is no plan. */
+/**
+ * Compares the desired configs with the live nodes, or with `request.base`, and redacts the result.
+ *
+ * A node's failure is part of the plan. A throw means that there is no plan.
+ */
 export async function planChanges(
   request: PlanRequest,
   ports: PlanPorts,
@@ -26,7 +30,8 @@ export async function planChanges(
     base === undefined
       ? await compareWithLive(request, chooseNodes(head, request, head.nodes), ports, redactor)
       : await compareWithBase(request, head, await openBase(cluster, base, ports, signal), ports, redactor);
-  const evidence = compared.map((one) => one.evidence);
+
+  const evidence = compared.map((node) => node.evidence);
   const plan: Plan = {
     cluster: cluster.name,
     revision: files.revision,

@@ -15,7 +15,7 @@ export interface PlanRequest {
   /** Makes the plan offline: it compares `files` with this revision. */
   readonly base?: RepositoryFiles;
   /** A trusted earlier revision. Live values are redacted wherever it has a secret reference. */
-  readonly earlier?: RepositoryFiles;
+  readonly earlier?: RepositoryFiles | undefined;
   /** Marks the changes that `earlier` would make too. */
   readonly marksPending?: boolean;
   /** Names, globs, `all`, `controlplane`, `workers`. */
@@ -33,7 +33,7 @@ export interface PlanAccess {
 export interface PlanPorts {
   /** Required for a live plan. Never called for an offline plan. */
   readonly openAccess?: () => Promise<PlanAccess>;
-  readonly factory?: ImageFactory;
+  readonly factory?: ImageFactory | undefined;
   /** Anyone can read the plan, so it hides live text that Git lacks. */
   readonly isPublished?: boolean | undefined;
   /** As `SecretScope.onVisible`. */
