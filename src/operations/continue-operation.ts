@@ -60,7 +60,7 @@ export async function prepareResume(
   ports: ResumePorts,
   waiting: Waiting,
 ): Promise<OperationPlan> {
-  if (record.cluster !== request.cluster.name) throw nothing();
+  if (record.cluster !== request.cluster.name) throw nothingToContinue();
 
   const { plan, digest, refusal } = await planRest(record, request, ports, waiting);
   if (isFromSnapshot(record, plan)) throw restoredSince(record);
@@ -78,34 +78,41 @@ export async function prepareResume(
     return isWaitedFor ? { ...finding, severity: "warning" as const } : finding;
   });
   const { prepared } = withFindings(plan, findings);
+
   for (const hash of [digest.value, ...Object.values(digest.parts)]) prepared.redactor.allow(hash);
   const safe = { ...prepared.safe, digest: digest.value, digestParts: digest.parts };
-  return { ...prepared, digest, safe, nodes: prepared.nodes.map((one) => withProgress(one, record)), resumes: record };
+  const nodes = prepared.nodes.map((planned) => withProgress(planned, record));
+  return { ...prepared, digest, safe, nodes, resumes: record };
 }
 
 /** Adds what only the journal shows: that a node has had its turn, or that its change may still be reverted. */
 function withProgress(planned: OperationPlan["nodes"][number], { nodes, rounds }: OperationRecord) {
-  const left = nodes.find(({ name }) => name === planned.node.name);
+  const entry = nodes.find(({ name }) => name === planned.node.name);
 
   // In a sync, `done` is only about the current round.
-  if (left?.state === "done" && rounds === undefined) {
+  if (entry?.state === "done" && rounds === undefined) {
     return { ...planned, summary: "already done", disruptive: false, unchanged: true };
   }
 
-  const isUnverified = left?.before !== undefined || left?.failure !== undefined;
+  const isUnverified = entry?.before !== undefined || entry?.failure !== undefined;
   if (!isUnverified || !planned.unchanged) return planned;
+
   const summary = "has an unverified change; if it has failed, a revert can drain and reboot the node";
   return { ...planned, summary, unchanged: false };
 }
 
 /** Explains why the lock has no journal to resume. */
 export function noJournal(state: LockState): UserError {
-  if (state.kind === "person" || !state.hasInvalidJournal) return nothing();
+  if (state.kind === "person" || !state.hasInvalidJournal) return nothingToContinue();
   const hint = `${invalidJournal.hint} Then run the original command again.`;
   return new UserError(invalidJournal.message, { code: "nothing_to_continue", hint });
 }
 
-/** @throws UserError `nothing_to_continue`, `lock_held`, `kubernetes_unreachable`, or as `prepareOperation` */
+/**
+ * Acquires the lock, plans what is left of the unfinished operation, and executes that.
+ *
+ * @throws UserError `nothing_to_continue`, `lock_held`, `kubernetes_unreachable`, or as `prepareOperation`
+ */
 export async function continueOperation(
   request: ContinueRequest,
   ports: OperatePorts,
@@ -117,9 +124,12 @@ export async function continueOperation(
     await releaseUnused(held);
     throw error;
   });
-  if (!isFromSnapshot(found, context.plan)) return executePlan(context, held, refusal);
-  await held.release({});
-  throw restoredSince(found);
+
+  if (isFromSnapshot(found, context.plan)) {
+    await held.release({});
+    throw restoredSince(found);
+  }
+  return executePlan(context, held, refusal);
 }
 
 function restoredSince({ id }: OperationRecord): UserError {
@@ -129,24 +139,31 @@ function restoredSince({ id }: OperationRecord): UserError {
   });
 }
 
-/** An operation's own snapshot has its journal, even if the operation has finished long ago. */
+/**
+ * Checks whether the journal came back with a restored etcd.
+ *
+ * An operation's own snapshot has its journal, even if the operation has finished long ago.
+ */
 function isFromSnapshot({ raftIndex = 0 }: OperationRecord, plan: ExecutablePlan): boolean {
   return (leaderIndex(plan.prepared.observation.nodes) ?? Infinity) < raftIndex;
 }
 
+/** Reads the journal to resume, without acquiring the lock. */
 async function findRecord({ cluster, id }: ContinueRequest, { write, holder }: OperatePorts, signal: AbortSignal) {
   const state = await write.lock.read({ signal });
   if (state.kind === "person") throw heldBy(state.holder.name);
   if (state.kind === "operation" && !state.expired && state.holder.identity !== holder.identity) {
     throw heldBy(state.holder.name);
   }
+
   const { record } = state;
   if (record === undefined || record.cluster !== cluster.name) throw noJournal(state);
-  if (record.state === "succeeded" || record.state === "refused") throw nothing();
-  if (id !== undefined && id !== record.id) throw nothing();
+  if (record.state === "succeeded" || record.state === "refused") throw nothingToContinue();
+  if (id !== undefined && id !== record.id) throw nothingToContinue();
   return record;
 }
 
+/** Plans again under the lock, and returns a refusal if that isn't what was approved. */
 async function reopen(
   found: OperationRecord,
   held: HeldLock,
@@ -155,7 +172,7 @@ async function reopen(
   options: OperateOptions,
 ): Promise<{ readonly context: OperationContext; readonly refusal: Reason | undefined }> {
   const record = held.previous;
-  if (record === undefined || record.id !== found.id || record.state !== found.state) throw nothing();
+  if (record === undefined || record.id !== found.id || record.state !== found.state) throw nothingToContinue();
 
   const { approval } = request;
   const { spec, plan, digest, refusal } = await planRest(record, request, ports, options);
@@ -167,17 +184,19 @@ async function reopen(
   return { context, refusal: refusal ?? (approval && planChanged(changedParts(approval, digest))) };
 }
 
+/** Plans the recorded command at its original commit, and compares that with the first plan. */
 async function planRest(record: OperationRecord, request: ContinueRequest, ports: ResumePorts, options: Waiting) {
   const files = await request.openFiles(record.revision);
   const spec: OperationSpec = {
     cluster: await clusterAt(request.cluster, files, { signal: options.signal }),
     files,
-    ...(request.earlier && { earlier: request.earlier }),
+    earlier: request.earlier,
     command: recordedCommand(record),
     commandText: record.command,
     requester: request.requester,
     previous: record,
   };
+
   await waitForBoots(record, spec, ports, options);
   // The lock and the journal are this operation's own.
   const plan = await prepare(definitionOf(spec.command), spec, ports, {
@@ -187,8 +206,9 @@ async function planRest(record: OperationRecord, request: ContinueRequest, ports
   const digest = extendDigest(plan.prepared.digest.parts, { journal: JSON.stringify(record) });
 
   const missing = record.nodes.find(({ name }) => !plan.intent.nodes.some(({ node }) => node.name === name));
-  if (missing !== undefined && plan.intent.traits.omitsUnreadableNodes)
+  if (missing !== undefined && plan.intent.traits.omitsUnreadableNodes) {
     return { spec, plan, digest, refusal: unplanned(missing.name) };
+  }
   return { spec, plan, digest, refusal: planChanged(changedSince(record, plan.prepared.digest)) };
 }
 
@@ -197,19 +217,18 @@ function unplanned(name: string): Reason {
   return { code: "gate_refused", message: `Cannot resume: no upgrade can be planned for ${name}`, hint };
 }
 
-/** A booting node can't be compared with the plan, so wait for it first. */
+/** Waits for the nodes that the operation took down. A booting node can't be compared with the plan. */
 async function waitForBoots(
   { nodes }: OperationRecord,
   { cluster, files, command }: OperationSpec,
   { access, pace, factory }: ResumePorts,
   { signal }: Waiting,
 ): Promise<void> {
-  const started = new Map(
-    nodes.filter(({ state, disruptedAt }) => state !== "done" && disruptedAt).map((one) => [one.name, one]),
-  );
+  const disrupted = nodes.filter(({ state, disruptedAt }) => state !== "done" && disruptedAt);
+  const started = new Map(disrupted.map((entry) => [entry.name, entry]));
   if (started.size === 0 || definitionOf(command).traits.nodesMayStayDown) return;
-  const ports = { ...(factory && { factory }) };
-  const revision = await openRevision(cluster, files, ports, signal);
+
+  const revision = await openRevision(cluster, files, { factory }, signal);
   const settle = async (node: IdentifiedNode) => {
     if ("error" in node || !started.has(node.name)) return;
     const seconds = bootSecondsLeft(started.get(node.name), cluster.operations, pace.now());
@@ -223,11 +242,15 @@ function heldBy(name: string): UserError {
   return new UserError(`Cannot resume: the cluster lock is held by ${name}`, { code: "lock_held", hint });
 }
 
-function nothing(): UserError {
+function nothingToContinue(): UserError {
   return new UserError("There is nothing to continue: no operation was interrupted", { code: "nothing_to_continue" });
 }
 
-/** @throws UserError `nothing_to_continue` if this version can't parse the command */
+/**
+ * Parses the command in a journal.
+ *
+ * @throws UserError `nothing_to_continue` if this version can't parse the command
+ */
 export function recordedCommand({ command }: Pick<OperationRecord, "command">): OperationCommand {
   const parsed = parseCommand(command);
   if (parsed.kind === "unconfirmed") return parsed.command;

@@ -23,55 +23,69 @@ import { definitionOf } from "./table.ts";
 export { type ContinueRequest, continueOperation } from "./continue-operation.ts";
 export type * from "./engine/planning/operation-spec.ts";
 
-/** Read-only. A node's problem is a finding. @throws UserError for unknown nodes, invalid settings or templates */
+/**
+ * Plans an operation for its approver. It is read-only, and a node's problem is a finding.
+ *
+ * @throws UserError for unknown nodes, invalid settings or templates
+ */
 export async function prepareOperation(
-  request: OperationSpec,
+  spec: OperationSpec,
   ports: PreparePorts,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<OperationPlan> {
-  return (await prepare(definitionOf(request.command), request, ports, { signal })).prepared;
+  return (await prepare(definitionOf(spec.command), spec, ports, { signal })).prepared;
 }
 
-/** Every outcome is returned, including a refusal. @param approval undefined if none is required */
+/**
+ * Acquires the lock, plans again, and executes the plan if it is still the approved one.
+ *
+ * Every outcome is returned, including a refusal.
+ * @param approval undefined if none is required
+ */
 export async function operate(
-  request: OperationSpec,
+  spec: OperationSpec,
   ports: OperatePorts,
   approval: ApprovedPlan | undefined,
   options: OperateOptions,
 ): Promise<OperationResult> {
-  let { lock, plan } = await lockAndPlan(request, ports, options);
+  let { lock, plan } = await lockAndPlan(spec, ports, options);
   if (lock.kind === "unreachable" && repairsApi(plan)) {
-    await awaitLock(request, plan.prepared.observation, ports, options);
-    ({ lock, plan } = await lockAndPlan(request, ports, options));
+    await awaitLock(spec, plan.prepared.observation, ports, options);
+    ({ lock, plan } = await lockAndPlan(spec, ports, options));
   }
 
   const startedAt = ports.pace.now();
-  const id = operationId(request.command.name, startedAt, ports.holder.identity);
-  const context = openOperation({ id, request, plan, ports, options, startedAt });
+  const id = operationId(spec.command.name, startedAt, ports.holder.identity);
+  const context = openOperation({ id, request: spec, plan, ports, options, startedAt });
   if (lock.kind === "refused" || (lock.kind === "unreachable" && !repairsApi(plan))) {
     return refuse(context, reasonOf(lock.error, options.signal));
   }
 
   const changed = approval === undefined ? [] : changedParts(approval, plan.prepared.digest);
-  return executePlan(context, lock.kind === "held" ? lock.held : undefined, planChanged(changed));
+  const held = lock.kind === "held" ? lock.held : undefined;
+  return executePlan(context, held, planChanged(changed));
 }
 
-/** The lock comes first: a plan made while another operation runs is out of date when that one ends. */
-async function lockAndPlan(request: OperationSpec, ports: OperatePorts, options: OperateOptions) {
-  const definition = definitionOf(request.command);
-  const lock = await acquireLock(request, definition.traits, ports, options);
-  if (lock.kind !== "held") return { lock, plan: await prepare(definition, request, ports, options) };
+/**
+ * Tries to acquire the lock, then plans.
+ *
+ * The order matters: a plan made while another operation runs is out of date when that one ends.
+ */
+async function lockAndPlan(spec: OperationSpec, ports: OperatePorts, options: OperateOptions) {
+  const definition = definitionOf(spec.command);
+  const lock = await acquireLock(spec, definition.traits, ports, options);
+  if (lock.kind !== "held") return { lock, plan: await prepare(definition, spec, ports, options) };
 
   try {
     const found = { kind: "free", record: lock.held.previous } as const;
-    return { lock, plan: await prepare(definition, request, ports, { signal: options.signal, lock: found }) };
+    return { lock, plan: await prepare(definition, spec, ports, { signal: options.signal, lock: found }) };
   } catch (error) {
     await releaseUnused(lock.held);
     throw error;
   }
 }
 
-/** `20261123-084026-upgrade-1f3c`: sorts by time and differs between processes. */
+/** Builds an id that sorts by time and differs between processes: `20261123-084026-upgrade-1f3c`. */
 function operationId(commandName: string, startedAt: number, identity: string): string {
   const time = compactTime(startedAt).replace("T", "-").slice(0, -1);
   const hash = createHash("sha256").update(`${identity} ${startedAt} ${commandName}`).digest("hex");

@@ -20,20 +20,28 @@ const maxQueueSeconds = 3 * 3600;
 /** By then, a holder that can't renew the lock has stopped, and an API server that only restarts is back. */
 const outageSeconds = 60;
 
-/** Queues behind other operations, but not behind a person's lock. @throws UserError `cancelled`, or as `onDequeued` */
+/**
+ * Acquires the cluster lock, if the command needs it.
+ *
+ * Queues behind other operations, but not behind a person's lock.
+ * @throws UserError `cancelled`, or as `onDequeued`
+ */
 export async function acquireLock(
-  request: OperationSpec,
+  spec: OperationSpec,
   traits: OperationTraits,
   ports: OperatePorts,
   options: OperateOptions,
 ): Promise<LockResult> {
   if (traits.lock === "none") return { kind: "without" };
+
   const lock = await tryLock(ports, options.signal);
   if (lock.kind !== "refused") return lock;
+
   const { error } = lock;
-  if (error.code === "lock_held") return (await queueForLock(request, ports, options)) ?? lock;
+  if (error.code === "lock_held") return (await queueForLock(spec, ports, options)) ?? lock;
   if (error.code !== "kubernetes_unreachable") return lock;
-  if (request.command.withoutLock || traits.lock === "late") return { kind: "without" };
+  if (spec.command.withoutLock || traits.lock === "late") return { kind: "without" };
+
   const hint = unavailableHint(traits);
   return { kind: "unreachable", error: new UserError(error.message, { code: error.code, hint, cause: error }) };
 }
@@ -73,7 +81,11 @@ function toRefusal(error: unknown): Extract<LockResult, { kind: "refused" }> {
   throw error;
 }
 
-/** @returns undefined if the lock is still held after `maxQueueSeconds` */
+/**
+ * Waits for the operations that hold the lock, then tries to acquire it.
+ *
+ * @returns undefined if the lock is still held after `maxQueueSeconds`
+ */
 async function queueForLock(
   { cluster }: OperationSpec,
   ports: OperatePorts,
@@ -83,6 +95,7 @@ async function queueForLock(
   const signal = AbortSignal.any([options.signal, options.stop]);
   let reportedHolder: string | undefined;
   let graceEndsAt = 0;
+
   const attempt = async () => {
     const state = await write.lock.read({ signal }).catch(toRefusal);
     if (state.kind === "refused") {
@@ -90,16 +103,19 @@ async function queueForLock(
       graceEndsAt = pace.now() + cluster.operations.rebootSeconds * 1000;
       return undefined;
     }
+
     if (state.kind === "operation" && (!state.expired || pace.now() < graceEndsAt)) {
       if (state.holder.name !== reportedHolder) await ports.onQueued?.(state.holder);
       reportedHolder = state.holder.name;
       return undefined;
     }
+
     await ports.onDequeued?.();
     const lock = await tryLock(ports, options.signal);
     const isOvertaken = lock.kind === "refused" && lock.error.code === "lock_held" && state.kind !== "person";
     return isOvertaken ? undefined : lock;
   };
+
   return poll(attempt, { pace, signal }, maxQueueSeconds).catch((cause: unknown) => {
     if (!signal.aborted) throw cause;
     throw new UserError("Cancelled while waiting for the cluster lock", { code: "cancelled", cause });

@@ -40,6 +40,7 @@ export interface OperationContext {
   readonly previous?: OperationRecord;
 }
 
+/** Starts to record an operation's progress, and publishes each state of it, redacted. */
 export function openOperation(context: Omit<OperationContext, "progress">): OperationContext {
   const { plan, ports } = context;
   const { redactor, evidence, findings, nodes, stages } = plan.prepared;
@@ -49,7 +50,7 @@ export function openOperation(context: Omit<OperationContext, "progress">): Oper
   const initial: OperationProgress = {
     ...headerOf(context),
     state: "running",
-    ...(stages && { stages: stages.map(({ name }) => name) }),
+    stages: stages?.map(({ name }) => name),
     steps: [],
     nodes: nodes.map(({ node: { name, role } }) => ({ name, role, state: "waiting", steps: [] })),
     findings: findings.filter((finding) => !isLeftToOutcome(finding, plan.prepared)),
@@ -58,7 +59,11 @@ export function openOperation(context: Omit<OperationContext, "progress">): Oper
   return { ...context, progress: recordProgress(initial, { pace: ports.pace, onChange }) };
 }
 
-/** The outcome names a closed window and our own cordons, if they still exist by then. */
+/**
+ * Checks whether the progress omits a finding.
+ *
+ * The outcome names a closed window and our own cordons, if they still exist by then.
+ */
 function isLeftToOutcome({ code, node: name }: GateFinding, { nodes, observation }: OperationPlan): boolean {
   if (code !== "cordoned_by_other") return code === "outside_window";
 
@@ -67,9 +72,9 @@ function isLeftToOutcome({ code, node: name }: GateFinding, { nodes, observation
   return ownCordon !== undefined && nodes.some(({ node }) => node.name === name);
 }
 
-function headerOf({ id, request, startedAt, previous }: Omit<OperationContext, "progress">) {
-  const { commandText: command, cluster, files } = request;
-  const requester = previous?.requester ?? request.requester;
+function headerOf({ id, request: spec, startedAt, previous }: Omit<OperationContext, "progress">) {
+  const { commandText: command, cluster, files } = spec;
+  const requester = previous?.requester ?? spec.requester;
   return { id, command, cluster: cluster.name, revision: files.revision, requester, startedAt };
 }
 
@@ -81,18 +86,29 @@ export function refuse({ plan, progress }: OperationContext, reason: Reason): Op
   return { progress: prepared.redactor.data(progress.current()), prepared };
 }
 
-/** @param refusal default: the first error among the findings */
+/**
+ * Executes the plan, unless there is a refusal, and releases the lock in both cases.
+ *
+ * @param refusal default: the first error among the findings
+ */
 export async function executePlan(
   context: OperationContext,
   held: HeldLock | undefined,
   refusal = refusalOf(context),
 ): Promise<OperationResult> {
-  const { plan, ports, progress, previous, id } = context;
+  const { ports, previous } = context;
   if (refusal !== undefined) {
     await releaseUnused(held);
     return refuse(context, refusal);
   }
+
   if (held?.previous && previous === undefined) await ports.onReplace?.(held.previous);
+  return executeAndClose(context, held?.previous, createExecution(context, held));
+}
+
+/** Opens the journal, and collects what the steps of the operation share. */
+function createExecution(context: OperationContext, held: HeldLock | undefined): Execution {
+  const { plan, ports, progress, previous, id } = context;
   const { write, access, runner, holder, pace } = ports;
   const journal = openJournal(withApproval(recordOf(context, held?.previous), context), {
     held,
@@ -104,7 +120,8 @@ export async function executePlan(
     isApiDown: async (waiting) => isApiDown(await observeCluster(plan.nodes, access, waiting)),
   });
   if (plan.intent.repairs?.length) journal.beginRepair();
-  return executeAndClose(context, held?.previous, {
+
+  return {
     id,
     cluster: context.request.cluster,
     nodes: plan.nodes,
@@ -128,9 +145,12 @@ export async function executePlan(
     ownPod: runner.pod,
     signal: context.options.signal,
     stop: context.options.stop,
-    reasonToPause: async ({ disrupts }) =>
-      (plan.rounds && (await ports.reasonToPause?.())) ?? (disrupts ? plan.closedWindow?.(pace.now()) : undefined),
-  });
+    reasonToPause: async ({ disrupts }) => {
+      const syncReason = plan.rounds && (await ports.reasonToPause?.());
+      if (syncReason) return syncReason;
+      return disrupts ? plan.closedWindow?.(pace.now()) : undefined;
+    },
+  };
 }
 
 /** Returns the errors that stop the start. A resumed operation leaves transient ones to each node's gates, which wait. */
@@ -139,8 +159,9 @@ export function blockingErrors(plan: ExecutablePlan, previous: OperationRecord |
   if (previous === undefined) return errors;
 
   // After a reset, etcd lacks a member. If the node wasn't reset after all, its own gates still run.
-  if (plan.intent.traits.removesNode && previous.nodes.some((node) => hasStarted(node, "leave-etcd", "reset")))
-    return [];
+  const hasBegunRemoval = previous.nodes.some((node) => hasStarted(node, "leave-etcd", "reset"));
+  if (plan.intent.traits.removesNode && hasBegunRemoval) return [];
+
   // The canary was chosen at the start. A drained or broken node has to be finished before the checks can pass.
   return errors.filter(({ code }) => !transientCodes.has(code) && !/^(canary|check)_/.test(code));
 }
@@ -148,18 +169,25 @@ export function blockingErrors(plan: ExecutablePlan, previous: OperationRecord |
 function refusalOf({ plan, previous }: OperationContext): Reason | undefined {
   const [first, ...others] = blockingErrors(plan, previous);
   if (first === undefined) return undefined;
+
   const more = others.length === 0 ? "" : `, and ${others.length} more`;
-  return { code: "gate_refused", message: `${first.message}${more}`, ...(first.hint && { hint: first.hint }) };
+  const reason = { code: "gate_refused", message: `${first.message}${more}` };
+  return first.hint ? { ...reason, hint: first.hint } : reason;
 }
 
-/** @param found the journal in the Lease. Nodes that it left unverified stay so, even if they match the plan. */
+/**
+ * Builds the journal that the operation starts or resumes with.
+ *
+ * @param found the journal in the Lease. Nodes that it left unverified stay so, even if they match the plan.
+ */
 function recordOf(context: OperationContext, found: OperationRecord | undefined): OperationRecord {
   const { plan, previous } = context;
   const { digest } = plan.prepared;
-  const left = new Map(previous?.nodes.map((node) => [node.name, node]));
+  const previousEntries = new Map(previous?.nodes.map((node) => [node.name, node]));
   const accepted = findAccepted(plan);
   const unverified = found?.nodes.filter(({ name }) => !accepted.includes(name));
   const baselines = new Map(unverified?.map(({ name, before }) => [name, before]));
+
   return {
     version: 1,
     ...headerOf(context),
@@ -169,11 +197,12 @@ function recordOf(context: OperationContext, found: OperationRecord | undefined)
     digestParts: previous?.digestParts ?? digest.parts,
     raftIndex: previous?.raftIndex ?? leaderIndex(plan.prepared.observation.nodes),
     nodes: plan.intent.nodes.map(
-      ({ node: { name } }) => left.get(name) ?? { name, state: "waiting", before: baselines.get(name) },
+      ({ node: { name } }) => previousEntries.get(name) ?? { name, state: "waiting", before: baselines.get(name) },
     ),
   };
 }
 
+/** Adds the approval that lets the sync workflow resume the operation, if there is one. */
 function withApproval(record: OperationRecord, { plan, ports, previous }: OperationContext): OperationRecord {
   if (previous && previous.approval === undefined) return record;
 
@@ -182,6 +211,7 @@ function withApproval(record: OperationRecord, { plan, ports, previous }: Operat
   return approval ? { ...record, approval } : record;
 }
 
+/** Changes the cluster, releases the lock and builds the result. Only then does it throw an internal error. */
 async function executeAndClose(
   context: OperationContext,
   found: OperationRecord | undefined,
@@ -190,17 +220,18 @@ async function executeAndClose(
   const { plan, progress } = context;
   const result = await changeCluster(plan, found, execution);
   const reason = result.reason && withCordons(result.reason, execution);
-  const ended = await close({ ...result, ...(reason && { reason }) }, execution.journal, context);
+  const ended = await close({ ...result, reason }, execution.journal, context);
   progress.end(ended.state, ended.reason);
   if (ended.bug !== undefined) throw ended.bug;
+
   const { prepared } = plan;
   const snapshot = await discardTemporary(ended, plan, execution);
   const suggested = ended.state === "succeeded" ? plan.suggestedChange : undefined;
   return {
     progress: prepared.redactor.data(progress.current()),
     prepared,
-    ...(snapshot && { snapshot }),
-    ...(suggested && { suggestedChange: prepared.redactor.data(suggested) }),
+    snapshot,
+    suggestedChange: suggested && prepared.redactor.data(suggested),
   };
 }
 
@@ -233,13 +264,15 @@ async function changeCluster(
   }
 }
 
+/** Looks for nodes that have failed since their turn, which can turn a success into a failure. */
 async function lookOnceMore(result: ExecutionResult, execution: Execution): Promise<ExecutionResult> {
   try {
     if (result.state === "succeeded") await verifyCluster(execution);
     if (result.state === "failed") await reportLateFailures(result, execution);
     return result;
   } catch (error) {
-    return result.state === "failed" ? result : lookOnceMore(fail(error, execution), execution);
+    if (result.state === "failed") return result;
+    return lookOnceMore(fail(error, execution), execution);
   }
 }
 
@@ -263,24 +296,31 @@ async function close(result: ExecutionResult, journal: Journal, context: Operati
   const { ports, id } = context;
   try {
     // A resumed operation may have seen only the end of a node's work.
-    const isWhole =
-      result.state === "succeeded" && !context.previous?.nodes.some(({ state, step }) => step && state !== "done");
+    const resumedMidNode = context.previous?.nodes.some(({ state, step }) => step && state !== "done");
+    const isWhole = result.state === "succeeded" && !resumedMidNode;
     const durations = isWhole && context.plan.isTimed ? measureDurations(context.progress.current()) : undefined;
     await journal.close(result.state, await isUnfinished(result, context), result.reason?.code, durations);
     if (result.state !== "handed-over") return result;
+
     await ports.handOver?.(id);
     return ports.handOver === undefined ? { ...result, reason: continueElsewhere } : result;
   } catch (error) {
     if (!(error instanceof UserError)) return { ...result, bug: result.bug ?? error };
+
     const { code, message } = error;
     const what = result.state === "handed-over" ? "Cannot hand over the operation" : "Cannot release the lock";
     return { ...result, reason: result.reason ?? { code, message: `${what}: ${message}`, hint: "Run `continue`." } };
   }
 }
 
-/** After a final failure, only a cordon is a reason to keep the journal. */
+/**
+ * Decides whether the journal stays in the Lease.
+ *
+ * After a final failure, only a cordon is a reason to keep the journal.
+ */
 async function isUnfinished({ state, reason }: ExecutionResult, { ports, options }: OperationContext) {
   if (!isFinal(reason)) return state !== "succeeded";
+
   const kubernetes = await ports.access.kubernetes.observe({ signal: options.signal }).catch(() => undefined);
   return kubernetes?.kind !== "read" || kubernetes.facts.nodes.some((node) => node.cordon && node.unschedulable);
 }

@@ -67,7 +67,7 @@ export async function planNodes(
   const saving = changing.filter(
     ({ node }) => traits.appliesConfig && bound.diffs.get(node.name)?.kind === "unchanged",
   );
-  const others = changing.filter((one) => !saving.includes(one));
+  const others = changing.filter((planned) => !saving.includes(planned));
   const findings = [
     ...gateTalosLimits(spec, others, observation, planner),
     ...gateOperation(observation, intent),

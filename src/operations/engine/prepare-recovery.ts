@@ -12,6 +12,7 @@ import type { OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
 import type { RunnerNode } from "./planning/order-nodes.ts";
 import type { RecoveryPlan, RecoverySource } from "./recovery-plan.ts";
 
+/** Runs a recovery's planner, adds the gates that all recoveries share, and binds the approval to the pending work. */
 export async function prepareRecovery(
   spec: OperationSpec,
   { traits, revision, nodes, bound, observation, place }: PlanInputs,
@@ -22,18 +23,21 @@ export async function prepareRecovery(
   const plan = await planRecovery({ revision, access, redactor: bound.redactor, observation, previous });
   const { works, consequences } = plan;
   const intent = intentOf(command, traits, works);
+
   // A control plane node that the repository calls a worker would keep its etcd data through a restore.
-  const involved = observation.nodes.filter(
-    ({ node, reading }) =>
-      intent.nodes.some((one) => one.node === node) ||
-      (reading.kind === "read" && reading.facts.role === "controlplane" && node.role === "worker"),
-  );
+  const involved = observation.nodes.filter(({ node, reading }) => {
+    const isPlanned = intent.nodes.some((planned) => planned.node === node);
+    const isMistakenForWorker =
+      reading.kind === "read" && reading.facts.role === "controlplane" && node.role === "worker";
+    return isPlanned || isMistakenForWorker;
+  });
   const findings = [
     ...plan.findings,
-    ...involved.flatMap((one) => [...gateIdentity(observation, one, intent), ...gateNodeRole(one)]),
+    ...involved.flatMap((observed) => [...gateIdentity(observation, observed, intent), ...gateNodeRole(observed)]),
     ...gateTalosLimits(spec, intent.nodes, observation),
     ...gateRunner(intent, place),
   ];
+
   const parts = Object.entries(plan.pending).map(([name, text]) => [`pending/${name}`, text] as const);
   return {
     prepared: { ...toPrepared(command, bindParts(bound, parts), { observation, works, findings }), consequences },
@@ -49,10 +53,15 @@ export async function prepareRecovery(
   };
 }
 
-/** No other run can take over, because there is no Kubernetes API to start it. */
+/**
+ * Refuses to wipe the runner's own node.
+ *
+ * No other run can take over, because there is no Kubernetes API to start it.
+ */
 function gateRunner(intent: OperationIntent, place: RunnerNode): readonly GateFinding[] {
-  if (!intent.nodes.some(({ node, disrupts }) => disrupts && node.name === place.name))
-    return gateRunnerNode(intent, place);
+  const wipesRunner = intent.nodes.some(({ node, disrupts }) => disrupts && node.name === place.name);
+  if (!wipesRunner) return gateRunnerNode(intent, place);
+
   const message = `The runner is on ${place.name}, which this command wipes`;
   const hint = "Run the command from a terminal, or on a runner outside the cluster.";
   return [{ code: "runner_in_cluster", severity: "error", message, evidence: [], hint }];

@@ -25,43 +25,44 @@ import { withRedactedReasons } from "./redact-logs.ts";
  */
 export async function prepare(
   definition: OperationDefinition,
-  request: OperationSpec,
+  spec: OperationSpec,
   ports: PreparePorts,
   options: Waiting & { readonly lock?: LockReading },
 ): Promise<ExecutablePlan> {
   const waiting = { signal: options.signal };
-  requireClusterName(request);
+  requireClusterName(spec);
 
-  const inputs = await readInputs(definition, request, ports, waiting);
-  const draft = await definition.plan(request, inputs, ports, waiting);
-  const plan = { ...draft, isTimed: definition.isTimed?.(request.command) };
+  const inputs = await readInputs(definition, spec, ports, waiting);
+  const draft = await definition.plan(spec, inputs, ports, waiting);
+  const plan = { ...draft, isTimed: definition.isTimed?.(spec.command) };
   const lock = options.lock ?? (await readLock(inputs.observation, ports.access, waiting));
-  return withCommonGates(await withNewSchematics(plan, inputs, ports), request, { ...inputs, lock }, ports);
+  return withCommonGates(await withNewSchematics(plan, inputs, ports), spec, { ...inputs, lock }, ports);
 }
 
 async function readInputs(
   definition: OperationDefinition,
-  request: OperationSpec,
+  spec: OperationSpec,
   ports: PreparePorts,
   { signal }: Waiting,
 ): Promise<PlanInputs> {
   const { traits } = definition;
-  const { command, cluster } = request;
+  const { command, cluster } = spec;
   const { access, runner, ...planPorts } = ports;
-  const revision = await openRevision(cluster, request.files, planPorts, signal);
+
+  const revision = await openRevision(cluster, spec.files, planPorts, signal);
   const nodes = revision.nodes.filter(isNode);
   const selectors = traits.bindsAllNodes ? [] : selectorsOf(command);
   const chosen = selectors.length === 0 ? nodes : selectNodes(cluster.name, revision.nodes, selectors);
 
   const [bound, observed] = await Promise.all([
-    definition.usesDiff?.(command) ? planFromRepository(request, selectors, ports, signal) : bind(request, chosen),
+    definition.usesDiff?.(command) ? planFromRepository(spec, selectors, ports, signal) : bind(spec, chosen),
     observeCluster(nodes, access, { signal, concurrency: ports.concurrency }),
   ]);
   for (const token of publicTokens(observed)) bound.redactor.allow(token);
   const observation = withRedactedReasons(observed, bound.redactor);
 
   const place = findRunnerNode(runner, observation);
-  const repairable = findRepairable(request, traits, observation);
+  const repairable = findRepairable(spec, traits, observation);
   const ordered = orderNodes(chosen.filter(isNode), observation, place, repairable);
   return { traits, revision, nodes, ordered, repairable, bound: limitDiffs(definition, bound), observation, place };
 }
@@ -75,6 +76,7 @@ function limitDiffs(definition: OperationDefinition, bound: BoundPlan): BoundPla
   return { ...bound, safe: { ...bound.safe, nodes } };
 }
 
+/** Throws if a command for the whole cluster was confirmed with another name. */
 function requireClusterName({ command, cluster }: OperationSpec): void {
   if ("node" in command || !("confirm" in command) || command.confirm === cluster.name) return;
   throw new UserError(`Nothing was changed: --confirm doesn't match the cluster's name, ${cluster.name}`, {
@@ -83,7 +85,7 @@ function requireClusterName({ command, cluster }: OperationSpec): void {
   });
 }
 
-/** Empty if the approval is for the whole cluster. */
+/** Returns the command's node selectors. Empty if the approval is for the whole cluster. */
 function selectorsOf(command: OperationCommand): readonly string[] {
   if ("nodes" in command) return command.nodes.length === 0 ? ["all"] : command.nodes;
   return "node" in command ? [command.node] : [];

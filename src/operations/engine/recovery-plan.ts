@@ -22,7 +22,11 @@ export interface RecoveryPlan {
   run(execution: Execution): Promise<void>;
 }
 
-/** @param actions those that are false or undefined are left out of the summary */
+/**
+ * Describes a recovery's work on one node, for the plan and the gates.
+ *
+ * @param actions those that are false or undefined are left out of the summary
+ */
 export function plannedWork(
   node: Node,
   actions: readonly (string | false | undefined)[],

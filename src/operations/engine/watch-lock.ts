@@ -13,6 +13,7 @@ export interface WatchOptions extends Timing {
 export async function watchLock(lock: ClusterLock, { pace, signal, say }: WatchOptions): Promise<LockState> {
   const first = await lock.read({ signal });
   if (first.kind !== "operation") return first;
+
   let state: LockState = first;
   let shownSeconds: number | undefined;
   while (state.kind === "operation" && !state.expired && state.renewedAt === first.renewedAt) {
@@ -21,6 +22,7 @@ export async function watchLock(lock: ClusterLock, { pace, signal, say }: WatchO
       say(`Waiting for a heartbeat from ${state.holder.name}. Without one, the lock expires within ${seconds} s.`);
     }
     shownSeconds = seconds;
+
     await pace.sleep(Math.min(1000, state.expiresInMs), signal);
     state = await lock.read({ signal });
   }
@@ -45,7 +47,8 @@ export async function abortOperation(lock: ClusterLock, requester: string, optio
   // Also if the Lease shows nothing: a journal may have been taken out, to be put back later.
   const isRequested = await lock.requestAbort(requester, { signal });
 
-  const waiting = before.kind === "free" || (before.kind === "operation" && before.expired) ? before.record : undefined;
+  const isIdle = before.kind === "free" || (before.kind === "operation" && before.expired);
+  const waiting = isIdle ? before.record : undefined;
   if (waiting?.approval && !isStopped(waiting)) {
     // The sync workflow would resume it.
     const held = await lock.acquire({ name: requester, identity: `abort-${waiting.id}` }, { signal });
@@ -53,17 +56,21 @@ export async function abortOperation(lock: ClusterLock, requester: string, optio
     await options.onCancel?.(waiting);
     return `Operation ${waiting.id} won't be resumed`;
   }
+
   if (before.kind === "free" && waiting?.state === "cancelled") {
     // With one runner, the operation reads the comment before the abort gets its own job.
     return `Operation ${waiting.id} has already stopped. If a merge was waiting for its sync, that won't start now`;
   }
-  if (before.kind !== "operation")
+  if (before.kind !== "operation") {
     throw new UserError("No operation is running", {
       code: "nothing_to_continue",
       hint: "If a merge was waiting for its sync, that won't start now.",
     });
+  }
+
   const after = await watchLock(lock, options);
   if (after.kind !== "operation") return `The operation of ${before.holder.name} has ended`;
+
   const { name, identity } = after.holder;
   if (after.expired) {
     throw new UserError(`No process received the abort: ${name} has stopped renewing the lock`, {

@@ -37,29 +37,40 @@ export const transientCodes: ReadonlySet<GateCode> = new Set([
   "services_unhealthy",
 ]);
 
-/** Returns the observation with which the node passed its gates. @throws UserError `gate_refused` */
+/**
+ * Runs a node's gates, and repeats them while all their errors are transient.
+ *
+ * @returns the observation with which the node passed
+ * @throws UserError `gate_refused`
+ */
 export async function awaitGates(execution: Execution, node: Node, options: GateOptions): Promise<ClusterObservation> {
   const { ports, journal, signal } = execution;
   let observation = options.first;
   const records = [journal.previous(node.name), journal.nodes().find(({ name }) => name === node.name)];
   const isRemoved = records.some((record) => hasStarted(record, "leave-etcd"));
-  const intent = { ...execution.intent, ...(isRemoved && { removedMember: node.name }) };
+  const intent = { ...execution.intent };
+  if (isRemoved) intent.removedMember = node.name;
+
   let refusals: readonly GateFinding[] = [];
   const attempt = async () => {
     observation ??= await observeCluster(execution.nodes, ports.probes, { signal });
     const checked = observation;
     refusals = errorsOf(gateTurn(checked, node, intent));
-    if (refusals.length === 0 || !refusals.every(({ code }) => transientCodes.has(code))) return checked;
+    const mayClear = refusals.length > 0 && refusals.every(({ code }) => transientCodes.has(code));
+    if (!mayClear) return checked;
+
     options.detail(`waiting: ${refusals[0]?.message ?? ""}`);
     observation = undefined;
     return undefined;
   };
+
   const checked = await poll(attempt, execution, options.waitSeconds);
   refuse(refusals);
   if (checked === undefined) throw new Error("the gates timed out without an error");
   return checked;
 }
 
+/** Runs a node's gates once. A repair is excused for the damage, and other config changes must not spread it. */
 function gateTurn(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
   const findings = gateNode(observation, node, intent);
   if (isRepair(observation, node.name, intent)) {
@@ -69,12 +80,14 @@ function gateTurn(observation: ClusterObservation, node: Node, intent: Operation
     const quorum = isRevert ? [] : gateLastMembers(observation, node, intent);
     return [...excuseDamage(findings, observation, [node.name]), ...unanswered, ...quorum];
   }
+
   if (intent.repairs === undefined || errorsOf(findings).length > 0) return findings;
 
-  const others = observation.nodes.filter((one) => one.node.name !== node.name);
+  const others = observation.nodes.filter((observed) => observed.node.name !== node.name);
   return [...gateSpread({ ...observation, nodes: others }, intent), ...gateLastMembers(observation, node, intent)];
 }
 
+/** Throws the errors as one UserError `gate_refused`, if there are any. */
 export function refuse(errors: readonly GateFinding[]): void {
   if (errors.length === 0) return;
   const message = errors.map((error) => error.message).join("; and ");

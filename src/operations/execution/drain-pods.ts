@@ -6,7 +6,7 @@ export interface LeavingPod {
   readonly pod: KubernetesPod;
   readonly state: "untouched" | "evicted" | "blocked";
   /** The disruption budget that blocks it, if known. */
-  readonly budget?: string;
+  readonly budget?: string | undefined;
   /** How often it was blocked. */
   readonly tries: number;
   /** Earliest time for the next eviction, in Unix milliseconds. */
@@ -15,15 +15,16 @@ export interface LeavingPod {
 
 const maxNamed = 3;
 
-/** `3 pods left; media/jellyfin is blocked by its disruption budget` */
+/** Summarizes a drain: `3 pods left; media/jellyfin is blocked by its disruption budget`. */
 export function describeDrain(leaving: readonly LeavingPod[]): string {
   const count = leaving.length === 1 ? "1 pod left" : `${leaving.length} pods left`;
-  const held = leaving.filter(isBlocked);
-  const named = held.slice(0, maxNamed).map(describeLeaving);
-  const others = held.length > maxNamed ? [`${held.length - maxNamed} more are blocked`] : [];
+  const blocked = leaving.filter(isBlocked);
+  const named = blocked.slice(0, maxNamed).map(describeLeaving);
+  const others = blocked.length > maxNamed ? [`${blocked.length - maxNamed} more are blocked`] : [];
   return [count, ...named, ...others].join("; ");
 }
 
+/** Says why a pod is still on the node. */
 export function describeLeaving(leaving: LeavingPod): string {
   const { pod, budget } = leaving;
   const name = `${pod.namespace}/${pod.name}`;

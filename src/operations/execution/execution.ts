@@ -42,22 +42,31 @@ export interface Execution extends Timing {
 
 export interface ExecutionResult {
   readonly state: Exclude<OperationState, "running" | "refused">;
-  readonly reason?: Reason;
+  readonly reason?: Reason | undefined;
   /** An internal error. It is thrown again after the lock is released. */
   readonly bug?: unknown;
 }
 
-/** The message of an internal error can contain secrets, so it isn't shown. */
+/**
+ * Turns an error into the reason that the report shows.
+ *
+ * The message of an internal error can contain secrets, so it isn't shown.
+ */
 export function reasonOf(error: unknown, signal: AbortSignal): Reason {
   if (error instanceof UserError) {
     const { code, message, hint, log } = error;
-    return { code, message, log, ...(hint !== undefined && { hint }) };
+    return { code, message, log, hint };
   }
+
   if (!signal.aborted) return { code: "bug", message: "Internal error. See the log for details" };
   return { code: "cancelled", message: "Cancelled in the middle of a step", hint: "Run `continue` to resume." };
 }
 
-/** @param node the current node, if any */
+/**
+ * Turns an error into a failed or cancelled result, and marks the node that has failed.
+ *
+ * @param node the current node, if any
+ */
 export function fail(error: unknown, execution: Execution, node?: Node): ExecutionResult {
   const reason = reasonOf(error, execution.signal);
   if (execution.signal.aborted) {
@@ -70,9 +79,12 @@ export function fail(error: unknown, execution: Execution, node?: Node): Executi
   const failed = findUnhealthy(error)?.node ?? node;
   if (node && node.name !== failed?.name) setState(node, "not-started", execution);
   if (failed) setState(failed, "failed", execution, { ...reason, log: undefined });
-  return { state: "failed", reason, ...(error instanceof UserError ? {} : { bug: error }) };
+
+  const bug = error instanceof UserError ? undefined : error;
+  return { state: "failed", reason, bug };
 }
 
+/** Sets a node's state in the progress and in the journal. The journal's next write stores it. */
 export function setState(
   { name }: Pick<Node, "name">,
   state: NodeState,
@@ -83,10 +95,11 @@ export function setState(
   journal.note(name, { state });
 }
 
-/** The result, if the operation was asked to stop after the current node. */
+/** Returns a cancelled result if the operation was asked to stop. */
 export function checkStop({ stop, signal, journal }: Execution): ExecutionResult | undefined {
   const by = journal.abortedBy();
   if (by === undefined && !stop.aborted && !signal.aborted) return undefined;
+
   const message = by === undefined ? "Stopped before the next node" : `${by} asked to stop after the current node`;
   return { state: "cancelled", reason: { code: "cancelled", message } };
 }

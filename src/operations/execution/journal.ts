@@ -69,6 +69,11 @@ const lateLockSeconds = 120;
 /** How long a confirmed outage stands in for the lock. */
 const outageValidMs = 20_000;
 
+/**
+ * Creates an operation's journal, which also holds and releases the lock.
+ *
+ * It stores nothing until `open` is called. Without the lock, the record stays in memory.
+ */
 export function openJournal(
   initial: OperationRecord,
   { held: first, lock, holder, pace, previous, awaitsLock = false, isApiDown }: JournalOptions,
@@ -84,8 +89,9 @@ export function openJournal(
   let outageSeenAt: number | undefined;
 
   const note = (node: string, change: Partial<NodeRecord>) => {
-    record = { ...record, nodes: record.nodes.map((one) => (one.name === node ? updated(one, change) : one)) };
+    record = { ...record, nodes: record.nodes.map((entry) => (entry.name === node ? updated(entry, change) : entry)) };
   };
+
   /** Retries a call to the Lease. A repair does without it, and gets undefined, if the API is down for everyone. */
   const callLease = <T>(call: () => Promise<T>, waiting: Waiting) => {
     const attempt = async () => {
@@ -101,32 +107,42 @@ export function openJournal(
     };
     return retryKubernetes(attempt, { pace, ...waiting });
   };
+
   const check = () => {
     const isInOutage = outageSeenAt !== undefined && pace.now() - outageSeenAt <= outageValidMs;
     if (isInOutage) return;
     if (held === undefined && awaitsLock) throw lostLock();
     held?.check();
   };
+
   /** The operation that broke the API may have left a Lease that has yet to expire. Its journal is replaced. */
   const acquireAfterOutage = async (waiting: Waiting) => {
     const acquire = () => callLease(() => lock.acquire(holder, waiting), waiting);
     held = await retry(acquire, { pace, ...waiting }, lateLockSeconds);
     written = [held?.previous];
   };
-  /** The lock expires while the only control plane node reboots, because the API is down. */
+
+  /** Acquires a lost lock again. It expires while the only control plane node reboots, because the API is down. */
   const reacquire = async (waiting: Waiting) => {
     if (held === undefined && awaitsLock) return acquireAfterOutage(waiting);
-    if (held === undefined || (!held.lost.aborted && outageSeenAt === undefined)) return;
+    if (held === undefined) return;
+
+    const isStillHeld = !held.lost.aborted && outageSeenAt === undefined;
+    if (isStillHeld) return;
+
     abortedBy ??= whoAborted(held);
     const again = await callLease(() => lock.acquire(holder, waiting), waiting);
     if (again === undefined) return;
+
     // A different record means that another process has held the lock since.
-    if (!written.some((stored) => isDeepStrictEqual(stored, again.previous))) {
+    const isOurRecord = written.some((stored) => isDeepStrictEqual(stored, again.previous));
+    if (!isOurRecord) {
       await releaseUnused(again);
       throw lostLock();
     }
     held = again;
   };
+
   let reacquiring: Promise<void> | undefined;
   /** Concurrent evictions share one attempt, or they would take the lock from each other. */
   const hold = async (waiting: Waiting) => {
@@ -136,13 +152,16 @@ export function openJournal(
     await reacquiring;
     check();
   };
+
   const save = async (waiting: Waiting) => {
     if (held === undefined || outageSeenAt !== undefined) return;
+
     const stored: unknown = JSON.parse(JSON.stringify(record));
     written = [...written, stored];
     await callLease(async () => held?.save(record, waiting), waiting);
     if (outageSeenAt === undefined) written = [stored];
   };
+
   return {
     previous: (name) => interrupted?.nodes.find((node) => node.name === name),
     entry: (name) => record.nodes.find((node) => node.name === name),
@@ -161,11 +180,13 @@ export function openJournal(
     },
     acquire: async ({ takesOver, ...waiting }) => {
       if (held !== undefined) return;
+
       const late = await retry(() => lock.acquire(holder, waiting), { pace, ...waiting }, lateLockSeconds);
       if (late.previous?.nodes.length && !takesOver) {
         await releaseUnused(late);
         throw unfinished(late.previous);
       }
+
       held = late;
       await save(waiting);
     },
@@ -184,10 +205,14 @@ export function openJournal(
     check,
     abortedBy: () => abortedBy ?? whoAborted(held),
     close: async (state, keepsRecord, reasonCode, durations) => {
-      record = { ...record, state, ...(state === "paused" && { pausedFor: reasonCode }) };
+      record = { ...record, state };
+      if (state === "paused") record = { ...record, pausedFor: reasonCode };
+
       if (isRepair) await reacquire({ signal: new AbortController().signal });
       if (outageSeenAt !== undefined) return;
-      await held?.release(keepsRecord ? { keep: record } : { ...(durations && { durations }) });
+
+      if (keepsRecord) await held?.release({ keep: record });
+      else await held?.release({ durations });
     },
   };
 }
@@ -197,18 +222,25 @@ export async function releaseUnused(held: HeldLock | undefined): Promise<void> {
   await held?.release(held.previous === undefined ? {} : { keep: held.previous });
 }
 
-/** Never forgets progress: a finished node stays done until it is reverted, and a started one stays started. */
+/**
+ * Applies a change to a node's entry.
+ *
+ * Never forgets progress: a finished node stays done until it is reverted, and a started one stays started.
+ */
 function updated(node: NodeRecord, change: Partial<NodeRecord>): NodeRecord {
   const staysDone = node.state === "done" && node.failure === undefined;
   const keepsState = staysDone || (change.state === "not-started" && node.step !== undefined);
-  return {
-    ...node,
-    ...change,
-    ...(keepsState && { state: node.state }),
-    ...(change.step && { steps: [...new Set([...(change.steps ?? node.steps ?? []), change.step])] }),
-  };
+
+  const next = { ...node, ...change };
+  if (keepsState) next.state = node.state;
+  if (change.step) {
+    const earlierSteps = change.steps ?? node.steps ?? [];
+    next.steps = [...new Set([...earlierSteps, change.step])];
+  }
+  return next;
 }
 
+/** Resets a node's entry, and keeps only what later rounds of a sync need. */
 function forNextRound({ name, steps, before, verified, sent, changedEarlier }: NodeRecord): NodeRecord {
   return {
     name,

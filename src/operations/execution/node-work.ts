@@ -61,6 +61,7 @@ export interface NodeView {
   readonly started: NodeRecord | undefined;
 }
 
+/** Picks one node's reading from an observation, which has to include that node. */
 export function viewOf(name: string, observation: ClusterObservation, started: NodeRecord | undefined): NodeView {
   const found = observation.nodes.find(({ node }) => node.name === name);
   if (found === undefined) throw new Error(`${name} was not observed`);
@@ -111,30 +112,34 @@ export type BasicTurn = Omit<
   "reading" | "started" | "work" | "operation" | "ownPod" | "gate" | "note" | "verify" | "snapshot"
 >;
 
-/** @throws UserError if the node is unreachable or has no config */
+/**
+ * Returns the facts of a node that has to be readable.
+ *
+ * @throws UserError if the node is unreachable or has no config
+ */
 export function factsOf(node: Node, reading: NodeReading): NodeFacts {
   if (reading.kind === "read") return reading.facts;
   if (reading.kind === "maintenance") {
     throw new UserError(`Cannot change ${node.name}: it is in maintenance mode`, { code: "operation_refused" });
   }
+
   const { kind, message, hint } = reading.problem;
   const code = kind === "credential" ? "credential_invalid" : "unreachable";
   throw new UserError(`Cannot change ${node.name}: ${message}`, { code, hint });
 }
 
-/** Only the journal can show that this operation rebooted a node. */
+/** Checks whether the node has rebooted since the journal recorded its boot time. */
 export function rebootedSince({ reading, started }: NodeView): boolean {
-  return (
-    reading.kind === "read" && started?.bootTime !== undefined && hasRebooted(started.bootTime, reading.facts.bootTime)
-  );
+  if (reading.kind !== "read" || started?.bootTime === undefined) return false;
+  return hasRebooted(started.bootTime, reading.facts.bootTime);
 }
 
-/** Version and schematic for the journal: `v1.13.8 3765…`. */
+/** Formats the version, schematic and boot entry for the journal: `v1.13.8 3765…`. */
 export function bootedSystem({ version, schematicId, entry }: TalosSystem): string {
   return [version, schematicId, entry].filter((part) => part !== undefined).join(" ");
 }
 
-/** The error for a node that has changed since the plan, so that it needs more than was approved. */
+/** Creates the error for a node that has changed since the plan, so that it needs more than was approved. */
 export function unplanned({ name }: Node, what: "change" | "reboot"): UserError {
   return new UserError(`${name} now needs a ${what} that isn't in the approved plan`, {
     code: "plan_changed",

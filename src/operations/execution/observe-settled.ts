@@ -14,7 +14,11 @@ import { type NodeView, viewOf } from "./node-work.ts";
 import { apiSeconds, poll } from "./poll.ts";
 import type { Detail } from "./record-progress.ts";
 
-/** @throws UserError `node_timeout`, `kubernetes_unreachable` */
+/**
+ * Observes the cluster until Kubernetes answers, and a node with interrupted work has booted or is gone.
+ *
+ * @throws UserError `node_timeout`, `kubernetes_unreachable`
+ */
 export async function observeSettled(
   intent: NodeIntent,
   started: NodeRecord | undefined,
@@ -29,6 +33,7 @@ export async function observeSettled(
   const lacksKubernetes = (view: NodeView) =>
     needsKubernetes && view.observation.kubernetes.kind !== "read" && !repairsApi(view);
   const lacksNode = (view: NodeView) => started !== undefined && !settled(view.reading) && !isGone(intent, view);
+
   const observe = async () => viewOf(name, await observeCluster(nodes, ports.probes, { signal }), started);
   const attempt = async () => {
     const view = await observe();
@@ -36,6 +41,7 @@ export async function observeSettled(
     detail(`waiting for ${lacksKubernetes(view) ? "the Kubernetes API" : name}`);
     return undefined;
   };
+
   const seconds = Math.max(apiSeconds, bootSecondsLeft(started, cluster.operations, execution.pace.now()));
   const view = (await poll(attempt, execution, seconds)) ?? (await observe());
   if (lacksKubernetes(view)) throw noKubernetes(name);
@@ -44,20 +50,30 @@ export async function observeSettled(
   return view;
 }
 
-/** A node's time to boot counts from when it was taken down. Resuming doesn't start it again. */
+/**
+ * Returns the seconds that a node still has to come back.
+ *
+ * A node's time to boot counts from when it was taken down. Resuming doesn't start it again.
+ */
 export function bootSecondsLeft(record: NodeRecord | undefined, limits: OperationSettings, now: number): number {
   if (record?.disruptedAt === undefined) return 0;
-  const seconds = limits.rebootSeconds + (hasStarted(record, "upgrade") ? limits.installSeconds : 0);
-  return Math.max(0, seconds - Math.max(0, Math.floor((now - record.disruptedAt) / 1000)));
+
+  const installSeconds = hasStarted(record, "upgrade") ? limits.installSeconds : 0;
+  const passedSeconds = Math.max(0, Math.floor((now - record.disruptedAt) / 1000));
+  return Math.max(0, limits.rebootSeconds + installSeconds - passedSeconds);
 }
 
-/** Undefined while the node boots, when it can look as if it had no config. */
+/** Returns the reading if the node is running and ready. While it boots, it can look as if it had no config. */
 export function settled(reading: NodeReading): NodeReading | undefined {
   if (reading.kind !== "read") return undefined;
   return reading.facts.stage === "running" && reading.facts.ready ? reading : undefined;
 }
 
-/** Silence could be a network problem, so Kubernetes has to agree. */
+/**
+ * Checks whether a node that should stay off is off.
+ *
+ * Silence could be a network problem, so Kubernetes has to agree.
+ */
 function isGone({ node, staysAway }: NodeIntent, { reading, observation, started }: NodeView): boolean {
   if (staysAway !== true || started?.disruptedAt === undefined || reading.kind === "read") return false;
   return findKubernetesNode({ node, reading }, observation.kubernetes)?.ready !== true;

@@ -15,10 +15,11 @@ export async function poll<T>(attempt: () => Promise<T | undefined>, { pace, sig
   for (;;) {
     const answer = await attempt();
     if (answer !== undefined) return answer;
-    const passed = pace.now() - start;
-    const left = seconds * 1000 - passed;
-    if (left <= 0) return undefined;
-    await pace.sleep(Math.min(left, longestMs, Math.max(shortestMs, passed / 20)), signal);
+
+    const passedMs = pace.now() - start;
+    const remainingMs = seconds * 1000 - passedMs;
+    if (remainingMs <= 0) return undefined;
+    await pace.sleep(Math.min(remainingMs, longestMs, Math.max(shortestMs, passedMs / 20)), signal);
   }
 }
 
@@ -32,8 +33,12 @@ export async function waitWhile(
   let problem: string | undefined;
   const attempt = async () => {
     problem = await findProblem();
-    return problem === undefined ? true : void report?.(problem);
+    if (problem === undefined) return true;
+
+    report?.(problem);
+    return undefined;
   };
+
   await poll(attempt, timing, seconds);
   return problem;
 }
@@ -50,9 +55,9 @@ export async function watchFor(
   const end = pace.now() + seconds * 1000;
   for (;;) {
     const problem = await findProblem();
-    const leftMs = end - pace.now();
-    if (problem !== undefined || leftMs <= 0) return problem;
-    await pace.sleep(Math.min(sampleMs, leftMs), signal);
+    const remainingMs = end - pace.now();
+    if (problem !== undefined || remainingMs <= 0) return problem;
+    await pace.sleep(Math.min(sampleMs, remainingMs), signal);
   }
 }
 
@@ -81,12 +86,18 @@ export async function retry<T>(
       return undefined;
     }
   };
+
   const answer = await poll(attempt, timing, seconds);
   if (answer === undefined) throw last;
   return answer.value;
 }
 
-/** @param what starts the error message: `Pulling the image`. @throws UserError `node_timeout` */
+/**
+ * Runs a call, and aborts it when the time is up.
+ *
+ * @param what starts the error message: `Pulling the image`.
+ * @throws UserError `node_timeout`
+ */
 export async function withTimeout<T>(
   what: string,
   { pace, signal }: Timing,
@@ -100,6 +111,7 @@ export async function withTimeout<T>(
     overdue.abort(error);
     throw error;
   });
+
   const running = run(AbortSignal.any([signal, overdue.signal]));
   try {
     return await Promise.race([running, timer]);

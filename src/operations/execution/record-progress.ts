@@ -23,7 +23,11 @@ export interface ProgressRecorder {
   end(state: OperationState, reason?: Reason): void;
 }
 
-/** @param onChange called at the start and after every change */
+/**
+ * Creates the recorder for an operation's steps and states. Each change makes a new progress object.
+ *
+ * @param onChange called at the start and after every change
+ */
 export function recordProgress(
   initial: OperationProgress,
   { pace, onChange }: { readonly pace: Pace; readonly onChange: (progress: OperationProgress) => void },
@@ -35,10 +39,10 @@ export function recordProgress(
   };
   const changeNode = (name: string, edit: (node: NodeProgress) => NodeProgress) =>
     change({ ...progress, nodes: progress.nodes.map((node) => (node.name === name ? edit(node) : node)) });
-  const changeSteps = (node: string | undefined, edit: (steps: readonly StepProgress[]) => StepProgress[]): void =>
-    node === undefined
-      ? change({ ...progress, steps: edit(progress.steps) })
-      : changeNode(node, (one) => ({ ...one, steps: edit(one.steps) }));
+  const changeSteps = (node: string | undefined, edit: (steps: readonly StepProgress[]) => StepProgress[]): void => {
+    if (node === undefined) change({ ...progress, steps: edit(progress.steps) });
+    else changeNode(node, (current) => ({ ...current, steps: edit(current.steps) }));
+  };
 
   const step = async <T>(node: string | undefined, name: StepName, run: (detail: Detail) => Promise<T>): Promise<T> => {
     let shown: StepProgress = { name, state: "running", startedAt: pace.now() };
@@ -46,8 +50,9 @@ export function recordProgress(
     const show = (next: StepProgress) => {
       const before = shown;
       shown = next;
-      changeSteps(node, (steps) => steps.map((one) => (one === before ? next : one)));
+      changeSteps(node, (steps) => steps.map((other) => (other === before ? next : other)));
     };
+
     try {
       const result = await run((detail) => {
         if (detail !== shown.detail && shown.state === "running") show({ ...shown, detail });
@@ -59,6 +64,7 @@ export function recordProgress(
       throw error;
     }
   };
+
   onChange(progress);
   return {
     current: () => progress,
@@ -67,7 +73,12 @@ export function recordProgress(
       const now = pace.now();
       changeSteps(node, (steps) => [...steps, { name, state: "skipped", startedAt: now, endedAt: now, detail }]);
     },
-    node: (name, state, reason) => changeNode(name, (one) => ({ ...one, state, ...(reason && { reason }) })),
-    end: (state, reason) => change({ ...progress, state, endedAt: pace.now(), ...(reason && { reason }) }),
+    node: (name, state, reason) => changeNode(name, (node) => withReason({ ...node, state }, reason)),
+    end: (state, reason) => change(withReason({ ...progress, state, endedAt: pace.now() }, reason)),
   };
+}
+
+/** Sets the reason if there is a new one. Otherwise an earlier reason stays. */
+function withReason<Progress>(progress: Progress, reason: Reason | undefined): Progress {
+  return reason ? { ...progress, reason } : progress;
 }

@@ -2,7 +2,11 @@ import type { Node } from "../../cluster/cluster.ts";
 import type { Symptom } from "../../health/node-symptoms.ts";
 import { UserError, type UserErrorOptions } from "../../shared/errors.ts";
 
-/** A node failed after its change. The symptoms decide whether the change is reverted, and which log is shown. */
+/**
+ * Reports a node that failed after its change.
+ *
+ * The symptoms decide whether the change is reverted, and which log is shown.
+ */
 export class UnhealthyNodeError extends UserError {
   readonly node: Node;
   readonly symptoms: readonly Symptom[];
@@ -14,7 +18,7 @@ export class UnhealthyNodeError extends UserError {
   }
 }
 
-/** Finds that error among the causes of another one. */
+/** Finds an UnhealthyNodeError in an error or its causes. */
 export function findUnhealthy(error: unknown): UnhealthyNodeError | undefined {
   if (error instanceof UnhealthyNodeError) return error;
   return error instanceof UserError ? findUnhealthy(error.cause) : undefined;

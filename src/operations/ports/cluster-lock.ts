@@ -49,7 +49,7 @@ export interface HeldLock {
   /** Checks the clock: a suspended process can lose the lock before any timer fires. @throws UserError `lock_held` */
   check(): void;
   /** Pass `keep` to leave a journal for `continue`. Does nothing if another process holds the lock now. */
-  release(options: { readonly keep?: OperationRecord; readonly durations?: Durations }): Promise<void>;
+  release(options: { readonly keep?: OperationRecord; readonly durations?: Durations | undefined }): Promise<void>;
 }
 
 export interface ClusterLock {

@@ -10,30 +10,52 @@ export type Durations = Readonly<Partial<Record<WorkKind, number>>>;
 /** Averages the time that the nodes took for each kind of work. */
 export function measureDurations({ nodes }: Pick<OperationProgress, "nodes">): Durations {
   const byKind = Map.groupBy(nodes.flatMap(measureNode), ({ kind }) => kind);
-  return Object.fromEntries(
-    [...byKind].map(([kind, all]) => [kind, Math.ceil(sum(all.map(({ ms }) => ms)) / all.length / 1000)]),
-  );
+
+  const durations: Partial<Record<WorkKind, number>> = {};
+  for (const [kind, measurements] of byKind) {
+    const averageMs = sum(measurements.map(({ ms }) => ms)) / measurements.length;
+    durations[kind] = Math.ceil(averageMs / 1000);
+  }
+  return durations;
 }
 
-/** Undefined if some of the work was never measured. A config without a reboot is short in comparison. */
+/**
+ * Estimates how long the work takes.
+ *
+ * Undefined if some of the work was never measured. A config without a reboot is short in comparison.
+ */
 export function estimateMinutes(works: readonly WorkKind[], durations: Durations): number | undefined {
   const longer = works.filter((kind) => kind !== "config");
-  if ((longer.length > 0 ? longer : works).some((kind) => durations[kind] === undefined)) return undefined;
-  return Math.max(1, Math.round(sum(works.map((kind) => durations[kind] ?? 0)) / 60));
+  const required = longer.length > 0 ? longer : works;
+  if (required.some((kind) => durations[kind] === undefined)) return undefined;
+
+  const seconds = sum(works.map((kind) => durations[kind] ?? 0));
+  return Math.max(1, Math.round(seconds / 60));
 }
 
 const kubernetesSteps: readonly StepName[] = ["static-pods", "proxy", "kubelet"];
 
+/** Measures the average time of each kind of work on one node. A sync can do the same kind several times. */
 function measureNode(node: NodeProgress): readonly { readonly kind: WorkKind; readonly ms: number }[] {
   const steps = node.steps.filter(({ state }) => state === "done");
   const count = (name: StepName) => steps.filter((step) => step.name === name).length;
   const upgrades = count("upgrade") + count("install");
   const reboots = Math.max(count("reboot"), count("drain"));
-  const kind = upgrades > 0 ? "upgrade" : reboots > 0 ? "reboot" : count("apply") > 0 ? "config" : "kubernetes";
   const times = { upgrade: upgrades, reboot: reboots, config: count("apply"), kubernetes: count("kubelet") };
-  return [...Map.groupBy(steps, ({ name }): WorkKind => (kubernetesSteps.includes(name) ? "kubernetes" : kind))]
-    .filter(([work]) => times[work] > 0)
-    .map(([work, own]) => ({ kind: work, ms: sum(own.map(tookMs)) / times[work] }));
+
+  const kindOf = ({ name }: StepProgress): WorkKind =>
+    kubernetesSteps.includes(name) ? "kubernetes" : mainKind(times);
+  return [...Map.groupBy(steps, kindOf)]
+    .filter(([kind]) => times[kind] > 0)
+    .map(([kind, group]) => ({ kind, ms: sum(group.map(tookMs)) / times[kind] }));
+}
+
+/** Chooses the kind of work that the shared steps count for, such as the drain and the waits. */
+function mainKind(times: Readonly<Record<WorkKind, number>>): WorkKind {
+  if (times.upgrade > 0) return "upgrade";
+  if (times.reboot > 0) return "reboot";
+  if (times.config > 0) return "config";
+  return "kubernetes";
 }
 
 const tookMs = ({ startedAt, endedAt = startedAt }: StepProgress) => endedAt - startedAt;

@@ -11,11 +11,13 @@ export interface ObjectChange extends Omit<ObjectName, "version"> {
   readonly detail: string;
 }
 
+/** Checks whether the operation writes or deletes the object. */
 export const isWritten = ({ action }: Pick<ObjectChange, "action">): boolean => action !== "keep";
 
-/** `DaemonSet kube-system/kube-proxy` */
+/** Names an object: `DaemonSet kube-system/kube-proxy`. */
 export function objectTitle({ kind, namespace, name }: ObjectName): string {
-  return `${kind} ${namespace === undefined ? name : `${namespace}/${name}`}`;
+  if (namespace === undefined) return `${kind} ${name}`;
+  return `${kind} ${namespace}/${name}`;
 }
 
 type Write = Omit<ObjectChange, "detail">;
@@ -26,8 +28,10 @@ function writeId({ action, group, kind, namespace, name }: Write): string {
   return sha256(JSON.stringify([risk, group, kind, namespace, name])).slice(0, 16);
 }
 
+/** Lists the ids of the writes among these changes. */
 export const writeIds = (objects: readonly Write[] = []): readonly string[] => objects.filter(isWritten).map(writeId);
 
+/** Names the digest part that approves a write. */
 export const partName = (write: Write): string => `manifest/${writeId(write)}`;
 
 /** Checks that the plan with these digest parts has listed the write. */

@@ -96,12 +96,12 @@ export interface Baseline {
   readonly servedApi?: boolean | undefined;
 }
 
-/** Whether any of these steps was started. It may not have reached the node. */
+/** Checks whether any of these steps was started. It may not have reached the node. */
 export function hasStarted(record: NodeRecord | undefined, ...steps: readonly StepName[]): boolean {
   return steps.some((step) => record?.steps?.includes(step));
 }
 
-/** Only a person may resume it. */
+/** Checks whether the operation has failed or was cancelled. Only a person may resume it. */
 export function isStopped(
   record: OperationRecord,
 ): record is OperationRecord & { readonly state: "failed" | "cancelled" } {

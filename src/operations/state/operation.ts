@@ -66,10 +66,10 @@ export interface Reason {
   readonly message: string;
   /** The last log lines of what failed, below a title. */
   readonly log?: string | undefined;
-  readonly hint?: string;
+  readonly hint?: string | undefined;
 }
 
-/** Resuming would only repeat the failure. The repository or the command has to change first. */
+/** Checks whether resuming would only repeat the failure. The repository or the command has to change first. */
 export function isFinal(reason: Pick<Reason, "code"> | undefined): boolean {
   return ["canary_failed", "config_rejected", "rollback_failed"].includes(reason?.code ?? "");
 }
@@ -93,7 +93,7 @@ export interface OperationProgress {
   readonly startedAt: number;
   readonly endedAt?: number;
   /** For `bootstrap`: all selected stages. Each becomes one of `steps` when its turn comes. */
-  readonly stages?: readonly StageName[];
+  readonly stages?: readonly StageName[] | undefined;
   /** Steps that belong to no single node. */
   readonly steps: readonly StepProgress[];
   /** In execution order. */

@@ -64,8 +64,8 @@ export async function awaitInstaller(turn: NodeTurn, before: NodeFacts, pending:
   const isInstalled = pending.state === "installed";
   await turn.write("install", async (detail) => {
     detail(isInstalled ? `${pending.version} is installed already` : "an earlier install has an unknown result");
-    const leftMs = Math.min(installerMs, pending.startedAt + installerMs - pace.now());
-    if (!isInstalled && leftMs > 0) await pace.sleep(leftMs, signal);
+    const remainingMs = Math.min(installerMs, pending.startedAt + installerMs - pace.now());
+    if (!isInstalled && remainingMs > 0) await pace.sleep(remainingMs, signal);
 
     await readSameBoot(turn, before);
     if (!pending.isDamaged) return;
@@ -109,7 +109,11 @@ async function setFallback(turn: NodeTurn, isOn: boolean): Promise<void> {
   await turn.holdLock();
 }
 
-/** Reads the node again. A reboot during the drain can have changed its default entry. @throws UserError `node_busy` */
+/**
+ * Reads the node again. A reboot during the drain can have changed its default entry.
+ *
+ * @throws UserError `node_busy`
+ */
 export async function readSameBoot(turn: NodeTurn, before: NodeFacts): Promise<NodeFacts> {
   const { node, ports, signal } = turn;
   const read = async () => factsOf(node, await ports.probes.nodes.observe(node, { signal }));

@@ -18,7 +18,11 @@ export type EtcdStart =
   | { readonly kind: "waiting" }
   | { readonly kind: "unknown"; readonly why: string };
 
-/** Every process chooses the same node, so two that run at once can't make two clusters. */
+/**
+ * Chooses the control plane node whose name sorts first.
+ *
+ * Every process chooses the same node, so two that run at once can't make two clusters.
+ */
 export function firstControlPlane(nodes: readonly Node[]): Node {
   const [first] = nodes.filter(({ role }) => role === "controlplane").sort((a, b) => (a.name < b.name ? -1 : 1));
   if (first !== undefined) return first;
@@ -38,7 +42,9 @@ export async function bootstrapEtcd(
   let isSent = false;
   const attempt = async () => {
     const start = await confirmStart(execution);
-    if (start.kind !== "waiting") return start.kind === "unknown" ? start.why : undefined;
+    if (start.kind === "started") return undefined;
+    if (start.kind === "unknown") return start.why;
+
     detail(`bootstrapping etcd on ${node.name}`);
     try {
       await send(node);
@@ -49,19 +55,27 @@ export async function bootstrapEtcd(
     isSent = true;
     return undefined;
   };
+
   const problem = await waitWhile(attempt, execution, execution.cluster.operations.rebootSeconds, detail);
   if (problem === undefined) return isSent;
+
   const hint = "All control plane nodes must answer and wait for etcd. Fix that, then run the command again.";
   throw new UserError(`etcd was not bootstrapped: ${problem}`, { code: "node_timeout", hint });
 }
 
-/** The repository may lack the nodes that run etcd. The cluster's endpoint would still lead to them. */
+/**
+ * Observes whether etcd has started, and refuses if all nodes wait for it although Kubernetes answers.
+ *
+ * The repository may lack the nodes that run etcd. The cluster's endpoint would still lead to them.
+ */
 async function confirmStart(execution: Execution): Promise<EtcdStart> {
   const first = await observeStart(execution);
   if (first.kind !== "waiting") return first;
+
   const kubernetes = await execution.ports.probes.kubernetes.observe(execution);
   const start = await observeStart(execution);
   if (start.kind !== "waiting" || kubernetes.kind !== "read") return start;
+
   throw new UserError("etcd was not bootstrapped: the Kubernetes API answers, so other machines run etcd", {
     code: "gate_refused",
     hint: "Add all control plane nodes to the repository, or power the old ones off.",
@@ -70,10 +84,15 @@ async function confirmStart(execution: Execution): Promise<EtcdStart> {
 
 const receiptSeconds = 60;
 
-/** A call without an answer is never repeated. */
+/** Checks whether a bootstrap call that got no answer has started etcd. A call without an answer is never repeated. */
 async function wasReceived(error: unknown, execution: Execution): Promise<boolean> {
-  if (!(error instanceof UserError) || (error.code !== "unreachable" && error.code !== "timeout")) return false;
-  const isStarted = async () => (await observeStart(execution)).kind === "started" || undefined;
+  const isUnanswered = error instanceof UserError && (error.code === "unreachable" || error.code === "timeout");
+  if (!isUnanswered) return false;
+
+  const isStarted = async () => {
+    const { kind } = await observeStart(execution);
+    return kind === "started" ? true : undefined;
+  };
   return (await poll(isStarted, execution, receiptSeconds)) ?? false;
 }
 
@@ -82,26 +101,35 @@ async function observeStart({ nodes, ports, signal }: Execution): Promise<EtcdSt
   return findEtcdStart(await Promise.all(nodes.map(observe)), ports.machines, { signal });
 }
 
-/** `waiting` only if every control plane node says so. */
+/** Finds out whether any node has started etcd. It returns `waiting` only if every control plane node says so. */
 export async function findEtcdStart(
   nodes: readonly ObservedNode[],
   machines: MachineProbe,
   waiting: Waiting,
 ): Promise<EtcdStart> {
-  const candidates = nodes.filter((one) => one.node.role === "controlplane" || etcdService(one) !== undefined);
-  const starts = await Promise.all(candidates.map((one) => startOf(one, machines, waiting)));
+  const candidates = nodes.filter(
+    (observed) => observed.node.role === "controlplane" || etcdService(observed) !== undefined,
+  );
+  const starts = await Promise.all(candidates.map((observed) => startOf(observed, machines, waiting)));
+
   const find = (kind: EtcdStart["kind"]) => starts.find((start) => start.kind === kind);
   return find("started") ?? find("unknown") ?? { kind: "waiting" };
 }
 
-/** A member that has just rebooted is `Preparing` too. So is a bootstrapped node while it pulls etcd's image. */
+/**
+ * Finds out whether one node has started etcd, from its service and its data.
+ *
+ * A member that has just rebooted is `Preparing` too. So is a bootstrapped node while it pulls etcd's image.
+ */
 async function startOf(observed: ObservedNode, machines: MachineProbe, waiting: Waiting): Promise<EtcdStart> {
   const { node, reading } = observed;
   const state = etcdService(observed)?.state;
   if (state === "Running") return { kind: "started", node };
   if (reading.kind === "problem") return { kind: "unknown", why: `${node.name}: ${reading.problem.message}` };
+
   const unknown = { kind: "unknown", why: `${node.name}: ${whyUnhealthy(observed)}` } as const;
   if (state === undefined) return unknown;
+
   try {
     if (await machines.hasEtcdData(node, waiting)) return { kind: "started", node };
     return state === "Preparing" ? { kind: "waiting" } : unknown;

@@ -22,10 +22,16 @@ export interface Disruption {
   readonly wait: () => Promise<unknown>;
 }
 
-/** @throws UserError that includes the node's state */
+/**
+ * Cordons and drains a node, takes it down, waits for it, and uncordons it.
+ *
+ * An etcd snapshot comes first if one is due. After a failure, only a healthy node is uncordoned.
+ * @throws UserError that includes the node's state
+ */
 export async function disruptNode(turn: NodeTurn, { prepare, act, wait }: Disruption): Promise<void> {
   refuseUnplanned(turn);
   await turn.snapshot();
+
   try {
     await cordonAndDrain(turn);
     await prepare?.();
@@ -44,7 +50,7 @@ export async function takeDown(turn: NodeTurn, act: Disruption["act"]): Promise<
   await act();
 }
 
-/** Neither the approver nor the gates have agreed that this node goes down. */
+/** Throws unless the plan takes the node down. Otherwise neither the approver nor the gates have agreed to it. */
 function refuseUnplanned({ node, work }: NodeTurn): void {
   if (!work.intent.disrupts) throw unplanned(node, "reboot");
 }
@@ -52,12 +58,14 @@ function refuseUnplanned({ node, work }: NodeTurn): void {
 async function cordonAndDrain(turn: NodeTurn): Promise<void> {
   const { work, kubernetesName, ports, operation, signal } = turn;
   if (kubernetesName === undefined) return turn.skip("drain", "Kubernetes is unreachable or doesn't know the node");
+
   const at = new Date(turn.pace.now()).toISOString();
   await turn.write("cordon", async (detail) => {
     const cordon = () => ports.kubernetesControl.cordon(kubernetesName, { operation, at }, { signal });
     const done = await retryKubernetes(() => turn.holdLock().then(cordon), turn);
     if (done === "cordoned-by-other") detail("already cordoned, and stays cordoned");
   });
+
   if (!work.intent.drains) return;
   if (turn.drain?.skip) return turn.skip("drain", "turned off");
   await turn.write("drain", (detail) => drain(kubernetesName, turn, detail));
@@ -75,12 +83,13 @@ async function drain(nodeName: string, turn: NodeTurn, onDetail: Detail): Promis
   onDetail(volumes === undefined ? pods : `${pods}; ${volumes}`);
 }
 
-/** Removes only our own cordon. */
+/** Uncordons the node, if the cordon is ours. */
 export async function uncordon(turn: NodeTurn): Promise<void> {
   const { kubernetesName, ports, signal } = turn;
   if (kubernetesName === undefined) return;
-  const free = () => ports.kubernetesControl.uncordon(kubernetesName, { signal });
-  await turn.write("uncordon", () => retryKubernetes(() => turn.holdLock().then(free), turn));
+
+  const removeCordon = () => ports.kubernetesControl.uncordon(kubernetesName, { signal });
+  await turn.write("uncordon", () => retryKubernetes(() => turn.holdLock().then(removeCordon), turn));
 }
 
 /** Uncordons the node if it is healthy, and adds a pending install to the error. */
@@ -93,7 +102,11 @@ export async function afterFailure(turn: NodeTurn, error: unknown): Promise<unkn
   return new UserError(message, { code: error.code, hint: error.hint, cause: error });
 }
 
-/** An install that the failure left behind starts with any later reboot. */
+/**
+ * Describes the node's pending install, if it has one.
+ *
+ * An install that the failure left behind starts with any later reboot.
+ */
 async function describeInstall({ node, work, ports, signal }: NodeTurn): Promise<readonly string[]> {
   if (signal.aborted || work.image === undefined) return [];
 
@@ -102,8 +115,10 @@ async function describeInstall({ node, work, ports, signal }: NodeTurn): Promise
   return pending === undefined ? [] : [describePending(node.name, pending)];
 }
 
+/** Uncordons the node if it becomes healthy soon. Never rejects. */
 async function recoverNode(turn: NodeTurn): Promise<void> {
   if (turn.signal.aborted) return;
+
   try {
     const seconds = Math.min(recoverySeconds, turn.limits.rebootSeconds);
     const problem = await waitWhile(() => whyOutOfService(turn), turn, seconds);
@@ -118,6 +133,7 @@ async function whyOutOfService({ node, ports, signal }: NodeTurn): Promise<strin
     ports.probes.nodes.observe(node, { signal }),
     ports.probes.kubernetes.observe({ signal }),
   ]);
+
   if (reading.kind !== "read") return "does not answer";
   if (kubernetes.kind !== "read") return "can't be checked without the Kubernetes API";
   return findSymptoms({ node, reading }, kubernetes).length === 0 ? undefined : "is not ready";
@@ -130,22 +146,31 @@ const electionSeconds = 30;
 async function moveLeader(turn: NodeTurn): Promise<void> {
   const { node, signal } = turn;
   if (node.role !== "controlplane") return;
+
   const etcd = await requireEtcdStatus(turn);
   if (etcd === undefined || etcd.memberId !== etcd.leaderId) return;
-  if (etcd.members?.filter(({ isLearner }) => !isLearner).length === 1) return;
+
+  const voters = etcd.members?.filter(({ isLearner }) => !isLearner);
+  if (voters?.length === 1) return;
+
   await turn.write("move-leader", async (detail) => {
     await turn.ports.nodeControl.forfeitLeadership(node, { signal });
     await waitForLeader(turn, detail);
   });
 }
 
-/** Undefined only if Talos confirms that the node's etcd is down. A failed read doesn't show who leads. */
+/**
+ * Reads the status of the node's etcd member.
+ *
+ * Undefined only if Talos confirms that the node's etcd is down. A failed read doesn't show who leads.
+ */
 async function requireEtcdStatus(turn: NodeTurn): Promise<EtcdFacts | undefined> {
   const { node, ports, signal } = turn;
   const read = async () => {
     const reading = await ports.probes.nodes.observe(node, { signal });
     if (reading.kind !== "read") return undefined;
-    return reading.facts.etcd || !etcdService({ node, reading })?.healthy ? reading.facts : undefined;
+    const isConclusive = reading.facts.etcd || !etcdService({ node, reading })?.healthy;
+    return isConclusive ? reading.facts : undefined;
   };
   const readAgain = async () => {
     await poll(read, turn, electionSeconds);
@@ -153,6 +178,7 @@ async function requireEtcdStatus(turn: NodeTurn): Promise<EtcdFacts | undefined>
     await turn.gate();
     return read();
   };
+
   const facts = (await read()) ?? (await readAgain());
   if (facts !== undefined) return facts.etcd;
   throw new UserError(`Cannot check whether ${node.name} leads etcd: it doesn't answer`, {
@@ -165,13 +191,16 @@ async function waitForLeader(turn: NodeTurn, detail: Detail): Promise<void> {
   const { node, ports, signal } = turn;
   const read = async () => {
     const etcd = etcdOf({ node, reading: await ports.probes.nodes.observe(node, { signal }) });
-    return etcd !== undefined && etcd.leaderId !== etcd.memberId && hasLeader(etcd) ? etcd : undefined;
+    const hasMoved = etcd !== undefined && etcd.leaderId !== etcd.memberId && hasLeader(etcd);
+    return hasMoved ? etcd : undefined;
   };
+
   const moved = await poll(read, turn, electionSeconds);
   if (moved === undefined) {
     const message = `${node.name} still leads etcd after ${electionSeconds} seconds`;
     throw new UserError(message, { code: "node_timeout", hint: "Run `etcd status` to check the other members." });
   }
+
   const leader = moved.members?.find(({ id }) => id === moved.leaderId)?.hostname;
   if (leader !== undefined) detail(`to ${leader}`);
 }

@@ -44,6 +44,8 @@ const maxRetrySeconds = 60;
 const grantedMs = 10_000;
 
 /**
+ * Evicts the pods of a cordoned node, and waits until they are gone.
+ *
  * Retries blocked evictions and unanswered calls until the timeout.
  * @throws UserError `node_timeout`, `kubernetes_failed`, `kubernetes_unreachable`
  */
@@ -51,6 +53,7 @@ export async function drainNode(nodeName: string, ports: DrainPorts, { signal }:
   const ended = new AbortController();
   const deadline = ports.pace.now() + ports.seconds * 1000;
   const drain = { ...ports, nodeName, deadline, signal: AbortSignal.any([signal, ended.signal]) };
+
   try {
     return await evictAll({ ...drain, leaving: new Map(), evicted: [], scans: 0, detail: "" });
   } finally {
@@ -75,49 +78,66 @@ async function evictAll(drain: Drain): Promise<Drained> {
     const answer = await retry(() => drain.holdLock().then(() => control.evict(entry.pod, { signal })), drain);
     leaving.set(entry.pod.uid, afterEviction(entry, answer, pace.now()));
   };
+
   for (let round = 0; ; round++) {
     const pods = await retry(() => control.podsOn(drain.nodeName, { signal }), drain);
     updateLeaving(pods, drain);
-    const left = addNewPods(pods, drain);
-    if (leaving.size === 0) return { evicted, left };
+    const staying = addNewPods(pods, drain);
+    if (leaving.size === 0) return { evicted, left: staying };
+
     const due = nextToLeave(drain).filter(({ pod, nextAt }) => !pod.deleting && nextAt <= pace.now());
     if (due.length > 0) round = 0;
     await pMap(due, evict, { concurrency });
+
     report(describeDrain([...leaving.values()]), drain);
     if (pace.now() >= drain.deadline) throw timedOut(drain);
     await sleep(delay(round, listing), drain);
   }
 }
 
+/** Refreshes the pods that have to leave, and counts those that are gone as evicted. */
 function updateLeaving(pods: readonly KubernetesPod[], { leaving, evicted, ownPod, exclude }: Drain): void {
   for (const [uid, entry] of leaving) {
-    const pod = pods.find((one) => one.uid === uid);
+    const pod = pods.find((candidate) => candidate.uid === uid);
     if (pod === undefined) evicted.push(nameOf(entry.pod));
+
     // A terminating pod holds its volumes until it is gone, even after it has finished.
-    if (pod && (pod.deleting || whyLeft(pod, { ownPod, exclude }) === undefined)) leaving.set(uid, { ...entry, pod });
+    const isLeaving = pod !== undefined && (pod.deleting || whyLeft(pod, { ownPod, exclude }) === undefined);
+    if (isLeaving) leaving.set(uid, { ...entry, pod });
     else leaving.delete(uid);
   }
 }
 
-/** Once all known pods are gone, adds the others that must go. @returns the pods that stay */
+/**
+ * Once all known pods are gone, adds the others that must go.
+ *
+ * @returns the pods that stay
+ */
 function addNewPods(pods: readonly KubernetesPod[], drain: Drain): readonly LeftPod[] {
   if (drain.leaving.size > 0) return [];
-  const isLastScan = drain.scans++ >= maxScans;
-  const left: LeftPod[] = [];
+
+  const isLastScan = drain.scans >= maxScans;
+  drain.scans++;
+
+  const staying: LeftPod[] = [];
   for (const pod of pods) {
     // A pod that returns to a cordoned node tolerates the cordon. Evicting it again would never end.
     const isBack = drain.evicted.some(({ namespace, name }) => namespace === pod.namespace && name === pod.name);
     const why = whyLeft(pod, drain) ?? (isLastScan || isBack ? "came-back" : undefined);
-    if (why !== undefined) left.push({ ...nameOf(pod), why });
+    if (why !== undefined) staying.push({ ...nameOf(pod), why });
     else drain.leaving.set(pod.uid, { pod, state: "untouched", tries: 0, nextAt: 0 });
   }
-  return left;
+  return staying;
 }
 
 /** `Cluster` is CloudNativePG's. Other operators, such as Longhorn, lift their budget only when the other pods are gone. */
 const independentOwners = new Set([undefined, "ReplicaSet", "StatefulSet", "Cluster"]);
 
-/** Pods whose budget allows no disruption go first, so that a drain that can't finish disturbs no other pod. */
+/**
+ * Chooses the pods to evict now.
+ *
+ * Pods whose budget allows no disruption go first, so that a drain that can't finish disturbs no other pod.
+ */
 function nextToLeave({ leaving, budgets = [] }: Drain): readonly LeavingPod[] {
   const exhausted = budgets.filter(({ disruptionsAllowed }) => disruptionsAllowed === 0);
   const first = [...leaving.values()]
@@ -126,6 +146,7 @@ function nextToLeave({ leaving, budgets = [] }: Drain): readonly LeavingPod[] {
   return first.length > 0 ? first : [...leaving.values()];
 }
 
+/** Repeats a call while Kubernetes is unreachable, until the drain's deadline. */
 async function retry<Value>(call: () => Promise<Value>, drain: Drain): Promise<Value> {
   for (;;) {
     drain.signal.throwIfAborted();
@@ -136,6 +157,7 @@ async function retry<Value>(call: () => Promise<Value>, drain: Drain): Promise<V
       const isOutage = error instanceof UserError && error.code === "kubernetes_unreachable";
       if (!isOutage || drain.pace.now() >= drain.deadline) throw error;
     }
+
     report("Kubernetes does not answer", drain);
     await sleep(backOff.firstMs, drain);
   }
@@ -160,11 +182,13 @@ function report(detail: string, drain: Drain): void {
   drain.detail = detail;
 }
 
+/** Returns a pod's new state, with the earliest time for another eviction. */
 function afterEviction({ pod, tries }: LeavingPod, answer: Eviction, now: number): LeavingPod {
   if (answer.kind !== "blocked") return { pod, state: "evicted", tries, nextAt: now + grantedMs };
+
   const { budget, retryAfterSeconds = 0 } = answer;
   const waitMs = retryAfterSeconds > 0 ? Math.min(retryAfterSeconds, maxRetrySeconds) * 1000 : delay(tries, backOff);
-  return { pod, state: "blocked", tries: tries + 1, nextAt: now + waitMs, ...(budget === undefined ? {} : { budget }) };
+  return { pod, state: "blocked", tries: tries + 1, nextAt: now + waitMs, budget };
 }
 
 function delay(round: number, { firstMs, factor, maxMs }: typeof listing): number {

@@ -44,7 +44,11 @@ export function previousSystem(facts: NodeFacts): TalosSystem | undefined {
   return runsTarget(facts, { schematicId: install.schematicId }) ? install.previous : undefined;
 }
 
-/** A Talos that can't read its config never opens its API. Without a record, the entry may be a minor version older. */
+/**
+ * Checks that the other boot entry can read the config and etcd's data.
+ *
+ * A Talos that can't read its config never opens its API. Without a record, the entry may be a minor version older.
+ */
 async function gateConfig(
   node: Node,
   facts: NodeFacts,

@@ -4,6 +4,7 @@ import { factsOf, type NodeTurn, type NodeWork, rebootedSince } from "../executi
 import { disruptNode } from "./disrupt-node.ts";
 import { waitUntilBack } from "./wait-for-node.ts";
 
+/** Plans the work that drains and reboots a node. */
 export function rebootNode(node: Node, mode: RebootMode): NodeWork {
   return {
     intent: { node, disrupts: true, drains: true, leavesEtcd: false },
@@ -14,11 +15,16 @@ export function rebootNode(node: Node, mode: RebootMode): NodeWork {
   };
 }
 
+/** Describes a reboot for a node's line in the plan. */
 export function describeReboot(mode: RebootMode): string {
   return mode === "powercycle" ? "reboots with a power cycle" : "reboots";
 }
 
-/** @param prepare runs after the drain */
+/**
+ * Drains and reboots the node, waits until it is back, and uncordons it.
+ *
+ * @param prepare runs after the drain
+ */
 export async function drainAndReboot(turn: NodeTurn, mode: RebootMode, prepare?: () => Promise<void>): Promise<void> {
   const { node, ports, signal } = turn;
   const { bootTime: bootTimeBefore } = factsOf(node, turn.reading);

@@ -18,27 +18,38 @@ export async function runRecovery(execution: Execution, steps: () => Promise<voi
     (): ExecutionResult => ({ state: "succeeded" }),
     (error: unknown) => fail(error, execution),
   );
+
   const untouched = result.state === "succeeded" ? "unchanged" : "not-started";
   for (const node of execution.progress.current().nodes) {
     if (node.state === "running") setState(node, "failed", execution);
     if (node.state === "waiting") setState(node, untouched, execution);
   }
+
   if (result.reason?.code !== "cancelled") return result;
   // The report says how to resume.
   return { state: "cancelled", reason: { code: "cancelled", message: result.reason.message } };
 }
 
+/** Throws a UserError `cancelled` if the operation was asked to stop. */
 export function stopIfAsked(execution: Execution): void {
   const reason = checkStop(execution)?.reason;
   if (reason) throw new UserError(reason.message, { code: "cancelled" });
 }
 
+/** Marks a node as running, and gives it steps and guarded writes that need no healthy cluster. */
 export function startTurn(node: Node, observation: ClusterObservation, execution: Execution): BasicTurn {
   const { cluster, ports, progress, journal, pace, signal } = execution;
   const { name } = node;
   progress.node(name, "running");
+
   return {
-    ...{ node, observation, ports, pace, signal, limits: cluster.operations, kubernetesName: name },
+    node,
+    observation,
+    ports,
+    pace,
+    signal,
+    limits: cluster.operations,
+    kubernetesName: name,
     step: (step, run) => progress.step(name, step, run),
     skip: (step, detail) => progress.skip(name, step, detail),
     holdLock: () => journal.hold({ signal }),
@@ -48,7 +59,11 @@ export function startTurn(node: Node, observation: ClusterObservation, execution
 
 const gateSeconds = 60;
 
-/** Observes the cluster until the gate passes. @throws UserError `gate_refused` */
+/**
+ * Observes the cluster until the gate passes.
+ *
+ * @throws UserError `gate_refused`
+ */
 export function passGate(gate: (observation: ClusterObservation) => readonly GateFinding[], execution: Execution) {
   const attempt = async () => {
     const observation = await observeCluster(execution.nodes, execution.ports.probes, execution);
@@ -59,6 +74,7 @@ export function passGate(gate: (observation: ClusterObservation) => readonly Gat
   return retry(attempt, execution, gateSeconds);
 }
 
+/** Returns the time that a machine gets to install Talos and boot. */
 export const setupSeconds = ({ limits }: BasicTurn): number => limits.installSeconds + limits.rebootSeconds;
 
 /** Waits until the node is Ready and, on the control plane, a voting etcd member. It has to stay so. */
@@ -75,7 +91,11 @@ export interface Wipe {
   readonly partitions: readonly string[];
 }
 
-/** Without a drain, and without leaving etcd: neither works without a quorum. */
+/**
+ * Tells the node to wipe the partitions and reboot. It doesn't wait for that.
+ *
+ * It neither drains the node nor leaves etcd, because both need a quorum.
+ */
 export function wipe({ node, ports, signal }: BasicTurn, partitions: readonly string[]): Promise<void> {
   return ports.nodeControl.reset(node, { partitions, graceful: false, reboot: true }, { signal });
 }

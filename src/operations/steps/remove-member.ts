@@ -9,39 +9,54 @@ import { poll } from "../execution/poll.ts";
 
 const removalSeconds = 60;
 
-/** Removes the member unless it has left. @throws UserError `operation_refused`, `gate_refused`, `node_timeout` */
+/**
+ * Removes the member unless it has left.
+ *
+ * @throws UserError `operation_refused`, `gate_refused`, `node_timeout`
+ */
 export async function removeMember(turn: BasicTurn, member: EtcdMember | undefined): Promise<void> {
   if (member === undefined) {
     // It has left only if a member answered with a list that lacks it.
     if (turn.observation.nodes.some(etcdOf)) return;
     throw noPeer(turn.node);
   }
+
   const { ports, signal } = turn;
   const isListed = (members: readonly EtcdMember[]) => members.some(({ id }) => id === member.id);
   const before = await readMembers(turn);
   if (before === undefined) throw noPeer(turn.node);
   if (!isListed(before)) return turn.skip("leave-etcd", `it left; ${before.length} members remain`);
+
   await turn.write("leave-etcd", async (detail) => {
     const via = await waitForQuorumWithout(turn, member);
     await turn.holdLock();
     await ports.nodeControl.removeMember(via, member.id, { signal });
+
     const countRemaining = async () => {
       const members = await readMembers(turn);
       return members === undefined || isListed(members) ? undefined : members.length;
     };
-    const left = await poll(countRemaining, turn, removalSeconds);
-    if (left === undefined) throw stillThere(turn.node);
-    detail(`${left} members remain`);
+    const remaining = await poll(countRemaining, turn, removalSeconds);
+    if (remaining === undefined) throw stillThere(turn.node);
+    detail(`${remaining} members remain`);
   });
 }
 
-/** Another member may have failed since the gates were checked. @returns the node of a healthy member */
+/**
+ * Waits until the other members have a quorum without this one.
+ *
+ * Another member may have failed since the gates were checked.
+ * @returns the node of a healthy member
+ */
 async function waitForQuorumWithout(turn: BasicTurn, { id }: EtcdMember): Promise<Node> {
   const findHealthy = async () => {
-    const voters = etcdMembers((await observePeers(turn)).nodes).filter((one) => one.id !== id && !one.isLearner);
+    const voters = etcdMembers((await observePeers(turn)).nodes).filter(
+      (member) => member.id !== id && !member.isLearner,
+    );
     const healthy = voters.filter(({ problem }) => problem === undefined);
     return healthy.length >= quorumOf(voters.length) ? healthy[0]?.node : undefined;
   };
+
   const node = await poll(findHealthy, turn, removalSeconds);
   if (node !== undefined) return node;
   throw new UserError(`Cannot remove ${turn.node.name} from etcd: the other members have no quorum without it`, {
@@ -75,13 +90,15 @@ function stillThere({ name }: Node): UserError {
   });
 }
 
+/** Finds a node's etcd member, even if the node doesn't answer. It never picks one that another node claims. */
 export function memberOf({ nodes }: ClusterObservation, node: Node): EtcdMember | undefined {
   const sources = etcdSources(nodes);
-  const own = sources.find((one) => one.node.name === node.name)?.facts;
-  const others = new Set(sources.flatMap((one) => (one.node.name === node.name ? [] : [one.facts.memberId])));
+  const reported = sources.find((source) => source.node.name === node.name)?.facts;
+  const others = new Set(sources.flatMap((source) => (source.node.name === node.name ? [] : [source.facts.memberId])));
   const members = sources.flatMap(({ facts }) => facts.members ?? []).filter(({ id }) => !others.has(id));
+
   // Trust the id that the node reports. Without one, try the most reliable match first.
-  if (own !== undefined) return members.find(({ id }) => id === own.memberId);
+  if (reported !== undefined) return members.find(({ id }) => id === reported.memberId);
   return (
     members.find(({ hostname }) => hostname.toLowerCase() === node.name.toLowerCase()) ??
     members.find((member) => hasPeerAddress(member, node)) ??
@@ -91,7 +108,7 @@ export function memberOf({ nodes }: ClusterObservation, node: Node): EtcdMember 
   );
 }
 
-/** Two node names can differ in their domain alone. */
+/** Checks whether the hostname could belong to another node. Two node names can differ in their domain alone. */
 function isOfAnother(hostname: string, { name }: Node, nodes: ClusterObservation["nodes"]): boolean {
   return nodes.some(({ node }) => node.name !== name && firstLabel(node.name) === firstLabel(hostname));
 }

@@ -20,7 +20,11 @@ import { afterFailure, disruptNode } from "./disrupt-node.ts";
 import { gateRollback, previousSystem } from "./gate-rollback.ts";
 import { waitUntilBack } from "./wait-for-node.ts";
 
-/** @param facts undefined if the node couldn't be read for the plan */
+/**
+ * Plans the work that drains a node and boots its other boot entry.
+ *
+ * @param facts undefined if the node couldn't be read for the plan
+ */
 export function rollbackNode(node: Node, facts: NodeFacts | undefined): NodeWork {
   return {
     intent: { node, disrupts: true, drains: true, leavesEtcd: false },
@@ -50,13 +54,16 @@ function status(view: NodeView): WorkStatus {
   const { reading, started } = view;
   if (reading.kind !== "read" || started === undefined || !rebootedSince(view)) return "pending";
   if (started.ran !== bootedSystem(reading.facts)) return "done";
+
   // Discarding a staged upgrade keeps the version.
   const { install } = reading.facts;
   if (install !== undefined && started.ran === bootedSystem(install.previous)) return "done";
+
   // A rollback that had no effect would fail again.
   return hasStarted(started, "rollback") ? "started" : "pending";
 }
 
+/** Throws unless the other boot entry is safe to start with the config on the node's disk. */
 async function requireSafe(turn: NodeTurn, facts: NodeFacts): Promise<void> {
   const { node, ports, signal } = turn;
   const readConfig = async () => {
@@ -73,7 +80,9 @@ async function rollBack(turn: NodeTurn, before: NodeFacts): Promise<void> {
   const { node } = turn;
   const target = pendingInstall(before)?.previous;
   await disruptNode(turn, {
-    prepare: async () => void (await readSameBoot(turn, before)),
+    prepare: async () => {
+      await readSameBoot(turn, before);
+    },
     act: () => switchEntry(turn, before),
     wait: () =>
       turn.step("wait", async (detail) => {

@@ -18,27 +18,42 @@ export interface Install {
   readonly consequences: readonly string[];
 }
 
-/** What an approval covers: the machine's key, and all its disks, because any change can make Talos select another. */
+/**
+ * Serializes what an approval covers: the machine's key, and all its disks.
+ *
+ * Any change of the disks can make Talos select another one.
+ */
 export const identityOf = (machine: BareMachine): string => JSON.stringify(machine);
 
 const answerSeconds = 60;
 
-/** Doesn't wait for the install. @throws UserError `plan_changed`, `config_rejected`, or a connection error */
+/**
+ * Sends the config, if the machine is still the one in the plan.
+ *
+ * Doesn't wait for the install.
+ * @throws UserError `plan_changed`, `config_rejected`, or a connection error
+ */
 export async function sendFirstConfig(install: Install, execution: Execution): Promise<void> {
   const { ports, journal, signal } = execution;
   const { node, config, machine } = install;
   await requireSameMachine(install, execution);
   await journal.hold({ signal });
+
   try {
     await ports.nodeControl.applyFirstConfig(node, { config, fingerprint: machine.fingerprint }, { signal });
   } catch (error) {
-    if (!(error instanceof UserError) || (error.code !== "unreachable" && error.code !== "timeout")) throw error;
+    const isUnanswered = error instanceof UserError && (error.code === "unreachable" || error.code === "timeout");
+    if (!isUnanswered) throw error;
     // A config that changes the machine's address can take the answer with it.
     if (!(await hasReceived(node, execution))) throw error;
   }
 }
 
-/** @throws UserError `plan_changed`, `unreachable` */
+/**
+ * Throws unless the machine is still in maintenance mode, with the key and the disks of the plan.
+ *
+ * @throws UserError `plan_changed`, `unreachable`
+ */
 export async function requireSameMachine({ node, machine }: Install, execution: Execution): Promise<void> {
   const inspect = async () => {
     const reading = await execution.ports.machines.inspect(node, execution);
@@ -46,6 +61,7 @@ export async function requireSameMachine({ node, machine }: Install, execution: 
   };
   const reading = await poll(inspect, execution, answerSeconds);
   if (reading?.kind === "maintenance" && identityOf(reading.machine) === identityOf(machine)) return;
+
   const why = reading === undefined ? "no longer answers" : "or its disks have changed since the plan";
   throw new UserError(`Cannot set up ${node.name}: the machine at ${machine.endpoint} ${why}`, {
     code: reading === undefined ? "unreachable" : "plan_changed",
@@ -53,13 +69,18 @@ export async function requireSameMachine({ node, machine }: Install, execution: 
   });
 }
 
+/** Watches whether the machine leaves maintenance mode, after a call that got no answer. */
 async function hasReceived(node: Node, execution: Execution): Promise<boolean> {
   const { ports, cluster, pace } = execution;
   const settlesAt = pace.now() + 10_000;
   const check = async () => {
     const { kind } = await ports.machines.inspect(node, execution);
     if (kind === "maintenance") return pace.now() < settlesAt ? undefined : false;
-    return kind === "configured" || (await ports.probes.nodes.observe(node, execution)).kind === "read" || undefined;
+    if (kind === "configured") return true;
+
+    const reading = await ports.probes.nodes.observe(node, execution);
+    return reading.kind === "read" ? true : undefined;
   };
+
   return (await poll(check, execution, cluster.operations.rebootSeconds)) ?? false;
 }

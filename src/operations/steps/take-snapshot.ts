@@ -8,8 +8,9 @@ import type { Detail } from "../execution/record-progress.ts";
 
 /** Takes the snapshot that is due before the first control plane node changes. */
 export async function snapshotOnce(observation: ClusterObservation, execution: Execution): Promise<void> {
-  if (execution.cluster.snapshots.beforeControlPlanes && !execution.snapshot)
+  if (execution.cluster.snapshots.beforeControlPlanes && !execution.snapshot) {
     await takeSnapshot(observation, execution);
+  }
 }
 
 /** Saves a snapshot from the best etcd member that can give one. It needs no quorum. */
@@ -21,6 +22,7 @@ export async function takeSnapshot(observation: ClusterObservation, execution: E
   );
 }
 
+/** Tries the nodes in order, until one of them gives a snapshot. */
 async function saveFromFirst(
   nodes: readonly Node[],
   { cluster, intent, ports, pace, signal }: Execution,
@@ -30,6 +32,7 @@ async function saveFromFirst(
     code: "operation_refused",
     hint: "Run `etcd status`.",
   });
+
   for (const node of nodes) {
     const name = `${cluster.name}-${compactTime(pace.now())}${intent.traits.snapshotSuffix ?? ""}`;
     detail(`from ${node.name}`);
@@ -51,9 +54,11 @@ async function saveFromFirst(
   throw failure;
 }
 
+/** Orders the etcd members that answer, with the best source for a snapshot first. */
 function rankMembers({ nodes }: ClusterObservation): readonly Node[] {
   const sources = etcdSources(nodes);
   const alarms = sources.flatMap(({ facts }) => facts.alarms ?? []);
+
   // Most important first; lower is better.
   const criteria: readonly ((facts: EtcdFacts) => number | boolean)[] = [
     (facts) => alarms.some(({ kind, memberId }) => kind === "CORRUPT" && memberId === facts.memberId),
@@ -66,12 +71,18 @@ function rankMembers({ nodes }: ClusterObservation): readonly Node[] {
     // The leader has enough to do.
     (facts) => facts.leaderId === facts.memberId,
   ];
-  const compare = (a: EtcdFacts, b: EtcdFacts) =>
-    criteria.reduce((order, by) => order || Number(by(a)) - Number(by(b)), 0);
+
+  const compare = (a: EtcdFacts, b: EtcdFacts) => {
+    for (const criterion of criteria) {
+      const order = Number(criterion(a)) - Number(criterion(b));
+      if (order) return order;
+    }
+    return 0;
+  };
   return sources.toSorted((a, b) => compare(a.facts, b.facts)).map(({ node }) => node);
 }
 
-/** `20261123T084026Z` */
+/** Formats Unix milliseconds as `20261123T084026Z`. */
 export function compactTime(now: number): string {
   return new Date(now).toISOString().replaceAll(/[-:]|\.\d+/g, "");
 }

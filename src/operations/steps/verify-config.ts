@@ -21,7 +21,11 @@ export interface ConfigChange {
 
 type ActiveConfig = "same" | "different" | "unknown";
 
-/** Waits until the node runs the config and has stabilized. @throws UserError `node_failed`, UnhealthyNodeError */
+/**
+ * Waits until the node runs the config and has stabilized.
+ *
+ * @throws UserError `node_failed`, UnhealthyNodeError
+ */
 export function verifyNode(turn: NodeTurn, { config, seconds = restartSeconds(turn.limits) }: Verification = {}) {
   return turn.step("verify", async (detail) => {
     const startedAt = turn.pace.now();
@@ -40,7 +44,11 @@ async function requireActive(turn: NodeTurn, config: Uint8Array, seconds: number
   });
 }
 
-/** @returns the last comparison if the time runs out */
+/**
+ * Waits until the node runs the config.
+ *
+ * @returns the last comparison if the time runs out
+ */
 async function waitForConfig(turn: NodeTurn, config: Uint8Array, seconds: number): Promise<ActiveConfig> {
   let last: ActiveConfig = "unknown";
   const attempt = async () => {
@@ -50,13 +58,18 @@ async function waitForConfig(turn: NodeTurn, config: Uint8Array, seconds: number
   return (await poll(attempt, turn, seconds)) ?? last;
 }
 
-/** Nodes keep a config byte for byte as it was sent. Undefined if the node doesn't answer. */
+/**
+ * Compares the node's active config with the given one.
+ *
+ * Nodes keep a config byte for byte as it was sent. Undefined if the node doesn't answer.
+ */
 export async function compareActive({ node, ports, signal }: NodeTurn, config: Uint8Array) {
   const reading = await ports.liveNodes.read(node, { signal });
   if (reading.kind !== "read") return undefined;
   return Buffer.compare(reading.live.config, config) === 0 ? "same" : "different";
 }
 
+/** Creates the error for a node that doesn't answer when its config is verified. */
 export function configUnknown({ node }: NodeTurn): UserError {
   return new UnhealthyNodeError(`Cannot verify the config of ${node.name}: the node doesn't answer`, {
     node,

@@ -73,11 +73,11 @@ async function watchNode(turn: NodeWatch, detail: Detail): Promise<readonly Symp
 
     first ??= { facts: reading.facts, at: pace.now() };
     const restarts = findRestarts(first.facts, reading.facts);
-    const leftMs = first.at + seconds * 1000 - pace.now();
-    if (restarts.length > 0 || leftMs <= 0) return restarts;
+    const remainingMs = first.at + seconds * 1000 - pace.now();
+    if (restarts.length > 0 || remainingMs <= 0) return restarts;
 
     detail(`has to stay healthy for ${seconds} s`);
-    await pace.sleep(Math.min(sampleMs, leftMs), signal);
+    await pace.sleep(Math.min(sampleMs, remainingMs), signal);
   }
 }
 
@@ -100,7 +100,11 @@ export async function readSymptoms(turn: NodeWatch, reading: NodeReading): Promi
   return symptoms.length > 0 ? symptoms : findUnusableApi(turn);
 }
 
-/** Before Talos 1.14, the API server's pod has no probes. It is ready as long as its process runs. */
+/**
+ * Reports an API server that answered before the change, and no longer does.
+ *
+ * Before Talos 1.14, the API server's pod has no probes. It is ready as long as its process runs.
+ */
 async function findUnusableApi({ node, before, ports, signal }: NodeWatch): Promise<readonly Symptom[]> {
   if (!before?.servedApi || (await ports.probes.kubernetes.isServing(node, { signal }))) return [];
 
@@ -109,7 +113,11 @@ async function findUnusableApi({ node, before, ports, signal }: NodeWatch): Prom
   return [{ kind: "static-pod", name: "kube-apiserver", text: "kube-apiserver runs, but no longer answers requests" }];
 }
 
-/** A node may take the name that it has in the settings. That is how you rename it on purpose. */
+/**
+ * Reports a node whose Kubernetes name or etcd member has changed.
+ *
+ * A node may take the name that it has in the settings. That is how you rename it on purpose.
+ */
 function findNewIdentity(node: Node, before: Baseline | undefined, reading: NodeReading): readonly Symptom[] {
   if (before === undefined || reading.kind !== "read") return [];
   const { kubernetesName: name, etcd } = reading.facts;
@@ -129,7 +137,11 @@ function findLostExtensions(before: Baseline | undefined, reading: NodeReading):
   return lost.map((name) => ({ kind: "machine", text: `its new image lacks the extension ${name}` }));
 }
 
-/** A program that crashes can be up again by the next sample. */
+/**
+ * Reports a reboot or a restarted static pod between two samples.
+ *
+ * A program that crashes can be up again by the next sample.
+ */
 function findRestarts(first: NodeFacts, now: NodeFacts): readonly Symptom[] {
   if (hasRebooted(first.bootTime, now.bootTime)) return [{ kind: "machine", text: "it has rebooted" }];
 
@@ -147,7 +159,9 @@ export async function readFailureLog(turn: NodeWatch, symptoms: readonly Symptom
   const name = failed.name ?? "kubelet";
   // If a pod has no container, the kubelet knows why.
   const podSources = [{ name, pod: `kube-system/${name}-${kubernetesName}` }, { name: "kubelet" }];
-  for (const source of failed.kind === "static-pod" ? podSources : [{ name }]) {
+  const sources = failed.kind === "static-pod" ? podSources : [{ name }];
+
+  for (const source of sources) {
     try {
       const lines = await ports.components.logTail(node, source, { signal });
       if (lines.length > 0) return [`Last log lines of ${source.name} on ${node.name}:`, ...lines].join("\n");

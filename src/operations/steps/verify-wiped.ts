@@ -12,9 +12,13 @@ export async function verifyWiped(turn: BasicTurn, next: string): Promise<void> 
   await turn.step("verify", async (detail) => {
     const findProblem = async () => {
       const { kind } = await ports.machines.inspect(node, turn);
-      if (kind === "maintenance") return void detail("in maintenance mode");
+      if (kind === "maintenance") {
+        detail("in maintenance mode");
+        return undefined;
+      }
       return kind === "configured" ? "it still has its config" : "it does not answer";
     };
+
     const problem = await waitWhile(findProblem, turn, limits.rebootSeconds, detail);
     if (problem === undefined) return;
 

@@ -21,7 +21,11 @@ export interface BackOptions {
   readonly detail: Detail;
 }
 
-/** @throws UserError `node_rolled_back` if the node doesn't run the target, `node_timeout` */
+/**
+ * Waits until the node is up and has no symptoms, and returns its facts.
+ *
+ * @throws UserError `node_rolled_back` if the node doesn't run the target, `node_timeout`
+ */
 export async function waitUntilBack(turn: BasicTurn, options: BackOptions): Promise<NodeFacts> {
   const { node, ports, signal } = turn;
   const seconds = options.seconds ?? turn.limits.rebootSeconds;
@@ -35,6 +39,7 @@ export async function waitUntilBack(turn: BasicTurn, options: BackOptions): Prom
 
   const back = await poll(attempt, turn, seconds);
   if (back !== undefined) return back;
+
   throw new UnhealthyNodeError(`${node.name} is not back after ${seconds} seconds: ${symptoms[0]?.text}`, {
     code: "node_timeout",
     hint: symptoms.some(isMissingAnswer)
@@ -56,11 +61,16 @@ async function whyNotBack(turn: BasicTurn, reading: NodeReading, options: BackOp
   return readSymptoms(turn, reading);
 }
 
-/** After a failed boot, Talos starts the old image. Only the version and schematic show it. */
+/**
+ * Throws if the node doesn't run the target.
+ *
+ * After a failed boot, Talos starts the old image. Only the version and schematic show it.
+ */
 function checkTarget(node: Node, facts: NodeFacts, { target, detail }: BackOptions): void {
   if (target === undefined || runsTarget(facts, target)) return;
-  const isVersion = target.version === undefined || target.version === facts.version;
-  const found = isVersion ? "with the wrong schematic" : `with ${facts.version} instead of ${target.version}`;
+
+  const hasTargetVersion = target.version === undefined || target.version === facts.version;
+  const found = hasTargetVersion ? "with the wrong schematic" : `with ${facts.version} instead of ${target.version}`;
   detail(`it came back ${found}`);
   throw new UnhealthyNodeError(`${node.name} came back ${found}: it was rolled back`, {
     node,
@@ -73,27 +83,35 @@ function checkTarget(node: Node, facts: NodeFacts, { target, detail }: BackOptio
 /** One lost answer doesn't mean that the node is off. */
 const minFailedReads = 3;
 
-/** Also waits until Kubernetes has noticed. After that, no pod is scheduled there, even without a cordon. */
+/**
+ * Waits until the node no longer answers, or is in maintenance mode.
+ *
+ * Also waits until Kubernetes has noticed. After that, no pod is scheduled there, even without a cordon.
+ */
 export async function waitUntilGone(turn: BasicTurn): Promise<void> {
   const { node, ports, limits, signal } = turn;
-  let silent = 0;
+  let failedReads = 0;
   await turn.step("wait", async (detail) => {
     const isGone = async () => {
       const reading = await ports.probes.nodes.observe(node, { signal });
-      silent = reading.kind === "read" ? 0 : silent + 1;
-      if (reading.kind !== "maintenance" && silent < minFailedReads) return undefined;
+      failedReads = reading.kind === "read" ? 0 : failedReads + 1;
+      if (reading.kind !== "maintenance" && failedReads < minFailedReads) return undefined;
+
       detail(reading.kind === "maintenance" ? "in maintenance mode" : "no longer answers");
       return (await isSeenGone(turn, reading)) ? true : undefined;
     };
+
     if (await poll(isGone, turn, limits.rebootSeconds)) return;
     const message = `Cannot confirm that ${node.name} is off after ${limits.rebootSeconds} seconds`;
     throw new UserError(message, { code: "node_timeout", hint: "Check the node's console." });
   });
 }
 
+/** Checks whether Kubernetes agrees that the node is gone. */
 async function isSeenGone(turn: BasicTurn, reading: NodeReading): Promise<boolean> {
   const { node, ports, observation, kubernetesName, signal } = turn;
   if (kubernetesName === undefined) return true;
+
   const kubernetes = await ports.probes.kubernetes.observe({ signal });
   // The only control plane node takes the API with it. With any other node, the problem may be our own network.
   const controlPlanes = observation.nodes.filter(({ node }) => node.role === "controlplane");

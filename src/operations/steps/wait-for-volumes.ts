@@ -17,10 +17,12 @@ export async function waitForVolumes(nodeName: string, turn: NodeTurn, detail: D
   const seconds = Math.min(detachSeconds, turn.limits.drainSeconds);
   let mounted: readonly string[] = [];
   const findProblem = async () => {
-    const left = await retryKubernetes(() => readLeftVolumes(nodeName, turn), turn);
-    mounted = left.mounted;
+    const remaining = await retryKubernetes(() => readRemainingVolumes(nodeName, turn), turn);
+    mounted = remaining.mounted;
     if (mounted.length > 0) return `still mounted: ${mounted.join(", ")}`;
-    return left.unmounted.length > 0 ? `unmounted, but still attached: ${left.unmounted.join(", ")}` : undefined;
+    return remaining.unmounted.length > 0
+      ? `unmounted, but still attached: ${remaining.unmounted.join(", ")}`
+      : undefined;
   };
 
   const problem = await waitWhile(findProblem, turn, seconds, detail);
@@ -31,8 +33,12 @@ export async function waitForVolumes(nodeName: string, turn: NodeTurn, detail: D
   });
 }
 
-/** The pods that stay keep their volumes. A Node doesn't say whose a volume is, so they are told by their number. */
-async function readLeftVolumes(nodeName: string, { ports: { kubernetesControl }, signal }: NodeTurn) {
+/**
+ * Reads the volumes that have yet to leave the node.
+ *
+ * The pods that stay keep their volumes. A Node doesn't say which pod uses a volume, so this compares their numbers.
+ */
+async function readRemainingVolumes(nodeName: string, { ports: { kubernetesControl }, signal }: NodeTurn) {
   const { attached, inUse } = await kubernetesControl.volumesOn(nodeName, { signal });
   const pods = inUse.length === 0 ? [] : await kubernetesControl.podsOn(nodeName, { signal });
 

@@ -15,17 +15,17 @@ import { gateSnapshot } from "./gate-snapshots.ts";
 /** Adds the findings of the common gates to those of the planner. */
 export async function withCommonGates(
   draft: ExecutablePlan,
-  request: OperationSpec,
+  spec: OperationSpec,
   inputs: PlanInputs & { readonly lock: LockReading },
   ports: PreparePorts,
 ): Promise<ExecutablePlan> {
   const plan = { ...draft, undone: findUndone(draft, inputs.lock) };
   const { intent, prepared } = plan;
   const { revision, observation } = inputs;
-  const checks = await gateChecks(plan, inputs.lock, request.cluster, ports.access.kubernetes, revision.context);
+  const checks = await gateChecks(plan, inputs.lock, spec.cluster, ports.access.kubernetes, revision.context);
   const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;
 
-  const verified = { ...plan, prepared: { ...prepared, verification: request.cluster.operations } };
+  const verified = { ...plan, prepared: { ...prepared, verification: spec.cluster.operations } };
   return withFindings(verified, [
     ...gateUnidentified(revision.nodes),
     ...gateRole(observation.access, prepared.command.name, intent.traits),
@@ -40,11 +40,15 @@ export async function withCommonGates(
   ]);
 }
 
-/** The operation would be handed over, but no other node could run it. */
-function gateOnlyNode({ nodes, own, intent }: ExecutablePlan): readonly GateFinding[] {
-  if (own === undefined || nodes.length > 1 || !intent.nodes.some(({ disrupts }) => disrupts)) return [];
+/**
+ * Warns if the runner is on the cluster's only node, and that node goes down.
+ *
+ * The operation would be handed over, but no other node could run it.
+ */
+function gateOnlyNode({ nodes, own: runnerNode, intent }: ExecutablePlan): readonly GateFinding[] {
+  if (runnerNode === undefined || nodes.length > 1 || !intent.nodes.some(({ disrupts }) => disrupts)) return [];
 
-  const message = `The runner is on ${own}, the only node, so the operation stops before that node goes down`;
+  const message = `The runner is on ${runnerNode}, the only node, so the operation stops before that node goes down`;
   const hint = "Run the command from a terminal, or on a runner outside the cluster.";
   return [{ code: "runner_in_cluster", severity: "warning", message, evidence: [], hint }];
 }

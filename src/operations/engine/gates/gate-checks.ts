@@ -23,6 +23,7 @@ export function findUndone({ intent, prepared }: ExecutablePlan, lock: LockReadi
   const isCause = (name: string) => record.nodes.some((node) => node.name === name && node.before?.passedChecks);
   const hasNewConfig = (name: string) =>
     record.digestParts[`desired/${name}`] !== prepared.digest.parts[`desired/${name}`];
+
   return intent.nodes
     .filter(({ node: { name }, disrupts }) => changed.has(name) && hasNewConfig(name) && (!disrupts || isCause(name)))
     .map(({ node }) => node.name);

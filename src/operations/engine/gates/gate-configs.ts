@@ -43,13 +43,15 @@ export function gateFirstConfig({ node, notes, config }: DesiredNode): readonly 
   return [...errors, ...warnings];
 }
 
+/** Validates the config for the running Talos, if it was written for another minor version. */
 async function errorsOnRunningVersion(desired: DesiredNode, { version }: LiveNode): Promise<readonly Note[]> {
   if (minorsBetween(version, desiredTarget(desired).version ?? "") === 0) return [];
+
   const hint = `The node runs Talos ${version}. If the config is for another version, run \`sync\`.`;
   return (await errorsOn(version, desired.config, desired.node)).map((error) => ({ ...error, hint }));
 }
 
-/** If the node already runs the same value with the same error, Talos accepts it. Our mistake must not block a repair. */
+/** Drops the errors that the same live value has too. Talos accepts those, and our mistake must not block a repair. */
 async function withoutAccepted(errors: readonly Note[], { node, config }: DesiredNode, live: LiveNode) {
   if (errors.length === 0) return [];
   const running = parseLiveConfig(node, live).config;

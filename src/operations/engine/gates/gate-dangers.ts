@@ -27,13 +27,14 @@ export async function gateDangers(
   const { intent, prepared } = plan;
   const changing = new Set(prepared.nodes.filter(({ unchanged }) => !unchanged).map(({ node }) => node.name));
   const nodes = intent.nodes.filter(({ node }) => changing.has(node.name));
+
   // The Image Factory builds its installers for all architectures.
   const architecturesOf = memoize(async (image) =>
     isCustomInstaller(image) ? ports.access.registry.architecturesOf(image, inputs.revision.context) : undefined,
   );
-  const examine = async (one: NodeIntent) => ({
-    node: one.node,
-    dangers: await dangersOf(one, plan, inputs, ports, architecturesOf),
+  const examine = async (planned: NodeIntent) => ({
+    node: planned.node,
+    dangers: await dangersOf(planned, plan, inputs, ports, architecturesOf),
   });
   const examined = await pMap(nodes, examine, { concurrency: concurrencyOf(ports) });
 
@@ -55,7 +56,11 @@ export async function gateDangers(
   ];
 }
 
-/** @returns undefined if the node doesn't answer */
+/**
+ * Finds the dangers in one node's new config and image.
+ *
+ * @returns undefined if the node doesn't answer
+ */
 async function dangersOf(
   { node, target }: NodeIntent,
   plan: ExecutablePlan,
@@ -79,14 +84,18 @@ async function dangersOf(
   return findDangers(node, { ...reading.live, config: active }, change);
 }
 
-/** Whether a sync applies the node's config before its first upgrade, or together with it. */
+/** Checks whether a sync applies the node's config before its first upgrade, or together with it. */
 function bootsWithDesired(name: string, { rounds = [] }: ExecutablePlan): boolean {
   const kinds = rounds.filter(({ nodes }) => nodes.includes(name)).map(({ kind }) => kind);
   const [first, ...later] = kinds.filter((kind) => kind === "config" || kind === "nodes" || kind === "talos");
   return first === "config" || (first === "nodes" && !later.includes("config"));
 }
 
-/** Undoing an upgrade that only some components got needs no consent. Another gate refuses an older minor version. */
+/**
+ * Requires consent for an older patch release of Kubernetes.
+ *
+ * Undoing an upgrade that only some components got needs no consent. Another gate refuses an older minor version.
+ */
 function gateKubernetesDowngrade({ intent, rounds }: ExecutablePlan, { observation: { kubernetes } }: PlanInputs) {
   const versions = rounds?.flatMap((round) => (round.kind === "kubernetes" ? [round.version] : []));
   const target = intent.kubernetesVersion ?? versions?.at(-1);

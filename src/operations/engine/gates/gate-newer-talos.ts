@@ -17,6 +17,7 @@ export function gateNewerTalos({ intent, prepared, rounds = [] }: ExecutablePlan
 
   const unchecked = [...new Set([...steps, ...reached])].filter((version) => kubernetesRange(version) === undefined);
   const guessed = steps.filter((version) => atLeast(version, firstUnknownVersion));
+
   const base = { code: "version_unchecked", severity: "warning", evidence: [] } as const;
   return [
     ...unchecked.map((version) => ({

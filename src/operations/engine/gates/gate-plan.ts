@@ -12,19 +12,27 @@ import { chooseRebootMode } from "../planning/choose-works.ts";
 import type { OperationSpec } from "../planning/operation-spec.ts";
 import type { RunnerNode } from "../planning/order-nodes.ts";
 
+/** Reports an error for each node that couldn't be identified. */
 export function gateUnidentified(nodes: readonly IdentifiedNode[]): readonly GateFinding[] {
   return nodes.flatMap((node) => ("error" in node ? [unplannable(node.name, node.error)] : []));
 }
 
+/** Turns the reason why a node can't be planned into a finding that blocks the operation. */
 export function unplannable(node: string, { code: cause, message, hint }: UserError): GateFinding {
   const code = cause === "unreachable" ? "node_unreachable" : "config_invalid";
-  return { code, severity: "error", message, evidence: [], ...(hint && { hint }), node };
+  const finding = { code, severity: "error", message, evidence: [] } as const;
+  return hint ? { ...finding, hint, node } : { ...finding, node };
 }
 
-/** A run that takes down its own node is interrupted. */
+/**
+ * Reports a runner on an unknown node of the cluster, if any node goes down.
+ *
+ * A run that takes down its own node is interrupted.
+ */
 export function gateRunnerNode({ nodes }: OperationIntent, place: RunnerNode): readonly GateFinding[] {
   const disrupted = nodes.filter(({ disrupts }) => disrupts).length;
   if (place.kind !== "unknown" || disrupted === 0) return [];
+
   const message = "The runner is on an unknown node of this cluster and may take itself down";
   const hint = "Set NODE_NAME in the runner's pod from status.hostIP or spec.nodeName.";
   const evidence = [`${disrupted} ${disrupted === 1 ? "node goes" : "nodes go"} down`];
@@ -49,18 +57,18 @@ export function gateTalosLimits(
   return planned.flatMap((intent) => {
     const facts = factsIn(observation, intent.node.name);
     if (facts === undefined) return [];
-    return [
-      ...gateContainer(intent, facts),
-      ...(limits.gateNode?.(intent, facts) ?? []),
-      ...(chooseRebootMode(command, intent.node, cluster) === "powercycle"
-        ? gatePowerCycle(intent, command, facts, limits)
-        : []),
-    ];
+
+    const findings = [...gateContainer(intent, facts), ...(limits.gateNode?.(intent, facts) ?? [])];
+    if (chooseRebootMode(command, intent.node, cluster) === "powercycle") {
+      findings.push(...gatePowerCycle(intent, command, facts, limits));
+    }
+    return findings;
   });
 }
 
 function gateContainer({ node, disrupts, target }: NodeIntent, { platform }: NodeFacts): readonly GateFinding[] {
   if (platform !== "container" || (!disrupts && target === undefined)) return [];
+
   const message = `${node.name} runs in a container, where Talos can't reboot, shut down, upgrade or wipe partitions`;
   const hint = `Restart or replace the container instead. To change its config first, use \`apply ${node.name} --mode staged\`.`;
   return [{ code: "platform_unsupported", severity: "error", message, evidence: [], hint, node: node.name }];
@@ -76,6 +84,7 @@ function gatePowerCycle(
   const discards = target !== undefined && pendingInstall(facts) !== undefined && !isStaged(facts, target);
   const usesKexec = discards || (ignoresRebootMode && disrupts);
   if (!usesKexec) return [];
+
   const message = `${node.name} may reboot with kexec: Talos has no power cycle option for this ${command.name}`;
   const hint =
     'Turn kexec off first if the node hangs in it: set `kernel.kexec_load_disabled: "1"` in `machine.sysctls`.';

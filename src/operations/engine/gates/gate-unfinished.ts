@@ -23,7 +23,11 @@ export function gateUnfinished(
   return [gateLeftovers(found, prepared.observation, intent)];
 }
 
-/** Doesn't always refuse, because the new operation is often the repair: a rollback, or a fixed config. */
+/**
+ * Refuses an operation that would abandon a cordoned or handed over node, and otherwise warns.
+ *
+ * Doesn't always refuse, because the new operation is often the repair: a rollback, or a fixed config.
+ */
 function gateLeftovers(
   { id, command, requester, nodes }: OperationRecord,
   observation: ClusterObservation,
@@ -36,6 +40,7 @@ function gateLeftovers(
     const message = `Cannot check what the unfinished operation ${title} left: the Kubernetes API doesn't answer`;
     return { ...finding, severity: "error", message, hint: "Try again when it answers." };
   }
+
   const leftovers = nodes.flatMap((node) => leftoversOf(node, observation));
   const included = intent.traits.keepsCordons ? [] : intent.nodes.map(({ node }) => node.name);
   const orphans = leftovers.filter(({ node, needsOwner }) => needsOwner && !included.includes(node));
@@ -44,6 +49,7 @@ function gateLeftovers(
     const hint = `Run \`continue\`, or a command that includes ${names}. To give up on a broken node, use \`kubectl uncordon\`.`;
     return { ...finding, severity: "error", message: describe(`Operation ${title} is unfinished`, orphans), hint };
   }
+
   return {
     ...finding,
     severity: "warning",
@@ -52,24 +58,31 @@ function gateLeftovers(
   };
 }
 
+/** Lists what the unfinished operation has left on one node. */
 function leftoversOf(record: NodeRecord, { nodes, kubernetes }: ClusterObservation): readonly Leftover[] {
   const observed = nodes.find(({ node }) => node.name === record.name);
   if (observed === undefined) return [];
+
   const facts = observed.reading.kind === "read" ? observed.reading.facts : undefined;
   const known = findKubernetesNode(observed, kubernetes);
   // `kubectl uncordon` leaves our annotation behind.
   const isCordoned = known?.cordon !== undefined && known.unschedulable;
-  const leftover = (text: string, needsOwner: boolean) => [{ node: record.name, text, needsOwner }];
-  return [
-    ...(isCordoned ? leftover("was left cordoned", true) : []),
-    ...(facts && record.state === "handed-over" ? leftover("was handed over to another run", true) : []),
-    ...(facts && pendingInstall(facts) && hasStarted(record, "install")
-      ? leftover("was left with a staged upgrade", false)
-      : []),
-    ...(facts?.stagedConfig && hasStarted(record, "apply")
-      ? leftover("was left with a staged or unconfirmed config", false)
-      : []),
-  ];
+
+  const leftovers: Leftover[] = [];
+  const node = record.name;
+  if (isCordoned) leftovers.push({ node, text: "was left cordoned", needsOwner: true });
+  if (facts === undefined) return leftovers;
+
+  if (record.state === "handed-over") {
+    leftovers.push({ node, text: "was handed over to another run", needsOwner: true });
+  }
+  if (pendingInstall(facts) && hasStarted(record, "install")) {
+    leftovers.push({ node, text: "was left with a staged upgrade", needsOwner: false });
+  }
+  if (facts.stagedConfig && hasStarted(record, "apply")) {
+    leftovers.push({ node, text: "was left with a staged or unconfirmed config", needsOwner: false });
+  }
+  return leftovers;
 }
 
 function describe(headline: string, leftovers: readonly Leftover[]): string {

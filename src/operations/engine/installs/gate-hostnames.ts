@@ -6,19 +6,25 @@ import type { ClusterObservation } from "../../../health/observation.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
 import { textAt } from "./match-install-disks.ts";
 
-/** A machine that joins removes the etcd member with its hostname, even a healthy one, and takes over that Node. */
+/**
+ * Refuses a first config that has the hostname of another node.
+ *
+ * A machine that joins removes the etcd member with its hostname, even a healthy one, and takes over that Node.
+ */
 export function gateHostnames(
   joining: readonly DesiredNode[],
   observation: ClusterObservation,
 ): readonly GateFinding[] {
   const planned = new Map(joining.map((desired) => [desired.node.name, hostnameOf(desired)]));
   const namesOf = (node: string) => [node, planned.get(node) ?? factsIn(observation, node)?.hostname ?? node];
+
   return [...planned].flatMap(([node, hostname]) => {
     if (!hostname) return [];
     const other = observation.nodes
-      .map((one) => one.node.name)
+      .map((observed) => observed.node.name)
       .find((name) => name !== node && namesOf(name).some((taken) => matchesName(hostname, taken)));
     if (other === undefined) return [];
+
     const message = `The config of ${node} has the hostname of ${other}`;
     const hint = "Give each node its own hostname.";
     return [{ code: "node_identity", severity: "error", message, evidence: [], hint, node }];

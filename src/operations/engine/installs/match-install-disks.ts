@@ -9,12 +9,19 @@ import { Secret } from "../../../config/tree/secret.ts";
 import type { DiskSpec, MachineDisk } from "../../../health/bare-machine.ts";
 import { UserError } from "../../../shared/errors.ts";
 
-/** Talos installs on the first one. @throws UserError `config_invalid` */
+/**
+ * Lists the disks that a config selects for the install.
+ *
+ * Talos installs on the first one.
+ * @throws UserError `config_invalid`
+ */
 export function matchInstallDisks(config: MachineConfig, disks: readonly MachineDisk[]): readonly MachineDisk[] {
   const unattended = config.documents.find(({ id }) => id.kind === "UnattendedInstallConfig")?.root;
   const expression = textAt(unattended, "provisioning.diskSelector.match");
   const install = nodeAt(rootDocument(config)?.root, "machine.install");
-  const [selector, path] = [nodeAt(install, "diskSelector"), textAt(install, "disk")];
+  const selector = nodeAt(install, "diskSelector");
+  const path = textAt(install, "disk");
+
   return disks.filter(({ spec }) => {
     if (expression !== undefined) return matchesExpression(expression, spec);
     if (selector !== undefined) return matchesSelector(selector, spec);
@@ -22,6 +29,7 @@ export function matchInstallDisks(config: MachineConfig, disks: readonly Machine
   });
 }
 
+/** Reads the text at a path. It reveals a secret, so never show the result. */
 export function textAt(root: ConfigNode | undefined, path: string): string | undefined {
   const scalar = scalarAt(root, path);
   return scalar?.value instanceof Secret ? scalar.value.reveal() : scalar?.text;
@@ -30,38 +38,47 @@ export function textAt(root: ConfigNode | undefined, path: string): string | und
 function matchesSelector(selector: ConfigNode, disk: DiskSpec): boolean {
   const { model, serial, modalias, uuid, wwid, bus_path: busPath, transport, rotational } = disk;
   if (transport === "" || disk.readonly || disk.cdrom) return false;
+
   const types: Readonly<Record<string, boolean>> = {
     nvme: transport === "nvme",
     sd: transport === "mmc",
     hdd: rotational,
     ssd: !rotational,
   };
-  const [type, size] = [textAt(selector, "type"), textAt(selector, "size")];
-  return (
-    Object.entries({ model, serial, modalias, uuid, wwid, busPath }).every(([key, value]) =>
-      glob(textAt(selector, key) ?? "*", value),
-    ) &&
-    (type === undefined || types[type] === true) &&
-    (size === undefined || matchesSize(size, disk.size))
-  );
+  const type = textAt(selector, "type");
+  const size = textAt(selector, "size");
+
+  for (const [key, value] of Object.entries({ model, serial, modalias, uuid, wwid, busPath })) {
+    if (!glob(textAt(selector, key) ?? "*", value)) return false;
+  }
+  if (type !== undefined && types[type] !== true) return false;
+  return size === undefined || matchesSize(size, disk.size);
 }
 
-/** In Talos, `?` is an ordinary character. */
+/** Matches a pattern with `*`. In Talos, `?` is an ordinary character. */
 const glob = (pattern: string, text: string) => matchGlob(pattern.replaceAll("?", "\0"), text.replaceAll("?", "\0"));
 
+/** Checks a size against a condition such as `>= 500GB`. */
 function matchesSize(condition: string, bytes: number): boolean {
   const [, operator = "==", size = ""] = /^(>=|<=|==|>|<)?\s*(.*)$/.exec(condition.trim()) ?? [];
   const limit = parseByteSize(size);
-  return limit !== undefined && operator.includes("<=>".charAt(Math.sign(bytes - Math.floor(limit)) + 1));
+  if (limit === undefined) return false;
+
+  const limitBytes = Math.floor(limit);
+  if (bytes === limitBytes) return operator.includes("=");
+  if (bytes > limitBytes) return operator.includes(">");
+  return operator.includes("<");
 }
 
 const units = "kB MB GB TB PB EB KiB MiB GiB TiB PiB EiB".split(" ");
 
+/** Evaluates a CEL disk selector for one disk. */
 function matchesExpression(expression: string, disk: DiskSpec): boolean {
   const environment = new Environment({ unlistedVariablesAreDyn: true }).registerFunction(
     "glob(string, string): bool",
     glob,
   );
+
   try {
     return (
       environment.evaluate(expression, {

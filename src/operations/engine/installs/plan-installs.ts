@@ -37,39 +37,39 @@ export interface InstallSource {
   readonly observation: ClusterObservation;
 }
 
-/** Skips the nodes that already accept the cluster's credentials. */
+/**
+ * Plans an install for each node whose machine is in maintenance mode.
+ *
+ * Skips the nodes that already accept the cluster's credentials.
+ */
 export async function planInstalls(observed: readonly ObservedNode[], source: InstallSource): Promise<InstallPlan> {
-  const {
-    access,
-    revision: { cluster, context },
-  } = source;
+  const { access } = source;
+  const { cluster, context } = source.revision;
   const unread = observed.filter(({ reading }) => reading.kind !== "read");
   const inspected = await Promise.all(
-    unread.map(async (one) => ({ ...one, found: await access.machines.inspect(one.node, context) })),
+    unread.map(async (candidate) => ({ ...candidate, found: await access.machines.inspect(candidate.node, context) })),
   );
   const bare = inspected.flatMap(({ node, found }) =>
     found.kind === "maintenance" ? [{ node, machine: found.machine }] : [],
   );
-  const built = await desireNodes(
-    cluster,
-    bare.map(({ node }) => node),
-    context,
-    { concurrency: 8 },
-  );
+
+  const bareNodes = bare.map(({ node }) => node);
+  const built = await desireNodes(cluster, bareNodes, context, { concurrency: 8 });
   const desired = await resolveDesired(built, access.stores, context.signal);
   const plans = await Promise.all(
     bare.map(async ({ node, machine }, index): Promise<Partial<InstallPlan>> => {
       try {
-        const one = desired[index];
-        if (one?.kind !== "built") throw one?.error;
-        return await planInstall(one.desired, machine, source);
+        const result = desired[index];
+        if (result?.kind !== "built") throw result?.error;
+        return await planInstall(result.desired, machine, source);
       } catch (error) {
         if (!(error instanceof UserError)) throw error;
         return { findings: [unplannable(node.name, error)] };
       }
     }),
   );
-  const configs = desired.flatMap((one) => (one.kind === "built" ? [one.desired] : []));
+
+  const configs = desired.flatMap((result) => (result.kind === "built" ? [result.desired] : []));
   const installs = plans.flatMap((plan) => plan.installs ?? []);
   return {
     installs,
@@ -79,11 +79,12 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
       ...gateFingerprints(installs),
       ...configs.flatMap(gateFirstConfig),
     ],
-    missing: inspected.flatMap((one) => gateMissing(one, one.found)),
+    missing: inspected.flatMap((candidate) => gateMissing(candidate, candidate.found)),
     pending: Object.assign({}, ...plans.map(({ pending }) => pending)),
   };
 }
 
+/** Chooses the machine's disk and runs its gates. If the disk is unknown, it returns only findings. */
 async function planInstall(
   desired: DesiredNode,
   machine: BareMachine,
@@ -91,22 +92,30 @@ async function planInstall(
 ): Promise<Partial<InstallPlan>> {
   const { node, config } = desired;
   const target = desiredTarget(desired);
+
   redactor.addSource(config, "trusted");
   redactor.learn(config);
-  for (const token of [machine.fingerprint, target.schematicId, ...machine.disks.map(({ spec }) => spec.serial)])
+  const serials = machine.disks.map(({ spec }) => spec.serial);
+  for (const token of [machine.fingerprint, target.schematicId, ...serials]) {
     if (token) redactor.allow(token);
+  }
+
   requireRole(desired);
   const needsInstall = machine.systemDisk === undefined && !machine.isContainer;
   const matches = needsInstall
     ? matchInstallDisks(config, machine.disks)
     : machine.disks.filter(({ spec }) => spec.dev_path === machine.systemDisk);
   const [disk] = matches;
-  const findings = [
-    ...(machine.isContainer ? [] : gateDisks(node, machine, matches)),
-    ...gateKeptVersion(node, machine, target.version),
-    ...(needsInstall ? await gateImages({ nodes: [{ node, target }] }, access.registry, revision.context) : []),
-  ];
+
+  const findings: GateFinding[] = [];
+  if (!machine.isContainer) findings.push(...gateDisks(node, machine, matches));
+  findings.push(...gateKeptVersion(node, machine, target.version));
+  if (needsInstall) {
+    const imageFindings = await gateImages({ nodes: [{ node, target }] }, access.registry, revision.context);
+    findings.push(...imageFindings);
+  }
   if (disk?.volumes === undefined && !machine.isContainer) return { findings };
+
   const bytes = Buffer.from(encodeMachineConfig(config, { secrets: "reveal" }));
   return {
     installs: [{ node, config: bytes, machine, disk, ...describeInstall(node, disk, needsInstall) }],
@@ -118,7 +127,11 @@ async function planInstall(
   };
 }
 
-/** Permissions and gates go by the role. A machine of the type `init` would start its own etcd cluster. */
+/**
+ * Throws unless `machine.type` is the node's role.
+ *
+ * Permissions and gates go by the role. A machine of the type `init` would start its own etcd cluster.
+ */
 function requireRole({ node, config }: DesiredNode): void {
   if (scalarAt(rootDocument(config)?.root, "machine.type")?.text === node.role) return;
   throw new UserError(`The config of ${node.name} doesn't match its role`, {
@@ -127,28 +140,35 @@ function requireRole({ node, config }: DesiredNode): void {
   });
 }
 
+/** Reports an install disk that is missing, unread or ambiguous, or may hold old etcd data. */
 function gateDisks(
   { name, role }: Node,
   machine: BareMachine,
   matches: readonly MachineDisk[],
 ): readonly GateFinding[] {
   const [disk] = matches;
-  const evidence = (disk ? matches : machine.disks.filter(({ spec }) => !spec.readonly)).map(describeDisk);
+  const shownDisks = disk ? matches : machine.disks.filter(({ spec }) => !spec.readonly);
+  const evidence = shownDisks.map(describeDisk);
   const report = (code: GateCode, severity: GateFinding["severity"], message: string, hint: string) => [
     { code, severity, message, evidence, hint, node: name },
   ];
-  const select = "Set `machine.install.diskSelector.serial` to the serial number of the right disk.";
-  if (disk === undefined)
-    return report("disk_not_found", "error", `The config of ${name} selects none of its disks`, select);
-  if (disk.volumes === undefined)
+
+  const selectHint = "Set `machine.install.diskSelector.serial` to the serial number of the right disk.";
+  if (disk === undefined) {
+    return report("disk_not_found", "error", `The config of ${name} selects none of its disks`, selectHint);
+  }
+  if (disk.volumes === undefined) {
     return report("disk_not_found", "error", `${name} hasn't read its install disk yet`, "Try again in a minute.");
-  if (matches.length > 1)
+  }
+  if (matches.length > 1) {
     return report(
       "disk_ambiguous",
       "warning",
       `The config of ${name} selects ${matches.length} disks, and Talos takes the first`,
-      select,
+      selectHint,
     );
+  }
+
   const keepsData =
     machine.systemDisk &&
     disk.volumes.some(({ label, format }) => ["EPHEMERAL", "ETCD"].includes(label) && format !== "");
@@ -161,7 +181,11 @@ function gateDisks(
   );
 }
 
-/** A first config installs nothing on a disk that has Talos. */
+/**
+ * Warns if the machine may keep another Talos version than the desired one.
+ *
+ * A first config installs nothing on a disk that has Talos.
+ */
 function gateKeptVersion(
   { name }: Node,
   { systemDisk, version }: BareMachine,
@@ -177,13 +201,17 @@ function gateKeptVersion(
   return [{ code: "version_kept", severity: "warning", message, evidence: [], hint, node: name }];
 }
 
+/** Asks the approver to compare the fingerprints, and refuses two nodes with the same one. */
 function gateFingerprints(installs: readonly Install[]): readonly GateFinding[] {
   if (installs.length === 0) return [];
+
   const evidence = installs.map(({ node, machine }) => `${node.name} at ${machine.endpoint}: ${machine.fingerprint}`);
-  if (new Set(installs.map(({ machine }) => machine.fingerprint)).size < installs.length) {
+  const fingerprints = new Set(installs.map(({ machine }) => machine.fingerprint));
+  if (fingerprints.size < installs.length) {
     const hint = "Correct their addresses, or `maintenanceAddresses` in the settings.";
     return [{ code: "node_identity", severity: "error", message: "Two nodes are the same machine", evidence, hint }];
   }
+
   const message = "A machine in maintenance mode can't prove who it is, and its config has the cluster's secrets";
   const hint = "Check the address, and compare the fingerprint with the one on the machine's console.";
   return [{ code: "machine_unverified", severity: "warning", message, evidence, hint }];
@@ -191,12 +219,14 @@ function gateFingerprints(installs: readonly Install[]): readonly GateFinding[] 
 
 function gateMissing({ node: { name }, reading }: ObservedNode, found: MachineReading): readonly GateFinding[] {
   if (found.kind === "maintenance") return [];
+
   const finding = { code: "machine_not_found", severity: "error", node: name } as const;
   if (found.kind === "unreachable") {
     const hint =
       "Boot the machine from the Talos ISO. If its console shows another address, add that to `maintenanceAddresses` in the settings.";
     return [{ ...finding, message: `No machine answers for ${name}`, evidence: [found.message], hint }];
   }
+
   const evidence = reading.kind === "problem" ? [reading.problem.message] : [];
   const hint =
     "Wait if it is booting. Otherwise check the address and the talosconfig: it may belong to another cluster.";
@@ -205,15 +235,16 @@ function gateMissing({ node: { name }, reading }: ObservedNode, found: MachineRe
 
 function describeInstall({ name }: Node, disk: MachineDisk | undefined, needsInstall: boolean) {
   if (disk === undefined) return { summary: "gets its config", consequences: [] };
-  const [title, volumes] = [describeDisk(disk), disk.volumes?.map(describeVolume).join(", ")];
+
+  const title = describeDisk(disk);
+  const volumes = disk.volumes?.map(describeVolume).join(", ");
   if (!needsInstall) {
     const consequences = [`${name} keeps its installed Talos, and takes over ${title}: ${volumes}.`];
     return { summary: `uses the installed Talos on ${title}`, consequences };
   }
-  return {
-    summary: `installs Talos on ${volumes ? "" : "the empty disk "}${title}`,
-    consequences: volumes ? [`${name} loses all data on ${title}: ${volumes}.`] : [],
-  };
+
+  if (!volumes) return { summary: `installs Talos on the empty disk ${title}`, consequences: [] };
+  return { summary: `installs Talos on ${title}`, consequences: [`${name} loses all data on ${title}: ${volumes}.`] };
 }
 
 function describeDisk({ spec: { dev_path, model, serial, size } }: MachineDisk): string {
@@ -221,10 +252,11 @@ function describeDisk({ spec: { dev_path, model, serial, size } }: MachineDisk):
 }
 
 function describeVolume({ device, label, format, bytes }: DiskVolume): string {
-  return `${label || device} (${[format, bytes === 0 ? "unknown content" : sizeText(bytes)].filter(Boolean).join(", ")})`;
+  const size = bytes === 0 ? "unknown content" : sizeText(bytes);
+  return `${label || device} (${[format, size].filter(Boolean).join(", ")})`;
 }
 
-/** In decimal units, as on a disk's label. */
+/** Formats a size in decimal units, as on a disk's label. */
 function sizeText(bytes: number): string {
   return bytes < 1e9 ? `${Math.round(bytes / 1e6)} MB` : `${Math.round(bytes / 1e9)} GB`;
 }

@@ -30,14 +30,15 @@ export async function planFromRepository(
   const { liveNodes, stores } = access;
   // The operation still needs the connections. The entry point closes them.
   const openAccess = async () => ({ liveNodes, stores, close: () => undefined });
-  const request = { cluster, files, ...(earlier && { earlier }), selectors, command: commandText };
+  const request = { cluster, files, earlier, selectors, command: commandText };
   const { plan, safe, evidence, redactor } = diff ?? (await planChanges(request, { ...ports, openAccess }, { signal }));
+
   return {
     safe: { ...safe, nodes: safe.nodes.map(withoutGatedNotes) },
     digest: plan.digest,
     redactor,
     diffs: new Map(plan.nodes.map((diff) => [diff.node.name, diff])),
-    evidence: new Map(evidence.map((one) => [one.name, one])),
+    evidence: new Map(evidence.map((node) => [node.name, node])),
   };
 }
 
@@ -48,6 +49,7 @@ export function bindParts(bound: BoundPlan, parts: readonly (readonly [string, s
   return { ...bound, digest, safe: { ...bound.safe, digest: digest.value, digestParts: digest.parts } };
 }
 
+/** Binds an approval without a diff: to the commit, the command, and each node's name, role and address. */
 export function bind(
   { cluster, files, commandText: command }: OperationSpec,
   chosen: readonly (Pick<Node, "name"> & Partial<Node>)[],
@@ -70,7 +72,7 @@ const gatedNotes = [
   "version_downgrade",
 ];
 
-/** The gates report these, and know what the command allows and does. */
+/** Drops the notes that the gates report too. Only the gates know what the command allows and does. */
 function withoutGatedNotes(node: SafeNodeDiff): SafeNodeDiff {
   return { ...node, notes: node.notes.filter(({ code }) => !gatedNotes.includes(code)) };
 }

@@ -12,11 +12,12 @@ export interface ChosenWork extends NodeWork {
   readonly blocked?: UserError;
 }
 
+/** Creates the error for a node that can't be read for the plan. */
 export function unread({ name }: Node): UserError {
   return new UserError(`Cannot plan for ${name}: the node cannot be read`, { code: "unreachable" });
 }
 
-/** The command's flag wins over the node's setting, and that wins over the cluster's. */
+/** Chooses how a node reboots. The command's flag wins over the node's setting, and that wins over the cluster's. */
 export function chooseRebootMode(command: OperationCommand, node: Node, { nodes, operations }: Cluster): RebootMode {
   if ("mode" in command && (command.mode === "default" || command.mode === "powercycle")) return command.mode;
   return nodes.find(({ name }) => name === node.name)?.rebootMode ?? operations.rebootMode;
@@ -42,7 +43,12 @@ export function blockedNode(node: Node, error: UserError): ChosenWork {
   return { intent, summary: error.message, unchanged: false, status: fail, run: fail, blocked: error };
 }
 
-/** What the approver sees, but neither the command nor the diff contains. Sorted, because the etcd leader can move. */
+/**
+ * Lists the digest parts for what the approver sees, but neither the command nor the diff contains.
+ *
+ * They are sorted, because the order of the nodes follows the etcd leader, which can move.
+ * @param saving the nodes that only save a config that is already active
+ */
 export function extraParts(
   { command, cluster }: OperationSpec,
   { nodes, repairs = [] }: OperationIntent,
@@ -50,11 +56,14 @@ export function extraParts(
 ) {
   const drain = chooseDrain(command, cluster);
   const cycled = nodes.filter(({ node }) => chooseRebootMode(command, node, cluster) === "powercycle");
-  return [
-    ...cycled.map(({ node }) => [`reboot/${node.name}`, "powercycle"] as const),
-    ...repairs.map((name) => [`repair/${name}`, "damaged"] as const),
-    ...nodes.flatMap(({ node, wipes }) => (wipes ? [[`wipe/${node.name}`, wipes.partitions.join()] as const] : [])),
-    ...(drain ? [["drain", JSON.stringify(drain)] as const] : []),
-    ...saving.map(({ node }) => [`disk/${node.name}`, "replaced"] as const),
-  ].sort();
+
+  const parts: (readonly [name: string, text: string])[] = [];
+  for (const { node } of cycled) parts.push([`reboot/${node.name}`, "powercycle"]);
+  for (const name of repairs) parts.push([`repair/${name}`, "damaged"]);
+  for (const { node, wipes } of nodes) {
+    if (wipes) parts.push([`wipe/${node.name}`, wipes.partitions.join()]);
+  }
+  if (drain) parts.push(["drain", JSON.stringify(drain)]);
+  for (const { node } of saving) parts.push([`disk/${node.name}`, "replaced"]);
+  return parts.sort();
 }

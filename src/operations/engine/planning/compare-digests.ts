@@ -21,12 +21,18 @@ const harmless: ReadonlySet<StepName> = new Set([
   "uncordon",
 ]);
 
-/** For `continue`. Ignores the live state of nodes that the operation itself has changed. */
+/**
+ * Names the digest parts that have changed since an operation started.
+ *
+ * It ignores the live state of nodes that the operation itself has changed.
+ */
 export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanDigest): readonly string[] {
   const started = changedNodes(nodes);
   return differing(digestParts, now.parts).filter((part) => {
     const slash = part.indexOf("/");
-    const [kind, node] = [part.slice(0, slash), part.slice(slash + 1)];
+    const kind = part.slice(0, slash);
+    const node = part.slice(slash + 1);
+
     // A resumed operation takes its repairs from the journal.
     if (kind === "repair") return false;
     // Objects change as the operation goes on. It writes only those that the approved parts name.
@@ -34,16 +40,19 @@ export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanD
     if (kind === "pending") return part in now.parts;
     // Secrets are hashed with the live config, so they can be compared only while that is the same.
     if (kind === "secrets" && digestParts[`live/${node}`] === now.parts[`live/${node}`]) return true;
-    return slash === -1 || kind === "desired" || kind === "place" || kind === "reboot" || !started.has(node);
+
+    const isClusterWide = slash === -1;
+    const isFromRepository = kind === "desired" || kind === "place" || kind === "reboot";
+    return isClusterWide || isFromRepository || !started.has(node);
   });
 }
 
+/** Names the nodes whose config or image the recorded operation may have changed. */
 export function changedNodes(nodes: OperationRecord["nodes"]): ReadonlySet<string> {
-  return new Set(
-    nodes.flatMap(({ name, steps = [], changedEarlier, sent }) =>
-      !changedEarlier && !sent && steps.every((step) => harmless.has(step)) ? [] : [name],
-    ),
+  const changed = nodes.filter(
+    ({ steps = [], changedEarlier, sent }) => changedEarlier || sent || steps.some((step) => !harmless.has(step)),
   );
+  return new Set(changed.map(({ name }) => name));
 }
 
 function differing(before: Readonly<Record<string, string>>, now: Readonly<Record<string, string>>): readonly string[] {
@@ -51,6 +60,7 @@ function differing(before: Readonly<Record<string, string>>, now: Readonly<Recor
   return [...names].filter((name) => before[name] !== now[name]).sort();
 }
 
+/** Turns changed digest parts into a `plan_changed` refusal. Undefined if there are none. */
 export function planChanged(parts: readonly string[]): Reason | undefined {
   if (parts.length === 0) return undefined;
   const message = `The plan differs from the approved one in ${describeParts(parts)}`;
@@ -83,13 +93,14 @@ const partTitles = new Map([
   ["reboot", "the reboot mode"],
 ]);
 
-/** `the live config of talos-m01, the commit` */
+/** Describes digest parts in words: `the live config of talos-m01, the commit`. */
 export function describeParts(parts: readonly string[]): string {
   const describe = ([kind = "", ...node]: readonly string[]) =>
     partTitles.has(kind) ? [partTitles.get(kind), ...node].join(" of ") : "its digest";
   // Secrets are hashed with the commit and the live config, so their part changes with those.
   const isSideEffect = (part: string) =>
     part.startsWith("secrets/") && (parts.includes("revision") || parts.includes(part.replace("secrets/", "live/")));
+
   const names = parts
     .filter((part) => !isSideEffect(part))
     .map((part) => part.replace(/^pending\//, "").replace(/^manifest\/.*/, "manifest"));

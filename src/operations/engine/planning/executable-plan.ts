@@ -52,10 +52,12 @@ export interface PlanInputs {
   readonly place: RunnerNode;
 }
 
+/** Checks that a node was identified without an error. */
 export function isNode(node: IdentifiedNode): node is Node {
   return !("error" in node);
 }
 
+/** Collects what the gates need to know: the operation's traits, the work on each node, and the consents. */
 export function intentOf(
   command: OperationCommand,
   traits: OperationTraits,
@@ -76,6 +78,7 @@ interface PlanContent {
   readonly findings: readonly GateFinding[];
 }
 
+/** Builds the plan that the approver sees. The first node of each role with a revertible change is a canary. */
 export function toPrepared(
   command: OperationCommand,
   { safe, digest, evidence, redactor }: BoundPlan,
@@ -87,6 +90,7 @@ export function toPrepared(
     disruptive: disrupts,
     unchanged,
   }));
+
   const changing = works
     .filter(({ revertible, unchanged }) => revertible && !unchanged)
     .map(({ intent }) => intent.node);
@@ -110,12 +114,14 @@ export function withFindings(plan: ExecutablePlan, findings: readonly GateFindin
   return { ...plan, prepared: { ...plan.prepared, findings: withoutDuplicates(findings) } };
 }
 
-/** Both the plan and a gate report an unreachable node. */
+/** Drops repeated findings, and puts errors first. Both the plan and a gate report an unreachable node. */
 function withoutDuplicates(findings: readonly GateFinding[]): readonly GateFinding[] {
   const seen = new Set<string>();
-  const once = findings.filter(({ code, node, message }) => {
+  const unique = findings.filter(({ code, node, message }) => {
     const key = code === "node_unreachable" ? `${code} ${node ?? ""}` : `${code} ${message}`;
-    return seen.has(key) ? false : seen.add(key);
+    const isNew = !seen.has(key);
+    seen.add(key);
+    return isNew;
   });
-  return errorsFirst(once);
+  return errorsFirst(unique);
 }

@@ -36,7 +36,7 @@ export interface OperationSpec<Command extends OperationCommand = OperationComma
   /** The desired state, at its pinned revision. */
   readonly files: RepositoryFiles;
   /** The default branch, if `files` is another revision. `bootstrap` executes only this one. */
-  readonly earlier?: RepositoryFiles;
+  readonly earlier?: RepositoryFiles | undefined;
   readonly command: Command;
   /** `formatCommand(command)`; part of the digest. */
   readonly commandText: string;
@@ -104,11 +104,11 @@ export interface OperationPlan {
   readonly stages?: readonly PlannedStage[];
   /** The objects of the bootstrap manifests that differ from the cluster. */
   readonly objects?: readonly ObjectChange[] | undefined;
-  /** What is lost, if the command and the observation don't show it. */
   /** The first node of each role that gets a change that can be reverted. */
   readonly canaries?: readonly Node[];
   /** The settings that decide how a node is verified and reverted. */
   readonly verification?: Pick<Cluster["operations"], "autoRevert" | "stabilizationSeconds">;
+  /** What is lost, if the command and the observation don't show it. */
   readonly consequences?: readonly string[];
   /** Any error blocks the operation. */
   readonly findings: readonly GateFinding[];
@@ -172,6 +172,6 @@ export interface OperationResult {
   readonly progress: Safe<OperationProgress>;
   /** The plan as it was when the operation started, or the new one after `plan_changed`. */
   readonly prepared: OperationPlan;
-  readonly snapshot?: KeptSnapshot;
-  readonly suggestedChange?: Safe<SuggestedChange>;
+  readonly snapshot?: KeptSnapshot | undefined;
+  readonly suggestedChange?: Safe<SuggestedChange> | undefined;
 }

@@ -14,10 +14,12 @@ export interface RunnerNode {
 /** Finds the runner's node by any of its names or addresses. */
 export function findRunnerNode(runner: RunnerPlace | undefined, observation: ClusterObservation): RunnerNode {
   if (runner === undefined) return { kind: "outside" };
+
   const { node: place, inCluster } = runner;
-  const found =
-    place === undefined ? undefined : observation.nodes.find((observed) => namesOf(observed, observation).has(place));
-  if (found !== undefined) return { kind: "node", name: found.node.name };
+  if (place !== undefined) {
+    const found = observation.nodes.find((observed) => namesOf(observed, observation).has(place));
+    if (found !== undefined) return { kind: "node", name: found.node.name };
+  }
   return { kind: inCluster ? "unknown" : "outside" };
 }
 
@@ -41,14 +43,22 @@ export function orderNodes(
     if (damaged.includes(node.name)) return rankDamaged(node, observation);
     if (node.name === place.name) return 3;
     if (node.role === "worker") return 0;
+
     const etcd = factsIn(observation, node.name)?.etcd;
-    return etcd !== undefined && etcd.memberId === etcd.leaderId ? 2 : 1;
+    const isLeader = etcd !== undefined && etcd.memberId === etcd.leaderId;
+    return isLeader ? 2 : 1;
   };
   return nodes.toSorted((a, b) => rank(a) - rank(b));
 }
 
-/** A failed etcd member is first, because no other member may reboot without it. Workers need the control plane. */
+/**
+ * Ranks a damaged node before all healthy ones.
+ *
+ * A failed etcd member is first, because no other member may reboot without it. Workers need the control plane.
+ */
 function rankDamaged(node: Node, { nodes }: ClusterObservation): number {
   if (node.role === "worker") return -1;
-  return etcdMembers(nodes).some((member) => member.problem && member.node?.name === node.name) ? -3 : -2;
+
+  const isFailedMember = etcdMembers(nodes).some((member) => member.problem && member.node?.name === node.name);
+  return isFailedMember ? -3 : -2;
 }

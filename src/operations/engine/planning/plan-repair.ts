@@ -72,7 +72,11 @@ function protectQuorum({ intent, prepared }: ExecutablePlan, findings: readonly 
   return [...findings.filter((finding) => !isReplaced(finding)), ...members];
 }
 
-/** A healthy member goes down only after the repairs, and its own gate counts the votes again then. */
+/**
+ * Checks whether the repairs will clear this quorum finding.
+ *
+ * A healthy member goes down only after the repairs, and its own gate counts the votes again then.
+ */
 function isQuorumAfterRepair({ code, node }: GateFinding, { nodes }: ClusterObservation, repairs: readonly string[]) {
   if (code !== "etcd_quorum" || node === undefined) return false;
 

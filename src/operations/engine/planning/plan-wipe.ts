@@ -12,7 +12,12 @@ export interface PlannedWipe extends Wipe {
 
 const partsOfEphemeral = ["ETCD", "CRI", "KUBELET", "LOG"];
 
-/** A node that can't be read is a finding. @param wanted labels, or the partition that holds etcd's data */
+/**
+ * Reads a node's volumes, and chooses the partitions to wipe.
+ *
+ * A node that can't be read is a finding.
+ * @param wanted labels, or the partition that holds etcd's data
+ */
 export async function planWipe(
   node: Node,
   wanted: readonly string[] | "etcd",
@@ -22,7 +27,7 @@ export async function planWipe(
   try {
     const volumes = await machines.volumes(node, waiting);
     const present = volumes.filter(({ hasDevice }) => hasDevice).map(({ label }) => label);
-    const etcd = volumes.some(isOwn("ETCD")) ? "ETCD" : "EPHEMERAL";
+    const etcd = hasPartition(volumes, "ETCD") ? "ETCD" : "EPHEMERAL";
 
     const partitions = wanted === "etcd" ? [etcd] : withParts(wanted, volumes);
     const missing = partitions.filter((label) => !present.includes(label));
@@ -33,14 +38,21 @@ export async function planWipe(
   }
 }
 
-const isOwn = (label: string) => (volume: NodeVolume) => volume.label === label && !volume.isDirectory;
+function hasPartition(volumes: readonly NodeVolume[], label: string): boolean {
+  return volumes.some((volume) => volume.label === label && !volume.isDirectory);
+}
 
-/** Old etcd data keeps a node from joining. Without its config, it also must lose its kubelet's keys and its pods. */
+/**
+ * Adds the separate partitions that have to be wiped together with EPHEMERAL.
+ *
+ * Old etcd data keeps a node from joining. Without its config, it also must lose its kubelet's keys and its pods.
+ */
 function withParts(labels: readonly string[], volumes: readonly NodeVolume[]): readonly string[] {
   if (!labels.includes("EPHEMERAL")) return labels;
 
-  const all = new Set([...labels, ...(labels.includes("STATE") ? partsOfEphemeral : ["ETCD"])]);
-  return [...all].filter((label) => !partsOfEphemeral.includes(label) || volumes.some(isOwn(label)));
+  const implied = labels.includes("STATE") ? partsOfEphemeral : ["ETCD"];
+  const all = new Set([...labels, ...implied]);
+  return [...all].filter((label) => !partsOfEphemeral.includes(label) || hasPartition(volumes, label));
 }
 
 function unknownPartition({ name }: Node, label: string, present: readonly string[]): GateFinding {

@@ -40,21 +40,25 @@ export async function withNewSchematics(
     return schematic !== undefined && registry === host ? [{ finding, image, schematic }] : [];
   });
 
-  const others = findings.filter((one) => !submissions.some(({ finding }) => finding === one));
+  const others = findings.filter((other) => !submissions.some(({ finding }) => finding === other));
   return {
-    ...withFindings(plan, [...others, ...submissions.map((one) => describeSubmission(one, host))]),
+    ...withFindings(plan, [...others, ...submissions.map((submission) => describeSubmission(submission, host))]),
     changeNodes: async (execution) => {
-      for (const one of submissions) await submit(one, factory, execution);
+      for (const submission of submissions) await submit(submission, factory, execution);
       return plan.changeNodes(execution);
     },
   };
 }
 
-/** The factory knows a schematic that a node runs. If its image is missing, the version is the cause. */
+/**
+ * Finds the desired schematics that no node runs.
+ *
+ * The factory knows a schematic that a node runs. If its image is missing, the version is the cause.
+ */
 async function findUnusedSchematics({ revision, ordered, nodes, observation }: PlanInputs, ports: PreparePorts) {
   const booted = new Set(nodes.map(({ name }) => factsIn(observation, name)?.schematicId));
   const built = await desireNodes(revision.cluster, ordered, revision.context, { concurrency: concurrencyOf(ports) });
-  const schematics = built.flatMap((one) => (one.kind === "built" ? (one.desired.schematic ?? []) : []));
+  const schematics = built.flatMap((result) => (result.kind === "built" ? (result.desired.schematic ?? []) : []));
   return schematics.filter(({ id }) => !booted.has(id));
 }
 

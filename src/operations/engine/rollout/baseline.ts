@@ -24,7 +24,8 @@ export async function noteBaseline(
   const { node, leavesEtcd } = work.intent;
   const facts = factsOf(node, view.reading);
   const live = work.revertible ? await readLive({ ...execution, node }) : undefined;
-  const [config, system] = [live && sha256(live.config), bootedSystem(facts)];
+  const config = live && sha256(live.config);
+  const system = bootedSystem(facts);
 
   const earlier = execution.journal.entry(node.name)?.before;
   const symptoms = findSymptoms({ node, reading: view.reading }, view.observation.kubernetes).map(keyOf);
@@ -34,11 +35,11 @@ export async function noteBaseline(
 
   // What an interrupted or failed change has left is something to go back to only if it works.
   const isAsBefore = earlier === undefined || (earlier.config === config && earlier.system === system);
-  const works = symptoms.length === 0 && passedChecks && !wasDrained && (servesApi || !earlier?.servedApi);
+  const isWorking = symptoms.length === 0 && passedChecks && !wasDrained && (servesApi || !earlier?.servedApi);
   const keepsExtensions =
     isCustomUpgrade(facts, work.intent) && !execution.intent.consents.allow?.includes("extensions");
   const before: Baseline = {
-    config: isAsBefore || works ? config : undefined,
+    config: isAsBefore || isWorking ? config : undefined,
     system,
     kubernetesName: earlier?.kubernetesName ?? facts.kubernetesName,
     memberId: leavesEtcd ? undefined : facts.etcd?.memberId,
@@ -52,7 +53,11 @@ export async function noteBaseline(
   return live?.config;
 }
 
-/** The runner may have no direct route to the API server. With consent, a change may also close that route. */
+/**
+ * Checks whether the node's API server answers now, and so has to answer after the change.
+ *
+ * The runner may have no direct route to the API server. With consent, a change may also close that route.
+ */
 async function hasToServeApi({ intent: { node } }: NodeWork, { observation }: NodeView, execution: Execution) {
   if (node.role !== "controlplane" || observation.kubernetes.kind !== "read") return false;
   if (execution.intent.consents.allow?.includes("control-plane")) return false;
@@ -68,7 +73,11 @@ export function keyOf({ kind, name }: Symptom): string {
   return name === undefined ? kind : `${kind}/${name}`;
 }
 
-/** Reads the node's configs, with retries. @throws UserError `unreachable` */
+/**
+ * Reads the node's configs, with retries.
+ *
+ * @throws UserError `unreachable`
+ */
 export function readLive(turn: Pick<NodeTurn, "node" | "ports" | "pace" | "signal">): Promise<LiveNode> {
   const read = async () => {
     const reading = await turn.ports.liveNodes.read(turn.node, { signal: turn.signal });

@@ -32,20 +32,30 @@ export async function changeNode({ work, view, status, finish }: NodeChange, exe
   } catch (error) {
     throw await handleFailure(error, turn, previous, execution);
   }
+
   if (previous !== undefined) await keepLateRevert(turn, previous, execution);
 }
 
-/** Finishes a revert that was interrupted. @throws UserError `canary_failed` or `canary_not_reverted` if there is one */
+/**
+ * Finishes a revert that was interrupted.
+ *
+ * @throws UserError `canary_failed` or `canary_not_reverted` if there is one
+ */
 export async function resumeRevert(work: NodeWork, execution: Execution): Promise<void> {
   const failure = execution.journal.previous(work.intent.node.name)?.failure;
   if (failure !== undefined) throw await revertNode({ work, failure }, execution);
 }
 
-/** A staged change isn't active yet, and a node that stays off can't be healthy. */
+/**
+ * Checks whether the work has a result that can be verified now.
+ *
+ * A staged change isn't active yet, and a node that stays off can't be healthy.
+ */
 function takesEffect({ intent, revertible }: NodeWork): boolean {
   return revertible === true || (intent.disrupts && !intent.staysAway);
 }
 
+/** Verifies the node and the checks that passed before, then drops its baseline from the journal. */
 async function verifyChange({ node, work, before, verify }: NodeTurn, execution: Execution): Promise<void> {
   if (before === undefined) return;
 

@@ -24,20 +24,25 @@ const disruptive: ReadonlySet<StepName> = new Set(["reboot", "reset", "rollback"
 
 type Start = Omit<NodeRecord, "name" | "state">;
 
-/** The recorded start is the only proof that a node has rebooted. It stays, unless the reboot didn't do the work. */
+/**
+ * Returns what the journal records about a node before its first step.
+ *
+ * The recorded start is the only proof that a node has rebooted. It stays, unless the reboot didn't do the work.
+ */
 export function startOf({ image, intent: { node } }: NodeWork, view: NodeView, status: WorkStatus): Start {
   const isNewAttempt = view.started?.bootTime === undefined || (status === "pending" && rebootedSince(view));
   if (!isNewAttempt || view.reading.kind !== "read") return {};
+
   const { facts } = view.reading;
   const known = findKubernetesNode({ node, reading: view.reading }, view.observation.kubernetes);
-  return {
+  const start: Start = {
     bootTime: facts.bootTime,
     ran: bootedSystem(facts),
     // A failure has to name a cordon that an earlier attempt left.
     steps: known?.cordon && known.unschedulable ? ["cordon"] : [],
     disruptedAt: undefined,
-    ...(image && { image }),
   };
+  return image ? { ...start, image } : start;
 }
 
 /** Creates the turn. `start` is stored with its first write. */
@@ -47,13 +52,14 @@ export function createTurn(work: NodeWork, view: NodeView, start: Start, executi
   const { name } = node;
   const { observation, reading } = view;
   const repairs = isRepair(observation, name, execution.intent);
+  const skipsDrain = repairs && !canDrain(observation, name);
   let unwritten = start;
   let verifying: Promise<void> | undefined;
 
   const turn: NodeTurn = {
     ...view,
     node,
-    work: repairs && !canDrain(observation, name) ? { ...work, intent: { ...work.intent, drains: false } } : work,
+    work: skipsDrain ? { ...work, intent: { ...work.intent, drains: false } } : work,
     pace,
     ports,
     limits: cluster.operations,
@@ -64,8 +70,10 @@ export function createTurn(work: NodeWork, view: NodeView, start: Start, executi
     signal,
     step: (step, run) => progress.step(name, step, run),
     write: (step, run) => {
-      const time = disruptive.has(step) && { disruptedAt: pace.now() };
-      return guardedWrite(execution, { ...unwritten, ...time, name, step }, (detail) => {
+      const entry = { ...unwritten };
+      if (disruptive.has(step)) entry.disruptedAt = pace.now();
+
+      return guardedWrite(execution, { ...entry, name, step }, (detail) => {
         unwritten = {};
         return run(detail);
       });

@@ -21,19 +21,23 @@ const lastingRisks: readonly ConsentName[] = [
   "network",
 ];
 
-/** Keeps the way back from a verified change in memory, if it will stay safe. @param previous the config before it */
+/**
+ * Keeps the way back from a verified change in memory, if it will stay safe.
+ *
+ * @param previous the config before it
+ */
 export async function keepLateRevert(turn: NodeTurn, previous: Uint8Array, execution: Execution): Promise<void> {
   const { node, work, before } = turn;
   const { journal, intent, lateReverts } = execution;
-  const left = await readOnce(turn);
-  if (left === undefined || intent.consents.allow?.some((name) => lastingRisks.includes(name))) return;
+  const afterChange = await readOnce(turn);
+  if (afterChange === undefined || intent.consents.allow?.some((name) => lastingRisks.includes(name))) return;
 
   const { version } = factsOf(node, turn.reading);
   const { steps = [] } = journal.entry(node.name) ?? {};
 
   lateReverts.set(node.name, async (failure) => {
-    if (mayUpgradeEtcd(node, { ...left, version, config: previous }, left)) return failure;
-    if (!isUntouched(left, await readOnce(turn))) return failure;
+    if (mayUpgradeEtcd(node, { ...afterChange, version, config: previous }, afterChange)) return failure;
+    if (!isUntouched(afterChange, await readOnce(turn))) return failure;
     if (!(await shouldRevert(turn, failure.symptoms, execution))) return failure;
 
     // The journal has dropped the baseline, and after a round also the steps.
@@ -49,7 +53,11 @@ async function readOnce({ node, ports, signal }: NodeTurn): Promise<LiveNode | u
   return reading.kind === "read" ? reading.live : undefined;
 }
 
-/** When all members run a newer etcd, it converts its data, which the older one can't read. */
+/**
+ * Checks whether the change may have given the node another etcd version.
+ *
+ * When all members run a newer etcd, it converts its data, which the older one can't read.
+ */
 function mayUpgradeEtcd(node: Node, from: LiveNode, to: LiveNode): boolean {
   if (node.role !== "controlplane") return false;
 
@@ -57,8 +65,8 @@ function mayUpgradeEtcd(node: Node, from: LiveNode, to: LiveNode): boolean {
   return minorsBetween(from.version, to.version) !== 0 || imageOf(from) !== imageOf(to);
 }
 
-/** Someone may be repairing the node by hand. */
-function isUntouched(left: LiveNode, now: LiveNode | undefined): boolean {
+/** Checks that the node is still as the change left it. Someone may be repairing the node by hand. */
+function isUntouched(afterChange: LiveNode, now: LiveNode | undefined): boolean {
   if (now === undefined || now.persistentConfig !== undefined) return false;
-  return isSameSystem(left, now) && Buffer.compare(left.config, now.config) === 0;
+  return isSameSystem(afterChange, now) && Buffer.compare(afterChange.config, now.config) === 0;
 }

@@ -34,10 +34,16 @@ export async function awaitTurn({ node, disrupts }: NodeIntent, execution: Execu
   const needsChecks = !mayFixChecks && canRunChecks(first, execution) && !isDrained(node, first);
   if (needsChecks) await requireChecks(execution, `The operation stopped before ${node.name}`);
 
-  return awaitGates(execution, node, { ...options, first: hasWaited || needsChecks ? undefined : first });
+  const isOutdated = hasWaited || needsChecks;
+  const current = isOutdated ? undefined : first;
+  return awaitGates(execution, node, { ...options, first: current });
 }
 
-/** Waits for the checks. @param state says how far the operation has come */
+/**
+ * Waits for the checks.
+ *
+ * @param state says how far the operation has come
+ */
 async function requireChecks(execution: Execution, state: string): Promise<void> {
   const failed = await findFailedChecks(execution, { waits: true });
   if (failed.length === 0) return;
@@ -55,7 +61,11 @@ function isExemptFromChecks({ name }: Node, { undone = [], intent }: Execution):
   return hasConsent || undone.includes(name);
 }
 
-/** Looks at the changed nodes and the checks once more, after the last node. @throws as `awaitTurn` */
+/**
+ * Looks at the changed nodes and the checks once more, after the last node.
+ *
+ * @throws as `awaitTurn`
+ */
 export async function verifyCluster(execution: Execution): Promise<void> {
   const { nodes, ports, progress } = execution;
   const changed = changedNodes(execution);
@@ -78,10 +88,12 @@ export async function verifyLeftovers(
   const { journal, progress, intent } = execution;
   if (intent.repairs?.length) return;
 
-  const isLeft = ({ name }: Node) =>
-    !journal.entry(name) && found?.nodes.some((one) => one.name === name && one.before);
+  const isLeftover = ({ name }: Node) =>
+    !journal.entry(name) && found?.nodes.some((entry) => entry.name === name && entry.before);
   // The gates deal with a node that is unhealthy already.
-  const suspects = first.nodes.filter((one) => isLeft(one.node) && findSymptoms(one, first.kubernetes).length === 0);
+  const suspects = first.nodes.filter(
+    (observed) => isLeftover(observed.node) && findSymptoms(observed, first.kubernetes).length === 0,
+  );
   for (const observed of suspects) {
     await progress.step(undefined, "check", (detail) =>
       verifyAgain(observed.node, expectedName(observed), execution, detail),
@@ -100,7 +112,7 @@ export async function reportLateFailures({ reason }: ExecutionResult, execution:
 
   const { nodes, kubernetes } = await observeCluster(execution.nodes, ports.probes, execution);
   for (const observed of nodes.filter(({ node }) => done.some(({ name }) => name === node.name))) {
-    const symptom = findSymptoms(observed, kubernetes).find((one) => !isMissingAnswer(one));
+    const symptom = findSymptoms(observed, kubernetes).find((candidate) => !isMissingAnswer(candidate));
     if (symptom === undefined) continue;
 
     const { node } = observed;
@@ -123,7 +135,11 @@ function describeLate({ name }: Node, symptom: Symptom | undefined): string {
   return `${name} has failed since it was changed: ${symptom?.text}`;
 }
 
-/** Waits for the checks after a node is back in service. @throws UnhealthyNodeError `node_failed` */
+/**
+ * Waits for the checks after a node is back in service.
+ *
+ * @throws UnhealthyNodeError `node_failed`
+ */
 export async function verifyChecks(node: Node, execution: Execution): Promise<void> {
   if (execution.cluster.checks.length === 0) return;
 
@@ -145,7 +161,8 @@ export async function findFailedChecks(
   { cluster, ports, pace, signal }: Execution,
   { waits }: { readonly waits: boolean },
 ): Promise<readonly GateFinding[]> {
-  return errorsOf(await runChecks(cluster.checks, ports.probes.kubernetes, waits ? { signal, pace } : { signal }));
+  const options = waits ? { signal, pace } : { signal };
+  return errorsOf(await runChecks(cluster.checks, ports.probes.kubernetes, options));
 }
 
 /** Checks for our own cordon. A check such as Ceph's health can't pass until that is gone. */
@@ -167,7 +184,11 @@ function changedNodes({ journal }: Execution): readonly string[] {
   return journal.nodes().flatMap(({ name, verified, before }) => (verified || before ? [name] : []));
 }
 
-/** A node with symptoms, or whose verification was interrupted, has to stabilize. @returns whether it has waited */
+/**
+ * Waits for each named node that has symptoms, or whose verification was interrupted, to stabilize.
+ *
+ * @returns whether it has waited
+ */
 async function requireHealthy(
   names: readonly string[],
   observation: ClusterObservation,
@@ -187,22 +208,28 @@ async function requireHealthy(
   return suspects.length > 0;
 }
 
+/** Returns the name that the node should have in Kubernetes. */
 function expectedName({ node, reading }: ObservedNode): string | undefined {
   return reading.kind === "read" ? reading.facts.kubernetesName : node.name;
 }
 
+/** Waits until a changed node is stable. If it fails instead, tries its late revert and throws. */
 async function verifyAgain(node: Node, kubernetesName: string | undefined, execution: Execution, detail: Detail) {
   const before = execution.journal.entry(node.name)?.before;
   const watch = { ...execution, node, before, kubernetesName, limits: execution.cluster.operations };
+
   try {
     await waitUntilStable(watch, (text) => detail(`${node.name}: ${text}`));
     execution.journal.note(node.name, { before: undefined, verified: true });
   } catch (error) {
     if (!(error instanceof UnhealthyNodeError)) throw error;
+
     const { symptoms, hint } = error;
     const log = await readFailureLog(watch, symptoms);
     const message = describeLate(node, symptoms[0]);
     const failure = new UnhealthyNodeError(message, { code: "node_failed", hint, log, node, symptoms });
-    throw (await execution.lateReverts.get(node.name)?.(failure)) ?? failure;
+
+    const revert = execution.lateReverts.get(node.name);
+    throw (await revert?.(failure)) ?? failure;
   }
 }

@@ -51,6 +51,7 @@ export async function handleFailure(
   if (await shouldRevert(turn, unhealthy.symptoms, execution)) {
     return revertNode({ work: turn.work, failure: unhealthy.message, previous, log }, execution);
   }
+
   const hint = isStillDamaged(turn, unhealthy.symptoms, execution) ? stillDamagedHint : error.hint;
   return new UserError(error.message, { code: error.code, hint, log, cause: error });
 }
@@ -59,8 +60,12 @@ const stillDamagedHint =
   "It had this problem before the change. If other damaged nodes are the cause, run the command again to repair them. " +
   "To go on without it, add `--allow unhealthy-nodes`.";
 
+/** Checks whether a node under repair has only the symptoms that it had before. */
 function isStillDamaged({ node, before }: NodeTurn, symptoms: readonly Symptom[], { intent }: Execution): boolean {
-  return intent.repairs?.includes(node.name) === true && symptoms.every((one) => before?.symptoms.includes(keyOf(one)));
+  return (
+    intent.repairs?.includes(node.name) === true &&
+    symptoms.every((symptom) => before?.symptoms.includes(keyOf(symptom)))
+  );
 }
 
 /** Decides whether the change has caused the symptoms, and the settings and the plan allow its revert. */
@@ -77,7 +82,7 @@ export async function shouldRevert(
   if (isTrying(record)) return true;
   if (!limits.autoRevert) return false;
 
-  const caused = symptoms.filter((one) => !isMissingAnswer(one) && !before.symptoms.includes(keyOf(one)));
+  const caused = symptoms.filter((symptom) => !isMissingAnswer(symptom) && !before.symptoms.includes(keyOf(symptom)));
   if (caused.length === 0) return false;
   // If the checks have passed after a node like this one, they are only slow. Another reboot wouldn't help.
   if (caused.every(({ kind }) => kind === "check")) return !hasRebooted(record) || isCanary(node, execution);
@@ -89,6 +94,7 @@ export async function shouldRevert(
 const isTrying = (record: NodeRecord | undefined) => record?.revertsAt !== undefined;
 const hasRebooted = (record: NodeRecord | undefined) => hasStarted(record, "reboot", "rollback", "upgrade");
 
+/** Checks that no node with this role is done yet. */
 function isCanary({ role }: Node, { nodes, journal }: Execution): boolean {
   return !nodes.some((other) => other.role === role && journal.entry(other.name)?.state === "done");
 }
@@ -127,7 +133,11 @@ function describeFailedRevert(name: string, error: UserError) {
   return { state: `The revert has failed. ${error.message}`, hint: hasOwnHint ? `${error.hint} ${next}` : next };
 }
 
-/** Talos ends a try by itself, so that works even if we can't write to the node. */
+/**
+ * Restores the node, or else waits for the end of its try.
+ *
+ * Talos ends a try by itself, so that works even if we can't write to the node.
+ */
 async function goBack(revert: Revert, execution: Execution): Promise<void> {
   const { node } = revert.work.intent;
   try {
@@ -137,12 +147,15 @@ async function goBack(revert: Revert, execution: Execution): Promise<void> {
   }
 }
 
+/** Sends the previous config, then rolls back or reboots the node if that is needed. */
 async function restore({ work, failure, previous }: Revert, execution: Execution): Promise<void> {
   const turn = await startTurn(work, execution);
   const { node, before, ports, signal } = turn;
   const facts = factsOf(node, turn.reading);
   const live = await readLive(turn);
-  const found = [previous, live.persistentConfig, live.config].find((one) => one && sha256(one) === before?.config);
+
+  const candidates = [previous, live.persistentConfig, live.config];
+  const found = candidates.find((bytes) => bytes && sha256(bytes) === before?.config);
   const config = found ?? live.config;
 
   // A node that runs its old Talos must not be rolled back: that would start the broken one again.
@@ -153,11 +166,13 @@ async function restore({ work, failure, previous }: Revert, execution: Execution
 
   const reboots = rollsBack || (mayReboot && needsReboot(node, live, config));
   const isInPlace = Buffer.compare(config, live.config) === 0 && !facts.stagedConfig;
+
   execution.journal.note(node.name, { failure });
   // Saved before the drain: from here on, an interruption can't lose the config.
   await turn.write("revert", async (detail) => {
     detail(rollsBack ? "to its previous Talos" : "to its previous config");
-    if (!isInPlace) await ports.nodeControl.apply(node, { config, mode: reboots ? "staged" : "no-reboot" }, { signal });
+    const mode = reboots ? "staged" : "no-reboot";
+    if (!isInPlace) await ports.nodeControl.apply(node, { config, mode }, { signal });
   });
 
   if (rollsBack) await rollbackNode(node, facts).run(turn);
@@ -182,12 +197,17 @@ async function startTurn(work: NodeWork, execution: Execution): Promise<NodeTurn
   return { ...createTurn({ ...work, intent }, view, {}, repair), snapshot: async () => undefined };
 }
 
-/** Without Kubernetes, the revert skips the drain and the uncordon. So a lost answer mustn't pass for an outage. */
+/**
+ * Observes the cluster until Kubernetes answers, the nodes confirm its outage, or the time is up.
+ *
+ * Without Kubernetes, the revert skips the drain and the uncordon. So a lost answer mustn't pass for an outage.
+ */
 async function observeWithKubernetes(execution: Execution): Promise<ClusterObservation> {
   const observe = () => observeCluster(execution.nodes, execution.ports.probes, execution);
   const attempt = async () => {
     const observation = await observe();
-    return observation.kubernetes.kind === "read" || isApiDown(observation) ? observation : undefined;
+    const isConclusive = observation.kubernetes.kind === "read" || isApiDown(observation);
+    return isConclusive ? observation : undefined;
   };
   return (await poll(attempt, execution, apiSeconds)) ?? observe();
 }
@@ -204,7 +224,11 @@ function configLost(): UserError {
   return new UserError("Its previous config was lost in the interruption", { code: "node_failed" });
 }
 
-/** @returns whether the node has ended a try, and runs its previous config */
+/**
+ * Waits for Talos to undo a config that was applied in try mode.
+ *
+ * @returns whether the node has ended a try, and runs its previous config
+ */
 async function waitForTry(node: Node, execution: Execution): Promise<boolean> {
   const { journal, progress, ports, pace, signal } = execution;
   const { revertsAt, before } = journal.entry(node.name) ?? {};
@@ -216,13 +240,19 @@ async function waitForTry(node: Node, execution: Execution): Promise<boolean> {
   };
   return progress.step(node.name, "wait", async (detail) => {
     detail("for Talos to end the try");
-    return (await poll(isBack, execution, (revertsAt - pace.now()) / 1000 + graceSeconds)) ?? false;
+    const seconds = (revertsAt - pace.now()) / 1000 + graceSeconds;
+    return (await poll(isBack, execution, seconds)) ?? false;
   });
 }
 
-/** @returns a sentence about the node's state */
+/**
+ * Waits until the reverted node is stable, and uncordons it.
+ *
+ * @returns a sentence about the node's state
+ */
 async function verifyRevert(work: NodeWork, execution: Execution): Promise<string> {
-  await (await startTurn(work, execution)).verify();
+  const verifyingTurn = await startTurn(work, execution);
+  await verifyingTurn.verify();
 
   // The Kubernetes API may be back only now, and with it the node's cordon.
   const turn = await startTurn(work, execution);

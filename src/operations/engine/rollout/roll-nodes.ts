@@ -10,15 +10,20 @@ import type { NodeState } from "../../state/operation.ts";
 import { hasStarted } from "../../state/operation-record.ts";
 import { takeTurn } from "./take-turn.ts";
 
-/** Never rejects. A failure is part of the result. */
+/** Changes the nodes that aren't done yet, one at a time. Never rejects. A failure is part of the result. */
 export async function rollNodes(works: readonly NodeWork[], execution: Execution): Promise<ExecutionResult> {
   const isDone = ({ intent }: NodeWork) => execution.journal.previous(intent.node.name)?.state === "done";
   for (const { intent } of works.filter(isDone)) execution.progress.node(intent.node.name, "done");
+
   const remaining = works.filter((work) => !isDone(work));
   return rollOn(startedFirst(remaining, execution), execution);
 }
 
-/** The order follows the etcd leader, which may have moved. A drained node must be back before the next drain. */
+/**
+ * Moves the nodes with unfinished work to the front.
+ *
+ * The order follows the etcd leader, which may have moved. A drained node must be back before the next drain.
+ */
 function startedFirst(works: readonly NodeWork[], execution: Execution): readonly NodeWork[] {
   const { journal } = execution;
   const isStarted = (work: NodeWork) => {
@@ -29,41 +34,54 @@ function startedFirst(works: readonly NodeWork[], execution: Execution): readonl
   return [...works.filter(isStarted), ...works.filter((work) => !isStarted(work))];
 }
 
+/** Gives each node its turn, until the operation is stopped, pauses, is handed over or fails. */
 async function rollOn(works: readonly NodeWork[], execution: Execution): Promise<ExecutionResult> {
-  const leave = (from: number, state: NodeState, result: ExecutionResult) => {
+  const endFrom = (from: number, state: NodeState, result: ExecutionResult) => {
     for (const { intent } of works.slice(from)) setState(intent.node, state, execution);
     return result;
   };
+
   for (const [index, work] of works.entries()) {
     const stopped = checkStop(execution);
-    if (stopped !== undefined) return leave(index, "not-started", stopped);
+    if (stopped !== undefined) return endFrom(index, "not-started", stopped);
+
     try {
-      const ask = () => reasonToPause(work, execution);
-      const reason = await ask();
-      if (reason !== undefined) return leave(index, "not-started", { state: "paused", reason });
+      const checkPause = () => reasonToPause(work, execution);
+      const reason = await checkPause();
+      if (reason !== undefined) return endFrom(index, "not-started", { state: "paused", reason });
+
       if (takesRunnerDown(work, execution)) {
         await prepareHandover(work, execution);
-        return leave(index, "handed-over", { state: "handed-over" });
+        return endFrom(index, "handed-over", { state: "handed-over" });
       }
-      const late = await takeTurn(work, execution, ask);
-      if (late !== undefined) return leave(index, "not-started", { state: "paused", reason: late });
+
+      const lateReason = await takeTurn(work, execution, checkPause);
+      if (lateReason !== undefined) return endFrom(index, "not-started", { state: "paused", reason: lateReason });
     } catch (error) {
-      return leave(index + 1, "not-started", fail(error, execution, work.intent.node));
+      return endFrom(index + 1, "not-started", fail(error, execution, work.intent.node));
     }
   }
   return { state: "succeeded" };
 }
 
-/** A node that was interrupted while it was cordoned is finished first. */
+/**
+ * Asks whether the operation has to pause before this node.
+ *
+ * A node that was interrupted while it was cordoned is finished first.
+ */
 async function reasonToPause({ intent, unchanged }: NodeWork, execution: Execution) {
-  const left = execution.journal.previous(intent.node.name);
+  const previous = execution.journal.previous(intent.node.name);
   const needsWindow = intent.disrupts && !execution.intent.repairs?.includes(intent.node.name);
-  const reason = unchanged ? undefined : await execution.reasonToPause?.({ disrupts: needsWindow });
-  if (reason === undefined || left?.state === "failed" || !hasStarted(left, "cordon")) return reason;
+  if (unchanged) return undefined;
+
+  const reason = await execution.reasonToPause?.({ disrupts: needsWindow });
+  const mayBeCordoned = previous?.state !== "failed" && hasStarted(previous, "cordon");
+  if (reason === undefined || !mayBeCordoned) return reason;
+
   // The journal records a step before it starts, so the cordon may not have happened.
   const kubernetes = await execution.ports.probes.kubernetes.observe(execution);
   const isInService = kubernetes.kind === "read" && kubernetes.facts.nodes.every(({ cordon }) => cordon === undefined);
-  return isInService && !hasStarted(left, "drain") ? reason : undefined;
+  return isInService && !hasStarted(previous, "drain") ? reason : undefined;
 }
 
 function takesRunnerDown({ intent, unchanged }: NodeWork, { own }: Execution): boolean {
@@ -74,16 +92,19 @@ function takesRunnerDown({ intent, unchanged }: NodeWork, { own }: Execution): b
 async function prepareHandover({ intent }: NodeWork, execution: Execution): Promise<void> {
   const { journal, ports, progress, id, signal } = execution;
   const { name } = intent.node;
-  const left = journal.previous(name);
-  if (left?.state !== "handed-over") return;
+  const previous = journal.previous(name);
+  if (previous?.state !== "handed-over") return;
+
   const { reading, observation } = await observeSettled(intent, undefined, execution, () => undefined);
   const kubernetesName = findKubernetesNode({ node: intent.node, reading }, observation.kubernetes)?.name;
   if (kubernetesName === undefined || execution.nodes.length === 1) throw stuck(name);
-  if (left.step === "cordon") {
+
+  if (previous.step === "cordon") {
     const uncordon = () => ports.kubernetesControl.uncordon(kubernetesName, { signal });
     await progress.step(name, "uncordon", () => guardedWrite(execution, undefined, uncordon));
     throw stuck(name);
   }
+
   const at = new Date(execution.pace.now()).toISOString();
   await guardedWrite(execution, { name, state: "handed-over", step: "cordon" }, () =>
     ports.kubernetesControl.cordon(kubernetesName, { operation: id, at }, { signal }),
