@@ -39,16 +39,23 @@ export interface ApprovedSync {
   readonly resumes?: string;
 }
 
-/** @param merge the latest merge, unless it has an outcome */
+/**
+ * Decides whether to start or resume a sync, notify a pull request, or do nothing. Read-only.
+ *
+ * @param merge the latest merge, unless it has an outcome
+ */
 export async function decideSync(merge: Merge | undefined, context: MergeContext): Promise<SyncDecision> {
   const state = await context.lock.read(context).catch(keepUnreachable);
   if (state instanceof UserError) return decideRepair(merge, state, context);
   if (state.kind === "person") return wait(merge, `${state.holder.name} has locked the cluster`);
-  if (state.kind === "operation" && !state.expired)
+  if (state.kind === "operation" && !state.expired) {
     return wait(undefined, `${state.holder.name} is running an operation`);
+  }
+
   return decideUnlocked(merge, { ...context, journal: state.record, abortedAt: state.abortedAt });
 }
 
+/** Decides for a cluster that nobody holds. An unfinished sync comes before a new merge. */
 async function decideUnlocked(merge: Merge | undefined, context: SyncContext): Promise<SyncDecision> {
   const { journal } = context;
   if (merge && isAborted(merge.at, context)) {
@@ -56,12 +63,17 @@ async function decideUnlocked(merge: Merge | undefined, context: SyncContext): P
     return { kind: "notify", pull: merge, notice: { kind: "cancelled", reason: "It was aborted", nodes } };
   }
 
-  if (merge === undefined && (journal?.approval === undefined || isStopped(journal)))
-    return wait(undefined, "No merge is waiting");
+  const mayResume = journal?.approval !== undefined && !isStopped(journal);
+  if (merge === undefined && !mayResume) return wait(undefined, "No merge is waiting");
+
   const plan = await planSync(context);
-  const approval = journal?.approval;
-  const unfinished = journal && approval && (await decideUnfinished({ ...journal, approval }, merge, plan, context));
-  return unfinished ?? (merge ? decideMerge(merge, plan, context) : wait(undefined, "No approved sync is waiting"));
+  if (journal?.approval) {
+    const decision = await decideUnfinished({ ...journal, approval: journal.approval }, merge, plan, context);
+    if (decision !== undefined) return decision;
+  }
+
+  if (merge === undefined) return wait(undefined, "No approved sync is waiting");
+  return decideMerge(merge, plan, context);
 }
 
 function keepUnreachable(error: unknown): UserError {
@@ -72,7 +84,11 @@ function keepUnreachable(error: unknown): UserError {
 /** An older merge may be waiting for a person's lock, which can't be read during an outage. */
 const maxRepairAgeMs = 3_600_000;
 
-/** Without the lock and the journal, only a new merge that repairs the Kubernetes API can start. */
+/**
+ * Decides while the Kubernetes API is down.
+ *
+ * Without the lock and the journal, only a new merge that repairs the Kubernetes API can start.
+ */
 async function decideRepair(merge: Merge | undefined, unreachable: UserError, context: MergeContext) {
   if (merge === undefined || context.ports.pace.now() - merge.at > maxRepairAgeMs) throw unreachable;
 
@@ -86,7 +102,11 @@ async function decideRepair(merge: Merge | undefined, unreachable: UserError, co
 
 type SignedJournal = OperationRecord & { readonly approval: StoredApproval };
 
-/** @returns undefined if the operation can't be resumed, so that the merge decides */
+/**
+ * Decides what happens to a sync that was approved, but hasn't finished.
+ *
+ * @returns undefined if the operation can't be resumed, so that the merge decides
+ */
 async function decideUnfinished(
   journal: SignedJournal,
   merge: Merge | undefined,
@@ -94,23 +114,35 @@ async function decideUnfinished(
   context: SyncContext,
 ): Promise<SyncDecision | undefined> {
   const { kind, pullRequest: number, requester: by } = journal.approval;
-  const isOwn = merge !== undefined && merge.number === number;
+  const isForThisMerge = merge !== undefined && merge.number === number;
   // Its run was cancelled or killed before it could report.
-  if (isStopped(journal))
-    return isOwn ? { kind: "notify", pull: merge, notice: { kind: journal.state, nodes: journal.nodes } } : undefined;
+  if (isStopped(journal)) {
+    if (!isForThisMerge) return undefined;
+    return { kind: "notify", pull: merge, notice: { kind: journal.state, nodes: journal.nodes } };
+  }
+
   const head = kind === "command" ? await context.history.readHead(number) : context.sha;
   const obstacle =
     head === undefined ? "The pull request was closed" : await verifyResume(journal, head, plan, context);
-  if (obstacle === undefined) return resume(journal, isOwn ? undefined : merge, context);
+  const newerMerge = isForThisMerge ? undefined : merge;
+  if (obstacle === undefined) return resume(journal, newerMerge, context);
+
   // After a kill, the current node is finished first. The operation then pauses for the newer commit.
   const { state, revision: sha } = journal;
-  if (state === "running" && hasCordon(journal) && !(await verifyResume(journal, sha, plan, context)))
-    return resume(journal, undefined, { ...context, sha });
+  if (state === "running" && hasCordon(journal)) {
+    const obstacleAtItsCommit = await verifyResume(journal, sha, plan, context);
+    if (!obstacleAtItsCommit) return resume(journal, undefined, { ...context, sha });
+  }
+
   if (merge !== undefined || kind === "merge" || number === undefined) return undefined;
   return { kind: "notify", pull: { number, by }, notice: { kind: "outdated", reason: obstacle } };
 }
 
-/** @returns why the operation's approval doesn't cover this commit */
+/**
+ * Verifies that an unfinished sync may resume without a new approval.
+ *
+ * @returns why the operation's approval doesn't cover this commit
+ */
 async function verifyResume(journal: SignedJournal, sha: string, latest: OperationPlan, context: SyncContext) {
   const { approval, command } = journal;
   if (approval.kind === "merge" && context.cluster.onMerge !== "sync") return "The setting `onMerge` has changed";
@@ -118,23 +150,35 @@ async function verifyResume(journal: SignedJournal, sha: string, latest: Operati
   if (ended !== undefined) return ended;
   if (approval.kind === "merge" && !(await hasIntactPlan(approval, context))) return "The merge's approval has ended";
 
-  const plan = sha === context.sha && command === "sync" ? latest : await tryPlanSync({ ...context, sha }, command);
-  if (plan === undefined || openSigner(plan.evidence)?.state.desired !== approval.desired)
+  const isPlannedAlready = sha === context.sha && command === "sync";
+  const plan = isPlannedAlready ? latest : await tryPlanSync({ ...context, sha }, command);
+  if (plan === undefined || openSigner(plan.evidence)?.state.desired !== approval.desired) {
     return "The desired state has changed";
+  }
+
   // These parts differ for each commit. The desired state covers the secrets.
   const isPerCommit = (part: string) => part === "revision" || part.startsWith("secrets/");
   if (!changedSince(journal, plan.digest).every(isPerCommit)) return "A node has changed or is unreachable";
+
   if (approval.kind === "review" || (await context.history.mayRun(approval.requester, plan.command))) return undefined;
   return `${approval.requester.login} no longer has permission`;
 }
 
-/** A writer can delete a closed plan and post it again, but can't backdate the copy. */
+/**
+ * Checks that the plan comment is unedited, and no newer than the approval.
+ *
+ * A writer can delete a closed plan and post it again, but can't backdate the copy.
+ */
 async function hasIntactPlan({ pullRequest: number, at }: StoredApproval, { history }: MergeContext): Promise<boolean> {
   const comment = number === undefined ? undefined : await history.readPlanComment({ number });
   return comment !== undefined && !comment.isEdited && comment.postedAt <= at;
 }
 
-/** @param newer a merge that has to wait for the operation */
+/**
+ * Decides to resume the operation, unless it still waits for a maintenance window.
+ *
+ * @param newer a merge that has to wait for the operation
+ */
 function resume(
   journal: SignedJournal,
   newer: Merge | undefined,
@@ -147,17 +191,22 @@ function resume(
   return { kind: "execute", sync: { origin, command, sha, validAt, digest, resumes: id } };
 }
 
+/** Decides whether a merge starts its sync, is blocked, has nothing to do, or needs a separate approval. */
 async function decideMerge(merge: Merge, plan: OperationPlan, context: SyncContext): Promise<SyncDecision> {
   const { journal } = context;
   const notify = (notice: MergeNotice) => ({ kind: "notify", pull: merge, notice, plan }) as const;
+
   const errors = errorsOf(plan.findings);
   if (errors.some(({ consent }) => consent)) return notify({ kind: "blocked", needsConsent: true });
   if (errors.length > 0) return notify({ kind: "blocked" });
+
   // After a revert, a sync without changes still removes the cordon and the journal of the earlier one.
   const hasLeftovers = journal?.approval !== undefined && (hasCordon(journal) || !isStopped(journal));
   if (plan.nodes.every(({ unchanged }) => unchanged) && !hasLeftovers) return notify({ kind: "unchanged" });
+
   const reason = await verifyMerge(merge, plan, context);
   if (reason !== undefined) return notify({ kind: "asked", reason });
+
   const { number, by, at } = merge;
   const { sha } = context;
   const origin = { kind: "merge", at, pullRequest: number, requester: by, approvedBy: [by.login] } as const;
@@ -169,5 +218,6 @@ function hasCordon({ nodes }: OperationRecord): boolean {
 }
 
 function wait(pull: Merge | undefined, reason: string): SyncDecision {
-  return pull === undefined ? { kind: "idle", reason } : { kind: "notify", pull, notice: { kind: "waiting", reason } };
+  if (pull === undefined) return { kind: "idle", reason };
+  return { kind: "notify", pull, notice: { kind: "waiting", reason } };
 }

@@ -22,7 +22,7 @@ const outcomes: Partial<Record<MergeNotice["kind"], MergeOutcome>> = {
   unchanged: "succeeded",
 };
 
-/** Decides, and posts the decision. */
+/** Decides what the latest merge or an unfinished sync needs, and tells the pull requests. */
 export async function followMerges(context: MergeContext): Promise<SyncDecision> {
   const { history } = context;
   const merge = await findOpenMerge(context);
@@ -30,44 +30,56 @@ export async function followMerges(context: MergeContext): Promise<SyncDecision>
     if (merge && error instanceof UserError) await history.notify(merge, { kind: "waiting", reason: error.message });
     throw error;
   });
+
   if (decision.kind === "notify") {
     const { pull, notice, plan } = decision;
-    await (merge ? report(merge, notice, context, plan) : history.notify(pull, notice));
+    if (merge) await report(merge, notice, context, plan);
+    else await history.notify(pull, notice);
   }
   if (decision.kind === "execute" && merge && !decision.sync.resumes) await supersedeEarlier(merge, context);
   return decision;
 }
 
-/** The same decision without posting it, for the job that executes it. */
+/** Finds the sync that is approved and due, for the job that executes it. It posts nothing. */
 export async function findApprovedSync(context: MergeContext): Promise<ApprovedSync | undefined> {
   const decision = await decideSync(await findOpenMerge(context), context);
   return decision.kind === "execute" ? decision.sync : undefined;
 }
 
-/** What the operation gets besides the usual ports. */
+/** Creates the ports that store a sync's approval, and pause it when the default branch moves. */
 export function syncPorts({ origin, validAt }: ApprovedSync, { history }: Branch): Partial<OperatePorts> {
-  const refuseToQueue = async () => {
-    throw new UserError("Another operation has started first", { code: "lock_held" });
-  };
-  return {
+  const ports: Partial<OperatePorts> = {
     signApproval: (_, { evidence }) => approvalOf(origin, evidence),
     async reasonToPause() {
       const head = await history.readHead().catch(() => undefined);
       if (head === validAt) return undefined;
+
       const message = head ? "The default branch has a newer commit" : "Cannot read the default branch";
       return { code: "superseded", message, hint: "The next run continues if the latest state is approved too." };
     },
-    // After another operation, the decision is out of date. A later run decides again.
-    ...(origin.kind === "merge" && { onQueued: refuseToQueue, onDequeued: refuseToQueue }),
   };
+  if (origin.kind !== "merge") return ports;
+
+  // After another operation, the decision is out of date. A later run decides again.
+  const refuseToQueue = async () => {
+    throw new UserError("Another operation has started first", { code: "lock_held" });
+  };
+  return { ...ports, onQueued: refuseToQueue, onDequeued: refuseToQueue };
 }
 
-/** For a sync of the default branch that a command started. Other commits don't pause it: no run may follow for a while. */
+/**
+ * Returns a reason to pause if a newer pull request was merged, or the default branch can't be read.
+ *
+ * It is for a sync of the default branch that a command started. Other commits don't pause it: no run may follow for a
+ * while.
+ */
 export async function reasonToYield(branch: Branch): Promise<Reason | undefined> {
   const hint = "The sync workflow continues if the latest state is approved too.";
   try {
     const sha = (await branch.history.readHead()) ?? branch.sha;
-    const merge = sha === branch.sha ? undefined : await findLatestMerge({ ...branch, sha });
+    if (sha === branch.sha) return undefined;
+
+    const merge = await findLatestMerge({ ...branch, sha });
     if (merge === undefined || merge.number === (await findLatestMerge(branch))?.number) return undefined;
     return { code: "superseded", message: `Pull request ${merge.number} was merged in the meantime`, hint };
   } catch (error) {
@@ -79,34 +91,44 @@ export async function reasonToYield(branch: Branch): Promise<Reason | undefined>
 type SyncEnd = Pick<OperationProgress, "state" | "nodes"> &
   Partial<Pick<OperationProgress, "findings">> & { readonly reason?: Omit<Reason, "hint"> };
 
-/** Reports how the operation ended. @returns whether the workflow has to run again now */
+/**
+ * Reports how the operation ended.
+ *
+ * @returns whether the workflow has to run again now
+ */
 export async function concludeSync(sync: ApprovedSync, end: SyncEnd, branch: Branch): Promise<boolean> {
   const { history } = branch;
   const { kind, pullRequest: number, requester: by } = sync.origin;
   const notice = noticeOf(sync, end);
   if (notice && number !== undefined) {
-    const own = kind === "command" ? undefined : await findMerge(number, branch);
-    await (own ? report(own, notice, branch) : history.notify({ number, by }, notice));
+    const merge = kind === "command" ? undefined : await findMerge(number, branch);
+    if (merge) await report(merge, notice, branch);
+    else await history.notify({ number, by }, notice);
   }
+
   const sha = (await history.readHead()) ?? branch.sha;
   const open = await findOpenMerge({ ...branch, sha });
   // A newer merge may be the revert. If it still has the failed change, it asks.
   if (notice?.kind === "failed") return open !== undefined;
   if (notice?.kind === "cancelled" && open) await report(open, notice, { ...branch, sha });
+
   // The run for a newer commit may have found the cluster locked.
   if (end.state === "paused") return sha !== branch.sha || end.reason?.code === "superseded";
   return end.state === "succeeded" && open !== undefined;
 }
 
+/** Chooses the notice for the end of a sync. Undefined if there is nothing to post, or a later run tries again. */
 function noticeOf(
   { origin, resumes }: ApprovedSync,
   { state, reason, nodes, findings }: SyncEnd,
 ): MergeNotice | undefined {
   // A command may be for some nodes, or for an open pull request.
   if (state === "succeeded") return origin.kind === "command" ? undefined : successNotice(findings);
+
   const { code = "", message = "" } = reason ?? {};
   const isTemporary = /^(lock_held|plan_changed|github_failed)$|unreachable$/.test(code);
   const isRetried = resumes !== undefined || (origin.kind === "merge" && isTemporary);
+
   if (code === "lock_held" && isRetried) return undefined;
   if (state === "refused") return isRetried ? undefined : { kind: "outdated", reason: message };
   return state === "failed" || state === "cancelled" ? { kind: state, nodes, reason: message } : undefined;
@@ -117,7 +139,11 @@ function successNotice(findings: SyncEnd["findings"] = []): MergeNotice {
   return changes.length === 0 ? { kind: "succeeded" } : { kind: "not-active", changes };
 }
 
-/** Ends the approvals of all merges that haven't been synced. It needs no cluster. @returns the latest of them */
+/**
+ * Ends the approvals of all merges that haven't been synced. It needs no cluster.
+ *
+ * @returns the latest of them
+ */
 export async function cancelOpenMerge(requester: string, branch: Branch): Promise<number | undefined> {
   const { history, sha } = branch;
   const latest = await findLatestMerge(branch);
@@ -138,19 +164,32 @@ async function mayStillApprove(merge: Merge, latest: Merge, branch: Branch): Pro
   return !(await isClosed(merge, branch));
 }
 
-/** An outcome alone proves nothing: a branch's workflow can create that check run, and rename it later. */
+/**
+ * Checks that a merge has an outcome, and no unedited plan comment.
+ *
+ * An outcome alone proves nothing: a branch's workflow can create that check run, and rename it later.
+ */
 async function isClosed(merge: Merge, { history }: Branch): Promise<boolean> {
-  return (await history.hasOutcome(merge)) && (await history.readPlanComment(merge))?.isEdited !== false;
+  if (!(await history.hasOutcome(merge))) return false;
+
+  const comment = await history.readPlanComment(merge);
+  return comment?.isEdited !== false;
 }
 
-/** The outcome is saved last, so that a kill can't lose a notice. */
+/**
+ * Posts a notice, and saves the merge's outcome if the notice is final.
+ *
+ * The outcome is saved last, so that a kill can't lose a notice.
+ */
 async function report(merge: Merge, notice: MergeNotice, branch: Branch, plan?: OperationPlan): Promise<void> {
   await supersedeEarlier(merge, branch);
   await branch.history.notify(merge, notice, plan);
+
   const outcome = outcomes[notice.kind];
   if (outcome) await branch.history.saveOutcome(merge, outcome);
 }
 
+/** Finds the latest merge, unless it has an outcome. */
 async function findOpenMerge(branch: Branch): Promise<Merge | undefined> {
   const merge = await findLatestMerge(branch);
   return merge && !(await branch.history.hasOutcome(merge)) ? merge : undefined;
@@ -161,7 +200,7 @@ async function findMerge(number: number, { history, sha }: Branch): Promise<Merg
   return undefined;
 }
 
-/** Oldest first, so that a kill leaves no gap. */
+/** Marks the earlier merges that still wait as superseded. Oldest first, so that a kill leaves no gap. */
 async function supersedeEarlier(latest: Merge, { history, sha }: Branch): Promise<void> {
   const earlier: Merge[] = [];
   for await (const merge of history.list(sha)) {
@@ -170,6 +209,7 @@ async function supersedeEarlier(latest: Merge, { history, sha }: Branch): Promis
     if ((await history.hasOutcome(merge)) || !(await history.expectsSync(merge))) break;
     earlier.unshift(merge);
   }
+
   for (const merge of earlier) {
     await history.notify(merge, { kind: "superseded", by: latest.number });
     await history.saveOutcome(merge, "superseded");

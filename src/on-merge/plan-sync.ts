@@ -5,6 +5,7 @@ import { prepareOperation } from "../operations/operate.ts";
 import { UserError } from "../shared/errors.ts";
 import type { MergeContext } from "./merge-ports.ts";
 
+/** Plans a sync at the context's commit. Read-only. */
 export async function planSync(
   { cluster, history, ports, sha, signal }: MergeContext,
   commandText = "sync",
@@ -15,7 +16,11 @@ export async function planSync(
   return prepareOperation(spec, ports, { signal });
 }
 
-/** For commits other than the default branch's head. They may not render with today's settings. */
+/**
+ * Plans a sync, and returns undefined after any UserError but a failure of GitHub.
+ *
+ * Use it for commits other than the default branch's head. They may not render with today's settings.
+ */
 export async function tryPlanSync(context: MergeContext, commandText?: string): Promise<OperationPlan | undefined> {
   return planSync(context, commandText).catch((error: unknown) => {
     if (error instanceof UserError && error.code !== "github_failed") return undefined;

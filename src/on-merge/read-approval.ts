@@ -16,20 +16,26 @@ export interface SyncContext extends MergeContext {
   readonly abortedAt?: number | undefined;
 }
 
-/** @returns the approved plan, or why the merge isn't an approval now */
+/**
+ * Verifies that a merge still counts as an approval, and reads what its plan comment showed.
+ *
+ * @returns the approved plan, or why the merge isn't an approval now
+ */
 export async function readApproval(merge: Merge, signer: Signer, context: SyncContext): Promise<ShownPlan | string> {
   const { cluster, history, journal, sha } = context;
   const ended = findEnd(merge.at, context);
   if (ended !== undefined) return ended;
-  if (!(await history.mayRun(merge.by, recordedCommand({ command: "sync" }))))
-    return `${merge.by.login} has no permission to run sync`;
+
+  const maySync = await history.mayRun(merge.by, recordedCommand({ command: "sync" }));
+  if (!maySync) return `${merge.by.login} has no permission to run sync`;
 
   const comment = await history.readPlanComment(merge);
   if (comment === undefined) return "No plan was posted";
   if (comment.isEdited) return "The plan comment was edited, or didn't show every change";
   if (comment.postedAt > merge.at) return "The plan was posted after the merge";
-  if (journal && isStopped(journal) && journal.startedAt >= comment.postedAt)
+  if (journal && isStopped(journal) && journal.startedAt >= comment.postedAt) {
     return `Operation ${journal.id} has stopped since the plan was posted`;
+  }
 
   const subject = { cluster: cluster.name, pullRequest: merge.number, headSha: merge.headSha };
   const shown = verifyComment(comment.parts, subject, signer);

@@ -14,25 +14,40 @@ export interface Signer {
   sign(...fields: readonly unknown[]): string;
 }
 
-/** @returns undefined if no control plane node with a token was read */
+/**
+ * Creates a signer with a key from the live configs, and hashes the desired state with it.
+ *
+ * @returns undefined if no control plane node with a CA key or a token was read
+ */
 export function openSigner(evidence: readonly NodeEvidence[]): Signer | undefined {
   const nodes = evidence.toSorted((a, b) => (a.name < b.name ? -1 : 1));
   // Whoever owns a worker can make it report any key.
   const controlPlanes = nodes.filter(({ desired }) => desired?.node.role === "controlplane");
   const key = findSecret(controlPlanes, "machine.ca.key") ?? findSecret(controlPlanes, "machine.token");
   if (key === undefined) return undefined;
+
   const sign: Signer["sign"] = (...fields) =>
     createHmac("sha256", key)
       .update(JSON.stringify(["talos-chatops", ...fields]))
       .digest("hex");
+
   const { parts } = digestPlan({ revision: "", command: "", nodes });
-  const desired = nodes.map(({ name, desired: one }) => {
-    const secrets = one?.config.documents.map(({ root }) => secretValues(root));
-    return [name, one?.node.role, one?.node.address, parts[`desired/${name}`], secrets, one?.image, one?.schematic?.id];
+  const desired = nodes.map(({ name, desired: rendered }) => {
+    const secrets = rendered?.config.documents.map(({ root }) => secretValues(root));
+    return [
+      name,
+      rendered?.node.role,
+      rendered?.node.address,
+      parts[`desired/${name}`],
+      secrets,
+      rendered?.image,
+      rendered?.schematic?.id,
+    ];
   });
   return { state: { desired: sign("desired", desired) }, sign };
 }
 
+/** Returns the value at this path from the first live config that has one. */
 function findSecret(nodes: readonly NodeEvidence[], path: string): string | undefined {
   for (const { desired, live } of nodes) {
     const config = desired && live && parseLiveConfig(desired.node, live).config;
@@ -76,6 +91,7 @@ export function signComment(
   return parts.with(-1, `${parts.at(-1)}\n<!-- talos-chatops signed ${fields.join(" ").trim()} -->`);
 }
 
+/** Verifies the hidden line that `signComment` added, and returns what the comment showed. */
 export function verifyComment(
   parts: readonly string[],
   subject: CommentSubject,

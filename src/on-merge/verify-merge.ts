@@ -13,22 +13,29 @@ import { tryPlanSync } from "./plan-sync.ts";
 import { readApproval, type SyncContext } from "./read-approval.ts";
 import { hashForCommit, openSigner, type Signer } from "./signatures.ts";
 
-/** @returns why the latest merge isn't an approval, or undefined if it is one */
+/**
+ * Verifies that merges have approved everything that the sync would change.
+ *
+ * @returns why the latest merge isn't an approval, or undefined if it is one
+ */
 export async function verifyMerge(
   merge: Merge,
   plan: OperationPlan,
   context: SyncContext,
 ): Promise<string | undefined> {
   if (context.cluster.onMerge !== "sync") return "The settings require a separate approval (`onMerge: ask`)";
+
   const signer = openSigner(plan.evidence);
   if (signer === undefined) return "The plan can't be verified, because no control plane node gave its key";
 
   const shown = await readApproval(merge, signer, context);
   if (typeof shown === "string") return shown;
-  if (shown.desired !== hashForCommit(merge, signer))
+  if (shown.desired !== hashForCommit(merge, signer)) {
     return "The default branch has other configs, secrets, images or nodes than the plan showed";
-  if (writeIds(plan.objects).some((id) => !shown.writeIds.includes(id)))
-    return "The sync would write Kubernetes objects that the plan didn't list";
+  }
+
+  const hasUnlistedWrite = writeIds(plan.objects).some((id) => !shown.writeIds.includes(id));
+  if (hasUnlistedWrite) return "The sync would write Kubernetes objects that the plan didn't list";
 
   const names = (await findUnapproved(plan, signer, context)).map(({ name }) => name);
   if (names.length === 0) return undefined;
@@ -41,6 +48,7 @@ interface PendingNode {
   readonly differences: readonly Difference[];
 }
 
+/** Goes back through the approving merges, and returns the nodes with differences that none of them explains. */
 async function findUnapproved(plan: OperationPlan, signer: Signer, context: SyncContext) {
   let pending = plan.evidence.flatMap(({ name, desired, live }): PendingNode[] =>
     desired && live ? [{ name, live, differences: findDifferences(desired, live) }] : [],
@@ -66,7 +74,8 @@ type Base = readonly NodeEvidence[];
 async function renderBases(merge: Merge, base: string, context: SyncContext): Promise<readonly Base[]> {
   const previous = await findPrevious(merge, context);
   const atPlan = await findLatestMerge({ ...context, sha: base });
-  const commits = previous === undefined || previous.number === atPlan?.number ? [base] : [base, previous.sha];
+  const hasMergeBetween = previous !== undefined && previous.number !== atPlan?.number;
+  const commits = hasMergeBetween ? [base, previous.sha] : [base];
   return Promise.all(commits.map(async (sha) => (await tryPlanSync({ ...context, sha }))?.evidence ?? []));
 }
 
@@ -81,7 +90,9 @@ async function findPrevious({ number }: Merge, { history, sha }: SyncContext): P
 
 /** Finds the merge that decides, because a sync applies the whole default branch. */
 export async function findLatestMerge({ cluster, history, sha }: Branch): Promise<Merge | undefined> {
-  if (cluster.onMerge !== "plan") for await (const merge of history.list(sha)) return merge;
+  if (cluster.onMerge === "plan") return undefined;
+
+  for await (const merge of history.list(sha)) return merge;
   return undefined;
 }
 
@@ -93,5 +104,7 @@ function keepOlder(node: PendingNode, bases: readonly Base[]): PendingNode {
     if (desired === undefined) return node;
     older.push(...findDifferences(desired, node.live));
   }
-  return { ...node, differences: node.differences.filter((one) => older.some((other) => overlap(one, other))) };
+
+  const differences = node.differences.filter((difference) => older.some((other) => overlap(difference, other)));
+  return { ...node, differences };
 }
