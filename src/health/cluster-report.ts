@@ -85,7 +85,7 @@ export interface CredentialReport {
 export type LockReport =
   | { readonly kind: "unknown" }
   /** `unfinished` is the command of an operation that can be resumed. */
-  | { readonly kind: "free"; readonly unfinished?: string }
+  | { readonly kind: "free"; readonly unfinished?: string | undefined }
   /** `expired`: the operation has stopped renewing the lock. */
   | {
       readonly kind: "operation";
@@ -93,6 +93,6 @@ export type LockReport =
       /** ISO 8601. */
       readonly since: string;
       readonly expired: boolean;
-      readonly command?: string;
+      readonly command?: string | undefined;
     }
-  | { readonly kind: "person"; readonly by: string; readonly since: string; readonly reason?: string };
+  | { readonly kind: "person"; readonly by: string; readonly since: string; readonly reason?: string | undefined };

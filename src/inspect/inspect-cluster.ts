@@ -44,16 +44,22 @@ export interface InspectPorts {
 
 const concurrency = 8;
 
-/** A missing answer is part of the report. @throws UserError for invalid settings, selectors or credentials */
+/**
+ * Reads the nodes, Kubernetes and the lock, and returns a redacted health report.
+ *
+ * A missing answer is part of the report.
+ * @throws UserError for invalid settings, selectors or credentials
+ */
 export async function inspectCluster(
   { cluster, files, selectors, runsChecks }: InspectRequest,
   { openAccess, factory, redactor }: InspectPorts,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<Safe<ClusterReport>> {
-  const context = await openRenderContext(files, { signal, ...(factory && { factory }) });
+  const context = await openRenderContext(files, { signal, factory });
   const identified = await identifyNodes(cluster, context);
   const chosen = new Set(selectNodes(cluster.name, identified, selectors).map(({ name }) => name));
-  const nodes = identified.filter((one): one is Node => !("error" in one));
+  const nodes = identified.filter((node): node is Node => !("error" in node));
+
   const access = await openAccess(nodes);
   try {
     const checks = runsChecks ? cluster.checks : [];
@@ -65,12 +71,13 @@ export async function inspectCluster(
       unlessEtcdIsDown(observing, (waiting) => readLock(access.lock, waiting.signal), { signal }),
     ]);
     for (const token of publicTokens(observation, [...targets.values()])) redactor.allow(token);
+
     const findings = [...checked, ...gateCluster(observation)];
-    const invalid = identified.flatMap((one) =>
-      "error" in one ? [{ name: one.name, reason: one.error.message }] : [],
+    const invalid = identified.flatMap((node) =>
+      "error" in node ? [{ name: node.name, reason: node.error.message }] : [],
     );
     const options = { cluster: cluster.name, chosen, targets, findings, checks: checks.length, invalid };
-    return redactor.data(describeCluster(observation, { ...options, ...(lock && { lock }) }));
+    return redactor.data(describeCluster(observation, { ...options, lock }));
   } finally {
     access.close();
   }
@@ -79,13 +86,12 @@ export async function inspectCluster(
 async function readLock(lock: InspectAccess["lock"], signal: AbortSignal): Promise<LockReport> {
   try {
     const state = await lock.read({ signal });
-    const command = "record" in state && state.record !== undefined ? state.record.command : undefined;
-    if (state.kind === "free") return { kind: "free", ...(command !== undefined && { unfinished: command }) };
-    const base = { by: state.holder.name, since: state.since };
-    if (state.kind === "person") {
-      return { kind: "person", ...base, ...(state.reason !== undefined && { reason: state.reason }) };
-    }
-    return { kind: "operation", ...base, expired: state.expired, ...(command !== undefined && { command }) };
+    const command = "record" in state ? state.record?.command : undefined;
+    if (state.kind === "free") return { kind: "free", unfinished: command };
+
+    const holder = { by: state.holder.name, since: state.since };
+    if (state.kind === "person") return { kind: "person", ...holder, reason: state.reason };
+    return { kind: "operation", ...holder, expired: state.expired, command };
   } catch (error) {
     signal.throwIfAborted();
     if (error instanceof UserError) return { kind: "unknown" };
@@ -93,7 +99,7 @@ async function readLock(lock: InspectAccess["lock"], signal: AbortSignal): Promi
   }
 }
 
-/** Needs no secret store. A node that can't be rendered has no target. */
+/** Renders the Talos that each node should run. Needs no secret store. A node that can't be rendered has no target. */
 async function readTargets(
   cluster: Cluster,
   nodes: readonly IdentifiedNode[],
@@ -101,10 +107,10 @@ async function readTargets(
   redactor: Redactor,
 ): Promise<ReadonlyMap<string, NodeTarget>> {
   const built = await desireNodes(cluster, nodes, context, { concurrency });
-  const targets = built.flatMap((one): [string, NodeTarget][] => {
-    if (one.kind === "failed") return [];
-    redactor.addSource(one.desired.config, "proposed");
-    return [[one.name, desiredTarget(one.desired)]];
+  const targets = built.flatMap((result): [string, NodeTarget][] => {
+    if (result.kind === "failed") return [];
+    redactor.addSource(result.desired.config, "proposed");
+    return [[result.name, desiredTarget(result.desired)]];
   });
   return new Map(targets);
 }
