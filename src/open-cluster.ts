@@ -41,7 +41,7 @@ export interface ClusterAccess {
 }
 
 /**
- * Access for the operate journey.
+ * Opens read and write access to a cluster, for an operation. The caller closes it.
  *
  * @throws UserError `talosconfig_invalid`, `credential_invalid`, `settings_invalid`
  */
@@ -54,11 +54,13 @@ export async function openCluster(
   const identified = await identifyNodes(cluster, await openRenderContext(files, { signal: options.signal, factory }));
   // The plan reports nodes without a role or an address.
   const nodes = identified.flatMap((node) => ("error" in node ? [] : [node]));
+
   const { talos, kubernetes, close } = await connect(cluster, nodes, options);
   const snapshots = lazySnapshots(cluster, { ...options, signer: talos.signer });
   const registry = toRegistry(factory);
   const openHelmfile = async () =>
     (await import("./adapters/helmfile/create-helmfile.ts")).createHelmfile(options.environment);
+
   return {
     factory,
     read: {
@@ -78,6 +80,7 @@ export async function openCluster(
   };
 }
 
+/** Opens read-only access to the live configs and the secret stores. The caller closes it. */
 export async function openPlanAccess(
   cluster: Cluster,
   files: RepositoryFiles,
@@ -87,6 +90,7 @@ export async function openPlanAccess(
   return { liveNodes: talos.liveNodes, stores, close: () => talos.close() };
 }
 
+/** Opens read-only access to the nodes, Kubernetes and the lock. The caller closes it. */
 export async function openInspectAccess(
   cluster: Cluster,
   nodes: readonly Node[],
@@ -102,11 +106,13 @@ export async function openSnapshotSource(cluster: Cluster, options: ClusterOptio
   return lazySnapshots(cluster, { ...options, signer });
 }
 
+/** Creates the client for the cluster's Image Factory. */
 export async function openFactory(cluster: Cluster): Promise<ImageFactory> {
   const { createImageFactory } = await import("./adapters/image-factory/create-image-factory.ts");
   return createImageFactory({ url: cluster.factory });
 }
 
+/** Opens the configured secret stores and the one for SOPS. Each passes the secrets that it finds to `onResolved`. */
 export async function openStores(
   cluster: Cluster,
   files: RepositoryFiles,
@@ -114,21 +120,29 @@ export async function openStores(
 ): Promise<readonly SecretStore[]> {
   const { createSecretStores } = await import("./adapters/secret-stores/create-secret-stores.ts");
   const configured = createSecretStores(cluster.secrets, options);
+
   // The first store of a scheme is used. vals would read topf's files from the disk instead of the planned revision.
   const isGenerated = cluster.config.topf !== undefined || cluster.config.generate !== undefined;
-  return configured
-    .toSpliced(isGenerated ? 0 : configured.length, 0, openSopsStore(files, options.environment))
-    .map((store) => ({
-      ...store,
-      async read(references, waiting) {
-        for (const { text } of references) options.onVisible?.(text);
-        const lookups = await store.read(references, waiting);
-        for (const lookup of lookups) if (lookup.kind === "found") options.onResolved?.(lookup.value);
-        return lookups;
-      },
-    }));
+  const sops = openSopsStore(files, options.environment);
+  const stores = isGenerated ? [sops, ...configured] : [...configured, sops];
+  return stores.map((store) => withListeners(store, options));
 }
 
+function withListeners(store: SecretStore, options: ClusterOptions): SecretStore {
+  return {
+    ...store,
+    async read(references, waiting) {
+      for (const { text } of references) options.onVisible?.(text);
+      const lookups = await store.read(references, waiting);
+      for (const lookup of lookups) {
+        if (lookup.kind === "found") options.onResolved?.(lookup.value);
+      }
+      return lookups;
+    },
+  };
+}
+
+/** Creates the store that decrypts `ref+sops` references from the repository with age keys. */
 export function openSopsStore(planned: RepositoryFiles, environment: ClusterOptions["environment"]): SecretStore {
   return {
     scheme: "ref+sops",
@@ -140,6 +154,7 @@ export function openSopsStore(planned: RepositoryFiles, environment: ClusterOpti
   };
 }
 
+/** Creates the Talos client from the talosconfig. The caller closes it. */
 export async function openTalos(
   { context, maintenanceAddresses }: Cluster,
   { talosconfig }: ClusterOptions,
@@ -148,6 +163,7 @@ export async function openTalos(
   return connectTalos({ talosconfig, context, maintenanceAddresses, now: () => new Date() });
 }
 
+/** Asks a control plane node for a new talosconfig. */
 export async function issueTalosconfig(
   cluster: Cluster,
   nodes: readonly Node[],
@@ -162,6 +178,7 @@ export async function issueTalosconfig(
 async function connect(cluster: Cluster, nodes: readonly Node[], options: ClusterOptions) {
   const { connectKubernetes } = await import("./adapters/kubernetes/connect-kubernetes.ts");
   const talos = await openTalos(cluster, options);
+
   const controlPlane = nodes.filter(({ role }) => role === "controlplane");
   const kubernetes = connectKubernetes({
     kubeconfig: () => readKubeconfig(talos, controlPlane, options),
@@ -170,6 +187,7 @@ async function connect(cluster: Cluster, nodes: readonly Node[], options: Cluste
     signer: talos.signer,
     now: () => new Date(),
   });
+
   const close = () => {
     kubernetes.close();
     talos.close();
@@ -183,7 +201,7 @@ async function readKubeconfig(talos: TalosConnection, nodes: readonly Node[], { 
   return text;
 }
 
-/** Any control plane node can issue credentials. */
+/** Asks each control plane node in turn for a credential. If all fail, it throws the first error. */
 async function fromControlPlane<T>(
   what: string,
   nodes: readonly Node[],
@@ -219,7 +237,11 @@ function lazySnapshots(
   };
 }
 
-/** If the registry is unreachable, it stays unknown whether the image exists. */
+/**
+ * Looks up images with the factory's client.
+ *
+ * If the registry is unreachable, it stays unknown whether the image exists.
+ */
 function toRegistry(factory: ImageFactory): ImageRegistry {
   const orUnknown = <T>(answer: Promise<T>, signal: AbortSignal) =>
     answer.catch((error: unknown) => {

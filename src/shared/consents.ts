@@ -27,6 +27,7 @@ export const consentReasons = {
 
 export type ConsentName = keyof typeof consentReasons;
 
+/** Checks whether `--allow` takes this name. */
 export function isConsentName(text: string): text is ConsentName {
   return Object.hasOwn(consentReasons, text);
 }

@@ -87,7 +87,7 @@ export interface UserErrorOptions {
   readonly cause?: unknown;
 }
 
-/** The message says what failed, then why. It never contains a secret. */
+/** Reports a problem that a person can fix. The message says what failed, then why. It never contains a secret. */
 export class UserError extends Error {
   override readonly name = "UserError";
   readonly code: ErrorCode;
@@ -104,7 +104,7 @@ export class UserError extends Error {
   }
 }
 
-/** `file:line:column`, as editors and compilers write it. */
+/** Formats a location as `file:line:column`, as editors and compilers write it. */
 export function formatLocation(location: SourceLocation): string {
   return [location.file, location.line, location.column].filter((part) => part !== undefined).join(":");
 }
@@ -119,7 +119,7 @@ export interface Note {
   readonly location?: SourceLocation | undefined;
 }
 
-/** The code that Node or OpenSSL gave an error, such as `ENOENT`. Empty if it has none. */
+/** Returns the code that Node or OpenSSL gave an error, such as `ENOENT`. Empty if it has none. */
 export function systemErrorCode(error: unknown): string {
   return error instanceof Error && "code" in error && typeof error.code === "string" ? error.code : "";
 }

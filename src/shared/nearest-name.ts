@@ -1,19 +1,25 @@
-/** The candidate that a mistyped word most likely meant, or undefined when none is close. */
+/** Finds the candidate that a mistyped word most likely meant. Undefined if none is close. */
 export function nearestName(word: string, candidates: readonly string[]): string | undefined {
   const typed = word.toLowerCase();
   const limit = Math.max(1, Math.floor(typed.length / 3));
+
   let nearest: string | undefined;
   let shortest = limit + 1;
   for (const candidate of candidates) {
     const distance = editDistance(typed, candidate.toLowerCase(), shortest);
-    if (distance < shortest) [nearest, shortest] = [candidate, distance];
+    if (distance < shortest) {
+      nearest = candidate;
+      shortest = distance;
+    }
   }
+
   return nearest ?? candidates.find((candidate) => typed.length >= 3 && candidate.toLowerCase().startsWith(typed));
 }
 
-/** Insertions, deletions, replacements and swapped neighbours; gives up with `limit` once it cannot be less. */
+/** Counts insertions, deletions, replacements and swapped neighbours, up to `limit`. */
 function editDistance(from: string, to: string, limit: number): number {
   if (Math.abs(from.length - to.length) >= limit) return limit;
+
   let beforePrevious: number[] = [];
   let previous = Array.from({ length: to.length + 1 }, (_, index) => index);
   for (let row = 1; row <= from.length; row++) {

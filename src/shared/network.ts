@@ -13,23 +13,31 @@ const unknownAuthorityCodes = [
   "CERT_UNTRUSTED",
 ];
 
+/** Checks whether an error code means that no trusted CA has signed the server's certificate. */
 export const isUnknownAuthority = (code: string): boolean => unknownAuthorityCodes.includes(code);
 
 /** A server sends these TLS alerts after the handshake (RFC 8446, 6.2). */
 const certificateAlerts =
   /^ERR_SSL_.*ALERT_(BAD_CERTIFICATE|UNSUPPORTED_CERTIFICATE|CERTIFICATE_|UNKNOWN_CA|ACCESS_DENIED|DECRYPT_ERROR|NO_CERTIFICATE)/;
 
+/** Checks whether an error code means that the server has rejected the client's certificate. */
 export const isRejectedCertificate = (code: string): boolean => certificateAlerts.test(code);
 
-/** Talos labels its PKCS#8 keys `ED25519 PRIVATE KEY`, which OpenSSL 3 doesn't know. */
+/**
+ * Gives a PEM key the standard label.
+ *
+ * Talos labels its PKCS#8 keys `ED25519 PRIVATE KEY`, which OpenSSL 3 doesn't know.
+ */
 export const fixKeyLabel = (pem: string): string => pem.replaceAll("ED25519 PRIVATE KEY-----", "PRIVATE KEY-----");
 
 /** Stops waiting when the signal aborts. The work continues, because other calls may share it. */
 export async function untilAborted<Value>(start: () => Promise<Value>, signal: AbortSignal): Promise<Value> {
   signal.throwIfAborted();
+
   const { promise: aborted, reject } = Promise.withResolvers<never>();
   const onAbort = () => reject(signal.reason);
   signal.addEventListener("abort", onAbort, { once: true });
+
   try {
     return await Promise.race([start(), aborted]);
   } finally {
@@ -55,7 +63,11 @@ export const transferTimeoutMs = 3_600_000;
 
 const maxDelayMs = 5_000;
 
-/** For idempotent requests. Retries network errors, timeouts, 429 and 5xx, then returns or throws the last result. */
+/**
+ * Sends an idempotent request, and retries network errors, timeouts, 429 and 5xx.
+ *
+ * It returns or throws the result of the last attempt.
+ */
 export async function fetchRetrying(url: URL | string, init: RequestInit, options: RetryOptions): Promise<Response> {
   const { attempts = 3 } = options;
   for (let attempt = 1; ; attempt++) {
@@ -63,6 +75,7 @@ export async function fetchRetrying(url: URL | string, init: RequestInit, option
     const isLast = attempt >= attempts;
     const response = await fetchOnce(url, init, options, isLast);
     if (response !== undefined && (isLast || !isWorthRetrying(response.status))) return response;
+
     await response?.body?.cancel();
     await sleep(delayBefore(attempt + 1, response, options), undefined, { signal: options.signal });
   }
@@ -88,12 +101,13 @@ function isWorthRetrying(status: number): boolean {
 }
 
 function delayBefore(attempt: number, response: Response | undefined, { delayMs = 250 }: RetryOptions): number {
-  const requested = Number(response?.headers.get("retry-after") ?? Number.NaN) * 1000;
-  const own = delayMs * 2 ** (attempt - 2);
-  return Math.min(maxDelayMs, Number.isFinite(requested) ? Math.max(requested, own) : own);
+  const requestedMs = Number(response?.headers.get("retry-after") ?? Number.NaN) * 1000;
+  const backOffMs = delayMs * 2 ** (attempt - 2);
+  const waitMs = Number.isFinite(requestedMs) ? Math.max(requestedMs, backOffMs) : backOffMs;
+  return Math.min(maxDelayMs, waitMs);
 }
 
-/** Returns undefined if the body is larger than `maxBytes` or isn't UTF-8. */
+/** Reads a response's body as text. Returns undefined if the body is larger than `maxBytes` or isn't UTF-8. */
 export async function readText(response: Response, maxBytes: number): Promise<string | undefined> {
   const chunks: Uint8Array[] = [];
   let length = 0;
@@ -102,6 +116,7 @@ export async function readText(response: Response, maxBytes: number): Promise<st
     if (length > maxBytes) return undefined;
     chunks.push(chunk);
   }
+
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(Buffer.concat(chunks));
   } catch {
@@ -112,6 +127,7 @@ export async function readText(response: Response, maxBytes: number): Promise<st
 /** Explains a failed request without quoting untrusted text. */
 export function describeFailure(error: unknown, timeoutMs: number): string {
   if (error instanceof DOMException && error.name === "TimeoutError") return `no response within ${timeoutMs / 1000} s`;
+
   const cause = error instanceof Error ? (error.cause ?? error) : undefined;
   const code = systemErrorCode(cause);
   return /^[A-Z][A-Z0-9_]+$/.test(code) ? code : "the connection failed";

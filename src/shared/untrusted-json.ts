@@ -1,6 +1,6 @@
 /** Reads JSON that may have any shape, and may contain secrets. */
 
-/** Returns undefined for invalid JSON. The parser's error would quote the text. */
+/** Parses JSON, and returns undefined if it is invalid. The parser's error would quote the text. */
 export function parseJson(text: string | undefined): unknown {
   try {
     return JSON.parse(text ?? "");
@@ -9,11 +9,13 @@ export function parseJson(text: string | undefined): unknown {
   }
 }
 
-/** Reads own properties only. */
+/** Reads a property of any value. Undefined if it is missing or inherited. */
 export function field(body: unknown, name: string): unknown {
-  return typeof body === "object" && body !== null && Object.hasOwn(body, name) ? Reflect.get(body, name) : undefined;
+  if (typeof body !== "object" || body === null) return undefined;
+  return Object.hasOwn(body, name) ? Reflect.get(body, name) : undefined;
 }
 
+/** Reads a property if it is a string. */
 export function textField(body: unknown, name: string): string | undefined {
   const value = field(body, name);
   return typeof value === "string" ? value : undefined;
