@@ -32,14 +32,17 @@ export interface StoredApproval {
   readonly record: ApprovalRecord;
 }
 
+/** Builds the check run's `external_id`, which is the same if a comment is delivered twice. */
 export function approvalKey({ request, commentId, number }: Omit<ApprovalRecord, "version">): string {
   return `approval-${request}-${commentId}-${number}`;
 }
 
+/** Formats a decision as the text of its check run. */
 export function formatApproval(record: ApprovalRecord): string {
   return formatJsonBlock("Approval", record);
 }
 
+/** Reads a decision from a check run's text. Returns undefined if it has no valid one. */
 export function parseApproval(text: string | null | undefined): ApprovalRecord | undefined {
   const result = z.safeParse(schema, readJsonBlock(text));
   return result.success ? result.data : undefined;

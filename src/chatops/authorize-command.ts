@@ -12,12 +12,18 @@ interface ClusterNodes {
 }
 
 /**
+ * Decides whether a person may run a command on the nodes that it selects.
+ *
  * A pull request controls its file names, so a role counts only if the default branch agrees. It can control addresses too.
  * The gate `node_role` covers that: it refuses to change a live node that has another role.
  *
  * @throws UserError `node_unknown`
  */
-export function authorizeCommand(command: Command, cluster: ClusterNodes, { person, rules }: Rights): PermissionDecision {
+export function authorizeCommand(
+  command: Command,
+  cluster: ClusterNodes,
+  { person, rules }: Rights,
+): PermissionDecision {
   const selectors = selectorsOf(command);
   const byDefault = "nodes" in command ? cluster.nodes : [];
   const nodes = selectors.length === 0 ? byDefault : selectNodes(cluster.name, cluster.nodes, selectors);
@@ -39,6 +45,8 @@ export interface Rights {
 }
 
 /**
+ * Decides whether a person's commands are handled, denied with a reply, or ignored.
+ *
  * @param rights one per cluster. Undefined if the settings are unreadable; only people who can fix them get a reply.
  */
 export function decideAccess(
@@ -47,7 +55,8 @@ export function decideAccess(
 ): RequesterAccess {
   if (rights === undefined) return isWriter(role) ? "allowed" : "ignored";
   if (rights.some(mayRunAnything)) return "allowed";
-  return role === "none" || (role === "read" && isPublic) ? "ignored" : "denied";
+  const isOutsider = role === "none" || (role === "read" && isPublic);
+  return isOutsider ? "ignored" : "denied";
 }
 
 function isWriter(role: RepositoryRole | "none"): boolean {
@@ -72,15 +81,17 @@ export async function resolvePermissions(
     Promise.all(logins.map(async (login) => [login, await people.userId(login, options)] as const)),
     Promise.all(teams.map((team) => people.isTeamMember(team, identity, options))),
   ]);
+
   const idOf = new Map(ids);
+  const withUserIds = (rule: PermissionRule): ResolvedRule => {
+    if (rule.users === undefined) return { ...rule };
+    const userIds = rule.users.map((login) => idOf.get(login)).filter((id) => id !== undefined);
+    return { ...rule, userIds };
+  };
+
   return {
     person: { ...identity, role, teams: teams.filter((_, index) => memberships[index]) },
-    rules: rules.map((rule) => ({
-      ...rule,
-      ...(rule.users !== undefined && {
-        userIds: rule.users.map((login) => idOf.get(login)).filter((id) => id !== undefined),
-      }),
-    })),
+    rules: rules.map(withUserIds),
   };
 }
 

@@ -42,24 +42,27 @@ export function findCommandOfLine(line: string): CommandSpec | undefined {
   return commandTable.find(({ name }) => line === name || line.startsWith(`${name} `));
 }
 
+/** Lists a command's name and aliases. */
 export function namesOf({ name, aliases }: CommandSpec): readonly string[] {
   return [name, ...aliases];
 }
 
 const risks: ReadonlyMap<string, Risk> = new Map(commandTable.map(({ name, risk }) => [name, risk]));
 
+/** Returns a command's risk. `--dry-run` makes it `read`. Otherwise `--confirm` makes it `destroy`. */
 export function riskOf(command: Command | { readonly name: CommandName }): Risk {
   if ("dryRun" in command && command.dryRun) return "read";
   if ("confirm" in command && command.confirm !== undefined) return "destroy";
   return risks.get(command.name) ?? "destroy";
 }
 
-/** Whether `approvals` in the settings applies. `lock` and `abort` only stop things, so they never wait. */
+/** Checks whether `approvals` in the settings applies. `lock` and `abort` only stop things, so they never wait. */
 export function isApprovable(command: Command): boolean {
   const risk = riskOf(command);
   return (risk === "change" || risk === "destroy") && command.name !== "lock" && command.name !== "abort";
 }
 
+/** Checks whether a command hands out credentials. */
 export function isCredentialCommand(command: Command): command is Command & CredentialCommand {
   return command.name in credentialCommands;
 }
@@ -69,13 +72,13 @@ export function installsMachines({ name }: Command): boolean {
   return entries[name].installsMachines === true;
 }
 
-/** Empty if the command is for the whole cluster. */
+/** Lists a command's node selectors. The list is empty if it names no node. */
 export function selectorsOf(command: Command): readonly string[] {
   if ("nodes" in command) return command.nodes;
   return "node" in command ? [command.node] : [];
 }
 
-/** What a person types to confirm a destructive command: its node's name, or else the cluster's. */
+/** Returns what a person types to confirm a destructive command: its node's name, or else the cluster's. */
 export function nameToConfirm(command: Command, cluster: string): string {
   return "node" in command ? command.node.slice(command.node.indexOf("/") + 1) : cluster;
 }

@@ -38,7 +38,6 @@ export interface WriteFlags {
 export type ReadCommand =
   | { readonly name: "help"; readonly topic?: CommandName }
   | { readonly name: "whoami" }
-  /** `line` is the command to check, in canonical form. */
   | { readonly name: "status"; readonly nodes: readonly string[] }
   | { readonly name: "health" }
   | { readonly name: "diff"; readonly nodes: readonly string[] }

@@ -50,16 +50,21 @@ export interface ApprovalRefusal {
     | "already_decided";
   /** One sentence without a full stop. */
   readonly message: string;
-  readonly hint?: string;
+  readonly hint?: string | undefined;
 }
 
-/** @param waiting the planned requests on the pull request's head */
+/**
+ * Decides whether an approval or rejection counts, and for which request. It records nothing.
+ *
+ * @param waiting the planned requests on the pull request's head
+ */
 export function decideApproval(attempt: ApprovalAttempt, waiting: readonly WaitingRequest[]): ApprovalResult {
   const { comment } = attempt;
   const known = waiting.find(
     ({ approval }) => approval?.commentId === comment.id && approval.number === comment.number,
   );
   if (known !== undefined) return { kind: "known", waiting: known };
+
   const target = findTarget(attempt, waiting);
   if ("kind" in target) return target;
   return refuse(attempt, target) ?? { kind: "counts", waiting: target, decision: decisionOf(attempt.command) };
@@ -69,6 +74,7 @@ function decisionOf({ name }: ApprovalCommand): ApprovalRecord["decision"] {
   return name === "approve" ? "approved" : "rejected";
 }
 
+/** Finds the one request that the command's digest and cluster refer to. */
 function findTarget(
   { command: { plan, name, cluster }, person }: ApprovalAttempt,
   all: readonly WaitingRequest[],
@@ -79,16 +85,22 @@ function findTarget(
   const open = named.filter(({ approval }) => approval === undefined);
   const [first, second] = open.length > 0 ? open : named;
   if (first === undefined) {
-    return waiting.length === 0
-      ? refusal("nothing_to_decide", `There is nothing to ${name}: this commit has no pending plan`)
-      : refusal("plan_changed", "No pending plan has this digest", `Choose a pending plan: ${list(waiting)}.`);
+    if (waiting.length === 0) {
+      return refusal("nothing_to_decide", `There is nothing to ${name}: this commit has no pending plan`);
+    }
+    return refusal("plan_changed", "No pending plan has this digest", `Choose a pending plan: ${list(waiting)}.`);
   }
+
   if (second === undefined || open.length === 0) return first;
   if (open.every(({ digest }) => digest === first.digest)) {
     // No digest can tell these apart, so a requester has to withdraw one.
-    const own = name === "reject" && open.findLast(({ request }) => request.record.requester.id === person.id);
+    if (name === "reject") {
+      const withdrawn = open.findLast(({ request }) => request.record.requester.id === person.id);
+      if (withdrawn) return withdrawn;
+    }
+
     const hint = `Ask a requester to withdraw one with \`/talos reject ${shortDigest(first.digest)}\`.`;
-    return own || refusal("approval_ambiguous", "Several requests have this plan", hint);
+    return refusal("approval_ambiguous", "Several requests have this plan", hint);
   }
   return refusal("approval_ambiguous", "Several plans are pending", `Choose one: ${list(open, name)}.`);
 }
@@ -102,45 +114,57 @@ function list(waiting: readonly WaitingRequest[], name?: string): string {
     .join(", ");
 }
 
+/** Returns the reason why a decision doesn't count, if there is one. */
 function refuse(attempt: ApprovalAttempt, target: WaitingRequest): ApprovalRefusal | undefined {
   const { person, command, now } = attempt;
   const { request, approval, right } = target;
   const { record } = request;
-  const own = person.id === record.requester.id;
+  const isRequester = person.id === record.requester.id;
+
   // A requester can always reject their own request.
-  if (right.kind === "denied" && !(own && command.name === "reject")) {
+  const isWithdrawal = isRequester && command.name === "reject";
+  if (right.kind === "denied" && !isWithdrawal) {
     return refusal("permission_denied", `You may not ${command.name} ${record.command}. ${right.reason}`);
   }
   if (approval !== undefined) return alreadyDecided(record, approval);
   if (Date.parse(now) >= Date.parse(record.expiresAt)) {
     return refusal("request_expired", `The request ${record.command} has expired`, retryHint);
   }
-  return command.name === "reject" ? undefined : refuseApproval(attempt, target, own);
+  return command.name === "reject" ? undefined : refuseApproval(attempt, target, isRequester);
 }
 
+/** Builds the refusal for a second decision on a request. */
 export function alreadyDecided({ command }: RequestRecord, { decision, person }: ApprovalRecord): ApprovalRefusal {
   return refusal("already_decided", `${command} was already ${decision} by ${person.login}`);
 }
 
+/** Applies the rules that hold for an approval, but not for a rejection. */
 function refuseApproval(
   { comment, headSha, lastPushAt }: ApprovalAttempt,
   { approvalMode, pending, request: { record } }: WaitingRequest,
-  own: boolean,
+  isRequester: boolean,
 ): ApprovalRefusal | undefined {
   if (approvalMode === "environment") return refusal("approval_elsewhere", ...whereToApprove(pending));
-  if (own) {
+  if (isRequester) {
     return refusal("self_approval", `You requested ${record.command}, so another person must approve it`);
   }
+
   // GitHub's times are whole seconds, so a push in the same second may be later than the comment.
-  const pushed = lastPushAt !== undefined && Date.parse(lastPushAt) >= Date.parse(comment.createdAt);
-  if (pushed || headSha !== record.headSha) {
+  const isPushedSince = lastPushAt !== undefined && Date.parse(lastPushAt) >= Date.parse(comment.createdAt);
+  if (isPushedSince || headSha !== record.headSha) {
     return refusal("head_moved", "The branch has changed since the plan was made", retryHint);
   }
+
   // An older comment was about an earlier request, even if the digest is the same.
-  const earlier = Date.parse(comment.createdAt) < Date.parse(record.requestedAt);
-  return earlier
-    ? refusal("nothing_to_decide", "Your approval is older than the plan", "Review the plan, then approve it again.")
-    : undefined;
+  const predatesRequest = Date.parse(comment.createdAt) < Date.parse(record.requestedAt);
+  if (predatesRequest) {
+    return refusal(
+      "nothing_to_decide",
+      "Your approval is older than the plan",
+      "Review the plan, then approve it again.",
+    );
+  }
+  return undefined;
 }
 
 function whereToApprove(pending: readonly PendingEnvironment[]): readonly [message: string, hint: string] {
@@ -148,6 +172,7 @@ function whereToApprove(pending: readonly PendingEnvironment[]): readonly [messa
     reviewers.length === 0 ? environment : `${environment} (${reviewers.join(", ")})`,
   );
   const where = places.length === 0 ? "its environment" : `the environment ${places.join(", ")}`;
+
   return [
     `A comment can't approve this plan: it needs a reviewer of ${where}`,
     "Ask a reviewer to select Review deployments in the workflow run.",
@@ -155,5 +180,5 @@ function whereToApprove(pending: readonly PendingEnvironment[]): readonly [messa
 }
 
 function refusal(code: ApprovalRefusal["code"], message: string, hint?: string): ApprovalRefusal {
-  return { kind: "refused", code, message, ...(hint !== undefined && { hint }) };
+  return { kind: "refused", code, message, hint };
 }

@@ -23,6 +23,8 @@ export interface PermissionDecision {
 type CommandOrName = Command | { readonly name: CommandName };
 
 /**
+ * Decides whether a person may run a command on nodes with the given roles.
+ *
  * Every role in `nodeRoles` must be allowed, and an unknown role counts as both. `approve` and `reject` are always
  * denied here: check the request's own command instead.
  */
@@ -35,6 +37,7 @@ export function decidePermission(
   const subject = { name: command.name, risk: riskOf(command) };
   if (subject.risk === "none") return decideOpen(person, rules);
   if (!isRuled(subject)) return needsRequest(subject.name);
+
   const decisions = rolesToCheck(subject.name, nodeRoles).map((role) => decideFor(subject, person, rules, role));
   return decisions.find(({ kind }) => kind === "denied") ?? decisions[0] ?? noRuleMatches(subject.name);
 }
@@ -46,7 +49,11 @@ function needsRequest(name: CommandName): PermissionDecision {
 
 const bothRoles: readonly NodeRole[] = ["controlplane", "worker"];
 
-/** In the result, undefined stands for the rules without `nodes`. */
+/**
+ * Lists the node roles that a command needs permission for.
+ *
+ * In the result, undefined stands for the rules without `nodes`.
+ */
 export function rolesToCheck(
   name: CommandName,
   nodeRoles: readonly (NodeRole | undefined)[],
@@ -61,6 +68,7 @@ export interface RuledCommand {
   readonly risk: RuledRisk;
 }
 
+/** Decides for one node role, by the first rule that matches. */
 function decideFor(
   subject: RuledCommand,
   person: Person,
@@ -72,12 +80,19 @@ function decideFor(
     const join = decideFor({ name: "join", risk: "change" }, person, rules, nodeRole);
     return join.kind === "denied" ? join : decideFor({ name: "replace", risk: "destroy" }, person, rules, nodeRole);
   }
+
   const index = rules.findIndex((rule) => ruleMatches(rule, subject, nodeRole));
   const rule = rules[index];
   if (rule === undefined) return noRuleMatches(subject.name);
+
   const what = rule.nodes === undefined ? subject.name : `${subject.name} on ${nodeNames[rule.nodes]}`;
   const missing = unmetCondition(rule, person);
-  if (missing === undefined && subject.name === "sync") {
+  const position = index + 1;
+  if (missing !== undefined) {
+    return { kind: "denied", rule: position, reason: `Permission rule ${position} applies to ${what} and ${missing}` };
+  }
+
+  if (subject.name === "sync") {
     // A rule that names `sync` overrides the later rules for its parts.
     const isOverridden = (part: PermissionDecision) =>
       rule.commands?.includes("sync") && (part.rule ?? Infinity) > index;
@@ -86,19 +101,18 @@ function decideFor(
       .find((part) => part.kind === "denied" && !isOverridden(part));
     if (denied) return { ...denied, reason: `sync includes apply, upgrade and upgrade-k8s. ${denied.reason}` };
   }
-  return missing === undefined
-    ? { kind: "allowed", rule: index + 1, reason: `Permission rule ${index + 1} allows ${what}` }
-    : {
-        kind: "denied",
-        rule: index + 1,
-        reason: `Permission rule ${index + 1} applies to ${what} and ${missing}`,
-      };
+
+  return { kind: "allowed", rule: position, reason: `Permission rule ${position} allows ${what}` };
 }
 
-/** A sync of workers leaves Kubernetes as it is. */
+/**
+ * Lists the commands that a sync includes, each with the node role to check.
+ *
+ * A sync of workers leaves Kubernetes as it is.
+ */
 function partsOfSync(role: NodeRole | undefined): readonly (readonly [CommandName, NodeRole | undefined])[] {
   const kubernetes = role === "worker" ? [] : rolesToCheck("upgrade-k8s", []);
-  return [["apply", role], ["upgrade", role], ...kubernetes.map((one) => ["upgrade-k8s", one] as const)];
+  return [["apply", role], ["upgrade", role], ...kubernetes.map((nodeRole) => ["upgrade-k8s", nodeRole] as const)];
 }
 
 const nodeNames = { controlplane: "control plane nodes", worker: "workers" };
@@ -127,10 +141,11 @@ const defaultRole: RepositoryRole = "write";
 function minRoleOf({ role, users, userIds, teams }: ResolvedRule, person: Person): RepositoryRole | undefined {
   const isApp = users !== undefined && person.login.endsWith("[bot]");
   const isListed = userIds?.includes(person.id) === true;
-  const goesByTeam = teams !== undefined && (!isListed || teams.some((team) => person.teams.includes(team)));
-  return role ?? (isApp || goesByTeam ? undefined : defaultRole);
+  const isDecidedByTeam = teams !== undefined && (!isListed || teams.some((team) => person.teams.includes(team)));
+  return role ?? (isApp || isDecidedByTeam ? undefined : defaultRole);
 }
 
+/** Says why a rule doesn't allow a person, as the end of a sentence. Returns undefined if it allows them. */
 function unmetCondition(rule: ResolvedRule, person: Person): string | undefined {
   const { users, userIds = [], teams } = rule;
   const namesPeople = users !== undefined || teams !== undefined;
@@ -138,11 +153,12 @@ function unmetCondition(rule: ResolvedRule, person: Person): string | undefined 
   if (ranks[person.role] < ranks[minRole]) {
     return `requires the role ${minRole}. Your role is ${person.role}`;
   }
+
   const isNamed = userIds.includes(person.id) || (teams ?? []).some((team) => person.teams.includes(team));
   return !namesPeople || isNamed ? undefined : "doesn't list you or your teams";
 }
 
-/** Commands such as `help` are open to anyone who may run some other command. */
+/** Allows a command such as `help` to anyone who may run some other command. */
 function decideOpen(person: Person, rules: readonly ResolvedRule[]): PermissionDecision {
   const allowed = commandTable
     .filter(isRuled)

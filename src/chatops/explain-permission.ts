@@ -8,7 +8,7 @@ export type NeededApproval =
   | { readonly kind: "none" }
   | { readonly kind: "cli" }
   /** `byAnother`: the requester can't approve. */
-  | { readonly kind: "environment"; readonly environment?: string; readonly byAnother: boolean }
+  | { readonly kind: "environment"; readonly environment?: string | undefined; readonly byAnother: boolean }
   | { readonly kind: "comment"; readonly byAnother: true };
 
 export interface ClusterRules {
@@ -24,7 +24,7 @@ function neededApproval(risk: "change" | "destroy", { approvals, environment }: 
   const kind = approvals[risk];
   if (kind === "none" || kind === "cli") return { kind };
   if (kind === "comment") return { kind, byAnother: true };
-  return { kind, ...(environment !== undefined && { environment }), byAnother: risk === "destroy" };
+  return { kind, environment, byAnother: risk === "destroy" };
 }
 
 export interface AllowedCommands {
@@ -36,21 +36,23 @@ export interface AllowedCommands {
   readonly approvals: readonly { readonly risk: "change" | "destroy"; readonly approval: NeededApproval }[];
 }
 
+/** Lists the commands that a person may run on a cluster, by node role, and the approvals that they need. */
 export function describeRights(person: Person, cluster: ClusterRules): AllowedCommands {
   const { rules } = cluster;
   const rights = commandTable.filter(isRuled).map(({ name, risk, args }) => {
-    const may = (role: "controlplane" | "worker") =>
+    const mayRunOn = (role: "controlplane" | "worker") =>
       decidePermission({ name }, person, rules, [role]).kind === "allowed";
     const isForNodes = args.some(({ kind }) => kind === "node" || kind === "nodes");
-    const whole = decidePermission({ name }, person, rules, []).kind === "allowed";
-    return isForNodes
-      ? { name, risk, controlplane: may("controlplane"), worker: may("worker") }
-      : { name, risk, controlplane: whole, worker: whole };
+    const mayRunOnCluster = decidePermission({ name }, person, rules, []).kind === "allowed";
+    if (isForNodes) return { name, risk, controlplane: mayRunOn("controlplane"), worker: mayRunOn("worker") };
+    return { name, risk, controlplane: mayRunOnCluster, worker: mayRunOnCluster };
   });
+
   const names = (wants: { controlplane: boolean; worker: boolean }) =>
     rights
       .filter(({ controlplane, worker }) => controlplane === wants.controlplane && worker === wants.worker)
       .map(({ name }) => name);
+
   return {
     everywhere: names({ controlplane: true, worker: true }),
     controlPlanes: names({ controlplane: true, worker: false }),

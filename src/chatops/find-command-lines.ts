@@ -22,14 +22,18 @@ export function findCommandLines(comment: string): readonly CommandLine[] {
     .map((line) => ({ text: plainDashes(line) }));
 }
 
-/** Phones and word processors write no-break spaces; a byte order mark may come from a paste. */
+/**
+ * Replaces Unicode spaces by plain ones, and removes those without width.
+ *
+ * Phones and word processors write no-break spaces; a byte order mark may come from a paste.
+ */
 function plainSpaces(line: string): string {
   return line
     .replace(/[\u00a0\u2000-\u200a\u202f\u205f\u3000]/g, " ")
     .replace(/\u200b|\u200c|\u200d|\u2060|\ufeff/g, "");
 }
 
-/** `—force` was typed as `--force`. */
+/** Replaces typographic dashes by hyphens. `—force` was typed as `--force`. */
 function plainDashes(line: string): string {
   return line.replace(/(^|\s)[\u2014\u2013](?=\w)/g, "$1--").replace(/[\u2010\u2011\u2012\u2212]/g, "-");
 }
@@ -47,30 +51,41 @@ markdown.core.ruler.before("text_join", "keep_escapes", keepEscapes);
 markdown.validateLink = () => true;
 
 /**
+ * Returns the text that a reader of the comment sees, or nothing if it has too many HTML tags.
+ *
  * Only prose can start a line. Anything else (code, a quote, a link, a collapsed section) becomes one line in
  * backticks. It isn't dropped, because it may be a flag like `--dry-run`.
  */
 export function visibleText(comment: string): string {
   const html = markdown.render(comment);
   if (html.split("<").length > maxTags) return "";
+
   const text = parseFragment(html).childNodes.map(textOf).join("").replace(formula, quote);
   const lines = text.split("\n");
   const last = lines.findIndex(hasUnparsedTag);
   return last === -1 ? text : lines.slice(0, last + 1).join("\n");
 }
 
-/** On GitHub, a paragraph right below a quote or a footnote can still belong to it. */
+/**
+ * Marks a paragraph as quoted if no blank line separates it from a quote, footnote or list.
+ *
+ * On GitHub, a paragraph right below a quote or a footnote can still belong to it.
+ */
 function quoteContinuations({ src, tokens }: StateCore): void {
   const lines = src.split("\n");
   for (const [index, { type, map }] of tokens.entries()) {
     const followsContainer = /(blockquote|footnote_reference|list)_close/.test(tokens[index - 1]?.type ?? "");
-    if (type !== "paragraph_open" || !followsContainer || !map || !/[^ \t]/.test(lines[map[0] - 1] ?? "")) continue;
+    if (type !== "paragraph_open" || !followsContainer || !map) continue;
+
+    const followsBlankLine = !/[^ \t]/.test(lines[map[0] - 1] ?? "");
+    if (followsBlankLine) continue;
+
     const inline = tokens[index + 1];
     if (inline) inline.content = `<q>${inline.content}</q>`;
   }
 }
 
-/** Commands use backslashes in quoted values. */
+/** Keeps the backslashes that Markdown would remove. Commands use backslashes in quoted values. */
 function keepEscapes({ tokens }: StateCore): void {
   for (const token of tokens.flatMap(({ children }) => children ?? [])) {
     if (token.info === "escape") token.content = token.markup;
@@ -81,6 +96,7 @@ function textOf(node: DefaultTreeAdapterTypes.ChildNode): string {
   if ("value" in node) return node.value;
   if (!("tagName" in node)) return "";
   if (node.tagName === "br") return "\n";
+
   const text = node.childNodes.map(textOf).join("");
   // Apart from a list's first number, any attribute might hide the element.
   if (node.attrs.some(({ name }) => name !== "start")) return quote(text);
@@ -88,7 +104,11 @@ function textOf(node: DefaultTreeAdapterTypes.ChildNode): string {
   return prose.has(node.tagName) ? text : quote(text);
 }
 
-/** Parsers disagree about malformed HTML. GitHub may hide what follows it. */
+/**
+ * Checks whether a line still has the start of a tag outside backticks.
+ *
+ * Parsers disagree about malformed HTML. GitHub may hide what follows it.
+ */
 function hasUnparsedTag(line: string): boolean {
   return /<[!?a-z]/i.test(line.replace(/`[^`]*`/g, ""));
 }

@@ -2,7 +2,7 @@ import type { Command } from "./command.ts";
 import type { ArgumentSpec, CommandSpec, FlagSpec } from "./command-spec.ts";
 import { clusterFlag, commandTable } from "./command-table.ts";
 
-/** The canonical form, without `/talos` and without default values. `parseCommand` reverses it. */
+/** Writes a command in canonical form, without `/talos` and without default values. `parseCommand` reverses it. */
 export function formatCommand(command: Command): string {
   const entry = commandTable.find(({ name }) => name === command.name);
   const fields: Readonly<Record<string, unknown>> = { ...command };
@@ -42,27 +42,30 @@ function quote(text: string): string {
   return `"${text.replace(/["\\]/g, (character) => `\\${character}`)}"`;
 }
 
+/** Returns what a person types before a command: `/talos`, or the CLI's name if it can't be a comment. */
 export function prefixOf({ sources }: CommandSpec): string {
   return sources.includes("comment") ? "/talos" : "talos-chatops";
 }
 
-/** `upgrade <nodes…> [flags]` */
+/** Writes a command's usage, such as `upgrade <nodes…> [flags]`. */
 export function usageOf({ name, args, flags }: CommandSpec): string {
-  return [name, ...args.map(argumentForm), ...(flags.length === 0 ? [] : ["[flags]"])].join(" ");
+  const words = [name, ...args.map(argumentForm)];
+  if (flags.length > 0) words.push("[flags]");
+  return words.join(" ");
 }
 
-/** `<node>`, `[nodes…]` */
+/** Writes an argument's placeholder, such as `<node>` or `[nodes…]`. */
 export function argumentForm({ field, kind, required }: ArgumentSpec): string {
   const what = kind === "nodes" || kind === "stages" ? `${field}…` : field;
   return required ? `<${what}>` : `[${what}]`;
 }
 
-/** `etcd-snapshot` */
+/** Spells a command's name for a label, such as `etcd-snapshot`. */
 export function labelName(name: string): string {
   return name.trim().replace(/ +/g, "-");
 }
 
-/** `talos/upgrade/<node>` */
+/** Writes the usage of a command's label, such as `talos/upgrade/<node>`. */
 export function labelForm({ name, args: [arg] }: CommandSpec): string {
   const node = arg?.required ? "/<node>" : "[/<node>]";
   return `talos/${labelName(name)}${arg === undefined ? "" : node}`;
@@ -71,7 +74,7 @@ export function labelForm({ name, args: [arg] }: CommandSpec): string {
 export const commitForm = "@<commit>";
 export const commitDescription = "run only if this commit is the head (at least 7 characters of its SHA)";
 
-/** `--mode auto|no-reboot` */
+/** Writes a flag's usage, such as `--mode auto|no-reboot`. */
 export function flagForm({ name, value }: FlagSpec): string {
   switch (value.kind) {
     case "switch":
@@ -87,14 +90,16 @@ export function flagForm({ name, value }: FlagSpec): string {
   }
 }
 
-/** The flag's default value, if it has one. */
+/** Returns the flag's default value, if it has one. */
 export function fallbackOf({ value }: FlagSpec): string | undefined {
   if (value.kind === "choice") return value.fallback;
   return value.kind === "partitions" ? value.fallback.join(",") : undefined;
 }
 
 /**
- * The part of a plan's digest that an approver copies. A requester can compute digests in advance. With fewer digits they
+ * Returns the part of a plan's digest that an approver copies.
+ *
+ * A requester can compute digests in advance. With fewer digits they
  * could find two plans that begin alike, and swap them while the approver reads.
  */
 export function shortDigest(digest: string): string {

@@ -19,7 +19,11 @@ import { splitWords, type Word } from "./split-words.ts";
 
 const maxLineLength = 4_000;
 
-/** `/talos` is optional, and alone it means `help`. Bad input is returned as a problem, never thrown. */
+/**
+ * Parses one line into a command.
+ *
+ * `/talos` is optional, and alone it means `help`. Bad input is returned as a problem, never thrown.
+ */
 export function parseCommand(line: string): ParsedCommand {
   return catchProblem(() => {
     if (line.length <= maxLineLength) return readCommand(splitWords(line));
@@ -28,6 +32,7 @@ export function parseCommand(line: string): ParsedCommand {
   });
 }
 
+/** Parses words that are already split. Bad input is returned as a problem. */
 export function parseWords(words: readonly Word[]): ParsedCommand {
   return catchProblem(() => readCommand(words));
 }
@@ -38,9 +43,11 @@ function readCommand(all: readonly Word[]): ValidCommand {
   const words = all[0]?.text === "/talos" ? all.slice(1) : all;
   const [first, second] = words;
   if (first === undefined) return { kind: "command", command: { name: "help" }, selectors: [] };
+
   const subcommand = second && findCommand(`${first.text} ${second.text}`);
   const spec = subcommand ?? findCommand(first.text);
   if (spec === undefined) throw unknownCommand(first, second);
+
   const rest = words.slice(subcommand ? 2 : 1);
   const nameSpan = spanOf(first, subcommand && second);
   return readFields(spec, rest, nameSpan);
@@ -52,6 +59,7 @@ function unknownCommand(first: Word, second: Word | undefined): ParseError {
     const nearest = nearestName(second ? `${first.text} ${second.text}` : first.text, group) ?? group[0];
     return new ParseError("command_unknown", `Use ${group.join(" or ")}`, spanOf(first, second), { nearest });
   }
+
   const nearest = nearestName(first.text, commandTable.flatMap(namesOf));
   const advice = nearest ? { nearest } : { hint: "Run /talos help to list the commands." };
   return new ParseError("command_unknown", "There is no such command", first, advice);
@@ -62,11 +70,15 @@ function readFields(spec: CommandSpec, words: readonly Word[], nameSpan: Span): 
   const flagFields = readFlags(spec, flags);
   const commit = readCommit(spec, commits);
   const { fields, selectors } = readArguments(spec, args, nameSpan);
+
   requireCompatibleFlags(spec, flags, flagFields);
   // `CommandTable` ties each spec to its command's fields, and all required ones are filled now.
   const command = { name: spec.name, ...flagFields, ...fields, ...commit } as Command;
   requireOneCluster(spec, command, selectors);
-  if (spec.risk !== "destroy" && !("confirm" in command)) return { kind: "command", command, selectors };
+
+  const isDestructive = spec.risk === "destroy" || "confirm" in command;
+  if (!isDestructive) return { kind: "command", command, selectors };
+
   const span = flags.find((flag) => flag.spec.field === "confirm")?.value ?? selectors[0] ?? nameSpan;
   // Every destructive command has `confirm`.
   return checkConfirmation(command as DestroyCommand, selectors, span);
@@ -77,11 +89,16 @@ function readCommit({ name, usesCommit }: CommandSpec, [word, second]: readonly 
   if (!usesCommit) throw new ParseError("argument_surplus", `${name} takes no commit`, word, { hint: "Remove it." });
   if (second !== undefined) throw new ParseError("argument_surplus", "A command takes only one commit", second);
   if (/^@[0-9a-f]{7,64}$/i.test(word.text)) return { commit: word.text.slice(1).toLowerCase() };
+
   const hint = "Write @ and at least 7 characters of the SHA, such as @3f9a1c2.";
   throw new ParseError("value_invalid", "This isn't a commit SHA", word, { hint });
 }
 
-/** Only a read-only command without `--cluster` may name several clusters. */
+/**
+ * Checks that all `<cluster>/<node>` selectors name the command's cluster.
+ *
+ * Only a read-only command without `--cluster` may name several clusters.
+ */
 function requireOneCluster({ risk }: CommandSpec, { cluster }: Command, selectors: readonly PlacedSelector[]): void {
   const qualified = selectors.filter(({ selector }) => selector.includes("/"));
   const expected = cluster ?? (risk === "read" ? undefined : qualified[0]?.selector.split("/")[0]);
@@ -90,8 +107,10 @@ function requireOneCluster({ risk }: CommandSpec, { cluster }: Command, selector
   throw new ParseError("flag_conflict", "This is a different cluster", other, { hint: "Use one command per cluster." });
 }
 
+/** Compares `--confirm` with the node's name. A dry run may omit it. */
 function checkConfirmation(command: DestroyCommand, selectors: readonly PlacedSelector[], span: Span): ValidCommand {
   if (!("node" in command)) return checkClusterConfirmation(command, span);
+
   const { name, node, confirm, dryRun } = command;
   const bare = node.slice(node.indexOf("/") + 1);
   const isConfirmed = confirm === node || confirm === bare;
@@ -99,15 +118,21 @@ function checkConfirmation(command: DestroyCommand, selectors: readonly PlacedSe
   if (confirm !== undefined) {
     throw new ParseError("confirmation_wrong", "--confirm doesn't match the node's name", span, { nearest: bare });
   }
+
   const message = `${name} must be confirmed with the node's name`;
   const hint = `Type: ${confirmedLine(command)}`;
   const problem = { code: "confirmation_missing", message, ...spanOf(span), hint } as const;
   return { kind: "unconfirmed", command, selectors, problem };
 }
 
-/** Only the settings know the cluster's name, so the plan compares it. */
+/**
+ * Checks that `--confirm` is given, unless this is a dry run.
+ *
+ * Only the settings know the cluster's name, so the plan compares it.
+ */
 function checkClusterConfirmation(command: DestroyCommand, span: Span): ValidCommand {
   if (command.confirm !== undefined || command.dryRun) return { kind: "command", command, selectors: [] };
+
   const message = `${command.name} must be confirmed with the cluster's name`;
   const hint = `Type: ${confirmedLine(command)}`;
   const problem = { code: "confirmation_missing", message, ...spanOf(span), hint } as const;
@@ -137,8 +162,10 @@ function readArguments({ args: [spec], name }: CommandSpec, all: readonly Word[]
   if (spec.kind === "command") {
     return { fields: { [spec.field]: readTopic(words, spanOf(first, words.at(-1))) }, selectors: [] };
   }
+
   const value = valueReaders[spec.kind](first);
   if (second !== undefined) throw surplus(`${name} takes one ${spec.kind}`, second);
+
   const selectors = spec.kind === "node" ? [{ selector: value, ...spanOf(first) }] : [];
   return { fields: { [spec.field]: value }, selectors };
 }
@@ -154,7 +181,7 @@ function readSelectors({ field }: ArgumentSpec, words: readonly Word[]): Argumen
   return { fields: { [field]: [...unique.keys()] }, selectors: [...unique.values()] };
 }
 
-/** Stages always run in their own order. */
+/** Reads the names of bootstrap stages. Stages always run in their own order. */
 function readStages(words: readonly Word[]): readonly StageName[] {
   const named = words
     .flatMap(splitAtCommas)
@@ -166,6 +193,7 @@ function readTopic(words: readonly Word[], span: Span): CommandName {
   const typed = words.map(({ text }) => text).join(" ");
   const found = findCommand(typed.replace(/^\/talos /, ""));
   if (found !== undefined) return found.name;
+
   const nearest = nearestName(typed, commandTable.flatMap(namesOf));
   throw new ParseError("command_unknown", "There is no such command", span, { nearest });
 }

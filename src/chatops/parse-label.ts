@@ -17,9 +17,11 @@ import type { Word } from "./split-words.ts";
 export function parseLabel(label: string): ParsedCommand | undefined {
   const [prefix, name, ...rest] = splitSegments(label);
   if (prefix?.text.toLowerCase() !== "talos" || name === undefined) return undefined;
+
   const typed = labelName(name.text.toLowerCase());
-  const spec = commandTable.find((one) => labelNames([one]).includes(typed));
+  const spec = commandTable.find((candidate) => labelNames([candidate]).includes(typed));
   if (spec === undefined) return suggestCommand(typed, name);
+
   const parsed = parseWords([...spec.name.split(" ").map((text) => ({ ...name, text })), ...restWords(spec, rest)]);
   if (!spec.sources.includes("label")) return suggestComment(spec, parsed, name);
   if (parsed.kind !== "problem" || parsed.problem.code !== "argument_missing") return parsed;
@@ -46,7 +48,7 @@ function suggestComment(spec: CommandSpec, parsed: ParsedCommand, name: Word): P
   return { kind: "problem", problem: { code: "label_refused", message, ...spanOf(name), hint } };
 }
 
-/** Ignores a trailing slash. */
+/** Splits a label at its slashes. Ignores a trailing slash. */
 function splitSegments(label: string): readonly Word[] {
   let position = 0;
   const words = label.split("/").map((text) => {
@@ -58,6 +60,7 @@ function splitSegments(label: string): readonly Word[] {
   return words.at(-1)?.text === "" ? words.slice(0, -1) : words;
 }
 
+/** Turns the segments after the command's name into its node argument, or else into `--cluster`. */
 function restWords({ args }: CommandSpec, rest: readonly Word[]): readonly Word[] {
   if (rest[0] === undefined) return [];
   const word = { text: rest.map(({ text }) => text).join("/"), ...spanOf(rest[0], rest.at(-1)), quoted: true };
@@ -68,11 +71,26 @@ function restWords({ args }: CommandSpec, rest: readonly Word[]): readonly Word[
 /** GitHub's limit for the name of a label. */
 const maxLabelLength = 50;
 
-/** @returns undefined if the command is destructive, has flags, or is too long for a label */
+/**
+ * Writes the label that runs a command.
+ *
+ * @returns undefined if the command is destructive, has flags, or is too long for a label
+ */
 export function formatLabel(command: Command): string | undefined {
-  const nodes = "nodes" in command ? command.nodes.join(",") : "node" in command ? command.node : command.cluster;
-  const label = ["talos", labelName(command.name), ...(nodes === undefined || nodes === "" ? [] : [nodes])].join("/");
-  const parsed = label.length <= maxLabelLength ? parseLabel(label) : undefined;
+  const segments = ["talos", labelName(command.name)];
+  const target = targetOf(command);
+  if (target) segments.push(target);
+
+  const label = segments.join("/");
+  if (label.length > maxLabelLength) return undefined;
+
+  const parsed = parseLabel(label);
   const isSame = parsed?.kind === "command" && formatCommand(parsed.command) === formatCommand(command);
   return isSame ? label : undefined;
+}
+
+function targetOf(command: Command): string | undefined {
+  if ("nodes" in command) return command.nodes.join(",");
+  if ("node" in command) return command.node;
+  return command.cluster;
 }

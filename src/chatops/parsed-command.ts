@@ -29,8 +29,8 @@ export interface CommandProblem extends Span {
   /** One sentence without a full stop. It never quotes the line. */
   readonly message: string;
   /** The command, flag, value or node that was probably meant. */
-  readonly nearest?: string;
-  readonly hint?: string;
+  readonly nearest?: string | undefined;
+  readonly hint?: string | undefined;
 }
 
 export interface PlacedSelector extends Span {
@@ -59,10 +59,11 @@ export class ParseError extends Error {
 
   constructor(code: CommandProblemCode, message: string, { offset, length }: Span, { nearest, hint }: Advice = {}) {
     super(message);
-    this.problem = { code, message, offset, length, ...(nearest && { nearest }), ...(hint && { hint }) };
+    this.problem = { code, message, offset, length, nearest, hint };
   }
 }
 
+/** Runs a parser, and returns its `ParseError` as a result. Other errors are thrown. */
 export function catchProblem<T>(parse: () => T): T | ParsedCommand {
   try {
     return parse();
@@ -72,6 +73,7 @@ export function catchProblem<T>(parse: () => T): T | ParsedCommand {
   }
 }
 
+/** Returns the span from the start of `first` to the end of `last`. */
 export function spanOf(first: Span, last: Span = first): Span {
   return { offset: first.offset, length: last.offset + last.length - first.offset };
 }

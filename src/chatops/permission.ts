@@ -52,6 +52,7 @@ const permissionRisks = ["read", "change", "destroy"] as const satisfies readonl
 /** The risks that permission rules apply to. */
 export type RuledRisk = (typeof permissionRisks)[number];
 
+/** Checks whether permission rules apply to a command with this risk. */
 export function isRuled<T extends { readonly risk: Risk }>(entry: T): entry is T & { readonly risk: RuledRisk } {
   return permissionRisks.some((risk) => risk === entry.risk);
 }
@@ -62,6 +63,7 @@ export const permissionNames: readonly (CommandName | RuledRisk)[] = [
   ...commandTable.filter(isRuled).map(({ name }) => name),
 ];
 
+/** Checks whether a rule applies to a command on nodes of this role. It doesn't look at the person. */
 export function ruleMatches(
   { commands, nodes }: PermissionRule,
   command: { readonly name: string; readonly risk: RuledRisk },

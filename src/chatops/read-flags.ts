@@ -18,21 +18,31 @@ interface GivenFlag {
   readonly value: Word;
 }
 
+/**
+ * Divides a command's words into flags, arguments and `@<commit>` words.
+ *
+ * @throws ParseError if a flag is unknown, repeated or malformed
+ */
 export function sortWords(command: CommandSpec, words: readonly Word[]) {
   const flags: GivenFlag[] = [];
   const args: Word[] = [];
   const commits: Word[] = [];
   const rest = [...words];
+
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
     if (!isFlag(word)) {
-      (!word.quoted && word.text.startsWith("@") ? commits : args).push(word);
+      const isCommit = !word.quoted && word.text.startsWith("@");
+      if (isCommit) commits.push(word);
+      else args.push(word);
       continue;
     }
+
     const flag = takeFlag(word, rest, flagsOf(command));
     const isRepeated = flags.some(({ spec }) => spec === flag.spec);
     // Each finding tells the user to add its own `--allow`.
-    if (isRepeated && flag.spec.value.kind !== "risks")
+    if (isRepeated && flag.spec.value.kind !== "risks") {
       throw new ParseError("flag_repeated", "Duplicate flag", flag.name);
+    }
     flags.push(flag);
   }
   return { flags, args, commits };
@@ -42,7 +52,7 @@ function isFlag({ text, quoted }: Word): boolean {
   return !quoted && text.startsWith("-");
 }
 
-/** Removes the flag's value from `rest` if it is a separate word. */
+/** Reads one flag. Removes the flag's value from `rest` if it is a separate word. */
 function takeFlag(word: Word, rest: Word[], known: readonly FlagSpec[]): GivenFlag {
   const { text, offset, length } = word;
   const equals = text.indexOf("=");
@@ -54,9 +64,11 @@ function takeFlag(word: Word, rest: Word[], known: readonly FlagSpec[]): GivenFl
     if (equals !== -1) throw new ParseError("value_invalid", `--${spec.name} takes no value`, word);
     return { spec, name, value: word };
   }
+
   const inline = { text: text.slice(equals + 1), offset: offset + equals + 1, length: length - equals - 1 };
   const value = equals === -1 ? rest.shift() : { ...inline, quoted: true };
   if (value !== undefined && !isFlag(value)) return { spec, name, value };
+
   throw new ParseError("value_missing", `--${spec.name} needs a value`, name, {
     hint: `Write it as ${flagForm(spec)}.`,
   });
@@ -77,12 +89,18 @@ const writeFlags: WriteFlags = {
   withoutLock: false,
 };
 
+/**
+ * Turns flags into a command's fields, with defaults for the missing ones. Repeated `--allow` flags add up.
+ *
+ * @throws ParseError `value_invalid`
+ */
 export function readFlags({ flags }: CommandSpec, given: readonly GivenFlag[]): CommandFields {
   const fields: Record<string, unknown> = flags.some(({ field }) => field === "dryRun") ? { ...writeFlags } : {};
   for (const { field, value } of flags) {
     if (value.kind === "switch" && !value.optional) fields[field] = !value.sets;
     else if ("fallback" in value) fields[field] = value.fallback;
   }
+
   for (const { spec, value } of given) {
     const earlier = spec.value.kind === "risks" ? fields[spec.field] : undefined;
     const text = Array.isArray(earlier) ? [...earlier, value.text].join() : value.text;
@@ -91,11 +109,17 @@ export function readFlags({ flags }: CommandSpec, given: readonly GivenFlag[]): 
   return fields;
 }
 
+/**
+ * Checks that no flag excludes another one, or lacks one that it needs.
+ *
+ * @throws ParseError `flag_conflict`
+ */
 export function requireCompatibleFlags(command: CommandSpec, given: readonly GivenFlag[], fields: CommandFields): void {
   for (const { spec, name } of given) {
     if (given.some((other) => other.spec.name === spec.excludes)) {
       throw new ParseError("flag_conflict", `--${spec.name} and --${spec.excludes} can't be used together`, name);
     }
+
     const condition = command.flags.find((flag) => flag.name === spec.onlyWith?.flag);
     if (condition && fields[condition.field] !== spec.onlyWith?.value) {
       const needed = `--${condition.name} ${spec.onlyWith?.value}`;

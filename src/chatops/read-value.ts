@@ -23,10 +23,16 @@ export const valueReaders = {
   version: readVersion,
 };
 
+/**
+ * Validates a flag's value, and converts it to the type of its field.
+ *
+ * @throws ParseError `value_invalid`
+ */
 export function readFlagValue(word: Word, value: FlagValue): unknown {
   if (value.kind === "switch") return value.sets;
   if (value.kind !== "choice") return valueReaders[value.kind](word);
   if (value.choices.includes(word.text)) return word.text;
+
   const nearest = nearestName(word.text, value.choices);
   throw new ParseError("value_invalid", `The value must be one of ${value.choices.join(", ")}`, word, { nearest });
 }
@@ -39,11 +45,13 @@ const selectorHint = "Write names, globs such as talos-m*, all, controlplane or 
 const groups = new Set(["all", "controlplane", "workers"]);
 
 function readCluster(word: Word): string {
-  return names.test(word.text) ? word.text : invalid(word, "This isn't a cluster name");
+  if (names.test(word.text)) return word.text;
+  return invalid(word, "This isn't a cluster name");
 }
 
 function readSelector(word: Word): string {
-  return selectors.test(word.text) ? word.text : invalid(word, "This isn't a node selector", selectorHint);
+  if (selectors.test(word.text)) return word.text;
+  return invalid(word, "This isn't a node selector", selectorHint);
 }
 
 function readNode(word: Word): string {
@@ -61,7 +69,7 @@ function readLabelSelector(word: Word): string {
   return invalid(word, "This isn't a label selector", "Write it as app=postgres, or as cnpg.io/cluster for any value.");
 }
 
-/** `shortDigest` explains the minimum length. */
+/** Reads a plan's digest, or its start. `shortDigest` explains the minimum length. */
 function readPlan(word: Word): string {
   if (/^[0-9a-f]{32,64}$/i.test(word.text)) return word.text.toLowerCase();
   return invalid(word, "This isn't a plan digest", "Copy all 32 digits of the digest from the plan's comment.");
@@ -88,6 +96,7 @@ function readImage(word: Word): string {
   const { text } = word;
   const hint = "Write it as registry/path:tag or registry/path@sha256:….";
   if (text.length > 512 || !image.test(text)) invalid(word, "This isn't an image reference", hint);
+
   const isPinned = /[:@]/.test(text.slice(text.lastIndexOf("/") + 1));
   return isPinned ? text : invalid(word, "The image has neither a tag nor a digest", hint);
 }
@@ -98,7 +107,8 @@ function readSeconds(word: Word): number {
   if (!/^(?:\d{1,6}[smh])+$/.test(word.text)) invalid(word, "This isn't a duration", "Write it as 90s, 5m or 1h30m.");
   const parts = [...word.text.matchAll(/(\d+)([smh])/g)];
   const seconds = parts.reduce((sum, [, amount, unit = ""]) => sum + Number(amount) * (unitSeconds[unit] ?? 0), 0);
-  return seconds >= 1 && seconds <= 24 * 3600 ? seconds : invalid(word, "The duration must be between 1s and 24h");
+  if (seconds >= 1 && seconds <= 24 * 3600) return seconds;
+  return invalid(word, "The duration must be between 1s and 24h");
 }
 
 /** The boot partitions are missing on purpose: wiping them removes the operating system. */
@@ -107,8 +117,10 @@ const systemPartitions = ["STATE", "EPHEMERAL", "META", "ETCD", "CRI", "KUBELET"
 function readPartitions(word: Word): readonly string[] {
   const labels = word.text.split(",").filter((label) => label !== "");
   if (labels.length === 0) invalid(word, "The partition list is empty", "Write it as STATE,EPHEMERAL.");
+
   const wrong = labels.find((label) => !systemPartitions.includes(label) && !/^[urs]-[A-Za-z0-9-]{1,34}$/.test(label));
   if (wrong === undefined) return [...new Set(labels)];
+
   const message = `Partitions are ${systemPartitions.join(", ")}, and volumes such as u-<name>`;
   throw new ParseError("value_invalid", message, word, { nearest: nearestName(wrong, systemPartitions) });
 }
@@ -128,6 +140,7 @@ function readRoles(word: Word): readonly string[] {
   const roles = [...new Set(word.text.split(","))];
   const wrong = roles.find((role) => !talosRoles.includes(role));
   if (wrong === undefined) return roles;
+
   const nearest = nearestName(wrong, talosRoles);
   throw new ParseError("value_invalid", "This isn't a Talos role", word, {
     nearest,
@@ -135,7 +148,7 @@ function readRoles(word: Word): readonly string[] {
   });
 }
 
-/** Sorts the names, so that their order doesn't change the plan's digest. */
+/** Reads the value of `--allow`. Sorts the names, so that their order doesn't change the plan's digest. */
 function readRisks(word: Word): readonly ConsentName[] {
   const given = [...new Set(word.text.split(","))].sort();
   const wrong = given.find((risk) => !isConsentName(risk));
@@ -150,12 +163,13 @@ function readRisks(word: Word): readonly ConsentName[] {
 
 const maxTextLength = 200;
 
-/** Other people see this text in terminals and browsers. */
+/** Reads a short text without control characters. Other people see this text in terminals and browsers. */
 function readText(word: Word): string {
   const { text } = word;
   if (text.trim() === "") invalid(word, "The text is empty");
   if (text.length > maxTextLength) invalid(word, `The text is longer than ${maxTextLength} characters`);
-  return /[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029]/u.test(text) ? invalid(word, "The text contains control characters") : text;
+  if (/[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029]/u.test(text)) invalid(word, "The text contains control characters");
+  return text;
 }
 
 function invalid(word: Word, message: string, hint?: string): never {

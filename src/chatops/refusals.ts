@@ -5,6 +5,7 @@ export const retryHint = "Post the command again in a new comment.";
 
 const accessHint = "Ask a repository admin. Access is set under `permissions` in the settings.";
 
+/** Builds the error for a command that the permission rules deny. */
 export function notAllowed(command: string, cluster: string, reason: string): UserError {
   return new UserError(`You may not run ${command} on ${cluster}. ${reason}`, {
     code: "permission_denied",
@@ -12,10 +13,12 @@ export function notAllowed(command: string, cluster: string, reason: string): Us
   });
 }
 
+/** Builds the error for a person who has permission for no command. */
 export function notAllowedAnything(): UserError {
   return new UserError("You may not run any command here", { code: "permission_denied", hint: accessHint });
 }
 
+/** Builds the error for a command that would hand out credentials on GitHub. */
 export function onlyInTerminal(command: string): UserError {
   return new UserError("Command not run: credentials are never handed out on GitHub", {
     code: "operation_unsupported",
@@ -23,6 +26,7 @@ export function onlyInTerminal(command: string): UserError {
   });
 }
 
+/** Builds the error for a change that is requested on a fork's pull request. */
 export function fromFork(number: number | undefined): UserError {
   return new UserError(`Cannot change a cluster from #${number ?? ""}: it comes from a fork`, {
     code: "fork_refused",
@@ -30,7 +34,11 @@ export function fromFork(number: number | undefined): UserError {
   });
 }
 
-/** @param number the pull request, or undefined for the default branch */
+/**
+ * Builds the error for a command whose branch has a newer commit.
+ *
+ * @param number the pull request, or undefined for the default branch
+ */
 export function headMoved(number: number | undefined): UserError {
   const what = number === undefined ? "the branch has a newer commit" : `#${number} has a newer commit`;
   return new UserError(`Command not run: ${what}`, {
@@ -39,6 +47,7 @@ export function headMoved(number: number | undefined): UserError {
   });
 }
 
+/** Builds the error for a command whose `@<commit>` isn't the head. */
 export function commitDiffers(number: number | undefined, headSha: string): UserError {
   const head = number === undefined ? "the newest commit" : `the head of #${number}`;
   return new UserError(`Command not run: ${head} is a different commit`, {
@@ -47,6 +56,7 @@ export function commitDiffers(number: number | undefined, headSha: string): User
   });
 }
 
+/** Builds the error for a command whose comment was edited. */
 export function commentEdited(): UserError {
   return new UserError("Command not run: its comment was edited", {
     code: "comment_changed",
@@ -54,6 +64,7 @@ export function commentEdited(): UserError {
   });
 }
 
+/** Builds the error for a command whose comment was deleted. */
 export function commentDeleted(): UserError {
   return new UserError("Command not run: its comment was deleted", { code: "comment_changed" });
 }

@@ -37,31 +37,44 @@ export interface RequestEnd {
     | "timed-out"
     | "rejected"
     | "expired";
-  readonly code?: string;
+  readonly code?: string | undefined;
   /** The login of the person who rejected it. */
   readonly by?: string;
   /** Whether the operation had started. */
   readonly begun: boolean;
 }
 
+/**
+ * Works out how far a request has got.
+ *
+ * An outcome that the run has reported wins, then a rejection by comment, then expiry, then the state of the run.
+ */
 export function requestProgress(record: Pick<RequestRecord, "expiresAt">, snapshot: RequestSnapshot): RequestProgress {
   const begun = hasBegun(snapshot.run);
   const reported = progressOfNote(noteOf(snapshot, "operate"), true) ?? progressOfNote(noteOf(snapshot, "plan"), false);
   if (reported?.kind === "ended") return reported;
+
   const { approval } = snapshot;
   if (approval?.decision === "rejected" && !begun) {
     return { kind: "ended", outcome: "rejected", by: approval.person.login, begun };
   }
-  const now = reported ?? progressOfRun(snapshot, begun);
-  return waits(now) && !isHandover(snapshot) && isExpired(record, snapshot) ? expired(begun) : now;
+
+  const progress = reported ?? progressOfRun(snapshot, begun);
+  const canExpire = isWaiting(progress) && !isHandover(snapshot);
+  if (canExpire && isExpired(record, snapshot)) return expired(begun);
+  return progress;
 }
 
-/** Only a waiting request can expire. */
-function waits({ kind }: RequestProgress): boolean {
+/** Checks whether a request is waiting. Only a waiting request can expire. */
+function isWaiting({ kind }: RequestProgress): boolean {
   return kind !== "ended" && kind !== "planning" && kind !== "operating" && kind !== "finishing";
 }
 
-/** An operation that started in time doesn't expire during a handover. */
+/**
+ * Checks whether the run took over from another one.
+ *
+ * An operation that started in time doesn't expire during a handover.
+ */
 function isHandover({ run }: RequestSnapshot): boolean {
   return run?.kind === "found" && run.isHandover;
 }
@@ -80,14 +93,13 @@ function noteOf({ notes }: RequestSnapshot, phase: RunNote["phase"]): RunNote | 
 
 function progressOfNote(note: RunNote | undefined, begun: boolean): RequestProgress | undefined {
   if (note === undefined) return undefined;
-  const code = note.code === undefined ? {} : { code: note.code };
   switch (note.outcome) {
     case "planned":
       return undefined;
     case "handed-over":
       return note.operation === undefined ? undefined : { kind: "handed-over", operation: note.operation };
     default:
-      return { kind: "ended", outcome: note.outcome, ...code, begun };
+      return { kind: "ended", outcome: note.outcome, code: note.code, begun };
   }
 }
 
@@ -105,9 +117,11 @@ function progressOfRun(snapshot: RequestSnapshot, begun: boolean): RequestProgre
   const { run } = snapshot;
   if (run === undefined) return { kind: "starting" };
   if (run.kind === "gone") return { kind: "ended", outcome: "failed", code: "run_deleted", begun };
+
   const pending = progressOfApproval(snapshot, run);
   if (pending !== undefined) return pending;
   if (run.status === "completed") return outcomeOfRun(snapshot, run, begun);
+
   const { plan, operate } = run;
   if (operate?.status === "in_progress") return { kind: "operating" };
   if (operate?.status === "completed") return { kind: "finishing" };
@@ -119,20 +133,27 @@ function progressOfRun(snapshot: RequestSnapshot, begun: boolean): RequestProgre
   return plan.status === "completed" ? { kind: "finishing" } : { kind: "planning" };
 }
 
-/** With approval by comment, the first run ends after the plan. */
+/**
+ * Returns the progress of a plan that waits for `/talos approve`, or for the run after it.
+ *
+ * With approval by comment, the first run ends after the plan.
+ */
 function progressOfApproval(snapshot: RequestSnapshot, run: FoundRun): RequestProgress | undefined {
   const note = noteOf(snapshot, "plan");
   if (note?.outcome !== "planned" || note.approval !== "comment" || note.digest === undefined) return undefined;
+
   const { approval } = snapshot;
   if (approval === undefined) return { kind: "awaits-approval", digest: note.digest };
+
   // A run that was created after the approval executes the plan. No further run is needed.
-  const isFirst = Date.parse(run.createdAt) < Date.parse(approval.at);
-  return isFirst && !hasBegun(run) ? { kind: "approved", approval } : undefined;
+  const predatesApproval = Date.parse(run.createdAt) < Date.parse(approval.at);
+  return predatesApproval && !hasBegun(run) ? { kind: "approved", approval } : undefined;
 }
 
 function outcomeOfRun(snapshot: RequestSnapshot, run: FoundRun, begun: boolean): RequestProgress {
   const rejection = isOperating(run) ? undefined : rejectionOf(snapshot.reviews);
   if (rejection !== undefined) return { kind: "ended", outcome: "rejected", by: rejection.login, begun };
+
   switch (run.conclusion) {
     case "cancelled":
       return { kind: "ended", outcome: "cancelled", begun };

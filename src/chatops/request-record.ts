@@ -62,31 +62,36 @@ export interface BotRequest {
   readonly shown?: { readonly title: string; readonly summary: string };
 }
 
-/** The check run's `external_id`. It reveals duplicates. */
+/** Builds the check run's `external_id`. It reveals duplicates. */
 export function requestKey(origin: RequestOrigin): string {
   return origin.kind === "comment" ? `comment-${origin.commentId}-${origin.number}` : `label-${origin.eventId}`;
 }
 
 const maxNameLength = 100;
 
+/** Builds the name of a request's check run, cut to 100 characters. */
 export function requestName({ command }: Pick<RequestRecord, "command">): string {
   const name = `talos ${command}`;
   return name.length > maxNameLength ? `${name.slice(0, maxNameLength - 1)}…` : name;
 }
 
+/** Formats a request as the text of its check run. */
 export function formatRecord(record: RequestRecord): string {
   return formatJsonBlock("Request", record);
 }
 
+/** Reads a request from a check run's text. Returns undefined if it has no valid one. */
 export function parseRecord(text: string | null | undefined): RequestRecord | undefined {
   const result = z.safeParse(schema, readJsonBlock(text));
   return result.success ? result.data : undefined;
 }
 
+/** Formats a value as one line of JSON in a collapsed Markdown section. */
 export function formatJsonBlock(title: string, value: unknown): string {
   return `<details><summary>${title}</summary>\n\n\`\`\`json\n${escapeJson(JSON.stringify(value))}\n\`\`\`\n\n</details>`;
 }
 
+/** Reads the value that `formatJsonBlock` wrote. Returns undefined if it is missing or isn't JSON. */
 export function readJsonBlock(text: string | null | undefined): unknown {
   const block = /```json\n(.*)\n```/.exec(text ?? "")?.[1];
   try {

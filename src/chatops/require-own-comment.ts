@@ -19,7 +19,11 @@ export function requireOwnComment(command: Command, lines: readonly string[]): v
   });
 }
 
-/** An invalid line may be a misspelled operation that had to come first. */
+/**
+ * Checks whether a line may change the cluster.
+ *
+ * An invalid line may be a misspelled operation that had to come first.
+ */
 function mayChange(line: string): boolean {
   const parsed = parseCommand(line);
   return parsed.kind !== "command" || ["change", "destroy"].includes(riskOf(parsed.command));

@@ -32,10 +32,12 @@ export type RunNote = z.output<typeof schema>;
 /** Title of the annotation. */
 export const runNoteTitle = "talos-chatops";
 
+/** Formats a note as the message of its annotation. */
 export function formatRunNote(note: RunNote): string {
   return JSON.stringify(note);
 }
 
+/** Reads a note from an annotation's message. Returns undefined if it isn't a valid one. */
 export function parseRunNote(text: string): RunNote | undefined {
   try {
     const result = z.safeParse(schema, JSON.parse(text));

@@ -25,17 +25,21 @@ export function selectNodes<T extends Selectable>(
       hint: "Use node names, all, controlplane or workers.",
     });
   }
+
   const chosen = new Set(words.flatMap((word) => select(clusterName, nodes, word)));
   return nodes.filter((node) => chosen.has(node));
 }
 
 function select<T extends Selectable>(clusterName: string, nodes: readonly T[], word: string): readonly T[] {
   const slash = word.indexOf("/");
-  if (slash !== -1 && word.slice(0, slash) !== clusterName) throw unknown(clusterName, nodes, word);
+  if (slash !== -1 && word.slice(0, slash) !== clusterName) throw unknownNodeError(clusterName, nodes, word);
+
   const selector = word.slice(slash + 1);
   const found = nodes.filter(matcher(selector));
   if (found.length > 0) return found;
-  throw isGroup(selector) ? empty(clusterName, nodes, selector) : unknown(clusterName, nodes, selector);
+
+  if (isGroup(selector)) throw emptyGroupError(clusterName, nodes, selector);
+  throw unknownNodeError(clusterName, nodes, selector);
 }
 
 function matcher(selector: string): (node: Selectable) => boolean {
@@ -49,18 +53,19 @@ function isGroup(selector: string): selector is (typeof groups)[number] {
   return groups.some((group) => group === selector);
 }
 
-function empty(clusterName: string, nodes: readonly Selectable[], group: (typeof groups)[number]): UserError {
+function emptyGroupError(clusterName: string, nodes: readonly Selectable[], group: (typeof groups)[number]): UserError {
   const what = { all: "any node", controlplane: "control plane nodes", workers: "workers" }[group];
   return new UserError(`Cannot find ${what} in cluster ${clusterName}`, {
     code: "node_unknown",
-    ...(nodes.length > 0 && { hint: `The cluster has ${listSome(nodes.map(({ name }) => name))}.` }),
+    hint: nodes.length === 0 ? undefined : `The cluster has ${listSome(nodes.map(({ name }) => name))}.`,
   });
 }
 
-function unknown(clusterName: string, nodes: readonly Selectable[], selector: string): UserError {
+function unknownNodeError(clusterName: string, nodes: readonly Selectable[], selector: string): UserError {
   const names = nodes.map((node) => node.name);
   const present = groups.filter((group) => nodes.some(matcher(group)));
   const nearest = nearestName(selector, [...names, ...present]);
+
   return new UserError(`Cannot find a node ${JSON.stringify(selector)} in cluster ${clusterName}`, {
     code: "node_unknown",
     hint: nearest === undefined ? `The cluster has ${listSome(names)}.` : `Did you mean ${nearest}?`,
@@ -72,24 +77,36 @@ function listSome(names: readonly string[]): string {
   return names.length > 10 ? `${shown} and ${names.length - 10} more` : shown;
 }
 
-/** Supports `*` and `?`. Globs come from comments, and a regular expression could take exponential time. */
+/**
+ * Checks whether a glob matches the whole name.
+ *
+ * Supports `*` and `?`. Globs come from comments, and a regular expression could take exponential time.
+ */
 export function matchGlob(glob: string, name: string): boolean {
-  let [at, position] = [0, 0];
-  let [star, resume] = [-1, 0];
-  while (position < name.length) {
-    if (glob[at] === "*") {
-      star = at++;
-      resume = position;
-    } else if (glob[at] === "?" || glob[at] === name[position]) {
-      at++;
-      position++;
-    } else if (star !== -1) {
-      at = star + 1;
-      position = ++resume;
+  let globIndex = 0;
+  let nameIndex = 0;
+  // The latest `*`, and where its match ends in the name.
+  let starIndex = -1;
+  let starMatchEnd = 0;
+
+  while (nameIndex < name.length) {
+    if (glob[globIndex] === "*") {
+      starIndex = globIndex;
+      starMatchEnd = nameIndex;
+      globIndex++;
+    } else if (glob[globIndex] === "?" || glob[globIndex] === name[nameIndex]) {
+      globIndex++;
+      nameIndex++;
+    } else if (starIndex !== -1) {
+      // Let the `*` match one more character, and try again from there.
+      starMatchEnd++;
+      globIndex = starIndex + 1;
+      nameIndex = starMatchEnd;
     } else {
       return false;
     }
   }
-  while (glob[at] === "*") at++;
-  return at === glob.length;
+
+  while (glob[globIndex] === "*") globIndex++;
+  return globIndex === glob.length;
 }

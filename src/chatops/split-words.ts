@@ -14,6 +14,7 @@ const closing: Readonly<Record<string, string>> = { '"': '"', "'": "'", "“": '
 export function splitWords(line: string): readonly Word[] {
   const words: Word[] = [];
   const token = /\S+/g;
+
   for (let match = token.exec(line); match !== null; match = token.exec(line)) {
     const word = readWord(line, match[0], match.index);
     words.push(word);
@@ -26,6 +27,7 @@ function readWord(line: string, token: string, offset: number): Word {
   const start = closing[token.charAt(0)] ? 0 : token.indexOf("=") + 1;
   const ends = closing[token.charAt(start)];
   if (ends === undefined) return { text: token, offset, length: token.length, quoted: false };
+
   const { text, end } = readQuoted(line, offset + start, ends);
   if (/\S/.test(line.charAt(end))) {
     throw new ParseError("quote_open", "A space must follow the closing quote", { offset: end - 1, length: 1 });
@@ -38,7 +40,8 @@ function readQuoted(line: string, start: number, ends: string): { text: string; 
   for (let position = start + 1; position < line.length; position++) {
     const character = line.charAt(position);
     if (ends.includes(character)) return { text, end: position + 1 };
-    text += character === "\\" ? line.charAt(++position) : character;
+    if (character === "\\") position++;
+    text += line.charAt(position);
   }
   throw new ParseError("quote_open", "This quote is never closed", { offset: start, length: line.length - start });
 }
