@@ -20,6 +20,7 @@ export interface BranchTask {
   readonly branch: string;
 }
 
+/** Decides from an event's payload what the run has to do. It makes no API call and checks no permission. */
 export async function chooseTask(event: RunEvent): Promise<Task> {
   const { name, payload, sha } = event;
   switch (name) {
@@ -45,11 +46,14 @@ function choosePush(event: RunEvent): Task {
   const { after, before, deleted } = event.payload;
   if (deleted === true) return ignored("the branch was deleted");
   if (!event.ref.startsWith("refs/heads/")) return ignored("no branch was pushed");
+
+  // For a new branch, `before` is all zeros.
+  const hasPreviousHead = isSha(before) && !/^0+$/.test(before);
   return {
     kind: "commit",
     trigger: "push",
     sha: isSha(after) ? after : event.sha,
-    ...(isSha(before) && !/^0+$/.test(before) && { before }),
+    before: hasPreviousHead ? before : undefined,
     onDefaultBranch: isDefaultBranch(event),
   };
 }
@@ -59,6 +63,7 @@ const contentActions = new Set<unknown>(["opened", "synchronize", "reopened", "r
 function choosePullRequest(payload: Fields): Task {
   const hasNewBase = payload["action"] === "edited" && fieldsOf(payload["changes"])["base"] !== undefined;
   if (!hasNewBase && !contentActions.has(payload["action"])) return ignored("the pull request's content is unchanged");
+
   const pull = fieldsOf(payload["pull_request"]);
   const head = fieldsOf(pull["head"]);
   const base = fieldsOf(pull["base"]);
@@ -66,6 +71,7 @@ function choosePullRequest(payload: Fields): Task {
   if (typeof number !== "number" || !isSha(head["sha"]) || !isSha(base["sha"])) {
     return ignored("the event has no pull request");
   }
+
   const fork = isFork(fieldsOf(head["repo"])["id"], fieldsOf(base["repo"])["id"]);
   return { kind: "pull-request", number, headSha: head["sha"], baseSha: base["sha"], fork };
 }
@@ -86,25 +92,29 @@ async function chooseComment(payload: Fields): Promise<Task> {
   const { findCommandLines } = await import("../chatops/find-command-lines.ts");
   const lines = findCommandLines(String(body)).map(({ text }) => text);
   if (lines.length === 0) return ignored("the comment has no command");
+
   const author = readAuthor(user);
   if (!author || typeof pullRequest !== "number" || typeof id !== "number") return ignored("the event is incomplete");
+
   const event = { id: String(id), author, lines, pullRequest, comment: { id, position: 1 }, reactTo: id };
   return { kind: "command", event };
 }
 
 type DispatchInputs = Readonly<Record<string, string | undefined>>;
 
-/** Undefined if the dispatch has neither a request nor a command. */
+/** Reads the request or the command in a dispatch's inputs. Returns undefined if it has neither. */
 function chooseDispatch({ inputs: given, sender }: Fields): Task | undefined {
   const trim = (value: unknown) => (typeof value === "string" && value.trim()) || undefined;
   const inputs = Object.fromEntries(Object.entries(fieldsOf(given)).map(([name, value]) => [name, trim(value)]));
   const requestId = inputs["request-id"];
   if (requestId === undefined) return chooseCommand(inputs, sender);
   if (!/^[1-9]\d{0,14}$/.test(requestId)) return ignored("the input request-id isn't a number");
+
   const request = { kind: "request", requestId: Number(requestId), startedByBot: isBot(sender) } as const;
   if (inputs["operation"] === undefined) return request;
   // Any other command would reuse the request's approval.
   if (inputs["command"] !== "continue") return ignored("the input operation needs the command continue");
+
   const task = chooseCommand(inputs, sender);
   return task?.kind === "command" ? { ...request, handedOver: task.event } : task;
 }
@@ -112,13 +122,16 @@ function chooseDispatch({ inputs: given, sender }: Fields): Task | undefined {
 function chooseCommand(inputs: DispatchInputs, sender: unknown): Task | undefined {
   const { command, sha, cluster, operation, "pull-request": pull } = inputs;
   if (command === undefined) return undefined;
+
   const author = readAuthor(sender);
   if (!author) return ignored("the event has no sender");
   if (sha !== undefined && !isSha(sha)) return ignored("the input sha isn't a full commit SHA");
   if (pull !== undefined && !/^[1-9]\d{0,8}$/.test(pull)) return ignored("the input pull-request isn't a number");
-  const commit = { sha, ...(pull !== undefined && { pullRequest: Number(pull) }) };
-  const handOver = isBot(sender) && { handOver: { operation }, admitted: true };
-  return { kind: "command", event: { author, lines: [command], cluster, ...commit, ...handOver } };
+
+  const pullRequest = pull === undefined ? undefined : Number(pull);
+  const event = { author, lines: [command], cluster, sha, pullRequest };
+  if (!isBot(sender)) return { kind: "command", event };
+  return { kind: "command", event: { ...event, handOver: { operation }, admitted: true } };
 }
 
 function readAuthor(user: unknown): Identity | undefined {

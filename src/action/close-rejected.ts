@@ -12,6 +12,7 @@ import { writeStatus } from "./command/show-status.ts";
 import type { Job } from "./job/open-job.ts";
 import type { Repository } from "./job/repository.ts";
 
+/** Shows in a plan's comment that a reviewer rejected it. Does nothing if nobody did. */
 export async function closeRejected(task: Task, { inputs, publisher, repository }: Job): Promise<void> {
   const { github, run, signal } = repository;
   const operation = parseOperation(inputs.operation);

@@ -27,26 +27,16 @@ import type { DiffTask } from "./plan-phase/diff-event.ts";
 
 type ActiveTask = Exclude<Task, { readonly kind: "ignored" }>;
 
-/** Never throws: failures are reported and set the exit code. */
+/** Opens the job and runs its task. Never throws: failures are reported and set the exit code. */
 export async function runTask(task: ActiveTask, runner: Runner): Promise<void> {
   const log = createRunLog((text) => process.stdout.write(text));
   const cancel = listenForCancel(log);
   // GitHub gives pull requests from forks and from Dependabot a read-only token.
   const readOnly = task.kind === "pull-request" && (task.fork || runner.context.actor === "dependabot[bot]");
+
   try {
     const job = openJob(runner, { log, signal: cancel.signal, readOnly });
-    const { phase } = job.inputs;
-    if (phase === "watch") await (await import("./watch-runner.ts")).watchRunner(task, job, realPace);
-    else if (phase === "close") await (await import("./close-rejected.ts")).closeRejected(task, job);
-    else if (phase === "admit") await (await import("./admit-author.ts")).admitAuthor(task, job);
-    else if (job.inputs.mode === "snapshot") {
-      const { takeScheduledSnapshots } = await import("./operate-phase/scheduled-snapshot.ts");
-      await takeScheduledSnapshots(runner.context.eventName, job);
-    } else if (task.kind === "command") await runPhase(task.event, job, cancel);
-    else if (task.kind === "request") await runRequest(task, phase, job, cancel);
-    else if (task.kind === "branch") await (await import("./plan-phase/diff-event.ts")).diffBranch(task.branch, job);
-    else if (job.inputs.mode === "sync") await runSync(task, job, cancel);
-    else await (await import("./plan-phase/diff-event.ts")).diffEvent(task, job);
+    await routeTask(task, runner, job, cancel);
   } catch (error) {
     if (cancel.signal.aborted) setFailed("Cancelled");
     else await reportFailure(error, log);
@@ -57,36 +47,80 @@ export async function runTask(task: ActiveTask, runner: Runner): Promise<void> {
   }
 }
 
+/** Loads and runs the handler for the job's phase, mode and task. The first match wins. */
+async function routeTask(task: ActiveTask, runner: Runner, job: Job, cancel: Cancel): Promise<void> {
+  const { phase, mode } = job.inputs;
+
+  if (phase === "watch") {
+    const { watchRunner } = await import("./watch-runner.ts");
+    await watchRunner(task, job, realPace);
+  } else if (phase === "close") {
+    const { closeRejected } = await import("./close-rejected.ts");
+    await closeRejected(task, job);
+  } else if (phase === "admit") {
+    const { admitAuthor } = await import("./admit-author.ts");
+    await admitAuthor(task, job);
+  } else if (mode === "snapshot") {
+    const { takeScheduledSnapshots } = await import("./operate-phase/scheduled-snapshot.ts");
+    await takeScheduledSnapshots(runner.context.eventName, job);
+  } else if (task.kind === "command") {
+    await runPhase(task.event, job, cancel);
+  } else if (task.kind === "request") {
+    await runRequest(task, phase, job, cancel);
+  } else if (task.kind === "branch") {
+    const { diffBranch } = await import("./plan-phase/diff-event.ts");
+    await diffBranch(task.branch, job);
+  } else if (mode === "sync") {
+    await runSync(task, job, cancel);
+  } else {
+    await runDiff(task, job);
+  }
+}
+
+async function runDiff(task: DiffTask, job: Job): Promise<void> {
+  const { diffEvent } = await import("./plan-phase/diff-event.ts");
+  await diffEvent(task, job);
+}
+
 async function runPhase(event: CommandEvent, job: Job, cancel: Cancel): Promise<PhaseOutcome> {
-  return job.inputs.phase === "operate"
-    ? (await import("./operate-phase/run-operate-phase.ts")).runOperatePhase(event, job, cancel)
-    : (await import("./plan-phase/run-plan-phase.ts")).runPlanPhase(event, job);
+  if (job.inputs.phase === "operate") {
+    const { runOperatePhase } = await import("./operate-phase/run-operate-phase.ts");
+    return runOperatePhase(event, job, cancel);
+  }
+
+  const { runPlanPhase } = await import("./plan-phase/run-plan-phase.ts");
+  return runPlanPhase(event, job);
 }
 
 async function runSync(task: DiffTask, job: Job, cancel: Cancel): Promise<void> {
-  if (job.inputs.phase === "operate") return (await import("./operate-phase/sync-merges.ts")).syncMerges(job, cancel);
+  if (job.inputs.phase === "operate") {
+    const { syncMerges } = await import("./operate-phase/sync-merges.ts");
+    return syncMerges(job, cancel);
+  }
 
   const isPush = task.kind === "commit" && task.trigger === "push";
   const { planMerges } = await import("./plan-phase/plan-merges.ts");
   const startsSync = await planMerges(job);
-  if (isPush && !startsSync) await (await import("./plan-phase/diff-event.ts")).diffEvent(task, job);
+  if (isPush && !startsSync) await runDiff(task, job);
 }
 
 async function runRequest(task: RequestTask, phase: "plan" | "operate", job: Job, cancel: Cancel): Promise<void> {
   const subject = { request: task.requestId, phase };
   expectRunNote(subject);
+
   try {
     const { verifyRequest } = await import("./command/verify-request.ts");
     const result = await verifyRequest(task, job.repository, realPace);
-    const running = result.kind === "refused" ? refuseRequest(result, job) : runPhase(result.event, job, cancel);
-    writeRunNote(subject, await running);
+    if (result.kind === "refused") writeRunNote(subject, await refuseRequest(result, job));
+    else writeRunNote(subject, await runPhase(result.event, job, cancel));
   } catch (error) {
-    writeRunNote(subject, cancel.signal.aborted ? cancelledOutcome(subject.phase) : outcomeOfError(error));
+    const outcome = cancel.signal.aborted ? cancelledOutcome(subject.phase) : outcomeOfError(error);
+    writeRunNote(subject, outcome);
     throw error;
   }
 }
 
-/** A run that doesn't own the request explains the refusal only in its job summary. */
+/** Reports a refused request. A run that doesn't own the request explains the refusal only in its job summary. */
 async function refuseRequest(
   { error, stored }: RefusedRequest,
   { inputs, publisher, repository }: Job,
@@ -94,25 +128,29 @@ async function refuseRequest(
   const { reportRefusal, writeOperateOutputs } = await import("./operate-phase/report-outcome.ts");
   const { log, redactor, links } = publisher;
   log.failure(error);
-  if (stored === undefined) await writeSummary(renderErrorComment(redactor.error(error), links));
-  else {
+  if (stored === undefined) {
+    await writeSummary(renderErrorComment(redactor.error(error), links));
+  } else {
     const { commandPlace } = await import("./command/command-context.ts");
     const event = { id: `check-${stored.id}`, pullRequest: stored.record.pullRequest };
     await reportRefusal(error, stored.record, commandPlace({ event, repository }, 1), publisher);
   }
-  if (inputs.phase === "operate") writeOperateOutputs({ state: "refused", error }, publisher);
-  else {
+
+  if (inputs.phase === "operate") {
+    writeOperateOutputs({ state: "refused", error }, publisher);
+  } else {
     writeOutputs({ operate: "false", operations: "" });
     publisher.conclude([error.message]);
   }
   return outcomeOfError(error);
 }
 
-/** The message of a bug is never shown, because it may contain a secret. */
+/** Fails the step with an error. The message of a bug is never shown, because it may contain a secret. */
 async function reportFailure(error: unknown, log: RunLog): Promise<void> {
   log.failure(error);
   const safe = log.redactor.error(error);
   setFailed(safe.kind === "user" ? visibleText(safe.message) : internalError);
+
   const result = JSON.stringify({ version: 1, kind: "run", plans: [], errors: [{ error: safe }] });
   writeOutputs({ changed: "false", nodes: "[]", reboot: "[]", digest: "", result });
   await writeSummary(renderErrorComment(safe, {}));

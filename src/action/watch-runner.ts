@@ -12,20 +12,23 @@ import type { Repository } from "./job/repository.ts";
 
 const pollEveryMs = 10_000;
 
+/** Posts a notice if a job of this run waits too long for a runner. Otherwise it removes an earlier notice. */
 export async function watchRunner(task: Task, { repository, publisher }: Job, pace: Pace): Promise<void> {
   const number = await findPullRequest(task, repository);
   if (number === undefined) return;
+
   const place = { number, key: "runner" };
   const stuck = await findStuckJob(repository, pace);
   if (stuck) await publisher.comment(place, [renderRunnerNotice(stuck.labels, publisher.links.runUrl)]);
   else await publisher.post((github, waiting) => removeStickyComment(github, place, waiting));
 }
 
-/** People without access get no reply. */
+/** Finds the pull request to notify. People without access get no reply. */
 async function findPullRequest(task: Task, { github, signal }: Repository): Promise<number | undefined> {
   if (task.kind === "pull-request") return task.number;
   if (task.kind === "branch") return (await listBranchPulls(github, task.branch, { signal }))[0]?.number;
   if (task.kind !== "command") return undefined;
+
   const role = await readRole(github, task.event.author, { signal });
   return role === "none" || role === "read" ? undefined : task.event.pullRequest;
 }

@@ -89,7 +89,7 @@ export async function reasonToYield(branch: Branch): Promise<Reason | undefined>
 }
 
 type SyncEnd = Pick<OperationProgress, "state" | "nodes"> &
-  Partial<Pick<OperationProgress, "findings">> & { readonly reason?: Omit<Reason, "hint"> };
+  Partial<Pick<OperationProgress, "findings">> & { readonly reason?: Omit<Reason, "hint"> | undefined };
 
 /**
  * Reports how the operation ended.

@@ -28,7 +28,7 @@ export function renderErrorText(error: SafeError, options: { readonly color: boo
 
 export interface RefusedOperation {
   readonly command: SafeText;
-  readonly cluster?: SafeText;
+  readonly cluster?: SafeText | undefined;
   readonly error: SafeError;
 }
 

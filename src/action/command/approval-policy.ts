@@ -13,7 +13,11 @@ export type ApprovalPolicy =
   /** A second person comments `/talos approve`, and the bot records it. */
   | { readonly kind: "comment" };
 
-/** @throws UserError `approval_unavailable` */
+/**
+ * Returns the kind of approval that the cluster's settings require for this risk.
+ *
+ * @throws UserError `approval_unavailable`
+ */
 export function choosePolicy(cluster: Cluster, risk: Risk, event: CommandEvent): ApprovalPolicy {
   const kind = risk === "destroy" ? cluster.approvals.destroy : cluster.approvals.change;
   if (kind === "none") return { kind };
@@ -23,23 +27,28 @@ export function choosePolicy(cluster: Cluster, risk: Risk, event: CommandEvent):
       hint: "Run it with talos-chatops in a terminal.",
     });
   }
+
   if (kind === "comment") {
     if (event.request !== undefined) return { kind };
     throw unavailable("approval by comment works only for commands given to the bot", risk);
   }
+
   if (cluster.environment !== undefined) return { kind, environment: cluster.environment };
   throw unavailable(`the settings name no environment for ${cluster.name}`, risk);
 }
 
-/** The `environment` of the operate job. Empty if no review is needed. */
+/** Returns the `environment` of the operate job. Empty if no review is needed. */
 export function environmentOf(policy: ApprovalPolicy): string {
   return policy.kind === "environment" ? policy.environment : "";
 }
 
 /**
+ * Checks that an environment exists and has required reviewers.
+ *
  * GitHub starts a job at once if its environment is missing or has no reviewers.
  *
  * @returns warnings for the approver
+ * @throws UserError `approval_unavailable`
  */
 export async function requireReviewers(environment: string, risk: Risk, { github, signal }: Repository) {
   const protection = await readEnvironment(github, environment, { signal });
@@ -50,6 +59,7 @@ export async function requireReviewers(environment: string, risk: Risk, { github
   return [`Workflows on any branch can use ${environment}. Limit it to the default branch.`];
 }
 
+/** Builds the error for a token that can't read an environment or its reviews. */
 export function environmentUnreadable(environment: string): UserError {
   return new UserError(`Cannot verify approvals: the job's token can't read the environment ${environment}`, {
     code: "approval_unavailable",
@@ -59,10 +69,12 @@ export function environmentUnreadable(environment: string): UserError {
 
 function unavailable(reason: string, risk: Risk): UserError {
   const setting = risk === "destroy" ? "destroy" : "change";
-  const hint = [
+  const options = [
     "Use an environment with required reviewers (in a private repository, this needs GitHub Enterprise).",
     `Or use the bot and set \`approvals: { ${setting}: comment }\`, so that a second person comments \`/talos approve\`.`,
-    ...(setting === "change" ? ["Or set `approvals: { change: none }` to run changes without approval."] : []),
-  ].join(" ");
+  ];
+  if (setting === "change") options.push("Or set `approvals: { change: none }` to run changes without approval.");
+
+  const hint = options.join(" ");
   return new UserError(`Nobody can approve this command: ${reason}`, { code: "approval_unavailable", hint });
 }

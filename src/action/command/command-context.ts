@@ -37,6 +37,10 @@ export interface CommandTarget extends Target {
   readonly ignoredSha?: string | undefined;
 }
 
+/**
+ * Creates the context for an event's commands. It reads nothing until asked, and then keeps each result, also a
+ * failure. Open a new one to get fresh data.
+ */
 export function openCommand(
   event: CommandEvent,
   repository: Repository,
@@ -52,6 +56,7 @@ export function openCommand(
     // A fork can't add nodes.
     return repository.settingsAt(settingsSha, trusted ? sha : settingsSha);
   });
+
   const context: CommandContext = {
     event,
     repository,
@@ -66,7 +71,7 @@ export function openCommand(
     async clusterOf(command) {
       const name = command.cluster ?? event.cluster ?? defaultCluster;
       const selectors = selectorsOf(command);
-      const cluster = chooseCluster(await settings(), { ...(name !== undefined && { name }), selectors });
+      const cluster = chooseCluster(await settings(), { name, selectors });
       const requested = event.request?.stored.record.cluster ?? cluster.name;
       if (requested === cluster.name) return cluster;
       throw new UserError(`Request not run: it is for ${requested}, not ${cluster.name}`, { code: "request_unknown" });
@@ -79,6 +84,7 @@ export function openCommand(
   return context;
 }
 
+/** Replaces the requested commit by one of the default branch. */
 async function installTarget(requested: CommandTarget, { event, repository }: CommandContext): Promise<CommandTarget> {
   const { sha, settingsSha } = await defaultBranchTarget(event.plannedSha, repository);
   if (sha === requested.sha) return requested;
@@ -87,7 +93,11 @@ async function installTarget(requested: CommandTarget, { event, repository }: Co
   return { ...rest, sha, settingsSha, ignoredSha: requested.sha };
 }
 
-/** @throws UserError `permission_denied`, `node_unknown` */
+/**
+ * Checks that the event's author may run a command on the nodes that it selects.
+ *
+ * @throws UserError `permission_denied`, `node_unknown`
+ */
 export async function requirePermission(command: Command, cluster: Cluster, context: CommandContext): Promise<void> {
   // `requireResumable` checks a handover against the journal in the cluster instead.
   if (command.name === "continue" && context.event.handOver) return;
@@ -97,36 +107,50 @@ export async function requirePermission(command: Command, cluster: Cluster, cont
 
 type ReplyContext = Pick<CommandContext, "repository"> & { readonly event: Pick<CommandEvent, "id" | "pullRequest"> };
 
-/** Where to reply to the event, or to one of its commands. A re-run updates the same comment. */
+/** Returns where to reply to the event, or to one of its commands. A re-run updates the same comment. */
 export function replyPlace(context: ReplyContext, topic: string, position?: number): CommentPlace | undefined {
   const { pullRequest, id = `run-${context.repository.run.id}` } = context.event;
   if (pullRequest === undefined) return undefined;
   return { number: pullRequest, key: position === undefined ? `${topic} ${id}` : `${topic} ${id} ${position}` };
 }
 
-/** The comment with a command's plan and status. A re-run is refused, and must not replace the earlier outcome. */
+/**
+ * Locates the comment with a command's plan and status.
+ *
+ * A re-run gets another one: it is refused, and must not replace the earlier outcome.
+ */
 export function commandPlace(context: ReplyContext, position: number): CommentPlace | undefined {
-  return replyPlace(context, context.repository.run.attempt === "1" ? "request" : "rerun", position);
+  const topic = context.repository.run.attempt === "1" ? "request" : "rerun";
+  return replyPlace(context, topic, position);
 }
 
-/** @throws UserError `input_invalid`, `head_moved`, `ref_refused` */
+/**
+ * Pins the commit that an event's commands use: the head of an open pull request, or else a commit of the default
+ * branch.
+ *
+ * @throws UserError `input_invalid`, `head_moved`, `ref_refused`
+ */
 export async function resolveTarget(
   { pullRequest, sha, plannedSha, request }: CommandEvent,
   repository: Repository,
 ): Promise<CommandTarget> {
   if (pullRequest === undefined) return defaultBranchTarget(plannedSha ?? sha, repository);
+
   const { github, signal } = repository;
   const pull = await readPullRequest(github, pullRequest, { signal });
-  if (!pull.open && !pull.merged)
+  if (!pull.open && !pull.merged) {
     throw new UserError(`Cannot plan #${pullRequest}: it is closed`, { code: "input_invalid" });
+  }
   if (sha !== undefined && sha !== pull.headSha) throw headMoved(pullRequest);
   if (pull.merged) {
     // An earlier request was for the pull request's own commit.
-    if (request && Date.parse(request.stored.record.requestedAt) < Date.parse(pull.merged.at))
-      throw headMoved(pullRequest);
+    const predatesMerge = request && Date.parse(request.stored.record.requestedAt) < Date.parse(pull.merged.at);
+    if (predatesMerge) throw headMoved(pullRequest);
+
     const target = await defaultBranchTarget(plannedSha, repository);
     return { ...target, pullRequest, isMerged: true, headRef: target.defaultBranch.name };
   }
+
   const defaultBranch = await readDefaultBranch(github, { signal });
   return { ...pullRequestTarget(pull, defaultBranch.sha, repository), defaultBranch, headRef: pull.headRef };
 }

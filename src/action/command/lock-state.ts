@@ -10,29 +10,33 @@ import { type CommandContext, requirePermission } from "./command-context.ts";
 import type { CommandEvent } from "./command-event.ts";
 import { commandIn } from "./verify-command.ts";
 
-/** Binds an approval of `unlock` to one lock, so that it can't release a later one. */
+/** Hashes who holds the lock and since when, so that an approved `unlock` can't release a later lock. */
 export function lockDigest(state: LockState): string {
   const identity = state.kind === "free" ? ["free"] : [state.kind, state.holder.identity, state.since];
   return createHash("sha256").update(JSON.stringify(identity)).digest("hex");
 }
 
 /**
- * The interrupted operation. A bot may resume only an operation that the journal says was handed over.
+ * Returns the interrupted operation. A bot may resume only an operation that the journal says was handed over.
  *
  * @throws UserError `nothing_to_continue`, `permission_denied`
  */
 export function requireResumable(state: LockState, { handOver, request }: CommandEvent): OperationRecord {
-  const record = state.kind === "person" || (state.kind === "operation" && !state.expired) ? undefined : state.record;
+  const isHeld = state.kind === "person" || (state.kind === "operation" && !state.expired);
+  const record = isHeld ? undefined : state.record;
   if (record === undefined) throw noJournal(state);
   if (handOver === undefined) return record;
+
   const requested = request?.stored.record.command ?? record.command;
   const matchesRequest = requested === record.command || commandIn(requested)?.name === "continue";
-  if (record.id === handOver.operation && record.state === "handed-over" && matchesRequest) return record;
+  const isHandedOver = record.id === handOver.operation && record.state === "handed-over";
+  if (isHandedOver && matchesRequest) return record;
   throw new UserError("Cannot resume: the operation wasn't handed over to this run", { code: "permission_denied" });
 }
 
 /**
- * Resuming needs permission for the original command.
+ * Checks that the author may run the interrupted command, unless this is a handover.
+ * Returns that command, and the cluster at its commit.
  *
  * @throws UserError `permission_denied`, `nothing_to_continue`
  */

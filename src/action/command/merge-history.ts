@@ -20,13 +20,18 @@ import type { Repository } from "../job/repository.ts";
 import { postMergeNotice } from "./post-merge-notice.ts";
 import { verifyRun } from "./verify-command.ts";
 
-/** @throws UserError `rerun_refused`, `ref_refused`, or for invalid settings */
+/**
+ * Reads the default branch and its settings, and checks that this run is a first attempt on that branch.
+ *
+ * @throws UserError `rerun_refused`, `ref_refused`, or for invalid settings
+ */
 export async function readBranch({ github, run, settingsAt, signal }: Repository) {
   const branch = await readDefaultBranch(github, { signal });
   verifyRun(run, branch);
   return { ...branch, settings: await settingsAt(branch.sha) };
 }
 
+/** Opens the cluster for `work`, which gets the lock but nothing that can change a node. */
 export function withMergeContext<T>(
   branch: Pick<MergeContext, "cluster" | "history" | "sha" | "signal">,
   connector: Connector,
@@ -50,7 +55,11 @@ const checks = {
 /** GitHub deletes old check runs, but not comments. */
 const closedMarker = "\n<!-- talos-chatops closed -->";
 
-/** The run must be on the default branch. An outcome is a check run, and a marker in the plan comment. */
+/**
+ * Gives access to the merges that affect a cluster, with their plan comments and outcomes.
+ *
+ * The run must be on the default branch. An outcome is a check run, and a marker in the plan comment.
+ */
 export function openMergeHistory(
   cluster: Cluster,
   repository: Repository,
@@ -61,6 +70,7 @@ export function openMergeHistory(
   const checkOf = ({ headSha }: Merge) => ({ name: `talos sync / ${cluster.name}`, sha: headSha });
   const planOf = ({ number }: Pick<Merge, "number">) => ({ number, key: `plan ${cluster.name}` });
   const listFrom = memoize((sha) => replayable(readMerges(sha, cluster, repository, publisher)));
+
   return {
     filesAt,
     list: (sha) => listFrom(sha)(),
@@ -77,12 +87,15 @@ export function openMergeHistory(
       await recordCheckRun(github, check, waiting);
     },
     async readPlanComment(merge) {
-      const own = await listOwnComments(github, planOf(merge), { signal });
-      if (own.length === 0) return undefined;
+      const comments = await listOwnComments(github, planOf(merge), { signal });
+      if (comments.length === 0) return undefined;
+
       return {
-        parts: own.toSorted((a, b) => a.part - b.part).map(({ body }) => body.slice(body.indexOf("-->") + 3)),
-        postedAt: Math.max(...own.map(({ createdAt }) => Date.parse(createdAt))),
-        isEdited: own.some(({ body, createdAt, updatedAt }) => createdAt !== updatedAt || body.endsWith(closedMarker)),
+        parts: comments.toSorted((a, b) => a.part - b.part).map(({ body }) => body.slice(body.indexOf("-->") + 3)),
+        postedAt: Math.max(...comments.map(({ createdAt }) => Date.parse(createdAt))),
+        isEdited: comments.some(
+          ({ body, createdAt, updatedAt }) => createdAt !== updatedAt || body.endsWith(closedMarker),
+        ),
       };
     },
     readSettings: (sha) => filesAt(sha).read(repository.settingsPath, { signal }),
@@ -104,6 +117,7 @@ export function openMergeHistory(
 async function* readMerges(sha: string, cluster: Cluster, repository: Repository, { log }: Publisher) {
   const { filesAt, github, settingsPath, signal } = repository;
   const paths = await watchedPaths(cluster, filesAt(sha), settingsPath);
+
   for await (const merge of listMerges(github, { sha, paths, warn: log.warn }, { signal })) {
     const { headSha, merged } = await readPullRequest(github, merge.number, { signal });
     if (merged) yield { ...merge, headSha, by: merged.by };
@@ -119,13 +133,14 @@ async function expectsSync({ sha }: Merge, { name }: Cluster, { settingsAt }: Re
   }
 }
 
-/** Several loops share one source, so each item is read once. */
+/** Lets several loops iterate over one source from its start. Each item is read once. */
 function replayable<T>(source: AsyncIterator<T>): () => AsyncIterable<T> {
   const results: Promise<IteratorResult<T>>[] = [];
   return async function* () {
     for (let index = 0; ; index++) {
       const next = results[index] ?? source.next();
       results[index] = next;
+
       const { done, value } = await next;
       if (done) return;
       yield value;

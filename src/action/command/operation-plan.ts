@@ -14,6 +14,7 @@ import type { Repository } from "../job/repository.ts";
 import type { CommandContext } from "./command-context.ts";
 import { type PlanSubject, planUnseen, postSignedPlan } from "./signed-plan.ts";
 
+/** Collects what the engine needs to plan a command at the event's commit. */
 export async function specOf(
   command: OperationCommand,
   cluster: Cluster,
@@ -24,7 +25,7 @@ export async function specOf(
   return {
     cluster,
     files: filesAt(sha),
-    ...(sha !== settingsSha && { earlier: filesAt(settingsSha) }),
+    earlier: sha === settingsSha ? undefined : filesAt(settingsSha),
     command,
     commandText: formatCommand(command),
     requester: context.event.author.login,
@@ -46,10 +47,13 @@ export async function offerPlan(
   const summary = renderOperationPlanSummary(view, links);
   const { digest, nodes } = view.plan;
 
-  if (nodes.some(({ kind }) => kind === "withheld") || !isClean([...parts, summary], redactor)) {
+  const hasWithheldNode = nodes.some(({ kind }) => kind === "withheld");
+  if (hasWithheldNode || !isClean([...parts, summary], redactor)) {
     throw planUnseen("can't be shown without a secret", "Run the command with the CLI, and report this problem.");
   }
-  if (isCutOff(place === undefined ? [summary] : parts)) {
+
+  const shownTexts = place === undefined ? [summary] : parts;
+  if (isCutOff(shownTexts)) {
     throw planUnseen("is too long to show", "Select fewer nodes, split the change, or use the CLI.");
   }
   return { summary, lastComment: await postSignedPlan(parts, { place, digest, signer }, repository) };

@@ -27,7 +27,7 @@ export type PlannedOperation = z.output<typeof schema>;
 const maxJsonLength = 60_000;
 
 /**
- * The output `operations`: JSON with every character written as `\uXXXX`, or empty if there is nothing to execute.
+ * Encodes the output `operations`: JSON with every character written as `\uXXXX`, or empty if there are none.
  *
  * The runner drops a job output that contains any line of any secret, such as `}` or the cluster's name.
  * Base64 doesn't help: the runner detects that form too, and a workflow expression can't decode it.
@@ -39,7 +39,11 @@ export function encodeOperations(operations: readonly PlannedOperation[]): strin
   return json.replace(/./gs, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
-/** @throws UserError `input_invalid` */
+/**
+ * Parses the input `operation`. It checks only the shape, so the content is still untrusted.
+ *
+ * @throws UserError `input_invalid`
+ */
 export function parseOperation(text: string): PlannedOperation {
   try {
     return schema.parse(JSON.parse(text));

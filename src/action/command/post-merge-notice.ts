@@ -24,7 +24,11 @@ interface Post {
   readonly signer?: ClusterSigner | undefined;
 }
 
-/** @throws UserError if the comment wasn't posted, so that the next run tries again */
+/**
+ * Tells a merged pull request about its sync, and updates the drift issue.
+ *
+ * @throws UserError if a call for approval wasn't posted, so that the next run tries again
+ */
 export async function postMergeNotice(post: Post, repository: Repository, publisher: Publisher): Promise<void> {
   const { cluster, pull, notice, plan, signer } = post;
   const { kind } = notice;
@@ -34,39 +38,50 @@ export async function postMergeNotice(post: Post, repository: Repository, publis
   const command = withConsents(`sync ${cluster.name}/all`, plan?.findings ?? []);
   const context = { ...links, cluster: cluster.name, mention: pull.by.login, command, environment, redactor };
   const text = renderMergeNotice(notice, context);
-  if (kind === "failed" || kind === "succeeded" || kind === "not-active" || kind === "unchanged") {
+  const hasEnded = kind === "failed" || kind === "succeeded" || kind === "not-active" || kind === "unchanged";
+  if (hasEnded) {
     const body = kind === "failed" ? `The sync for #${pull.number} failed. Post commands there.\n\n${text}` : undefined;
     const issue = { key: cluster.name, title: `Drift in ${cluster.name}`, body };
     await publisher.post((github, waiting) => publishDriftIssue(github, issue, waiting));
   }
+
   // The progress comment shows the result.
   if (kind === "succeeded") return;
   const earlierProblems = problems.length;
   const place = mergeNoticePlace(pull.number, cluster);
-  if (plan === undefined || kind === "unchanged") await publisher.comment(place, [text]);
-  else {
+  if (plan === undefined || kind === "unchanged") {
+    await publisher.comment(place, [text]);
+  } else {
     const next = { kind: "notice", ...describeNotice(notice, context) } as const;
     const view = describePreparation(plan, { commandText: "sync", requester: pull.by.login, risk: "change", next });
-    const offered =
-      environment && signer && (await offerPlan(view, { place, redactor, signer }, repository, publisher));
-    await writeSummary(offered ? offered.summary : await publishPlan(view, { place, redactor }, publisher));
+    if (environment && signer) {
+      const { summary } = await offerPlan(view, { place, redactor, signer }, repository, publisher);
+      await writeSummary(summary);
+    } else {
+      await writeSummary(await publishPlan(view, { place, redactor }, publisher));
+    }
   }
   // A failed sync must get its outcome in any case, or it would be retried.
   if (kind === "asked" && problems.length > earlierProblems) throw problems.at(-1);
 }
 
-/** When a sync starts, its progress replaces the notice. A failure then gets a new comment, which notifies people. */
+/**
+ * Deletes a cluster's notice from a merged pull request.
+ *
+ * When a sync starts, its progress replaces the notice. A failure then gets a new comment, which notifies people.
+ */
 export async function removeMergeNotice(number: number, cluster: Cluster, { post }: Publisher): Promise<void> {
   await post((github, waiting) => removeStickyComment(github, mergeNoticePlace(number, cluster), waiting));
 }
 
-/** The environment whose reviewers can approve a sync in this run, if any. */
+/** Returns the environment whose reviewers can approve a sync in this run, if any. */
 export async function findReviewers({ approvals, environment }: Cluster, { github, signal }: Repository) {
   if (approvals.change !== "environment" || environment === undefined) return undefined;
   const protection = await readEnvironment(github, environment, { signal });
   return protection.kind === "found" && protection.reviewers > 0 ? environment : undefined;
 }
 
+/** Locates a cluster's notice on a merged pull request. */
 export function mergeNoticePlace(number: number, { name }: Pick<Cluster, "name">) {
   return { number, key: `sync ${name}` };
 }

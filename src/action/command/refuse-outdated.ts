@@ -11,7 +11,11 @@ import { shortList } from "../../report/text/plain-text.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Repository, Target } from "../job/repository.ts";
 
-/** @throws UserError `branch_outdated` */
+/**
+ * Refuses a pull request's commit if it lacks the default branch's changes to the cluster's files.
+ *
+ * @throws UserError `branch_outdated`
+ */
 export async function refuseOutdated(target: Target, cluster: Cluster, repository: Repository): Promise<void> {
   const missing = await findMissingChanges(target, cluster, repository);
   if (missing.length === 0) return;
@@ -31,27 +35,34 @@ export async function findMissingChanges(target: Target, cluster: Cluster, repos
   const { sha, settingsSha, pullRequest } = target;
   const { github, settingsPath, signal } = repository;
   if (pullRequest === undefined || sha === settingsSha) return [];
+
   const base = await readMergeBase(github, { base: settingsSha, head: sha }, { signal });
   if (base === settingsSha) return [];
 
   const { watched, read } = await findSources(cluster, settingsSha, repository);
   const idsAt = (commit: string) => listFileIds(github, commit, [...watched, ...read], { signal });
-  const [before, now, own] = await Promise.all([idsAt(base), idsAt(settingsSha), idsAt(sha)]);
+  const [baseIds, defaultBranchIds, pullIds] = await Promise.all([idsAt(base), idsAt(settingsSha), idsAt(sha)]);
 
   // The settings always come from the default branch.
   const isConfig = (path: string) => read.includes(path) || (path !== settingsPath && !path.endsWith(".md"));
-  const isMissing = (path: string) => now.get(path) !== before.get(path) && now.get(path) !== own.get(path);
-  return [...new Set([...before.keys(), ...now.keys()])].filter(isConfig).filter(isMissing);
+  const isMissing = (path: string) =>
+    defaultBranchIds.get(path) !== baseIds.get(path) && defaultBranchIds.get(path) !== pullIds.get(path);
+  return [...new Set([...baseIds.keys(), ...defaultBranchIds.keys()])].filter(isConfig).filter(isMissing);
 }
 
-/** Templates can read files outside the watched folders, so it renders them too. */
+/**
+ * Lists the paths that a cluster's configs come from.
+ *
+ * Templates can read files outside the watched folders, so it renders them too.
+ */
 async function findSources(cluster: Cluster, sha: string, { filesAt, settingsPath, signal }: Repository) {
   const used = new Map<string, string | undefined>();
   const files = recordReads(filesAt(sha), used);
+
   try {
     const current = await clusterAt(cluster, files, { signal });
-    const request = { cluster: current, files, base: files, selectors: ["all"], command: "diff all" };
-    await planChanges(request, {}, { signal });
+    const planRequest = { cluster: current, files, base: files, selectors: ["all"], command: "diff all" };
+    await planChanges(planRequest, {}, { signal });
   } catch (error) {
     // A broken default branch must not block the pull request that fixes it.
     if (!(error instanceof UserError) || error.code === "github_failed") throw error;

@@ -23,6 +23,8 @@ interface ApprovalSubject {
 }
 
 /**
+ * Checks that a command has the approval that its policy requires.
+ *
  * Only the kind of approval in the settings counts: a comment never replaces a review. A rejection always counts.
  *
  * @returns the approvers' logins
@@ -38,8 +40,10 @@ export async function requireApproval(
     if (approval === undefined) throw approvalMissing("nobody has approved it");
     return [approval.person.login];
   }
+
   await readUnlessRejected(context);
-  return policy.kind === "none" ? [] : requireReview(policy.environment, subject.risk, context);
+  if (policy.kind === "none") return [];
+  return requireReview(policy.environment, subject.risk, context);
 }
 
 /**
@@ -55,8 +59,10 @@ export async function findCommentApproval(
   const request = context.event.request?.stored.record;
   const approval = await readUnlessRejected(context);
   if (approval === undefined || request === undefined) return undefined;
+
   const { person } = approval;
   if (person.id === request.requester.id) throw approvalMissing("only its requester approved it");
+
   await verifyApprovalComment(approval, request, context.repository);
   const decision = authorizeCommand(command, cluster, await context.rightsOf(person, cluster));
   if (decision.kind !== "allowed") {
@@ -65,19 +71,26 @@ export async function findCommentApproval(
       hint: "Ask a person with permission for this command to approve it.",
     });
   }
+
   if (digest !== undefined && digest !== approval.digest) throw planChanged("a different plan was approved");
   return approval;
 }
 
-/** Only the first decision on a request counts. */
+/**
+ * Reads the first decision on the event's request. Later ones don't count.
+ *
+ * @throws UserError `approval_missing` if it is a rejection
+ */
 async function readUnlessRejected({ event, repository: { github, signal } }: CommandContext) {
   if (event.request === undefined) return undefined;
+
   const { stored, appId } = event.request;
   const [first] = await listApprovals(github, { sha: stored.sha, appId, request: stored.id }, { signal });
   if (first?.record.decision === "rejected") throw approvalMissing(`${first.record.person.login} has rejected it`);
   return first?.record;
 }
 
+/** Checks that the approver's comment is unchanged, and approves the recorded digest. */
 async function verifyApprovalComment(approval: ApprovalRecord, request: RequestRecord, repository: Repository) {
   const { commentId, number, person, digest } = approval;
   const comment = { id: commentId, position: number, since: request.requestedAt };
@@ -87,28 +100,40 @@ async function verifyApprovalComment(approval: ApprovalRecord, request: RequestR
   throw commentChanged(`${person.login}'s comment doesn't approve this plan`);
 }
 
-/** A running job doesn't prove a review: the reviewers may have been removed since the plan. */
+/**
+ * Checks that a reviewer of the environment approved this run, and returns the approvers' logins.
+ *
+ * A running job doesn't prove a review: the reviewers may have been removed since the plan.
+ */
 async function requireReview(environment: string, risk: Risk, { event, repository }: CommandContext) {
   const { github, run, signal } = repository;
   const reviews = await readDeploymentReviews(github, { runId: Number(run.id), environment }, { signal });
   if (reviews === undefined) throw environmentUnreadable(environment);
+
   const approvers = reviews.filter(({ state }) => state === "approved");
   if (approvers.length === 0) throw approvalMissing(`no reviewer of ${environment} approved it`);
+
   // After a handover, the author is the earlier run.
   const requester = event.request?.stored.record.requester ?? event.author;
   const isSelfReview = approvers.every(({ id }) => id === requester.id);
-  if (isSelfReview && (risk === "destroy" || !(await allowsSelfReview(environment, repository)))) {
-    throw approvalMissing("only its requester approved it");
+  if (isSelfReview) {
+    const isAllowed = risk !== "destroy" && (await allowsSelfReview(environment, repository));
+    if (!isAllowed) throw approvalMissing("only its requester approved it");
   }
   return [...new Set(approvers.map(({ login }) => login))];
 }
 
-/** GitHub's own check looks at who started the run, which may be the bot. */
+/**
+ * Checks whether the environment lets requesters approve their own commands.
+ *
+ * GitHub's own check looks at who started the run, which may be the bot.
+ */
 async function allowsSelfReview(environment: string, { github, signal }: Repository): Promise<boolean> {
   const protection = await readEnvironment(github, environment, { signal });
   return protection.kind === "found" && !protection.preventsSelfReview;
 }
 
+/** Builds the error for a command without a valid approval. */
 export function approvalMissing(reason: string): UserError {
   return new UserError(`Command not run: ${reason}`, {
     code: "approval_missing",

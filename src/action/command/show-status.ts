@@ -15,13 +15,19 @@ interface StatusSubject {
   readonly approvedBy: readonly string[];
 }
 
-/** @param text Markdown @returns the comment's new status */
+/**
+ * Shows a new status in a command's comment.
+ *
+ * @param text Markdown
+ * @returns the comment's new status
+ */
 export async function showStatus(subject: StatusSubject, state: string, text: string, publisher: Publisher) {
   const status = composeStatus(subject, state, text, publisher);
   await writeStatus(commandPlace(subject.context, subject.operation.number), status, publisher);
   return status;
 }
 
+/** Renders a status as Markdown: a heading with the command, its state and its approvers, then `text`. */
 export function composeStatus(
   subject: Omit<StatusSubject, "context">,
   state: string,
@@ -35,22 +41,30 @@ export function composeStatus(
   return `## ${title}: ${headline}\n\n${text}\n\n${footerLine([], links)}`;
 }
 
+/** Shows who approved a command, and that it starts. Does nothing if nobody had to approve it. */
 export async function showApproval(subject: StatusSubject, publisher: Publisher): Promise<void> {
   if (subject.approvedBy.length === 0) return;
   await showStatus(subject, "🚀 starts now", "Nothing runs if the plan has changed since.", publisher);
 }
 
-/** The comment of a sync that was waiting must stop saying that it will be resumed. @param text Markdown */
+/**
+ * Shows a waiting operation as cancelled on its pull request.
+ *
+ * The comment of a sync that was waiting must stop saying that it will be resumed.
+ * @param text Markdown
+ */
 export async function showDiscarded(record: OperationRecord, text: string, publisher: Publisher): Promise<void> {
   const { links, redactor } = publisher;
   const { id, approval, command, cluster } = record;
   if (approval?.pullRequest === undefined || isStopped(record)) return;
+
   const title = commandTitle(redactor.data({ command, cluster }));
   const footer = footerLine([`Operation ${codeSpan(redactor.text(id))}`], links);
   const status = `## ${title}: ${operationStates.cancelled}\n\n${text} To see what is left, comment \`/talos diff\`.\n\n${footer}`;
   await writeStatus({ number: approval.pullRequest, key: `operation ${id}` }, status, publisher);
 }
 
+/** Replaces the status in a comment, even if the run is being cancelled. Does nothing without a place. */
 export async function writeStatus(place: CommentPlace | undefined, status: string, { post, finalSignal }: Publisher) {
   if (place === undefined) return;
   const edit = (comment: string) => replaceStatus(comment, status);

@@ -20,7 +20,11 @@ export interface PlanSubject {
 
 const signatureLine = /<!-- signed (\d+) ([\w+/=.]+) -->\r?\n/;
 
-/** Posts a plan as new comments, and returns the id of the last one. @throws UserError if that fails */
+/**
+ * Posts a plan as new comments, and returns the id of the last one.
+ *
+ * @throws UserError if that fails
+ */
 export async function postSignedPlan(
   parts: readonly string[],
   subject: PlanSubject,
@@ -58,16 +62,17 @@ export async function requireSignedPlan(
   const [first = "", ...rest] = comments.map(({ body }) => body.replace(/^.*?-->/, ""));
   const [, at = "0", signature = ""] = signatureLine.exec(first) ?? [];
   const statement = statementOf([first.replace(signatureLine, ""), ...rest], subject, Number(at));
-  const isOriginal = comments.every(({ id }) => id <= (lastId ?? id));
+  const isOriginal = lastId === undefined || comments.every(({ id }) => id <= lastId);
   if (!isOriginal || !signer.verify(statement, signature)) throw planUnseen("is incomplete or was replaced");
 }
 
-/** GitHub may change line endings and surrounding white space. */
+/** Builds the statement to sign. It ignores line endings and surrounding white space, which GitHub may change. */
 function statementOf(parts: readonly string[], { place, digest }: PlanSubject, at: number): Statement {
   const texts = parts.map((text) => text.replaceAll("\r\n", "\n").trim());
   return { purpose: "plan", at, fields: [place?.number ?? 0, place?.key ?? "", digest, ...texts] };
 }
 
+/** Builds the error for a plan that the approver may not have seen in full. */
 export function planUnseen(problem: string, hint = retryHint): UserError {
   return new UserError(`Command not run: its plan ${problem}`, { code: "plan_unseen", hint });
 }

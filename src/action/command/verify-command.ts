@@ -14,6 +14,8 @@ import type { CommandContext } from "./command-context.ts";
 import type { CommandComment, CommandEvent } from "./command-event.ts";
 
 /**
+ * Checks that this is the first attempt of a run on the default branch.
+ *
  * Anyone with write access can re-run a workflow with its original actor and event, or run a branch's copy of it.
  *
  * @throws UserError `rerun_refused`, `ref_refused`
@@ -30,28 +32,45 @@ export function verifyRun({ attempt, ref }: CurrentRun, defaultBranch: DefaultBr
   }
 }
 
+/**
+ * Refuses a commit that comes from a fork.
+ *
+ * @throws UserError `fork_refused`
+ */
 export function refuseFork({ trusted, pullRequest }: Target): void {
   if (!trusted) throw fromFork(pullRequest);
 }
 
-/** A command with `@3f9a1c2` runs only on that commit. */
+/**
+ * Checks that a command with `@3f9a1c2` runs on that commit.
+ *
+ * @throws UserError `head_moved`
+ */
 export function requireNamedCommit({ commit }: Command, { sha, pullRequest }: Target): void {
   if (commit !== undefined && !sha.startsWith(commit)) throw commitDiffers(pullRequest, sha);
 }
 
-/** The requester may not have seen a commit that was pushed in the same second as the comment, or later. */
+/**
+ * Refuses a command if its branch was pushed in the same second as its comment, or later. The requester may not
+ * have seen that commit.
+ *
+ * @throws UserError `head_moved`, `comment_changed`
+ */
 export async function refuseLaterPush({ event, repository, target }: CommandContext): Promise<void> {
   const { headRef, sha } = await target();
   if (event.comment === undefined || headRef === undefined) return;
+
   const { github, signal } = repository;
   const [comment, push] = await Promise.all([
     readComment(github, event.comment.id, { signal }),
     readLastPush(github, headRef, { signal }),
   ]);
   if (comment === undefined) throw commentDeleted();
+  if (push === undefined) return;
+
   // If the last listed push isn't the head, its time says nothing about the head.
-  if (push === undefined || (push.sha === sha && Date.parse(push.at) < Date.parse(comment.createdAt))) return;
-  throw headMoved(event.pullRequest);
+  const isHeadOlderThanComment = push.sha === sha && Date.parse(push.at) < Date.parse(comment.createdAt);
+  if (!isHeadOlderThanComment) throw headMoved(event.pullRequest);
 }
 
 /**
@@ -71,7 +90,8 @@ export async function verifyCommand(
 }
 
 /**
- * The command lines of a comment, from `position` on. Anyone with write access can edit another person's comment.
+ * Reads the command lines of a comment, from `position` on, and checks that the comment is as its author posted it.
+ * Anyone with write access can edit another person's comment.
  *
  * @throws UserError `comment_changed`
  */
@@ -87,20 +107,23 @@ export async function readCommentLines(
   if (comment.author.id !== author.id) throw commentChanged(`${author.login} didn't write the comment`);
   if (comment.number !== pullRequest) throw refuse("is on another pull request");
   if (since && Date.parse(comment.createdAt) < Date.parse(since)) throw refuse("is older than the request");
+
   const lines = findCommandLines(comment.body).map(({ text }) => text);
   return lines.slice(position - 1);
 }
 
-/** Undefined if the line is missing or invalid. */
+/** Parses a line into a command. Returns undefined if the line is missing, invalid or unconfirmed. */
 export function commandIn(line: string | undefined): Command | undefined {
   const parsed = line === undefined ? undefined : parseCommand(line);
   return parsed?.kind === "command" ? parsed.command : undefined;
 }
 
+/** Builds the error for a comment that no longer proves a command or an approval. */
 export function commentChanged(reason: string): UserError {
   return new UserError(`Command not run: ${reason}`, { code: "comment_changed", hint: retryHint });
 }
 
+/** Builds the error for an approved plan that no longer applies. */
 export function planChanged(reason: string): UserError {
   return new UserError(`Command not run: ${reason}`, { code: "plan_changed", hint: retryHint });
 }

@@ -24,29 +24,40 @@ export interface RefusedRequest {
   readonly stored?: BotRequest;
 }
 
+/**
+ * Checks that this run may act on one of the bot's requests, and returns its command as an event.
+ *
+ * A `UserError` is returned as a refusal. A handover gets only the first checks: `requireResumable` compares it
+ * with the journal later.
+ */
 export async function verifyRequest(task: RequestTask, repository: Repository, pace: Pace): Promise<Verification> {
   const { github, run, signal } = repository;
-  let own: BotRequest | undefined;
+  let boundRequest: BotRequest | undefined;
+
   try {
     const branch = await readDefaultBranch(github, { signal });
     const appId = requireAppId(await repository.settingsAt(branch.sha));
     const stored = await readGenuine(task.requestId, appId, repository);
     // Any writer can start the workflow with any input, and would borrow the request's requester and approval.
-    if (!task.startedByBot)
+    if (!task.startedByBot) {
       throw unknownRequest("a person started this run", "Comment the command on the pull request.");
+    }
     if (task.handedOver) return { kind: "verified", event: { ...task.handedOver, request: { stored, appId } } };
-    if (belongsTo(stored, run)) own = stored;
+
+    if (belongsTo(stored, run)) boundRequest = stored;
     verifyRun(run, branch);
-    own ??= await waitForRunId({ stored, appId }, repository, pace);
-    await requireActive({ stored: own, appId }, repository, pace);
-    const event = toEvent({ stored: own, appId });
+    boundRequest ??= await waitForRunId({ stored, appId }, repository, pace);
+    await requireActive({ stored: boundRequest, appId }, repository, pace);
+
+    const event = toEvent({ stored: boundRequest, appId });
     await resolveTarget(event, repository);
-    if (event.comment) await verifyCommand(event, { number: 1, command: own.record.command }, repository);
+    if (event.comment) await verifyCommand(event, { number: 1, command: boundRequest.record.command }, repository);
     return { kind: "verified", event };
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof UserError)) throw error;
-    return { kind: "refused", error, ...(own && { stored: own }) };
+    if (boundRequest === undefined) return { kind: "refused", error };
+    return { kind: "refused", error, stored: boundRequest };
   }
 }
 
@@ -55,6 +66,7 @@ function requireAppId({ bot }: Settings): number {
   return bot.appId;
 }
 
+/** Reads a request, and checks that the App in the settings created it. */
 async function readGenuine(id: number, appId: number, { github, signal }: Repository): Promise<BotRequest> {
   const stored = await readRequest(github, id, { signal });
   if (stored?.appId === appId) return stored;
@@ -65,7 +77,11 @@ function belongsTo({ runId }: BotRequest, run: CurrentRun): boolean {
   return runId !== undefined && String(runId) === run.id;
 }
 
-/** The bot records the run's id after the dispatch, so the run may be faster. A forged or replayed run times out. */
+/**
+ * Waits up to a minute until the request is bound to this run.
+ *
+ * The bot records the run's id after the dispatch, so the run may be faster. A forged or replayed run times out.
+ */
 async function waitForRunId({ stored, appId }: VerifiedRequest, repository: Repository, pace: Pace) {
   const deadline = pace.now() + 60_000;
   while (pace.now() < deadline) {
@@ -76,10 +92,12 @@ async function waitForRunId({ stored, appId }: VerifiedRequest, repository: Repo
   throw unknownRequest("the bot started another run for it", "See that run for the outcome.");
 }
 
+/** Checks that a request isn't finished, expired or a duplicate. */
 async function requireActive({ stored, appId }: VerifiedRequest, { github, signal }: Repository, pace: Pace) {
   const { expiresAt } = stored.record;
   if (stored.status === "completed") throw expiredRequest("it has already finished");
   if (pace.now() >= Date.parse(expiresAt)) throw expiredRequest(`it expired at ${expiresAt}`);
+
   const requests = await listRequests(github, { sha: stored.sha, appId }, { signal });
   const first = requests.find(({ key }) => key === stored.key);
   if (first?.id !== stored.id) throw unknownRequest("it is a duplicate", "See the first request for the outcome.");
@@ -87,6 +105,10 @@ async function requireActive({ stored, appId }: VerifiedRequest, { github, signa
 
 function toEvent(request: VerifiedRequest): CommandEvent {
   const { requestedAt, cluster, command, headSha, origin, pullRequest, requester } = request.stored.record;
+  // A label leaves nothing that could be read again.
+  let comment: CommandEvent["comment"];
+  if (origin.kind === "comment") comment = { id: origin.commentId, position: origin.number, since: requestedAt };
+
   return {
     id: `check-${request.stored.id}`,
     author: requester,
@@ -94,17 +116,14 @@ function toEvent(request: VerifiedRequest): CommandEvent {
     pullRequest,
     sha: headSha,
     cluster,
-    // A label leaves nothing that could be read again.
-    ...(origin.kind === "comment" && {
-      comment: { id: origin.commentId, position: origin.number, since: requestedAt },
-    }),
+    comment,
     admitted: true,
     request,
   };
 }
 
 function unknownRequest(reason: string, hint?: string): UserError {
-  return new UserError(`Request not run: ${reason}`, { code: "request_unknown", ...(hint !== undefined && { hint }) });
+  return new UserError(`Request not run: ${reason}`, { code: "request_unknown", hint });
 }
 
 function expiredRequest(reason: string): UserError {

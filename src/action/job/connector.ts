@@ -38,7 +38,7 @@ interface ConnectorOptions extends Required<Pick<ClusterOptions, "signal" | "ope
   readonly isPublished: boolean;
 }
 
-/** @param input the input `talosconfig` */
+/** Creates the job's access to clusters, with the talosconfig from the inputs or the runner. It connects later. */
 export function createConnector(
   inputs: Inputs,
   environment: NodeJS.ProcessEnv,
@@ -100,6 +100,7 @@ export function createConnector(
   };
 }
 
+/** Builds the error for a run that needs nodes but has no talosconfig. */
 export function talosconfigMissing({ name }: Cluster): UserError {
   return new UserError(`Cannot reach ${name}: the run has no talosconfig`, {
     code: "talosconfig_invalid",
@@ -107,18 +108,22 @@ export function talosconfigMissing({ name }: Cluster): UserError {
   });
 }
 
-/** The runner empties this folder between jobs. */
+/** Returns our folder in `RUNNER_TEMP`, which the runner empties between jobs. */
 export function temporaryFolder(): string {
   return join(process.env["RUNNER_TEMP"] ?? ".", "talos-chatops");
 }
 
 function locateTalosconfig(input: string | undefined, { TALOSCONFIG, TALOS_HOME, HOME }: NodeJS.ProcessEnv) {
-  if (input !== undefined) return /^\{|\n/.test(input) ? { text: input } : { path: input };
+  if (input !== undefined) {
+    const isContent = /^\{|\n/.test(input);
+    return isContent ? { text: input } : { path: input };
+  }
+
   const search = { TALOSCONFIG, TALOS_HOME, home: HOME };
   return talosconfigPlaces(search).some((place) => existsSync(place)) ? search : undefined;
 }
 
-/** No setting may expose the run's token or inputs to a template. */
+/** Removes the runner's variables. No setting may expose the run's token or inputs to a template. */
 function withoutRunnerVariables(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   const reserved = /^(ACTIONS|GITHUB|INPUT|RUNNER)_/i;
   return Object.fromEntries(Object.entries(environment).filter(([name]) => !reserved.test(name)));

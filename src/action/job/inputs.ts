@@ -24,12 +24,17 @@ type InputName = keyof typeof inputDefaults;
 
 export type Inputs = Readonly<ReturnType<typeof readInputs>>;
 
-/** @throws UserError `input_invalid`, which names the input but never its value */
+/**
+ * Reads and validates the action's inputs. An empty one gets its default.
+ *
+ * @throws UserError `input_invalid`, which names the input but never its value
+ */
 export function readInputs() {
   const text = (name: InputName) => getInput(name) || inputDefaults[name];
   const choice = <const Value extends string>(name: InputName, values: readonly Value[]) =>
     values.find((value) => value === text(name)) ?? refuse(name, `must be one of ${values.join(", ")}`);
   const flag = (name: InputName) => choice(name, ["true", "false"]) === "true";
+
   return {
     token: text("github-token") || refuse("github-token", "must not be empty"),
     teamToken: text("team-token") || undefined,

@@ -16,6 +16,8 @@ const signals = ["SIGINT", "SIGTERM"] as const;
 const graceMs = 6_500;
 
 /**
+ * Turns the runner's cancellation into abort signals, until you call `end`.
+ *
  * The runner cancels a job with SIGINT, sends SIGTERM 7.5 s later, and kills it after another 2.5 s.
  * https://docs.github.com/actions/reference/workflows-and-actions/workflow-cancellation
  */
@@ -24,15 +26,17 @@ export function listenForCancel(log: RunLog): Cancel {
   const abort = new AbortController();
   let isGraceful = false;
   let timer: NodeJS.Timeout | undefined;
+
   const cancel = () => {
     if (stop.signal.aborted || !isGraceful) abort.abort();
     if (stop.signal.aborted) return;
-    log.info(
-      isGraceful ? "Cancelled: stopping after the current node" : "Cancelled: nothing on the cluster was changed",
-    );
+
+    if (isGraceful) log.info("Cancelled: stopping after the current node");
+    else log.info("Cancelled: nothing on the cluster was changed");
     stop.abort();
     if (isGraceful) timer = setTimeout(() => abort.abort(), graceMs).unref();
   };
+
   for (const signal of signals) process.on(signal, cancel);
   return {
     stop: stop.signal,

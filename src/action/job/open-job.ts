@@ -60,6 +60,7 @@ export function openJob({ context, environment }: Runner, options: PublisherOpti
 function redactCredentials({ token, teamToken, talosconfig = "" }: Inputs, log: RunLog): void {
   for (const redactor of [log.redactor, log.credentials]) redactor.learnValue(token);
   if (teamToken !== undefined) log.addSecret(teamToken);
+
   // The runner knows the talosconfig as a secret, but not the keys in it.
   const keys = talosconfig.matchAll(/\b(?:ca|crt|key)["']?:\s*["']?([A-Za-z0-9+/=]{20,})/g);
   for (const [, key = ""] of keys) log.addSecret(key);

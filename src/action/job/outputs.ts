@@ -18,10 +18,12 @@ export const outputNames = [
 
 export const internalError = "Internal error in talos-chatops. See the log of the run.";
 
+/** Sets outputs of the step. It doesn't redact them. */
 export function writeOutputs(outputs: Partial<Record<(typeof outputNames)[number], string>>): void {
   for (const [name, value] of Object.entries(outputs)) setOutput(name, value);
 }
 
+/** Appends Markdown to the job summary. It doesn't redact it. */
 export async function writeSummary(text: string): Promise<void> {
   // There is no summary file when you run the action locally.
   if (text !== "" && process.env["GITHUB_STEP_SUMMARY"]) await summary.addRaw(text, true).write();
@@ -30,25 +32,31 @@ export async function writeSummary(text: string): Promise<void> {
 export type NoteSubject = Pick<RunNote, "request" | "phase">;
 export type PhaseOutcome = Omit<RunNote, "version" | keyof NoteSubject>;
 
-/** If the main step is killed from here on, the post step writes the note. */
+/** Saves that the bot expects a note. If the main step is killed from here on, the post step writes the note. */
 export function expectRunNote(subject: NoteSubject): void {
   saveState("note", subject);
 }
 
-/** The runner turns the notice into a job annotation, which the bot reads. The limit is 4,096 characters. */
+/**
+ * Reports a phase's outcome to the bot.
+ *
+ * The runner turns the notice into a job annotation, which the bot reads. The limit is 4,096 characters.
+ */
 export function writeRunNote(subject: NoteSubject, outcome: PhaseOutcome): void {
   // Clear the state first: a kill in between may lose the note, but never leaves two different ones.
   saveState("note", "");
   notice(formatRunNote({ version: 1, ...subject, ...outcome }), { title: runNoteTitle });
 }
 
-/** A command is refused if a rule forbids it. It failed if a retry could help. */
+/** Converts an error to an outcome. A command is refused if a rule forbids it. It failed if a retry could help. */
 export function outcomeOfError(error: unknown): PhaseOutcome {
   if (!(error instanceof UserError)) return { outcome: "failed", code: "bug" };
   const { code } = error;
-  return { outcome: /(^|_)(failed|timeout|unreachable)$/.test(code) ? "failed" : "refused", code };
+  const mayBeTemporary = /(^|_)(failed|timeout|unreachable)$/.test(code);
+  return { outcome: mayBeTemporary ? "failed" : "refused", code };
 }
 
+/** Returns the outcome of a cancelled run. A cancelled plan phase counts as failed. */
 export function cancelledOutcome(phase: RunNote["phase"]): PhaseOutcome {
   return { outcome: phase === "operate" ? "cancelled" : "failed", code: "cancelled" };
 }

@@ -44,23 +44,28 @@ export interface PublisherOptions {
 /** Published in place of a text that isn't clean. */
 export const redactionFailed = "> [!CAUTION]\n> Details are omitted because their secrets couldn't be redacted.\n";
 
+/** Creates the job's publisher, which collects failed posts until `conclude` reports them. */
 export function createPublisher(github: GitHub, links: Publisher["links"], options: PublisherOptions): Publisher {
   const { log, readOnly } = options;
   const { redactor } = log;
   const problems: UserError[] = [];
+
   const post: Publisher["post"] = async (write, signal = options.signal) => {
     try {
       return await write(github, { signal });
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
-      if (readOnly) log.info(`Not posted, because this run's token is read-only: ${error.message}`);
-      else {
+
+      if (readOnly) {
+        log.info(`Not posted, because this run's token is read-only: ${error.message}`);
+      } else {
         log.warn(error.hint === undefined ? error.message : `${error.message}. ${error.hint}`);
         problems.push(error);
       }
       return undefined;
     }
   };
+
   return {
     log,
     redactor,

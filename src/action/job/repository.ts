@@ -63,14 +63,17 @@ export interface Selection {
   readonly isDetected?: boolean;
 }
 
+/** Gives access to the repository's files and settings. Each commit is opened once. */
 export function openRepository(access: RepositoryAccess, { settingsPath: path, root, cluster }: Inputs): Repository {
   const { github, signal } = access;
   const opened = new Map<string, RepositoryFiles>();
+
   const filesAt = (sha: string) => {
     const files = opened.get(sha) ?? openRepositoryFiles(github, sha);
     opened.set(sha, files);
     return files;
   };
+
   return {
     ...access,
     settingsPath: path,
@@ -82,14 +85,22 @@ export function openRepository(access: RepositoryAccess, { settingsPath: path, r
       const settingsFiles = target.sha === target.settingsSha ? files : filesAt(target.settingsSha);
       const mayDetect = options?.mayDetect === true && path === defaultSettingsPath;
       const isDetected = mayDetect && (await settingsFiles.read(path, { signal })) === undefined;
+
       // Such as the pull request of `setup`.
       const addsSettings = isDetected && target.trusted && (await files.read(path, { signal })) !== undefined;
-      const read =
-        isDetected && !addsSettings
-          ? (await import("../../onboarding/init/detect-settings.ts")).detectSettings
-          : readSettings;
-      const settings = await read(addsSettings ? files : settingsFiles, { path, nodesFrom: files, signal });
-      const clusters = chooseClusters(settings, { ...(cluster !== undefined && { name: cluster }), selectors });
+      const readOptions = { path, nodesFrom: files, signal };
+
+      let settings: Settings;
+      if (addsSettings) {
+        settings = await readSettings(files, readOptions);
+      } else if (isDetected) {
+        const { detectSettings } = await import("../../onboarding/init/detect-settings.ts");
+        settings = await detectSettings(settingsFiles, readOptions);
+      } else {
+        settings = await readSettings(settingsFiles, readOptions);
+      }
+
+      const clusters = chooseClusters(settings, { name: cluster, selectors });
       return { target, selectors, files, clusters, isDetected, hasOthers: settings.clusters.length > 1 };
     },
   };
@@ -97,6 +108,7 @@ export function openRepository(access: RepositoryAccess, { settingsPath: path, r
 
 export type PullRequestCommits = Pick<PullRequest, "number" | "headSha" | "baseSha" | "fork">;
 
+/** Builds the target for a pull request's head. A fork's is untrusted. */
 export function pullRequestTarget(
   pull: PullRequestCommits,
   settingsSha: string,

@@ -21,11 +21,13 @@ export interface RunLog {
 // The runner would replace a shorter value all over the log, which would reveal it.
 const minSecretLength = 6;
 
+/** Creates a log that redacts each message before it writes it. */
 export function createRunLog(write: (text: string) => void): RunLog {
   const credentials = createRedactor();
   const redactor = createRedactor();
   const registered = new Set<string>();
   const info = (message: string) => write(disableCommands(visibleText(redactor.text(message))));
+
   return {
     redactor,
     credentials,
@@ -39,6 +41,7 @@ export function createRunLog(write: (text: string) => void): RunLog {
     addSecret(value) {
       redactor.learnValue(value);
       credentials.learnValue(value);
+
       for (const part of [value, ...value.split(/\r?\n/)].map((line) => line.trim())) {
         if (part.length < minSecretLength || registered.has(part)) continue;
         registered.add(part);
@@ -48,13 +51,14 @@ export function createRunLog(write: (text: string) => void): RunLog {
   };
 }
 
+/** Wraps a message in `stop-commands` if the runner could read it as a workflow command. */
 function disableCommands(message: string): string {
   if (!/^\s*::|##\[/m.test(message)) return `${message}\n`;
   const resume = randomUUID();
   return `::stop-commands::${resume}\n${message}\n::${resume}::\n`;
 }
 
-/** Only the type and the stack frames: the message may contain a secret. */
+/** Describes a bug by only the type and the stack frames: the message may contain a secret. */
 function describeBug(error: unknown): string {
   const { name, stack = "" } = error instanceof Error ? error : { name: typeof error };
   const frames = stack.split("\n").filter((line) => /^\s+at /.test(line));

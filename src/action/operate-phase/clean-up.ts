@@ -19,15 +19,20 @@ import type { Held, SafeProgress } from "./saved-state.ts";
 import { readProgress, readSavedState, removePartialFiles, removeProgress } from "./saved-state.ts";
 import { openProgressComment, updateDeployment } from "./show-progress.ts";
 
-/** Failures are only logged, because the lock expires by itself. */
+/**
+ * Finishes what an interrupted main step left open: its run note, lock, comment, deployment and files.
+ *
+ * Failures are only logged, because the lock expires by itself.
+ */
 export async function cleanUp(runner: Runner): Promise<void> {
   const { held, note } = readSavedState();
   const operation = held?.operation;
-  if (note)
-    writeRunNote(note, { ...cancelledOutcome(note.phase), code: "interrupted", ...(operation && { operation }) });
+  if (note) writeRunNote(note, { ...cancelledOutcome(note.phase), code: "interrupted", operation });
   if (held === undefined) return;
+
   const log = createRunLog((text) => process.stdout.write(text));
   const cancel = listenForCancel(log);
+
   try {
     const { connector, publisher, repository } = openJob(runner, { log, signal: cancel.signal });
     log.info("The operation was interrupted: cleaning up");
@@ -42,6 +47,7 @@ export async function cleanUp(runner: Runner): Promise<void> {
   }
 }
 
+/** Releases the lock if this job still holds it, and keeps the journal. */
 async function releaseLock(held: Held, repository: Repository, connector: Connector, log: RunLog): Promise<void> {
   const { filesAt, github, settingsAt, signal } = repository;
   const { sha } = await readDefaultBranch(github, { signal });
@@ -50,9 +56,11 @@ async function releaseLock(held: Held, repository: Repository, connector: Connec
     const state = await lock.read({ signal });
     const isOurs = state.kind === "operation" && state.holder.identity === held.identity;
     if (!isOurs) return log.info("This job no longer holds the lock");
+
     const acquired = await lock.acquire(state.holder, { signal });
     const record = acquired.previous ?? state.record;
-    await acquired.release(record === undefined ? {} : { keep: { ...record, state: "cancelled" } });
+    if (record === undefined) await acquired.release({});
+    else await acquired.release({ keep: { ...record, state: "cancelled" } });
     log.info("Released the lock. The journal is kept for `/talos continue`.");
   });
 }
@@ -67,6 +75,7 @@ async function showInterrupted(held: Held, publisher: Publisher): Promise<void> 
     const comment = openProgressComment(held, publisher);
     commentUrl = await comment.finish(progress.id, publisher.isClean([text]) ? text : redactionFailed);
   }
+
   const description = "Interrupted: the run was cancelled or killed";
   await updateDeployment(deployment, { state: "cancelled", description, commentUrl }, publisher);
 }
@@ -79,6 +88,7 @@ function markInterrupted(progress: SafeProgress, redactor: Redactor): SafeProgre
   const resumer = resumesByRerun(progress) ? "the command again" : "`continue`";
   const failRunning = (steps: SafeProgress["steps"]): SafeProgress["steps"] =>
     steps.map((step) => (step.state === "running" ? { ...step, state: "failed", endedAt } : step));
+
   return {
     ...progress,
     state: "cancelled",

@@ -16,13 +16,18 @@ export interface PacingOptions {
   readonly refreshMs: number;
 }
 
-/** @param write Must not reject. */
+/**
+ * Throttles the writes of a changing text. Only the final text doesn't wait for the interval.
+ *
+ * @param write Must not reject.
+ */
 export function paceUpdates(write: (text: string) => Promise<unknown>, options: PacingOptions): PacedUpdates {
   const { pace, intervalMs, refreshMs } = options;
   const finished = new AbortController();
   let current: (() => string) | undefined;
   let isNew = false;
   let writing: Promise<void> | undefined;
+
   const keepWriting = async () => {
     let writtenAt = Number.NEGATIVE_INFINITY;
     while (!finished.signal.aborted && current !== undefined) {
@@ -34,6 +39,7 @@ export function paceUpdates(write: (text: string) => Promise<unknown>, options: 
       await pace.sleep(intervalMs, finished.signal).catch(() => undefined);
     }
   };
+
   return {
     update(text) {
       current = text;

@@ -42,7 +42,7 @@ export async function relayAbort(relay: Relay, { pace, signal }: Timing): Promis
   }
 }
 
-/** By GitHub's clock, which also dates the comments. */
+/** Reads when the running job started, by GitHub's clock, which also dates the comments. */
 async function readJobStart({ context: { repository } }: Relay, signal: AbortSignal): Promise<string | undefined> {
   const jobs = await listJobs(repository.github, Number(repository.run.id), { signal });
   return jobs.find(({ status }) => status === "in_progress")?.startedAt;
@@ -60,7 +60,7 @@ async function isPermittedAbort({ author, body }: ReadComment, { cluster, contex
   return authorizeCommand(abort, cluster, rights).kind === "allowed";
 }
 
-/** Returns false if the operation doesn't hold the lock yet. */
+/** Writes the abort to the lock. Returns false if the operation doesn't hold the lock yet. */
 async function deliver({ id, author }: ReadComment, { lock, publisher }: Relay, signal: AbortSignal): Promise<boolean> {
   const isReceived = await lock.requestAbort(author.login, { signal });
   if (isReceived) await publisher.react(id, "+1");

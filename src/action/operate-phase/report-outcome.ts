@@ -29,6 +29,7 @@ export interface OperateOutcome {
   readonly json?: string;
 }
 
+/** Publishes an operation's final progress, and the new plan if it differs from the approved one. */
 export async function reportResult(
   { prepared, progress, snapshot, suggestedChange }: OperationResult,
   { context, operation }: VerifiedOperation,
@@ -36,13 +37,12 @@ export async function reportResult(
   publisher: Publisher,
 ): Promise<OperateOutcome> {
   const { redactor } = prepared;
-  const notes = {
-    ...(snapshot && { snapshot: redactor.text(describeSnapshot(snapshot)) }),
-    ...(suggestedChange && { suggestion: suggestedChange }),
-  };
+  const notes = { snapshot: snapshot && redactor.text(describeSnapshot(snapshot)), suggestion: suggestedChange };
   await writeSummary(await display.finish(progress, notes, redactor));
+
   const { state, reason } = progress;
   if (state === "running") throw new Error("the operation returned while it was still running");
+
   const view = describePreparation(prepared, {
     commandText: operation.command,
     requester: context.event.author.login,
@@ -54,10 +54,8 @@ export async function reportResult(
     const place = replyPlace(context, "new plan", operation.number);
     await writeSummary(await publishPlan(view, { place, redactor }, publisher));
   }
-  const extras = {
-    ...(snapshot && { snapshot: redactor.data(snapshot) }),
-    ...(suggestedChange && { suggestedChange }),
-  };
+
+  const extras = { snapshot: snapshot && redactor.data(snapshot), suggestedChange };
   const json = JSON.stringify(operationJson(progress, view, extras));
   return {
     state,
@@ -67,19 +65,22 @@ export async function reportResult(
   };
 }
 
-/** `unlock` has no progress, and `continue` shows it in the comment of the operation that it resumes. */
+/**
+ * Shows the outcome of `unlock` or `continue` in that command's comment.
+ *
+ * `unlock` has no progress, and `continue` shows it in the comment of the operation that it resumes.
+ */
 export async function reportLockCommand(
   { state, commentUrl }: OperateOutcome,
   verified: VerifiedOperation,
   publisher: Publisher,
 ) {
-  const text =
-    verified.command.name === "unlock"
-      ? "The lock is released."
-      : `See ${link("the operation's comment", commentUrl)}.`;
+  const isUnlock = verified.command.name === "unlock";
+  const text = isUnlock ? "The lock is released." : `See ${link("the operation's comment", commentUrl)}.`;
   await showStatus(verified, operationStates[state], text, publisher);
 }
 
+/** Explains why a command didn't run, in the job summary and in the command's comment. */
 export async function reportRefusal(
   error: UserError,
   { command, cluster }: { readonly command: string; readonly cluster?: string | undefined },
@@ -87,25 +88,30 @@ export async function reportRefusal(
   publisher: Publisher,
 ): Promise<void> {
   const { links, redactor } = publisher;
-  const subject = { command: redactor.text(command), ...(cluster && { cluster: redactor.text(cluster) }) };
+  const subject = { command: redactor.text(command), cluster: cluster ? redactor.text(cluster) : undefined };
   const text = renderRefusal({ ...subject, error: redactor.error(error) }, links);
   await writeSummary(text);
   await writeStatus(place, text, publisher);
 }
 
+/** Sets the outputs `outcome` and `result`, and fails the step if the operation or a post went wrong. */
 export function writeOperateOutputs(outcome: OperateOutcome, { conclude, redactor }: Publisher): void {
   const { state, error, progress, json } = outcome;
   writeOutputs({ outcome: state, result: json ?? shortJson({ state, error: error && redactor.error(error) }) });
+
   // A handover has a reason if no run could take over. That is a failure too.
   const reason = state === "paused" ? undefined : progress?.reason?.message;
-  conclude(isSuccess(outcome) && reason === undefined ? [] : [reason ?? error?.message ?? state]);
+  if (isSuccess(outcome) && reason === undefined) conclude([]);
+  else conclude([reason ?? error?.message ?? state]);
 }
 
+/** Converts an operation's outcome to the run note for the bot. */
 export function outcomeOfOperate({ state, progress, error }: OperateOutcome, digest: string): PhaseOutcome {
   const code = state === "succeeded" ? undefined : (progress?.reason?.code ?? error?.code);
-  return { outcome: state, digest, ...(code && { code }), ...(progress && { operation: progress.id }) };
+  return { outcome: state, digest, code, operation: progress?.id };
 }
 
+/** Checks whether this job did its part: the operation succeeded, paused or was handed over. */
 export function isSuccess({ state }: OperateOutcome): boolean {
   return state === "succeeded" || state === "paused" || state === "handed-over";
 }

@@ -2,7 +2,7 @@
 
 import { dispatchWorkflow } from "../../adapters/github/dispatch-workflow.ts";
 import { continueOperation } from "../../operations/continue-operation.ts";
-import type { OperateOptions, OperatePorts } from "../../operations/engine/planning/operation-spec.ts";
+import type { OperateOptions, OperatePorts, OperationResult } from "../../operations/engine/planning/operation-spec.ts";
 import { watchLock } from "../../operations/engine/watch-lock.ts";
 import { operate } from "../../operations/operate.ts";
 import type { LockHolder, LockState } from "../../operations/ports/cluster-lock.ts";
@@ -40,16 +40,23 @@ import {
   verifyShownPlan,
 } from "./verify-operation.ts";
 
+/**
+ * Verifies and executes the operation in the job's inputs, and reports its outcome or refusal.
+ *
+ * @throws UserError `input_invalid`
+ */
 export async function runOperatePhase(event: CommandEvent, job: Job, cancel: Cancel): Promise<PhaseOutcome> {
   const { connector, inputs, publisher, repository } = job;
   const operation = parseOperation(inputs.operation);
   if (operation.digest !== inputs.planDigest) {
     throw new UserError("Command not run: the inputs operation and plan-digest don't match", { code: "input_invalid" });
   }
+
   const open = () => openCommand(pinCommit(event, operation), repository, inputs.cluster);
   const react = (content: "rocket" | "+1" | "-1") =>
     publisher.react(event.reactTo, content, AbortSignal.timeout(5_000));
   let outcome: OperateOutcome;
+
   try {
     const verified = await verifyOperation(operation, open);
     await verifyShownPlan(verified, connector);
@@ -63,15 +70,22 @@ export async function runOperatePhase(event: CommandEvent, job: Job, cancel: Can
     await reportRefusal(error, operation, commandPlace(open(), operation.number), publisher);
     outcome = { state: cancel.stop.aborted ? "cancelled" : "refused", error };
   }
+
   await react(isSuccess(outcome) ? "+1" : "-1");
   writeOperateOutputs(outcome, publisher);
   return outcomeOfOperate(outcome, operation.digest);
 }
 
-/** `continue` on a merged pull request may resume a commit that a squash left out of the default branch. */
+/**
+ * Pins an event to the planned commit, except for `unlock` and for `continue` on a pull request.
+ *
+ * `continue` on a merged pull request may resume a commit that a squash left out of the default branch.
+ */
 function pinCommit(event: CommandEvent, { command, sha }: PlannedOperation): CommandEvent {
   const isResumed = event.pullRequest !== undefined && commandIn(command)?.name === "continue";
-  return isResumed || /^0+$/.test(sha) ? event : { ...event, plannedSha: sha };
+  const hasNoCommit = /^0+$/.test(sha);
+  if (isResumed || hasNoCommit) return event;
+  return { ...event, plannedSha: sha };
 }
 
 /** Executes a verified command. This is the only place where the action changes nodes. */
@@ -86,9 +100,12 @@ export async function executeCommand(
   const { signal } = options;
   const { settingsSha, isMerged, pullRequest } = await context.target();
   if (isMerged && pullRequest && (command.name === "sync" || command.name === "continue")) {
-    await (await import("../command/post-merge-notice.ts")).removeMergeNotice(pullRequest, cluster, publisher);
+    const { removeMergeNotice } = await import("../command/post-merge-notice.ts");
+    await removeMergeNotice(pullRequest, cluster, publisher);
   }
-  const files = context.repository.filesAt(appliesHead(command) ? operation.sha : settingsSha);
+
+  const sha = appliesHead(command) ? operation.sha : settingsSha;
+  const files = context.repository.filesAt(sha);
   return connector.withCluster(cluster, files, async (opened) => {
     const readLock = () => watchLock(opened.write.lock, { pace: opened.pace, signal, say: log.info });
     if (command.name === "unlock") {
@@ -96,6 +113,7 @@ export async function executeCommand(
       await opened.write.lock.unlock({ signal });
       return { state: "succeeded" };
     }
+
     const holder = holderOf(verified, publisher.links.runUrl);
     const display = showProgress(verified, holder, publisher);
     const place = pullRequest === undefined ? "" : ` on #${pullRequest}`;
@@ -106,23 +124,25 @@ export async function executeCommand(
       onReplace: (record) => showDiscarded(record, `A newer operation${place} has replaced this one.`, publisher),
       ...handOverPort(verified, log),
       ...queuePorts(verified, publisher),
-      ...(verified.ports ?? { ...(await signingPort(verified)), ...(await newerMergePort(verified, publisher)) }),
+      ...(verified.ports ?? (await commandPorts(verified, publisher))),
     };
+
     const ended = new AbortController();
     const relaying = relayAbort(
       { cluster, context, publisher, lock: opened.write.lock },
       { pace: opened.pace, signal: ended.signal },
     );
+
     try {
-      const result =
-        command.name === "continue"
-          ? await resume(await readLock(), verified, ports, options)
-          : await start(verified, ports, options);
+      let result: OperationResult;
+      if (command.name === "continue") result = await resume(await readLock(), verified, ports, options);
+      else result = await start(verified, ports, options);
       return await reportResult(result, verified, display, publisher);
     } catch (error) {
       const state = await display.fail(error, signal.aborted ? "cancelled" : "failed");
       // Once an operation has started, an error must not be reported as "nothing was changed".
       if (state === undefined || !(error instanceof UserError)) throw error;
+
       log.failure(error);
       return { state, error };
     } finally {
@@ -137,14 +157,16 @@ async function start(verified: VerifiedOperation, ports: OperatePorts, options: 
   if (!("dryRun" in command) || command.dryRun) {
     throw new UserError(`Cannot execute ${command.name}: it changes nothing`, { code: "input_invalid" });
   }
+
   const { digest, parts } = verified.operation;
-  return operate(await specOf(command, cluster, context), ports, { digest, ...(parts && { parts }) }, options);
+  const spec = await specOf(command, cluster, context);
+  return operate(spec, ports, { digest, parts }, options);
 }
 
 async function resume(state: LockState, verified: VerifiedOperation, ports: OperatePorts, options: OperateOptions) {
   const { cluster, context } = verified;
-  if (verified.resumes && state.kind !== "person" && state.record?.state === "cancelled")
-    throw planChanged("it was aborted");
+  const isAborted = state.kind !== "person" && state.record?.state === "cancelled";
+  if (verified.resumes && isAborted) throw planChanged("it was aborted");
 
   const request = await resumeRequest(cluster, context);
   if (verified.resumes) return continueOperation({ ...request, id: verified.resumes }, ports, options);
@@ -156,7 +178,7 @@ async function resume(state: LockState, verified: VerifiedOperation, ports: Oper
   return continueOperation({ ...request, id: record.id, approval }, ports, options);
 }
 
-/** The identity is unique to this job. */
+/** Describes this job as a lock holder. No other job has the same identity. */
 function holderOf({ context, operation }: VerifiedOperation, url: string): LockHolder {
   const { id, attempt } = context.repository.run;
   const name = `${context.event.author.login} via run ${id}`;
@@ -172,14 +194,23 @@ function queuePorts(verified: VerifiedOperation, publisher: Publisher) {
   return { onQueued, onDequeued: verified.verifyAgain };
 }
 
-/** Lets the sync workflow resume a sync in the next window. */
+/** Builds the ports of an operation that a command started. The sync workflow brings its own. */
+async function commandPorts(verified: VerifiedOperation, publisher: Publisher) {
+  const signing = await signingPort(verified);
+  const newerMerge = await newerMergePort(verified, publisher);
+  return { ...signing, ...newerMerge };
+}
+
+/** Signs the approval, so that the sync workflow can resume a sync in the next window. */
 async function signingPort({
   command,
   context: { event },
   approvedBy,
 }: VerifiedOperation): Promise<Pick<OperatePorts, "signApproval">> {
   const isRenewed = command.name === "continue" && !event.handOver;
-  if (!isRenewed && (command.name !== "sync" || command.now)) return {};
+  const followsWindows = command.name === "sync" && !command.now;
+  if (!isRenewed && !followsWindows) return {};
+
   const { approvalOf } = await import("../../on-merge/signatures.ts");
   const origin = {
     kind: "command",
@@ -191,35 +222,41 @@ async function signingPort({
   return { signApproval: (_, { evidence }) => approvalOf(origin, evidence) };
 }
 
+/** Lets a sync of the default branch pause for a newer merge. */
 async function newerMergePort(
   { cluster, command, context }: VerifiedOperation,
   publisher: Publisher,
 ): Promise<Pick<OperatePorts, "reasonToPause">> {
   const { sha, settingsSha } = await context.target();
-  if (cluster.onMerge === "plan" || sha !== settingsSha || !["sync", "continue"].includes(command.name)) return {};
+  const maySyncDefaultBranch = sha === settingsSha && ["sync", "continue"].includes(command.name);
+  if (cluster.onMerge === "plan" || !maySyncDefaultBranch) return {};
+
   const { openMergeHistory } = await import("../command/merge-history.ts");
   const { reasonToYield } = await import("../../on-merge/on-merge.ts");
   const history = openMergeHistory(cluster, context.repository, publisher);
   return { reasonToPause: () => reasonToYield({ cluster, history, sha }) };
 }
 
-/** An operation is handed over only once. If the second runner is on the same node, a third would be too. */
+/**
+ * Lets an operation start another run that resumes it.
+ *
+ * An operation is handed over only once. If the second runner is on the same node, a third would be too.
+ */
 function handOverPort({ cluster, context }: VerifiedOperation, log: RunLog): Pick<OperatePorts, "handOver"> {
   const { event, repository } = context;
   const { workflow } = repository.run;
   if (workflow === undefined || event.handOver) return {};
+
   const handOver = async (operation: string) => {
-    const inputs = {
-      command: "continue",
-      cluster: cluster.name,
-      operation,
-      ...(event.pullRequest !== undefined && { "pull-request": String(event.pullRequest) }),
-      // The bot finds the new run by this id.
-      ...(event.request && { "request-id": String(event.request.stored.id) }),
-    };
+    const inputs: Record<string, string> = { command: "continue", cluster: cluster.name, operation };
+    if (event.pullRequest !== undefined) inputs["pull-request"] = String(event.pullRequest);
+    // The bot finds the new run by this id.
+    if (event.request) inputs["request-id"] = String(event.request.stored.id);
+
     const ref = (await context.target()).defaultBranch.name;
     await dispatchWorkflow(repository.github, { workflow, ref, inputs }, { signal: AbortSignal.timeout(30_000) });
     log.info(`Handed over: started ${workflow} to resume ${operation}`);
   };
+
   return { handOver };
 }

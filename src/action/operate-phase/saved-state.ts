@@ -21,16 +21,18 @@ export interface Held {
   readonly deployment?: number | undefined;
 }
 
+/** Tells the post step what to clean up. Pass undefined if nothing is left. */
 export function saveHeld(held: Held | undefined): void {
   saveState("held", held);
 }
 
-/** Only this action's main step can write the state, so it isn't validated. */
+/** Reads what the main step saved. Only this action's main step can write the state, so it isn't validated. */
 export function readSavedState(): { readonly held?: Held; readonly note?: NoteSubject } {
   const read = (name: string) => (getState(name) === "" ? undefined : JSON.parse(getState(name)));
   return { held: read("held"), note: read("note") };
 }
 
+/** Writes an operation's progress to a private file, for the post step. */
 export function saveProgress(progress: SafeProgress): void {
   const file = progressFile(progress.id);
   mkdirSync(temporaryFolder(), { recursive: true, mode: 0o700 });
@@ -39,6 +41,7 @@ export function saveProgress(progress: SafeProgress): void {
   renameSync(`${file}.new`, file);
 }
 
+/** Reads an operation's saved progress. Returns undefined if it is missing or unreadable. */
 export function readProgress(operation: string): SafeProgress | undefined {
   try {
     // `saveProgress` wrote it, in a folder that only this job's user can access.
@@ -48,6 +51,7 @@ export function readProgress(operation: string): SafeProgress | undefined {
   }
 }
 
+/** Deletes an operation's saved progress, if there is any. */
 export function removeProgress(operation: string): void {
   rmSync(progressFile(operation), { force: true });
 }

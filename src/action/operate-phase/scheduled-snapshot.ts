@@ -18,19 +18,27 @@ const command: OperationCommand = {
   withoutLock: false,
 };
 
+/**
+ * Saves an etcd snapshot of each selected cluster. A failure fails the step, after the other clusters.
+ *
+ * @throws UserError `ref_refused` unless this is a scheduled or manual run on the default branch
+ */
 export async function takeScheduledSnapshots(eventName: string | undefined, job: Job): Promise<void> {
   const { inputs, publisher, repository } = job;
   const { github, run, signal } = repository;
   const branch = await readDefaultBranch(github, { signal });
-  if (!["schedule", "workflow_dispatch"].includes(eventName ?? "") || run.ref !== `refs/heads/${branch.name}`) {
+  const isScheduledOrManual = eventName === "schedule" || eventName === "workflow_dispatch";
+  if (!isScheduledOrManual || run.ref !== `refs/heads/${branch.name}`) {
     throw new UserError("Cannot take snapshots: this isn't a scheduled or manual run on the default branch", {
       code: "ref_refused",
       hint: "To take a snapshot from a pull request, comment `/talos etcd snapshot`.",
     });
   }
-  const selection = { selectors: ["all"], ...(inputs.cluster && { name: inputs.cluster }) };
+
+  const selection = { selectors: ["all"], name: inputs.cluster };
   const isScheduled = eventName === "schedule" && run.attempt === "1";
   const failures: string[] = [];
+
   for (const cluster of chooseClusters(await repository.settingsAt(branch.sha), selection)) {
     const { isSuccess, text } = await takeSnapshot(isScheduled ? cluster : keepingAll(cluster), branch, job);
     const line = publisher.redactor.text(`${cluster.name}: ${text}`);
@@ -38,11 +46,16 @@ export async function takeScheduledSnapshots(eventName: string | undefined, job:
     else failures.push(line);
     await writeSummary(`${isSuccess ? "📦" : "❌"} ${escapeMarkdown(line)}\n`);
   }
+
   writeOutputs({ outcome: failures.length === 0 ? "succeeded" : "failed" });
   publisher.conclude(failures);
 }
 
-/** Anyone with write access can start runs. They must not be able to push out the older snapshots. */
+/**
+ * Returns the cluster without its limit on the number of snapshots.
+ *
+ * Anyone with write access can start runs. They must not be able to push out the older snapshots.
+ */
 function keepingAll({ snapshots: { keep: _, ...snapshots }, ...cluster }: Cluster): Cluster {
   return { ...cluster, snapshots };
 }
@@ -52,6 +65,7 @@ async function takeSnapshot(cluster: Cluster, branch: DefaultBranch, { connector
   const files = repository.filesAt(branch.sha);
   const holder = { name: `run ${run.id}`, identity: `run-${run.id}-${run.attempt}` };
   const spec = { cluster, files, command, commandText: command.name, requester: holder.name };
+
   try {
     const { snapshot, progress } = await connector.withCluster(cluster, files, (ports) =>
       operate(spec, { ...ports, holder, onOperation: () => undefined }, undefined, { signal, stop: signal }),

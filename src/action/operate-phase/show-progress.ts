@@ -36,6 +36,11 @@ export interface ProgressDisplay {
 /** GitHub allows 80 content changes per minute. */
 const pacing = { intervalMs: 5_000, refreshMs: 30_000, pace: realPace };
 
+/**
+ * Creates the display for an operation's progress.
+ *
+ * Call it before acquiring the lock: it also tells the post step to release that.
+ */
 export function showProgress(verified: VerifiedOperation, holder: LockHolder, publisher: Publisher): ProgressDisplay {
   const { links, log, redactor } = publisher;
   const { context, operation } = verified;
@@ -47,13 +52,16 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
     pullRequest: context.event.pullRequest,
     planKey,
   };
+
   const comment = openProgressComment(held, publisher);
   const render = (progress: SafeProgress, extras?: Partial<ProgressContext>, planRedactor?: Redactor) => {
     const text = renderProgress(progress, { ...links, now: Date.now(), approvedBy, ...extras });
     return publisher.isClean([text], planRedactor) ? text : redactionFailed;
   };
+
   let latest: SafeProgress | undefined;
   let deployment: Promise<number | undefined> | undefined;
+
   const finish: ProgressDisplay["finish"] = async (progress, extras, planRedactor) => {
     const { id, state, command } = progress;
     const text = render(progress, extras, planRedactor);
@@ -63,10 +71,12 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
       { state, description: `${state}: /talos ${command}`, commentUrl },
       publisher,
     );
+
     saveHeld(undefined);
     removeProgress(id);
     return text;
   };
+
   // From here on, this job may hold the lock.
   saveHeld(held);
   return {
@@ -82,7 +92,11 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
     },
     async fail(error, state) {
       // The journey has released the lock.
-      if (latest === undefined) return void saveHeld(undefined);
+      if (latest === undefined) {
+        saveHeld(undefined);
+        return undefined;
+      }
+
       const failed = { ...latest, state, endedAt: Date.now(), reason: describeError(error, redactor) };
       await finish(latest.state === "running" ? failed : latest);
       return latest.state === "running" ? state : latest.state;
@@ -90,16 +104,22 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
   };
 }
 
-/** A run that resumes the operation finds the same comment by the operation's id. */
+/**
+ * Opens the comment that shows an operation's progress, and limits how often it is edited.
+ *
+ * A run that resumes the operation finds the same comment by the operation's id.
+ */
 export function openProgressComment({ pullRequest: number, planKey }: Held, { post, finalSignal }: Publisher) {
   let live: LiveComment | undefined;
   let updates: PacedUpdates | undefined;
+
   const write = (id: string, text: string) =>
     post(async (github, waiting) => {
       if (number === undefined) return;
       live ??= openLiveComment(github, { number, key: `operation ${id}` }, planKey);
       await live.write((found) => replaceStatus(found, text), waiting);
     }, finalSignal());
+
   return {
     url: () => live?.url,
     update(id: string, render: () => string) {
@@ -108,26 +128,37 @@ export function openProgressComment({ pullRequest: number, planKey }: Held, { po
     },
     /** @returns the comment's URL */
     async finish(id: string, text: string) {
-      await (updates ? updates.finish(text) : write(id, text));
+      if (updates) await updates.finish(text);
+      else await write(id, text);
       return live?.url;
     },
   };
 }
 
-/** An operation that is refused before its first step gets no deployment. */
+/**
+ * Checks whether the progress lists a step.
+ *
+ * An operation that is refused before its first step gets no deployment.
+ */
 function hasSteps({ steps, nodes }: SafeProgress): boolean {
   return steps.length > 0 || nodes.some((node) => node.steps.length > 0);
 }
 
-/** GitHub's own deployment is for the workflow's commit. This one is for the commit that is applied. */
+/**
+ * Creates a deployment if the operation has an environment, and returns its id.
+ *
+ * GitHub's own deployment is for the workflow's commit. This one is for the commit that is applied.
+ */
 async function startDeployment(progress: SafeProgress, planned: PlannedOperation, held: Held, publisher: Publisher) {
   const { id: operation, cluster, command, revision: sha } = progress;
   const { environment, digest } = planned;
   if (environment === "") return undefined;
+
   const description = `/talos ${command}`;
   const content = { sha, environment, description, payload: { operation, command, cluster, digest } };
   const signal = publisher.finalSignal();
   const deployment = await publisher.post((github) => createDeployment(github, content, { signal }));
+
   saveHeld({ ...held, operation, deployment });
   await updateDeployment(deployment, { state: "running", description }, publisher);
   return deployment;
@@ -144,13 +175,14 @@ const deploymentStates = {
   "handed-over": "inactive",
 } as const satisfies Readonly<Record<OperationState, string>>;
 
+/** Shows an operation's state on its deployment. Does nothing without one. */
 export async function updateDeployment(
   id: number | undefined,
   { state, description, commentUrl }: { state: OperationState; description: string; commentUrl?: string | undefined },
   { finalSignal, links, post }: Publisher,
 ): Promise<void> {
   if (id === undefined) return;
-  const urls = { logUrl: links.runUrl, ...(commentUrl && { environmentUrl: commentUrl }) };
+  const urls = { logUrl: links.runUrl, environmentUrl: commentUrl || undefined };
   const status = { state: deploymentStates[state], description, ...urls };
   await post((github, waiting) => setDeploymentStatus(github, id, status, waiting), finalSignal());
 }
@@ -158,5 +190,5 @@ export async function updateDeployment(
 function describeError(error: unknown, redactor: Redactor) {
   const safe = redactor.error(error);
   if (safe.kind !== "user") return { code: redactor.text("bug"), message: redactor.text(internalError) };
-  return { code: redactor.text(safe.code), message: safe.message, ...(safe.hint !== undefined && { hint: safe.hint }) };
+  return { code: redactor.text(safe.code), message: safe.message, hint: safe.hint };
 }

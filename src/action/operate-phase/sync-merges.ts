@@ -20,6 +20,7 @@ import { type OperateOutcome, writeOperateOutputs } from "./report-outcome.ts";
 import { executeCommand } from "./run-operate-phase.ts";
 import type { VerifiedOperation } from "./verify-operation.ts";
 
+/** Executes a cluster's approved sync, records its outcome, and starts the workflow again if more is due. */
 export async function syncMerges(job: Job, cancel: Cancel): Promise<void> {
   const { connector, inputs, publisher, repository } = job;
   const planned = parseOperation(inputs.operation);
@@ -27,33 +28,40 @@ export async function syncMerges(job: Job, cancel: Cancel): Promise<void> {
   const cluster = chooseCluster(settings, { name: planned.cluster });
   const branch = { cluster, sha, history: openMergeHistory(cluster, repository, publisher), signal: repository.signal };
   const isReviewed = planned.environment !== "";
-  const sync = await (isReviewed
-    ? verifyReview(planned, branch, repository)
-    : withMergeContext(branch, connector, findApprovedSync));
+  let sync: ApprovedSync | undefined;
+  if (isReviewed) sync = await verifyReview(planned, branch, repository);
+  else sync = await withMergeContext(branch, connector, findApprovedSync);
   if (sync === undefined) return publisher.log.info("Nothing to do: the sync is no longer due");
   if (isReviewed) await verifyNotice(planned, sync, branch, job);
 
   const ports = { ...syncPorts(sync, branch), handOver: () => runAgain(repository) };
   const verified = { ...toOperation(sync, planned, branch, repository), ports };
   cancel.enableGracePeriod();
+
   const outcome = await executeCommand(verified, connector, publisher, cancel).catch(toRefusal);
   writeOperateOutputs(outcome, publisher);
+
   const { state, progress, error } = outcome;
-  if (await concludeSync(sync, progress ?? { state, nodes: [], ...(error && { reason: error }) }, branch))
-    await runAgain(repository);
+  const needsAnotherRun = await concludeSync(sync, progress ?? { state, nodes: [], reason: error }, branch);
+  if (needsAnotherRun) await runAgain(repository);
 }
 
+/** Checks that the sync is still for the latest merge, and that a reviewer approved this run. */
 async function verifyReview(planned: PlannedOperation, branch: Branch, repository: Repository): Promise<ApprovedSync> {
   const { environment, digest, sha } = planned;
   const { cluster } = branch;
   const merge = await findLatestMerge(branch);
-  if (merge === undefined || merge.number !== planned.pullRequest)
+  if (merge === undefined || merge.number !== planned.pullRequest) {
     throw planChanged("this is no longer the latest merge");
-  if (environment !== (await findReviewers(cluster, repository)))
+  }
+  if (environment !== (await findReviewers(cluster, repository))) {
     throw planChanged("the cluster's settings have changed since the plan");
+  }
+
   const subject = { command: recordedCommand({ command: "sync" }), risk: "change", cluster, digest } as const;
   const context = openCommand({ author: merge.by, lines: [] }, repository);
   const approvedBy = await requireApproval({ kind: "environment", environment }, subject, context);
+
   return {
     origin: { kind: "review", at: Date.now(), pullRequest: merge.number, requester: merge.by, approvedBy },
     command: "sync",
@@ -63,7 +71,11 @@ async function verifyReview(planned: PlannedOperation, branch: Branch, repositor
   };
 }
 
-/** Checks that the reviewed plan is still shown. If not, it tells the pull request. @throws UserError `plan_unseen` */
+/**
+ * Checks that the reviewed plan is still shown. If not, it tells the pull request.
+ *
+ * @throws UserError `plan_unseen`
+ */
 async function verifyNotice(
   planned: PlannedOperation,
   { origin }: ApprovedSync,
@@ -91,7 +103,13 @@ function toOperation(
   const { cluster } = branch;
   const { command, digest, sha, resumes, origin } = sync;
   const { requester: author, pullRequest, approvedBy } = origin;
-  const event = { author, lines: [command], ...(pullRequest && { pullRequest }), ...(!resumes && { plannedSha: sha }) };
+  const event = {
+    author,
+    lines: [command],
+    pullRequest: pullRequest || undefined,
+    plannedSha: resumes ? undefined : sha,
+  };
+
   return {
     // The environment gets a deployment even if the job needed no review.
     operation: { ...planned, command, digest, sha, environment: cluster.environment ?? "" },
@@ -101,8 +119,10 @@ function toOperation(
     approvedBy,
     resumes,
     // Only a reviewed sync queues for the lock.
-    verifyAgain: async () =>
-      void (await verifyReview(planned, { ...branch, sha: (await readBranch(repository)).sha }, repository)),
+    verifyAgain: async () => {
+      const head = await readBranch(repository);
+      await verifyReview(planned, { ...branch, sha: head.sha }, repository);
+    },
   };
 }
 

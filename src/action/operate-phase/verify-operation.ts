@@ -34,7 +34,12 @@ export interface VerifiedOperation {
   verifyAgain(): Promise<void>;
 }
 
-/** @throws UserError with a code that says what changed since the plan */
+/**
+ * Checks a planned operation against GitHub: the run, comment, permission, commit and approval.
+ *
+ * @param open must return a new context each time, so that `verifyAgain` reads fresh data
+ * @throws UserError with a code that says what changed since the plan
+ */
 export async function verifyOperation(
   operation: PlannedOperation,
   open: () => CommandContext,
@@ -54,15 +59,24 @@ export async function verifyOperation(
 
   const risk = command.name === "continue" ? assumedRisk(operation, cluster, event) : riskOf(command);
   const policy = requireSamePolicy(operation, cluster, risk, event);
-  if (appliesHead(command) && target.sha !== operation.sha) throw headMoved(event.pullRequest);
-  if (appliesHead(command)) await refuseOutdated(target, cluster, repository);
+  if (appliesHead(command)) {
+    if (target.sha !== operation.sha) throw headMoved(event.pullRequest);
+    await refuseOutdated(target, cluster, repository);
+  }
+
   requireOwnComment(command, event.lines);
   const approvedBy = await requireApproval(policy, { risk, command, cluster, digest: operation.digest }, context);
-  const verifyAgain = async () => void (await verifyOperation(operation, open));
+  const verifyAgain = async () => {
+    await verifyOperation(operation, open);
+  };
   return { operation, context, command, cluster, approvedBy, verifyAgain };
 }
 
-/** Checks the plan's comment. Call it before the status replaces that. @throws UserError `plan_unseen` */
+/**
+ * Checks the plan's comment. Call it before the status replaces that.
+ *
+ * @throws UserError `plan_unseen`
+ */
 export async function verifyShownPlan({ cluster, context, operation }: VerifiedOperation, connector: Connector) {
   // The earlier run has checked the plan, and nobody approves again.
   if (context.event.handOver && operation.environment === "") return;
@@ -72,17 +86,23 @@ export async function verifyShownPlan({ cluster, context, operation }: VerifiedO
   await requireSignedPlan(subject, lastComment, context.repository);
 }
 
+/** Checks whether a command uses the event's commit. `unlock` uses none, and `continue` uses the journal's. */
 export function appliesHead({ name }: Command): boolean {
   return name !== "unlock" && name !== "continue";
 }
 
-/** The interrupted command may be destructive, so permission and approval are checked for it too. */
+/**
+ * Returns the interrupted operation, after checking that it is for the planned commit.
+ *
+ * The interrupted command may be destructive, so permission and approval are checked for it too.
+ */
 export async function verifyResume(state: LockState, verified: VerifiedOperation): Promise<OperationRecord> {
   const { context, operation } = verified;
   const record = requireResumable(state, context.event);
   if (record.revision !== operation.sha) {
     throw planChanged("another operation has been interrupted since the plan");
   }
+
   const { command, cluster } = await authorizeResume(record, verified.cluster, context);
   const risk = riskOf(command);
   const policy = requireSamePolicy(operation, cluster, risk, context.event);
@@ -90,11 +110,12 @@ export async function verifyResume(state: LockState, verified: VerifiedOperation
   return record;
 }
 
-/** Inferred from the environment. `verifyResume` checks the real risk once the journal is read. */
+/** Infers the risk of `continue` from its environment. `verifyResume` checks the real one in the journal. */
 function assumedRisk({ environment }: PlannedOperation, cluster: Cluster, event: CommandEvent): Risk {
   return environment === environmentOf(choosePolicy(cluster, "change", event)) ? "change" : "destroy";
 }
 
+/** Returns the current approval policy, and checks that the cluster and environment are the planned ones. */
 function requireSamePolicy(operation: PlannedOperation, cluster: Cluster, risk: Risk, event: CommandEvent) {
   const policy = choosePolicy(cluster, risk, event);
   if (cluster.name === operation.cluster && environmentOf(policy) === operation.environment) return policy;

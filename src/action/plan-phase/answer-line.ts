@@ -14,7 +14,11 @@ import type { Job } from "../job/open-job.ts";
 import { outcomeOfError } from "../job/outputs.ts";
 import type { CommandResult } from "./command-result.ts";
 
-/** @param number the line's position in its event, from 1 */
+/**
+ * Parses and handles one command. An error becomes its answer, unless the run was cancelled.
+ *
+ * @param number the line's position in its event, from 1
+ */
 export async function answerLine(
   line: string,
   number: number,
@@ -27,6 +31,7 @@ export async function answerLine(
     const { problem } = parsed;
     return { answers: [explainProblem(line, problem, redactor)], outcome: { outcome: "refused", code: problem.code } };
   }
+
   try {
     requireOwnComment(parsed.command, context.event.lines);
     if (parsed.command.commit !== undefined) requireNamedCommit(parsed.command, await context.target());
@@ -41,29 +46,40 @@ export async function answerLine(
 async function route(command: Command, number: number, context: CommandContext, job: Job): Promise<CommandResult> {
   const { connector, publisher } = job;
   const { redactor } = publisher;
-  const readOnly = () => import("./read-commands.ts");
+  const loadReadCommands = () => import("./read-commands.ts");
   if (isCredentialCommand(command)) throw onlyInTerminal(formatCommand(command));
+
   switch (command.name) {
     case "help":
-      return { answers: [{ kind: "help", ...(command.topic !== undefined && { topic: command.topic }) }] };
-    case "whoami":
-      return { answers: await (await readOnly()).describePermissions(context, redactor) };
+      return { answers: [{ kind: "help", topic: command.topic }] };
+    case "whoami": {
+      const { describePermissions } = await loadReadCommands();
+      return { answers: await describePermissions(context, redactor) };
+    }
     case "render":
-    case "schematic":
-      return { answers: [await (await readOnly()).describeNode(command, context, redactor)] };
+    case "schematic": {
+      const { describeNode } = await loadReadCommands();
+      return { answers: [await describeNode(command, context, redactor)] };
+    }
     case "status":
     case "health":
-    case "etcd status":
-      return { answers: [await (await readOnly()).inspect(command, context, connector, redactor)] };
+    case "etcd status": {
+      const { inspect } = await loadReadCommands();
+      return { answers: [await inspect(command, context, connector, redactor)] };
+    }
     case "etcd snapshots": {
       const { listSnapshots } = await import("./list-snapshots.ts");
       return { answers: [await listSnapshots(command, context, connector, redactor)] };
     }
-    case "download-image":
-      return { answers: [await (await import("./link-images.ts")).linkImages(command, context, redactor)] };
+    case "download-image": {
+      const { linkImages } = await import("./link-images.ts");
+      return { answers: [await linkImages(command, context, redactor)] };
+    }
     case "diff": {
-      const selection = await (await readOnly()).selectAuthorized(command, context);
-      return (await import("./diff-event.ts")).diffCommand(selection, job);
+      const { selectAuthorized } = await loadReadCommands();
+      const selection = await selectAuthorized(command, context);
+      const { diffCommand } = await import("./diff-event.ts");
+      return diffCommand(selection, job);
     }
     case "approve":
     case "reject":
@@ -74,14 +90,13 @@ async function route(command: Command, number: number, context: CommandContext, 
     case "lock":
     case "unlock":
     case "continue":
-    case "abort":
-      return (await import("./lock-commands.ts")).answerLockCommand({ command, number }, context, connector, publisher);
-    default:
-      return (await import("./propose-operation.ts")).proposeOperation(
-        { command, number },
-        context,
-        connector,
-        publisher,
-      );
+    case "abort": {
+      const { answerLockCommand } = await import("./lock-commands.ts");
+      return answerLockCommand({ command, number }, context, connector, publisher);
+    }
+    default: {
+      const { proposeOperation } = await import("./propose-operation.ts");
+      return proposeOperation({ command, number }, context, connector, publisher);
+    }
   }
 }

@@ -19,7 +19,7 @@ export interface CommandResult {
   readonly outcome?: PhaseOutcome;
 }
 
-/** The operation runs in this workflow run, after a review if the policy needs one. */
+/** Builds the result for an operation that runs in this workflow run, after a review if the policy needs one. */
 export function scheduled(operation: Omit<PlannedOperation, "environment">, policy: ApprovalPolicy): CommandResult {
   const approval = policy.kind === "environment" ? "environment" : "none";
   return {
@@ -28,12 +28,20 @@ export function scheduled(operation: Omit<PlannedOperation, "environment">, poli
   };
 }
 
-/** This run ends. The bot starts another one after `/talos approve`. */
+/**
+ * Builds the result for a plan that needs approval by comment.
+ *
+ * This run ends. The bot starts another one after `/talos approve`.
+ */
 export function awaitingComment(digest: string): CommandResult {
   return { outcome: { outcome: "planned", approval: "comment", digest } };
 }
 
-/** A command isn't answered if its answer couldn't be posted. */
+/**
+ * Converts a command's result to the run note for the bot.
+ *
+ * A command isn't answered if its answer couldn't be posted.
+ */
 export function outcomeOfPlan({ outcome, diffs }: CommandResult, [problem]: readonly UserError[]): PhaseOutcome {
   if (outcome !== undefined) return outcome;
   const failed = diffs?.find((diff) => diff.kind === "failed");

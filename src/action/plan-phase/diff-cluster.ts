@@ -18,7 +18,11 @@ interface DiffRequest extends Omit<Selection, "clusters"> {
   onStarted(): void;
 }
 
-/** @throws UserError if there is no plan. Problems with single nodes are part of the plan. */
+/**
+ * Computes a cluster's diff. It is live only with a trusted commit, reviewed settings and a talosconfig.
+ *
+ * @throws UserError if there is no plan. Problems with single nodes are part of the plan.
+ */
 export async function diffCluster(
   { cluster, files, selectors, target, isDetected, mustBeLive, onStarted }: DiffRequest,
   { filesAt, signal }: Repository,
@@ -27,26 +31,30 @@ export async function diffCluster(
 ): Promise<PlanResult> {
   const { sha, settingsSha, trusted } = target;
   log.info(`Planning ${cluster.name} at ${files.revision.slice(0, 12)}, with settings from ${settingsSha.slice(0, 7)}`);
+
   const isLive = trusted && !isDetected && connector.hasTalosconfig;
   const onProgress = ({ step, node, total }: PlanProgress) => {
     if (!isLive || step === "read") onStarted();
     log.info(`${step} ${node} (of ${total})`);
   };
+
   const request = { cluster, files, selectors, command: `diff ${selectors.join(" ")}` };
   const ports = { isPublished: connector.isPublished, onProgress };
   if (isLive) {
     const live = {
       ...request,
       marksPending: target.pullRequest !== undefined,
-      ...(sha !== settingsSha && { earlier: filesAt(settingsSha) }),
+      earlier: sha === settingsSha ? undefined : filesAt(settingsSha),
     };
     return withSecretScope(async (scope) => {
       const openAccess = () => openPlanAccess(cluster, files, { ...connector.optionsFor(cluster), ...scope });
       return planChanges(live, { ...ports, ...scope, openAccess, factory: await openFactory(cluster) }, { signal });
     });
   }
+
   const base = mustBeLive ? undefined : await target.readBase();
   if (base === undefined) throw talosconfigMissing(cluster);
+
   const missing = isDetected ? "No settings" : "No talosconfig";
   log.info(`${trusted ? missing : "From a fork"}: comparing with the base commit, without secrets and nodes`);
   return planChanges({ ...request, base: filesAt(base) }, ports, { signal });

@@ -29,20 +29,26 @@ interface CommitTask {
   readonly trigger: "push" | "schedule" | "workflow_dispatch";
   readonly sha: string;
   /** The head of the branch before a push. */
-  readonly before?: string;
+  readonly before?: string | undefined;
   readonly onDefaultBranch: boolean;
 }
 
-/** @throws UserError `github_failed` if the commits can't be resolved. Later failures are posted like diffs. */
+/**
+ * Publishes the diffs for a commit or a pull request, and sets the step's outputs.
+ *
+ * @throws UserError `github_failed` if the commits can't be resolved. Later failures are posted like diffs.
+ */
 export async function diffEvent(task: DiffTask, job: Job): Promise<void> {
   const { inputs, publisher, repository } = job;
   const target = await pinCommits(task, repository);
   const isScheduled = task.kind === "commit" && task.trigger === "schedule";
   const isDrift = inputs.mode === "drift" || (inputs.mode === "auto" && isScheduled);
+
   const placesOf = (cluster?: string) => ({
     ...defaultPlaces(target, cluster, { ...inputs, isDrift }),
     isUnasked: true,
   });
+
   let diffs: readonly ClusterDiff[];
   try {
     const selection = await repository.select(target, inputs.selectors, { mayDetect: task.kind === "pull-request" });
@@ -53,6 +59,7 @@ export async function diffEvent(task: DiffTask, job: Job): Promise<void> {
     repository.signal.throwIfAborted();
     diffs = [await publishDiff(async () => presentFailure(error, publisher), placesOf(), repository, publisher)];
   }
+
   await writeSummary(summaryOf(diffs));
   writeDiffOutputs(diffs, publisher);
   publisher.conclude(diffs.flatMap(({ failure }) => failure ?? []));
@@ -67,15 +74,18 @@ export async function diffBranch(branch: string, job: Job): Promise<void> {
   for (const pull of pulls) await diffEvent({ ...pull, kind: "pull-request" }, job);
 }
 
+/** Answers `/talos diff`. A diff of only some nodes, or after the merge, gets a comment of its own. */
 export async function diffCommand(selection: Selection, job: Job): Promise<CommandResult> {
   const { selectors, target } = selection;
   const placesOf = (cluster: string): DiffPlaces => {
     const places = defaultPlaces(target, cluster, { check: job.inputs.check, comment: true, isDrift: false });
     if (!target.isMerged && selectors.every((selector) => selector === "all")) return places;
+
     // It must replace neither the diff of all nodes, nor the plan that a merge approved.
     const key = `diff ${cluster} ${selectors.toSorted().join(" ")}`;
     return places.comment ? { comment: { ...places.comment, key } } : {};
   };
+
   const diffs = await diffClusters(selection, placesOf, job);
   return { diffs, summary: summaryOf(diffs) };
 }
@@ -85,24 +95,30 @@ async function pinCommits(task: DiffTask, repository: Repository): Promise<Targe
   const isDefaultHead = task.kind === "commit" && task.onDefaultBranch;
   const settingsSha = isDefaultHead ? task.sha : (await readDefaultBranch(github, { signal })).sha;
   if (task.kind === "pull-request") return pullRequestTarget(task, settingsSha, repository);
-  const readBase = async () =>
-    task.before ??
-    (isDefaultHead ? undefined : readMergeBase(github, { base: settingsSha, head: task.sha }, { signal }));
+
+  const readBase = async () => {
+    if (task.before !== undefined) return task.before;
+    if (isDefaultHead) return undefined;
+    return readMergeBase(github, { base: settingsSha, head: task.sha }, { signal });
+  };
+
   return { sha: task.sha, settingsSha, trusted: true, readBase };
 }
 
-/** Without a cluster: where to report that no cluster could be planned. */
+/** Chooses where to show a diff. Without a cluster: where to report that no cluster could be planned. */
 function defaultPlaces(
   { sha, pullRequest: number }: Target,
   cluster: string | undefined,
   { check, comment, isDrift }: Readonly<Record<"check" | "comment" | "isDrift", boolean>>,
 ): DiffPlaces {
-  const name = `talos ${isDrift ? "drift" : "plan"}${cluster ? ` / ${cluster}` : ""}`;
-  return {
-    ...(check && { check: { name, sha } }),
-    ...(isDrift && cluster && { driftIssue: cluster }),
-    ...(!isDrift && comment && number && { comment: { number, key: cluster ? `plan ${cluster}` : "plan" } }),
-  };
+  const title = isDrift ? "talos drift" : "talos plan";
+  const name = cluster ? `${title} / ${cluster}` : title;
+  const places = { check: check ? { name, sha } : undefined };
+  if (isDrift) return { ...places, driftIssue: cluster };
+  if (!comment || !number) return places;
+
+  const key = cluster ? `plan ${cluster}` : "plan";
+  return { ...places, comment: { number, key } };
 }
 
 async function diffClusters(selection: Selection, placesOf: (cluster: string) => DiffPlaces, job: Job) {
@@ -111,6 +127,7 @@ async function diffClusters(selection: Selection, placesOf: (cluster: string) =>
     ? noteDetectedSettings(repository, publisher.log)
     : await noteChangedSettings(selection.target, repository, publisher.log);
   const diffs: ClusterDiff[] = [];
+
   for (const cluster of selection.clusters) {
     const places = placesOf(cluster.name);
     const diff = async (onStarted: () => void) => {
@@ -118,15 +135,20 @@ async function diffClusters(selection: Selection, placesOf: (cluster: string) =>
         const request = { ...selection, cluster, mustBeLive: places.driftIssue !== undefined, onStarted };
         const result = await diffCluster(request, repository, connector, publisher.log);
         const safe = { ...result.safe, notes: [...result.safe.notes, ...notes] };
-        const review = places.comment?.key === `plan ${cluster.name}` ? await prepareReview(result, request, job) : {};
+
+        const isPlanComment = places.comment?.key === `plan ${cluster.name}`;
+        const review = isPlanComment ? await prepareReview(result, request, job) : {};
         const shown = presentDiff({ ...result, safe, review }, inputs, publisher);
-        if (cluster.onMerge !== "sync" || places.comment?.key !== `plan ${cluster.name}`) return shown;
-        return (await import("./sign-plan.ts")).signPlan(shown, selection.target, review.forecast?.writeIds);
+        if (cluster.onMerge !== "sync" || !isPlanComment) return shown;
+
+        const { signPlan } = await import("./sign-plan.ts");
+        return signPlan(shown, selection.target, review.forecast?.writeIds);
       } catch (error) {
         repository.signal.throwIfAborted();
         return presentFailure(error, publisher, cluster.name);
       }
     };
+
     diffs.push(await publishDiff(diff, places, repository, publisher));
   }
   return diffs;
@@ -138,8 +160,9 @@ async function prepareReview(
   job: Job,
 ): Promise<ReviewContext> {
   const { cluster, selectors, target } = request;
-  if (diff.safe.mode === "offline" || selectors.some((one) => one !== "all") || !diff.safe.nodes.some(differs))
-    return {};
+  const isPartial = selectors.some((selector) => selector !== "all");
+  if (diff.safe.mode === "offline" || isPartial || !diff.safe.nodes.some(differs)) return {};
+
   const [forecast, missing] = await Promise.all([
     import("./forecast-sync.ts").then(({ forecastSync }) => forecastSync(diff, request, job)),
     findMissingChanges(target, cluster, job.repository),
@@ -158,6 +181,7 @@ async function noteChangedSettings(
   log: RunLog,
 ) {
   if (pullRequest === undefined || isMerged) return [];
+
   try {
     if (!(await listChangedFiles(github, pullRequest, { signal })).includes(settingsPath)) return [];
   } catch (error) {
@@ -166,6 +190,7 @@ async function noteChangedSettings(
     log.info(`Cannot check whether the settings changed: ${error.message}`);
     return [];
   }
+
   const message = `This pull request changes ${settingsPath}. Until it is merged, plans use the default branch's settings.`;
   return [{ code: "settings_changed", severity: "info", message: log.redactor.text(message) } as const];
 }

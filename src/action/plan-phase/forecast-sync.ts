@@ -21,22 +21,25 @@ import { findUncompared } from "./sign-plan.ts";
 /** The diff is worth posting without a forecast, especially if the cluster is in trouble. */
 const timeoutMs = 30_000;
 
+/** Predicts what a sync of the diff would do, and what would block or delay it. It gives up after 30 seconds. */
 export async function forecastSync(
   diff: PlanResult,
   { cluster, files, selectors, hasOthers, target }: Selection & { readonly cluster: Cluster },
   job: Job,
 ): Promise<Safe<SyncForecast>> {
   const command = recordedCommand({ command: "sync" });
-  const commandText = formatCommand({ ...command, ...(hasOthers && { cluster: cluster.name }) });
+  const scopedCommand = hasOthers ? { ...command, cluster: cluster.name } : command;
+  const commandText = formatCommand(scopedCommand);
   const blockers = findUncompared(diff.safe).map(
     ({ name, kind }) => `${name} is ${kind === "changed" ? "invalid" : kind}`,
   );
   const onMerge = cluster.onMerge === "sync" && blockers.length > 0 ? "ask" : cluster.onMerge;
   const known = { command: commandText, onMerge, blockers, delays: [] };
   if (blockers.length > 0) return diff.redactor.data(known);
-  const isSame = !followsRunningVersion({ cluster, files, selectors, command: diff.plan.command });
+
+  const canReuseDiff = !followsRunningVersion({ cluster, files, selectors, command: diff.plan.command });
   const earlier = job.repository.filesAt(target.settingsSha);
-  const spec = { cluster, files, earlier, command, commandText, requester: "", ...(isSame && { diff }) };
+  const spec = { cluster, files, earlier, command, commandText, requester: "", diff: canReuseDiff ? diff : undefined };
   const planned = await planSync(spec, job);
   for (const id of planned.writeIds ?? []) diff.redactor.allow(id);
   return diff.redactor.data({ ...known, ...planned });
@@ -50,6 +53,7 @@ async function planSync(spec: OperationSpec, { connector, repository }: Job): Pr
       const command = withConsents(spec.commandText, plan.findings);
       // Without Kubernetes, the lock can't be read. The gates report that.
       if (plan.observation.kubernetes.kind !== "read") return { command, ...describePlan(plan, undefined, {}) };
+
       const [state, durations] = await Promise.all([lock.read(waiting), lock.readDurations(waiting)]);
       return { command, ...describePlan(plan, state, durations) };
     });
@@ -68,22 +72,22 @@ function describePlan(
 ) {
   const minutes = estimateMinutes(works, durations);
   const waits = ["outside_window", "budget_blocks_drain"].flatMap((code) =>
-    findings.filter((one) => one.code === code),
+    findings.filter((finding) => finding.code === code),
   );
+  const delays: string[] = waits.filter((finding) => !isBlocking(finding)).map(({ message }) => message);
+  if (lock?.kind === "operation" && !lock.expired) delays.push(`${lock.holder.name} is running an operation`);
+
   for (const id of writeIds(objects)) redactor.allow(id);
   return redactor.data({
     work: {
       nodes: nodes.filter(({ unchanged }) => !unchanged).map(({ node }) => node.name),
       reboots: works.filter((kind) => kind === "reboot" || kind === "upgrade").length,
-      ...(minutes && { minutes }),
+      minutes: minutes || undefined,
     },
     objects,
     losses: findings.filter(({ code }) => code === "drain_loses_data" || code === "drain_skipped"),
     writeIds: writeIds(objects),
     blockers: findings.filter(isBlocking).map(({ message }) => message),
-    delays: [
-      ...waits.filter((finding) => !isBlocking(finding)).map(({ message }) => message),
-      ...(lock?.kind === "operation" && !lock.expired ? [`${lock.holder.name} is running an operation`] : []),
-    ],
+    delays,
   });
 }

@@ -17,11 +17,13 @@ export async function linkImages(
   const { filesAt, signal } = context.repository;
   const cluster = await context.clusterOf(command);
   await requirePermission(command, cluster, context);
+
   const { sha, settingsSha, trusted } = await context.target();
   // A fork must not choose what a machine boots.
   const files = filesAt(trusted ? sha : settingsSha);
   const images = await findBootImages(cluster, files, command, { factory: await openFactory(cluster), signal });
   for (const { schematic } of images) redactor.allow(schematic);
+
   const rows = redactor
     .data(images)
     .map(({ nodes, file, url }) => [safeLink(codeSpan(file), url), shortList(nodes.map(codeSpan), 10)]);

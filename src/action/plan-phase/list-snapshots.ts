@@ -6,7 +6,7 @@ import { composeSnapshots } from "../../report/answers/snapshot-list.ts";
 import { type CommandContext, requirePermission } from "../command/command-context.ts";
 import type { Connector } from "../job/connector.ts";
 
-/** Uses only the default branch's settings, and works while the cluster is down. */
+/** Answers `etcd snapshots`. Uses only the default branch's settings, and works while the cluster is down. */
 export async function listSnapshots(
   command: Command,
   context: CommandContext,
@@ -15,6 +15,7 @@ export async function listSnapshots(
 ): Promise<SafeAnswer> {
   const cluster = await context.clusterOf(command);
   await requirePermission(command, cluster, context);
+
   const source = await openSnapshotSource(cluster, connector.optionsFor(cluster));
   const snapshots = redactor.data(await source.list(context.repository));
   return { kind: "pieces", pieces: composeSnapshots(snapshots, { hasLinks: cluster.snapshots.artifact === true }) };

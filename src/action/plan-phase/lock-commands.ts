@@ -24,6 +24,7 @@ import type { CommandResult } from "./command-result.ts";
 import { awaitingComment, scheduled } from "./command-result.ts";
 import type { LockSubject } from "./propose-resume.ts";
 
+/** Executes `lock` or `abort`, or posts the plan for `unlock` or `continue`. */
 export async function answerLockCommand(
   { command, number }: { readonly command: Command & LockCommand; readonly number: number },
   context: CommandContext,
@@ -34,10 +35,12 @@ export async function answerLockCommand(
   const { filesAt, run, signal } = context.repository;
   const { login, id } = context.event.author;
   const cluster = await context.clusterOf(command);
+
   await requirePermission(command, cluster, context);
   const target = await context.target();
   refuseFork(target);
   verifyRun(run, target.defaultBranch);
+
   const answer = (text: string): CommandResult => ({ answers: [{ kind: "said", message: redactor.text(text) }] });
   return connector.withUnapproved(cluster, filesAt(target.settingsSha), async ({ write: { lock }, ...ports }) => {
     const watching = { pace: ports.pace, signal, say: log.info };
@@ -49,10 +52,12 @@ export async function answerLockCommand(
       if (!cancelled || abort.reason?.code !== "nothing_to_continue") throw abort.reason;
       return answer(`The sync for #${cancelled} won't start.`);
     }
+
     if (command.name === "lock") {
       await lock.lockFor({ name: login, identity: `github-${id}`, url: links.runUrl }, command.reason, { signal });
       return answer("The cluster is locked: no operation starts until `/talos unlock`.");
     }
+
     await refuseLaterPush(context);
     const state = await watchLock(lock, watching);
     const line = { number, command: formatCommand(command), cluster: cluster.name };
@@ -93,7 +98,7 @@ async function proposeUnlock(
   return { ...result, summary };
 }
 
-/** `abort` also ends the approval of a sync that hasn't started. @returns its pull request */
+/** Ends the approval of a merge whose sync hasn't started, and returns its pull request. */
 async function cancelMerge(cluster: Cluster, context: CommandContext, publisher: Publisher) {
   const { settingsSha: sha } = await context.target();
   const { openMergeHistory } = await import("../command/merge-history.ts");

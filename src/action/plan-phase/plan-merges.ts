@@ -22,12 +22,14 @@ export async function planMerges(job: Job): Promise<boolean> {
     { name, sha },
     { pace: realPace, signal: repository.signal },
   );
-  if (!isLinked)
+  if (!isLinked) {
     publisher.log.warn("GitHub lists no pull request for the latest merge yet. Start this workflow again.");
+  }
 
-  const clusters = chooseClusters(settings, { ...(inputs.cluster && { name: inputs.cluster }), selectors: ["all"] });
+  const clusters = chooseClusters(settings, { name: inputs.cluster, selectors: ["all"] });
   const operations: PlannedOperation[] = [];
   const failures: string[] = [];
+
   for (const cluster of clusters.filter(usesSyncWorkflow)) {
     try {
       const operation = await planCluster(cluster, sha, job);
@@ -38,21 +40,28 @@ export async function planMerges(job: Job): Promise<boolean> {
       failures.push(`${cluster.name}: ${error.message}`);
     }
   }
+
   writeOutputs({ operate: String(operations.length > 0), operations: encodeOperations(operations) });
   // A failed plan job would skip the syncs of the other clusters.
   if (operations.length === 0) publisher.conclude(failures);
   return operations.length > 0;
 }
 
+/** Returns the sync to schedule for a cluster: an approved one, or one that waits for a review. */
 async function planCluster(cluster: Cluster, sha: string, { connector, publisher, repository }: Job) {
   const history = openMergeHistory(cluster, repository, publisher, await connector.signerFor(cluster));
   const branch = { cluster, sha, history, signal: repository.signal };
   const decision = await withMergeContext(branch, connector, followMerges);
-  if (decision.kind === "idle") return void publisher.log.info(`${cluster.name}: ${decision.reason}`);
+  if (decision.kind === "idle") {
+    publisher.log.info(`${cluster.name}: ${decision.reason}`);
+    return undefined;
+  }
+
   if (decision.kind === "execute") {
     const { command, digest } = decision.sync;
     return { command, digest, sha: decision.sync.sha, environment: "" };
   }
+
   const { notice, plan, pull } = decision;
   const environment = notice.kind === "asked" && (await findReviewers(cluster, repository));
   if (!environment || plan === undefined) return undefined;

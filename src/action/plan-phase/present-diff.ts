@@ -21,7 +21,7 @@ export type ClusterDiff = DiffTexts & {
   /** A merge can approve the comment, unless it is ever edited. */
   readonly isSigned?: boolean;
   /** Why the step must fail. */
-  readonly failure?: string;
+  readonly failure?: string | undefined;
 } & (
     | {
         readonly kind: "planned";
@@ -39,6 +39,7 @@ interface DiffTexts {
   readonly issue: string;
 }
 
+/** Renders a diff as a comment, check run, job summary and drift issue, and decides whether it fails the step. */
 export function presentDiff(
   { review, ...result }: PlanResult & { readonly review?: ReviewContext },
   { failOnChanges, failOnUnreachable }: Pick<Inputs, "failOnChanges" | "failOnUnreachable">,
@@ -48,24 +49,28 @@ export function presentDiff(
   const { changed, invalid, unreachable, upgrades, headline, withheld } = summarizePlan(safe);
   const differs = changed + withheld + upgrades > 0;
   const mustFail = (failOnChanges && differs) || (failOnUnreachable && unreachable > 0);
+  const comment = renderComment(safe, { ...links, ...review });
+  const check = checkRunOutput(safe, links);
   const texts: DiffTexts = {
-    comment: renderComment(safe, { ...links, ...review }),
-    check: { ...checkRunOutput(safe, links), ...(mustFail && { conclusion: "failure" }) },
+    comment,
+    check: mustFail ? { ...check, conclusion: "failure" } : check,
     summary: renderSummary(safe, { ...links, ...review }),
     issue: renderDriftIssue(safe, links),
   };
+
   const showsDetails = isClean(listTexts(texts), redactor);
   const countsOnly = sameText(`${headline}.\n\n${redactionFailed}`, headline, texts.check.conclusion);
-  return {
-    kind: "planned",
-    result,
-    showsDetails,
-    ...(showsDetails ? texts : countsOnly),
-    drift: differs ? "drifted" : unreachable + invalid > 0 ? "unknown" : "clean",
-    ...((mustFail || invalid > 0) && { failure: `${safe.cluster}: ${headline}` }),
-  };
+  const shownTexts = showsDetails ? texts : countsOnly;
+
+  let drift: ClusterDiff["drift"] = "clean";
+  if (differs) drift = "drifted";
+  else if (unreachable + invalid > 0) drift = "unknown";
+
+  const failure = mustFail || invalid > 0 ? `${safe.cluster}: ${headline}` : undefined;
+  return { kind: "planned", result, showsDetails, ...shownTexts, drift, failure };
 }
 
+/** Logs why there is no diff, and renders that reason in its place. */
 export function presentFailure(error: unknown, { links, log, redactor }: Publisher, cluster?: string): ClusterDiff {
   log.failure(error);
   const safe = redactor.error(error);

@@ -24,7 +24,11 @@ import type { Repository } from "../job/repository.ts";
 import type { CommandResult } from "./command-result.ts";
 import { awaitingComment, scheduled } from "./command-result.ts";
 
-/** @throws UserError if there is no plan. The findings of gates are part of the plan. */
+/**
+ * Plans an operation and posts the plan. If a comment has already approved it, it is scheduled instead.
+ *
+ * @throws UserError if there is no plan. The findings of gates are part of the plan.
+ */
 export async function proposeOperation(
   { command, number }: { readonly command: OperationCommand; readonly number: number },
   context: CommandContext,
@@ -42,6 +46,7 @@ export async function proposeOperation(
     publisher.log.info(`Approved by ${approval.person.login}`);
     return scheduled({ ...operation, digest: approval.digest, lastComment: approval.commentId }, policy);
   }
+
   publisher.log.info(`Planning ${command.name} on ${cluster.name} at ${sha.slice(0, 12)}`);
   const plan = await connector.withUnapproved(cluster, files, ({ write: _, ...ports }) =>
     prepareOperation(spec, ports, { signal }),
@@ -94,23 +99,25 @@ export async function proposePlan(
 
   const { summary, lastComment } = await offerPlan(view, subject, context.repository, publisher);
   const { value: digest, parts } = plan.digest;
-  const result = isScheduled
-    ? scheduled({ ...operation, digest, parts, lastComment }, policy)
-    : awaitingComment(digest);
-  return { summary, ...result };
+  if (!isScheduled) return { summary, ...awaitingComment(digest) };
+  return { summary, ...scheduled({ ...operation, digest, parts, lastComment }, policy) };
 }
 
+/** Checks that the command may be planned, and returns its cluster, approval policy and commit. */
 async function admit(command: OperationCommand, context: CommandContext) {
   const { event, repository } = context;
   const cluster = await context.clusterOf(command);
   await requirePermission(command, cluster, context);
+
   const target = await context.target();
   refuseFork(target);
+
   const policy: ApprovalPolicy = command.dryRun ? { kind: "none" } : choosePolicy(cluster, riskOf(command), event);
   if (!command.dryRun) {
     verifyRun(repository.run, target.defaultBranch);
     await refuseLaterPush(context);
   }
+
   await refuseOutdated(target, cluster, repository);
   return { cluster, policy, sha: target.sha };
 }
@@ -120,9 +127,11 @@ async function chooseNextStep(plan: OperationPlan, policy: ApprovalPolicy, repos
   if (command.dryRun) return { kind: "dry-run" };
   if (findings.some(({ severity }) => severity === "error")) return { kind: "refused" };
   if (!hasWork(plan)) return { kind: "nothing-to-do" };
+
   redactor.allow(shortDigest(digest.value));
   if (policy.kind === "comment") return { kind: "comment-approval", plan: redactor.text(shortDigest(digest.value)) };
   if (policy.kind === "none") return { kind: "starts" };
+
   const warnings = await requireReviewers(policy.environment, riskOf(command), repository);
   return { kind: "approval", environment: redactor.text(policy.environment), warnings };
 }
@@ -130,5 +139,6 @@ async function chooseNextStep(plan: OperationPlan, policy: ApprovalPolicy, repos
 function unscheduled({ digest: { value: digest }, findings }: OperationPlan, { kind }: NextStep): CommandResult {
   if (kind === "nothing-to-do") return { outcome: { outcome: kind, digest } };
   const error = kind === "refused" && findings.find(({ severity }) => severity === "error");
-  return { outcome: error ? { outcome: "refused", code: error.code, digest } : { outcome: "answered", digest } };
+  if (error) return { outcome: { outcome: "refused", code: error.code, digest } };
+  return { outcome: { outcome: "answered", digest } };
 }

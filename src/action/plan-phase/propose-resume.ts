@@ -22,7 +22,12 @@ export interface LockSubject {
   readonly signer: ClusterSigner;
 }
 
-/** Permission and approval are those of the interrupted command. @throws UserError if there is no plan */
+/**
+ * Answers `continue` with the plan for the remaining work, or schedules it if a comment has approved it.
+ *
+ * Permission and approval are those of the interrupted command.
+ * @throws UserError if there is no plan
+ */
 export async function proposeResume(
   { line, cluster, state, signer }: LockSubject,
   ports: Omit<ClusterPorts, "write">,

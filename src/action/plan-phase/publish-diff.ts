@@ -10,15 +10,19 @@ import type { Repository } from "../job/repository.ts";
 import type { ClusterDiff } from "./present-diff.ts";
 
 export interface DiffPlaces {
-  readonly check?: { readonly name: string; readonly sha: string };
-  readonly comment?: CommentPlace;
+  readonly check?: { readonly name: string; readonly sha: string } | undefined;
+  readonly comment?: CommentPlace | undefined;
   /** No command asked for this diff. */
   readonly isUnasked?: boolean;
   /** The name of the cluster. */
-  readonly driftIssue?: string;
+  readonly driftIssue?: string | undefined;
 }
 
-/** The check run starts when `compute` calls `onStarted`, so that it doesn't delay the first calls to the nodes. */
+/**
+ * Computes a diff, and shows it in each of the given places.
+ *
+ * The check run starts when `compute` calls `onStarted`, so that it doesn't delay the first calls to the nodes.
+ */
 export async function publishDiff(
   compute: (onStarted: () => void) => Promise<ClusterDiff>,
   places: DiffPlaces,
@@ -28,15 +32,18 @@ export async function publishDiff(
   let started: Promise<CheckRun | undefined> | undefined;
   const start = () => {
     if (started !== undefined) return;
+
     const check = places.check && { ...places.check, detailsUrl: publisher.links.runUrl };
     started = publisher.post(async () => check && beginCheckRun(github, check, { signal }));
     // The comment needs our identity. Both calls report their errors where they are awaited.
     void Promise.allSettled([started, readIdentity(github, { signal })]);
   };
+
   const finish = async (result: CheckResult, deadline: AbortSignal) => {
     const check = await started;
     if (check) await publisher.post(() => finishCheckRun(github, check, result, { signal: deadline }));
   };
+
   try {
     const diff = await compute(start);
     start();
@@ -51,7 +58,11 @@ export async function publishDiff(
   }
 }
 
-/** A pull request that changes no config gets only the check, unless an earlier comment is now wrong. */
+/**
+ * Decides whether a diff gets a comment.
+ *
+ * A pull request that changes no config gets only the check, unless an earlier comment is now wrong.
+ */
 async function needsComment(
   diff: ClusterDiff,
   { comment, isUnasked }: DiffPlaces,
@@ -75,6 +86,7 @@ async function postComment(diff: ClusterDiff, { comment: place }: DiffPlaces, { 
 async function updateDriftIssue({ drift, issue }: ClusterDiff, key: string, { log, post }: Publisher): Promise<void> {
   // An unreachable node neither opens nor closes the issue.
   if (drift === "unknown") return;
+
   const content = { key, title: `Drift in ${key}`, body: drift === "drifted" ? issue : undefined };
   const posted = await post((github, waiting) => publishDriftIssue(github, content, waiting));
   if (posted) log.info(`Drift issue ${posted.action}${posted.url === undefined ? "" : `: ${posted.url}`}`);

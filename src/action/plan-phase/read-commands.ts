@@ -21,13 +21,16 @@ import type { Selection } from "../job/repository.ts";
 
 type Named<Name extends Command["name"]> = Command & { readonly name: Name };
 
+/** Answers `whoami`, once for each cluster. */
 export async function describePermissions(context: CommandContext, redactor: Redactor): Promise<readonly SafeAnswer[]> {
   const settings = await context.settings();
   const rightsIn = (cluster: Cluster) => context.rightsOf(context.event.author, cluster);
-  return Promise.all(settings.clusters.map(async (each) => answerRights(each, await rightsIn(each), redactor)));
+  return Promise.all(
+    settings.clusters.map(async (cluster) => answerRights(cluster, await rightsIn(cluster), redactor)),
+  );
 }
 
-/** Reads neither secrets nor nodes. */
+/** Answers `render` or `schematic`. Reads neither secrets nor nodes. */
 export async function describeNode(
   command: Named<"render" | "schematic">,
   context: CommandContext,
@@ -36,15 +39,17 @@ export async function describeNode(
   const selection = await selectAuthorized(command, context);
   const { config, image, node, schematic } = await renderSelected(selection, context.repository.signal);
   redactor.addSource(config, "proposed");
+
   const name = redactor.text(node.name);
   if (command.name === "render") {
     return { kind: "config", node: name, documents: config.documents.map(({ root, id }) => redactor.tree(root, id)) };
   }
+
   return {
     kind: "schematic",
     node: name,
-    ...(schematic && { schematic: { id: redactor.text(schematic.id), file: redactor.text(schematic.file) } }),
-    ...(image !== undefined && { image: redactor.text(image) }),
+    schematic: schematic && { id: redactor.text(schematic.id), file: redactor.text(schematic.file) },
+    image: image === undefined ? undefined : redactor.text(image),
   };
 }
 
@@ -60,6 +65,7 @@ async function renderSelected({ clusters, files, selectors }: Selection, signal:
 function requireOne<T extends { readonly name: string }>(matches: readonly T[]): T {
   const [only, another] = matches;
   if (only !== undefined && another === undefined) return only;
+
   const names = matches.slice(0, 10).map(({ name }) => name);
   throw new UserError("This command needs exactly one node", {
     code: "input_invalid",
@@ -69,6 +75,7 @@ function requireOne<T extends { readonly name: string }>(matches: readonly T[]):
 
 const compose = { status: composeStatus, health: composeHealth, "etcd status": composeEtcd } as const;
 
+/** Answers `status`, `health` or `etcd status` from the live cluster. */
 export async function inspect(
   command: Named<keyof typeof compose>,
   context: CommandContext,
@@ -78,6 +85,7 @@ export async function inspect(
   const { filesAt, signal } = context.repository;
   const cluster = await context.clusterOf(command);
   await requirePermission(command, cluster, context);
+
   const { sha, settingsSha, trusted } = await context.target();
   // A fork can't change the addresses of nodes.
   const files = filesAt(trusted ? sha : settingsSha);
@@ -87,15 +95,20 @@ export async function inspect(
   return { kind: "pieces", pieces: compose[command.name](await inspectCluster(request, ports, { signal })) };
 }
 
-/** A read-only command can span clusters. The requester needs permission in each of them. */
+/**
+ * Selects the clusters that have a command's nodes, and checks the requester's permission.
+ *
+ * A read-only command can span clusters. The requester needs permission in each of them.
+ */
 export async function selectAuthorized(command: Command, context: CommandContext): Promise<Selection> {
   const selection = await context.repository.select(await context.target(), nodesOf(command));
   const wanted = command.cluster ?? context.event.cluster;
-  const clusters = selection.clusters.filter(({ name }) => name === (wanted ?? name));
+  const clusters = selection.clusters.filter(({ name }) => wanted === undefined || name === wanted);
   if (clusters.length === 0) {
     const hint = `Specify one of ${selection.clusters.map(({ name }) => name).join(", ")}.`;
     throw new UserError(`Cannot find these nodes in cluster ${wanted}`, { code: "cluster_unknown", hint });
   }
+
   for (const cluster of clusters) await requirePermission(command, cluster, context);
   return { ...selection, clusters };
 }

@@ -16,6 +16,7 @@ import type { RunLog } from "../job/run-log.ts";
 import type { CommandResult } from "./command-result.ts";
 import { outcomeOfPlan } from "./command-result.ts";
 
+/** Answers an event's commands, and sets the outputs that start the operate phase. */
 export async function runPlanPhase(event: CommandEvent, job: Job): Promise<PhaseOutcome> {
   const { inputs, publisher, repository } = job;
   const context = openCommand(event, repository, inputs.cluster);
@@ -23,9 +24,14 @@ export async function runPlanPhase(event: CommandEvent, job: Job): Promise<Phase
   const isRefused = await reply(results, context, publisher);
   const operations = results.flatMap(({ operation }) => operation ?? []);
   const diffs = results.flatMap((result) => result.diffs ?? []);
+
   await writeSummary(results.flatMap(({ summary }) => summary ?? []).join("\n\n"));
   writeOutputs({ operate: String(operations.length > 0), operations: encodeOperations(operations) });
-  if (diffs.length > 0) (await import("./write-diff-outputs.ts")).writeDiffOutputs(diffs, publisher);
+  if (diffs.length > 0) {
+    const { writeDiffOutputs } = await import("./write-diff-outputs.ts");
+    writeDiffOutputs(diffs, publisher);
+  }
+
   const place = event.pullRequest === undefined ? "job summary" : "pull request";
   const refusal = isRefused && event.reactTo === undefined ? [`The command was refused. See the ${place}.`] : [];
   publisher.conclude([...refusal, ...diffs.flatMap(({ failure }) => failure ?? [])]);
@@ -33,7 +39,7 @@ export async function runPlanPhase(event: CommandEvent, job: Job): Promise<Phase
   return outcomeOfPlan(results[0] ?? {}, publisher.problems);
 }
 
-/** People without access get no reply and no reaction. */
+/** Handles the event's commands in order. People without access get no reply and no reaction. */
 async function answerEvent(context: CommandContext, job: Job): Promise<readonly CommandResult[]> {
   const { event } = context;
   const { log, react, redactor } = job.publisher;
@@ -42,8 +48,10 @@ async function answerEvent(context: CommandContext, job: Job): Promise<readonly 
     log.info("No reply: the requester has no access");
     return [];
   }
+
   if (access !== "allowed") return [{ answers: [{ kind: "error", error: redactor.error(notAllowedAnything()) }] }];
   await react(event.reactTo, "eyes");
+
   const { answerLine } = await import("./answer-line.ts");
   const results: CommandResult[] = [];
   for (const [index, line] of event.lines.entries()) results.push(await answerLine(line, index + 1, context, job));
@@ -59,19 +67,25 @@ async function readAccess(context: CommandContext, log: RunLog) {
     log.failure(error);
     return undefined;
   });
+
   const rights = await Promise.all((settings?.clusters ?? []).map((cluster) => context.rightsOf(author, cluster)));
   const role = rights[0]?.person.role ?? (await readRole(github, author, { signal }));
   const isPublic = settings === undefined || (await context.target()).defaultBranch.isPublic;
   return decideAccess(settings && rights, { role, isPublic });
 }
 
-/** @returns whether a command was refused */
+/**
+ * Posts the answers to all commands as one reply.
+ *
+ * @returns whether a command was refused
+ */
 async function reply(results: readonly CommandResult[], context: CommandContext, publisher: Publisher) {
   const { lines, reactTo } = context.event;
   const answers = lines.flatMap((line, index) =>
     (results[index]?.answers ?? []).map((answer) => ({ command: publisher.redactor.text(line), answer })),
   );
   if (answers.length === 0) return false;
+
   const kinds = new Set(answers.map(({ answer }) => answer.kind));
   const revision = kinds.has("config") || kinds.has("schematic") ? (await context.target()).sha : undefined;
   const { renderAnswers } = await import("../../report/answers/render-answers.ts");
@@ -84,8 +98,11 @@ async function reply(results: readonly CommandResult[], context: CommandContext,
       // An earlier run of this request may have asked for approval.
       const { writeStatus } = await import("../command/show-status.ts");
       await writeStatus(commandPlace(context, 1), parts.join("\n"), publisher);
-    } else await publisher.comment(place, parts);
+    } else {
+      await publisher.comment(place, parts);
+    }
   }
+
   if (isRefused) await publisher.react(reactTo, "-1");
   return isRefused;
 }

@@ -5,10 +5,11 @@ import { isCutOff } from "../../report/text/pack-pieces.ts";
 import type { Target } from "../job/repository.ts";
 import type { ClusterDiff } from "./present-diff.ts";
 
-/** Lets a merge approve the plan, if its comment shows the changes of every node. */
+/** Signs a diff's comment so that a merge can approve it, if it shows the changes of every node. */
 export function signPlan(diff: ClusterDiff, target: Target, writeIds: readonly string[] = []): ClusterDiff {
   const { pullRequest, sha: headSha, settingsSha: base } = target;
   if (diff.kind !== "planned" || pullRequest === undefined) return diff;
+
   const { safe, evidence } = diff.result;
   const isComplete = findUncompared(safe).length === 0 && diff.showsDetails && !isCutOff(diff.comment);
   const signer = isComplete && openSigner(evidence);
@@ -18,6 +19,7 @@ export function signPlan(diff: ClusterDiff, target: Target, writeIds: readonly s
   return { ...diff, isSigned: true, comment: signComment(diff.comment, subject, signer, { base, writeIds }) };
 }
 
+/** Lists the nodes whose changes a plan doesn't show reliably: invalid, unreachable or withheld ones. */
 export function findUncompared({ nodes }: SafePlan): SafePlan["nodes"] {
   return nodes.filter((node) => isInvalid(node) || node.kind === "unreachable" || node.kind === "withheld");
 }

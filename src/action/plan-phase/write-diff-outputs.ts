@@ -6,6 +6,7 @@ import type { ClusterDiff } from "./present-diff.ts";
 
 type PlanJson = ReturnType<typeof resultJson>;
 
+/** Sets the outputs that describe the diffs. `result` omits the plans if a secret is found in it. */
 export function writeDiffOutputs(diffs: readonly ClusterDiff[], { log, redactor }: Publisher): void {
   const results = diffs.flatMap((diff) => (diff.kind === "planned" ? diff.result : []));
   const plans = results.map(({ safe }) => resultJson(safe));
@@ -13,6 +14,7 @@ export function writeDiffOutputs(diffs: readonly ClusterDiff[], { log, redactor 
   const errors = failed.map(({ cluster, error }) => ({ cluster, error: redactor.error(error) }));
   const json = encodeResult(plans, errors);
   const isClean = log.credentials.isClean(json) && !results.some((result) => result.redactor.hasKey(json));
+
   writeOutputs({
     changed: String(diffs.some(({ drift }) => drift === "drifted")),
     nodes: listNodes(plans, ({ changeCount, image }) => changeCount > 0 || (image?.upgrade ?? "none") !== "none"),
@@ -25,7 +27,7 @@ export function writeDiffOutputs(diffs: readonly ClusterDiff[], { log, redactor 
 // GitHub accepts 1 MB of outputs per job.
 const maxResultLength = 800_000;
 
-/** A result that is too long keeps its counts and codes, but not its changes. */
+/** Encodes the output `result`. A result that is too long keeps its counts and codes, but not its changes. */
 function encodeResult(plans: readonly PlanJson[], errors: readonly unknown[]): string {
   const whole = JSON.stringify({ version: 1, kind: "run", plans, errors });
   if (whole.length <= maxResultLength) return whole;

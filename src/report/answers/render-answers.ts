@@ -25,10 +25,10 @@ export type SafeAnswer =
   | {
       readonly kind: "schematic";
       readonly node: SafeText;
-      readonly schematic?: { readonly id: SafeText; readonly file: SafeText };
-      readonly image?: SafeText;
+      readonly schematic?: { readonly id: SafeText; readonly file: SafeText } | undefined;
+      readonly image?: SafeText | undefined;
     }
-  | { readonly kind: "help"; readonly topic?: CommandName }
+  | { readonly kind: "help"; readonly topic?: CommandName | undefined }
   | { readonly kind: "said"; readonly message: SafeText; readonly hint?: SafeText }
   | RightsAnswer
   /** Markdown from another report. */

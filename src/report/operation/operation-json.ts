@@ -65,8 +65,8 @@ export interface StepJson {
 }
 
 export interface OperationExtras {
-  readonly snapshot?: KeptSnapshot;
-  readonly suggestedChange?: object;
+  readonly snapshot?: KeptSnapshot | undefined;
+  readonly suggestedChange?: object | undefined;
 }
 
 /** Builds the JSON for an operation that hasn't started. */

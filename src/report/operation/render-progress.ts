@@ -36,9 +36,9 @@ export interface ProgressContext extends ReportContext {
   readonly now: number;
   readonly approvedBy?: readonly SafeText[];
   /** Where the snapshot is, and whether it outlives the job. */
-  readonly snapshot?: SafeText;
+  readonly snapshot?: SafeText | undefined;
   /** What to commit so that the repository matches the cluster. */
-  readonly suggestion?: Safe<SuggestedChange>;
+  readonly suggestion?: Safe<SuggestedChange> | undefined;
 }
 
 type Progress = Safe<OperationProgress>;

@@ -19,7 +19,7 @@ export interface SyncForecast {
     /** The nodes that change, in order. */
     readonly nodes: readonly string[];
     readonly reboots: number;
-    readonly minutes?: number;
+    readonly minutes?: number | undefined;
   };
   readonly objects?: readonly ObjectChange[] | undefined;
   /** The `writeId` of each of them that is written. A merge approves only these. */

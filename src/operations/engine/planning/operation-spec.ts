@@ -42,7 +42,7 @@ export interface OperationSpec<Command extends OperationCommand = OperationComma
   readonly commandText: string;
   readonly requester: string;
   /** For a forecast: a diff of the same nodes that was just made. Its digest approves nothing. */
-  readonly diff?: PlanResult;
+  readonly diff?: PlanResult | undefined;
   /** The journal of the operation that is resumed. */
   readonly previous?: OperationRecord;
 }
