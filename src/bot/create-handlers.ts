@@ -23,7 +23,11 @@ export type HandlerTable = readonly (readonly [
   concerns?: (payload: unknown) => boolean,
 ])[];
 
-/** Call this once per process. All handlers must share one follower, or a request could get two runs. */
+/**
+ * Creates the table of webhook handlers, and the follower that they use.
+ *
+ * Call this once per process. All handlers must share one follower, or a request could get two runs.
+ */
 export function createHandlers(settingsPath: string, metrics: RequestMetrics, pace: Pace) {
   const settings = createSettingsCache(settingsPath);
   const dispatcher = new Dispatcher(metrics, pace);
@@ -37,11 +41,13 @@ export function createHandlers(settingsPath: string, metrics: RequestMetrics, pa
     if (comment.kind === "comment") await handleCommands(repo, fromComment(comment));
     else if (comment.kind !== "ignored") await handleEdit(repo, comment);
   };
+
   const onLabel: BotHandler = async ({ payload }, repo) => {
     const label = readLabelPayload(payload);
     const event = label.kind === "label" && (await fromLabel(repo, label, pace));
     if (event) await handleCommands(repo, event);
   };
+
   const onRun: BotHandler = async ({ payload }, repo) => {
     const request = await requestOfEvent(repo, payload, runs);
     if (request !== undefined) await follower.follow(repo, request);
@@ -58,10 +64,12 @@ export function createHandlers(settingsPath: string, metrics: RequestMetrics, pa
   return { handlers, follower };
 }
 
+/** Builds a filter that passes the deliveries that some handler wants. Without a payload, the name decides. */
 export function filterFor(handlers: HandlerTable): DeliveryFilter {
   return (name, action, payload) =>
-    handlers.some(
-      ([event, , concerns = () => true]) =>
-        (event === name || event === `${name}.${action}`) && (payload === undefined || concerns(payload)),
-    );
+    handlers.some(([event, , concerns]) => {
+      const isSubscribed = event === name || event === `${name}.${action}`;
+      if (!isSubscribed) return false;
+      return payload === undefined || concerns === undefined || concerns(payload);
+    });
 }

@@ -13,12 +13,14 @@ const exit = { ok: 0, failed: 1, misused: 2 } as const;
 
 const unknownArgument = "error: There is no such command or option\nhint: Run talos-chatops-bot --help.\n";
 
+/** Runs `talos-chatops-bot`: starts the server, or handles `setup`, `--help` or `--version`. */
 export async function main(): Promise<void> {
   const [argument, ...rest] = process.argv.slice(2);
   if (argument === "setup") return setUp(rest);
   if (argument === "--help" || argument === "-h") return end(exit.ok, process.stdout, formatUsage());
   if (argument === "--version") return end(exit.ok, process.stdout, `talos-chatops-bot ${packageJson.version}\n`);
   if (argument !== undefined) return end(exit.misused, process.stderr, unknownArgument);
+
   const read = readOptions(process.env, (path) => readFileSync(path, "utf8"));
   if (read.kind === "problems") return end(exit.misused, process.stderr, formatProblems(read.problems));
   await run(read.options);
@@ -27,8 +29,10 @@ export async function main(): Promise<void> {
 async function setUp(args: readonly string[]): Promise<void> {
   const { runSetupCommand, setupUsage } = await import("./setup/setup-command.ts");
   if (args.includes("--help") || args.includes("-h")) return end(exit.ok, process.stdout, setupUsage);
+
   const stop = new AbortController();
   for (const signal of ["SIGTERM", "SIGINT"]) process.once(signal, () => stop.abort());
+
   const { GITHUB_API_URL, GHE_HOST } = process.env;
   const say = (line: string) => console.log(line);
   const call = { args, ...findAddresses(GITHUB_API_URL, GHE_HOST), directory: process.cwd(), say, signal: stop.signal };
@@ -50,12 +54,15 @@ async function run(options: BotOptions): Promise<void> {
     secrets: [...options.webhookSecrets, options.privateKey],
     write: (line) => void process.stdout.write(line),
   });
+
   const fail = (message: string) => (error: unknown) => {
     log.failure(message, error);
     process.exit(exit.failed);
   };
+
   process.on("uncaughtException", fail("the bot crashed"));
   process.on("unhandledRejection", fail("the bot crashed"));
+
   try {
     const bot = await startBot(options, { log, pace });
     const stopping = stopOnSignal(bot, log);
@@ -67,13 +74,12 @@ async function run(options: BotOptions): Promise<void> {
   }
 }
 
-/** The first signal starts a graceful shutdown. A second one exits at once. */
+/** Stops the bot on SIGTERM or SIGINT. The first signal starts a graceful shutdown. A second one exits at once. */
 function stopOnSignal(bot: RunningBot, log: BotLog): AbortSignal {
   const stopping = new AbortController();
-  for (const [signal, number] of [
-    ["SIGTERM", 15],
-    ["SIGINT", 2],
-  ] as const) {
+  const signalNumbers = { SIGTERM: 15, SIGINT: 2 };
+
+  for (const [signal, number] of Object.entries(signalNumbers)) {
     process.on(signal, () => {
       if (stopping.signal.aborted) process.exit(128 + number);
       stopping.abort();

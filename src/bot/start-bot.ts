@@ -41,20 +41,30 @@ export interface RunningBot {
 const defaultQueue: QueueOptions = { lanes: 16, capacity: 1_000, capacityBytes: 64 * 2 ** 20 };
 const stopWithinMs = 25_000;
 
+/**
+ * Starts the bot, and resolves once it listens. It signs in to GitHub in the background: see `ready`.
+ *
+ * @throws UserError `input_invalid` if it can't listen
+ */
 export async function startBot(options: BotOptions, runtime: Runtime): Promise<RunningBot> {
   const { log, pace } = runtime;
   const stopping = new AbortController();
   let isSignedIn = false;
-  const notReadyReasons = (): readonly string[] => [
-    ...(isSignedIn ? [] : ["not_signed_in"]),
-    ...(stopping.signal.aborted ? ["stopping"] : []),
-    ...(queue.isFull ? ["queue_full"] : []),
-  ];
+
+  const notReadyReasons = (): readonly string[] => {
+    const reasons: string[] = [];
+    if (!isSignedIn) reasons.push("not_signed_in");
+    if (stopping.signal.aborted) reasons.push("stopping");
+    if (queue.isFull) reasons.push("queue_full");
+    return reasons;
+  };
+
   const metrics = createMetrics({
     queued: (): number => queue.length,
     working: (): number => queue.working,
     ready: () => notReadyReasons().length === 0,
   });
+
   const { probot, queue, journal, isWanted, follower, close } = await startWorkers(options, runtime, metrics);
   const server = createHttpServer({
     webhookPath: options.webhookPath,
@@ -69,12 +79,15 @@ export async function startBot(options: BotOptions, runtime: Runtime): Promise<R
     metrics,
     log,
   });
+
   const port = await listen(server, options);
   log.info("listening", { host: options.host, port });
+
   const ready = authenticateApp(probot, { appId: options.appId, log, pace }, stopping.signal).then((app) => {
     isSignedIn = true;
     log.info("ready", { app });
   });
+
   const sweep = { app: () => probot.auth(), journal, isWanted, metrics, log, pace };
   const loops = ready.then(
     () => Promise.all([sweepDeliveries(sweep, stopping.signal), follower.poll(stopping.signal)]),
@@ -85,6 +98,7 @@ export async function startBot(options: BotOptions, runtime: Runtime): Promise<R
     log.info("stopping", { queued: queue.length, working: queue.working });
     stopping.abort(new Error("the bot is stopping"));
     server.close();
+
     const inTime = await within(stopWithinMs, Promise.all([queue.idle(), loops]), pace);
     server.closeAllConnections();
     close();
@@ -123,16 +137,19 @@ async function listen(server: Server, { host, port }: BotOptions): Promise<numbe
       cause,
     });
   }
+
   const address = server.address();
   return typeof address === "object" && address !== null ? address.port : port;
 }
 
+/** Waits up to `ms` for the work, and returns whether it finished. It doesn't cancel the work. */
 async function within(ms: number, work: Promise<unknown>, { sleep }: Pace): Promise<boolean> {
   const done = new AbortController();
   const late = sleep(ms, done.signal).then(
     () => false,
     () => false,
   );
+
   const inTime = await Promise.race([work.then(() => true), late]);
   done.abort();
   return inTime;

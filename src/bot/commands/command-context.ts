@@ -23,6 +23,7 @@ export interface CommandContext {
   readonly rights: ReadonlyMap<string, Rights>;
 }
 
+/** Reads the pull request, the settings and the requester's permissions. Invalid settings are returned as an error. */
 export async function readCommandContext(
   repo: Repository,
   { pullRequest, requester }: Pick<CommandEvent, "pullRequest" | "requester">,
@@ -32,18 +33,25 @@ export async function readCommandContext(
     readDefaultBranch(repo.github, repo),
     readPullRequest(repo.github, pullRequest, repo),
   ]);
+
   const people = connectPeople(repo.github);
+  // A fork must not define nodes.
+  const nodesSha = pull.fork || pull.merged ? sha : pull.headSha;
   const [role, settings] = await Promise.all([
     people.role(requester, repo),
-    // A fork must not define nodes.
-    cachedSettings(repo, sha, pull.fork || pull.merged ? sha : pull.headSha).catch(keepSettingsError),
+    cachedSettings(repo, sha, nodesSha).catch(keepSettingsError),
   ]);
+  if (settings instanceof UserError) {
+    const access = decideAccess(undefined, { role, isPublic });
+    return { access, defaultBranch, pull, settings, rights: new Map() };
+  }
+
   // Several clusters may name the same users and teams.
   const cached = { role: async () => role, userId: once(people.userId), isTeamMember: once(people.isTeamMember) };
   const rightsIn = async ({ name, permissions }: Cluster) =>
     [name, await resolvePermissions(permissions, requester, cached, repo)] as const;
-  const rights = new Map(settings instanceof UserError ? [] : await Promise.all(settings.clusters.map(rightsIn)));
-  const access = decideAccess(settings instanceof UserError ? undefined : [...rights.values()], { role, isPublic });
+  const rights = new Map(await Promise.all(settings.clusters.map(rightsIn)));
+  const access = decideAccess([...rights.values()], { role, isPublic });
   return { access, defaultBranch, pull, settings, rights };
 }
 

@@ -35,6 +35,7 @@ export interface EventLine {
   readonly origin: RequestOrigin;
 }
 
+/** Converts a new comment to an event, with its commands parsed. */
 export function fromComment({ number, commentId, requester, requestedAt, body, commands }: NewComment): CommandEvent {
   const originAt = (number: number) => ({ kind: "comment", commentId, number }) as const;
   return {
@@ -46,23 +47,30 @@ export function fromComment({ number, commentId, requester, requestedAt, body, c
     commentId,
     verify(_pull, comments) {
       const current = comments.find(({ id }) => id === commentId);
-      if (current?.author.id !== requester.id || Date.parse(current.createdAt) !== Date.parse(requestedAt))
+      if (current?.author.id !== requester.id || Date.parse(current.createdAt) !== Date.parse(requestedAt)) {
         return "forged";
+      }
       return current.edited || current.body !== body ? commentEdited() : undefined;
     },
   };
 }
 
-/** Also removes the label, so that adding it again repeats the command. */
+/**
+ * Converts a label to an event. Returns undefined if it isn't a command, or GitHub has no record of it.
+ *
+ * Also removes the label, so that adding it again repeats the command.
+ */
 export async function fromLabel(repo: Repository, added: NewLabel, pace: Pace): Promise<CommandEvent | undefined> {
   const { requester, headSha, label, number } = added;
   const parsed = parseLabel(label);
   if (parsed === undefined) return undefined;
+
   const labeling = await awaitLabeling(repo, added, pace);
   if (labeling === undefined) {
     repo.log.warn("GitHub has no record of this label event", { code: "label_unknown" });
     return undefined;
   }
+
   await removeLabel(repo.github, { number, label }, repo);
   const origin = { kind: "label", label, eventId: labeling.id } as const;
   return {
@@ -75,7 +83,11 @@ export async function fromLabel(repo: Repository, added: NewLabel, pace: Pace): 
   };
 }
 
-/** The event list proves who added the label and when. It can lag behind the webhook. */
+/**
+ * Looks up a label's event, in up to three attempts.
+ *
+ * The issue's event list proves who added the label and when. It can lag behind the webhook.
+ */
 async function awaitLabeling(repo: Repository, { requester, requestedAt, label, number }: NewLabel, pace: Pace) {
   const find = () => findLabeling(repo.github, { number, label, by: requester.id, at: requestedAt }, repo);
   for (const pauseMs of [1_000, 3_000]) {

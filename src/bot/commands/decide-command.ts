@@ -36,6 +36,7 @@ export interface CommandInput extends CommandContext {
   readonly redactor: Redactor;
 }
 
+/** Decides whether a command becomes a reply, a request or an approval. A `UserError` becomes a reply. */
 export function decideCommand(line: EventLine, input: CommandInput): CommandDecision {
   try {
     return decide(line, input);
@@ -51,27 +52,32 @@ function decide({ line, parsed, origin }: EventLine, input: CommandInput): Comma
     return { kind: "reply", code: problem.code, answers: [explainProblem(line, problem, redactor), ...more] };
   };
   if (parsed.kind === "problem") return explain(parsed.problem);
+
   const { command } = parsed;
-  if (command.name === "help") return reply([{ kind: "help", ...(command.topic && { topic: command.topic }) }]);
+  if (command.name === "help") return reply([{ kind: "help", topic: command.topic }]);
   if (isCredentialCommand(command)) throw onlyInTerminal(formatCommand(command));
   if (settings instanceof UserError) throw settings;
   if (command.name === "whoami") return replyToWhoami(settings, input);
   if (settings.bot === undefined) throw botNotConfigured(settings.path);
   if (command.name === "approve" || command.name === "reject") return toApproval(command, origin, settings, input);
-  requireOwnComment(
-    command,
-    input.event.lines.map((one) => one.line),
-  );
+
+  // Everything else becomes a request, if it passes these checks.
+  const allLines = input.event.lines.map((entry) => entry.line);
+  requireOwnComment(command, allLines);
+
   const clusters = clustersOf(command, settings);
   // The reply to an unknown node reveals node names, so it needs permission too.
   for (const cluster of clusters) requireAnyPermission(command, cluster, input);
+
   const unknownNode = checkNodes(parsed, clusters);
   if (unknownNode !== undefined) return explain(unknownNode);
+
   for (const cluster of clusters) requirePermission(command, cluster, input);
   if (parsed.kind === "unconfirmed") {
     const message = redactor.text(describeDestruction(parsed.command).join(" "));
     return explain(parsed.problem, { kind: "said", message });
   }
+
   requireSeenCommit(command, input);
   return { kind: "request", record: { ...toRecord(command, clusters, settings.bot, input), origin } };
 }
@@ -95,6 +101,7 @@ function botNotConfigured(path: string): UserError {
 function toApproval(command: ApprovalCommand, origin: RequestOrigin, settings: Settings, input: CommandInput) {
   const source = commentOf(origin);
   if (source === undefined) throw new Error("an approval must come from a comment");
+
   const { event, pull, rights } = input;
   const comment = {
     id: source.commentId,
@@ -105,16 +112,17 @@ function toApproval(command: ApprovalCommand, origin: RequestOrigin, settings: S
   return { kind: "approval", command, comment: { ...comment, pull, settings, rights } } as const;
 }
 
-/** Only `diff`, `render` and `schematic` can span several clusters. */
+/** Selects a command's clusters. Only `diff`, `render` and `schematic` can span several clusters. */
 function clustersOf(command: Command, settings: Settings): readonly Cluster[] {
-  if (["diff", "render", "schematic"].includes(command.name))
+  if (["diff", "render", "schematic"].includes(command.name)) {
     return chooseClusters(settings, selectionOf(command, ["all"]));
+  }
   return [chooseCluster(settings, selectionOf(command, []))];
 }
 
 function selectionOf(command: Command, fallback: readonly string[]) {
   const selectors = selectorsOf(command);
-  return { ...(command.cluster && { name: command.cluster }), selectors: selectors.length > 0 ? selectors : fallback };
+  return { name: command.cluster, selectors: selectors.length > 0 ? selectors : fallback };
 }
 
 function rightsIn({ name }: Cluster, { rights }: CommandContext): Rights {
@@ -123,6 +131,7 @@ function rightsIn({ name }: Cluster, { rights }: CommandContext): Rights {
   return found;
 }
 
+/** Checks that the requester may run the command on the cluster, or on nodes of at least one role. */
 function requireAnyPermission(command: Command, cluster: Cluster, context: CommandContext): void {
   const { person, rules } = rightsIn(cluster, context);
   const decideOn = (...roles: NodeRole[]) => decidePermission(command, person, rules, roles);
@@ -135,7 +144,11 @@ function requirePermission(command: Command, cluster: Cluster, context: CommandC
   if (kind === "denied") throw notAllowed(command.name, cluster.name, reason);
 }
 
-/** The requester can't have seen a commit that was pushed in the same second or later. */
+/**
+ * Checks that the head is the commit that the requester meant, and that no change comes from a fork.
+ *
+ * The requester can't have seen a commit that was pushed in the same second or later.
+ */
 function requireSeenCommit(command: Command, { pull, activity }: CommandInput): void {
   // The command then uses the default branch, and the action checks its commit.
   if (pull.merged) return;
@@ -153,11 +166,12 @@ function toRecord(
 ) {
   const risk = riskOf(command);
   if (risk === "none" || risk === "approval") throw new Error(`${command.name} can't be a request`);
+
   return {
     version: 1,
     command: formatCommand(command),
     risk,
-    ...(cluster && !other && { cluster: cluster.name }),
+    cluster: other === undefined ? cluster?.name : undefined,
     pullRequest: pull.number,
     headSha: pull.headSha,
     requester: event.requester,

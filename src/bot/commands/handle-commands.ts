@@ -40,6 +40,12 @@ interface DecidedLine {
 /** A person who just got access may have to wait this long. */
 const ignoreMs = 60_000;
 
+/**
+ * Creates the handler for the commands of a comment or label.
+ *
+ * It doesn't reply to people without access, on pull requests that were closed without a merge, or if the settings
+ * name another App.
+ */
 export function createCommandHandler(services: Services): (repo: Repository, event: CommandEvent) => Promise<void> {
   const { settings, metrics, pace } = services;
   // People without access must not be able to use up the App's rate limit.
@@ -47,15 +53,20 @@ export function createCommandHandler(services: Services): (repo: Repository, eve
   return async (repo, event) => {
     const person = `${repo.url} ${event.requester.id}`;
     if (pace.now() < (ignoredUntil.get(person) ?? 0)) return skip(repo, "ignored", metrics);
+
     const context = await readCommandContext(repo, event, settings);
     if (context.access === "ignored") {
       ignoredUntil.set(person, pace.now() + ignoreMs);
       return skip(repo, "ignored", metrics);
     }
+
     if (!context.pull.open && !context.pull.merged) return skip(repo, "closed", metrics);
-    if ((botOf(context)?.appId ?? repo.appId) !== repo.appId) return skip(repo, "other_app", metrics);
+    const configuredAppId = botOf(context)?.appId ?? repo.appId;
+    if (configuredAppId !== repo.appId) return skip(repo, "other_app", metrics);
+
     if (context.access === "allowed") await react(repo, event.commentId, "eyes");
     metrics.acknowledged((pace.now() - Date.parse(event.requestedAt)) / 1000);
+
     const activity = await readActivity(repo, context.pull, event.requestedAt);
     await handle(repo, { ...context, event, activity, redactor: createRedactor() }, services);
   };
@@ -76,17 +87,21 @@ async function handle(repo: Repository, input: CommandInput, { dispatcher, follo
   const isAnswered = activity.comments.some((comment) => isOwnComment(comment, { appId: repo.appId, key }));
   const decided = isAnswered ? [] : await decideNewLines(repo, input, follower, pace);
   if (decided === "silent") return skip(repo, "too_many_requests", metrics);
+
   const records = decided.flatMap(({ decision }) => (decision.kind === "request" ? [decision.record] : []));
   const replies = decided.flatMap(({ line, decision }) => (decision.kind === "reply" ? [{ line, ...decision }] : []));
   for (const { code } of replies) if (code !== undefined) metrics.request(code);
+
   for (const { request, error } of await startRequests(repo, records, input, dispatcher)) {
     replies.push({ line: request.record.command, ...refuseWith(error, redactor) });
   }
+
   if (isAnswered || replies.length === 0) return;
   if (replies.some(({ code }) => code !== undefined)) await react(repo, event.commentId, "-1");
   await postReplies(repo, { number: event.pullRequest, key }, replies, redactor);
 }
 
+/** Decides each command that has no request yet, and records the approvals and rejections among them. */
 async function decideNewLines(
   repo: Repository,
   input: CommandInput,
@@ -96,9 +111,11 @@ async function decideNewLines(
   const { event, activity, redactor } = input;
   const lines = event.lines.filter(({ origin }) => !activity.requests.some(({ key }) => key === requestKey(origin)));
   if (lines[0] === undefined) return [];
+
   const refusal = screenEvent(event, input, activity, pace.now());
   if (refusal === "silent") return refusal;
   if (refusal !== undefined) return [{ line: lines[0].line, decision: refuseWith(refusal, redactor) }];
+
   const decided: DecidedLine[] = [];
   for (const entry of lines) {
     let decision = decideCommand(entry, input);
@@ -115,10 +132,12 @@ function replyToApproval({ plan = "" }: ApprovalCommand, answer: ApprovalAnswer,
   // Plan digests look like secrets, but are public.
   for (const [digest] of `${plan} ${answer.hint ?? ""}`.matchAll(/\b[0-9a-f]{32,64}\b/g)) redactor.allow(digest);
   if (answer.kind === "refused") return refuseWith(new UserError(answer.message, answer), redactor);
+
   const message = redactor.text(`${answer.message}.`);
   return { kind: "reply", answers: [{ kind: "said", message, hint: redactor.text(answer.hint) }] };
 }
 
+/** Creates the new requests, starts the event's missing runs, and returns the dispatches that failed. */
 async function startRequests(
   repo: Repository,
   records: readonly RequestRecord[],
@@ -130,8 +149,10 @@ async function startRequests(
   const states = new Map<number, "new" | "existing">();
   for (const { id } of ofEvent(activity.requests, event.key)) states.set(id, "existing");
   for (const record of records) states.set((await createOnce(repo, record, read)).id, "new");
+
   const workflow = botOf(input)?.workflow;
   if (workflow === undefined || states.size === 0) return [];
+
   return dispatcher.startAll(repo, await read(), {
     workflow,
     branch,
@@ -139,7 +160,11 @@ async function startRequests(
   });
 }
 
-/** If the response is lost, the check run may exist. Look for it before trying again. */
+/**
+ * Creates a request's check run, in up to three attempts.
+ *
+ * If the response is lost, the check run may exist. Look for it before trying again.
+ */
 async function createOnce(repo: Repository, record: RequestRecord, read: () => Promise<readonly BotRequest[]>) {
   for (let attempt = 1; ; attempt++) {
     try {

@@ -57,27 +57,34 @@ const commentEvent = z.object({
   sender: user,
 });
 
-const ownText = "<!-- talos-chatops ";
+const botCommentMarker = "<!-- talos-chatops ";
 
+/** Classifies an `issue_comment` payload: new commands, an edit or deletion, or something to ignore. */
 export function readCommentPayload(payload: unknown): NewComment | ChangedComment | Ignored {
   if (!mentionsUs(payload)) return ignored("no_command");
+
   const result = z.safeParse(commentEvent, payload);
   if (!result.success) return ignored("unreadable");
+
   const { action, issue, comment, sender } = result.data;
   if (!issue.pull_request) return ignored("no_pull_request");
+
   const place = { number: issue.number, commentId: comment.id };
   if (action === "edited" || action === "deleted") {
     return { kind: action, ...place, createdAt: comment.created_at };
   }
   if (action !== "created") return ignored("not_for_us");
   if (issue.state !== "open" && !issue.pull_request.merged_at) return ignored("closed");
-  if (comment.body.startsWith(ownText)) return ignored("own_text");
+  if (comment.body.startsWith(botCommentMarker)) return ignored("own_text");
+
   const author = comment.user;
   if (author === null || [author, sender].some(isMachine) || comment.performed_via_github_app) {
     return ignored("bot_author");
   }
+
   const commands = findCommandLines(comment.body);
   if (commands.length === 0) return ignored("no_command");
+
   return {
     kind: "comment",
     ...place,
@@ -88,7 +95,7 @@ export function readCommentPayload(payload: unknown): NewComment | ChangedCommen
   };
 }
 
-/** An edit may remove the command, so the previous text counts too. */
+/** Checks whether a comment contains `/talos`. An edit may remove the command, so the previous text counts too. */
 function mentionsUs(payload: unknown): boolean {
   const parts = z.safeParse(bodies, payload);
   if (!parts.success) return false;
@@ -112,12 +119,15 @@ const labelEvent = z.object({
   sender: user,
 });
 
+/** Reads a label that a person added to an open pull request. It may not be a command. */
 export function readLabelPayload(payload: unknown): NewLabel | Ignored {
   const result = z.safeParse(labelEvent, payload);
   if (!result.success) return ignored("unreadable");
+
   const { label, pull_request: pull, sender } = result.data;
   if (pull.state !== "open") return ignored("closed");
   if (isMachine(sender)) return ignored("bot_author");
+
   return {
     kind: "label",
     number: pull.number,

@@ -41,7 +41,11 @@ export type ApprovalAnswer =
   | { readonly kind: "recorded"; readonly message: string; readonly hint: string }
   | ApprovalRefusal;
 
-/** Repeating the call for the same comment changes nothing and gives the same answer. */
+/**
+ * Records an approval or rejection if it counts, and lets the follower act on it.
+ *
+ * Repeating the call for the same comment changes nothing and gives the same answer.
+ */
 export async function recordApproval(
   repo: Repository,
   { command, comment }: { readonly command: ApprovalCommand; readonly comment: ApprovalComment },
@@ -55,17 +59,22 @@ export async function recordApproval(
     { command, person: comment.author, comment, headSha, lastPushAt: push?.at, now },
     plans,
   );
+
   for (const { request } of plans) {
     const isExpired = Date.parse(request.record.expiresAt) <= Date.parse(now);
     if (isExpired && request.status !== "completed") await follower.follow(repo, request.id);
   }
+
   if (result.kind === "refused") return result;
   const { waiting } = result;
   const approval = result.kind === "known" ? waiting.approval : await store(repo, waiting, result.decision, comment);
   if (approval === undefined) throw new Error("GitHub doesn't list the recorded approval");
+
   await follower.follow(repo, waiting.request.id);
   const { record } = waiting.request;
-  if (approval.commentId !== comment.id || approval.number !== comment.number) return alreadyDecided(record, approval);
+  const isFromThisCommand = approval.commentId === comment.id && approval.number === comment.number;
+  if (!isFromThisCommand) return alreadyDecided(record, approval);
+
   const hint =
     approval.decision === "approved" ? "It starts after the plan is verified again." : "Nothing was changed.";
   return { kind: "recorded", message: `${record.command} is ${approval.decision}`, hint };
@@ -78,6 +87,7 @@ async function listPlans(repo: Repository, comment: ApprovalComment, pace: Pace)
     findRequests(repo, [sha]),
     listApprovals(repo.github, { sha, appId: repo.appId }, repo),
   ]);
+
   const plans: (WaitingRequest & { readonly request: BotRequest })[] = [];
   // Another pull request can have the same head. The approver hasn't seen its plans.
   for (const request of requests.filter(({ record }) => record.risk !== "read" && record.pullRequest === number)) {
@@ -88,10 +98,12 @@ async function listPlans(repo: Repository, comment: ApprovalComment, pace: Pace)
   return plans;
 }
 
+/** Reads a request's digest and kind of approval. Returns undefined unless its plan is waiting, expired or decided. */
 async function readPlan(repo: Repository, request: BotRequest, approval: ApprovalRecord | undefined, now: number) {
   if (request.status === "completed" || request.runId === undefined) {
     return approval && ({ digest: approval.digest, approvalMode: "comment", pending: [] } as const);
   }
+
   const { snapshot } = await readSnapshot(repo, request, now);
   const note = snapshot.notes.find(({ phase, outcome }) => phase === "plan" && outcome === "planned");
   const digest = approval?.digest ?? note?.digest;
@@ -99,26 +111,33 @@ async function readPlan(repo: Repository, request: BotRequest, approval: Approva
   const isWaiting = ["awaits-approval", "in-review", "approved"].includes(progress.kind);
   const isExpired = progress.kind === "ended" && progress.outcome === "expired";
   if (digest === undefined || !(isWaiting || isExpired || approval)) return undefined;
+
   const approvalMode = note?.approval === "comment" ? "comment" : "environment";
   return { digest, approvalMode, pending: snapshot.pending } as const;
 }
 
+/** Decides whether the approver may run the request's command under the current settings. */
 function authorize(record: RequestRecord, { settings, rights }: ApprovalComment): PermissionDecision {
   const denied = (reason: string) => ({ kind: "denied", rule: undefined, reason }) as const;
   const cluster = settings.clusters.find(({ name }) => name === record.cluster);
-  const own = cluster && rights.get(cluster.name);
+  const approverRights = cluster && rights.get(cluster.name);
   const parsed = parseCommand(record.command);
-  if (cluster === undefined || own === undefined) return denied("Its cluster is no longer in the settings");
+  if (cluster === undefined || approverRights === undefined) return denied("Its cluster is no longer in the settings");
   if (parsed.kind === "problem") return denied("It is no longer a valid command");
+
   try {
-    return authorizeCommand(parsed.command, cluster, own);
+    return authorizeCommand(parsed.command, cluster, approverRights);
   } catch (error) {
     if (error instanceof UserError) return denied("Its nodes no longer exist");
     throw error;
   }
 }
 
-/** @returns the decision that counts. If two people decide at once, the first record wins. */
+/**
+ * Writes a decision as a check run.
+ *
+ * @returns the decision that counts. If two people decide at once, the first record wins.
+ */
 async function store(
   repo: Repository,
   { request, digest }: WaitingRequest,
@@ -130,6 +149,7 @@ async function store(
   const sha = request.record.headSha;
   await createApproval(repo.github, { sha, record }, repo);
   repo.log.info("recorded a decision", { request: request.id, decision });
+
   const [first] = await listApprovals(repo.github, { sha, appId: repo.appId, request: request.id }, repo);
   return first?.record;
 }

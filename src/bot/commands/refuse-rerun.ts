@@ -25,14 +25,18 @@ export async function refuseRerun(
 ) {
   const event = schema.safeParse(payload).data;
   if (event?.check_run.app?.id !== repo.appId || event.sender.type === "Bot") return;
+
   const request = await readRequest(repo.github, event.check_run.id, repo);
   if (request === undefined) return;
+
   const { pullRequest, command } = request.record;
   const { access } = await readCommandContext(repo, { pullRequest, requester: event.sender }, settings);
   if (access === "ignored") return;
+
   const redactor = createRedactor();
   const error = new UserError("Cannot re-run: a request runs only once", { code: "rerun_refused", hint: retryHint });
   metrics.request(error.code);
+
   const reply = { line: `/talos ${command}`, ...refuseWith(error, redactor) };
   await postReplies(repo, { number: pullRequest, key: `rerun ${request.id}` }, [reply], redactor);
 }

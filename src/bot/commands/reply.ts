@@ -11,6 +11,7 @@ export interface Reply {
   readonly code?: string;
 }
 
+/** Builds the reply that refuses a command with a redacted error. */
 export function refuseWith(error: UserError, redactor: Redactor): Reply {
   return { kind: "reply", code: error.code, answers: [{ kind: "error", error: redactor.error(error) }] };
 }

@@ -26,6 +26,7 @@ const limit = { commands: 20, minutes: 10 };
 /** After this time the requester may no longer want the command. */
 const maxAgeMinutes = 15;
 
+/** Reads a pull request's recent comments, its pushes since the event, and the requests on those commits. */
 export async function readActivity(
   repo: Repository,
   pull: PullRequest,
@@ -36,11 +37,16 @@ export async function readActivity(
     listRecentComments(repo.github, { number: pull.number, since }, repo),
     pushedHeads(repo, pull, requestedAt),
   ]);
+
   const shas = [pull.headSha, ...heads];
   return { comments, pushedSince: heads.length > 0, shas, requests: await findRequests(repo, shas) };
 }
 
-/** @returns why the whole event is refused, or `silent` if it gets no reply either */
+/**
+ * Checks that an event is genuine, recent, within the rate limit, and from a person with access.
+ *
+ * @returns why the whole event is refused, or `silent` if it gets no reply either
+ */
 export function screenEvent(
   event: CommandEvent,
   { access, pull }: CommandContext,
@@ -53,10 +59,17 @@ export function screenEvent(
   if (mismatch === "forged" || earlier > limit.commands) return "silent";
   if (earlier + event.lines.length > limit.commands) return tooMany();
   if (access === "denied") return notAllowedAnything();
-  return mismatch ?? (now - Date.parse(event.requestedAt) > maxAgeMinutes * 60_000 ? tooOld() : undefined);
+  if (mismatch !== undefined) return mismatch;
+
+  const ageMs = now - Date.parse(event.requestedAt);
+  return ageMs > maxAgeMinutes * 60_000 ? tooOld() : undefined;
 }
 
-/** Only the requester's earlier commands count. So a redelivery gets the same result, and others can't use up the limit. */
+/**
+ * Counts the commands in the rate limit's window.
+ *
+ * Only the requester's earlier commands count. So a redelivery gets the same result, and others can't use up the limit.
+ */
 function countEarlierCommands(event: CommandEvent, { comments, requests }: PullRequestActivity): number {
   const { requestedAt, requester, commentId = Number.POSITIVE_INFINITY } = event;
   const inWindow = (at: string) =>

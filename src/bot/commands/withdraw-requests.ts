@@ -9,17 +9,26 @@ import type { Dispatcher } from "../requests/dispatcher.ts";
 import { commentOf, findRequests, pushedHeads } from "../requests/find-requests.ts";
 import type { ChangedComment } from "./read-payload.ts";
 
-/** Ends the requests of an edited or deleted comment. An operation that has started continues; `abort` stops it. */
+/**
+ * Creates the handler that ends the requests of an edited or deleted comment.
+ *
+ * An operation that has started continues; `abort` stops it.
+ */
 export function createEditHandler(dispatcher: Dispatcher): (repo: Repository, edit: ChangedComment) => Promise<void> {
   // Anyone can edit their comment again and again. Only the first edit costs API calls.
   const withdrawn = new LruMap<true>(5_000);
   return async (repo, { number, commentId, createdAt }) => {
     const key = `${repo.url} ${commentId}`;
     if (withdrawn.get(key)) return;
+
     const comment = await readComment(repo.github, commentId, repo);
     if (comment !== undefined && !comment.edited) return;
+
     const pull = await readPullRequest(repo.github, number, repo);
-    for (const request of await findRequests(repo, [pull.headSha, ...(await pushedHeads(repo, pull, createdAt))])) {
+    const earlierHeads = await pushedHeads(repo, pull, createdAt);
+    const requests = await findRequests(repo, [pull.headSha, ...earlierHeads]);
+
+    for (const request of requests) {
       if (commentOf(request.record.origin)?.commentId === commentId) await withdraw(repo, request, dispatcher);
     }
     withdrawn.set(key, true);
@@ -29,8 +38,11 @@ export function createEditHandler(dispatcher: Dispatcher): (repo: Repository, ed
 async function withdraw(repo: Repository, request: BotRequest, dispatcher: Dispatcher): Promise<void> {
   const { runId, status } = request;
   if (status === "completed") return;
+
   const jobs = runId === undefined ? [] : await listJobs(repo.github, runId, repo);
-  if (jobs.some((job) => job.hasRunner && !isPlanJob(job))) return;
+  const hasOperationStarted = jobs.some((job) => job.hasRunner && !isPlanJob(job));
+  if (hasOperationStarted) return;
+
   // End it first, so that the cancelled run can't change the outcome.
   await dispatcher.end(repo, request, "comment_changed");
   if (runId !== undefined) await cancelRun(repo.github, runId, repo);

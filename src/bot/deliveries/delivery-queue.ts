@@ -23,19 +23,23 @@ export interface QueueOptions {
   readonly capacityBytes: number;
 }
 
-/** @param work Must not reject. */
+/**
+ * Creates a queue that calls `work` for each delivery, one at a time in each lane.
+ *
+ * @param work Must not reject.
+ */
 export function createDeliveryQueue(work: (delivery: Delivery) => Promise<void>, options: QueueOptions): DeliveryQueue {
   /** Lanes with a waiting or running delivery. */
   const lanes = new Map<string, Delivery[]>();
   /** Lanes with no running delivery, longest wait first. */
   const ready: string[] = [];
-  let idlers: (() => void)[] = [];
+  let idleListeners: (() => void)[] = [];
   let length = 0;
   let bytes = 0;
   let working = 0;
   const isFull = () => length >= options.capacity || bytes >= options.capacityBytes;
 
-  const pump = () => {
+  const startReadyLanes = () => {
     while (working < options.lanes) {
       const lane = ready.shift();
       const delivery = lane === undefined ? undefined : lanes.get(lane)?.shift();
@@ -46,19 +50,22 @@ export function createDeliveryQueue(work: (delivery: Delivery) => Promise<void>,
       work(delivery).finally(() => release(delivery.lane));
     }
     if (working === 0) {
-      for (const resolve of idlers) resolve();
-      idlers = [];
+      for (const resolve of idleListeners) resolve();
+      idleListeners = [];
     }
   };
+
   const release = (lane: string) => {
     working--;
     if (lanes.get(lane)?.length === 0) lanes.delete(lane);
     else ready.push(lane);
-    pump();
+    startReadyLanes();
   };
+
   return {
     offer(delivery) {
       if (isFull()) return false;
+
       const waiting = lanes.get(delivery.lane);
       if (waiting === undefined) {
         lanes.set(delivery.lane, [delivery]);
@@ -66,9 +73,10 @@ export function createDeliveryQueue(work: (delivery: Delivery) => Promise<void>,
       } else {
         waiting.push(delivery);
       }
+
       length++;
       bytes += delivery.bytes;
-      pump();
+      startReadyLanes();
       return true;
     },
     get length() {
@@ -81,7 +89,7 @@ export function createDeliveryQueue(work: (delivery: Delivery) => Promise<void>,
       return isFull();
     },
     idle() {
-      return working === 0 ? Promise.resolve() : new Promise((resolve) => idlers.push(resolve));
+      return working === 0 ? Promise.resolve() : new Promise((resolve) => idleListeners.push(resolve));
     },
   };
 }
@@ -96,6 +104,7 @@ export interface DeliveryJournal {
   knows(id: string): boolean;
 }
 
+/** Creates an in-memory journal of at most `capacity` deliveries. */
 export function createDeliveryJournal(capacity: number): DeliveryJournal {
   const entries = new LruMap<{ readonly failedAt?: number }>(capacity);
   return {
@@ -119,11 +128,16 @@ interface DeliveryWork {
   readonly now: () => number;
 }
 
-/** Never rejects. A failure goes into the journal, so that the next sweep requests a redelivery. */
+/**
+ * Passes a delivery to its handlers, and records the metrics.
+ *
+ * Never rejects. A failure goes into the journal, so that the next sweep requests a redelivery.
+ */
 export async function workOnDelivery(delivery: Delivery, work: DeliveryWork): Promise<void> {
   const { receive, journal, metrics, now } = work;
   const startedAt = now();
   metrics.waited((startedAt - delivery.receivedAt) / 1000);
+
   const tookSeconds = () => (now() - startedAt) / 1000;
   try {
     await receive(delivery);
@@ -131,6 +145,7 @@ export async function workOnDelivery(delivery: Delivery, work: DeliveryWork): Pr
   } catch (error) {
     journal.failed(delivery.id, now());
     metrics.handled(delivery.name, "failed", tookSeconds());
+
     for (const cause of causesOf(error)) {
       metrics.handlerFailed(cause instanceof UserError ? cause.code : "bug");
       logFor(delivery, work.log).failure("cannot handle a delivery", cause);
@@ -138,7 +153,7 @@ export async function workOnDelivery(delivery: Delivery, work: DeliveryWork): Pr
   }
 }
 
-/** Probot wraps handler errors in an AggregateError. */
+/** Unwraps the handlers' errors from Probot's AggregateError. */
 function causesOf(error: unknown): readonly unknown[] {
   return error instanceof AggregateError && error.errors.length > 0 ? error.errors : [error];
 }

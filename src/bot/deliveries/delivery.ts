@@ -32,10 +32,15 @@ const schema = z.object({
   workflow_job: z.optional(z.object({ run_id: z.int() })),
 });
 
-/** @returns undefined if the event has no repository */
+/**
+ * Reads which repository, pull request and run a payload is about.
+ *
+ * @returns undefined if the event has no repository
+ */
 export function readScope(payload: unknown): DeliveryScope | undefined {
   const result = z.safeParse(schema, payload);
   if (!result.success) return undefined;
+
   const { repository, issue, pull_request, workflow_run, workflow_job } = result.data;
   return {
     owner: repository.owner.login,
@@ -45,17 +50,24 @@ export function readScope(payload: unknown): DeliveryScope | undefined {
   };
 }
 
-/** Deliveries for the same pull request or run share a lane, and are handled in order. */
+/**
+ * Names a delivery's lane in the queue.
+ *
+ * Deliveries for the same pull request or run share a lane, and are handled in order.
+ */
 export function laneOf(id: string, payload: unknown): string {
   const scope = readScope(payload);
   if (scope === undefined) return id;
+
   const { owner, repo, pullRequest, run } = scope;
-  return `${owner}/${repo} ${pullRequest === undefined ? `run ${run ?? ""}` : `#${pullRequest}`}`;
+  if (pullRequest !== undefined) return `${owner}/${repo} #${pullRequest}`;
+  return `${owner}/${repo} run ${run ?? ""}`;
 }
 
 /** Whether any handler wants the event. GitHub's list of past deliveries has no payloads. */
 export type DeliveryFilter = (event: string, action: string | undefined, payload?: unknown) => boolean;
 
+/** Returns a log that adds the delivery and its scope to every line. */
 export function logFor({ id, name, payload }: Pick<Delivery, "id" | "name" | "payload">, log: BotLog): BotLog {
   const scope = readScope(payload);
   const repository = scope && `${scope.owner}/${scope.repo}`;

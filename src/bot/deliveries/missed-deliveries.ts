@@ -24,6 +24,7 @@ export interface MissedRules {
   readonly knows: (guid: string) => boolean;
 }
 
+/** Groups GitHub's attempts by delivery, and returns the wanted deliveries that may not have been handled. */
 export function findMissed(attempts: readonly DeliveryAttempt[], rules: MissedRules): readonly MissedDelivery[] {
   return [...Map.groupBy(attempts, ({ guid }) => guid)].flatMap(([guid, all]) => {
     const newest = all.reduce((a, b) => (b.at >= a.at ? b : a));
@@ -38,8 +39,10 @@ function reasonFor(
   attempts: readonly DeliveryAttempt[],
   { failedAt, isRecent, knows }: MissedRules,
 ): RedeliveryReason | undefined {
-  const acceptedAt = Math.max(...attempts.filter(({ status }) => status >= 200 && status < 300).map(({ at }) => at));
-  if (acceptedAt === Number.NEGATIVE_INFINITY) return "missed";
+  const accepted = attempts.filter(({ status }) => status >= 200 && status < 300);
+  if (accepted.length === 0) return "missed";
+
+  const acceptedAt = Math.max(...accepted.map(({ at }) => at));
   const failure = failedAt(guid);
   // If it was accepted after the failure, another process has it.
   if (failure !== undefined) return acceptedAt <= failure ? "failed" : undefined;
@@ -50,15 +53,19 @@ export const maxAttempts = 8;
 
 const maxPauseMs = 3_600_000;
 
-/** Backs off exponentially from one minute to one hour. */
+/** Decides whether to request a delivery again now. Backs off exponentially from one minute to one hour. */
 export function isDue({ reason, attempts, lastAt }: MissedDelivery, now: number): boolean {
   if (attempts >= maxAttempts) return false;
-  return reason === "recent" || now - lastAt >= Math.min(60_000 * 2 ** (attempts - 1), maxPauseMs);
+  if (reason === "recent") return true;
+
+  const pauseMs = Math.min(60_000 * 2 ** (attempts - 1), maxPauseMs);
+  return now - lastAt >= pauseMs;
 }
 
 /** These go first, because a person is waiting for a reply. */
 const commandEvents = new Set(["issue_comment", "pull_request"]);
 
+/** Sorts deliveries for redelivery: possible commands first, then the longest wait. */
 export function inOrder(missed: readonly MissedDelivery[]): readonly MissedDelivery[] {
   const rank = ({ event }: MissedDelivery) => (commandEvents.has(event) ? 0 : 1);
   return missed.toSorted((a, b) => rank(a) - rank(b) || a.lastAt - b.lastAt);

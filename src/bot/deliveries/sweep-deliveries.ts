@@ -46,6 +46,7 @@ export async function sweepDeliveries(options: SweepOptions, signal: AbortSignal
     redelivered: new Set(),
     givenUp: new Set(),
   };
+
   while (!signal.aborted) {
     try {
       await sweep(options, memory, signal);
@@ -72,6 +73,7 @@ interface SweepMemory {
   readonly givenUp: Set<string>;
 }
 
+/** Reads the attempts since the last sweep, and requests the missed deliveries that are due. */
 async function sweep(options: SweepOptions, memory: SweepMemory, signal: AbortSignal): Promise<void> {
   const { pace, journal, isWanted } = options;
   const now = pace.now();
@@ -79,6 +81,7 @@ async function sweep(options: SweepOptions, memory: SweepMemory, signal: AbortSi
   const since = memory.sweptUntil === undefined ? now - repeatableMs : memory.sweptUntil - overlapMs;
   const listed = await listSince(app, since, options, signal);
   if (memory.sweptUntil === undefined) memory.recentSince = lastAcceptedBefore(memory.startedAt, listed) - recentMs;
+
   const attempts = new Map([...memory.attempts, ...listed.map((entry) => [entry.id, entry] as const)]);
   const missed = findMissed([...attempts.values()], {
     isWanted,
@@ -86,6 +89,7 @@ async function sweep(options: SweepOptions, memory: SweepMemory, signal: AbortSi
     knows: (guid) => journal.knows(guid) || memory.redelivered.has(guid),
     isRecent: (at) => at >= memory.recentSince && at <= memory.startedAt + skewMs,
   });
+
   memory.attempts = keepNeeded(attempts, missed, now);
   memory.sweptUntil = now;
   noteGivenUp(missed, memory, options);
@@ -93,8 +97,8 @@ async function sweep(options: SweepOptions, memory: SweepMemory, signal: AbortSi
 }
 
 function lastAcceptedBefore(startedAt: number, attempts: readonly DeliveryAttempt[]): number {
-  const heard = attempts.filter(({ status, at }) => status >= 200 && status < 300 && at <= startedAt);
-  return heard.reduce((last, { at }) => Math.max(last, at), Number.NEGATIVE_INFINITY);
+  const accepted = attempts.filter(({ status, at }) => status >= 200 && status < 300 && at <= startedAt);
+  return accepted.reduce((last, { at }) => Math.max(last, at), Number.NEGATIVE_INFINITY);
 }
 
 async function listSince(
@@ -105,12 +109,14 @@ async function listSince(
 ): Promise<readonly DeliveryAttempt[]> {
   const attempts: DeliveryAttempt[] = [];
   let cursor: string | undefined;
+
   for (let page = 0; page < maxPages; page++) {
     const { attempts: listed, cursor: next } = await listDeliveries(app, cursor, { signal });
     attempts.push(...listed.filter(({ at }) => at >= since));
     if (next === undefined || listed.length === 0 || listed.some(({ at }) => at < since)) return attempts;
     cursor = next;
   }
+
   log.warn("too many deliveries to check them all", { checked: attempts.length });
   return attempts;
 }
@@ -122,9 +128,13 @@ function keepNeeded(
   now: number,
 ): ReadonlyMap<string, DeliveryAttempt> {
   const guids = new Set(missed.map(({ guid }) => guid));
-  return new Map(
-    [...attempts].filter(([, { guid, at }]) => at >= now - overlapMs || (guids.has(guid) && at >= now - repeatableMs)),
-  );
+  const isNeeded = ({ guid, at }: DeliveryAttempt) => {
+    const isRecent = at >= now - overlapMs;
+    const canBeRepeated = guids.has(guid) && at >= now - repeatableMs;
+    return isRecent || canBeRepeated;
+  };
+
+  return new Map([...attempts].filter(([, attempt]) => isNeeded(attempt)));
 }
 
 function noteGivenUp(
@@ -138,6 +148,7 @@ function noteGivenUp(
     metrics.gaveUp();
     log.warn("gave up on a delivery after too many attempts", { delivery: guid, attempts });
   }
+
   const current = new Set(exhausted.map(({ guid }) => guid));
   for (const guid of givenUp) if (!current.has(guid)) givenUp.delete(guid);
 }

@@ -16,6 +16,7 @@ export interface ProbotOptions {
   readonly secondMs: number;
 }
 
+/** Creates a Probot whose API calls are throttled, counted and limited in time. */
 export async function createProbot(options: BotOptions, clientOptions: ProbotOptions): Promise<Probot> {
   const { log, metrics, secondMs } = clientOptions;
   const throttle = createThrottle({ log, secondMs });
@@ -26,6 +27,7 @@ export async function createProbot(options: BotOptions, clientOptions: ProbotOpt
     throttle: { ...throttle, id: throttleId(given) },
     retry: { ...given.retry, retryAfterBaseValue: secondMs },
   }));
+
   const [secret = ""] = options.webhookSecrets;
   const probot = new Probot({
     appId: options.appId,
@@ -45,7 +47,7 @@ interface ClientOptions {
   readonly retry?: object;
 }
 
-/** Each installation has its own rate limit. */
+/** Names a client's throttle. Each installation has its own rate limit. */
 function throttleId({ auth }: ClientOptions): string {
   return auth?.installationId === undefined ? "app" : `installation-${auth.installationId}`;
 }
@@ -75,7 +77,12 @@ function noteBudget(headers: Headers, metrics: Pick<Metrics, "apiBudget">): void
 
 const maxPauseMs = 60_000;
 
-/** Retries while GitHub is unreachable. @returns the App's slug */
+/**
+ * Signs in as the App, and throws `credential_invalid` if GitHub rejects its key.
+ *
+ * Retries while GitHub is unreachable.
+ * @returns the App's slug
+ */
 export async function authenticateApp(
   probot: Pick<Probot, "auth">,
   { appId, log, pace }: { readonly appId: number; readonly log: BotLog; readonly pace: Pace },
@@ -83,7 +90,8 @@ export async function authenticateApp(
 ): Promise<string> {
   for (let pauseMs = 1_000; ; pauseMs = Math.min(pauseMs * 2, maxPauseMs)) {
     try {
-      const { data } = await (await probot.auth()).rest.apps.getAuthenticated({ request: { signal, retries: 0 } });
+      const octokit = await probot.auth();
+      const { data } = await octokit.rest.apps.getAuthenticated({ request: { signal, retries: 0 } });
       if (data?.id === appId) return data.slug ?? String(appId);
       break;
     } catch (error) {

@@ -12,6 +12,8 @@ const maxPauseSeconds = 120;
 const maxRetries = 2;
 
 /**
+ * Builds the options for Octokit's throttling plugin.
+ *
  * By default Octokit waits up to three seconds between writes, which makes a command look stuck. GitHub only limits
  * writes per minute, so this allows a burst and then one write per second.
  * https://docs.github.com/en/rest/using-the-rest-api/rate-limits-for-the-rest-api#about-secondary-rate-limits
@@ -27,11 +29,13 @@ export function createThrottle({ log, secondMs }: ThrottleOptions) {
       reservoirIncreaseMaximum: max,
       timeout: 120_000,
     });
+
   const pause = (kind: string) => (seconds: number, options: unknown, _octokit: unknown, retryCount: number) => {
     const wait = seconds <= maxPauseSeconds && retryCount < maxRetries;
     log.warn("GitHub's rate limit is reached", { kind, seconds, waited: wait, ...routeOf(options) });
     return wait;
   };
+
   return {
     enabled: true,
     write: burst("write", 40),

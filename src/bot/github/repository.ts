@@ -33,7 +33,7 @@ export async function react(repo: Repository, commentId: number | undefined, con
 /** Reads the settings at `sha`. Nodes that the settings don't list are discovered at `nodesSha`. */
 export type SettingsCache = (repo: Repository, sha: string, nodesSha?: string) => Promise<Settings>;
 
-/** A commit never changes, so entries don't expire. */
+/** Creates a cached reader of settings. A commit never changes, so entries don't expire. */
 export function createSettingsCache(path: string): SettingsCache {
   const cache = new LruMap<Settings>(500);
   return async ({ github, url, signal }, sha, nodesSha = sha) => {
@@ -41,10 +41,13 @@ export function createSettingsCache(path: string): SettingsCache {
     const keyWithNodes = `${key} ${nodesSha}`;
     const cached = cache.get(key) ?? cache.get(keyWithNodes);
     if (cached !== undefined) return cached;
+
     const trusted = openRepositoryFiles(github, sha);
     const nodesFrom = nodesSha === sha ? trusted : openRepositoryFiles(github, nodesSha);
     const settings = await readSettings(trusted, { path, nodesFrom, signal });
-    cache.set(settings.clusters.some(({ findsNodes }) => findsNodes) ? keyWithNodes : key, settings);
+    const dependsOnNodeFiles = settings.clusters.some(({ findsNodes }) => findsNodes);
+
+    cache.set(dependsOnNodeFiles ? keyWithNodes : key, settings);
     return settings;
   };
 }

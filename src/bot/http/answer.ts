@@ -4,13 +4,15 @@ export interface Answer {
   readonly status: number;
   readonly body: string;
   readonly contentType?: string;
-  readonly headers?: Readonly<Record<string, string>>;
+  readonly headers?: Readonly<Record<string, string>> | undefined;
 }
 
+/** Builds a response with a JSON body. */
 export function json(status: number, value: object, headers?: Answer["headers"]): Answer {
-  return { status, body: `${JSON.stringify(value)}\n`, ...(headers === undefined ? {} : { headers }) };
+  return { status, body: `${JSON.stringify(value)}\n`, headers };
 }
 
+/** Writes a whole response, which must not be cached. */
 export function send(response: ServerResponse, { status, body, contentType, headers }: Answer): void {
   response.writeHead(status, {
     "content-type": contentType ?? "application/json",

@@ -13,6 +13,7 @@ export interface ServerOptions extends WebhookOptions {
   readonly log: BotLog;
 }
 
+/** Creates the bot's HTTP server, with limits for slow and numerous clients. It doesn't listen yet. */
 export function createHttpServer(options: ServerOptions): Server {
   const limits = {
     // GitHub waits for ten seconds, its Enterprise Server for thirty.
@@ -22,12 +23,14 @@ export function createHttpServer(options: ServerOptions): Server {
     connectionsCheckingInterval: 5_000,
     maxHeaderSize: 16_384,
   };
+
   const server = createServer(limits, (request, response) => {
     answer(request, response, options).catch((error: unknown) => {
       options.log.failure("cannot answer an HTTP request", error);
       if (!response.headersSent) send(response, json(500, { error: "internal" }, { connection: "close" }));
     });
   });
+
   server.maxConnections = 1_000;
   return server;
 }
@@ -35,6 +38,7 @@ export function createHttpServer(options: ServerOptions): Server {
 async function answer(request: IncomingMessage, response: ServerResponse, options: ServerOptions): Promise<void> {
   const [path = "/"] = (request.url ?? "/").split("?");
   if (path === options.webhookPath) return answerWebhook(request, response, options);
+
   const page = pages[path];
   if (page === undefined) return send(response, json(404, { error: "not_found" }));
   if (request.method === "GET" || request.method === "HEAD") return send(response, await page(options));
@@ -50,10 +54,10 @@ async function answerWebhook(
   const received = await receiveWebhook(request, options);
   send(response, received.answer);
   options.metrics.delivery(received.event, received.outcome, (performance.now() - startedAt) / 1000);
-  note(received, options.log);
+  logDelivery(received, options.log);
 }
 
-function note({ event, outcome, answer: { status } }: ReceivedWebhook, log: BotLog): void {
+function logDelivery({ event, outcome, answer: { status } }: ReceivedWebhook, log: BotLog): void {
   if (status < 300) log.debug("delivery answered", { event, outcome, status });
   else log.warn("delivery refused", { outcome, status });
 }
@@ -62,8 +66,8 @@ const pages: Readonly<Record<string, (options: ServerOptions) => Answer | Promis
   "/": () => ({ status: 200, body: "talos-chatops: a GitHub App\n", contentType: "text/plain; charset=utf-8" }),
   "/healthz": () => json(200, { status: "alive" }),
   "/readyz": ({ notReadyReasons }) => {
-    const found = notReadyReasons();
-    return found.length === 0 ? json(200, { status: "ready" }) : json(503, { status: "not_ready", because: found });
+    const reasons = notReadyReasons();
+    return reasons.length === 0 ? json(200, { status: "ready" }) : json(503, { status: "not_ready", because: reasons });
   },
   "/metrics": async ({ metrics }) => ({
     status: 200,

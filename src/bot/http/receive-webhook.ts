@@ -23,19 +23,24 @@ export interface ReceivedWebhook {
   readonly answer: Answer;
 }
 
+/** Checks a webhook's headers and signature, queues it if it is wanted, and returns the response to send. */
 export async function receiveWebhook(request: IncomingMessage, options: WebhookOptions): Promise<ReceivedWebhook> {
   const { uploads, secrets, isStopping } = options;
   if (isStopping()) return refuse("stopping", 503, "stopping");
+
   const wrong = findWrongRequest(request);
   if (wrong !== undefined) return wrong;
+
   const named = readHeaders(request.headers);
   if ("answer" in named) return named;
+
   const body = await readBody(request, uploads);
   if (body.kind !== "body") return refuseBody(body.kind);
   if (!(await hasSignature(body.text, named.signature, secrets))) return refuse("unsigned", 401, "signature_wrong");
   return admit(named, body, options);
 }
 
+/** Queues a delivery whose signature is valid, unless it is unwanted or a duplicate. */
 function admit(
   { id, event }: NamedDelivery,
   { text, bytes }: { readonly text: string; readonly bytes: number },
@@ -43,11 +48,14 @@ function admit(
 ): ReceivedWebhook {
   const payload = parseObject(text);
   if (payload === undefined) return { ...refuse("invalid", 400, "payload_invalid"), event };
-  const { action } = payload;
-  if (!isWanted(event, typeof action === "string" ? action : undefined, payload)) return accept(event, "ignored");
+
+  const action = typeof payload["action"] === "string" ? payload["action"] : undefined;
+  if (!isWanted(event, action, payload)) return accept(event, "ignored");
   if (!journal.admit(id)) return accept(event, "duplicate");
+
   const delivery: Delivery = { id, name: event, payload, bytes, lane: laneOf(id, payload), receivedAt: now() };
   if (queue.offer(delivery)) return accept(event, "accepted");
+
   journal.forget(id);
   return { ...refuse("full", 503, "queue_full"), event };
 }
@@ -68,8 +76,10 @@ function findWrongRequest({ method, headers }: IncomingMessage): ReceivedWebhook
 function readHeaders(headers: IncomingHttpHeaders): NamedDelivery | ReceivedWebhook {
   const id = String(headers["x-github-delivery"] ?? "");
   const event = String(headers["x-github-event"] ?? "");
-  if (!/^[\dA-Za-z-]{1,64}$/.test(id) || !/^[a-z_]{1,64}$/.test(event))
+  if (!/^[\dA-Za-z-]{1,64}$/.test(id) || !/^[a-z_]{1,64}$/.test(event)) {
     return refuse("invalid", 400, "headers_missing");
+  }
+
   const signature = String(headers["x-hub-signature-256"] ?? "");
   if (!/^sha256=[\da-f]{64}$/.test(signature)) return refuse("unsigned", 401, "signature_missing");
   return { id, event, signature };
@@ -93,7 +103,11 @@ function accept(event: string, outcome: DeliveryOutcome): ReceivedWebhook {
   return { event, outcome, answer: json(202, { status: outcome }) };
 }
 
-/** The body may be unread, so the connection can't be reused. */
+/**
+ * Builds an error response that closes the connection.
+ *
+ * The body may be unread, so the connection can't be reused.
+ */
 function refuse(
   outcome: DeliveryOutcome,
   status: number,
@@ -103,7 +117,7 @@ function refuse(
   return { event: "unknown", outcome, answer: json(status, { error }, { connection: "close", ...headers }) };
 }
 
-/** Tries every secret, so that timing doesn't reveal which one matched. */
+/** Checks the body's signature. Tries every secret, so that timing doesn't reveal which one matched. */
 async function hasSignature(text: string, signature: string, secrets: readonly string[]): Promise<boolean> {
   // verify() throws on an empty body.
   if (text === "") return false;
@@ -133,6 +147,7 @@ const maxTotalBytes = 64 * 2 ** 20;
 /** Reads a whole body. When all bodies together exceed the limit, the largest one ends as `busy`. */
 async function readBody(request: IncomingMessage, uploads: Uploads): Promise<ReadBody> {
   if (Number(request.headers["content-length"] ?? 0) > maxBodyBytes) return { kind: "too_large" };
+
   const { promise, resolve } = Promise.withResolvers<ReadBody>();
   const chunks: Buffer[] = [];
   const upload: Upload = { bytes: 0, end };
@@ -147,6 +162,7 @@ async function readBody(request: IncomingMessage, uploads: Uploads): Promise<Rea
 
   function end(result: ReadBody): void {
     if (!uploads.open.delete(upload)) return;
+
     uploads.bytes -= upload.bytes;
     chunks.length = 0;
     // The connection stays open for the answer.

@@ -58,6 +58,7 @@ export const optionTable = [
 
 export type OptionName = (typeof optionTable)[number]["name"];
 
+/** Writes the text of `--help`. */
 export function formatUsage(): string {
   const width = Math.max(...optionTable.map(({ name }) => name.length));
   const rows = optionTable.map(({ name, about }) => `  ${name.padEnd(width)}  ${about}`);
@@ -76,6 +77,7 @@ Exit codes: 0 stopped by a signal, 1 failed, 2 an option is missing or invalid.
 `;
 }
 
+/** Writes an error line and a hint line for each invalid option. */
 export function formatProblems(problems: readonly OptionProblem[]): string {
   return problems.map(({ name, problem, hint }) => `error: ${name} ${problem}\nhint: ${hint}\n`).join("");
 }

@@ -10,17 +10,17 @@ export type ReadOptions =
   | { readonly kind: "options"; readonly options: BotOptions }
   | { readonly kind: "problems"; readonly problems: readonly OptionProblem[] };
 
+/** Validates the bot's environment variables, and returns the options or all problems. Empty ones count as unset. */
 export function readOptions(environment: NodeJS.ProcessEnv, readFile: (path: string) => string): ReadOptions {
   const given = Object.fromEntries(optionTable.map(({ name }) => [name, environment[name]?.trim() || undefined]));
   const result = schema.safeParse(given);
   const key = readPrivateKey(given["PRIVATE_KEY"], given["PRIVATE_KEY_PATH"], readFile);
   if (!result.success || key.kind === "problem") {
     const problems = (result.error?.issues ?? []).map((issue) => toProblem(String(issue.path[0]), issue.message));
-    return {
-      kind: "problems",
-      problems: [...problems, ...(key.kind === "problem" ? [toProblem(...key.problem)] : [])],
-    };
+    if (key.kind === "problem") problems.push(toProblem(...key.problem));
+    return { kind: "problems", problems };
   }
+
   const { data } = result;
   return {
     kind: "options",
@@ -89,6 +89,7 @@ function readPrivateKey(
 ): ReadKey {
   if (text !== undefined) return parseKey(text, "PRIVATE_KEY");
   if (path === undefined) return { kind: "problem", problem: ["PRIVATE_KEY", "is missing"] };
+
   try {
     return parseKey(readFile(path), "PRIVATE_KEY_PATH");
   } catch {
@@ -101,6 +102,7 @@ function parseKey(text: string, name: OptionName): ReadKey {
   if (parsed.kind === "key") {
     return { kind: "key", pem: parsed.key.export({ type: "pkcs8", format: "pem" }).toString() };
   }
+
   const problem = parsed.kind === "not-rsa" ? "is not an RSA key" : "is not a private key in PEM format";
   return { kind: "problem", problem: [name, problem] };
 }
@@ -112,9 +114,10 @@ const minDistinctCharacters = 6;
 // Probot's default secret, and placeholders from examples.
 const publicWords = /^development$|change[-_ ]?me|replace|example|placeholder|your[-_ ]|<.*>/i;
 
-/** Anyone who can guess the secret can forge deliveries. */
+/** Says why a webhook secret is weak, if it is. Anyone who can guess the secret can forge deliveries. */
 function findSecretProblem(secret: string): string | undefined {
   if (publicWords.test(secret)) return "is a publicly known placeholder";
+
   const bytes = Buffer.byteLength(secret);
   if (bytes < minBytes) return `is shorter than ${minBytes} bytes`;
   if (new Set(secret).size < minDistinctCharacters) return "can be guessed";
@@ -127,20 +130,32 @@ interface ServerAddresses {
   readonly serverUrl: string;
 }
 
-/** Tokens are sent there, so plain HTTP is allowed only on loopback. */
+/**
+ * Checks whether a URL is safe to use for GitHub's API.
+ *
+ * Tokens are sent there, so plain HTTP is allowed only on loopback.
+ */
 function isAddress(url: string): boolean {
   if (!URL.canParse(url)) return false;
+
   const { protocol, hostname, username, search, hash } = new URL(url);
-  if (`${username}${search}${hash}` !== "") return false;
-  return protocol === "https:" || (protocol === "http:" && /^(127\.0\.0\.1|localhost|\[::1\])$/.test(hostname));
+  if (username !== "" || search !== "" || hash !== "") return false;
+
+  const isLoopback = /^(127\.0\.0\.1|localhost|\[::1\])$/.test(hostname);
+  return protocol === "https:" || (protocol === "http:" && isLoopback);
 }
 
-/** @param apiUrl wins over `host` */
+/**
+ * Derives GitHub's API and web URLs from an API URL or a host (default: github.com).
+ *
+ * @param apiUrl wins over `host`
+ */
 export function findAddresses(apiUrl: string | undefined, host: string | undefined): ServerAddresses {
   if (apiUrl !== undefined) return { apiUrl: withoutSlash(apiUrl), serverUrl: webAddress(new URL(apiUrl)) };
   if (host === undefined || host === "github.com") {
     return { apiUrl: "https://api.github.com", serverUrl: "https://github.com" };
   }
+
   const apiHost = host.endsWith(".ghe.com") ? `https://api.${host}` : `https://${host}/api/v3`;
   return { apiUrl: apiHost, serverUrl: `https://${host}` };
 }

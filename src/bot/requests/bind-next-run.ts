@@ -10,32 +10,46 @@ import type { UserError } from "../../shared/errors.ts";
 import type { Repository } from "../github/repository.ts";
 import { dispatchRun, type WorkflowRef } from "./start-run.ts";
 
-/** Dispatches and binds the run that executes an approved plan. @returns false if there is no such run yet */
+/**
+ * Dispatches and binds the run that executes an approved plan.
+ *
+ * @returns false if there is no such run yet
+ */
 export async function bindApprovedRun(repo: Repository, request: BotRequest, run: WorkflowRun): Promise<boolean> {
   // A run that ended unbound did nothing: it timed out while the bot was down. A new one can replace it.
   const findNext = async () =>
     (await listLaterRuns(repo, request, run)).find((next) => next.startedBy === run.startedBy?.login && !next.isOver);
   const existing = await findNext();
   if (existing !== undefined) return rebind(repo, request, existing);
-  let lost: UserError | undefined;
+
+  let lostResponse: UserError | undefined;
   const dispatched = await dispatchRun(repo, request, refOf(run)).catch((error: unknown) => {
     if (!isLost(error)) throw error;
-    lost = error;
+    lostResponse = error;
     return undefined;
   });
+
   // Another process may have dispatched at the same time. The older run wins.
   const first = await findNext();
-  if (first === undefined && lost !== undefined) throw lost;
-  const [oldest] = [dispatched, first].filter((one) => one !== undefined).toSorted((a, b) => a.runId - b.runId);
+  if (first === undefined && lostResponse !== undefined) throw lostResponse;
+
+  const [oldest] = [dispatched, first]
+    .filter((candidate) => candidate !== undefined)
+    .toSorted((a, b) => a.runId - b.runId);
   // Once GitHub lists the run, its own event leads back here.
   if (oldest === undefined) return false;
+
   const isBound = await rebind(repo, request, oldest);
   const isOurs = (await readRequest(repo.github, request.id, repo))?.runId === dispatched?.runId;
   if (dispatched !== undefined && !isOurs) await cancelRun(repo.github, dispatched.runId, repo);
   return isBound;
 }
 
-/** Binds the run that the bound run has dispatched. @returns false if there is no such run yet */
+/**
+ * Binds the run that the bound run has dispatched.
+ *
+ * @returns false if there is no such run yet
+ */
 export async function bindHandoverRun(repo: Repository, request: BotRequest, run: WorkflowRun): Promise<boolean> {
   // An operation is handed over at most once.
   if (run.startedBy?.login === actionsLogin) return false;
@@ -52,7 +66,7 @@ function refOf({ path, branch }: WorkflowRun): WorkflowRef {
   return { workflow: path.slice(path.lastIndexOf("/") + 1), branch };
 }
 
-/** Leaves the request alone if another process has changed it meanwhile. */
+/** Binds a request to its next run. Leaves the request alone if another process has changed it meanwhile. */
 async function rebind(repo: Repository, request: BotRequest, { url }: DispatchedRun): Promise<boolean> {
   const current = await readRequest(repo.github, request.id, repo);
   if (current === undefined || current.status === "completed") return false;

@@ -7,6 +7,7 @@ import { bold } from "../../report/text/escape-markdown.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Repository } from "../github/repository.ts";
 
+/** Shows in a plan's comment that its request was rejected, cancelled or expired before it started. */
 export async function closePlanComment(repo: Repository, request: BotRequest, progress: RequestProgress) {
   if (progress.kind !== "ended" || progress.begun) return;
   const { outcome, by } = progress;
@@ -14,10 +15,15 @@ export async function closePlanComment(repo: Repository, request: BotRequest, pr
   await showEnd(repo, request, by ? `${outcome} by ${bold(by)}` : outcome);
 }
 
-/** Replaces the status of a request that has changed nothing. @param state Markdown */
+/**
+ * Replaces the status of a request that has changed nothing.
+ *
+ * @param state Markdown
+ */
 export async function showEnd(repo: Repository, { id, record }: BotRequest, state: string): Promise<void> {
   const status = `## ${commandTitle(record)}: 🛑 ${state}\n\nNothing was changed.`;
   const place = { number: record.pullRequest, key: `request check-${id} 1`, since: record.requestedAt };
+
   try {
     await editBotComment(repo.github, place, (comment) => replaceStatus(comment, status), repo);
   } catch (error) {

@@ -1,32 +1,35 @@
 /** A request gets many events within seconds. They all cause the same work, so they can share it. */
 
 export interface Coalesced {
-  /** Never runs twice at once for a key. Calls that arrive meanwhile share one more turn, and its result. */
+  /** Never runs twice at once for a key. Calls that arrive meanwhile share one more execution, and its result. */
   run(key: string, work: () => Promise<void>): Promise<void>;
 }
 
-interface Turn {
+interface Execution {
   readonly done: Promise<void>;
   next: Promise<void> | undefined;
 }
 
+/** Creates a runner that merges overlapping calls with the same key. */
 export function createCoalesced(): Coalesced {
-  const turns = new Map<string, Turn>();
+  const executions = new Map<string, Execution>();
   const start = (key: string, work: () => Promise<void>): Promise<void> => {
-    const turn: Turn = { done: work(), next: undefined };
-    turns.set(key, turn);
+    const execution: Execution = { done: work(), next: undefined };
+    executions.set(key, execution);
+
     const forget = () => {
-      if (turn.next === undefined) turns.delete(key);
+      if (execution.next === undefined) executions.delete(key);
     };
-    turn.done.then(forget, forget);
-    return turn.done;
+    execution.done.then(forget, forget);
+    return execution.done;
   };
+
   return {
     run(key, work) {
-      const turn = turns.get(key);
-      if (turn === undefined) return start(key, work);
-      turn.next ??= turn.done.then(ignore, ignore).then(() => start(key, work));
-      return turn.next;
+      const execution = executions.get(key);
+      if (execution === undefined) return start(key, work);
+      execution.next ??= execution.done.then(ignore, ignore).then(() => start(key, work));
+      return execution.next;
     },
   };
 }

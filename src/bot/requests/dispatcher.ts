@@ -28,6 +28,7 @@ interface OpenRequest {
   readonly seenAt: number;
 }
 
+/** Starts the first run of each request, writes its check run, and remembers the open requests. */
 export class Dispatcher {
   readonly #open = new LruMap<OpenRequest>(1_000);
   readonly #writes = new Bottleneck.Group({ maxConcurrent: 1 });
@@ -43,10 +44,14 @@ export class Dispatcher {
   async startAll(repo: Repository, requests: readonly BotRequest[], group: RequestGroup) {
     const failures: DispatchFailure[] = [];
     const open = requests.filter(({ status }) => status !== "completed").toSorted((a, b) => a.id - b.id);
+
     for (const request of open) {
       const reason = reasonToEnd(request, requests, this.#pace.now());
-      if (reason) await this.end(repo, request, reason);
-      if (reason || request.runId !== undefined || group.stateOf(request) === "foreign") continue;
+      if (reason) {
+        await this.end(repo, request, reason);
+        continue;
+      }
+      if (request.runId !== undefined || group.stateOf(request) === "foreign") continue;
 
       const error = await this.#start(repo, request, group);
       if (error !== undefined) failures.push({ request, error });
@@ -54,7 +59,11 @@ export class Dispatcher {
     return failures;
   }
 
-  /** @returns the error if GitHub refuses for good. A temporary error is thrown, so that the event is redelivered. */
+  /**
+   * Starts or finds a request's run, and binds it.
+   *
+   * @returns the error if GitHub refuses for good. A temporary error is thrown, so that the event is redelivered.
+   */
   async #start(repo: Repository, request: BotRequest, group: RequestGroup): Promise<UserError | undefined> {
     const existing = group.stateOf(request) === "existing" ? await findStartedRun(repo, request, group) : undefined;
     try {
@@ -70,6 +79,7 @@ export class Dispatcher {
       await this.end(repo, request, "not_dispatched", error);
       return error;
     }
+
     this.markOpen(repo, request.id);
     this.#metrics.dispatched((this.#pace.now() - Date.parse(request.record.requestedAt)) / 1000);
     return undefined;
@@ -82,19 +92,26 @@ export class Dispatcher {
     this.#metrics.request(reason);
   }
 
-  /** Writes to one check run are queued, so that an older view can't overtake a newer one. */
+  /**
+   * Updates a request's check run.
+   *
+   * Writes to one check run are queued, so that an older view can't overtake a newer one.
+   */
   show(repo: Repository, request: BotRequest, view: ShownRequest): Promise<void> {
     return this.#writes.key(String(request.id)).schedule(() => showRequest(repo.github, request, view, repo));
   }
 
+  /** Remembers a request for polling, and notes that it was just seen. */
   markOpen(repo: Repository, id: number): void {
     this.#open.set(`${repo.url}#${id}`, { repo, id, seenAt: this.#pace.now() });
   }
 
+  /** Stops polling a request. */
   markClosed(repo: Repository, id: number): void {
     this.#open.delete(`${repo.url}#${id}`);
   }
 
+  /** Lists the open requests that this process knows. */
   listOpen(): readonly OpenRequest[] {
     return [...this.#open.keys()].flatMap((key) => this.#open.get(key) ?? []);
   }

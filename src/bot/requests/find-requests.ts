@@ -4,15 +4,17 @@ import { listRequests } from "../../adapters/github/request-store.ts";
 import type { BotRequest, RequestOrigin } from "../../chatops/request-record.ts";
 import type { Repository } from "../github/repository.ts";
 
-/** All requests from one comment or label have the same key. */
+/** Builds the key that all requests from one comment or label share. */
 export function eventKey(origin: RequestOrigin): string {
   return origin.kind === "comment" ? String(origin.commentId) : `label ${origin.eventId}`;
 }
 
+/** Returns the comment that a request came from, or undefined for a label. */
 export function commentOf(origin: RequestOrigin): { readonly commentId: number; readonly number: number } | undefined {
   return origin.kind === "comment" ? origin : undefined;
 }
 
+/** Selects the requests with this `eventKey`. */
 export function ofEvent(requests: readonly BotRequest[], key: string): readonly BotRequest[] {
   return requests.filter(({ record }) => eventKey(record.origin) === key);
 }
@@ -24,7 +26,11 @@ export async function findRequests(repo: Repository, shas: readonly string[]): P
   return found.flat().toSorted((a, b) => a.id - b.id);
 }
 
-/** A request stays on the commit where it was created, so after a push the earlier heads have to be searched too. */
+/**
+ * Lists the heads that a pull request's branch has had, if it was pushed since the given time.
+ *
+ * A request stays on the commit where it was created, so after a push the earlier heads have to be searched too.
+ */
 export async function pushedHeads(repo: Repository, pull: PullRequest, since: string): Promise<readonly string[]> {
   // The App can't read the activity of a fork. After a merge, the head no longer moves.
   return pull.fork || pull.merged ? [] : readHeadsSince(repo.github, { branch: pull.headRef, since }, repo);

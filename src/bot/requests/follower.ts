@@ -38,6 +38,7 @@ interface Rounds {
   readonly rewrites: number;
 }
 
+/** Keeps each request's check run up to date, and binds its next run after an approval or a handover. */
 export class Follower {
   readonly #turns = createCoalesced();
   readonly #dispatcher: Dispatcher;
@@ -52,7 +53,11 @@ export class Follower {
     this.#runners = new RunnerWatch(pace);
   }
 
-  /** Calls for one request take turns. Otherwise each of them would dispatch its next run. */
+  /**
+   * Brings one request up to date with GitHub.
+   *
+   * Calls for one request take turns. Otherwise each of them would dispatch its next run.
+   */
   follow(repo: Repository, id: number): Promise<void> {
     return this.#turns.run(`${repo.url}#${id}`, () => this.#reconcile(repo, id));
   }
@@ -64,6 +69,7 @@ export class Follower {
       for (const { repo, id, seenAt } of this.#dispatcher.listOpen()) {
         const isDue = this.#runners.becameOverdue(repo, id) || this.#pace.now() - seenAt >= quietMs;
         if (signal.aborted || !isDue) continue;
+
         await this.follow(repo, id).catch((error: unknown) => {
           repo.log.failure("cannot check an open request", error, { request: id });
           this.#dispatcher.markOpen(repo, id);
@@ -72,6 +78,7 @@ export class Follower {
     }
   }
 
+  /** Reads and updates a request until nothing is left to change, at most `maxRounds` times. */
   async #reconcile(repo: Repository, id: number): Promise<void> {
     let rounds: Rounds | "settled" = { pauses: 0, rewrites: 0 };
     for (let round = 0; round < maxRounds; round++) {
@@ -79,25 +86,30 @@ export class Follower {
       if (request?.appId !== repo.appId) return this.#dispatcher.markClosed(repo, id);
       // A completed request never reopens. But if this call wrote to it, check that the right view won.
       if (request.status === "completed" && rounds.lastView === undefined) return this.#settle(repo, request);
+
       rounds = await this.#update(repo, request, rounds);
       if (rounds === "settled") return this.#settle(repo, request);
     }
     repo.log.warn("a request didn't settle", { request: id });
   }
 
+  /** Takes one step: waits for a note, binds the next run, or writes the current view. */
   async #update(repo: Repository, request: BotRequest, rounds: Rounds): Promise<Rounds | "settled"> {
     const { snapshot, run } = await readSnapshot(repo, request, this.#pace.now());
     const progress = requestProgress(request.record, snapshot);
     await this.#runners.update(repo, request, queuedJob(progress, snapshot));
+
     const pauseMs = notePausesMs[rounds.pauses];
     if (pauseMs !== undefined && lacksNote(progress, snapshot)) {
       await this.#pace.sleep(pauseMs, repo.signal);
       return { ...rounds, pauses: rounds.pauses + 1 };
     }
+
     if (run && (await bindNextRun(repo, request, run, progress))) return rounds;
     const view = (await viewWithdrawal(repo, request, progress)) ?? viewRequest(request.record, snapshot);
     const rewrites = isSameView(rounds.lastView, view) ? rounds.rewrites + 1 : 0;
     if (isShown(request, view) || rewrites > maxRewrites) return "settled";
+
     if (run && mustCancel(run, progress)) await cancelRun(repo.github, run.id, repo);
     await closePlanComment(repo, request, progress);
     await this.#dispatcher.show(repo, request, view);
@@ -106,8 +118,10 @@ export class Follower {
     return { ...rounds, lastView: view, rewrites };
   }
 
+  /** Keeps an open request for polling, or adds the final reaction for a completed one. */
   async #settle(repo: Repository, request: BotRequest): Promise<void> {
     if (request.status !== "completed") return this.#dispatcher.markOpen(repo, request.id);
+
     this.#dispatcher.markClosed(repo, request.id);
     await this.#runners.update(repo, request, undefined);
     if (request.conclusion !== "success") return reactTo(repo, request, "-1");
@@ -121,6 +135,7 @@ function queuedJob(progress: RequestProgress, { run }: RequestSnapshot) {
   return progress.kind === "queued" && run?.kind === "found" ? run[progress.phase] : undefined;
 }
 
+/** Checks whether a request may look failed only because a successful job's note isn't listed yet. */
 function lacksNote(progress: RequestProgress, { run }: RequestSnapshot): boolean {
   const hasWorked = run?.kind === "found" && [run.plan, run.operate].some((job) => job?.conclusion === "success");
   return progress.kind === "ended" && progress.outcome === "failed" && progress.code === undefined && hasWorked;
@@ -158,7 +173,11 @@ function isSameView(shown: BotRequest["shown"], view: RequestView): boolean {
   return shown !== undefined && sameText(shown.title, view.title) && sameText(shown.summary, view.summary);
 }
 
-/** A reviewer could otherwise still approve the run of a rejected or expired request. */
+/**
+ * Checks whether a run has outlived its request.
+ *
+ * A reviewer could otherwise still approve the run of a rejected or expired request.
+ */
 function mustCancel(run: WorkflowRun, progress: RequestProgress): boolean {
   if (progress.kind !== "ended" || progress.begun || run.status === "completed") return false;
   return progress.outcome === "rejected" || progress.outcome === "expired";
@@ -168,7 +187,7 @@ function reactTo(repo: Repository, { record }: BotRequest, reaction: Reaction): 
   return react(repo, commentOf(record.origin)?.commentId, reaction);
 }
 
-/** A duplicate request ends as `skipped`. */
+/** Checks whether all requests succeeded. A duplicate request ends as `skipped`. */
 function allSucceeded(requests: readonly BotRequest[]): boolean {
   return requests.every(({ conclusion }) => conclusion === "success" || conclusion === "skipped");
 }

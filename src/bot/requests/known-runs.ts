@@ -28,27 +28,32 @@ const jobEvent = z.object({
   repository: z.object({ default_branch: z.string() }),
 });
 
+/** Returns the id of the request that an event's run was started for, if there is one. */
 export async function requestOfEvent(repo: Repository, payload: unknown, runs: KnownRuns): Promise<number | undefined> {
   const run = runEvent.safeParse(payload).data?.workflow_run;
   if (run === undefined) return requestOfJob(repo, payload, runs);
+
   const request = run.event === "workflow_dispatch" ? requestOfTitle(run.display_title) : undefined;
   runs.learn({ url: repo.url, id: run.id, workflow: run.name ?? "", request });
   return request;
 }
 
-/** A job event doesn't include the run's title. */
+/** Finds the request of a job's run, in the cache or on GitHub. A job event doesn't include the run's title. */
 async function requestOfJob(repo: Repository, payload: unknown, runs: KnownRuns): Promise<number | undefined> {
   const event = jobEvent.safeParse(payload).data;
   if (event === undefined || event.workflow_job.head_branch !== event.repository.default_branch) return undefined;
+
   const ref = { url: repo.url, id: event.workflow_job.run_id, workflow: event.workflow_job.workflow_name ?? "" };
   const known = runs.find(ref);
   if (known !== undefined) return known === "none" ? undefined : known;
+
   const run = await readRun(repo.github, ref.id, repo);
   const request = run?.event === "workflow_dispatch" ? requestOfTitle(run.title) : undefined;
   runs.learn({ ...ref, request });
   return request;
 }
 
+/** Creates a cache of which runs and workflows belong to requests. */
 export function createKnownRuns(size = 5_000): KnownRuns {
   const requests = new LruMap<number | "none">(size);
   // A workflow counts as unrelated while its latest run has no request.
@@ -58,7 +63,10 @@ export function createKnownRuns(size = 5_000): KnownRuns {
       requests.set(`${url} ${id}`, request ?? "none");
       isUnrelated.set(`${url} ${workflow}`, request === undefined);
     },
-    find: ({ url, id, workflow }) =>
-      requests.get(`${url} ${id}`) ?? (isUnrelated.get(`${url} ${workflow}`) ? "none" : undefined),
+    find({ url, id, workflow }) {
+      const request = requests.get(`${url} ${id}`);
+      if (request !== undefined) return request;
+      return isUnrelated.get(`${url} ${workflow}`) ? "none" : undefined;
+    },
   };
 }

@@ -14,14 +14,16 @@ export async function readSnapshot(
 ): Promise<{ readonly snapshot: RequestSnapshot; readonly run?: WorkflowRun }> {
   const empty = { now: new Date(now).toISOString(), run: undefined, notes: [], pending: [], reviews: [] };
   if (runId === undefined) return { snapshot: empty };
+
   const run = await readRun(repo.github, runId, repo);
   if (run === undefined) {
     return { snapshot: { ...empty, run: { kind: "gone", id: runId, url: `${repo.url}/actions/runs/${runId}` } } };
   }
+
   const details = await readDetails(repo, run, id);
   const isPlanned = details.notes.some(({ outcome }) => outcome === "planned");
   const [first] = isPlanned ? await listApprovals(repo.github, { sha, appId, request: id }, repo) : [];
-  return { snapshot: { ...empty, ...details, ...(first && { approval: first.record }) }, run };
+  return { snapshot: { ...empty, ...details, approval: first?.record }, run };
 }
 
 async function readDetails(repo: Repository, run: WorkflowRun, request: number): Promise<Omit<RequestSnapshot, "now">> {
@@ -30,11 +32,13 @@ async function readDetails(repo: Repository, run: WorkflowRun, request: number):
   const plan = jobs.find(isPlanJob) ?? jobs[0];
   const operate = jobs.findLast((job) => job !== plan);
   const ended = jobs.filter((job) => job.status === "completed" && job.hasRunner);
+  const awaitsReview = status === "waiting" || operate?.status === "waiting";
   const [notes, pending, reviews = []] = await Promise.all([
     readRunNotes(repo.github, { jobs: ended, request }, repo),
-    status === "waiting" || operate?.status === "waiting" ? readPendingDeployments(repo.github, id, repo) : [],
+    awaitsReview ? readPendingDeployments(repo.github, id, repo) : [],
     operate && readDeploymentReviews(repo.github, { runId: id }, repo),
   ]);
+
   // The App starts every run, except after a handover.
   const isHandover = run.startedBy?.login === actionsLogin;
   const found = { kind: "found", id, url, status, conclusion, createdAt, isHandover, plan, operate } as const;

@@ -21,7 +21,7 @@ export class RunnerWatch {
     this.#pace = pace;
   }
 
-  /** True once for each wait: follow the request now, to see whether its job is still queued. */
+  /** Returns true once for each wait: follow the request now, to see whether its job is still queued. */
   becameOverdue(repo: Repository, id: number): boolean {
     const wait = this.#waits.get(`${repo.url}#${id}`);
     if (wait?.state !== "waiting" || this.#pace.now() - wait.since < runnerWaitMs) return false;
@@ -29,11 +29,16 @@ export class RunnerWatch {
     return true;
   }
 
-  /** @param queued the request's job, if it waits for a runner */
+  /**
+   * Tracks a job's wait for a runner. It posts a notice once that is overdue, and removes it afterwards.
+   *
+   * @param queued the request's job, if it waits for a runner
+   */
   async update(repo: Repository, { id, record }: BotRequest, queued: RequestJob | undefined): Promise<void> {
     const key = `${repo.url}#${id}`;
     const place = { number: record.pullRequest, key: `runner check-${id}` };
     const wait = this.#waits.get(key);
+
     // The request goes on without the notice.
     const logFailure = (error: unknown) => repo.log.failure("cannot update the runner notice", error, { request: id });
     if (wait?.jobUrl !== queued?.url) {
@@ -42,11 +47,8 @@ export class RunnerWatch {
       if (wait?.state === "reported") await removeStickyComment(repo.github, place, repo).catch(logFailure);
     } else if (queued && wait?.state === "overdue") {
       wait.state = "reported";
-      await publishStickyComment(
-        repo.github,
-        { ...place, parts: [renderRunnerNotice(queued.labels, queued.url)] },
-        repo,
-      ).catch(logFailure);
+      const parts = [renderRunnerNotice(queued.labels, queued.url)];
+      await publishStickyComment(repo.github, { ...place, parts }, repo).catch(logFailure);
     }
   }
 }

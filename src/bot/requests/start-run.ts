@@ -14,7 +14,11 @@ export interface WorkflowRef {
   readonly branch: string;
 }
 
-/** @returns undefined if GitHub doesn't list the run yet */
+/**
+ * Dispatches a request's run and finds its id. If the response is lost and no run appears, it tries once more.
+ *
+ * @returns undefined if GitHub doesn't list the run yet
+ */
 export async function startRun(repo: Repository, request: BotRequest, ref: WorkflowRef, pace: Pace) {
   try {
     return (await dispatchRun(repo, request, ref)) ?? (await awaitRun(repo, request, ref, pace));
@@ -25,16 +29,18 @@ export async function startRun(repo: Repository, request: BotRequest, ref: Workf
   }
 }
 
+/** Dispatches the workflow for a request. Returns the run if GitHub's response names it. */
 export function dispatchRun(repo: Repository, { id, record }: BotRequest, { workflow, branch }: WorkflowRef) {
   const inputs = { "request-id": String(id), command: record.command };
   return dispatchWorkflow(repo.github, { workflow, ref: branch, inputs }, repo);
 }
 
+/** Looks for a run that the App has already started for a request. */
 export function findStartedRun(repo: Repository, { id, appLogin }: BotRequest, { workflow, branch }: WorkflowRef) {
   return findRun(repo.github, { workflow, branch, requestId: id, startedBy: appLogin }, repo);
 }
 
-/** Older servers don't return the run's id. They list the run a few seconds later. */
+/** Polls for a dispatched run. Older servers don't return the run's id. They list the run a few seconds later. */
 async function awaitRun(repo: Repository, request: BotRequest, ref: WorkflowRef, pace: Pace) {
   for (let attempt = 1; attempt <= 6; attempt++) {
     const run = await findStartedRun(repo, request, ref);
@@ -44,12 +50,17 @@ async function awaitRun(repo: Repository, request: BotRequest, ref: WorkflowRef,
   return undefined;
 }
 
-/** @returns false if another process was faster. This run is cancelled then. */
+/**
+ * Binds a run to a request that has none yet.
+ *
+ * @returns false if another process was faster. This run is cancelled then.
+ */
 export async function bindFirstRun(repo: Repository, id: number, { runId, url }: DispatchedRun): Promise<boolean> {
   const { github, log } = repo;
   const before = await readRequest(github, id, repo);
   const isFree = before !== undefined && before.runId === undefined && before.status !== "completed";
   if (isFree) await bindRun(github, before, url, repo);
+
   const isBound = (await readRequest(github, id, repo))?.runId === runId;
   log.info(isBound ? "started a run" : "cancelling a duplicate run", { request: id, run: runId });
   if (!isBound) await cancelRun(github, runId, repo);

@@ -4,23 +4,30 @@ import { parseEnv } from "node:util";
 
 type EnvValues = Readonly<Record<string, string>>;
 
-/** @returns undefined if the variable is missing or empty */
+/**
+ * Reads one variable from the text of an environment file.
+ *
+ * @returns undefined if the variable is missing or empty
+ */
 export function readEnvValue(text: string, name: string): string | undefined {
   return parseEnv(text)[name] || undefined;
 }
 
 /** Replaces or appends these variables, and keeps all other lines. */
 export function setEnvValues(text: string, values: EnvValues): string {
-  const open = new Map(Object.entries(values));
+  const unwritten = new Map(Object.entries(values));
   const lines = text === "" ? [] : text.replace(/\r?\n$/, "").split(/\r?\n/);
   const replaced = lines.flatMap((line) => {
     const name = nameOf(line);
     if (name === undefined || !(name in values)) return [line];
-    const value = open.get(name);
-    open.delete(name);
+
+    const value = unwritten.get(name);
+    unwritten.delete(name);
     return value === undefined ? [] : [`${name}=${value}`];
   });
-  return `${[...replaced, ...[...open].map(([name, value]) => `${name}=${value}`)].join("\n")}\n`;
+
+  const appended = [...unwritten].map(([name, value]) => `${name}=${value}`);
+  return `${[...replaced, ...appended].join("\n")}\n`;
 }
 
 function nameOf(line: string): string | undefined {

@@ -40,9 +40,10 @@ export interface FinishedSetup {
 /** Serves the setup page until the App is created. */
 export async function runSetup(options: SetupOptions): Promise<FinishedSetup> {
   const webhookUrl = checkWebhookUrl(options.webhookUrl);
-  const before = await readEnvFile(options.envPath);
+  const previousEnvText = await readEnvFile(options.envPath);
   const state = randomBytes(32).toString("base64url");
   const server = createServer();
+
   try {
     await once(server.listen(options.port ?? 0, "127.0.0.1"), "listening");
     // A listening TCP server always has a port.
@@ -53,10 +54,11 @@ export async function runSetup(options: SetupOptions): Promise<FinishedSetup> {
       webhookUrl,
       redirectUrl: `${origin}/created`,
     });
+
     const form = { action: createUrl(options, state), manifest, target: options.organization ?? "your own account" };
     options.say(`Open ${origin}/ in a browser on this machine.`);
     options.say(`From another machine, first run: ssh -L ${port}:127.0.0.1:${port} <this machine>`);
-    return await serve(server, { ...options, port, state, form, before });
+    return await serve(server, { ...options, port, state, form, previousEnvText });
   } finally {
     server.closeAllConnections();
     server.close();
@@ -67,7 +69,7 @@ interface Serving extends SetupOptions {
   readonly port: number;
   readonly state: string;
   readonly form: Parameters<typeof startPage>[0];
-  readonly before: string;
+  readonly previousEnvText: string;
 }
 
 function serve(server: Server, serving: Serving): Promise<FinishedSetup> {
@@ -76,11 +78,13 @@ function serve(server: Server, serving: Serving): Promise<FinishedSetup> {
     const onAbort = () => reject(signal.reason);
     if (signal.aborted) onAbort();
     signal.addEventListener("abort", onAbort, { once: true });
-    let isTaken = false;
+
+    let hasReceivedCode = false;
     server.on("request", (request, response) => {
-      const answer = answerRequest(request, serving, isTaken);
+      const answer = answerRequest(request, serving, hasReceivedCode);
       if ("html" in answer) return send(response, answer);
-      isTaken = true;
+
+      hasReceivedCode = true;
       finish(serving, answer.code).then(
         (app) => {
           response.once("close", () => resolve(app));
@@ -101,7 +105,11 @@ interface Page {
 }
 
 /** Returns a page, or the code from GitHub's redirect. */
-function answerRequest(request: IncomingMessage, serving: Serving, isTaken: boolean): Page | { readonly code: string } {
+function answerRequest(
+  request: IncomingMessage,
+  serving: Serving,
+  hasReceivedCode: boolean,
+): Page | { readonly code: string } {
   const refused = (status: number, reason: string) => ({ status, html: refusedPage(reason) });
   const url = URL.parse(request.url ?? "/", "http://localhost");
   const { pathname = "", searchParams = new URLSearchParams() } = url ?? {};
@@ -110,18 +118,27 @@ function answerRequest(request: IncomingMessage, serving: Serving, isTaken: bool
     return refused(404, "There is nothing here.");
   }
   if (pathname === "/") return { status: 200, html: startPage(serving.form) };
+
   const code = searchParams.get("code") ?? "";
   if (!isSame(searchParams.get("state") ?? "", serving.state) || !/^[\w-]{1,200}$/.test(code)) {
     return refused(400, "This link doesn't belong to the current setup. Start again.");
   }
-  return isTaken ? refused(409, "The App was already created.") : { code };
+  return hasReceivedCode ? refused(409, "The App was already created.") : { code };
 }
 
-/** Writes the file first, because GitHub returns the private key only once. */
-async function finish({ apiUrl, before, envPath, say, signal }: Serving, code: string): Promise<FinishedSetup> {
+/**
+ * Exchanges GitHub's code for the App's credentials, and saves them.
+ *
+ * Writes the file first, because GitHub returns the private key only once.
+ */
+async function finish(
+  { apiUrl, previousEnvText, envPath, say, signal }: Serving,
+  code: string,
+): Promise<FinishedSetup> {
   const log = { warn: say };
   const created = await convertManifest({ apiUrl, log }, code, { signal });
   const { appId, slug, url, privateKey, webhookSecret = "" } = created;
+
   // The bot refuses a secret shorter than 32 bytes.
   const secret = Buffer.byteLength(webhookSecret) >= 32 ? webhookSecret : randomBytes(32).toString("hex");
   const values = {
@@ -129,11 +146,13 @@ async function finish({ apiUrl, before, envPath, say, signal }: Serving, code: s
     PRIVATE_KEY: Buffer.from(privateKey).toString("base64"),
     WEBHOOK_SECRET: secret,
   };
-  await writeFileAtomically(envPath, setEnvValues(before, values), { replace: true, mode: 0o600 });
+
+  await writeFileAtomically(envPath, setEnvValues(previousEnvText, values), { replace: true, mode: 0o600 });
   if (secret !== webhookSecret) {
     const app = await connectApp({ appId, privateKey }, { apiUrl, repository: "", log, paced: false });
     await setWebhookSecret(app, secret, { signal });
   }
+
   say(`Wrote ${envPath}: APP_ID, PRIVATE_KEY and WEBHOOK_SECRET of ${slug}.`);
   say(`Next: install it at ${url}/installations/new, and set bot.appId to ${appId} in the settings.`);
   return { appId, slug, url };
@@ -147,6 +166,7 @@ function checkWebhookUrl(given: string): string {
       hint: "Use the bot's public URL, such as https://talos-bot.example.com.",
     });
   }
+
   if (url.pathname === "/") url.pathname = webhookPath;
   return url.href;
 }
@@ -157,6 +177,7 @@ async function readEnvFile(path: string): Promise<string> {
     throw error;
   });
   if (readEnvValue(text, "APP_ID") === undefined) return text;
+
   throw new UserError(`Cannot set up the App: ${path} already has an APP_ID`, {
     code: "input_invalid",
     hint: "Choose another file with --output, or remove APP_ID from this one.",
@@ -168,7 +189,7 @@ function createUrl({ webUrl, organization }: SetupOptions, state: string): strin
   return `${webUrl.replace(/\/+$/, "")}${owner}/settings/apps/new?state=${state}`;
 }
 
-/** Protects against DNS rebinding. */
+/** Checks the `Host` header, to protect against DNS rebinding. */
 function isOurHost({ headers }: IncomingMessage, port: number): boolean {
   return [`localhost:${port}`, `127.0.0.1:${port}`].includes(headers.host ?? "");
 }

@@ -26,10 +26,16 @@ interface SetupCall {
   readonly signal: AbortSignal;
 }
 
+/**
+ * Parses the arguments of `setup`, and registers the App.
+ *
+ * @throws UserError `input_invalid` for a missing or invalid argument
+ */
 export async function runSetupCommand(call: SetupCall): Promise<FinishedSetup> {
   const { serverUrl, apiUrl, directory, say, signal } = call;
   const { url, organization, name, port, output: envFile = ".env" } = readArguments(call.args);
   if (url === undefined) throw invalid("--url is missing");
+
   return runSetup({
     webUrl: serverUrl,
     apiUrl,
@@ -47,6 +53,7 @@ function readArguments(args: readonly string[]) {
   const option = { type: "string" } as const;
   // Not `--env-file`: Node.js reads that flag itself, even after the name of the script.
   const options = { url: option, organization: option, name: option, output: option, port: option };
+
   try {
     return parseArgs({ args: [...args], options }).values;
   } catch (error) {

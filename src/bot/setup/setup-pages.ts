@@ -3,6 +3,7 @@
 import { eventNeeds, permissionNeeds } from "../../shared/app-needs.ts";
 import { publisher } from "../../shared/publisher.ts";
 
+/** Renders the page that lists the App's permissions and posts its manifest to GitHub. */
 export function startPage(form: {
   readonly action: string;
   readonly manifest: object;
@@ -23,6 +24,7 @@ webhook secret are saved in this machine's environment file. They are never show
   );
 }
 
+/** Renders the page with the next steps after the App is created. */
 export function createdPage(app: { readonly url: string; readonly slug: string; readonly appId: number }): string {
   return page(
     "App created",
@@ -34,6 +36,7 @@ export function createdPage(app: { readonly url: string; readonly slug: string; 
   );
 }
 
+/** Renders an error page. */
 export function refusedPage(reason: string): string {
   return page("Setup failed", `<p>${text(reason)}</p>`);
 }
@@ -49,6 +52,7 @@ ${body}
 `;
 }
 
+/** Escapes text for HTML content and attributes. */
 function text(plain: string): string {
   const entities: Readonly<Record<string, string>> = {
     "&": "&amp;",
@@ -69,7 +73,11 @@ export interface ManifestOptions {
 const description = "Manages Talos Linux clusters from pull request comments and labels.";
 const homepage = `https://github.com/${publisher}`;
 
-/** https://docs.github.com/en/apps/sharing-github-apps/registering-a-github-app-from-a-manifest */
+/**
+ * Builds the manifest that registers the bot as a private GitHub App.
+ *
+ * https://docs.github.com/en/apps/sharing-github-apps/registering-a-github-app-from-a-manifest
+ */
 export function appManifest({ name, webhookUrl, redirectUrl }: ManifestOptions) {
   return {
     name,

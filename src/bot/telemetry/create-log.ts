@@ -24,6 +24,7 @@ export interface LogOptions {
 // Fields with these names are always redacted.
 const redactedFields = ["authorization", "body", "comment", "payload", "privateKey", "secret", "token"];
 
+/** Creates a JSON log that redacts the given secrets, and anything that looks like a token. */
 export function createLog({ level, secrets, write }: LogOptions): BotLog {
   const redact = createLineRedactor(secrets);
   const redactor = createRedactor();
@@ -64,7 +65,7 @@ function createLineRedactor(secrets: readonly string[]): (line: string) => strin
 
 const shortestPart = 16;
 
-/** Each line of a private key is a secret too. */
+/** Lists the encodings in which a secret could appear in a log line. Each line of a private key is a secret too. */
 function formsOf(secret: string): readonly string[] {
   const lines = secret.split("\n").filter((line) => line.length >= shortestPart && !line.startsWith("-----"));
   return [secret, ...lines].flatMap((text) => {

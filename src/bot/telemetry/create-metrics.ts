@@ -43,19 +43,22 @@ export interface Gauges {
   readonly ready: () => boolean;
 }
 
-const quick = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 10];
-const slow = [0.1, 0.25, 0.5, 1, 2, 3, 5, 10, 30, 60, 300, 900];
+const quickBuckets = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 10];
+const slowBuckets = [0.1, 0.25, 0.5, 1, 2, 3, 5, 10, 30, 60, 300, 900];
 
 const prefix = "talos_chatops_";
 
+/** Creates the bot's Prometheus metrics in a new registry. The gauges are read at each scrape. */
 export function createMetrics(gauges: Gauges): Metrics {
   const registry = new Registry();
   collectDefaultMetrics({ register: registry });
+
   const registers = [registry];
   const counter = <L extends string>(name: string, help: string, ...labelNames: L[]) =>
     new Counter({ name: `${prefix}${name}_total`, help, labelNames, registers });
   const histogram = <L extends string>(name: string, help: string, buckets: number[], ...labelNames: L[]) =>
     new Histogram({ name: `${prefix}${name}_seconds`, help, buckets, labelNames, registers });
+
   const gauge = (name: string, help: string, read: () => number) =>
     new Gauge({
       name: `${prefix}${name}`,
@@ -67,12 +70,12 @@ export function createMetrics(gauges: Gauges): Metrics {
     });
 
   const deliveries = counter("deliveries", "Webhook deliveries by event and outcome", "event", "outcome");
-  const answers = histogram("delivery_answer", "Time to respond to a delivery", quick);
-  const waits = histogram("queue_wait", "Time that a delivery waits in the queue", slow);
-  const work = histogram("handling", "Time to handle a delivery", slow, "event", "outcome");
+  const answers = histogram("delivery_answer", "Time to respond to a delivery", quickBuckets);
+  const waits = histogram("queue_wait", "Time that a delivery waits in the queue", slowBuckets);
+  const work = histogram("handling", "Time to handle a delivery", slowBuckets, "event", "outcome");
   const failures = counter("handler_failures", "Failed deliveries by error code", "code");
-  const acknowledged = histogram("comment_acknowledged", "Time from a command to the first reaction", slow);
-  const dispatched = histogram("comment_dispatched", "Time from a command to the dispatch of its run", slow);
+  const acknowledged = histogram("comment_acknowledged", "Time from a command to the first reaction", slowBuckets);
+  const dispatched = histogram("comment_dispatched", "Time from a command to the dispatch of its run", slowBuckets);
   const requests = counter("requests", "Requests by outcome", "outcome");
   const api = counter("github_requests", "Requests to GitHub by method and status", "method", "status");
   const budget = new Gauge({
@@ -81,12 +84,14 @@ export function createMetrics(gauges: Gauges): Metrics {
     labelNames: ["resource"],
     registers,
   });
+
   const sweeps = counter("sweeps", "Checks for missed deliveries", "outcome");
   const lastSweep = new Gauge({
     name: `${prefix}last_sweep_timestamp_seconds`,
     help: "Time of the last successful sweep",
     registers,
   });
+
   const redeliveries = counter("redeliveries", "Deliveries that GitHub was asked to repeat", "reason");
   const givenUp = counter("deliveries_given_up", "Deliveries abandoned after too many attempts");
   gauge("queue_length", "Deliveries in the queue", gauges.queued);

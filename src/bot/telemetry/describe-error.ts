@@ -4,34 +4,40 @@ import { UserError } from "../../shared/errors.ts";
 export interface DescribedError {
   readonly code?: string;
   readonly message?: string;
-  readonly hint?: string;
+  readonly hint?: string | undefined;
   /** The error's class. */
   readonly kind: string;
   /** GitHub's HTTP status. */
-  readonly status?: number;
+  readonly status?: number | undefined;
   readonly frames?: readonly string[];
-  readonly cause?: DescribedError;
+  readonly cause?: DescribedError | undefined;
 }
 
 const maxCauses = 4;
 const maxFrames = 12;
 
-/** Only a `UserError` is logged with its message. Other messages may quote untrusted text or secrets. */
+/**
+ * Converts an error and its causes to fields for the log.
+ *
+ * Only a `UserError` is logged with its message. Other messages may quote untrusted text or secrets.
+ */
 export function describeError(error: unknown, redactor: Pick<Redactor, "text">, depth = 0): DescribedError {
   if (!(error instanceof Error)) return { kind: typeof error };
-  const cause =
-    error.cause === undefined || depth >= maxCauses ? {} : { cause: describeError(error.cause, redactor, depth + 1) };
+
+  const showsCause = error.cause !== undefined && depth < maxCauses;
+  const cause = showsCause ? describeError(error.cause, redactor, depth + 1) : undefined;
   const kind = /^\w{1,64}$/.test(error.name) ? error.name : "Error";
-  if (!(error instanceof UserError)) return { kind, ...statusOf(error), frames: framesOf(error), ...cause };
-  const hint = error.hint === undefined ? {} : { hint: redactor.text(error.hint) };
-  return { code: error.code, message: redactor.text(error.message), ...hint, kind, ...cause };
+  if (!(error instanceof UserError)) return { kind, status: statusOf(error), frames: framesOf(error), cause };
+
+  const hint = error.hint === undefined ? undefined : redactor.text(error.hint);
+  return { code: error.code, message: redactor.text(error.message), hint, kind, cause };
 }
 
-function statusOf(error: Error): { readonly status?: number } {
-  return "status" in error && typeof error.status === "number" ? { status: error.status } : {};
+function statusOf(error: Error): number | undefined {
+  return "status" in error && typeof error.status === "number" ? error.status : undefined;
 }
 
-/** The stack starts with the message, which can contain lines that look like frames. */
+/** Lists the top stack frames. The stack starts with the message, which can contain lines that look like frames. */
 function framesOf({ stack = "", message }: Error): readonly string[] {
   const end = stack.indexOf(message);
   const trace = end === -1 ? "" : stack.slice(end + message.length);
