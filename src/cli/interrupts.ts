@@ -11,7 +11,11 @@ export interface Interrupts extends Pick<CommandCall, "signal" | "deferInterrupt
   readonly code: number | undefined;
 }
 
-/** @param exit called if another Ctrl-C arrives after everything was aborted */
+/**
+ * Turns SIGINT and SIGTERM into abort signals.
+ *
+ * @param exit called if another Ctrl-C arrives after everything was aborted
+ */
 export function listenForInterrupts(
   process: { on(signal: SignalName, listener: () => void): unknown },
   exit: (code: number) => void,
@@ -19,6 +23,7 @@ export function listenForInterrupts(
   const all = new AbortController();
   let stop: AbortController | undefined;
   let code: number | undefined;
+
   const interrupt = (name: SignalName) => {
     code = signalCodes[name];
     if (stop !== undefined && !stop.signal.aborted) stop.abort();
@@ -26,6 +31,7 @@ export function listenForInterrupts(
     else all.abort();
   };
   for (const name of ["SIGINT", "SIGTERM"] as const) process.on(name, () => interrupt(name));
+
   return {
     signal: all.signal,
     deferInterrupt() {

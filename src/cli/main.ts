@@ -15,8 +15,10 @@ export async function main(): Promise<void> {
       throw error;
     });
   }
+
   const interrupts = listenForInterrupts(process, process.exit);
   const code = await run(process.argv.slice(2), interrupts);
+
   await new Promise<void>((resolve) => process.stdout.write("", () => resolve()));
   process.exit(interrupts.code ?? code);
 }
@@ -33,6 +35,7 @@ async function run(argv: readonly string[], interrupts: Interrupts): Promise<Exi
       output.say(invocation.text.trimEnd());
       return 1;
     }
+
     output = outputFor(invocation.options);
     const { run: runCommand } = await invocation.command.load();
     const { args, options } = invocation;
@@ -59,7 +62,7 @@ async function run(argv: readonly string[], interrupts: Interrupts): Promise<Exi
   }
 }
 
-/** Read before parsing, so that they also apply to a usage error. */
+/** Reads the output flags before parsing, so that they also apply to a usage error. */
 function earlyOptions(argv: readonly string[]): CommandOptions {
   return commandOptions({
     json: argv.includes("--json"),

@@ -2,6 +2,7 @@
 import { X509Certificate } from "node:crypto";
 import { setMaxListeners } from "node:events";
 
+/** Adds missing built-ins, and patches abort signals and warnings for the whole process. */
 export function supportOlderNode(): void {
   addMissing(Map, "groupBy", { value: groupBy });
   addMissing(Object, "groupBy", { value: groupIntoObject });
@@ -13,6 +14,7 @@ export function supportOlderNode(): void {
       },
     });
   }
+
   keepCombinedSignals();
   // Every call in flight listens to one abort signal. Node.js 24 has no limit for that, but these warn above ten.
   setMaxListeners(0);
@@ -44,7 +46,11 @@ function withResolvers(): object {
   return { promise, ...resolvers };
 }
 
-/** These versions garbage-collect the sources of `AbortSignal.any()`. A timeout or Ctrl-C would then never arrive. */
+/**
+ * Keeps the sources of a combined signal alive until it aborts.
+ *
+ * These versions garbage-collect the sources of `AbortSignal.any()`. A timeout or Ctrl-C would then never arrive.
+ */
 function keepCombinedSignals(): void {
   const any = AbortSignal.any.bind(AbortSignal);
   const kept = new Map<AbortSignal, readonly AbortSignal[]>();
@@ -56,7 +62,11 @@ function keepCombinedSignals(): void {
   };
 }
 
-/** Globs and X25519 are stable in Node.js 24, and a user can't act on the warning. */
+/**
+ * Hides Node's experimental warnings.
+ *
+ * Globs and X25519 are stable in Node.js 24, and a user can't act on the warning.
+ */
 function hideExperimentalWarnings(): void {
   const listeners = process.listeners("warning");
   process.removeAllListeners("warning").on("warning", (warning) => {

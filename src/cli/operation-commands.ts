@@ -88,21 +88,23 @@ export const operationCommands: readonly CommandSpec[] = commandTable.flatMap((e
 
 function toSpec(entry: ChatCommandSpec): Omit<CommandSpec, "load"> {
   const { name, summary, description, args, flags, examples, risk } = entry;
-  const prompts = flags.some(({ field }) => field === "dryRun") || name === "unlock" || name === "continue";
+  const hasDryRun = flags.some(({ field }) => field === "dryRun");
+  const prompts = hasDryRun || name === "unlock" || name === "continue";
+
+  const options = flags.map(toOption);
+  if (prompts) options.push(risk === "destroy" ? yesToDestroy : yes);
+  options.push(...(fileOptions[name] ?? []));
+
   return {
     name,
     summary,
-    description: `${description}${flags.some(({ field }) => field === "dryRun") ? `\n${exitCodes}` : ""}`,
+    description: hasDryRun ? `${description}\n${exitCodes}` : description,
     args: args.map((arg) => ({
       name: argumentName(arg),
       description: arg.description,
-      ...(arg.kind === "stages" && { choices: stageNames }),
+      choices: arg.kind === "stages" ? stageNames : undefined,
     })),
-    options: [
-      ...flags.map(toOption),
-      ...(prompts ? [risk === "destroy" ? yesToDestroy : yes] : []),
-      ...(fileOptions[name] ?? []),
-    ],
+    options,
     examples,
   };
 }
@@ -111,16 +113,24 @@ function argumentName(spec: ArgumentSpec): string {
   return argumentForm(spec).replace("…", "...");
 }
 
-/** Options with a value are repeatable here, so that the shared parser can reject a duplicate. */
+/**
+ * Converts a flag of the shared table to a CLI option.
+ *
+ * Options with a value are repeatable here, so that the shared parser can reject a duplicate.
+ */
 function toOption(flag: FlagSpec): OptionSpec {
   const fallback = fallbackOf(flag);
   const suffix = fallback === undefined ? "" : ` (default: ${fallback})`;
-  const choices = flag.value.kind === "choice" ? `${flag.value.choices.join(", ")}: ` : "";
-  const form = flag.value.kind === "choice" ? `--${flag.name} <${flag.name}>` : flagForm(flag);
+  const description = `${flag.description}${suffix}`;
+
+  if (flag.value.kind === "switch") return { flags: flagForm(flag), description };
+  if (flag.value.kind !== "choice") return { flags: flagForm(flag), description, repeatable: true };
+
+  const { choices } = flag.value;
   return {
-    flags: form,
-    description: `${choices}${flag.description}${suffix}`,
-    ...(flag.value.kind !== "switch" && { repeatable: true }),
-    ...(flag.value.kind === "choice" && { choices: flag.value.choices }),
+    flags: `--${flag.name} <${flag.name}>`,
+    description: `${choices.join(", ")}: ${description}`,
+    repeatable: true,
+    choices,
   };
 }

@@ -14,21 +14,26 @@ export type Invocation =
   /** No command was given. */
   | { readonly kind: "usage"; readonly text: string };
 
-/** @throws UserError `input_invalid`, with the nearest known command or option */
+/**
+ * Parses the arguments into a command to run, or a help text that is wrapped at `columns`.
+ *
+ * @throws UserError `input_invalid`, with the nearest known command or option
+ */
 export function readCommandLine(given: readonly string[], columns: number): Invocation {
-  const place = findName(given);
-  if (given.slice(0, place).some(isVersionFlag)) return { kind: "help", text: `${packageJson.version}\n` };
-  const argv = joinName(given, place);
+  const nameIndex = findName(given);
+  if (given.slice(0, nameIndex).some(isVersionFlag)) return { kind: "help", text: `${packageJson.version}\n` };
+  const argv = joinName(given, nameIndex);
   refuseUnknownTopic(argv);
+
   let invocation: Invocation | undefined;
-  let refusing: Command | undefined;
+  let failedCommand: Command | undefined;
   const help: string[] = [];
   const program = buildProgram((found) => {
     invocation = found;
   });
   for (const command of [program, ...program.commands]) {
     command.exitOverride((error) => {
-      refusing = command;
+      failedCommand = command;
       throw error;
     });
     command.configureOutput({
@@ -40,13 +45,14 @@ export function readCommandLine(given: readonly string[], columns: number): Invo
       outputError: () => undefined,
     });
   }
+
   try {
     program.parse([...argv], { from: "user" });
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     if (error.exitCode === 0) return { kind: "help", text: help.join("") };
     if (error.code === "commander.help") return { kind: "usage", text: help.join("") };
-    throw translateError(error, refusing?.parent ? `${refusing.name()} ` : "");
+    throw translateError(error, failedCommand?.parent ? `${failedCommand.name()} ` : "");
   }
   return invocation ?? { kind: "usage", text: program.helpInformation() };
 }
@@ -59,7 +65,7 @@ const versionOption = new Option("-V, --version", "print the version");
 
 const isVersionFlag = (word: string) => word === "-V" || word === "--version";
 
-/** The index of the command's name, after global options and `help`. */
+/** Finds the index of the command's name, after global options and `help`. */
 function findName(argv: readonly string[]): number {
   for (let index = 0; index < argv.length; index++) {
     const word = argv[index] ?? "";
@@ -69,20 +75,23 @@ function findName(argv: readonly string[]): number {
   return argv.length;
 }
 
-/** commander sees `etcd snapshot` as one argument. */
-function joinName(argv: readonly string[], place: number): readonly string[] {
-  const group = commandTable.map(({ name }) => name).filter((name) => name.startsWith(`${argv[place]} `));
+/** Joins a two-word name such as `etcd snapshot`, because commander needs it as one argument. */
+function joinName(argv: readonly string[], nameIndex: number): readonly string[] {
+  const group = commandTable.map(({ name }) => name).filter((name) => name.startsWith(`${argv[nameIndex]} `));
   if (group.length === 0) return argv;
-  const second = argv[place + 1] ?? "";
-  const name = `${argv[place]} ${second.startsWith("-") ? "" : second}`;
+
+  const second = argv[nameIndex + 1] ?? "";
+  const name = `${argv[nameIndex]} ${second.startsWith("-") ? "" : second}`;
   if (!group.includes(name)) throw usageError(`Unknown command '${name.trim()}'`, nearestName(name, group) ?? group[0]);
-  return [...argv.slice(0, place), name, ...argv.slice(place + 2)];
+  return [...argv.slice(0, nameIndex), name, ...argv.slice(nameIndex + 2)];
 }
 
-/** commander answers `help nonsense` with the general help. */
+/** Throws for `help nonsense`, which commander would answer with the general help. */
 function refuseUnknownTopic([first, topic]: readonly string[]): void {
   const names = ["help", ...commandTable.flatMap(({ name, aliases = [] }) => [name, ...aliases])];
-  if (first !== "help" || topic === undefined || topic.startsWith("-") || names.includes(topic)) return;
+  const asksForTopic = first === "help" && topic !== undefined && !topic.startsWith("-");
+  if (!asksForTopic || names.includes(topic)) return;
+
   const nearest = nearestName(topic, names) ?? names.find((name) => name.startsWith(`${topic} `));
   throw usageError(`Unknown command '${topic}'`, nearest);
 }
@@ -124,9 +133,11 @@ function buildCommand(spec: CommandSpec, onCall: (invocation: Invocation) => voi
     .summary(spec.summary)
     .description(spec.description)
     .configureHelp({ showGlobalOptions: true });
+
   for (const { name, description } of spec.args ?? []) command.argument(name, description);
   for (const option of spec.options ?? []) command.addOption(toOption(option));
   if (spec.examples.length > 0) command.addHelpText("after", formatExamples(spec));
+
   command.action(() => {
     const { args } = command;
     onCall({ kind: "run", command: spec, args, options: commandOptions(command.optsWithGlobals()) });
@@ -152,9 +163,10 @@ function translateError(error: CommanderError, command: string): UserError {
   const suggestion =
     /\(Did you mean (.*)\?\)/.exec(rest.join(" "))?.[1] ??
     commandTable.find(({ name }) => name.startsWith(`${unknown} `))?.name;
+
   const sentence = message.charAt(0).toUpperCase() + message.slice(1);
-  if (chatCommand === undefined || chatCommand.sources.includes("cli"))
-    return usageError(sentence, suggestion, command);
+  const isCommentOnly = chatCommand !== undefined && !chatCommand.sources.includes("cli");
+  if (!isCommentOnly) return usageError(sentence, suggestion, command);
   return new UserError(sentence, { code: "input_invalid", hint: onlyInComments(chatCommand) });
 }
 

@@ -24,6 +24,7 @@ interface CompletedFlag {
   readonly choices: readonly string[];
 }
 
+/** Creates the `completion` command. It prints a shell's script, or node names for `--nodes`. */
 export function completionOf(commands: readonly CommandSpec[], globalOptions: readonly OptionSpec[]): CommandModule {
   return {
     async run(call) {
@@ -40,11 +41,13 @@ export function completionOf(commands: readonly CommandSpec[], globalOptions: re
 function findShell(name: string): Shell {
   const shell = shells.find((known) => known === name);
   if (shell !== undefined) return shell;
+
   const nearest = nearestName(name, shells);
   const hint = nearest === undefined ? `Use one of ${shells.join(", ")}.` : `Did you mean ${nearest}?`;
   throw new UserError(`Unknown shell ${JSON.stringify(name)}`, { code: "input_invalid", hint });
 }
 
+/** Builds the completion script for a shell. */
 export function completionScript(
   shell: Shell,
   commands: readonly CommandSpec[],
@@ -57,10 +60,12 @@ export function completionScript(
     takesNodes: args.some((arg) => arg.name.includes("node")),
     words: args.flatMap((arg) => (/nodes/.test(arg.name) ? ["all", "controlplane", "workers"] : (arg.choices ?? []))),
   }));
-  return { bash: bashScript, zsh: zshScript, fish: fishScript }[shell](completed);
+
+  const scriptBuilders = { bash: bashScript, zsh: zshScript, fish: fishScript };
+  return scriptBuilders[shell](completed);
 }
 
-/** Two-word commands by their first word: `etcd` → `status`, `snapshot`. */
+/** Groups two-word commands by their first word: `etcd` → `status`, `snapshot`. */
 function groupsOf(commands: readonly CompletedCommand[]): ReadonlyMap<string, readonly string[]> {
   const groups = new Map<string, string[]>();
   for (const { name } of commands) {
@@ -75,7 +80,7 @@ function describeFlag({ flags, description, choices = [] }: OptionSpec): Complet
   return { name, description, takesValue: flags.includes("<"), choices };
 }
 
-/** Each first word with its description. */
+/** Maps each command's first word to its description. */
 function firstWords(commands: readonly CompletedCommand[]): ReadonlyMap<string, string> {
   const groups = groupsOf(commands);
   const words = new Map([["help", "show help"]]);
@@ -91,6 +96,7 @@ function bashScript(commands: readonly CompletedCommand[]): string {
   const flags = commands.flatMap(({ name, flags }) => flags.map((flag) => ({ ...flag, command: name })));
   const withValue = new Set(flags.filter((flag) => flag.takesValue).map((flag) => flag.name));
   const offer = (words: Iterable<string>) => `COMPREPLY=($(compgen -W '${[...words].join(" ")}' -- "$current"))`;
+
   return [
     "_talos_chatops_nodes() {",
     "  [[ $current == -* ]] && return",
@@ -146,6 +152,7 @@ function zshScript(commands: readonly CompletedCommand[]): string {
       "      esac ;;",
     ].join("\n"),
   );
+
   return [
     "#compdef talos-chatops",
     "_talos_chatops_nodes() {",
@@ -171,12 +178,16 @@ function zshScript(commands: readonly CompletedCommand[]): string {
 }
 
 function zshArguments(command: CompletedCommand): string {
-  const options = command.flags.map(({ name, description, takesValue, choices }) => {
-    const text = description.replace(/[[\]:\\]/g, (character) => `\\${character}`);
-    const value = takesValue ? `:value:${choices.length > 0 ? `(${choices.join(" ")})` : "_files"}` : "";
-    return quote(`${name}[${text}]${value}`);
+  const options = command.flags.map((flag) => {
+    const text = flag.description.replace(/[[\]:\\]/g, (character) => `\\${character}`);
+    return quote(`${flag.name}[${text}]${zshValue(flag)}`);
   });
   return [...options, quote(zshPositional(command))].join(" ");
+}
+
+function zshValue({ takesValue, choices }: CompletedFlag): string {
+  if (!takesValue) return "";
+  return choices.length > 0 ? `:value:(${choices.join(" ")})` : ":value:_files";
 }
 
 function zshPositional({ words, takesNodes }: CompletedCommand): string {
@@ -207,14 +218,19 @@ function fishCommand({ name, flags, words, takesNodes }: CompletedCommand): read
     .map((word) => `__fish_seen_subcommand_from ${word}`)
     .join("; and ");
   const begin = `complete -c talos-chatops -n ${fishQuote(when)}`;
-  return [
-    ...(words.length === 0 ? [] : [`${begin} -f -a ${fishQuote(words.join(" "))}`]),
-    ...(takesNodes ? [`${begin} -a ${fishQuote(fishNodes)}`] : []),
-    ...flags.map(({ name: flag, description, takesValue, choices }) => {
-      const value = takesValue ? (choices.length > 0 ? ` -x -a ${fishQuote(choices.join(" "))}` : " -r") : "";
-      return `${begin} -l ${flag.slice(2)}${value} -d ${fishQuote(description)}`;
-    }),
-  ];
+
+  const lines: string[] = [];
+  if (words.length > 0) lines.push(`${begin} -f -a ${fishQuote(words.join(" "))}`);
+  if (takesNodes) lines.push(`${begin} -a ${fishQuote(fishNodes)}`);
+  for (const flag of flags) {
+    lines.push(`${begin} -l ${flag.name.slice(2)}${fishValue(flag)} -d ${fishQuote(flag.description)}`);
+  }
+  return lines;
+}
+
+function fishValue({ takesValue, choices }: CompletedFlag): string {
+  if (!takesValue) return "";
+  return choices.length > 0 ? ` -x -a ${fishQuote(choices.join(" "))}` : " -r";
 }
 
 function quote(text: string): string {

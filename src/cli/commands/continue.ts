@@ -17,16 +17,17 @@ import { readCommand } from "../../terminal/read-command.ts";
 import { describeOperation, executeWithProgress } from "../../terminal/show-operation.ts";
 import { type ClusterSession, requesterOf, withCluster } from "../../terminal/with-cluster.ts";
 
+/** Resumes the operation in the cluster's journal, after the user confirms the remaining plan. */
 export async function runContinue(call: CommandCall): Promise<ExitCode> {
   return withCluster(call, readCommand(call, "continue"), async (session) => {
     const { cluster, ports, repository } = session;
     const record = await findRecord(call, session);
     const { output } = call;
     const openFiles = (revision: string) => filesAt(repository, revision);
-    const request = { cluster, openFiles, requester: requesterOf(call), id: record.id };
+    const spec = { cluster, openFiles, requester: requesterOf(call), id: record.id };
 
-    const prepared = await prepareResume(record, request, ports, call);
-    const plan = describeOperation(prepared, request.requester);
+    const prepared = await prepareResume(record, spec, ports, call);
+    const plan = describeOperation(prepared, spec.requester);
     if (!output.json) output.write(renderTerminalOperation(plan, output.terminal));
     if (plan.next.kind === "refused") {
       if (output.json) output.writeJson(plannedJson(plan));
@@ -36,15 +37,16 @@ export async function runContinue(call: CommandCall): Promise<ExitCode> {
     await confirmRecord(call, record);
     const approval = { digest: prepared.digest.value, parts: prepared.digest.parts };
     return executeWithProgress(call, (onOperation, signals) =>
-      continueOperation({ ...request, approval }, { ...ports, onOperation }, signals),
+      continueOperation({ ...spec, approval }, { ...ports, onOperation }, signals),
     );
   });
 }
 
-/** A destructive operation is always confirmed with a name. */
+/** Asks before resuming. A destructive operation is always confirmed with a name. */
 async function confirmRecord(call: CommandCall, record: OperationRecord): Promise<void> {
   const command = recordedCommand(record);
   const question = riskOf(command) === "destroy" ? { name: nameToConfirm(command, record.cluster) } : {};
+
   if (!call.options.flag("yes")) return confirm(call, question);
   if (question.name === undefined) return;
   throw new UserError(`Nothing was changed: ${record.command} is destructive, so --yes is not enough to resume it`, {
@@ -53,7 +55,11 @@ async function confirmRecord(call: CommandCall, record: OperationRecord): Promis
   });
 }
 
-/** @throws UserError `nothing_to_continue`, `lock_held` */
+/**
+ * Reads the record of the operation to resume.
+ *
+ * @throws UserError `nothing_to_continue`, `lock_held`
+ */
 async function findRecord({ signal, output }: CommandCall, { ports }: ClusterSession): Promise<OperationRecord> {
   const state = await watchLock(ports.write.lock, { pace: ports.pace, signal, say: output.say });
   if (state.kind === "operation" && !state.expired) {
@@ -63,15 +69,18 @@ async function findRecord({ signal, output }: CommandCall, { ports }: ClusterSes
       hint: "Wait for it to finish, or stop it with `abort`.",
     });
   }
+
   const record = state.kind === "person" ? undefined : state.record;
   if (record !== undefined) return record;
   throw noJournal(state);
 }
 
-/** The working tree if it is still at that revision. Otherwise, the files from Git. */
+/** Opens the files of a revision: the working tree if it is still there, otherwise from Git. */
 async function filesAt({ root, files }: Repository, revision: string): Promise<RepositoryFiles> {
   if (files.revision === revision) return files;
-  const found = /^[0-9a-f]{40,64}$/.test(revision) ? await openRevision(root, revision) : undefined;
+
+  const isCommit = /^[0-9a-f]{40,64}$/.test(revision);
+  const found = isCommit ? await openRevision(root, revision) : undefined;
   if (found !== undefined) return found;
   throw new UserError(`Cannot resume: the operation started at ${revision}, which isn't available here`, {
     code: "nothing_to_continue",

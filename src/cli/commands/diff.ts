@@ -15,6 +15,7 @@ import { confirmBranch } from "../../terminal/confirm-branch.ts";
 import { clusterOptions, openRepository, type Repository, readCluster } from "../../terminal/open-repository.ts";
 import { progressLine } from "../../terminal/output.ts";
 
+/** Prints how the desired configs differ from the live nodes, or from `--base`. */
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { args, output, signal } = call;
   const repository = await openRepository(call);
@@ -23,34 +24,37 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   if (base === undefined) await confirmBranch(call, repository, cluster);
 
   const selectors = args.length === 0 ? ["all"] : args;
-  const request = { cluster, files: repository.files, selectors, command: `diff ${selectors.join(" ")}` };
+  const spec = { cluster, files: repository.files, selectors, command: `diff ${selectors.join(" ")}` };
   const ports = {
     factory: await openFactory(cluster),
     onProgress: progressLine(output),
   };
   const openAccess = () => openPlanAccess(cluster, repository.files, clusterOptions(call, repository));
   const { safe } = base
-    ? await planChanges({ ...request, base }, ports, { signal })
-    : await planChanges(request, { ...ports, openAccess }, { signal });
+    ? await planChanges({ ...spec, base }, ports, { signal })
+    : await planChanges(spec, { ...ports, openAccess }, { signal });
+
   if (output.json) output.writeJson(resultJson(safe));
   else output.write(renderTerminal(safe, output.terminal));
   return exitCode(safe);
 }
 
-/** One node that can't be compared makes the whole command fail. */
+/** Returns 1 if any node can't be compared, 2 if one differs, and 0 otherwise. */
 function exitCode({ nodes }: SafePlan): ExitCode {
   if (nodes.some((node) => node.kind === "unreachable" || isInvalid(node))) return 1;
   return nodes.some((node) => node.kind !== "unchanged" || needsUpgrade(node)) ? 2 : 0;
 }
 
-/** The files that `--base` or `--offline` selects, if any. */
+/** Opens the files that `--base` or `--offline` selects, if any. */
 async function openBase(call: CommandCall, { root }: Repository): Promise<RepositoryFiles | undefined> {
   const given = call.options.text("base") ?? (call.options.flag("offline") ? "HEAD" : undefined);
   if (given === undefined) return undefined;
+
   const folder = resolve(call.directory, given);
   const isFolder = (await stat(folder).catch(() => undefined))?.isDirectory();
   // If a branch and a folder have the same name, the branch wins. Write ./name for the folder.
   if (isFolder && (isAbsolute(given) || given.startsWith("."))) return openWorkspace(folder);
+
   const revision = await openRevision(root, given).catch((error: unknown) => {
     if (isFolder && error instanceof UserError) return undefined;
     throw error;

@@ -1,5 +1,5 @@
 import { chooseCluster } from "../../cluster/choose-cluster.ts";
-import type { Settings } from "../../cluster/cluster.ts";
+import type { Cluster, Settings } from "../../cluster/cluster.ts";
 import { readSettings } from "../../cluster/read-settings.ts";
 import { checkSettings } from "../../onboarding/doctor/check-settings.ts";
 import { diffsOnly, showsOnlyDiffs } from "../../onboarding/doctor/check-workflows.ts";
@@ -12,20 +12,26 @@ import { readWorkflows } from "../../onboarding/doctor/read-workflow.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { openRepository, type Repository, settingsPath } from "../../terminal/open-repository.ts";
 
+/** Checks the setup and prints the findings. Returns 1 for an error, and with `--strict` for a warning. */
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { output, options } = call;
   const repository = await openRepository(call);
   const clients = await openGitHub(call, repository.root);
   const findings = await examine(call, repository, clients);
-  const ok = !findings.some(
-    ({ severity }) => severity === "error" || (options.flag("strict") && severity === "warning"),
-  );
+  const isFailure = ({ severity }: Finding) =>
+    severity === "error" || (options.flag("strict") && severity === "warning");
+  const ok = !findings.some(isFailure);
+
   if (output.json) output.writeJson({ version: 1, kind: "doctor", repository: clients.repository, ok, findings });
   else output.write(renderFindings(clients.repository ?? repository.root, findings, output.terminal));
   return ok ? 0 : 1;
 }
 
-/** @param proposed a commit to check in place of the default branch */
+/**
+ * Runs the checks that the credentials allow, and returns their findings sorted by area.
+ *
+ * @param proposed a commit to check in place of the default branch
+ */
 export async function examine(
   call: CommandCall,
   repository: Repository,
@@ -36,29 +42,40 @@ export async function examine(
   output.progress("checking the App");
   const app = await examineApp(clients, { signal, now: new Date() });
   const github = clients.github ?? app.github;
+
   output.progress("checking the settings");
   const path = settingsPath(call, repository.root);
   const local = await examineLocalSettings(repository.files, path, { signal });
   const remote = github && (await examineSettings(github, { path, local: local.text, proposed }, { signal }));
   const settings = remote?.settings ?? local.settings;
+
   output.progress("checking GitHub and the nodes");
-  const setUp =
+  const repositoryFindings =
     github && remote?.settings && remote.branch
       ? await examineRepository(github, { settings: remote.settings, branch: remote.branch }, { signal })
-      : await tryCheck("workflow", async () =>
-          showsOnlyDiffs(await readWorkflows(repository.files, call)) ? [diffsOnly] : [],
-        );
-  const isDiffsOnly = setUp.includes(diffsOnly);
+      : await examineLocalWorkflows(call, repository);
+
+  const isDiffsOnly = repositoryFindings.includes(diffsOnly);
+  const isRelevant = ({ code }: Finding) => !(isDiffsOnly && code === "environment_unnamed");
+  const usesNoBot = settings && !settings.bot && !clients.app;
+  const needsNodes = settings && !isDiffsOnly;
+  const examineCluster = (cluster: Cluster) => tryCheck("talosconfig", () => examineTalos(call, cluster, repository));
+
   const found = await Promise.all([
-    (remote?.findings ?? local.findings).filter(({ code }) => !(isDiffsOnly && code === "environment_unnamed")),
-    setUp,
-    settings && !settings.bot && !clients.app ? [] : app.findings(settings?.bot?.appId),
-    ...(settings && !isDiffsOnly ? chooseClusters(call, settings) : []).map((cluster) =>
-      tryCheck("talosconfig", () => examineTalos(call, cluster, repository)),
-    ),
+    (remote?.findings ?? local.findings).filter(isRelevant),
+    repositoryFindings,
+    usesNoBot ? [] : app.findings(settings?.bot?.appId),
+    ...(needsNodes ? chooseClusters(call, settings).map(examineCluster) : []),
     github ? [] : [githubSkipped(clients)],
   ]);
   return found.flat().toSorted((left, right) => areas.indexOf(left.area) - areas.indexOf(right.area));
+}
+
+function examineLocalWorkflows(call: CommandCall, { files }: Repository) {
+  return tryCheck("workflow", async () => {
+    const workflows = await readWorkflows(files, call);
+    return showsOnlyDiffs(workflows) ? [diffsOnly] : [];
+  });
 }
 
 async function examineLocalSettings(files: Repository["files"], path: string, { signal }: { signal: AbortSignal }) {
@@ -78,12 +95,17 @@ function chooseClusters({ options }: CommandCall, settings: Settings) {
 }
 
 function githubSkipped({ repository }: GitHubClients): Finding {
-  const [reason, hint] =
-    repository === undefined
-      ? ["the repository is unknown", "Pass --repository owner/name. For GitHub Enterprise Server, set GITHUB_API_URL."]
-      : [
-          "there is no token",
-          "Run gh auth login or set GITHUB_TOKEN. To list runners, the token needs Administration: read.",
-        ];
-  return findingsOf("workflow").unknown("github_skipped", `GitHub was not checked: ${reason}`, hint);
+  const skipped = (reason: string, hint: string) =>
+    findingsOf("workflow").unknown("github_skipped", `GitHub was not checked: ${reason}`, hint);
+
+  if (repository === undefined) {
+    return skipped(
+      "the repository is unknown",
+      "Pass --repository owner/name. For GitHub Enterprise Server, set GITHUB_API_URL.",
+    );
+  }
+  return skipped(
+    "there is no token",
+    "Run gh auth login or set GITHUB_TOKEN. To list runners, the token needs Administration: read.",
+  );
 }

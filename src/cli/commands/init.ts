@@ -10,6 +10,7 @@ import { checkCluster, describeFinding, formatFinding } from "../../terminal/che
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { openRepository, settingsPath } from "../../terminal/open-repository.ts";
 
+/** Detects the repository's layout, writes the settings file, and lists what is still missing. */
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { options, output, signal } = call;
   const repository = await openRepository(call);
@@ -17,13 +18,10 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const path = settingsPath(call, root);
   const text = await proposeSettings(await openRenderContext(await onlyTracked(root, files), { signal }));
   const clusters = await readProposed(text, files);
+
   const isDryRun = options.flag("dryRun");
-  if (!isDryRun && !(await writeFileAtomically(join(root, path), text, { replace: options.flag("force") }))) {
-    throw new UserError(`Cannot write ${path}: it exists`, {
-      code: "input_invalid",
-      hint: "Use --force to replace it, or --dry-run to print the new settings.",
-    });
-  }
+  if (!isDryRun) await writeSettings(call, root, path, text);
+
   // Open questions would hide what else is missing.
   const findings = await pMap(clusters, (cluster) =>
     checkCluster(call, { ...cluster, config: { ...cluster.config, todo: [] } }, repository),
@@ -31,19 +29,29 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const questions = clusters.flatMap(({ config }) => config.todo ?? []);
   const results = findings.map(describeFinding);
   const complete = questions.length === 0 && results.every(({ nodes }) => nodes.every(({ ok }) => ok));
+
   if (output.json) {
     output.writeJson({ path, text, complete, questions, clusters: results });
     return 0;
   }
+
   if (!isDryRun) output.say(logText(text));
   output.write(isDryRun ? text : `wrote ${path}\n`);
-  for (const finding of findings)
-    output.say(formatFinding(finding, output.color.stderr, questions.length > 0 ? "open" : "ok"));
+  const passedLabel = questions.length > 0 ? "open" : "ok";
+  for (const finding of findings) output.say(formatFinding(finding, output.color.stderr, passedLabel));
   for (const question of questions) output.say(`todo: ${logText(question)}`);
-  output.say(
-    complete
-      ? "Every node renders. Next: talos-chatops diff"
-      : "The setup isn't complete. Fix the problems above, then run: talos-chatops validate",
-  );
+
+  if (complete) output.say("Every node renders. Next: talos-chatops diff");
+  else output.say("The setup isn't complete. Fix the problems above, then run: talos-chatops validate");
   return 0;
+}
+
+async function writeSettings({ options }: CommandCall, root: string, path: string, text: string): Promise<void> {
+  const isWritten = await writeFileAtomically(join(root, path), text, { replace: options.flag("force") });
+  if (isWritten) return;
+
+  throw new UserError(`Cannot write ${path}: it exists`, {
+    code: "input_invalid",
+    hint: "Use --force to replace it, or --dry-run to print the new settings.",
+  });
 }

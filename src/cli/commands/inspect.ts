@@ -14,14 +14,17 @@ import type { TerminalOptions } from "../../report/text/terminal.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { clusterOptions, openRepository, readCluster } from "../../terminal/open-repository.ts";
 
+/** Prints the version and state of each selected node. */
 export async function runStatus(call: CommandCall): Promise<ExitCode> {
   return inspect(call, { runsChecks: false, toJson: statusJson, toText: renderStatusTerminal });
 }
 
+/** Runs the health checks, and prints whether the cluster is ready for changes. */
 export async function runHealth(call: CommandCall): Promise<ExitCode> {
   return inspect(call, { runsChecks: true, toJson: healthJson, toText: renderHealthTerminal });
 }
 
+/** Prints etcd's members, leader, alarms and lag. */
 export async function runEtcdStatus(call: CommandCall): Promise<ExitCode> {
   return inspect(call, { runsChecks: false, toJson: etcdStatusJson, toText: renderEtcdTerminal });
 }
@@ -36,6 +39,7 @@ async function inspect(call: CommandCall, { runsChecks, toJson, toText }: Inspec
   const { args, output, signal } = call;
   const repository = await openRepository(call);
   const cluster = await readCluster(call, repository, args);
+
   const report = await inspectCluster(
     { cluster, files: repository.files, selectors: args.length === 0 ? ["all"] : args, runsChecks },
     {
@@ -48,6 +52,7 @@ async function inspect(call: CommandCall, { runsChecks, toJson, toText }: Inspec
     },
     { signal },
   );
+
   const result = toJson(report);
   if (output.json) output.writeJson(result);
   else output.write(toText(report, output.terminal));

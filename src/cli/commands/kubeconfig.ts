@@ -7,6 +7,7 @@ import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { readCommand } from "../../terminal/read-command.ts";
 import { type ClusterSession, withCluster } from "../../terminal/with-cluster.ts";
 
+/** Fetches the cluster's kubeconfig, and merges it into a local file. `--output -` prints it instead. */
 export function run(call: CommandCall): Promise<ExitCode> {
   const { options, output } = call;
   return withCluster(call, readCommand(call, "kubeconfig"), async (session) => {
@@ -15,6 +16,7 @@ export function run(call: CommandCall): Promise<ExitCode> {
       output.write(kubeconfig.text);
       return 0;
     }
+
     const { path, save } = await openKubeconfigFile(call, options.text("output"), session);
     const result = await save(kubeconfig);
     if (output.json) output.writeJson({ path, server: kubeconfig.server });
@@ -23,7 +25,10 @@ export function run(call: CommandCall): Promise<ExitCode> {
   });
 }
 
-/** Checks the file at once, before a machine is changed. */
+/**
+ * Opens the local kubeconfig: `given`, else the first in `$KUBECONFIG`, else `~/.kube/config`. It checks the file at
+ * once, before a machine is changed.
+ */
 export async function openKubeconfigFile(
   { directory, environment }: CommandCall,
   given: string | undefined,
@@ -32,20 +37,21 @@ export async function openKubeconfigFile(
   const { KUBECONFIG = "", HOME = homedir() } = environment;
   const path = resolve(directory, given ?? KUBECONFIG.split(delimiter).find(Boolean) ?? join(HOME, ".kube", "config"));
   await readKubeconfigFile(path);
+
   return {
     path,
-    async isCurrent(waiting) {
-      const { text } = await ports.write.kubernetes.kubeconfig(waiting);
+    async isCurrent(options) {
+      const { text } = await ports.write.kubernetes.kubeconfig(options);
       return (await mergeKubeconfig(path, text, cluster.name)).isCurrent;
     },
     async save({ text, server, endpoint }) {
       const { context, write } = await mergeKubeconfig(path, text, cluster.name);
       const backup = await write();
-      return [
-        `saved ${context} for ${server} in ${path}`,
-        ...(server === endpoint ? [] : [`${endpoint} doesn't answer yet`]),
-        ...(backup === undefined ? [] : [`backup: ${backup}`]),
-      ].join("; ");
+
+      const messages = [`saved ${context} for ${server} in ${path}`];
+      if (server !== endpoint) messages.push(`${endpoint} doesn't answer yet`);
+      if (backup !== undefined) messages.push(`backup: ${backup}`);
+      return messages.join("; ");
     },
   };
 }

@@ -5,6 +5,7 @@ import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { confirmBranch } from "../../terminal/confirm-branch.ts";
 import { clusterOptions, openRepository, readCluster } from "../../terminal/open-repository.ts";
 
+/** Prints the cluster's stored etcd snapshots. */
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { output } = call;
   const repository = await openRepository(call);

@@ -13,6 +13,7 @@ interface LockResult {
   readonly data: object;
 }
 
+/** Locks the cluster in the user's name, until `unlock`. */
 export async function runLock(call: CommandCall): Promise<ExitCode> {
   const { command } = readCommand(call, "lock");
   const reason = command.name === "lock" ? command.reason : undefined;
@@ -22,19 +23,23 @@ export async function runLock(call: CommandCall): Promise<ExitCode> {
   });
 }
 
+/** Releases the cluster lock after a confirmation. It fails while an operation is running. */
 export async function runUnlock(call: CommandCall): Promise<ExitCode> {
   return withLock(call, "unlock", async (lock, options) => {
     const state = await watchLock(lock, options);
     if (state.kind === "free") return { text: "It was not locked", data: { locked: false } };
+
     call.output.say(logText(describeLock(state)));
     // No prompt for a running operation: unlock() refuses it anyway.
     const isRunning = state.kind === "operation" && !state.expired;
     if (!isRunning && !call.options.flag("yes")) await confirm(call, {});
+
     await lock.unlock(call);
     return { text: "Unlocked", data: { locked: false, was: state.holder.name } };
   });
 }
 
+/** Asks the running operation to stop. */
 export async function runAbort(call: CommandCall): Promise<ExitCode> {
   return withLock(call, "abort", async (lock, options) => ({
     text: await abortOperation(lock, requesterOf(call), options),
@@ -57,12 +62,12 @@ async function withLock(
 }
 
 function describeLock(state: Exclude<LockState, { readonly kind: "free" }>): string {
-  const why = state.kind === "person" && state.reason !== undefined ? `: ${state.reason}` : "";
-  const how = state.kind === "operation" ? (state.expired ? " (expired)" : " (running)") : "";
-  return `Locked by ${state.holder.name} since ${toSeconds(state.since)}${how}${why}`;
+  const summary = `Locked by ${state.holder.name} since ${toSeconds(state.since)}`;
+  if (state.kind === "operation") return `${summary} (${state.expired ? "expired" : "running"})`;
+  return state.reason === undefined ? summary : `${summary}: ${state.reason}`;
 }
 
-/** Kubernetes writes microseconds. */
+/** Cuts a timestamp to whole seconds. Kubernetes writes microseconds. */
 function toSeconds(time: string): string {
   return time.replace(/\.\d+Z$/, "Z");
 }

@@ -37,25 +37,27 @@ interface Destination extends Repository {
   save(writes: Conversion["writes"], summary: string): Promise<string | undefined>;
 }
 
+/** Migrates the configs. Returns 1 if the conversion or its proof fails, and 2 if a live node differs. */
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { options, output, signal } = call;
   const destination = await openDestination(call);
   const remarks = new Remarks();
+
   const conversion = await remarks.attempt({}, () => convert(call, destination, remarks));
   const nodes = conversion ? await prove(conversion, destination.files, remarks, signal) : [];
   const proven = remarks.hasErrors ? undefined : conversion;
-  const live = proven && !options.flag("offline") ? await compareLive(call, destination, proven, remarks) : undefined;
-  const [files, notes, nextSteps] = [[...(proven?.writes.keys() ?? [])].sort(), remarks.all, proven?.nextSteps ?? []];
-  const written = files.length > 0 && !options.flag("check");
+  const comparesLive = proven && !options.flag("offline");
+  const live = comparesLive ? await compareLive(call, destination, proven, remarks) : undefined;
+
+  const files = [...(proven?.writes.keys() ?? [])].sort();
+  const notes = remarks.all;
+  const nextSteps = proven?.nextSteps ?? [];
   const proof = nodes.flatMap(describeNode);
-  const summary = [
-    "```",
-    ...proof,
-    ...notes.filter(({ location }) => location).map((note) => formatNote(note, false)),
-    "```",
-    ...nextSteps.map((step) => `- ${step}`),
-  ];
-  const pullRequest = proven && written ? await destination.save(proven.writes, summary.join("\n")) : undefined;
+  const summary = formatSummary(proof, notes, nextSteps);
+
+  const written = files.length > 0 && !options.flag("check");
+  const pullRequest = proven && written ? await destination.save(proven.writes, summary) : undefined;
+
   if (output.json) {
     output.writeJson({
       version: 1,
@@ -71,19 +73,32 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   } else {
     showNotes(notes, output);
     if (live) output.write(`${renderTerminal(live, output.terminal)}\n`);
-    const changes = pullRequest
-      ? [`opened ${pullRequest}`]
-      : files.map((file) => `${written ? "wrote" : "would write"} ${file}`);
+    const changes = describeChanges(files, written, pullRequest);
     const blocks = [changes, proof, written ? nextSteps : ["Nothing was written."]].filter(({ length }) => length > 0);
     output.write(`${logText(blocks.map((lines) => lines.join("\n")).join("\n\n"))}\n`);
   }
+
   if (proven === undefined) return 1;
   return live?.nodes.some(({ kind }) => kind === "changed") ? 2 : 0;
+}
+
+/** Formats the Markdown for the pull request's description. */
+function formatSummary(proof: readonly string[], notes: Remarks["all"], nextSteps: readonly string[]): string {
+  const fileNotes = notes.filter(({ location }) => location).map((note) => formatNote(note, false));
+  return ["```", ...proof, ...fileNotes, "```", ...nextSteps.map((step) => `- ${step}`)].join("\n");
+}
+
+function describeChanges(files: readonly string[], written: boolean, pullRequest: string | undefined) {
+  if (pullRequest) return [`opened ${pullRequest}`];
+
+  const verb = written ? "wrote" : "would write";
+  return files.map((file) => `${verb} ${file}`);
 }
 
 async function openDestination(call: CommandCall): Promise<Destination> {
   const local = await openRepository(call);
   if (!call.options.flag("pullRequest")) return { ...local, save: (writes) => writeAll(local, writes) };
+
   const { github } = await openGitHub(call, local.root);
   if (github === undefined) {
     const hint = "Run gh auth login or set GITHUB_TOKEN. Outside a clone, pass --repository.";
@@ -92,6 +107,7 @@ async function openDestination(call: CommandCall): Promise<Destination> {
       hint,
     });
   }
+
   const branch = await readDefaultBranch(github, call);
   const save: Destination["save"] = (writes, summary) => {
     const files = [...writes].map(([path, text]) => ({ path, text }));
@@ -101,39 +117,33 @@ async function openDestination(call: CommandCall): Promise<Destination> {
   return { root: local.root, files: openRepositoryFiles(github, branch.sha), save };
 }
 
+/** Converts a talconfig. Without one, or with only `--cluster`, converts a cluster's fields to documents. */
 async function convert(call: CommandCall, { root, files }: Repository, remarks: Remarks) {
   const { args, options, environment } = call;
   const fromRoot = (path: string) => relative(root, resolve(call.directory, path)).split(sep).join("/");
-  const found =
-    args.length > 0
-      ? args.map(fromRoot)
-      : (await files.list("", call)).filter((path) => /(^|\/)talconfig\.ya?ml$/.test(path) && isCandidate(path));
+  const found = args.length > 0 ? args.map(fromRoot) : await findTalconfigs(call, files);
   const [file, other] = found;
-  if (file === undefined || (args.length === 0 && options.text("cluster") !== undefined)) {
+
+  const namesOnlyCluster = args.length === 0 && options.text("cluster") !== undefined;
+  if (file === undefined || namesOnlyCluster) {
     const cluster = await readCluster(call, { root, files }, []);
     const { clusters } = await readSettings(files, { path: settingsPath(call, root) });
-    return convertToDocuments(
-      cluster,
-      clusters.filter(({ name }) => name !== cluster.name),
-      files,
-      remarks,
-      call.signal,
-    );
+    const otherClusters = clusters.filter(({ name }) => name !== cluster.name);
+    return convertToDocuments(cluster, otherClusters, files, remarks, call.signal);
   }
+
   if (other !== undefined)
     throw new UserError(`Cannot choose between ${found.join(", ")}`, {
       code: "input_invalid",
       hint: `Name one, such as: talos-chatops migrate ${file}`,
     });
+
   const secretFile = options.text("secretFile");
-  const paths = {
-    file,
-    envFiles: options.list("envFile").map(fromRoot),
-    secretFile: secretFile && fromRoot(secretFile),
-  };
   return convertTalhelper(
     {
-      ...paths,
+      file,
+      envFiles: options.list("envFile").map(fromRoot),
+      secretFile: secretFile && fromRoot(secretFile),
       settingsPath: settingsPath(call, root),
       readAgeKeys: () => readAgeKeys(environment),
       findIgnored: (copied) => findIgnored(root, copied),
@@ -143,12 +153,18 @@ async function convert(call: CommandCall, { root, files }: Repository, remarks: 
   );
 }
 
+async function findTalconfigs(call: CommandCall, files: Repository["files"]): Promise<readonly string[]> {
+  const paths = await files.list("", call);
+  return paths.filter((path) => /(^|\/)talconfig\.ya?ml$/.test(path) && isCandidate(path));
+}
+
 async function compareLive(call: CommandCall, repository: Repository, conversion: Conversion, remarks: Remarks) {
   const context = call.options.text("context");
-  const cluster = { ...conversion.cluster, ...(context !== undefined && { context }) };
+  const cluster = context === undefined ? conversion.cluster : { ...conversion.cluster, context };
   const files = withWrites(repository.files, conversion.writes);
   const openAccess = () => openPlanAccess(cluster, files, clusterOptions(call, repository));
   const ports = { factory: await openFactory(cluster), openAccess };
+
   try {
     await confirmBranch(call, repository, cluster);
     return (await planChanges({ cluster, files, selectors: ["all"], command: "diff all" }, ports, call)).safe;
@@ -165,13 +181,15 @@ function describeNode({ name, result, explained, accepted }: NodeProof): readonl
   return [`${name}: ${result} before and after; ${upgrade}`, ...explained.map((line) => `  ${line}`)];
 }
 
-/** If one file fails, the earlier ones are restored. */
+/** Writes the files to the working tree. If one file fails, the earlier ones are restored. */
 async function writeAll({ root, files }: Repository, writes: Conversion["writes"]): Promise<undefined> {
   const put = async (path: string, text: string | undefined) => {
     const file = join(root, path);
     const mode = (await stat(file).catch(() => undefined))?.mode ?? 0o644;
-    await (text === undefined ? rm(file) : writeFileAtomically(file, text, { replace: true, mode }));
+    if (text === undefined) await rm(file);
+    else await writeFileAtomically(file, text, { replace: true, mode });
   };
+
   const replaced = new Map<string, string | undefined>();
   for (const [path, text] of writes) {
     try {

@@ -9,15 +9,21 @@ import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { readInput, writeResult } from "../../terminal/files.ts";
 import { showNotes } from "../../terminal/show-error.ts";
 
-/** Like talosctl, this doesn't redact the secrets of its input. */
+/**
+ * Applies patches to a machine config, and writes the result.
+ *
+ * Like talosctl, this doesn't redact the secrets of its input.
+ */
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { args, options, output, directory, signal } = call;
   const [path = "-"] = args;
   const base = parseMachineConfig(await readInput(path, directory, signal), { file: fileName(path) });
   const patches: ConfigPatch[] = [];
   for (const [index, patch] of options.list("patch").entries()) patches.push(await readPatch(patch, index, call));
+
   const { config, notes } = applyPatches(base, patches, { talosVersion: talosVersion(call, base) });
   showNotes(notes, output);
+
   const text = encodeMachineConfig(config, { secrets: "reveal" });
   await writeResult(call, { text, data: { config: text, notes }, secret: true });
   return 0;
@@ -29,7 +35,7 @@ async function readPatch(patch: string, index: number, { directory, signal }: Co
   return parsePatch(await readInput(path, directory, signal), { file: fileName(path) });
 }
 
-/** `--talos-version`, else that of the base's install image, else the newest. */
+/** Chooses the Talos version: `--talos-version`, else that of the base's install image, else the newest. */
 function talosVersion({ options }: CommandCall, base: MachineConfig): string {
   const version = options.text("talosVersion") ?? installedVersion(base) ?? newestTalos;
   if (parseTalosVersion(version) !== undefined) return version;
@@ -41,7 +47,7 @@ function talosVersion({ options }: CommandCall, base: MachineConfig): string {
 
 const newestTalos = "v1.14.0";
 
-/** The base can be a partial config without a valid image. */
+/** Reads the install image's version. The base can be a partial config without a valid image. */
 function installedVersion(base: MachineConfig): string | undefined {
   try {
     const tag = readInstallImage(base)?.tag;

@@ -4,11 +4,13 @@ import { UserError } from "../../shared/errors.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { readInput } from "../../terminal/files.ts";
 
+/** Prints a file or stdin with its secrets redacted: a config by field, other text by pattern. */
 export async function run({ args, output, directory, signal }: CommandCall): Promise<ExitCode> {
   const [path = "-"] = args;
   const text = await readInput(path, directory, signal);
   const config = readConfig(text, path);
   if (config === undefined) output.say("note: the input isn't YAML, so secrets are redacted by pattern only");
+
   const redacted = config === undefined ? createRedactor().text(text) : redactConfig(config);
   if (output.json) output.writeJson({ kind: config === undefined ? "text" : "config", text: redacted });
   else output.write(redacted);
@@ -18,7 +20,7 @@ export async function run({ args, output, directory, signal }: CommandCall): Pro
 /** Such a document must not fall back to patterns: they would miss a password. */
 const configLine = /^(machine|cluster|apiVersion|kind|contexts):/m;
 
-/** Undefined if the text isn't YAML. Throws `config_invalid` for a broken config. */
+/** Parses the text as a config. Returns undefined if it isn't YAML, and throws for a broken config. */
 function readConfig(text: string, file: string): MachineConfig | undefined {
   try {
     const config = parseMachineConfig(text, { file });
@@ -39,11 +41,13 @@ export function redactConfig(config: MachineConfig, inGit?: MachineConfig): stri
   const redactor = createRedactor();
   if (inGit) redactor.addSource(inGit, "trusted");
   redactor.learn(config);
+
   const documents = config.documents.map((document) => ({
     ...document,
     root: redactor.tree(document.root, document.id),
   }));
   const text = encodeMachineConfig({ documents }, { secrets: "redact" });
+
   if (redactor.isClean(text)) return text;
   throw new UserError("Cannot show the config: a secret could not be redacted", {
     code: "config_invalid",

@@ -9,21 +9,22 @@ import { renderOneNode, requireBuilt } from "../../terminal/render-one-node.ts";
 import { showNotes } from "../../terminal/show-error.ts";
 import { redactConfig } from "./redact.ts";
 
+/** Writes a node's desired config. Secrets are redacted unless `--show-secrets` is given. */
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { args, options, output, signal } = call;
   const { repository, cluster, rendered, templateNotes } = await renderOneNode(call, args[0] ?? "");
-  if (!options.flag("keepReferences")) await confirmBranch(call, repository, cluster);
 
-  const resolved = options.flag("keepReferences")
-    ? rendered
-    : await resolveDesired(
-        rendered,
-        await openStores(cluster, repository.files, clusterOptions(call, repository)),
-        signal,
-      );
+  let resolved = rendered;
+  if (!options.flag("keepReferences")) {
+    await confirmBranch(call, repository, cluster);
+    const stores = await openStores(cluster, repository.files, clusterOptions(call, repository));
+    resolved = await resolveDesired(rendered, stores, signal);
+  }
+
   const { node, image, schematic, config, notes: nodeNotes } = requireBuilt(resolved);
   const notes = [...templateNotes, ...nodeNotes];
   showNotes(notes, output);
+
   const showsSecrets = options.flag("showSecrets");
   const text = showsSecrets
     ? encodeMachineConfig(config, { secrets: "reveal" })

@@ -15,12 +15,14 @@ import { type GivenCommand, readCommand } from "../../terminal/read-command.ts";
 import { describeOperation, executeWithProgress } from "../../terminal/show-operation.ts";
 import { type ClusterSession, requesterOf, withCluster } from "../../terminal/with-cluster.ts";
 
+/** Plans an operation, shows the plan, and executes it after the user confirms. */
 export async function runOperation(call: CommandCall, name: OperationCommand["name"]): Promise<ExitCode> {
   const given = readCommand(call, name);
   requireName(call, given);
   return withCluster(call, given, (session) => planAndExecute(call, given, session));
 }
 
+/** Refuses `--yes` for a destructive command that `--confirm` doesn't confirm. */
 function requireName({ options }: CommandCall, given: GivenCommand): void {
   if (given.kind !== "unconfirmed" || !options.flag("yes")) return;
   throw new UserError(`Nothing was changed: ${given.problem.message}`, {
@@ -39,6 +41,7 @@ async function planAndExecute(call: CommandCall, given: GivenCommand, session: C
   if (isChanged && definitionOf(command).traits.deploysRepository) {
     output.say("note: the plan includes changes that are not committed");
   }
+
   const prepared = await prepareOperation(spec, ports, { signal });
   const plan = describeOperation(prepared, requester);
   if (!output.json) output.write(renderTerminalOperation(plan, output.terminal));
@@ -47,6 +50,7 @@ async function planAndExecute(call: CommandCall, given: GivenCommand, session: C
     if (plan.next.kind === "refused") return 1;
     return hasWork(plan) ? 2 : 0;
   }
+
   await confirmCommand(call, given, cluster.name);
   const approval = { digest: prepared.digest.value, parts: prepared.digest.parts };
   return executeWithProgress(call, (onOperation, signals) =>
@@ -54,13 +58,19 @@ async function planAndExecute(call: CommandCall, given: GivenCommand, session: C
   );
 }
 
+/** Opens the local kubeconfig if the command is a bootstrap that includes that stage. */
 async function kubeconfigPort(call: CommandCall, command: OperationCommand, session: ClusterSession) {
-  if (command.name !== "bootstrap" || (command.stages.length > 0 && !command.stages.includes("kubeconfig"))) return {};
+  if (command.name !== "bootstrap") return {};
+  const savesKubeconfig = command.stages.length === 0 || command.stages.includes("kubeconfig");
+  if (!savesKubeconfig) return {};
+
   const { openKubeconfigFile } = await import("./kubeconfig.ts");
   return { kubeconfigFile: await openKubeconfigFile(call, call.options.text("kubeconfig"), session) };
 }
 
 async function confirmCommand(call: CommandCall, given: GivenCommand, cluster: string): Promise<void> {
   if (call.options.flag("yes")) return;
-  await confirm(call, given.kind === "unconfirmed" ? { name: nameToConfirm(given.command, cluster) } : {});
+
+  const question = given.kind === "unconfirmed" ? { name: nameToConfirm(given.command, cluster) } : {};
+  await confirm(call, question);
 }

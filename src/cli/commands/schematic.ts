@@ -15,12 +15,14 @@ interface NamedSchematic {
   readonly text: string;
   readonly file: string;
   /** The node's install image. */
-  readonly image?: string;
+  readonly image?: string | undefined;
 }
 
+/** Prints a schematic's id. With `--compare`, prints the differences instead, and returns 2 if there are any. */
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { args, options, output } = call;
   const schematic = await readSchematic(call, args[0] ?? "-");
+
   const other = options.text("compare");
   if (other === undefined) {
     if (output.json) output.writeJson(describe(schematic));
@@ -33,6 +35,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
 function compare({ output }: CommandCall, from: NamedSchematic, to: NamedSchematic): ExitCode {
   const isSame = from.id === to.id;
   const reasons = isSame ? [] : compareSchematics(from.text, to.text);
+
   if (output.json) output.writeJson({ same: isSame, from: describe(from), to: describe(to), reasons });
   else if (isSame) output.write(`${from.name} and ${to.name} have the same schematic: ${from.id}\n`);
   else {
@@ -61,21 +64,26 @@ async function readFromNode(call: CommandCall, name: string): Promise<NamedSchem
     code: "schematic_invalid",
     hint: `Set ${cluster.config.topf ? 'schematicId to "@FILE" in topf.yaml' : "config.schematic in the settings"}, or pass a schematic file.`,
   });
+
   // Checked first: without a schematic, rendering fails with a less helpful error.
-  if (!cluster.config.topf && [cluster.config, ...cluster.nodes].every(({ schematic }) => schematic === undefined))
-    throw missing;
+  const namesNoSchematic = [cluster.config, ...cluster.nodes].every(({ schematic }) => schematic === undefined);
+  if (!cluster.config.topf && namesNoSchematic) throw missing;
+
   const { schematic, image, notes } = requireBuilt(rendered);
   if (schematic === undefined) throw missing;
+
   const mismatches = notes.filter(({ code }) => code === "image_schematic_mismatch");
   showNotes(mismatches, call.output);
-  return { name, ...schematic, ...(image !== undefined && { image }) };
+  return { name, ...schematic, image };
 }
 
 function describe({ name, id, file, image }: NamedSchematic) {
-  return { name, schematic: id, ...(image !== undefined && { image }), file };
+  return { name, schematic: id, image, file };
 }
 
 function format({ id, file, image }: NamedSchematic): string {
-  const lines = [`schematic: ${id}`, ...(image === undefined ? [] : [`image: ${image}`]), `file: ${file}`];
+  const lines = [`schematic: ${id}`];
+  if (image !== undefined) lines.push(`image: ${image}`);
+  lines.push(`file: ${file}`);
   return `${lines.join("\n")}\n`;
 }

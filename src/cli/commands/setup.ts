@@ -25,14 +25,17 @@ import { confirm } from "../../terminal/confirm.ts";
 import { openRepository } from "../../terminal/open-repository.ts";
 import { examine } from "./doctor.ts";
 
+/** Plans the setup, applies it after one confirmation, and checks the result with `doctor`. */
 export async function run(call: CommandCall): Promise<ExitCode> {
   try {
     const state = await readSetupState(call);
     const steps = await planSetup(call, state);
     const changes = steps.filter(({ apply }) => apply);
+
     call.output.say(formatSteps(call, "setup will:", changes) || "setup has nothing to change.\n");
     if (call.options.flag("dryRun")) return report(call, steps, {});
     if (changes.length > 0 && !call.options.flag("yes")) await confirm(call, {});
+
     await applySteps(call, changes);
     return await checkSetup(call, state, steps);
   } catch (error) {
@@ -51,13 +54,15 @@ async function planSetup(call: CommandCall, state: SetupState): Promise<readonly
   const values = { mode, settings, action, runner, paths: layout.paths, secrets: neededSecrets(layout) };
   const workflows = await planWorkflows(call, state, values);
   const owners = mode === "diff" ? [] : await planOwners(call, state);
-  const steps = [
-    ...(mode === "diff" ? [] : await planRepository(call, state, settings, runner)),
-    ...(mode === "diff" ? [] : await planSecrets(call, state, { ...layout, clusters: settings.clusters })),
-    ...(snapshotKey ? [snapshotKey.step] : []),
-    // Last, so that no workflow exists before its protection.
-    ...(await planFiles(call, state, new Map([[defaultSettingsPath, text], ...owners, ...workflows]))),
-  ];
+
+  const steps: SetupStep[] = [];
+  if (mode !== "diff") {
+    steps.push(...(await planRepository(call, state, settings, runner)));
+    steps.push(...(await planSecrets(call, state, { ...layout, clusters: settings.clusters })));
+  }
+  if (snapshotKey) steps.push(snapshotKey.step);
+  // Last, so that no workflow exists before its protection.
+  steps.push(...(await planFiles(call, state, new Map([[defaultSettingsPath, text], ...owners, ...workflows]))));
 
   showFiles(call, steps);
   call.output.say(
@@ -93,9 +98,8 @@ function showFiles({ output }: CommandCall, steps: readonly SetupStep[]): void {
 
 function describeRepository({ clients: { repository }, remote }: SetupState): string {
   if (repository === undefined) return "unknown; to let setup change GitHub, pass --repository";
-  return remote
-    ? `${repository}, as ${remote.login}`
-    : `${repository}; to let setup change GitHub, run gh auth login or set GITHUB_TOKEN`;
+  if (remote) return `${repository}, as ${remote.login}`;
+  return `${repository}; to let setup change GitHub, run gh auth login or set GITHUB_TOKEN`;
 }
 
 async function applySteps(call: CommandCall, steps: readonly SetupStep[]): Promise<void> {
@@ -120,8 +124,10 @@ async function checkSetup(
   const { output } = call;
   const proposed = remote && (await findSetupBranch(remote.github, remote.login, call));
   const findings = await examine(call, await openRepository(call), clients, proposed?.sha);
-  if (!output.json)
-    output.write(`\n${renderFindings(proposed ? "doctor, after the merge" : "doctor", findings, output.terminal)}\n`);
+
+  const heading = proposed ? "doctor, after the merge" : "doctor";
+  if (!output.json) output.write(`\n${renderFindings(heading, findings, output.terminal)}\n`);
+
   const merge = proposed ? [{ title: "Review and merge the pull request", manual: `${proposed.pullRequest}` }] : [];
   report(call, [...steps, ...merge], { pullRequest: proposed?.pullRequest, findings });
   return findings.some(({ severity }) => severity === "error") ? 1 : 0;
@@ -135,19 +141,21 @@ function report(call: CommandCall, steps: readonly SetupStep[], result: object):
 }
 
 function formatSteps({ output: { terminal } }: CommandCall, heading: string, steps: readonly SetupStep[]): string {
+  if (steps.length === 0) return "";
+
   const indent = "     ";
   const lines = steps.flatMap(({ title, details = [], manual, apply }, index) => [
     `${String(index + 1).padStart(3)}. ${logLine(title)}`,
     ...(apply ? details : [...details, manual]).map((line) => `${indent}${logLine(line)}`),
   ]);
-  return steps.length === 0
-    ? ""
-    : `${paint(heading, "bold", terminal)}\n${wrapText(lines.join("\n"), terminal.width, indent)}\n`;
+
+  return `${paint(heading, "bold", terminal)}\n${wrapText(lines.join("\n"), terminal.width, indent)}\n`;
 }
 
-/** The adapter's hints are about a workflow's token. */
+/** Replaces the hint if GitHub refused the token. The adapter's hints are about a workflow's token. */
 function withUserTokenHint(error: unknown): unknown {
   if (!(error instanceof UserError) || error.code !== "github_failed" || !isRefused(error)) return error;
+
   const hint =
     "Use a repository admin's token with the scopes repo and workflow. With gh, run gh auth refresh -s workflow.";
   return new UserError(error.message, { code: error.code, hint, cause: error.cause });

@@ -9,14 +9,17 @@ import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { clusterOptions, openContext, openRepository, readCluster } from "../../terminal/open-repository.ts";
 import { readCommand } from "../../terminal/read-command.ts";
 
+/** Issues a talosconfig (default: `os:reader` for 12 hours), and saves or prints it. */
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { directory, environment, options, output } = call;
   const command = readCommand(call, "talosconfig").command as Command & { name: "talosconfig" }; // parsed under this name
   const { roles = ["os:reader"], hours = 12 } = command;
+
   const repository = await openRepository(call);
   const cluster = await readCluster(call, repository, []);
   const identified = await identifyNodes(cluster, await openContext(call, cluster, repository));
   const nodes = identified.flatMap((node) => ("error" in node ? [] : [node]));
+
   const { text, expiresAt } = await issueTalosconfig(
     cluster,
     nodes,
@@ -24,22 +27,25 @@ export async function run(call: CommandCall): Promise<ExitCode> {
     clusterOptions(call, repository),
   );
   const summary = `a talosconfig for ${roles.join(", ")}, valid until ${expiresAt}`;
+
   const given = options.text("output");
   if (given === "-") {
     output.write(text);
     output.say(`Issued ${summary}`);
     return 0;
   }
+
   // The default is outside the repository, so that it can't be committed by mistake.
   const name = [cluster.name, ...roles.map((role) => role.split(":").at(-1))].join("-");
   const path = resolve(directory, given ?? join(environment["HOME"] ?? homedir(), ".talos", name));
   await save(path, text, options.flag("force"));
+
   if (output.json) output.writeJson({ path, roles, expiresAt });
   else output.write(`Wrote ${path}: ${summary}\n`);
   return 0;
 }
 
-/** An existing file could be the only admin talosconfig. */
+/** Writes a file that only its owner can read. Replacing needs `--force`: it could be the only admin talosconfig. */
 async function save(path: string, text: string, replace: boolean): Promise<void> {
   const failed = (reason: string, hint: string) =>
     new UserError(`Cannot write ${path}: ${reason}`, { code: "input_invalid", hint });

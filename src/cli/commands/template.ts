@@ -10,6 +10,7 @@ import { inputError, readInput, writeResult } from "../../terminal/files.ts";
 import { findRoot, openRepository } from "../../terminal/open-repository.ts";
 import { showNotes } from "../../terminal/show-error.ts";
 
+/** Renders one template, and writes the result to `--output` or stdout. */
 export async function run(call: CommandCall): Promise<ExitCode> {
   const [file = "-", ...dataFiles] = call.args;
   const text = await renderFile(call, file, dataFiles);
@@ -22,6 +23,7 @@ export async function renderFile(call: CommandCall, file: string, dataFiles: rea
   const { files, path } = await openTemplate(call, file);
   const settings = await readTemplateSettings(files, { signal: call.signal });
   showNotes(settings.notes, call.output);
+
   const { text } = await renderTemplate(path, {
     files,
     environment: readEnvironment(call),
@@ -34,19 +36,25 @@ export async function renderFile(call: CommandCall, file: string, dataFiles: rea
   return text;
 }
 
-/** A template outside the current repository uses its own repository root. */
+/**
+ * Finds a template's repository, and its path there.
+ *
+ * A template outside the current repository uses its own repository root.
+ */
 async function openTemplate(call: CommandCall, file: string): Promise<{ files: RepositoryFiles; path: string }> {
   const repository = await openRepository(call);
   if (file === "-") return { files: await withStdin(call, repository.files), path: stdinName };
+
   const absolute = resolve(call.directory, file);
   await requireFile(absolute, file);
   const path = pathBelow(repository.root, absolute);
   if (path !== undefined) return { files: repository.files, path };
+
   const root = findRoot(dirname(absolute));
   return { files: await openWorkspace(root), path: pathBelow(root, absolute) ?? basename(absolute) };
 }
 
-/** `RepositoryFiles` can't tell a folder from a missing file. */
+/** Throws if the path is missing or a folder. `RepositoryFiles` can't tell a folder from a missing file. */
 async function requireFile(absolute: string, file: string): Promise<void> {
   const found = await stat(absolute).catch((error: unknown) => {
     throw inputError(file, error);
@@ -66,16 +74,20 @@ async function withStdin({ directory, signal }: CommandCall, files: RepositoryFi
   return { ...files, read: async (path, options) => (path === stdinName ? text : files.read(path, options)) };
 }
 
-/** `--env NAME=value`, or `--env NAME` for the value in the environment of this process. */
+/** Reads `--env NAME=value`, or `--env NAME` for the value in the environment of this process. */
 function readEnvironment({ options, environment }: CommandCall): Readonly<Record<string, string>> {
   const pairs = options.list("env").map((given): readonly [string, string] => {
-    const [name, value] = split(given, "--env", "NAME=value");
+    const [name, value] = splitAssignment(given, "--env", "NAME=value");
     return [name, value ?? environment[name] ?? missing(name)];
   });
   return Object.fromEntries(pairs);
 }
 
-/** As in minijinja-cli: later data files win, and `--define name=text`, `name:=yaml` or `name` wins over them. */
+/**
+ * Reads the template's variables.
+ *
+ * As in minijinja-cli: later data files win, and `--define name=text`, `name:=yaml` or `name` wins over them.
+ */
 async function readDefinitions(
   { options, directory, signal }: CommandCall,
   dataFiles: readonly string[],
@@ -84,17 +96,17 @@ async function readDefinitions(
     dataFiles.map(async (file) => parseDefinitions(await readInput(file, directory, signal), file)),
   );
   const pairs = options.list("define").map((given) => {
-    const [name, value] = split(given, "--define", "name=value");
+    const [name, value] = splitAssignment(given, "--define", "name=value");
     if (value === undefined || !name.endsWith(":")) return [name, value ?? true] as const;
     return [name.slice(0, -1), parseDataFile(value, `--define ${name}=`)] as const;
   });
   return Object.fromEntries([...data.flatMap((names) => Object.entries(names)), ...pairs]);
 }
 
-function split(given: string, option: string, form: string): readonly [string, string | undefined] {
-  const place = given.indexOf("=");
-  const name = place === -1 ? given : given.slice(0, place);
-  if (name !== "") return [name, place === -1 ? undefined : given.slice(place + 1)];
+function splitAssignment(given: string, option: string, form: string): readonly [string, string | undefined] {
+  const equalsIndex = given.indexOf("=");
+  const name = equalsIndex === -1 ? given : given.slice(0, equalsIndex);
+  if (name !== "") return [name, equalsIndex === -1 ? undefined : given.slice(equalsIndex + 1)];
   const hint = `Write it as ${form}.`;
   throw new UserError(`Cannot use ${option} ${JSON.stringify(given)}`, { code: "input_invalid", hint });
 }
