@@ -20,22 +20,30 @@ export interface Finding {
   readonly notes: readonly Note[];
 }
 
+/** Renders and validates the nodes that the arguments select (default: all). It contacts no node. */
 export async function checkCluster(call: CommandCall, cluster: Cluster, repository: Repository): Promise<Finding> {
   const { output, args } = call;
   const context = await openContext(call, cluster, repository);
   const selectors = args.length === 0 ? ["all"] : args;
   const nodes = selectNodes(cluster.name, await identifyNodes(cluster, context), selectors);
+
   const built = await desireNodes(cluster, nodes, context, {
     concurrency: 8,
     onRendered: (node) => output.progress(`rendered ${node}`),
   });
+
   const notes = [...templateNotes(cluster, context), ...(await strayFiles(cluster, repository))];
   return { cluster: cluster.name, nodes: built.map((node) => withMoreNotes(node, cluster)), notes };
 }
 
-/** Not part of rendering, because the offline diff works without stores, and warns only of new dangers. */
+/**
+ * Adds the notes about secret stores and boot dangers.
+ *
+ * Not part of rendering, because the offline diff works without stores, and warns only of new dangers.
+ */
 function withMoreNotes(node: Desired, { secrets }: Cluster): Desired {
   if (node.kind === "failed") return node;
+
   const { config, notes } = node.desired;
   return {
     ...node,
@@ -60,26 +68,27 @@ async function strayFiles(cluster: Cluster, { files }: Repository): Promise<read
     }));
 }
 
+/** Checks whether the node didn't render, or has a note that is an error. */
 export function hasFailed(node: Desired): boolean {
   return node.kind === "failed" || node.desired.notes.some(({ severity }) => severity === "error");
 }
 
+/** Returns a node's notes. A node that didn't render has none. */
 export function notesOf(node: Desired): readonly Note[] {
   return node.kind === "built" ? node.desired.notes : [];
 }
 
+/** Converts a cluster's result to the data for `--json`. */
 export function describeFinding({ cluster, nodes, notes }: Finding) {
-  return {
-    cluster,
-    nodes: nodes.map((node) =>
-      node.kind === "built"
-        ? { name: node.name, ok: !hasFailed(node), notes: node.desired.notes }
-        : { name: node.name, ok: false, error: errorObject(node.error) },
-    ),
-    notes,
-  };
+  return { cluster, nodes: nodes.map(describeNode), notes };
 }
 
+function describeNode(node: Desired) {
+  if (node.kind === "built") return { name: node.name, ok: !hasFailed(node), notes: node.desired.notes };
+  return { name: node.name, ok: false, error: errorObject(node.error) };
+}
+
+/** Formats a cluster's result for the terminal. `passed` is the label of a node without errors. */
 export function formatFinding({ cluster, nodes, notes }: Finding, color: boolean, passed = "ok"): string {
   const details = (node: Desired) => {
     const notes = notesOf(node).map((note) => formatNote(note, color));
@@ -87,6 +96,7 @@ export function formatFinding({ cluster, nodes, notes }: Finding, color: boolean
   };
   const state = (node: Desired) =>
     hasFailed(node) ? paint("failed", "red", { color }) : paint(passed.padEnd(6), "green", { color });
+
   // Details that consecutive nodes share are printed once, below the last of them.
   const lines = nodes.flatMap((node, index) => {
     const next = nodes[index + 1];

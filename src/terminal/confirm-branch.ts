@@ -34,10 +34,11 @@ export async function confirmBranch(call: CommandCall, { root, files }: Reposito
 
 async function listTrusted(files: RepositoryFiles, path: string, { name }: Cluster): Promise<readonly string[]> {
   const settings = await readSettings(files, { path }).catch(ignoreUserError);
-  const cluster = settings?.clusters.find((one) => one.name === name);
+  const cluster = settings?.clusters.find((candidate) => candidate.name === name);
   return cluster === undefined ? [] : listSensitive(cluster, files);
 }
 
+/** Lists the settings that can run a program or send credentials elsewhere, as lines to compare. */
 async function listSensitive(cluster: Cluster, files: RepositoryFiles): Promise<readonly string[]> {
   const { commands, ...stores } = cluster.secrets;
   const { s3, recipients } = cluster.snapshots;
@@ -56,7 +57,11 @@ function describe(section: string, values: object): readonly string[] {
     .map(([key, value]) => `${section}.${key}: ${JSON.stringify(value)}`);
 }
 
-/** A command such as `[sh, scripts/secrets.sh]` runs the branch's copy of that file. */
+/**
+ * Lists the repository files that the arguments name, with their hashes.
+ *
+ * A command such as `[sh, scripts/secrets.sh]` runs the branch's copy of that file.
+ */
 async function describeScripts(args: readonly string[], files: RepositoryFiles): Promise<readonly string[]> {
   const words = args.join(" ").match(/[\w./-]{1,200}/g) ?? [];
   const paths = words.map((word) => posix.normalize(word)).filter((path) => !/^(\.\.)?\//.test(path));
@@ -69,7 +74,11 @@ async function describeScripts(args: readonly string[], files: RepositoryFiles):
   return lines;
 }
 
-/** A shell also runs a file that is too large or isn't text. Such a file never equals that of another revision. */
+/**
+ * Describes a file by its hash, or returns undefined if it is missing.
+ *
+ * A shell also runs a file that is too large or isn't text. Such a file never equals that of another revision.
+ */
 async function identifyFile(path: string, files: RepositoryFiles): Promise<string | undefined> {
   try {
     const text = await files.read(path);

@@ -10,7 +10,11 @@ export interface Question {
   readonly hint?: string;
 }
 
-/** @throws UserError `confirmation_missing` for any other answer, or without a terminal */
+/**
+ * Asks the user to type "yes", or the question's name.
+ *
+ * @throws UserError `confirmation_missing` for any other answer, or without a terminal
+ */
 export async function confirm(call: CommandCall, { name, hint }: Question): Promise<void> {
   if (!call.stdin.isTTY || !call.output.isLive) {
     throw new UserError("Nothing was changed: there is no terminal to confirm on", {
@@ -18,6 +22,7 @@ export async function confirm(call: CommandCall, { name, hint }: Question): Prom
       hint: hint ?? (name === undefined ? "Add --yes." : `Add --yes --confirm ${name}.`),
     });
   }
+
   const answer = await ask(call, `Type ${name ?? "yes"} to continue: `);
   const isYes = name === undefined ? /^y(es)?$/i.test(answer.trim()) : answer.trim() === name;
   if (!isYes) throw notConfirmed();
@@ -27,7 +32,11 @@ function notConfirmed(): UserError {
   return new UserError("Nothing was changed: it was not confirmed", { code: "confirmation_missing" });
 }
 
-/** @throws UserError `confirmation_missing` if the input ends without an answer */
+/**
+ * Shows a question, and reads one line from stdin.
+ *
+ * @throws UserError `confirmation_missing` if the input ends without an answer
+ */
 export function ask({ stdin, signal, output }: CommandCall, question: string): Promise<string> {
   output.draw([question]);
   return new Promise((resolve, reject) => {
@@ -46,6 +55,7 @@ export function ask({ stdin, signal, output }: CommandCall, question: string): P
       // Start a new line after the echoed ^C.
       output.say("");
     };
+
     signal.addEventListener("abort", interrupted, { once: true });
     lines.once("line", (line) => end(() => resolve(line)));
     lines.once("close", () => reject(notConfirmed()));

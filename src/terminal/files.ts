@@ -11,6 +11,7 @@ const maxBytes = 32 * 1024 * 1024;
 /** Reads a file, or stdin for `-`. The file can be outside the repository. */
 export async function readInput(path: string, directory: string, signal: AbortSignal): Promise<string> {
   if (path === "-") return readText("stdin", addAbortSignal(signal, process.stdin));
+
   try {
     return await readText(path, createReadStream(resolve(directory, path), { signal }));
   } catch (error) {
@@ -35,6 +36,7 @@ export function inputError(path: string, error: unknown): unknown {
   const code = error instanceof Error && "code" in error ? error.code : undefined;
   const reason = reasons[String(code)];
   if (reason === undefined) return error;
+
   return new UserError(`Cannot read ${path}: ${reason}`, {
     code: code === "ENOENT" ? "file_missing" : "input_invalid",
     location: { file: path },
@@ -60,6 +62,7 @@ export async function writeResult(call: CommandCall, { text: plain, data, secret
   const { options, output, directory } = call;
   const text = output.json ? `${JSON.stringify(data, null, 2)}\n` : plain;
   const path = options.text("output");
+
   if (path === undefined || path === "-") output.write(text);
   else await writeFileAtomically(resolve(directory, path), text, { replace: true, mode: secret ? 0o600 : 0o644 });
 }

@@ -16,13 +16,14 @@ export interface Repository {
   readonly files: RepositoryFiles;
 }
 
+/** Opens the working tree at `--root`, or at the root that `findRoot` finds. */
 export async function openRepository(call: CommandCall): Promise<Repository> {
   const given = call.options.text("root");
   const root = given === undefined ? findRoot(call.directory) : resolve(call.directory, given);
   return { root, files: await openWorkspace(root) };
 }
 
-/** The cluster that `--cluster` or the selectors name. */
+/** Reads the settings of the cluster that `--cluster` or the selectors name, and applies `--context`. */
 export async function readCluster(
   call: CommandCall,
   { root, files }: Repository,
@@ -30,22 +31,24 @@ export async function readCluster(
 ): Promise<Cluster> {
   const settings = await readSettings(files, { path: settingsPath(call, root), signal: call.signal });
   const name = call.options.text("cluster");
-  const cluster = chooseCluster(settings, { selectors, ...(name !== undefined && { name }) });
+  const cluster = chooseCluster(settings, { selectors, name });
+
   const context = call.options.text("context");
   return context === undefined ? cluster : { ...cluster, context };
 }
 
-/** Relative to the root. */
+/** Returns the path of the settings file, relative to the root. */
 export function settingsPath({ options }: CommandCall, root: string): string {
   const given = options.text("config") ?? defaultSettingsPath;
   return isAbsolute(given) ? relative(root, given).split(sep).join("/") : given;
 }
 
-/** The nearest parent folder with a settings file, else with `.git`, else the folder itself. */
+/** Finds the nearest parent folder with a settings file, else with `.git`. Default: the folder itself. */
 export function findRoot(directory: string): string {
   return findUpward(directory, defaultSettingsPath) ?? findUpward(directory, ".git") ?? directory;
 }
 
+/** Finds the nearest folder that contains `path`, starting with `directory` itself. */
 export function findUpward(directory: string, path: string): string | undefined {
   for (let folder = directory; ; folder = dirname(folder)) {
     if (existsSync(join(folder, path))) return folder;
@@ -53,10 +56,12 @@ export function findUpward(directory: string, path: string): string | undefined 
   }
 }
 
+/** Opens the context for rendering the cluster's templates, with its Image Factory. */
 export async function openContext({ signal }: CommandCall, cluster: Cluster, { files }: Repository) {
   return openRenderContext(files, { signal, factory: await openFactory(cluster) });
 }
 
+/** Collects what the adapters need to open a cluster: the talosconfig's location, folders and variables. */
 export function clusterOptions(
   { options, environment, directory, signal }: CommandCall,
   { root }: Repository,

@@ -42,24 +42,27 @@ export interface Output {
   clearProgress(): void;
 }
 
+/** Creates the CLI's output. It erases the progress lines before it writes anything else. */
 export function createOutput(settings: OutputSettings): Output {
   const { stdout, stderr, json, verbose } = settings;
   const isLive = stderr.isTTY === true && settings.environment["TERM"] !== "dumb";
-  let drawn = 0;
-  const clearing = () => `\r\u001b[2K${"\u001b[1A\u001b[2K".repeat(Math.max(0, drawn - 1))}`;
+
+  let drawnLines = 0;
+  const eraseSequence = () => `\r\u001b[2K${"\u001b[1A\u001b[2K".repeat(Math.max(0, drawnLines - 1))}`;
   const clearProgress = () => {
-    if (drawn > 0) stderr.write(clearing());
-    drawn = 0;
+    if (drawnLines > 0) stderr.write(eraseSequence());
+    drawnLines = 0;
   };
   const draw = (lines: readonly string[]) => {
     if (!isLive) return;
-    stderr.write(`${clearing()}${lines.join("\n")}`);
-    drawn = lines.length;
+    stderr.write(`${eraseSequence()}${lines.join("\n")}`);
+    drawnLines = lines.length;
   };
   const writeTo = (stream: OutputStream, text: string) => {
     clearProgress();
     stream.write(text);
   };
+
   return {
     json,
     verbose,
@@ -79,21 +82,26 @@ export function createOutput(settings: OutputSettings): Output {
     },
     draw,
     release: () => {
-      drawn = 0;
+      drawnLines = 0;
     },
     clearProgress,
   };
 }
 
-/** https://no-color.org, and FORCE_COLOR as Node itself reads it. */
+/** Decides whether a stream gets colors. Follows https://no-color.org, and FORCE_COLOR as Node reads it. */
 function wantsColor(stream: OutputStream, { environment, color }: OutputSettings): boolean {
   if (!color || (environment["NO_COLOR"] ?? "") !== "") return false;
+
   const forced = environment["FORCE_COLOR"] ?? "";
   if (forced !== "") return forced !== "0" && forced !== "false";
   return stream.isTTY === true && environment["TERM"] !== "dumb";
 }
 
-/** Counts nodes, not steps: with a base each node is rendered twice. */
+/**
+ * Creates a listener that shows a plan's progress in the status line.
+ *
+ * Counts nodes, not steps: with a base each node is rendered twice.
+ */
 export function progressLine(output: Output): (progress: PlanProgress) => void {
   const done = { rendered: new Set<string>(), read: new Set<string>() };
   return ({ step, node, total }) => {

@@ -10,10 +10,15 @@ import type { CommandCall, CommandOptions } from "./command.ts";
 
 export type GivenCommand = Exclude<ParsedCommand, { readonly kind: "problem" }> & { readonly line: string };
 
-/** @throws UserError `command_invalid` */
+/**
+ * Writes the call as a command line, and parses that like a comment.
+ *
+ * @throws UserError `command_invalid`
+ */
 export function readCommand(call: CommandCall, name: Command["name"]): GivenCommand {
   const flags = [...(findCommand(name)?.flags ?? []), clusterFlag].flatMap((flag) => flagWords(flag, call.options));
-  const line = [name, ...call.args.map(word), ...flags].join(" ");
+  const line = [name, ...call.args.map(quoteWord), ...flags].join(" ");
+
   const parsed = parseCommand(line);
   if (parsed.kind === "problem") throw commandError(call, line, parsed.problem);
   return { ...parsed, line };
@@ -22,23 +27,27 @@ export function readCommand(call: CommandCall, name: Command["name"]): GivenComm
 /** Underlines the wrong word on stderr and returns the error to throw. */
 export function commandError({ output }: CommandCall, line: string, problem: CommandProblem): UserError {
   const { message, nearest, hint, offset, length } = problem;
-  if (!output.json) for (const shown of underlineWord(line, { offset, length }).split("\n")) output.say(`  ${shown}`);
+  if (!output.json) {
+    for (const row of underlineWord(line, { offset, length }).split("\n")) output.say(`  ${row}`);
+  }
+
   const next = nearest === undefined ? hint : `Did you mean ${nearest}?`;
   const word = line.slice(offset, offset + length);
   return new UserError(`${message}: ${word}`, {
     code: problem.code === "node_unknown" ? "node_unknown" : "command_invalid",
-    ...(next !== undefined && { hint: next.replace("/talos ", "talos-chatops ") }),
+    hint: next?.replace("/talos ", "talos-chatops "),
   });
 }
 
 function flagWords({ name, value }: FlagSpec, options: CommandOptions): readonly string[] {
   if (value.kind === "switch") return isGiven(name, options) ? [`--${name}`] : [];
+
   const text = options.text(camelCase(name));
   const texts = text === undefined ? options.list(camelCase(name)) : [text];
-  return texts.flatMap((one) => [`--${name}`, word(one)]);
+  return texts.flatMap((item) => [`--${name}`, quoteWord(item)]);
 }
 
-/** commander stores `--no-reboot` as `reboot: false`. */
+/** Checks whether a switch was given. commander stores `--no-reboot` as `reboot: false`. */
 function isGiven(name: string, options: CommandOptions): boolean {
   return name.startsWith("no-") ? options.isOff(camelCase(name.slice(3))) : options.flag(camelCase(name));
 }
@@ -48,7 +57,7 @@ function camelCase(name: string): string {
 }
 
 /** Quotes text that the parser would split, or read as a flag or a commit. */
-function word(text: string): string {
+function quoteWord(text: string): string {
   if (/^[^\s"'“‘=@-][^\s"]*$/.test(text)) return text;
   return `"${text.replace(/["\\]/g, (character) => `\\${character}`)}"`;
 }

@@ -7,6 +7,7 @@ import { UserError } from "../shared/errors.ts";
 import type { CommandCall } from "./command.ts";
 import { openContext, openRepository, readCluster } from "./open-repository.ts";
 
+/** Renders one node, without resolving its secret references. Throws if the selector matches several nodes. */
 export async function renderOneNode(call: CommandCall, selector: string) {
   const repository = await openRepository(call);
   const cluster = await readCluster(call, repository, [selector]);
@@ -19,11 +20,12 @@ export async function renderOneNode(call: CommandCall, selector: string) {
       hint: `Name one of ${nodes.map((node) => node.name).join(", ")}.`,
     });
   }
+
   const rendered = await desireNodes(cluster, nodes, context, { concurrency: 1 });
   return { repository, cluster, rendered, templateNotes: templateNotes(cluster, context) };
 }
 
-/** Throws the node's error if it failed. */
+/** Returns the first node's desired state, or throws its error if it failed. */
 export function requireBuilt([node]: readonly Desired[]): DesiredNode {
   if (node?.kind === "built") return node.desired;
   throw node?.error ?? new Error("rendering returned no node");

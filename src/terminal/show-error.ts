@@ -3,34 +3,40 @@ import { paint, severityColors } from "../report/text/terminal.ts";
 import { formatLocation, type Note, UserError } from "../shared/errors.ts";
 import type { Output } from "./output.ts";
 
-/** A bug's message can contain a secret, so only `--verbose` shows it. */
+/**
+ * Prints an error to stderr, and with `--json` also to stdout.
+ *
+ * A bug's message can contain a secret, so only `--verbose` shows it.
+ */
 export function showError(error: unknown, output: Output): void {
   if (output.json) output.writeJson({ error: errorObject(error) });
   for (const line of errorLines(error, { color: output.color.stderr, stack: output.verbose })) output.say(line);
 }
 
+/** Converts an error to the data for `--json`. It leaves out a bug's message. */
 export function errorObject(error: unknown) {
   if (!(error instanceof UserError)) return { code: "internal", message: bugMessage(error) };
   const { code, message, hint, location } = error;
-  return { code, message, ...(hint !== undefined && { hint }), ...(location && { location }) };
+  return { code, message, hint, location };
 }
 
+/** Formats an error with its location and hint. Only `stack` reveals a bug's message. */
 export function errorLines(
   error: unknown,
   { color, stack }: { readonly color: boolean; readonly stack: boolean },
 ): readonly string[] {
   const label = paint("error:", "red", { color });
   const trace = stack ? traceOf(error) : [];
+
   if (!(error instanceof UserError)) {
     const hint = "hint: Please report this bug. --verbose shows the stack trace, which may contain secrets.";
     return [`${label} ${bugMessage(error)}`, ...(stack ? trace : [hint])];
   }
-  return [
-    `${label} ${logText(error.message)}`,
-    ...(error.location === undefined ? [] : [`  at ${logText(formatLocation(error.location))}`]),
-    ...(error.hint === undefined ? [] : [`hint: ${logText(error.hint)}`]),
-    ...trace,
-  ];
+
+  const lines = [`${label} ${logText(error.message)}`];
+  if (error.location !== undefined) lines.push(`  at ${logText(formatLocation(error.location))}`);
+  if (error.hint !== undefined) lines.push(`hint: ${logText(error.hint)}`);
+  return [...lines, ...trace];
 }
 
 function traceOf(error: unknown): readonly string[] {
@@ -49,6 +55,7 @@ export function showNotes(notes: readonly Note[], output: Output): void {
   for (const line of new Set(lines)) output.say(line);
 }
 
+/** Formats a note with its severity, location and hint. */
 export function formatNote({ severity, message, hint, location }: Note, color: boolean): string {
   const label = paint(`${severity}:`, severityColors[severity], { color });
   const place = location === undefined ? "" : ` (${formatLocation(location)})`;

@@ -26,6 +26,10 @@ type Execute = (
   signals: { readonly signal: AbortSignal; readonly stop: AbortSignal },
 ) => Promise<OperationResult>;
 
+/**
+ * Executes an operation, and shows its progress and outcome. The first Ctrl-C stops after the current node or stage.
+ * Returns 0 if it succeeded, 2 if it paused, and 1 otherwise.
+ */
 export async function executeWithProgress(call: CommandCall, execute: Execute): Promise<ExitCode> {
   const { output, signal } = call;
   const stop = call.deferInterrupt();
@@ -33,7 +37,9 @@ export async function executeWithProgress(call: CommandCall, execute: Execute): 
   stop.addEventListener("abort", () =>
     output.say(`Stopping after the current ${live.unit()}. Press Ctrl-C again to stop now.`),
   );
-  return showResult(output, await execute(live.update, { signal, stop }).finally(live.end));
+
+  const result = await execute(live.update, { signal, stop }).finally(live.end);
+  return showResult(output, result);
 }
 
 /** Keeps the durations counting between events. */
@@ -49,6 +55,7 @@ function createLiveProgress(output: Output) {
     output.draw(terminalProgress(latest, view));
   };
   const timer = output.isLive ? setInterval(draw, redrawMs) : undefined;
+
   return {
     unit: () => (latest?.stages ? "stage" : "node"),
     update(progress: Progress) {
@@ -65,22 +72,23 @@ function createLiveProgress(output: Output) {
 
 function showResult(output: Output, result: OperationResult): ExitCode {
   const { progress, snapshot: kept, suggestedChange } = result;
-  if (kept !== undefined && !kept.encrypted) output.say(`warning: ${unprotected(kept)}`);
+  if (kept !== undefined && !kept.encrypted) output.say(`warning: ${unencryptedWarning(kept)}`);
+
   if (output.json) {
     const extras = { ...(kept && { snapshot: kept }), ...(suggestedChange && { suggestedChange }) };
     output.writeJson(operationJson(progress, describeOperation(result.prepared, progress.requester), extras));
   } else {
-    const lines = [
-      ...(kept ? [describeSnapshot(kept)] : []),
-      ...(suggestedChange ? suggestionLines(suggestedChange) : []),
-    ];
+    const lines: string[] = [];
+    if (kept) lines.push(describeSnapshot(kept));
+    if (suggestedChange) lines.push(...suggestionLines(suggestedChange));
     output.write(renderTerminalResult(progress, { lines }, output.terminal));
   }
+
   if (progress.state === "paused") return 2;
   return progress.state === "succeeded" ? 0 : 1;
 }
 
-function unprotected({ location }: KeptSnapshot): string {
+function unencryptedWarning({ location }: KeptSnapshot): string {
   return `${location} is not encrypted and contains every Kubernetes Secret. To encrypt snapshots, set snapshots.recipients.`;
 }
 
@@ -92,6 +100,7 @@ function suggestionLines({ changes, unplaced }: SuggestedChange): readonly strin
   ];
 }
 
+/** Builds the view of a plan, including what happens next in the CLI. */
 export function describeOperation(prepared: OperationPlan, requester: string): OperationPlanView {
   const { command } = prepared;
   const details = { commandText: formatCommand(command), requester, risk: riskOf(command), next: nextStep(prepared) };

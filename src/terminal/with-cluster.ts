@@ -25,6 +25,7 @@ export interface ClusterSession {
   readonly ports: Omit<OperatePorts, "onOperation">;
 }
 
+/** Opens the command's cluster with write access, calls `work`, and closes the connections. */
 export async function withCluster(
   call: CommandCall,
   given: GivenCommand,
@@ -33,6 +34,7 @@ export async function withCluster(
   const { repository, isChanged } = await atCommit(await openRepository(call));
   const selectors = given.selectors.map(({ selector }) => selector);
   const cluster = await readCluster(call, repository, selectors);
+
   const unknown = checkNodes(given, [cluster]);
   if (unknown !== undefined) throw commandError(call, given.line, unknown);
   await confirmBranch(call, repository, cluster);
@@ -49,30 +51,36 @@ export async function withCluster(
     pace: realPace,
     onQueued: ({ name }) => call.output.say(`Waiting for the cluster lock, held by ${name}. Press Ctrl-C to cancel.`),
   };
+
   return work({ cluster, repository, isChanged, ports }).finally(close);
 }
 
-/** The CLI always uses the working tree. If it is clean, its revision is the commit. */
+/**
+ * Sets the revision of the files.
+ *
+ * The CLI always uses the working tree. If it is clean, its revision is the commit.
+ */
 async function atCommit({ root, files }: Repository) {
   const head = await readHead(root);
   const revision = head === undefined || head.isChanged ? files.revision : head.commit;
   return { repository: { root, files: { ...files, revision } }, isChanged: head?.isChanged ?? false };
 }
 
-/** `--output` replaces the destination in the settings. Nothing is deleted there. */
+/** Replaces the snapshot destination in the settings by `--output`. Nothing is deleted there. */
 function withOutput(cluster: Cluster, { options, directory }: CommandCall): Cluster {
   const output = options.text("output");
   if (output === undefined) return cluster;
+
   const { recipients, beforeControlPlanes } = cluster.snapshots;
   return { ...cluster, snapshots: { recipients, beforeControlPlanes, directory: resolve(directory, output) } };
 }
 
-/** `jane@laptop` */
+/** Names the person who runs the CLI, such as `jane@laptop`. */
 export function requesterOf({ environment }: Pick<CommandCall, "environment">): string {
   return `${userName(environment)}@${hostname()}`;
 }
 
-/** `userInfo()` throws for a user id without a name, which is common in containers. */
+/** Reads the login name. `userInfo()` throws for a user id without a name, which is common in containers. */
 function userName(environment: CommandCall["environment"]): string {
   try {
     return userInfo().username;
@@ -84,6 +92,7 @@ function userName(environment: CommandCall["environment"]): string {
 /** Host name and process id aren't unique: two containers can both be `localhost-1`. */
 const processId = randomUUID().slice(0, 8);
 
+/** Identifies this process as a holder of the cluster lock. */
 export function holderOf(call: Pick<CommandCall, "environment">): LockHolder {
   return { name: requesterOf(call), identity: `${hostname()}-${process.pid}-${processId}` };
 }
