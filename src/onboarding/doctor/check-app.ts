@@ -5,7 +5,7 @@ import { type Finding, type Findings, findingsOf } from "./finding.ts";
 
 const { ok, unknown, warning, error } = findingsOf("app");
 
-/** Whether the App has what it needs, and nothing more. */
+/** Checks that the App is the one in the settings, has what it needs, and has no further permission. */
 export function* checkApp(app: App, settingsApp: number | undefined): Findings {
   if (settingsApp !== undefined && settingsApp !== app.id) {
     const message = `The settings name App ${settingsApp}, but the key belongs to App ${app.id} (${app.slug}): its requests are refused`;
@@ -21,13 +21,16 @@ function* checkGrants({ permissions, events, url }: App): Findings {
     const message = `The App lacks the permission ${name}: ${access} (${why})`;
     yield error("app_permission", message, `Add it at ${page}, then accept it for the installation.`);
   }
+
   for (const { name, why } of eventNeeds) {
     if (events.includes(name)) continue;
     yield error("app_event", `The App isn't subscribed to ${name} (${why})`, `Subscribe to it at ${page}`);
   }
+
   for (const [name, access] of Object.entries(permissions)) {
     const need = permissionNeeds.find((candidate) => candidate.name === name);
-    if (need && (access === need.access || !isEnough(access, need.access))) continue;
+    const isExcessive = need === undefined || (access !== need.access && isEnough(access, need.access));
+    if (!isExcessive) continue;
     yield warning("app_excess", `The App doesn't need the permission ${name}: ${access}`, `Reduce it at ${page}`);
   }
 }
@@ -36,19 +39,23 @@ function isEnough(granted: string | undefined, needed: string): boolean {
   return granted === needed || granted === "admin" || (granted === "write" && needed === "read");
 }
 
+/** Checks that the App is installed and active, with its current permissions, on selected repositories only. */
 export function* checkInstallation(lookup: Lookup<Installation>, app: App, repository: string): Findings {
   if (lookup.kind !== "found") {
     const fix = `Install it at ${app.url}/installations/new`;
     return yield error("installation_missing", `${app.slug} is not installed on ${repository}`, fix);
   }
+
   const { suspended, permissions, onAll, isPersonal, url } = lookup.value;
   if (suspended) {
     return yield error("installation_suspended", `${app.slug} is suspended on ${repository}`, `Unsuspend it at ${url}`);
   }
   yield ok("installation_found", `${app.slug} is installed on ${repository}`);
+
   // Only organizations have members.
   const needs = permissionNeeds.filter(({ name }) => !isPersonal || name !== "members");
-  if (needs.some(({ name }) => app.permissions[name] && permissions[name] !== app.permissions[name])) {
+  const hasUnaccepted = needs.some(({ name }) => app.permissions[name] && permissions[name] !== app.permissions[name]);
+  if (hasUnaccepted) {
     yield error("installation_outdated", "The App's new permissions aren't accepted yet", `Accept them at ${url}`);
   }
   if (onAll) {
@@ -57,13 +64,18 @@ export function* checkInstallation(lookup: Lookup<Installation>, app: App, repos
   }
 }
 
-/** Shows only the host: the rest of the URL can contain a proxy's secret. */
+/**
+ * Checks that the webhook sends signed JSON over verified HTTPS.
+ *
+ * Shows only the host: the rest of the URL can contain a proxy's secret.
+ */
 export function checkWebhook(webhook: Webhook, app: App): Findings {
   const url = URL.parse(webhook.url);
   if (url === null) {
     const fix = `Set it to https://<the bot's address>${webhookPath} at ${app.url}`;
     return [error("webhook_missing", "The App has no webhook URL, so the bot gets no events", fix)];
   }
+
   const secure = ok("webhook_ok", `The webhook to ${url.host} is encrypted and signed`);
   return orElse(webhookProblems(webhook, url, app), secure);
 }
@@ -86,16 +98,17 @@ function orElse(problems: Findings, success: Finding): Findings {
   return list.length === 0 ? [success] : list;
 }
 
+/** Reports failed webhook deliveries: as an error if all failed, otherwise as a warning. */
 export function checkDeliveries({ count, failed }: Deliveries, app: App): readonly Finding[] {
   if (count === 0) {
     const message = "GitHub has delivered nothing in the last day";
     return [unknown("deliveries_none", message, "Comment `/talos help` on a pull request, then run doctor again.")];
   }
   if (failed.length === 0) return [ok("deliveries_ok", `The bot accepted the last ${count} deliveries`)];
+
   const answers = [...new Set(failed.map(({ event, status }) => `${event} ${status || "without an answer"}`))];
   const message = `${failed.length} of the last ${count} deliveries failed: ${answers.slice(0, 5).join(", ")}`;
   const hint = `See ${app.url}/advanced. 400 means a wrong secret, 503 that the bot was stopping. The bot retries deliveries for three days.`;
-  return [
-    failed.length === count ? error("deliveries_failing", message, hint) : warning("deliveries_failed", message, hint),
-  ];
+  if (failed.length === count) return [error("deliveries_failing", message, hint)];
+  return [warning("deliveries_failed", message, hint)];
 }

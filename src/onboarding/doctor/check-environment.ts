@@ -11,7 +11,7 @@ export interface EnvironmentFacts {
   readonly defaultBranch: string;
 }
 
-/** Whether a cluster's environment protects it as the settings expect. */
+/** Checks a cluster's environment: its reviewers, its branches, and whether admins can bypass it. */
 export function checkEnvironment(cluster: Cluster, environment: string, facts: EnvironmentFacts): readonly Finding[] {
   const { lookup } = facts;
   if (lookup.kind === "missing") {
@@ -22,6 +22,7 @@ export function checkEnvironment(cluster: Cluster, environment: string, facts: E
     const message = `The token can't read the protection rules of ${environment}`;
     return [unknown("environment_unknown", message, "Use a token with Actions: read.")];
   }
+
   const rules = lookup.value;
   return [
     ...checkReviewers(cluster, environment, rules, facts),
@@ -48,6 +49,7 @@ function checkReviewers(
     const message = `${environment} has only one reviewer, who can't approve their own requests`;
     return [found, warning("reviewer_single", message, `${page}, and add a second reviewer.`)];
   }
+
   const message = `Nobody can approve changes to ${name}: ${environment} has no required reviewers`;
   if (!isPrivate) return [error("reviewers_missing", message, `${page}, and add at least two required reviewers.`)];
   const fix = "Set `approvals: { change: comment, destroy: comment }` for the cluster to approve through the bot.";
@@ -69,13 +71,15 @@ export function checkBranches(
     const message = `A workflow on any protected branch can use ${environment}, not only on ${defaultBranch}`;
     return [error("branches_protected", message, fix)];
   }
+
   const others = branches.filter((pattern) => pattern !== defaultBranch);
   if (others.length > 0) {
     return [error("branches_many", `Workflows on ${others.join(", ")} can also use ${environment}`, fix)];
   }
-  return branches.length === 0
-    ? [unknown("branches_unknown", `Cannot tell which branches can use ${environment}`, fix)]
-    : [ok("branches_limited", `Only ${defaultBranch} can use ${environment}`)];
+  if (branches.length === 0) {
+    return [unknown("branches_unknown", `Cannot tell which branches can use ${environment}`, fix)];
+  }
+  return [ok("branches_limited", `Only ${defaultBranch} can use ${environment}`)];
 }
 
 function checkBypass(environment: string, { adminsBypass }: EnvironmentRules): readonly Finding[] {

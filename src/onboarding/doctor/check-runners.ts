@@ -7,16 +7,19 @@ const { ok, unknown, warning, error } = findingsOf("runners");
 /** GitHub doesn't register older runners. */
 const minimumVersion = "2.329.0";
 
-/** Whether each job has a runner. */
+/** Checks that each job's labels match a runner that lives for one job, and that no runner is too old. */
 export function* checkRunners(lookup: Lookup<Runners>, required: readonly (readonly string[])[]): Findings {
   if (lookup.kind !== "found") {
     const fix = "Use a token with Administration: read, or open Settings, Actions, Runners.";
     return yield unknown("runners_unknown", "The token can't list the runners", fix);
   }
+
   const { runners, complete } = lookup.value;
   for (const labels of new Set(required.map((list) => list.join(", ")))) yield checkLabels(labels, runners, complete);
+
   const used = runners.filter((runner) => required.some((labels) => labels.every((label) => hasLabel(runner, label))));
   for (const runner of used) yield* checkLifetime(runner);
+
   for (const { name, version } of runners.filter(isOld)) {
     const message = `The runner ${name} has version ${version}, but GitHub requires ${minimumVersion} or later`;
     yield error("runner_old", message, "Install the latest version and register the runner again.");
@@ -37,6 +40,7 @@ function checkLabels(labels: string, runners: readonly Runner[], complete: boole
   if (online.length > 0) {
     return ok("runner_online", `Online with the labels ${labels}: ${online.map(({ name }) => name).join(", ")}`);
   }
+
   const fix = `Register one with the labels ${labels}, or change the labels in the workflow.`;
   if (matching.length > 0 && !matching.some(({ ephemeral }) => ephemeral)) {
     const names = matching.map(({ name }) => name).join(", ");
@@ -47,11 +51,13 @@ function checkLabels(labels: string, runners: readonly Runner[], complete: boole
     const hint = "Use a single label in the workflow: your runner's, or the name of your scale set.";
     return error("runner_label", message, hint);
   }
+
   const caveat = complete ? "" : " The organization's runners couldn't be listed.";
   const message = `No runner has the labels ${labels} now. Scale sets register runners only when a job is waiting`;
   return warning("runner_missing", message, fix + caveat);
 }
 
+/** Checks whether the runner has a label, ignoring case. */
 export function hasLabel({ labels }: Runner, required: string): boolean {
   return labels.some((label) => label.toLowerCase() === required.toLowerCase());
 }
@@ -60,10 +66,15 @@ function isOld({ version = "" }: Runner): boolean {
   return /^\d+\.\d+\.\d+$/.test(version) && version.localeCompare(minimumVersion, "en", { numeric: true }) < 0;
 }
 
-/** For public repositories: a fork's pull request can bring its own workflow, and that can name any runner. */
+/**
+ * Checks that workflows from forks need approval.
+ *
+ * For public repositories: a fork's pull request can bring its own workflow, and that can name any runner.
+ */
 export function checkForkApproval(policy: Lookup<string>): Finding {
   const hint = 'Choose "Require approval for all external contributors" in Settings, Actions, General.';
   const risk = "A pull request from a fork can run its own workflow on your self-hosted runners";
+
   if (policy.kind !== "found")
     return unknown("forks_unknown", `${risk}. This token can't see whether that needs approval`, hint);
   if (policy.value !== "all_external_contributors") return error("forks_unapproved", `${risk}, without approval`, hint);

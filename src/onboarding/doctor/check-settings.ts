@@ -4,11 +4,14 @@ import { type Findings, findingsOf } from "./finding.ts";
 
 const { ok, unknown, warning, error } = findingsOf("settings");
 
+/** Checks that each cluster's approvals can work, and that no clusters share an environment. */
 export function* checkSettings({ path, clusters, bot }: Settings): Findings {
   const nodes = clusters.flatMap((cluster) => cluster.nodes);
   const facts = [plural(clusters.length, "cluster"), plural(nodes.length, "node"), bot ? `App ${bot.appId}` : "no bot"];
   yield ok("settings_valid", `${path} is valid: ${facts.join(", ")}`);
+
   for (const cluster of clusters) yield* checkApprovals(cluster, bot !== undefined);
+
   for (const [environment, group] of Map.groupBy(clusters, (cluster) => cluster.environment)) {
     if (environment === undefined || group.length === 1) continue;
     const message = `${group.map(({ name }) => name).join(" and ")} share the secrets and reviewers of the environment ${environment}`;
@@ -55,6 +58,7 @@ export interface NamedPeople {
   readonly found: boolean | "unknown";
 }
 
+/** Reports whether the users and teams in `permissions` exist. */
 export function* checkPeople(named: readonly NamedPeople[]): Findings {
   for (const { kind, login } of named.filter(({ found }) => found === false)) {
     yield error(`${kind}_missing`, `Unknown ${kind} ${login} in \`permissions\``, "Correct the name or remove it.");
@@ -68,6 +72,7 @@ export function* checkPeople(named: readonly NamedPeople[]): Findings {
   }
 }
 
+/** Warns if the local settings differ from those on the default branch. */
 export function* checkBranchSettings(local: string | undefined, remote: string, branch: string): Findings {
   if (local === undefined || local === remote) return;
   const message = `Your local settings differ from those on ${branch}. GitHub and these checks use ${branch}`;

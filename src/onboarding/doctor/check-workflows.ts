@@ -15,13 +15,17 @@ export function checkWorkflows(
   branch: string,
 ): Finding[] {
   const ours = workflows.filter(({ uses }) => uses.some(isOurs));
-  const started = bot && workflows.find(({ path }) => path === workflowPath(bot));
-  const problems = [
-    ...((bot ? started : ours[0]) ? [] : [missingWorkflow(bot, branch)]),
-    ...(started ? checkBotWorkflow(started) : []),
-    ...ours.flatMap((workflow) => [...checkWorkflow(workflow, bot !== undefined), ...checkPermissions(workflow)]),
-  ];
-  const paths = (started ? [started] : ours).map(({ path }) => path);
+  const botWorkflow = bot && workflows.find(({ path }) => path === workflowPath(bot));
+
+  const problems: Finding[] = [];
+  const isMissing = bot ? botWorkflow === undefined : ours.length === 0;
+  if (isMissing) problems.push(missingWorkflow(bot, branch));
+  if (botWorkflow) problems.push(...checkBotWorkflow(botWorkflow));
+  for (const workflow of ours) {
+    problems.push(...checkWorkflow(workflow, bot !== undefined), ...checkPermissions(workflow));
+  }
+
+  const paths = (botWorkflow ? [botWorkflow] : ours).map(({ path }) => path);
   if (paths.length === 0 || problems.some(({ severity }) => severity === "error")) return problems;
   return [ok("workflow_ok", `Set up correctly on ${branch}: ${paths.join(", ")}`), ...problems];
 }
@@ -31,11 +35,13 @@ export const diffsOnly = ok(
   "The workflows show only diffs. They need no environment, runner or talosconfig",
 );
 
+/** Checks whether there are workflows that use talos-chatops, and all of them are offline. */
 export function showsOnlyDiffs(workflows: readonly Workflow[]): boolean {
   const ours = workflows.filter(({ uses }) => uses.some(isOurs));
   return ours.length > 0 && ours.every(({ isOffline }) => isOffline);
 }
 
+/** Returns the path of the workflow that the bot starts. */
 export function workflowPath({ workflow }: BotSettings): string {
   return `.github/workflows/${workflow}`;
 }
@@ -62,8 +68,10 @@ function* checkBotWorkflow({ path, triggers, dispatchInputs, runName, uses }: Wo
   } else {
     yield error("dispatch_missing", `The bot can't start ${path}: it has no workflow_dispatch trigger`, copy("on"));
   }
+
   const title = runName.replaceAll(requestInput, "");
-  if (title === runName || !/\brequest\b/.test(title)) {
+  const namesRequest = title !== runName && /\brequest\b/.test(title);
+  if (!namesRequest) {
     const message = `The bot can't find the runs of ${path}: their titles don't name the request`;
     yield error("run_name_missing", message, copy("run-name"));
   }
@@ -102,13 +110,14 @@ function* checkPermissions({ path, setsPermissions, missingPermissions: missing 
   }
 }
 
-/** The permissions of workflows that don't set their own. */
+/** Checks the default permissions of workflows, and whether they can approve pull requests. */
 export function* checkDefaults(lookup: Lookup<WorkflowPermissions>): Findings {
   const page = "in Settings, Actions, General";
   const fix = `Choose "Read repository contents and packages permissions" ${page}.`;
   if (lookup.kind !== "found") {
     return yield unknown("defaults_unknown", "The token can't read the default workflow permissions", fix);
   }
+
   if (lookup.value.writes) yield warning("defaults_write", "Workflows get write access by default", fix);
   else yield ok("defaults_read", "Workflows get read-only access by default");
   if (lookup.value.approvesPullRequests) {

@@ -34,7 +34,11 @@ export function withOwner({ text, unowned }: CodeOwners, login: string): string 
   return `${text.trimEnd()}\n\n# Whoever approves these files can get the cluster's credentials.\n${rules}`.trimStart();
 }
 
-/** A later rule without owners may exempt a file again, whatever its pattern looks like. */
+/**
+ * Checks whether the CODEOWNERS text certainly gives a path an owner.
+ *
+ * A later rule without owners may exempt a file again, whatever its pattern looks like.
+ */
 function isOwned(needed: string, text: string): boolean {
   for (const line of text.split("\n").toReversed()) {
     const [pattern, ...owners] = line.replace(/#.*/, "").match(/\S+/g) ?? [];

@@ -19,7 +19,11 @@ export interface ExaminedApp {
 
 const dayMs = 86_400_000;
 
-/** Runs first: without a personal token, the other checks use the installation's. */
+/**
+ * Checks the App's installation. The other checks of the App run when `findings` is called.
+ *
+ * Runs first: without a personal token, the other checks use the installation's.
+ */
 export async function examineApp(
   { app: github, byToken, repository }: GitHubClients,
   { signal, now }: { readonly signal: AbortSignal; readonly now: Date },
@@ -29,8 +33,9 @@ export async function examineApp(
     const skipped = findingsOf("app").unknown("app_skipped", "The App was not checked: there is no private key", hint);
     return { findings: async () => [skipped], github: undefined };
   }
+
   let installed: GitHub | undefined;
-  const early = await tryCheck("app", async () => {
+  const installationFindings = await tryCheck("app", async () => {
     if (repository === undefined) return [];
     const found = await readInstallation(github, { signal });
     if (found.kind === "found" && !found.value.suspended) {
@@ -38,9 +43,10 @@ export async function examineApp(
     }
     return checkInstallation(found, await readApp(github, { signal }), repository);
   });
+
   const findings = async (settingsApp: number | undefined) => {
-    if (early.some(({ code }) => code === "github_failed")) return early;
-    const late = await tryCheck("app", async () => {
+    if (installationFindings.some(({ code }) => code === "github_failed")) return installationFindings;
+    const appFindings = await tryCheck("app", async () => {
       const [state, webhook, deliveries] = await Promise.all([
         readApp(github, { signal }),
         readWebhook(github, { signal }),
@@ -48,7 +54,7 @@ export async function examineApp(
       ]);
       return [...checkApp(state, settingsApp), ...checkWebhook(webhook, state), ...checkDeliveries(deliveries, state)];
     });
-    return [...early, ...late];
+    return [...installationFindings, ...appFindings];
   };
   return { findings, github: installed };
 }

@@ -50,7 +50,9 @@ export async function examineCredentials(github: GitHub, subject: Subject, optio
   ];
 
   for (const name of unreviewed) findings.push(...(await examineEnvironment(github, name, subject, options)));
-  for (const name of new Set([...unreviewed, ...clusters.flatMap((cluster) => reviewedEnvironment(cluster) ?? [])])) {
+
+  const reviewed = clusters.flatMap((cluster) => reviewedEnvironment(cluster) ?? []);
+  for (const name of new Set([...unreviewed, ...reviewed])) {
     findings.push(...checkTalosconfig(await listEnvironmentSecrets(github, name, options), name));
   }
   return [...findings, ...checkOidc(subject)];

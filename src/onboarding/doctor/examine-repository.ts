@@ -46,7 +46,7 @@ export interface RemoteSettings {
   readonly branch: DefaultBranch | undefined;
 }
 
-/** The bot and the action use the settings of the default branch. */
+/** Checks the settings of the default branch, which the bot and the action use, or of the commit `proposed`. */
 export async function examineSettings(
   github: GitHub,
   { path, local, proposed }: { readonly path: string } & Readonly<Record<"local" | "proposed", string | undefined>>,
@@ -55,7 +55,9 @@ export async function examineSettings(
   let branch: DefaultBranch | undefined;
   let settings: Settings | undefined;
   const findings = await tryCheck("settings", async () => {
-    branch = { ...(await readDefaultBranch(github, { signal })), ...(proposed && { sha: proposed }) };
+    branch = await readDefaultBranch(github, { signal });
+    if (proposed) branch = { ...branch, sha: proposed };
+
     const files = openRepositoryFiles(github, branch.sha);
     settings = await readSettings(files, { path, signal });
     const text = (await files.read(path, { signal })) ?? "";
@@ -72,6 +74,7 @@ async function findPeople(github: GitHub, { clusters }: Settings, options: Optio
   const rules = clusters.flatMap(({ permissions }) => permissions);
   const users = [...new Set(rules.flatMap((rule) => rule.users ?? []))];
   const teams = [...new Set(rules.flatMap((rule) => rule.teams ?? []))];
+
   return Promise.all([
     ...users.map(async (login): Promise<NamedPeople> => {
       const found = (await findUserId(github, login, options)) !== undefined;
@@ -85,6 +88,7 @@ async function findPeople(github: GitHub, { clusters }: Settings, options: Optio
   ]);
 }
 
+/** Checks the workflows. Unless they show only diffs, also checks environments, credentials, runners and backups. */
 export async function examineRepository(
   github: GitHub,
   { settings, branch }: { readonly settings: Settings; readonly branch: DefaultBranch },
@@ -97,6 +101,7 @@ export async function examineRepository(
     return checkWorkflows(workflows, settings.bot, branch.name);
   });
   if (showsOnlyDiffs(workflows)) return [...workflowFindings, diffsOnly];
+
   const found = await Promise.all([
     tryCheck("workflow", async () => checkDefaults(await readWorkflowPermissions(github, { signal }))),
     ...settings.clusters.map((cluster) =>
@@ -116,10 +121,12 @@ export async function examineRepository(
     tryCheck("runners", async () =>
       checkRunners(await listRunners(github, { signal }), requiredLabels(workflows, settings)),
     ),
-    tryCheck("runners", async () =>
-      branch.isPublic ? [checkForkApproval(await readForkApproval(github, { signal }))] : [],
-    ),
+    tryCheck("runners", async () => {
+      if (!branch.isPublic) return [];
+      return [checkForkApproval(await readForkApproval(github, { signal }))];
+    }),
   ]);
+
   const snapshots = branch.isPublic ? settings.clusters.flatMap(checkPublicSnapshots) : [];
   return [...workflowFindings, ...found.flat(), ...snapshots, ...settings.clusters.flatMap(checkBackups)];
 }
@@ -139,7 +146,7 @@ function checkPublicSnapshots({ name, snapshots }: Cluster): readonly Finding[] 
   return [findingsOf("settings").warning("snapshot_unencrypted", message, hint)];
 }
 
-/** With a bot, only the workflow that it starts counts. */
+/** Lists the labels of our self-hosted jobs. With a bot, only the workflow that it starts counts. */
 function requiredLabels(workflows: readonly Workflow[], { bot }: Settings): readonly (readonly string[])[] {
   const relevant = bot ? workflows.filter(({ path }) => path === workflowPath(bot)) : workflows;
   return relevant.filter(({ uses }) => uses.some(isOurs)).flatMap(({ labels }) => labels.filter(isSelfHosted));

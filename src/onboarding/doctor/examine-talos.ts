@@ -11,13 +11,18 @@ import { type Finding, type Findings, findingsOf, tryCheck } from "./finding.ts"
 /** Per node, across all endpoints. */
 const nodeMs = 15_000;
 
+/** Checks a cluster's talosconfig and, unless `--offline` is given, whether its nodes answer. */
 export async function examineTalos(call: CommandCall, cluster: Cluster, repository: Repository): Promise<Findings> {
   const context = call.options.text("context");
-  const talos = await openTalos({ ...cluster, ...(context && { context }) }, clusterOptions(call, repository));
+  const target = context ? { ...cluster, context } : cluster;
+  const talos = await openTalos(target, clusterOptions(call, repository));
+
   try {
     const credential = checkCredential(cluster, talos.context, talos.nodes.access);
     if (call.options.flag("offline")) return credential;
-    return [...credential, ...(await tryCheck("talosconfig", () => examineNodes(call, cluster, repository, talos)))];
+
+    const reachability = await tryCheck("talosconfig", () => examineNodes(call, cluster, repository, talos));
+    return [...credential, ...reachability];
   } finally {
     talos.close();
   }
@@ -29,6 +34,7 @@ async function examineNodes(call: CommandCall, cluster: Cluster, repository: Rep
   return checkReachability(cluster, await probeNodes(talos, nodes, call));
 }
 
+/** Contacts all nodes at once, and returns a result for each in the same order. A timeout is a result too. */
 export async function probeNodes(talos: TalosConnection, nodes: readonly Node[], call: CommandCall) {
   const signal = AbortSignal.any([call.signal, AbortSignal.timeout(nodeMs)]);
   const answers = await Promise.all(nodes.map((node) => probe(talos, node, signal)));
@@ -48,14 +54,16 @@ async function probe(talos: TalosConnection, node: Node, signal: AbortSignal): P
 
 const { ok, warning, error } = findingsOf("talosconfig");
 
+/** Checks the role and expiry of the talosconfig's certificate. */
 export function checkCredential({ name }: Cluster, context: string, access: TalosAccess): readonly Finding[] {
   return [...checkRole(name, context, access.roles), ...checkExpiry(name, access)];
 }
 
-/** Only os:admin can read a machine config or get a kubeconfig. */
+/** Reports what the roles allow. Only os:admin can read a machine config or get a kubeconfig. */
 function checkRole(cluster: string, context: string, roles: readonly string[]): readonly Finding[] {
   const subject = `The context ${context} of ${cluster}`;
   if (roles.includes("os:admin")) return [ok("role_admin", `${subject} has the role os:admin`)];
+
   const fix = "Create an admin talosconfig: talosctl config new --roles os:admin.";
   if (roles.includes("os:operator")) {
     return [warning("role_operator", `${subject} has the role os:operator: it can't diff, apply or upgrade`, fix)];
@@ -66,10 +74,12 @@ function checkRole(cluster: string, context: string, roles: readonly string[]): 
   return [error("role_insufficient", `${subject} has no usable role (${roles.join(", ") || "none"})`, fix)];
 }
 
-const [soonDays, dueDays] = [30, 7];
+const soonDays = 30;
+const dueDays = 7;
 
 function checkExpiry(cluster: string, { daysLeft, shortLived = false }: TalosAccess): readonly Finding[] {
   if (shortLived) return [ok("certificate_renewed", `The certificate for ${cluster} is short-lived and renewed`)];
+
   const message = `The certificate for ${cluster} expires in ${daysLeft} days`;
   const fix = "Run talosctl config new, and update the secret TALOSCONFIG.";
   if (daysLeft < dueDays) return [error("certificate_due", message, fix)];
@@ -83,10 +93,12 @@ export interface ProbeResult {
   readonly problem: string | undefined;
 }
 
+/** Reports unreachable nodes: as an error if none answered, otherwise as a warning. */
 export function checkReachability({ name }: Cluster, answers: readonly ProbeResult[]): readonly Finding[] {
   const unreachable = answers.filter(({ problem }) => problem !== undefined);
   if (answers.length === 0) return [];
   if (unreachable.length === 0) return [ok("nodes_reachable", `All ${answers.length} nodes of ${name} are reachable`)];
+
   const list = unreachable.map(({ node, problem }) => `${node} (${problem})`).join(", ");
   const hint = "Run doctor on the runner: only its network access matters. To skip this check, use --offline.";
   if (unreachable.length === answers.length)

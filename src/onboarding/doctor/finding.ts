@@ -27,16 +27,14 @@ export interface Finding {
 
 export type Findings = Iterable<Finding>;
 
+/** Returns a function for each severity that creates a finding in the area. */
 export function findingsOf(area: Area) {
   const create =
     (severity: Finding["severity"]) =>
-    (code: string, message: string, hint?: string): Finding => ({
-      area,
-      severity,
-      code,
-      message,
-      ...(hint && { hint }),
-    });
+    (code: string, message: string, hint?: string): Finding => {
+      const finding = { area, severity, code, message };
+      return hint ? { ...finding, hint } : finding;
+    };
   return { ok: create("ok"), unknown: create("unknown"), warning: create("warning"), error: create("error") };
 }
 
@@ -46,6 +44,7 @@ export async function tryCheck(area: Area, work: () => Promise<Findings>): Promi
     return [...(await work())];
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
+
     // The original hint is about a workflow's token.
     const hint =
       error.code === "github_failed" ? "Check that the token is valid and can read this repository." : error.hint;
@@ -54,6 +53,7 @@ export async function tryCheck(area: Area, work: () => Promise<Findings>): Promi
   }
 }
 
+/** Formats findings for the terminal: a headline with the counts, then a section for each area. */
 export function renderFindings(title: string, findings: readonly Finding[], options: TerminalOptions): string {
   const sections = [...Map.groupBy(findings, ({ area }) => area)].map(([area, group]) =>
     [area, ...group.map((finding) => findingText(finding, options))].join("\n"),
@@ -63,8 +63,11 @@ export function renderFindings(title: string, findings: readonly Finding[], opti
 
 function headline(findings: readonly Finding[]): string {
   const { error, warning, unknown } = Object.groupBy(findings, ({ severity }) => severity);
-  const others = [warning && plural(warning.length, "warning"), unknown && `${unknown.length} unknown`];
-  return [error ? plural(error.length, "error") : "no errors", ...others.filter(Boolean)].join(", ");
+
+  const counts = [error ? plural(error.length, "error") : "no errors"];
+  if (warning) counts.push(plural(warning.length, "warning"));
+  if (unknown) counts.push(`${unknown.length} unknown`);
+  return counts.join(", ");
 }
 
 const colors = { ...severityColors, ok: "green", unknown: "dim" } as const;

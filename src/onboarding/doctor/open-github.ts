@@ -22,15 +22,22 @@ export interface GitHubClients {
 
 const publicApi = "https://api.github.com";
 
-/** @throws UserError `input_invalid`, `credential_invalid` */
+/**
+ * Creates the GitHub clients for which there are credentials. The token comes from `--token-file`, else
+ * `GITHUB_TOKEN`, else gh's login.
+ *
+ * @throws UserError `input_invalid`, `credential_invalid`
+ */
 export async function openGitHub(call: CommandCall, root: string): Promise<GitHubClients> {
   const { environment, output } = call;
   const { repository, apiUrl } = await findRepository(call, root);
   const log = { warn: (message: string) => output.say(`note: ${message}`) };
   const connection = { apiUrl, repository: repository ?? "", log, paced: false };
+
   const token = (await readToken(call)) ?? (repository && (await readGhToken(call, apiUrl)));
   const { APP_ID, PRIVATE_KEY, PRIVATE_KEY_PATH } = environment;
   const credentials = await readAppCredentials({ APP_ID, PRIVATE_KEY, PRIVATE_KEY_PATH });
+
   return {
     repository,
     github: repository === undefined || token === undefined ? undefined : connectGitHub({ ...connection, token }),
@@ -39,7 +46,11 @@ export async function openGitHub(call: CommandCall, root: string): Promise<GitHu
   };
 }
 
-/** The token goes only to github.com or GITHUB_API_URL, never to the Git remote's host. */
+/**
+ * Finds the repository's name and the API's URL.
+ *
+ * The token goes only to github.com or GITHUB_API_URL, never to the Git remote's host.
+ */
 async function findRepository({ options, environment }: CommandCall, root: string) {
   const given = options.text("repository");
   const apiUrl = environment["GITHUB_API_URL"] || publicApi;
@@ -56,12 +67,13 @@ async function findRepository({ options, environment }: CommandCall, root: strin
     });
   }
   if (given !== undefined) return { repository: given, apiUrl };
+
   const remote = await readRemote(root);
   const isKnown = remote !== undefined && (remote.host === "github.com" || new URL(apiUrl).host.endsWith(remote.host));
   return { repository: isKnown ? remote.repository : undefined, apiUrl };
 }
 
-/** Plain HTTP is allowed only on loopback. */
+/** Checks whether a token may be sent to the URL. Plain HTTP is allowed only on loopback. */
 function isSafe(address: string): boolean {
   const url = URL.parse(address);
   return url?.protocol === "https:" || (url?.protocol === "http:" && /^(127\.0\.0\.1|localhost)$/.test(url.hostname));
@@ -70,6 +82,7 @@ function isSafe(address: string): boolean {
 async function readToken({ options, environment, directory }: CommandCall): Promise<string | undefined> {
   const path = options.text("tokenFile");
   if (path === undefined) return environment["GITHUB_TOKEN"] || undefined;
+
   const text = await readFile(resolve(directory, path), "utf8").catch(() => "");
   const token = text.trim();
   if (/^[\w.-]{1,1000}$/.test(token)) return token;
@@ -79,7 +92,7 @@ async function readToken({ options, environment, directory }: CommandCall): Prom
   });
 }
 
-/** Undefined if the GitHub CLI is missing, or isn't logged in to the API's host. */
+/** Asks the GitHub CLI for its token. Returns undefined if it is missing, or isn't logged in to the API's host. */
 async function readGhToken({ environment: env, signal }: CommandCall, apiUrl: string): Promise<string | undefined> {
   const args = ["auth", "token", "--hostname", new URL(apiUrl).hostname.replace(/^api\./, "")];
   const result = await promisify(execFile)("gh", args, { env, signal, timeout: 60_000 }).catch(() => undefined);

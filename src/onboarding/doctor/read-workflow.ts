@@ -25,6 +25,7 @@ export interface Workflow {
   readonly missingPermissions: readonly string[];
 }
 
+/** Reads all workflows in .github/workflows, and skips invalid ones. */
 export async function readWorkflows(
   files: RepositoryFiles,
   { signal }: { readonly signal: AbortSignal },
@@ -34,20 +35,22 @@ export async function readWorkflows(
   return texts.flatMap(({ path, text }) => readWorkflow(path, text ?? "") ?? []);
 }
 
-/** @returns undefined if the file isn't a valid workflow */
+/** Parses a workflow file. Returns undefined if it isn't valid YAML or has no jobs. */
 export function readWorkflow(path: string, text: string): Workflow | undefined {
   const document = parseDocument(text, { prettyErrors: false, logLevel: "silent" });
   if (document.errors.length > 0) return undefined;
+
   const root = toMap(safely(() => document.toJS({ maxAliasCount: 50 })));
   const jobs = Object.values(toMap(root["jobs"])).map(toMap);
   if (jobs.length === 0) return undefined;
+
   const on = root["on"];
   const calls = jobs.filter(({ uses }) => isOurs(textOf(uses)));
   return {
     path,
     text,
     isOffline: jobs.every(isOffline),
-    triggers: typeof on === "string" ? [on] : Array.isArray(on) ? on.map(String) : Object.keys(toMap(on)),
+    triggers: triggersOf(on),
     schedules: [toMap(on)["schedule"] ?? []].flat().map((entry) => textOf(toMap(entry)["cron"])),
     dispatchInputs: Object.keys(toMap(toMap(toMap(on)["workflow_dispatch"])["inputs"])),
     runName: textOf(root["run-name"]),
@@ -60,7 +63,13 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
   };
 }
 
-/** Whether it is this project's action, or its reusable workflow. */
+function triggersOf(on: unknown): readonly string[] {
+  if (typeof on === "string") return [on];
+  if (Array.isArray(on)) return on.map(String);
+  return Object.keys(toMap(on));
+}
+
+/** Checks whether a `uses:` names this project's action, or its reusable workflow. */
 export function isOurs(uses: string): boolean {
   return /(^|\/)talos-chatops(\/|@)/.test(uses);
 }
@@ -96,22 +105,24 @@ export const secretsEnvironment = "talos-chatops";
 function labelsOf(job: Fields): readonly (readonly string[])[] {
   if (!usesOf(job).some(isOurs)) return [];
   if (!isOurs(textOf(job["uses"]))) return [labelList(job["runs-on"])].filter(({ length }) => length > 0);
+
   const inputs = toMap(job["with"]);
   return [inputs["runner"] ?? defaultRunner, inputs["operate-runner"] || []]
     .map(labelList)
     .filter(({ length }) => length > 0);
 }
 
+/** Checks that none of the labels names a GitHub-hosted image. */
 export function isSelfHosted(labels: readonly string[]): boolean {
   return !labels.some((label) => /^(ubuntu|windows|macos)-/.test(label));
 }
 
 function isOffline(job: Fields): boolean {
-  const isAlone = Array.isArray(job["steps"]) && job["steps"].length === 1;
-  return isAlone && !isSelfHosted(labelsOf(job).flat()) && !/secrets\.|talosconfig/i.test(JSON.stringify(job));
+  const hasOneStep = Array.isArray(job["steps"]) && job["steps"].length === 1;
+  return hasOneStep && !isSelfHosted(labelsOf(job).flat()) && !/secrets\.|talosconfig/i.test(JSON.stringify(job));
 }
 
-/** Empty if the labels come from an expression. */
+/** Reads the labels of a `runs-on`. Returns none if one is an expression. */
 function labelList(value: unknown): readonly string[] {
   const labels = toMap(value)["labels"] ?? value;
   const list = (Array.isArray(labels) ? labels : [labels]).filter((label) => typeof label === "string");

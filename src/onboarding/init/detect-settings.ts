@@ -12,7 +12,11 @@ const maxFiles = 200;
 /** Talos files, recipes and whatever is near the root. The rest of a large repository is mostly Kubernetes apps. */
 const isLikely = /talos|tuppr|system-upgrade|just|taskfile|makefile|mise|^[^/]+(\/[^/]+)?$/i;
 
-/** @throws UserError `layout_unknown`, `settings_missing` */
+/**
+ * Derives settings from the repository's files, as `init` does. Fails if anything is left for a person to answer.
+ *
+ * @throws UserError `layout_unknown`, `settings_missing`
+ */
 export async function detectSettings(
   files: RepositoryFiles,
   options: { readonly nodesFrom: RepositoryFiles; readonly signal: AbortSignal },
@@ -21,6 +25,7 @@ export async function detectSettings(
   const all = (await files.list("", { signal })).filter(isCandidate);
   const paths = all.length > maxFiles ? all.filter((path) => isLikely.test(path)) : all;
   if (paths.length > maxFiles) throw needsSettings("the repository has too many files");
+
   const text = await proposeSettings(await openRenderContext(files, { signal }), paths);
   const settings = await readSettings(withSettings(text, files), options);
   if (settings.clusters.some(isUnfinished)) throw needsSettings("the recipes leave questions open");

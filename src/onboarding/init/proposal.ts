@@ -20,18 +20,9 @@ export interface ProposedNode {
   readonly variables?: Readonly<Record<string, string>>;
 }
 
+/** Formats the proposals as a settings file, with their remarks as a comment at the top. */
 export function formatSettings(proposals: readonly Proposal[]): string {
-  const clusters = proposals.map(({ name, config, nodes, secrets }) => {
-    const entries = nodes.map(
-      ({ name, ...node }) =>
-        [usableName(name), { ...withoutEmpty(node), ...(usableName(name) !== name && { fileName: name }) }] as const,
-    );
-    const listed = entries.length > 0 && { nodes: new Map(entries) };
-    return [
-      name,
-      { environment: `talos-${name}`, config: withoutEmpty(config), ...listed, ...withoutEmpty({ secrets }) },
-    ] as const;
-  });
+  const clusters = proposals.map((proposal) => [proposal.name, clusterSettings(proposal)] as const);
   const document = new Document({ clusters: new Map(clusters) }, { aliasDuplicateObjects: false });
   visit(document, {
     Collection(_, collection, ancestors) {
@@ -39,12 +30,25 @@ export function formatSettings(proposals: readonly Proposal[]): string {
       collection.flow = /^(nodes|secrets)$/.test(section ?? "") && below.length > 0;
     },
   });
+
   const header = [
     "Written by talos-chatops init. Review it before you commit it.",
     ...proposals.flatMap(({ remarks }) => remarks),
   ];
   document.commentBefore = header.map((line) => ` ${line}`).join("\n");
   return document.toString({ lineWidth: 0, nullStr: "" });
+}
+
+function clusterSettings({ name, config, nodes, secrets }: Proposal): object {
+  const settings: Record<string, unknown> = { environment: `talos-${name}`, config: withoutEmpty(config) };
+  if (nodes.length > 0) settings["nodes"] = new Map(nodes.map(nodeEntry));
+  return { ...settings, ...withoutEmpty({ secrets }) };
+}
+
+function nodeEntry({ name, ...node }: ProposedNode): readonly [name: string, settings: object] {
+  const key = usableName(name);
+  const settings = withoutEmpty(node);
+  return key === name ? [key, settings] : [key, { ...settings, fileName: name }];
 }
 
 function withoutEmpty(settings: object): object {

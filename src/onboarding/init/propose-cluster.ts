@@ -19,6 +19,7 @@ import { proposeValues } from "./propose-values.ts";
 import { clusterFolder } from "./recipes/recipe.ts";
 import type { Layer, Texts } from "./recipes/trace.ts";
 
+/** Proposes the settings for one layout. `all` has every layout, so that files of other clusters aren't reported. */
 export function proposeCluster(
   layout: Layout,
   all: readonly Layout[],
@@ -30,57 +31,66 @@ export function proposeCluster(
   const files = [...texts.keys()].filter(
     (file) => yamlEnding.test(file) && file.startsWith(folder) && !inner.some((other) => file.startsWith(other)),
   );
+
   const nodes = layout.nodes.map((node) => ({ ...node, schematic: findSchematic(node, files) }));
   const { questions, ...paths } = proposePaths(nodes, texts);
   const values = proposeValues(nodes, { isGuess: !layout.recipe, defined: Object.keys(templates.definitions) });
   const schematic = sharedSchematic(nodes);
+
   const sources = new Set(nodes.flatMap((node) => node.layers.concat(node.schematic ?? []).map(({ file }) => file)));
   const inputs = [...sources].flatMap((file) => findInputs(file, texts));
   const { include = [], unknown = [] } = Object.groupBy(inputs, ({ kind }) => kind);
   const used = [...sources, ...include.map(({ name }) => name)];
   const text = [...used.map((file) => texts.get(file)), JSON.stringify(values.config)].join("\n");
+
   const dataFiles = nodes.flatMap(({ layers }) => layers.flatMap(({ template }) => template?.dataFiles ?? []));
   const forWorkers = [paths.base, ...paths.patches].map((path) =>
     path.replaceAll("{role}", paths.roleNames["worker"] ?? "worker").replace("?", ""),
   );
-  const placed = [...used, ...dataFiles, ...forWorkers, ...all.flatMap((one) => one.nodes.flatMap(filesOf))];
+  const placed = [...used, ...dataFiles, ...forWorkers, ...all.flatMap((other) => other.nodes.flatMap(filesOf))];
   const unused = files.filter((file) => !placed.includes(file) && !text.includes(`files['${file}']`));
   const { configs = [], others = [] } = Object.groupBy(unused, (file) =>
     isLayer(file, texts.get(file)) ? "configs" : "others",
   );
+
+  const nodePatterns = new Set(nodes.map((node) => toPattern(node.file, node).replace(yamlEnding, "")));
   const todo = [
     ...layout.questions,
     ...(layout.recipe ? nodes.flatMap((node) => checkSteps(node, templates)) : []),
     ...questions,
     ...values.questions,
-    ...(new Set(nodes.map((node) => toPattern(node.file, node).replace(yamlEnding, ""))).size > 1
-      ? ["The nodes are in different folders. Check that they form one cluster."]
-      : []),
+    ...(nodePatterns.size > 1 ? ["The nodes are in different folders. Check that they form one cluster."] : []),
     ...others
       .filter((file) => generatorInput.test(file))
       .map((file) => `These settings ignore ${file}. Check that you no longer use it.`),
     ...unknown.map(({ file }) => `Cannot tell which values ${file} uses. Check that the settings have all of them.`),
     ...configs.map((file) => `No node uses ${file}. If it is a patch, add it to patches.`),
   ];
+
   const name = /^\s*clusterName: *(?:&\w+ )?["']?([\w.-]+)["']?\s*$/m.exec(text)?.[1];
+  const origin = layout.recipe
+    ? `Follows the recipe ${layout.recipe}.`
+    : `Guessed from the file names in ${folder || "the repository root"}.`;
   return {
     name: (all.length > 1 ? (nodes[0]?.trace.cluster ?? clusterFolder(folder)) : name) ?? "main",
     remarks: [
-      layout.recipe
-        ? `Follows the recipe ${layout.recipe}.`
-        : `Guessed from the file names in ${folder || "the repository root"}.`,
+      origin,
       ...others.filter((file) => folder !== "" || file.includes("schematic")).map((file) => `Not used: ${file}`),
     ],
     config: { ...paths, schematic, ...values.config, todo: [...new Set(todo)] },
-    nodes: nodes.map(({ name, role, address, schematic: own }) => ({
-      ...{ name, role, address, variables: values.byNode.get(name) ?? {} },
-      schematic: schematic?.includes("{") || own?.file === schematic ? undefined : own?.file,
-    })),
+    nodes: nodes.map(({ name, role, address, schematic: nodeSchematic }) => {
+      const usesShared = schematic?.includes("{") || nodeSchematic?.file === schematic;
+      const variables = values.byNode.get(name) ?? {};
+      return { name, role, address, variables, schematic: usesShared ? undefined : nodeSchematic?.file };
+    }),
     secrets: proposeSecrets(text),
   };
 }
 
-/** The one whose id the recipe passes to the templates, or else the one that is named after the node or its role. */
+/**
+ * Finds the schematic whose id the recipe passes to the templates, else one that is named after the node or its role,
+ * else the folder's.
+ */
 function findSchematic(node: NodeBuild, files: readonly string[]): Layer | undefined {
   const { trace, layers, name, role } = node;
   const values = layers.flatMap(({ template }) =>
@@ -88,26 +98,27 @@ function findSchematic(node: NodeBuild, files: readonly string[]): Layer | undef
   );
   const passed = trace.marks(values.join()).find((mark) => mark.kind === "schematic");
   if (passed !== undefined) return passed.layer;
+
   const owner = (file: string) => stemOf(file).replace(/[._-]?schematic[._-]?/, "") || stemOf(posix.dirname(file));
   const schematics = files.filter((file) => file.includes("schematic"));
   const file =
-    schematics.find((one) => owner(one) === name) ??
-    schematics.find((one) => role && owner(one).replace(roleWords[role], "") === "") ??
-    schematics.find((one) => /^(nodes\/)?schematic\.(ya?ml|j2)/.test(one.slice(folderOf(node).length)));
+    schematics.find((path) => owner(path) === name) ??
+    schematics.find((path) => role && owner(path).replace(roleWords[role], "") === "") ??
+    schematics.find((path) => /^(nodes\/)?schematic\.(ya?ml|j2)/.test(path.slice(folderOf(node).length)));
   return file === undefined ? undefined : { ...layers[0], file };
 }
 
 function sharedSchematic(nodes: readonly (NodeBuild & { schematic: Layer | undefined })[]): string | undefined {
   const patterns = nodes.map((node) => node.schematic && toPattern(node.schematic.file, node));
   if (patterns.includes(undefined)) return undefined;
-  return new Set(patterns).size === 1
-    ? patterns[0]
-    : patterns.find((pattern) => /^[^{]*\bschematic\.(ya?ml|j2)/.test(pattern ?? ""));
+  if (new Set(patterns).size === 1) return patterns[0];
+  return patterns.find((pattern) => /^[^{]*\bschematic\.(ya?ml|j2)/.test(pattern ?? ""));
 }
 
-function toPattern(file: string, { name, role, file: own }: NodeBuild): string {
+/** Replaces the node's name and role in a path by `{node}` and `{role}`. */
+function toPattern(file: string, { name, role, file: nodeFile }: NodeBuild): string {
   const last = new RegExp(`^(.*)(?<![a-z\\d])${name.replaceAll(".", "\\.")}(?![a-z\\d])`, "i");
-  const isCoincidence = file !== own && own.split(name).length > 2;
+  const isCoincidence = file !== nodeFile && nodeFile.split(name).length > 2;
   const pattern = isCoincidence ? file : file.replace(last, "$1{node}");
   return role === undefined ? pattern : pattern.replace(roleWords[role], "{role}");
 }
@@ -119,18 +130,20 @@ function proposePaths(nodes: readonly NodeBuild[], texts: Texts) {
     controlplane: words.match(roleWords.controlplane)?.[0] ?? "controlplane",
     worker: words.match(roleWords.worker)?.[0] ?? "worker",
   };
+
   const lists = nodes.map((node) => node.layers.map(({ file }) => toPattern(file, node)));
   const [base = "", ...rest] = lists.reduce(mergeInOrder);
   const patches = rest.map((path) => (lists.every((list) => list.includes(path)) ? path : `${path}?`));
+
   const questions = nodes.flatMap(({ name, role = "controlplane", layers }) => {
     const files = [base, ...patches]
       .map((path) => layerPath(path, { name, role }, roleNames))
       .filter((path) => !path.endsWith("?") || texts.has(path.slice(0, -1)));
     const expected = layers.map(({ file }) => file).join(", ");
-    return files.join(", ").replaceAll("?", "") === expected
-      ? []
-      : [`${name} is built from ${expected}. Change base and patches to match.`];
+    if (files.join(", ").replaceAll("?", "") === expected) return [];
+    return [`${name} is built from ${expected}. Change base and patches to match.`];
   });
+
   return {
     base,
     patches,
@@ -139,14 +152,16 @@ function proposePaths(nodes: readonly NodeBuild[], texts: Texts) {
   };
 }
 
+/** Inserts each new patch of `list` after the path that precedes it there. The base stays first. */
 function mergeInOrder(merged: string[], list: string[]): string[] {
-  return list.reduce(
-    (all, path, index) =>
-      index === 0 || all.includes(path)
-        ? all
-        : all.toSpliced(Math.max(0, all.indexOf(list[index - 1] ?? "")) + 1, 0, path),
-    merged,
-  );
+  const result = [...merged];
+  for (const [index, path] of list.entries()) {
+    if (index === 0 || result.includes(path)) continue;
+
+    const previousIndex = Math.max(0, result.indexOf(list[index - 1] ?? ""));
+    result.splice(previousIndex + 1, 0, path);
+  }
+  return result;
 }
 
 /** Finds what the recipe does and talos-chatops wouldn't. */
@@ -159,6 +174,7 @@ function checkSteps({ name, unclear, layers, trace }: NodeBuild, templates: Temp
     lstripBlocks && "lstrip-blocks",
     "py-compat", // only adds methods, which rendering refuses by name
   ];
+
   const options = layers.flatMap(({ template }) => template?.options ?? []).filter((option) => !same.includes(option));
   const unrendered = layers.filter(
     ({ file, template }) => !template && /\{[{%#](?! *op:)/.test(trace.texts.get(file) ?? ""),

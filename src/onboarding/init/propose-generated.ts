@@ -8,24 +8,24 @@ import type { Texts } from "./recipes/trace.ts";
 
 export const generatorInput = /(^|\/)talconfig\.ya?ml$/;
 
-/** Skips `takenFolders`, which already have a cluster. */
+/** Proposes a cluster for each talconfig. Skips `takenFolders`, which already have a cluster. */
 export function proposeGenerated(texts: Texts, takenFolders: readonly string[]): readonly Proposal[] {
   return [...texts].flatMap(([file, text]) => {
     if (!generatorInput.test(file) || takenFolders.includes(file.replace(/[^/]+$/, ""))) return [];
-    const data = readData(
-      new Map([[file, substitute(text, readData(texts, file.replace("talconfig.", "talenv.")))]]),
-      file,
-    );
+
+    const variables = readData(texts, file.replace("talconfig.", "talenv."));
+    const data = readData(new Map([[file, substitute(text, variables)]]), file);
     const name = literal(data, "clusterName");
     const folder = posix.dirname(file);
     const output = posix.join(folder, "clusterconfig");
     const nodes = listAt(data, "nodes").map(readNode);
-    const todo = [
-      ...(nodes.length === 0 || nodes.includes(undefined)
-        ? [`Cannot read all node names in ${file}. List the nodes under nodes.`]
-        : []),
-      ...(!name || text.includes("filenameTmpl") ? ["Check that base matches the names of the generated files."] : []),
-    ];
+
+    const todo: string[] = [];
+    if (nodes.length === 0 || nodes.includes(undefined)) {
+      todo.push(`Cannot read all node names in ${file}. List the nodes under nodes.`);
+    }
+    if (!name || text.includes("filenameTmpl")) todo.push("Check that base matches the names of the generated files.");
+
     const remarks = [
       `These settings use the configs generated from ${file}. To replace talhelper, run: talos-chatops migrate`,
       `After each change, run in ${folder}/: talhelper genconfig`,
@@ -59,7 +59,7 @@ function unnamed(index: number): ProposedNode {
   return { name: `unknown-${index + 1}`, role: undefined, address: undefined };
 }
 
-/** Undefined for a variable, an encrypted value or a list of addresses. */
+/** Reads a plain name or address. Returns undefined for a variable, an encrypted value or a list of addresses. */
 function literal(data: InlineValue, key: string): string | undefined {
   return /^[\w.:-]+$/.exec(textAt(data, key) ?? "")?.[0];
 }

@@ -2,16 +2,17 @@
 const valsReference =
   /\bref\+(op|vault|openbao|awsssm|awssecrets|gcpsecrets|azurekeyvault|doppler|bw|infisical)(?=:\/\/)/g;
 
-/** The stores for the references in the templates. Rendering reports any other reference. */
+/** Proposes stores for the references in the templates. Rendering reports any other reference. */
 export function proposeSecrets(text: string): object {
   const uses = (scheme: string) => new RegExp(`(?<![\\w+])${scheme}://`).test(text);
-  const commands = [
-    ...(uses("op") ? [["op", ["op", "inject"]]] : []),
-    ...(text.match(valsReference) ?? []).map((scheme) => [scheme, ["vals", "eval", "-f", "-"]]),
-  ];
-  return {
-    ...(uses("ak") && { akeyless: { gateway: "https://api.akeyless.io" } }),
-    ...(uses("env") && { environment: [...new Set(text.match(/(?<=\benv:\/\/)[A-Za-z_]\w*/g))] }),
-    ...(commands.length > 0 && { commands: Object.fromEntries(commands) }),
-  };
+
+  const commands = new Map<string, readonly string[]>();
+  if (uses("op")) commands.set("op", ["op", "inject"]);
+  for (const scheme of text.match(valsReference) ?? []) commands.set(scheme, ["vals", "eval", "-f", "-"]);
+
+  const secrets: { akeyless?: object; environment?: string[]; commands?: object } = {};
+  if (uses("ak")) secrets.akeyless = { gateway: "https://api.akeyless.io" };
+  if (uses("env")) secrets.environment = [...new Set(text.match(/(?<=\benv:\/\/)[A-Za-z_]\w*/g))];
+  if (commands.size > 0) secrets.commands = Object.fromEntries(commands);
+  return secrets;
 }

@@ -17,6 +17,8 @@ import { findTopfFiles, proposeTopf } from "./propose-topf.ts";
 import type { Texts } from "./recipes/trace.ts";
 
 /**
+ * Finds the repository's clusters, and returns the text of a settings file for them.
+ *
  * @param paths the files to look at (default: all candidates)
  * @throws UserError `layout_unknown`
  */
@@ -24,12 +26,14 @@ export async function proposeSettings(context: RenderContext, paths?: readonly s
   const texts = await readTexts(context, paths ?? (await context.files.list("", context)).filter(isCandidate));
   const topfFiles = findTopfFiles(texts);
   const topfFolders = topfFiles.map((file) => file.replace(/[^/]+$/, ""));
+
   const layouts = findLayouts(texts).filter(
     ({ nodes }) => !nodes.some(({ file }) => topfFolders.some((folder) => file.startsWith(folder))),
   );
   const rendered = await pMap(layouts, (layout) =>
     shortenNodes(proposeCluster(layout, layouts, texts, context.templates), context),
   );
+
   const folders = [...topfFolders, ...layouts.flatMap(({ nodes }) => nodes.map(folderOf))];
   const proposals = [
     ...topfFiles.map((file) => proposeTopf(file, texts)),
@@ -42,11 +46,15 @@ export async function proposeSettings(context: RenderContext, paths?: readonly s
       hint: `Add new files with git add, or write ${defaultSettingsPath} by hand. Start from the example in docs/reference/settings.md, or in docs/guides/topf.md for talosctl gen config.`,
     });
   }
-  return formatSettings(
-    proposals.map((one, index) =>
-      proposals.findIndex(({ name }) => name === one.name) < index ? { ...one, name: `${one.name}-${index + 1}` } : one,
-    ),
-  );
+
+  return formatSettings(withUniqueNames(proposals));
+}
+
+function withUniqueNames(proposals: readonly Proposal[]): readonly Proposal[] {
+  return proposals.map((proposal, index) => {
+    const isTaken = proposals.findIndex(({ name }) => name === proposal.name) < index;
+    return isTaken ? { ...proposal, name: `${proposal.name}-${index + 1}` } : proposal;
+  });
 }
 
 /** Reads settings that aren't written yet. */
@@ -54,13 +62,14 @@ export async function readProposed(text: string, files: RepositoryFiles) {
   return (await readSettings(withSettings(text, files))).clusters;
 }
 
+/** Returns a view of the files in which the settings file has this text. */
 export function withSettings(text: string, files: RepositoryFiles): RepositoryFiles {
   const read: RepositoryFiles["read"] = async (path, options) =>
     path === defaultSettingsPath ? text : files.read(path, options);
   return { ...files, read };
 }
 
-/** Whether a file may be a config or a recipe. */
+/** Checks whether a file may be a config or a recipe. */
 export function isCandidate(path: string): boolean {
   const isText = /\.(ya?ml|tpl|j2|jinja2?|json|toml|env|just|justfile|mk|sh|py|go|nu|tf|nix)$|(^|\/)[^./]+$/i;
   const isSetAside = /(^|\/)([._]?archived?|clusterconfig|\.(?!talos|task|mise|just|config|bin|scripts)[^/]*)\//i;
@@ -71,11 +80,12 @@ async function readTexts({ files, signal }: RenderContext, paths: readonly strin
   // If a layer is too large or not text, rendering reports it.
   const read = (path: string) =>
     files.read(path, { signal }).catch((error) => (error instanceof UserError ? "" : Promise.reject(error)));
-  return new Map(
-    await pMap(paths, async (path) => [path, ((await read(path)) ?? "").replaceAll("\r\n", "\n")] as const, {
-      concurrency: 16,
-    }),
-  );
+  const readEntry = async (path: string) => {
+    const text = (await read(path)) ?? "";
+    return [path, text.replaceAll("\r\n", "\n")] as const;
+  };
+
+  return new Map(await pMap(paths, readEntry, { concurrency: 16 }));
 }
 
 /** Leaves out what the nodes' files already say, so that it can't get out of date. */
@@ -83,6 +93,7 @@ async function shortenNodes(proposal: Proposal, context: RenderContext): Promise
   const bare = proposal.nodes.map((node) => ({ ...node, role: undefined, address: undefined }));
   const [cluster] = await readProposed(formatSettings([{ ...proposal, nodes: bare }]), context.files);
   if (cluster === undefined) return proposal;
+
   const identified = await identifyNodes(cluster, context);
   const nodes = proposal.nodes.map((node) => {
     const found = identified.find(({ name }) => name === usableName(node.name));
@@ -90,6 +101,7 @@ async function shortenNodes(proposal: Proposal, context: RenderContext): Promise
     const isOther = isIpAddress(node.address ?? "") && node.address !== found.address;
     return { ...node, role: undefined, address: isOther ? node.address : undefined };
   });
+
   const discovered = await discoverNodes(cluster.config, context.files, context);
   const isDiscovered =
     discovered.ambiguous.length === 0 &&

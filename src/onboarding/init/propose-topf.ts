@@ -5,7 +5,7 @@ import { proposeSecrets } from "./propose-secrets.ts";
 import { clusterFolder } from "./recipes/recipe.ts";
 import type { Texts } from "./recipes/trace.ts";
 
-/** topf's file can have any name, so its keys identify it too. */
+/** Finds topf's cluster files. They can have any name, so their keys identify them too. */
 export function findTopfFiles(texts: Texts): readonly string[] {
   const keys = [/^clusterEndpoint:/m, /^kubernetesVersion:/m, /^nodes:/m, /\bhost:/, /\brole: ["']?control-plane/];
   const isTopf = ([file, text]: readonly [string, string]) =>
@@ -14,16 +14,19 @@ export function findTopfFiles(texts: Texts): readonly string[] {
   return [...texts].filter(isTopf).map(([file]) => file);
 }
 
+/** Proposes a cluster for a topf file, with the secret stores that its files refer to. */
 export function proposeTopf(file: string, texts: Texts): Proposal {
   const read = (key: string) => new RegExp(`^${key}: *["']?([^\\s"']+)`, "m").exec(texts.get(file) ?? "")?.[1] ?? "";
   const near = (...parts: string[]) => posix.join(posix.dirname(file), ...parts);
+
   const folders = ["all/", "control-plane/", "worker/", "class/", "node/"].map((name) =>
     near(read("patchesDir"), name),
   );
   const sources = [file, near(read("secretsPath") || "secrets.yaml"), ...folders];
   const text = [...texts]
-    .flatMap(([path, content]) => (sources.some((one) => path.startsWith(one)) ? content : []))
+    .flatMap(([path, content]) => (sources.some((source) => path.startsWith(source)) ? content : []))
     .join("\n");
+
   return {
     name: namePattern.exec(read("clusterName"))?.[0] ?? clusterFolder(file) ?? "main",
     remarks: [

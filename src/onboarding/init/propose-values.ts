@@ -19,20 +19,25 @@ interface Use {
   readonly value: string | undefined;
 }
 
+/**
+ * Proposes the variables, definitions and data files that the templates need. `byNode` has the variables that differ
+ * between nodes. For a guessed layout, shared values come from naming conventions.
+ */
 export function proposeValues(
   nodes: readonly Node[],
   { isGuess, defined }: { readonly isGuess: boolean; readonly defined: readonly string[] },
 ) {
   const dataFiles = nodes.flatMap(({ layers, name, trace }) =>
     layers.flatMap(({ template }) => {
-      const readable = template?.dataFiles.filter((one) => readData(trace.texts, one)) ?? [];
-      return readable.length > 0 ? [readable.map((one) => one.replace(`/${name}.`, "/{node}."))] : [];
+      const readable = template?.dataFiles.filter((file) => readData(trace.texts, file)) ?? [];
+      return readable.length > 0 ? [readable.map((file) => file.replace(`/${name}.`, "/{node}."))] : [];
     }),
   );
-  const questions =
-    new Set(dataFiles.map(String)).size > 1
-      ? ["The recipe passes different data files to its templates. Check definitionFiles."]
-      : [];
+  const questions: string[] = [];
+  if (new Set(dataFiles.map(String)).size > 1) {
+    questions.push("The recipe passes different data files to its templates. Check definitionFiles.");
+  }
+
   const config = { variables: new Map<string, unknown>(), definitions: new Map<string, unknown>() };
   const byNode = new Map<string, Record<string, string>>();
   const all = nodes.flatMap((node) =>
@@ -42,33 +47,40 @@ export function proposeValues(
     const uses = group.map((use) => (isFlagOff(use, group) ? { ...use, value: "" } : use));
     const [first] = uses;
     if (first === undefined) continue;
+
     const { section, name } = first;
     const value = isGuess ? conventions.find(([pattern]) => pattern.test(name))?.[1] : sharedValue(name, uses);
     if (value === undefined && section === "variables" && dependsOnlyOn("name", uses)) {
       for (const use of uses) byNode.set(use.node.name, { ...byNode.get(use.node.name), [name]: use.value ?? "" });
     } else config[section].set(name, value ?? missing(uses.find((use) => use.value === undefined) ?? first));
+
     if (uses.some((use) => /^v?\d+\.\d+\.\d+$/.test(use.value ?? ""))) {
       questions.push(
         `${name} is a copy of the version in the recipe and won't follow its updates. Read it from a file with files['path'].`,
       );
     }
   }
-  const [variables, definitions] = [config.variables, config.definitions].map((values) => Object.fromEntries(values));
+
+  const variables = Object.fromEntries(config.variables);
+  const definitions = Object.fromEntries(config.definitions);
   return { config: { variables, definitions, definitionFiles: [...new Set(dataFiles.flat())] }, byNode, questions };
 }
 
 function findUses({ file, template }: Layer, node: Node, defined: readonly string[]): readonly Use[] {
   const { texts } = node.trace;
-  const inFiles = template?.dataFiles.flatMap((one) => entriesAt(readData(texts, one)).map(([key]) => key)) ?? [];
+  const inFiles =
+    template?.dataFiles.flatMap((dataFile) => entriesAt(readData(texts, dataFile)).map(([key]) => key)) ?? [];
   // A template may set a name in one branch only, so keep every definition that it mentions.
   const mentioned = [...(template?.definitions.keys() ?? [])]
     .map((name) => ({ kind: "definition", name: name.replace(/:$/, ""), file }))
     .filter(({ name }) => texts.get(file)?.includes(name));
+
   return [...mentioned, ...findInputs(file, texts)].flatMap(({ kind, name, file }): Use[] => {
     if (kind === "variable") {
       const passed = template?.variables.get(name) ?? implicitValue(name, texts.get(file) ?? "", node);
       return [{ section: "variables", name, node, file, passed, value: toSetting(passed, node) }];
     }
+
     const typed = template?.definitions.get(`${name}:`);
     const passed = typed ?? template?.definitions.get(name);
     if (kind !== "definition" || (passed === undefined && [...defined, ...inFiles].includes(name))) return [];
@@ -78,7 +90,7 @@ function findUses({ file, template }: Layer, node: Node, defined: readonly strin
   });
 }
 
-/** For a variable that the recipe doesn't set. A reference only works if the template prints it unchanged. */
+/** Infers a variable that the recipe doesn't set. A reference only works if the template prints it unchanged. */
 function implicitValue(name: string, template: string, { role }: Node): string | undefined {
   const fields = template
     .split("\n")
@@ -89,7 +101,7 @@ function implicitValue(name: string, template: string, { role }: Node): string |
   return fields.length > 0 && fields.every(isCredential) ? `env://${name}` : undefined;
 }
 
-/** The recipe sets the name only for other nodes, and the template can't tell unset from empty. */
+/** Checks whether the recipe sets a flag only for other nodes, and the template can't tell unset from empty. */
 function isFlagOff({ name, file, node, passed }: Use, uses: readonly Use[]): boolean {
   const canTell = new RegExp(`${name.replace(/\W/g, ".")}\\W*(is |default|d\\(|,|[=!]= *["']{2})`).test(
     node.trace.texts.get(file) ?? "",
@@ -98,13 +110,12 @@ function isFlagOff({ name, file, node, passed }: Use, uses: readonly Use[]): boo
 }
 
 function toSetting(passed: string | undefined, { trace, schematic }: Node): string | undefined {
-  return (
-    passed &&
-    trace.replace(passed, (mark) => {
-      if (mark.kind === "lookup") return `{{ ${mark.expression} }}`;
-      return mark.kind === "schematic" && mark.layer.file === schematic?.file ? "{{ node.schematic }}" : undefined;
-    })
-  );
+  if (!passed) return passed;
+
+  return trace.replace(passed, (mark) => {
+    if (mark.kind === "lookup") return `{{ ${mark.expression} }}`;
+    return mark.kind === "schematic" && mark.layer.file === schematic?.file ? "{{ node.schematic }}" : undefined;
+  });
 }
 
 type Convention = readonly [name: RegExp, value: string, valueFor: (node: Node) => string | undefined];
@@ -124,22 +135,27 @@ const conventions: readonly Convention[] = [
   [/^NODE_(IP|ADDRESS)$/i, "{{ node.address }}", () => undefined],
 ];
 
+/** Finds one value or expression that is right for all nodes, if there is one. */
 function sharedValue(name: string, uses: readonly Use[]): string | undefined {
   if (!dependsOnlyOn("name", uses)) return undefined;
+
   const convention = conventions.find(
     ([pattern, , valueFor]) => pattern.test(name) && uses.every(({ node, value }) => valueFor(node) === value),
   );
   if (convention !== undefined) return convention[1];
   if (uses.every(({ node, value }) => value === node.name)) return "{{ node.name }}";
   if (new Set(uses.map(({ value }) => value)).size === 1) return uses[0]?.value;
+
   const isAboutRole =
     /CONTROL|WORKER|ROLE|TYPE/i.test(name) &&
     uses.every(({ node, value }) => node.role && /^[\w-]*$/.test(value ?? ""));
   if (!isAboutRole || !dependsOnlyOn("role", uses)) return undefined;
+
   const valueFor = (role: string) => uses.find(({ node }) => node.role === role)?.value;
   return `{{ '${valueFor("controlplane")}' if node.role == 'controlplane' else '${valueFor("worker")}' }}`;
 }
 
+/** Checks that all values are known, and equal for nodes with the same name or role. */
 function dependsOnlyOn(key: "name" | "role", uses: readonly Use[]): boolean {
   return uses.every(
     (use) =>
@@ -147,6 +163,7 @@ function dependsOnlyOn(key: "name" | "role", uses: readonly Use[]): boolean {
   );
 }
 
+/** Creates an empty YAML value, with a comment that says where it is needed. */
 function missing({ file, passed, value, node }: Use): Scalar {
   const source =
     value === undefined ? `takes it from: ${node.trace.describe(passed ?? "")}` : "passes different values";

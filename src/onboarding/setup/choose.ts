@@ -16,11 +16,13 @@ const modeMenu = `
   solo      I work alone: changes need no second person. Destructive commands run only from the CLI.
 `;
 
+/** Infers the repository's mode from its workflows and approval settings. */
 export function currentMode({ workflows }: SetupState, clusters: readonly Cluster[]): Mode {
   if (workflows.every(({ isOffline }) => isOffline)) return "diff";
   return clusters.every(({ approvals }) => approvals.change === "none") ? "solo" : "approval";
 }
 
+/** Chooses whether the repository only shows diffs, or changes clusters with or without approval. */
 export function chooseMode(call: CommandCall, preset: Mode): Promise<Mode> {
   const parse = (text: string) => modes.find((mode) => mode === text);
   return choose(call, {
@@ -33,15 +35,13 @@ export function chooseMode(call: CommandCall, preset: Mode): Promise<Mode> {
   });
 }
 
+/** Returns the last label of the first self-hosted runner that the workflows use, or the default label. */
 export function currentRunner({ workflows }: SetupState): string {
-  return (
-    workflows
-      .flatMap(({ labels }) => labels)
-      .find(isSelfHosted)
-      ?.at(-1) ?? defaultRunner
-  );
+  const selfHosted = workflows.flatMap(({ labels }) => labels).find(isSelfHosted);
+  return selfHosted?.at(-1) ?? defaultRunner;
 }
 
+/** Chooses the runner's label, or the name of its scale set. */
 export function chooseRunner(call: CommandCall, preset: string): Promise<string> {
   return choose(call, {
     flag: "runner",
@@ -96,6 +96,7 @@ export async function chooseBot(call: CommandCall, preset: number | undefined): 
   return answer === "none" ? undefined : Number(answer);
 }
 
+/** Chooses one to six logins or teams as the reviewers of an environment. */
 export function chooseReviewers(call: CommandCall, environment: string, preset: string): Promise<readonly string[]> {
   return choose(call, {
     flag: "reviewers",
@@ -103,9 +104,10 @@ export function chooseReviewers(call: CommandCall, environment: string, preset: 
     preset,
     parse(text) {
       const names = [...new Set(text.match(/[^\s,@]+/g))];
-      return names.length > 0 && names.length <= 6 && names.every((name) => /^[\w-]+(\/[\w.-]+)?$/.test(name))
-        ? names
-        : undefined;
+      if (names.length === 0 || names.length > 6) return undefined;
+
+      const areValid = names.every((name) => /^[\w-]+(\/[\w.-]+)?$/.test(name));
+      return areValid ? names : undefined;
     },
     hint: "List one to six logins or teams, such as ann,acme/platform.",
   });
@@ -120,13 +122,20 @@ interface Choice<Value> {
   parse(text: string): Value | undefined;
 }
 
+/** Takes the flag's value, or asks until the answer is valid. Takes the preset with `--yes` or without a terminal. */
 async function choose<Value>(call: CommandCall, { flag, menu, label, preset, hint, parse }: Choice<Value>) {
   const { options, output } = call;
   const given = options.text(flag.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase()));
   const asks = given === undefined && !options.flag("yes") && output.isLive && call.stdin.isTTY;
   if (asks && menu) output.say(menu);
+
   for (;;) {
-    const text = asks ? (await ask(call, `${label} [${preset}]: `)).trim() || preset : (given ?? preset);
+    let text = given ?? preset;
+    if (asks) {
+      const answer = await ask(call, `${label} [${preset}]: `);
+      text = answer.trim() || preset;
+    }
+
     const value = parse(text);
     if (value !== undefined) return value;
     if (!asks) throw new UserError(`Invalid --${flag} ${JSON.stringify(text)}`, { code: "input_invalid", hint });

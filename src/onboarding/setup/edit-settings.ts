@@ -44,7 +44,7 @@ export async function editSettings(
   return { text: format() === before ? text : format(), snapshotKey };
 }
 
-/** Clusters that differ keep their values, unless the flag is given. */
+/** Sets what a merge does. Clusters that differ keep their values, unless the flag is given. */
 async function editOnMerge({ call, clusters, document }: Editing): Promise<void> {
   const [current = "plan", other] = new Set(clusters.map(({ onMerge }) => onMerge));
   if (other !== undefined && call.options.text("onMerge") === undefined) return;
@@ -53,10 +53,12 @@ async function editOnMerge({ call, clusters, document }: Editing): Promise<void>
   for (const { name, onMerge } of clusters) if (onMerge !== chosen) setKey(document, [name, "onMerge"], chosen);
 }
 
+/** Offers backups to clusters without any. Returns a key if snapshots need a recipient. */
 async function editSnapshots({ call, state, clusters, document }: Editing): Promise<SnapshotKey | undefined> {
   const lacking = clusters.filter((cluster) => !hasBackups(cluster));
   const preset = currentMode(state, clusters) === "diff" ? "artifact" : "none";
-  const added = lacking.length > 0 && (await chooseBackups(call, preset)) ? lacking : [];
+  const addsBackups = lacking.length > 0 && (await chooseBackups(call, preset));
+  const added = addsBackups ? lacking : [];
   for (const { name, snapshots } of added) {
     setKey(document, [name, "snapshots", "artifact"], true);
     if (snapshots.keep === undefined) setKey(document, [name, "snapshots", "keep"], { last: 7 });
@@ -93,7 +95,11 @@ async function editApprovals(cluster: Cluster, mode: Mode, editing: Editing): Pr
   if (method === "environment" && environment === undefined) setKey(document, [name, "environment"], `talos-${name}`);
 }
 
-/** Most plans have no reviewers for private repositories. There the bot takes approvals, unless you name reviewers. */
+/**
+ * Chooses between approval in an environment and by comment.
+ *
+ * Most plans have no reviewers for private repositories. There the bot takes approvals, unless you name reviewers.
+ */
 async function findApprovalMethod({ approvals, environment }: Cluster, { call, state: { remote }, document }: Editing) {
   if (!document.has("bot") || call.options.text("reviewers") !== undefined) return "environment";
   if (approvals.change === "comment") return "comment";

@@ -18,15 +18,19 @@ export interface ActionSource {
 /** The clone or npm package that this program runs from. */
 export const packageRoot = findUpward(import.meta.dirname, "package.json") ?? import.meta.dirname;
 
-/** @returns a source whose `ref` is a full commit id */
+/**
+ * Finds the copy of talos-chatops to pin the workflows to: `--action`, else the default source.
+ *
+ * @returns a source whose `ref` is a full commit id
+ */
 export async function findAction(call: CommandCall, state: SetupState): Promise<ActionSource> {
   const given = call.options.text("action");
   const source = given === undefined ? await defaultSource(state) : parseSource(given);
   if (source === undefined) {
-    throw unusable(
-      given === undefined ? "this copy of talos-chatops isn't on GitHub" : `invalid --action ${JSON.stringify(given)}`,
-    );
+    if (given === undefined) throw unusable("this copy of talos-chatops isn't on GitHub");
+    throw unusable(`invalid --action ${JSON.stringify(given)}`);
   }
+
   const name = `${source.owner}/talos-chatops@${source.ref}`;
   if (state.remote === undefined) {
     if (/^[0-9a-f]{40}$/.test(source.ref)) return source;
@@ -35,6 +39,7 @@ export async function findAction(call: CommandCall, state: SetupState): Promise<
       "Run gh auth login, or pass --action with a full commit id.",
     );
   }
+
   // The reusable workflow checks talos-chatops out with a token that can't read other private repositories.
   const at = { owner: source.owner, repo: "talos-chatops" };
   const ref = await findPublicCommit({ ...state.remote.github, at }, source.ref, call);
@@ -42,14 +47,14 @@ export async function findAction(call: CommandCall, state: SetupState): Promise<
   return { ...source, ref };
 }
 
-/** Workflows that use another owner's copy keep it. */
+/** Chooses the copy that is running. Workflows that use another owner's copy keep it. */
 async function defaultSource({ workflows }: SetupState): Promise<ActionSource | undefined> {
-  const own = await ownSource();
+  const running = await runningSource();
   const [used] = workflows.flatMap(({ uses }) => uses.flatMap((name) => parseSource(name) ?? []));
-  return used === undefined || used.owner === own?.owner ? own : used;
+  return used === undefined || used.owner === running?.owner ? running : used;
 }
 
-async function ownSource(): Promise<ActionSource | undefined> {
+async function runningSource(): Promise<ActionSource | undefined> {
   if (!existsSync(join(packageRoot, ".git"))) return parseSource(`${publisher}@v${packageJson.version}`);
   const [origin, head] = await Promise.all([readRemote(packageRoot), readHead(packageRoot)]);
   return origin?.host === "github.com" && head ? parseSource(`${origin.repository}@${head.commit}`) : undefined;

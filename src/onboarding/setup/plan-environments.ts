@@ -41,6 +41,7 @@ async function planEnvironment(call: CommandCall, { remote, defaultBranch }: Set
     manual,
   };
   const limit = { title: `Limit ${name} to the branch ${defaultBranch}`, manual };
+
   const found = remote && (await readEnvironmentRules(remote.github, name, call));
   if (remote === undefined || found?.kind === "forbidden") return [create, limit];
 
@@ -61,9 +62,14 @@ async function planEnvironment(call: CommandCall, { remote, defaultBranch }: Set
   return steps;
 }
 
-/** `setup` neither replaces rules that a person made, nor stores a secret where other branches can read it. */
+/**
+ * Throws if other branches could still use the environment after setup.
+ *
+ * `setup` neither replaces rules that a person made, nor stores a secret where other branches can read it.
+ */
 function refuseOtherBranches(name: string, { reviewers, branches }: Rules, defaultBranch: string): void {
-  const staysOpen = typeof branches === "string" ? reviewers.length > 0 : branches.some((one) => one !== defaultBranch);
+  const staysOpen =
+    typeof branches === "string" ? reviewers.length > 0 : branches.some((branch) => branch !== defaultBranch);
   if (!staysOpen) return;
 
   throw new UserError(`Nothing was changed: other branches than ${defaultBranch} can use the environment ${name}`, {
@@ -77,21 +83,28 @@ async function planReviewers(call: CommandCall, remote: Remote, name: string) {
   const reviewers = await Promise.all(names.map((reviewer) => findReviewer(call, remote, reviewer)));
   const preventsSelfReview = names.join().toLowerCase() !== remote.login.toLowerCase();
   const rule = preventsSelfReview ? "Nobody can approve their own command." : "You approve your own changes.";
+
   return {
     details: [`Reviewers: ${names.join(", ")}. ${rule}`],
     apply: () =>
       protectEnvironment(remote.github, { name, reviewers, preventsSelfReview }, call).catch((error: unknown) => {
-        if (remote.branch.isPublic || !(error instanceof UserError) || failureStatus(error.cause) !== 422) throw error;
-        throw reviewersUnavailable(name);
+        const needsEnterprise =
+          !remote.branch.isPublic && error instanceof UserError && failureStatus(error.cause) === 422;
+        if (needsEnterprise) throw reviewersUnavailable(name);
+        throw error;
       }),
   };
 }
 
 async function findReviewer(call: CommandCall, { github }: Remote, name: string) {
-  const team = name.includes("/") ? await findTeam(github, name, call) : undefined;
-  if (team?.kind === "found") return { type: "Team", id: team.value.id } as const;
-  const id = team ? undefined : await findUserId(github, name, call);
-  if (id !== undefined) return { type: "User", id } as const;
+  if (name.includes("/")) {
+    const team = await findTeam(github, name, call);
+    if (team.kind === "found") return { type: "Team", id: team.value.id } as const;
+  } else {
+    const id = await findUserId(github, name, call);
+    if (id !== undefined) return { type: "User", id } as const;
+  }
+
   throw new UserError(`Unknown reviewer ${name}`, {
     code: "input_invalid",
     hint: "Check the name. For a team, the token needs the scope read:org.",

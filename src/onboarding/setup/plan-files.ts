@@ -25,9 +25,8 @@ export async function planFiles(
   );
   const files = all.filter(({ text, old }) => text !== old);
   if (files.length === 0) return [];
-  const details = files.map(
-    ({ path, text, old }) => `${text === undefined ? "delete" : old === undefined ? "add" : "update"} ${path}`,
-  );
+
+  const details = files.map(({ path, text, old }) => `${changeVerb(old, text)} ${path}`);
   const manual = "See docs/guides/action.md.";
   if (remote === undefined) {
     return [
@@ -38,6 +37,7 @@ export async function planFiles(
       },
     ];
   }
+
   const { github, base } = remote;
   if (await lacksWorkflowScope(github, call)) {
     throw new UserError("Nothing was changed: the token lacks the scope workflow", {
@@ -49,13 +49,18 @@ export async function planFiles(
   const apply = async () => {
     await proposeFiles(github, base, { command: "setup", title, body, files }, call);
   };
-  return [
-    { title: base.pullRequest ? `Update ${base.pullRequest}` : "Open a pull request", details, files, manual, apply },
-  ];
+  const stepTitle = base.pullRequest ? `Update ${base.pullRequest}` : "Open a pull request";
+  return [{ title: stepTitle, details, files, manual, apply }];
+}
+
+function changeVerb(before: string | undefined, after: string | undefined): string {
+  if (after === undefined) return "delete";
+  return before === undefined ? "add" : "update";
 }
 
 async function writeFiles(root: string, files: ProposedFiles["files"]): Promise<void> {
   for (const { path, text } of files) {
-    await (text === undefined ? rm(join(root, path)) : writeFileAtomically(join(root, path), text, { replace: true }));
+    if (text === undefined) await rm(join(root, path));
+    else await writeFileAtomically(join(root, path), text, { replace: true });
   }
 }

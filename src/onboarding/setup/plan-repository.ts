@@ -17,6 +17,7 @@ import type { SetupStep } from "./setup-step.ts";
 
 type Steps = Promise<readonly SetupStep[]>;
 
+/** Plans fork approval, environments, the ruleset, workflow permissions, labels and the runner. */
 export async function planRepository(call: CommandCall, state: SetupState, settings: Settings, runner: string): Steps {
   return [
     ...(await planForks(call, state)),
@@ -61,6 +62,7 @@ async function planForks(call: CommandCall, { remote }: SetupState): Steps {
   if (remote?.branch.isPublic === false) return [];
   const policy = remote && (await readForkApproval(remote.github, call));
   if (policy?.kind === "found" && policy.value === "all_external_contributors") return [];
+
   const step = {
     title: 'Turn on "Require approval for all external contributors"',
     details: [
@@ -68,14 +70,14 @@ async function planForks(call: CommandCall, { remote }: SetupState): Steps {
     ],
     manual: "Open Settings, Actions, General.",
   };
-  return [
-    remote && policy?.kind === "found" ? { ...step, apply: () => requireForkApproval(remote.github, call) } : step,
-  ];
+  if (remote === undefined || policy?.kind !== "found") return [step];
+  return [{ ...step, apply: () => requireForkApproval(remote.github, call) }];
 }
 
-/** Only the bot takes labels as commands. */
+/** Plans the missing labels. Only the bot takes labels as commands. */
 async function planLabels(call: CommandCall, { remote }: SetupState, { bot }: Settings): Steps {
   if (remote === undefined) return [];
+
   const names = [driftLabel, ...(bot ? ["talos/diff", "talos/apply/all", "talos/upgrade/all"] : [])];
   const found = await Promise.all(names.map((name) => findLabel(remote.github, name, call)));
   return names
@@ -90,6 +92,7 @@ async function planLabels(call: CommandCall, { remote }: SetupState, { bot }: Se
 async function planRunner(call: CommandCall, { remote }: SetupState, label: string): Steps {
   const found = remote && (await listRunners(remote.github, call));
   if (found?.kind === "found" && found.value.runners.some((runner) => hasLabel(runner, label))) return [];
+
   return [
     {
       title: `Start a runner with the label ${label}, or a scale set with that name`,

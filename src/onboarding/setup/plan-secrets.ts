@@ -69,9 +69,9 @@ async function listExisting(call: CommandCall, { remote }: SetupState, environme
   if (rules?.kind === "missing") return [];
   if (rules?.kind === "forbidden") return undefined;
 
-  const listed = await (environment
-    ? listEnvironmentSecrets(github, environment, call)
-    : listSecretNames(github, call));
+  const listed = environment
+    ? await listEnvironmentSecrets(github, environment, call)
+    : await listSecretNames(github, call);
   return listed.kind === "found" ? listed.value : undefined;
 }
 
@@ -120,9 +120,11 @@ function planRunnerNeeds(clusters: readonly Cluster[]): readonly SetupStep[] {
     ...Object.values(commands).map(([program]) => `the program ${program}`),
     ...environment.map((name) => `$${name}`),
   ]);
-  return needs.length === 0
-    ? []
-    : [{ title: `Check that the runner has ${[...new Set(needs)].join(", ")}`, manual: "See docs/guides/secrets.md." }];
+  if (needs.length === 0) return [];
+
+  return [
+    { title: `Check that the runner has ${[...new Set(needs)].join(", ")}`, manual: "See docs/guides/secrets.md." },
+  ];
 }
 
 async function planTalosconfig(
@@ -139,6 +141,7 @@ async function planTalosconfig(
   if (clusters.length > 1 && clusters.some(({ context }) => context === undefined)) {
     return { ...step, manual: "Give each cluster a context in the settings, then run setup again." };
   }
+
   try {
     const issuers = await Promise.all(clusters.map((cluster) => findIssuer(call, local, cluster)));
     const details = [
@@ -156,22 +159,29 @@ async function planTalosconfig(
   }
 }
 
-/** @returns a function that issues the cluster's context, under the name that the settings use */
+/**
+ * Finds a reachable control plane node that can issue a talosconfig.
+ *
+ * @returns a function that issues the cluster's context, under the name that the settings use
+ */
 async function findIssuer(call: CommandCall, local: Repository, cluster: Cluster) {
   const context = call.options.text("context");
+  const target = context ? { ...cluster, context } : cluster;
   const withTalos = async <Result>(work: (talos: TalosConnection) => Promise<Result>) => {
-    const talos = await openTalos({ ...cluster, ...(context && { context }) }, clusterOptions(call, local));
+    const talos = await openTalos(target, clusterOptions(call, local));
     return work(talos).finally(() => talos.close());
   };
-  const nodes = (await identifyNodes(cluster, await openContext(call, cluster, local))).filter(
-    (node): node is Node => !("error" in node) && node.role === "controlplane",
-  );
+
+  const identified = await identifyNodes(cluster, await openContext(call, cluster, local));
+  const nodes = identified.filter((node): node is Node => !("error" in node) && node.role === "controlplane");
   const answers = await withTalos((talos) => probeNodes(talos, nodes, call));
   const node = nodes.find((_, index) => answers[index]?.problem === undefined);
   if (node === undefined)
     throw new UserError(`No control plane node of ${cluster.name} is reachable from here`, { code: "unreachable" });
+
   return async () => {
-    const issued = parse((await withTalos((talos) => talos.issueTalosconfig(node, access, call))).text);
+    const { text } = await withTalos((talos) => talos.issueTalosconfig(node, access, call));
+    const issued = parse(text);
     return [cluster.context ?? cluster.name, issued.contexts[issued.context]] as const;
   };
 }

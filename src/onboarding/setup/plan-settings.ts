@@ -30,10 +30,13 @@ export async function findLayout(call: CommandCall, { files, local }: SetupState
     );
   }
 
-  const text =
-    existing ??
-    (await proposeSettings(await openRenderContext(await onlyTracked(local.root, local.files), { signal })));
+  let text = existing;
+  if (text === undefined) {
+    const tracked = await onlyTracked(local.root, local.files);
+    text = await proposeSettings(await openRenderContext(tracked, { signal }));
+  }
   const clusters = await readProposed(text, local.files);
+
   const used = new Map<string, string | undefined>();
   for (const cluster of clusters) {
     const finding = await checkCluster(call, cluster, { ...local, files: recordReads(local.files, used) });
@@ -45,14 +48,18 @@ export async function findLayout(call: CommandCall, { files, local }: SetupState
       });
     }
   }
+
   // topf also reads patch folders that don't exist yet.
   const hasRootTopf = clusters.some(({ config }) => config.topf?.includes("/") === false);
-  for (const name of hasRootTopf ? ["all", "control-plane", "worker", "class", "node"] : []) used.set(`${name}/*`, "");
+  if (hasRootTopf) {
+    for (const name of ["all", "control-plane", "worker", "class", "node"]) used.set(`${name}/*`, "");
+  }
+
   const usesSops = [...used.values()].some((file = "") => /ENC\[AES256_GCM,|ref\+sops:/.test(file));
   return { text, clusters, usesSops, paths: [...toPatterns([...used.keys()].sort()), defaultSettingsPath] };
 }
 
-/** Whole folders, so that the file of a new node counts too. */
+/** Widens paths to patterns for whole folders, so that the file of a new node counts too. */
 function toPatterns(paths: readonly string[]): ReadonlySet<string> {
   const folders = paths.map(posix.dirname).toSorted((a, b) => a.length - b.length);
   return new Set(

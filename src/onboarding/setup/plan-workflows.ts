@@ -25,7 +25,11 @@ export interface WorkflowValues {
 const marker =
   "# Written by talos-chatops setup. If you edit this file, remove this line: setup then updates only its pins.";
 
-/** @returns the desired text of each workflow, or undefined for one that the mode no longer needs */
+/**
+ * Plans the workflow files. One that the user edited only gets new pins, unless the repository leaves diff mode.
+ *
+ * @returns the desired text of each workflow, or undefined for one that the mode no longer needs
+ */
 export async function planWorkflows(
   { output }: CommandCall,
   state: SetupState,
@@ -36,16 +40,19 @@ export async function planWorkflows(
   );
   const desired = new Map<string, string | undefined>(written.map(({ path }) => [path, undefined]));
   for (const { path, text } of edited) desired.set(path, pin(text, values.action));
+
   const leavesDiffMode = values.mode !== "diff" && state.workflows.every(({ isOffline }) => isOffline);
   for (const [example, name] of Object.entries(chooseExamples(values))) {
     const path = `.github/workflows/${name}`;
     const text = await readFile(join(packageRoot, "examples/workflows", `${example}.yaml`), "utf8");
     const purpose = purposeOf(readWorkflow(path, text));
-    const own = edited.find((workflow) => purposeOf(workflow) === purpose);
+
+    const editedVersion = edited.find((workflow) => purposeOf(workflow) === purpose);
     // Two workflows with one purpose would answer everything twice.
-    if (own !== undefined && !leavesDiffMode) continue;
+    if (editedVersion !== undefined && !leavesDiffMode) continue;
     // The live diff needs the name and the paths of the offline one.
-    if (own !== undefined) desired.set(own.path, undefined);
+    if (editedVersion !== undefined) desired.set(editedVersion.path, undefined);
+
     const isReplaced = desired.has(path) && desired.get(path) === undefined;
     if (!isReplaced && (await state.files.read(path)) !== undefined) {
       throw new UserError(`Cannot write ${path}: another workflow has that name`, {
@@ -55,20 +62,18 @@ export async function planWorkflows(
     }
     desired.set(path, `${marker}\n${fillIn(text, state, values)}`);
   }
+
   for (const { path } of edited.filter(({ path }) => desired.get(path)?.includes(marker) === false)) {
     output.say(`note: setup updates only the pins in ${logLine(path)}. To have it replaced, delete it.`);
   }
   return desired;
 }
 
-/** Example → file name in the repository. */
+/** Maps each example that the mode needs to its file name in the repository. */
 function chooseExamples({ mode, settings: { bot } }: WorkflowValues): Readonly<Record<string, string>> {
   if (mode === "diff") return { "diff-only": "talos-diff.yaml" };
-  return {
-    "diff-only": "talos-diff.yaml",
-    ...(bot ? { bot: bot.workflow } : { chatops: "talos-chatops.yaml" }),
-    schedule: "talos-schedule.yaml",
-  };
+  if (bot) return { "diff-only": "talos-diff.yaml", bot: bot.workflow, schedule: "talos-schedule.yaml" };
+  return { "diff-only": "talos-diff.yaml", chatops: "talos-chatops.yaml", schedule: "talos-schedule.yaml" };
 }
 
 function purposeOf(workflow: Workflow | undefined): string {
@@ -86,7 +91,11 @@ function fillIn(example: string, state: SetupState, values: WorkflowValues): str
     .replace(/(?<=paths: )\[.*\]/g, () => list(paths));
 }
 
-/** The snapshot key stays if a comment can start a restore, so that you only have to add the secret on that day. */
+/**
+ * Removes the secrets that the settings don't need from a workflow.
+ *
+ * The snapshot key stays if a comment can start a restore, so that you only have to add the secret on that day.
+ */
 function keepSecrets(text: string, { secrets, settings: { clusters } }: WorkflowValues): string {
   const canRestore = clusters.some((cluster) => hasBackups(cluster) && cluster.approvals.destroy !== "cli");
   const kept = canRestore ? [...secrets, "TALOS_SNAPSHOT_KEY"] : secrets;
@@ -112,7 +121,11 @@ function withoutEnvironment(text: string): string {
     .replace(/.*\n(?= +secrets:\n)/, "");
 }
 
-/** A comment after an old pin names the old version, so it goes too. */
+/**
+ * Points every `uses:` of talos-chatops to the source.
+ *
+ * A comment after an old pin names the old version, so it goes too.
+ */
 function pin(text: string, { owner, ref }: ActionSource): string {
   return text.replace(
     /(?<=uses: ["']?)[\w-]+(\/talos-chatops(?:\/[^@\s]+)?)@[\w./-]+(["']?)(?: +#.*)?/g,

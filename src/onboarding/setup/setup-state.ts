@@ -38,11 +38,14 @@ export interface Remote {
   readonly base: SetupBranch;
 }
 
+/** Reads what is already set up. Throws outside a Git repository, and for `--cluster` or another settings path. */
 export async function readSetupState(call: CommandCall): Promise<SetupState> {
   const local = await openRepository(call);
   requireUsualPlaces(call, local);
+
   const clients = await openGitHub(call, local.root);
   const remote = clients.github && (await readRemote(clients.github, call));
+
   const files = remote ? openRepositoryFiles(remote.github, remote.base.sha) : local.files;
   const workflows = (await readWorkflows(files, call)).filter(({ uses }) => uses.some(isOurs));
   const defaultBranch = remote?.branch.name ?? (await guessDefaultBranch(local.root));
@@ -62,6 +65,7 @@ function requireUsualPlaces(call: CommandCall, { root }: Repository): void {
       hint,
     });
   }
+
   if (settingsPath(call, root) !== defaultSettingsPath || call.options.text("cluster") !== undefined) {
     const message = `Cannot use --config or --cluster: setup covers all clusters in ${defaultSettingsPath}`;
     throw new UserError(message, { code: "input_invalid", hint: "Remove the option." });

@@ -17,6 +17,7 @@ import { root } from "./trace.ts";
 
 type Program = (args: readonly string[], input: string, shell: Shell) => Result | undefined;
 
+/** Predicts a program's result: by the table below, else as a shell script of the repository, else as unknown. */
 export function followProgram(words: readonly string[], input: string, shell: Shell): Result {
   const [path = "", ...args] = words;
   const name = posix.basename(path).replace(/\.exe$/, "");
@@ -63,15 +64,19 @@ const programs: readonly (readonly [RegExp, Program])[] = [
 
 function script(words: readonly string[], input: string, shell: Shell): Result | undefined {
   const text = shell.trace.texts.get(shell.trace.path(shell.folder, words[0] ?? ""));
-  if (text === undefined || !(/^#!.*\b(ba)?sh\b/.test(text) || words[0]?.endsWith(".sh"))) return undefined;
+  if (text === undefined) return undefined;
+  const isShellScript = /^#!.*\b(ba)?sh\b/.test(text) || words[0]?.endsWith(".sh");
+  if (!isShellScript) return undefined;
+
   return followShell(text, subshell(shell, { args: words, variables: environmentOf(shell) }), input);
 }
 
-/** It may change any config that passes through it, also in place. */
+/** Marks a program's output as unknown. It may change any config that passes through it, also in place. */
 function unknownProgram(words: readonly string[], input: string, { trace, folder }: Shell): Result {
   const command = words.join(" ");
   const isAfterUnknown = trace.marks(input).some(({ kind }) => kind === "unknown");
   const unknown = trace.unknown(isAfterUnknown ? `${input} | ${command}` : command);
+
   const lacksInput = input !== "" && trace.layers(input).length === 0;
   const editsInPlace = /^(g?sed|yq|perl) (.* )?(-[a-zA-Z]?i|--in-?place)/.test(command);
   const isConfig = (path: string) => trace.layers(trace.written.get(path) ?? "").length > 0;
@@ -80,16 +85,20 @@ function unknownProgram(words: readonly string[], input: string, { trace, folder
     .filter((path) => isConfig(path) || path.startsWith("../tmp/") || (editsInPlace && trace.texts.has(path)));
   const contentOf = (path: string) => trace.written.get(path) ?? (trace.texts.has(path) ? trace.read("", path) : "");
   const layers = lacksInput ? [] : trace.layers(input + files.map(contentOf).join(""));
+
   for (const path of files) trace.written.set(path, contentOf(path) + unknown);
-  if (/^talosctl .*patch (mc|machineconfig)/.test(command)) for (const one of trace.applied) one.config += unknown;
+  if (/^talosctl .*patch (mc|machineconfig)/.test(command)) {
+    for (const applied of trace.applied) applied.config += unknown;
+  }
   return { output: trace.mark({ kind: "config", layers }) + unknown, ok: undefined };
 }
 
-/** `valued` lists the options that take a value, each with its letter after a colon. */
+/** Parses a program's arguments. `valued` lists the options that take a value, each with its letter after a colon. */
 function readOptions(args: readonly string[], valued: string) {
   const entries = valued.split(" ").map((option) => {
     const [name = "", short] = option.split(":");
-    return [name, { type: "string", ...(short && { short }) }] as const;
+    if (short) return [name, { type: "string", short }] as const;
+    return [name, { type: "string" }] as const;
   });
   const { tokens, positionals } = parseArgs({
     args: [...args],
@@ -107,6 +116,7 @@ function read(file: string | undefined, input: string, { trace, folder }: Shell)
   return file === undefined || file === "-" || file === "/dev/stdin" ? input : trace.read(folder, file);
 }
 
+/** Records how minijinja-cli would render one file. */
 function minijinja(args: readonly string[], input: string, shell: Shell): Result | undefined {
   const { trace, folder } = shell;
   const { positionals, options, values } = readOptions(
@@ -116,6 +126,7 @@ function minijinja(args: readonly string[], input: string, shell: Shell): Result
   const [text = input, ...data] = positionals.map((file) => read(file, input, shell));
   const [layer, second] = trace.layers(text);
   if (layer === undefined || layer.template || second) return undefined;
+
   const variables = environmentOf(shell);
   const configFile = values("config-file")[0] ?? variables.get("MINIJINJA_CONFIG_FILE");
   const definitions = values("define").map((given) => {
@@ -126,24 +137,27 @@ function minijinja(args: readonly string[], input: string, shell: Shell): Result
     variables,
     definitions: new Map(definitions),
     dataFiles: data
-      .flatMap((one) => (trace.describe(one) ? [] : trace.layers(one)))
-      .flatMap((one) => (one.template ? [] : one.file)),
+      .flatMap((content) => (trace.describe(content) ? [] : trace.layers(content)))
+      .flatMap((dataLayer) => (dataLayer.template ? [] : dataLayer.file)),
     options: options
       .filter(({ name }) => !/^(define|output|format|env|strict|config-file)$/.test(name))
       .map(({ name, value }) => (value === undefined ? name : `${name}=${value}`))
       .concat(configFile ? `config-file=${trace.path(configFile.includes("/") ? folder : "", configFile)}` : []),
   };
+
   const config = trace.mark({ kind: "config", layers: [{ file: layer.file, template }] });
   const unclear = trace.describe([text, ...data].join(" "));
   return write(values("output")[0], config + (unclear && trace.unknown(unclear)), shell);
 }
 
+/** Joins the layers that talosctl would patch together. For an apply, it records them in the trace. */
 function patchConfig(args: readonly string[], input: string, shell: Shell): Result {
   const { trace } = shell;
   const { positionals, values } = readOptions(
     args,
     "patch:p config-patch file:f output:o nodes:n endpoints:e mode:m talosconfig context timeout",
   );
+
   const applies = positionals[1] !== "patch";
   const patches = values("patch", "config-patch").map((patch) =>
     /^@|\.ya?ml$/.test(patch) ? read(patch.replace(/^@/, ""), input, shell) : trace.unknown(`--patch ${patch}`),
@@ -152,12 +166,14 @@ function patchConfig(args: readonly string[], input: string, shell: Shell): Resu
   const extra = positionals
     .slice(applies ? 1 : 3)
     .filter((arg) => !/^(?!.*(patch|@)).*(insecure|dry.run|mode)/i.test(trace.describe(arg)));
+
   const layers = trace.layers(parts[0] ?? "").length === 0 ? [] : trace.layers(parts.join(""));
   const isJoined = (part: string) =>
     trace.marks(part).filter((mark) => mark.kind === "config" && mark.layers.length > 0).length > 1;
   const unclear = trace.describe([...parts, ...extra, parts.some(isJoined) ? "(files joined as text)" : ""].join(" "));
   const config = trace.mark({ kind: "config", layers }) + (unclear && trace.unknown(unclear));
   if (!applies) return write(values("output")[0], config, shell);
+
   trace.applied.push({
     config,
     address: values("nodes").map((address) => trace.known(address)?.match(/^[a-z\d]([a-z\d.-]*[a-z\d])?$/i)?.[0])[0],
@@ -165,18 +181,23 @@ function patchConfig(args: readonly string[], input: string, shell: Shell): Resu
   return success();
 }
 
-/** Secret references stay in the config. talos-chatops resolves them after merging. */
+/**
+ * Passes the config on unchanged.
+ *
+ * Secret references stay in the config. talos-chatops resolves them after merging.
+ */
 function injectSecrets(args: readonly string[], input: string, shell: Shell): Result {
   const { values } = readOptions(args, args[0] === "eval" ? "in-file:f" : "in-file:i out-file:o");
   return write(values("out-file")[0], read(values("in-file")[0], input, shell), shell);
 }
 
+/** Follows the command inside a wrapper such as `env A=b …` or `op run -- …`. */
 function wrapped(args: readonly string[], input: string, shell: Shell): Result | undefined {
   const start = args.includes("--") ? args.indexOf("--") + 1 : args.findIndex((arg) => !/^-|=/.test(arg));
-  const own = subshell(shell);
+  const child = subshell(shell);
   for (const [name = "", ...value] of args.slice(0, start).map((arg) => arg.split("=")))
-    exportVariable(own, name, value.join("="));
-  return start < 0 ? undefined : shell.program(args.slice(start), input, own);
+    exportVariable(child, name, value.join("="));
+  return start < 0 ? undefined : shell.program(args.slice(start), input, child);
 }
 
 function source([name = ""]: readonly string[], _: string, shell: Shell): Result | undefined {
@@ -186,25 +207,23 @@ function source([name = ""]: readonly string[], _: string, shell: Shell): Result
   return success();
 }
 
+/** Exports a dotenv file's variables. Likely secrets, encrypted values and values with `$` become unknown. */
 export function loadDotenv(name: string, shell: Shell): void {
   const { trace } = shell;
   const file = trace.path(shell.folder, name);
   for (const [key, value = ""] of Object.entries(parseEnv(trace.texts.get(file) ?? ""))) {
     const isSecret = /secret|token|password|key$/i.test(`${file} ${key}`) && !value.includes("://");
-    exportVariable(
-      shell,
-      key,
-      isSecret || /\$|^ENC\[/.test(value) ? trace.unknown(file) : trace.lookup(file, [key], value),
-    );
+    const isUnknown = isSecret || /\$|^ENC\[/.test(value);
+    const marked = isUnknown ? trace.unknown(file) : trace.lookup(file, [key], value);
+    exportVariable(shell, key, marked);
   }
 }
 
 function postSchematic(args: readonly string[], input: string, shell: Shell): Result | undefined {
   const body = read(args.find((arg) => arg.startsWith("@"))?.slice(1), input, shell);
   const [layer, second] = shell.trace.layers(body);
-  return layer && !second && !shell.trace.describe(body)
-    ? success(shell.trace.mark({ kind: "schematic", layer }))
-    : undefined;
+  if (!layer || second || shell.trace.describe(body)) return undefined;
+  return success(shell.trace.mark({ kind: "schematic", layer }));
 }
 
 /** Decides only what needs no regular expression: plain text, or a pattern whose first word is missing. */
@@ -217,12 +236,14 @@ function grep([flags = "", pattern = "", file = ""]: readonly string[], _: strin
 
 function find(args: readonly string[], _: string, { trace, folder }: Shell): Result | undefined {
   if (trace.known(args.join()) === undefined) return undefined;
+
   const start = posix.join(root, trace.path(folder, args[0] ?? ""), "/");
   const name = args[args.indexOf("-name") + 1] ?? "";
   const found = [...trace.texts.keys()]
     .map((path) => `${root}/${path}`)
     .filter((path) => path.startsWith(start) && matchGlob(name, posix.basename(path)));
-  return success(
-    found.map((path) => (args.includes("%h") || args.includes("dirname") ? posix.dirname(path) : path)).join("\n"),
-  );
+
+  const printsFolders = args.includes("%h") || args.includes("dirname");
+  const lines = printsFolders ? found.map((path) => posix.dirname(path)) : found;
+  return success(lines.join("\n"));
 }

@@ -37,6 +37,7 @@ export interface Result {
   readonly ok: boolean | undefined;
 }
 
+/** Creates the result of a command that succeeded. */
 export const success = (output = ""): Result => ({ output, ok: true });
 const status = (ok: boolean | undefined): Result => ({ output: "", ok });
 const not = (ok: boolean | undefined) => (ok === undefined ? undefined : !ok);
@@ -44,20 +45,26 @@ const not = (ok: boolean | undefined) => (ok === undefined ? undefined : !ok);
 /** Separates the items of an array, and the words of an expansion. */
 const separator = "\uE002";
 
+/**
+ * Predicts a script's result, and updates `shell` as the script would. After a syntax error, the output is unknown.
+ */
 export function followShell(script: string, shell: Shell, input = ""): Result {
   const syntax = parse(script);
   return syntax.errors?.length ? success(shell.trace.unknown(script)) : follow(syntax, shell, input);
 }
 
+/** Copies a shell, so that changes to its variables don't reach the original. */
 export function subshell(shell: Shell, changes: Partial<Shell> = {}): Shell {
   const { variables, exported } = shell;
   return { ...shell, variables: new Map(variables), exported: new Set(exported), uncertain: false, ...changes };
 }
 
+/** Returns the exported variables, which a child process would get. */
 export function environmentOf({ variables, exported }: Shell): Map<string, string> {
   return new Map([...variables].filter(([name]) => exported.has(name)));
 }
 
+/** Sets a variable, and marks it as exported. */
 export function exportVariable(shell: Shell, name: string, value: string): void {
   shell.variables.set(name, value);
   shell.exported.add(name);
@@ -93,14 +100,14 @@ function follow(node: SyntaxNode | undefined, shell: Shell, input = ""): Result 
     case "TestLogical":
       return chain(node.operands, () => node.operator === "||", shell, next);
     case "If": {
-      const branches = [node, ...node.elif].map((one): Branch => [() => next(one.clause).ok, one.then]);
+      const branches = [node, ...node.elif].map((arm): Branch => [() => next(arm.clause).ok, arm.then]);
       return branch([...branches, [() => true, node.else]], shell, next);
     }
     case "Case": {
       const matches = (pattern: Word) => testCondition([expand(node.word, shell), "==", expand(pattern, shell)], shell);
       const any = (results: readonly Result["ok"][]) =>
         results.includes(undefined) ? undefined : results.includes(true);
-      const branches = node.items.map((one): Branch => [() => any(one.pattern.map(matches)), one.body]);
+      const branches = node.items.map((item): Branch => [() => any(item.pattern.map(matches)), item.body]);
       return branch(branches, shell, next);
     }
     case "For":
@@ -131,29 +138,39 @@ function join(first: Result, second: Result): Result {
   return { output: first.output + second.output, ok: second.ok };
 }
 
+/** Follows a step that may or may not run. What it prints, writes or assigns is marked as unknown. */
 function maybe(shell: Shell, step: () => Result): Result {
   const { uncertain = false } = shell;
   shell.uncertain = true;
   const { output, ok } = step();
+
   // An exit or a failing return guards against errors. Any other jump may skip what follows.
   shell.uncertain = uncertain || (shell.jump !== undefined && shell.jump !== "exit" && ok !== false);
   shell.jump = undefined;
   return { output: output && output + shell.trace.unknown("(under a condition)"), ok: undefined };
 }
 
+/** Follows commands that are joined by `&&` and `||`. */
 function chain(nodes: readonly SyntaxNode[], isOr: (index: number) => boolean, shell: Shell, next: Next): Result {
   const [first, ...rest] = nodes;
-  return rest.reduce((before, node, index) => {
-    if (shell.jump || before.ok === isOr(index)) return before;
-    return join(before, before.ok === undefined ? maybe(shell, () => next(node)) : next(node));
-  }, next(first));
+  let result = next(first);
+  for (const [index, node] of rest.entries()) {
+    const isSkipped = shell.jump || result.ok === isOr(index);
+    if (isSkipped) continue;
+
+    const current = result.ok === undefined ? maybe(shell, () => next(node)) : next(node);
+    result = join(result, current);
+  }
+  return result;
 }
 
+/** Follows the first branch whose condition holds. If a condition is unknown, it follows both ways. */
 function branch([first, ...rest]: readonly Branch[], shell: Shell, next: Next): Result {
   if (first === undefined) return success();
   const [condition, body] = first;
   const taken = () => next(body);
   const others = () => branch(rest, shell, next);
+
   const ok = condition();
   if (ok === undefined) return join(maybe(shell, taken), maybe(shell, others));
   return ok ? taken() : others();
@@ -171,15 +188,18 @@ function loop({ name, wordlist, body }: For, shell: Shell): Result {
   return result;
 }
 
+/** Evaluates the arguments of `test`. Returns undefined if it can't tell. */
 function testCondition(words: readonly string[], shell: Shell): Result["ok"] {
   const { trace } = shell;
   const [first = "", second = "", third = ""] = words.map((word) => trace.known(word) ?? word);
   if (first === "!") return not(testCondition(words.slice(1), shell));
+
   if (words.length > 3 || trace.marks(words.join()).some(({ kind }) => kind === "unknown")) return undefined;
   if (first === "-z" || first === "-n") return (second === "") === (first === "-z");
   if (trace.known(words.join()) === undefined) return undefined;
   if (/^(==?|!=)$/.test(second) && !/[[(]/.test(third)) return matchGlob(third, first) === (second !== "!=");
   if (!/^-[defrs]$/.test(first)) return undefined;
+
   const path = trace.path(shell.folder, second);
   trace.probed.push(path);
   if (first === "-d") return [...trace.texts.keys()].some((file) => file.startsWith(`${path}/`));
@@ -198,42 +218,52 @@ function redirect(
   const { trace, folder } = shell;
   if (first === undefined) return step(input);
   if (first.type === "HereDoc") return redirect(rest, shell, trace.unknown("a here-document"), step);
+
   const target = first.target === undefined ? "" : expand(first.target, shell);
-  if (first.operator[0] === "<")
-    return redirect(rest, shell, first.type === "HereString" ? target : trace.read(folder, target), step);
+  if (first.operator[0] === "<") {
+    const redirected = first.type === "HereString" ? target : trace.read(folder, target);
+    return redirect(rest, shell, redirected, step);
+  }
+
   const { output, ok } = redirect(rest, shell, input, step);
   const before = first.operator.endsWith(">>") ? trace.read(folder, target) : "";
   return { ...write(target, before + output, shell), ok };
 }
 
+/** Records output as a file in the trace, or returns it if it goes to stdout. */
 export function write(file: string | undefined, output: string, { trace, folder, uncertain }: Shell): Result {
   if (file === undefined || file === "-" || file === "/dev/stdout") return success(output);
   trace.written.set(trace.path(folder, file), output + (uncertain ? trace.unknown("(under a condition)") : ""));
   return success();
 }
 
+/** Follows one simple command: assignments, a function, a builtin or a program. */
 function command(node: Command, shell: Shell, input: string): Result {
   if (shell.trace.commandsLeft-- <= 0) return { output: shell.trace.unknown("too many commands"), ok: undefined };
-  const assignments = node.prefix.filter((one) => one.type === "Assignment");
+
+  const assignments = node.prefix.filter((part) => part.type === "Assignment");
   if (node.name === undefined) {
-    const values = assignments.map((one) => assign(one, shell));
+    const values = assignments.map((assignment) => assign(assignment, shell));
     const mayHaveFailed = (value: string) =>
       /^(null|false|)$/.test(value) || shell.trace.marks(value).some(({ kind }) => kind === "unknown");
     return status(values.some(mayHaveFailed) ? undefined : true);
   }
-  const words = [node.name, ...node.args].flatMap((one) => {
-    if (one.type === "Word") return fields(one, shell);
-    assign(one, shell);
-    return [one.name];
+
+  const words = [node.name, ...node.args].flatMap((part) => {
+    if (part.type === "Word") return fields(part, shell);
+    assign(part, shell);
+    return [part.name];
   });
-  const own = assignments.length === 0 ? shell : subshell(shell);
-  for (const one of assignments) exportVariable(own, one.name, assign(one, own));
+
+  const scope = assignments.length === 0 ? shell : subshell(shell);
+  for (const assignment of assignments) exportVariable(scope, assignment.name, assign(assignment, scope));
   const body = shell.functions.get(words[0] ?? "");
-  if (body === undefined) return builtin(words, shell) ?? shell.program(words, input, own);
-  const before = new Map(own.variables);
+  if (body === undefined) return builtin(words, shell) ?? shell.program(words, input, scope);
+
+  const before = new Map(scope.variables);
   const locals: string[] = [];
-  const result = follow(body, { ...own, locals, args: [shell.args[0] ?? "", ...words.slice(1)] }, input);
-  for (const name of locals) own.variables.set(name, before.get(name) ?? shell.trace.unknown(name));
+  const result = follow(body, { ...scope, locals, args: [shell.args[0] ?? "", ...words.slice(1)] }, input);
+  for (const name of locals) scope.variables.set(name, before.get(name) ?? shell.trace.unknown(name));
   return result;
 }
 
@@ -258,6 +288,7 @@ function builtin([name = "", ...args]: readonly string[], shell: Shell): Result 
     for (const variable of args) shell.variables.set(variable, shell.trace.unknown(`${name} ${variable}`));
     return status(undefined);
   }
+
   if (name === "export") for (const variable of args) shell.exported.add(variable);
   else if (name === "local" || name === "declare") shell.locals?.push(...args);
   else if (name === "cd") shell.folder = shell.trace.path(shell.folder, args.at(-1) ?? "");
@@ -266,12 +297,14 @@ function builtin([name = "", ...args]: readonly string[], shell: Shell): Result 
   return status(name !== "false");
 }
 
+/** Expands a word into arguments, with word splitting and globs. */
 function fields(word: Word, shell: Shell): readonly string[] {
   const parts = word.parts?.map((part) => {
     const text = expand(part, shell);
     return part.type.endsWith("Expansion") ? text.replace(/\s+/g, separator) : text;
   });
   const text = parts?.join("") ?? word.value;
+
   if (word.parts?.some(({ type }) => type === "Glob")) {
     const pattern = shell.trace.path(shell.folder, text);
     const [start = ""] = pattern.split(/[*?[]/);
@@ -280,6 +313,7 @@ function fields(word: Word, shell: Shell): readonly string[] {
     );
     if (found.length > 0) return found.map((path) => `${root}/${path}`);
   }
+
   return text === "" && /^["']/.test(word.text) ? [""] : text.split(separator).filter(Boolean);
 }
 
@@ -307,10 +341,15 @@ function expandParameter(
 ): string | undefined {
   const value = parameter(name, shell);
   if (name === "BASH_SOURCE" && !operation) return shell.args[0];
-  if (prefix || (index && index.text !== "@") || (operation && operation.type !== "Default")) return undefined;
+  const isUnsupported = prefix || (index && index.text !== "@");
+  if (isUnsupported || (operation && operation.type !== "Default")) return undefined;
+
   if (operation?.operator === ":-") return value || expand(operation.operand, shell);
-  if (operation?.operator === ":=" && !shell.uncertain)
-    return shell.variables.set(name, value || expand(operation.operand, shell)).get(name);
+  if (operation?.operator === ":=" && !shell.uncertain) {
+    const assigned = value || expand(operation.operand, shell);
+    shell.variables.set(name, assigned);
+    return assigned;
+  }
   if (value === undefined || (operation && !operation.operator.endsWith("?"))) return undefined;
   return index ? separator + value : value;
 }

@@ -14,16 +14,16 @@ export function followYq(args: readonly string[], input: string, { trace, folder
   const content = name === undefined ? input : trace.read(folder, name);
   const [layer, second] = trace.layers(content);
   if (path === undefined || layer === undefined || second || more || trace.describe(content)) return undefined;
-  const value =
-    (path === ".machine.type" ? writtenRole(trace.texts.get(layer.file)) : undefined) ??
-    lookUp(layer.file, path, trace);
+
+  const role = path === ".machine.type" ? writtenRole(trace.texts.get(layer.file)) : undefined;
+  const value = role ?? lookUp(layer.file, path, trace);
   if (value === undefined) return undefined;
+
   const result = equals === undefined ? value : String(trace.known(value) === equals);
   if (!/^(null|false)$/.test(trace.known(result) ?? "")) return success(result);
-  return {
-    output: otherwise ?? result,
-    ok: otherwise !== undefined || !args.some((arg) => /^-(\w*e|-exit)/.test(arg)),
-  };
+
+  const setsExitStatus = args.some((arg) => /^-(\w*e|-exit)/.test(arg));
+  return { output: otherwise ?? result, ok: otherwise !== undefined || !setsExitStatus };
 }
 
 function lookUp(file: string, path: string, trace: Trace): string | undefined {
@@ -32,6 +32,7 @@ function lookUp(file: string, path: string, trace: Trace): string | undefined {
   const found = listAt(data).filter((document) => valueAt(document, ...keys) !== undefined);
   if (data === undefined || found.length > 1) return undefined;
   if (found.length === 0) return "null";
+
   const value = textAt(found[0], ...keys);
   if (value === undefined || value.includes("{{")) return undefined;
   return trace.lookup(file, Array.isArray(data) ? [data.indexOf(found[0]), ...keys] : keys, value);

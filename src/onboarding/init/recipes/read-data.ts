@@ -3,7 +3,9 @@ import { UserError } from "../../../shared/errors.ts";
 import type { InlineValue } from "../../../templates/jinja/index.ts";
 import type { Texts } from "./trace.ts";
 
-/** A data file's content with scalars as text. Undefined if it is missing or can't be parsed. */
+/**
+ * Parses a data file, with scalars as text. Returns undefined if it can't be parsed. A missing file counts as empty.
+ */
 export function readData(texts: Texts, file: string): InlineValue {
   try {
     return parseDataFile(texts.get(file) ?? "", file, { asText: true }) ?? undefined;
@@ -13,24 +15,29 @@ export function readData(texts: Texts, file: string): InlineValue {
   }
 }
 
+/** Returns the value at a path of keys, or undefined if there is none. */
 export function valueAt(data: InlineValue, ...keys: readonly string[]): InlineValue {
-  return keys.reduce<InlineValue>(
-    (value, key) => (isMap(value) && Object.hasOwn(value, key) ? value[key] : undefined),
-    data,
-  );
+  let value = data;
+  for (const key of keys) {
+    if (!isMap(value) || !Object.hasOwn(value, key)) return undefined;
+    value = value[key];
+  }
+  return value;
 }
 
+/** Returns the value at a path of keys, if it is a string. */
 export function textAt(data: InlineValue, ...keys: readonly string[]): string | undefined {
   const value = valueAt(data, ...keys);
   return typeof value === "string" ? value : undefined;
 }
 
+/** Returns the entries of the map at a path of keys. Any other value has none. */
 export function entriesAt(data: InlineValue, ...keys: readonly string[]): readonly [string, InlineValue][] {
   const value = valueAt(data, ...keys);
   return isMap(value) ? Object.entries(value) : [];
 }
 
-/** A single value counts as a list of one. */
+/** Returns the list at a path of keys. A single value counts as a list of one. */
 export function listAt(data: InlineValue, ...keys: readonly string[]): readonly InlineValue[] {
   const value = valueAt(data, ...keys) ?? [];
   return Array.isArray(value) ? value : [value];

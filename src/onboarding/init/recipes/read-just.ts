@@ -13,6 +13,7 @@ interface Scope {
   readonly values: Map<string, string>;
 }
 
+/** Reads the recipes of a justfile, or of one of its modules or imports. */
 export function readJust(texts: Texts, file: string): readonly Recipe[] {
   const main = /justfile$/i.test(file) ? file : ([...texts.keys()].find((path) => /^\.?justfile$/i.test(path)) ?? file);
   const isImported = texts
@@ -21,6 +22,7 @@ export function readJust(texts: Texts, file: string): readonly Recipe[] {
     .some((line) => line.startsWith("import") && line.includes(file));
   const settings = `${texts.get(file)}\n${isImported ? texts.get(main) : ""}`;
   const exportsAll = /^set export( := true)?$/m.test(settings);
+
   return [...`${texts.get(file)}\n`.matchAll(recipePattern)].map(
     ([, attributes = "", name = "", parameters = "", text = ""]) => ({
       tool: "just",
@@ -32,28 +34,31 @@ export function readJust(texts: Texts, file: string): readonly Recipe[] {
           attributes + (/^set working-.*/m.exec(settings) ?? ""),
         )?.[1];
         shell.folder = shell.trace.path(posix.dirname(isImported ? main : file), folder ?? "");
+
         const scope = { file, shell, values: new Map([["justfile_dir()", posix.join(root, posix.dirname(main))]]) };
         loadJustDotenv(`${settings}\n${texts.get(main)}`, posix.dirname(main), shell);
-        for (const one of new Set([main, file])) assignVariables(texts.get(one) ?? "", { ...scope, file: one });
+        for (const path of new Set([main, file])) assignVariables(texts.get(path) ?? "", { ...scope, file: path });
         shell.args = [name, ...bindParameters(parameters, args, scope)];
-        for (const entry of exportsAll ? scope.values : []) exportVariable(shell, ...entry);
+        if (exportsAll) {
+          for (const [key, value] of scope.values) exportVariable(shell, key, value);
+        }
+
         const body = text.replace(/\{\{(.*?)\}\}/g, (_, expression) => evaluate(expression, scope));
         const isScript = /^\s*#!/.test(text) || /\bscript\b/.test(attributes) || /^set default-script/m.test(settings);
-        return (isScript ? followShell : followLines)(body, shell, input);
+        return isScript ? followShell(body, shell, input) : followLines(body, shell, input);
       },
     }),
   );
 }
 
-/** just and Make start a new shell for each line. */
+/** Follows each line in a new shell, as just and Make do. */
 export function followLines(body: string, shell: Shell, input: string) {
-  return body
-    .trim()
-    .split(/(?<!\\)\n/)
-    .reduce((before, line) => {
-      const { output, ok } = followShell(line.replace(/^\s*[@-]*/, ""), subshell(shell), input);
-      return { output: before.output + output, ok };
-    }, success());
+  let result = success();
+  for (const line of body.trim().split(/(?<!\\)\n/)) {
+    const { output, ok } = followShell(line.replace(/^\s*[@-]*/, ""), subshell(shell), input);
+    result = { output: result.output + output, ok };
+  }
+  return result;
 }
 
 function loadJustDotenv(text: string, folder: string, shell: Shell): void {
@@ -76,17 +81,21 @@ function bindParameters(text: string, args: readonly string[] | undefined, scope
     parameters.map((match) => match[3] ?? ""),
     trace,
   );
+
   return parameters.flatMap(([, variadic, exported, name = "", fallback], index) => {
     const given = args?.slice(index, variadic ? undefined : index + 1) ?? [typed.get(name) ?? []].flat();
-    if (given.length === 0 && (fallback || !variadic))
-      given.push(fallback ? evaluate(fallback, scope) : trace.unknown(`the argument ${name}`));
+    if (given.length === 0) {
+      if (fallback) given.push(evaluate(fallback, scope));
+      else if (!variadic) given.push(trace.unknown(`the argument ${name}`));
+    }
+
     scope.values.set(name, given.join(" "));
     if (exported) exportVariable(scope.shell, name, given.join(" "));
     return given;
   });
 }
 
-/** Knows texts, names, commands and folders, joined by `+` or `/`. */
+/** Evaluates an expression of just. Knows texts, names, commands and folders, joined by `+` or `/`. */
 function evaluate(expression: string, scope: Scope): string {
   const { file, shell, values } = scope;
   const tokens = expression.match(/"[^"]*"|'[^']*'|`[^`]*`|#.*|[\w-]+(?:\((?:'[^']*'|"[^"]*"|[^()'"])*\))?|\S/g) ?? [];

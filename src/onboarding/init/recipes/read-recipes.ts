@@ -25,6 +25,7 @@ const readers: readonly (readonly [RegExp, (texts: Texts, file: string) => reado
   [/\.sh$|mise[/-]tasks\/[^.]*$/, readScript],
 ];
 
+/** Reads the recipes of just, Task, Make and mise, and the shell scripts. */
 export function readRecipes(texts: Texts): readonly Recipe[] {
   return readers.flatMap(([pattern, read]) =>
     [...texts.keys()].filter((file) => pattern.test(file)).flatMap((file) => read(texts, file)),
@@ -37,11 +38,13 @@ export function followRecipe(recipe: Recipe, recipes: readonly Recipe[], trace: 
   const program: Shell["program"] = (words, input, shell) => {
     const call = findCall(words, nearestFirst);
     if (call === undefined || trace.commandsLeft-- <= 0) return followProgram(words, input, shell);
+
     const result = call.recipe.follow(subshell(shell, { variables: environmentOf(shell) }), input, call.args);
     const isUnknownFilter =
       trace.layers(input).length > 0 && trace.layers(result.output).length === 0 && result.output !== "";
     return isUnknownFilter ? followProgram(words, input, shell) : result;
   };
+
   const shell: Shell = {
     trace,
     program,
@@ -51,20 +54,26 @@ export function followRecipe(recipe: Recipe, recipes: readonly Recipe[], trace: 
     args: [],
     folder: "",
   };
-  for (const file of miseFiles.filter((one) => trace.texts.has(one))) loadMiseEnvironment(file, ["env"], shell);
+  for (const file of miseFiles.filter((path) => trace.texts.has(path))) loadMiseEnvironment(file, ["env"], shell);
   return recipe.follow(shell, "").output;
 }
 
-/** `just talos render a`, `just talos::render a`, `task talos:render NODE=a`, `mise run render a` */
+/**
+ * Finds the recipe that a command calls, and its arguments. Examples:
+ *
+ * `just talos render a`, `just talos::render a`, `task talos:render NODE=a`, `mise run render a`
+ */
 function findCall([tool, ...words]: readonly string[], recipes: readonly Recipe[]) {
   const [first = "", ...rest] = words.slice(words.findIndex((word) => !/^(-|run$)/.test(word)));
   const [module = "", name, ...args] = [...first.split(/:+/), ...rest];
-  const own = recipes.filter((recipe) => recipe.tool === tool);
-  const inModule = own.find(
+
+  const toolRecipes = recipes.filter((recipe) => recipe.tool === tool);
+  const inModule = toolRecipes.find(
     (recipe) => recipe.name === name && recipe.file.toLowerCase().split(/[/.]/).includes(module),
   );
   if (inModule !== undefined) return { recipe: inModule, args };
-  const named = own.filter((recipe) => recipe.name === first);
+
+  const named = toolRecipes.filter((recipe) => recipe.name === first);
   const recipe = named.find(({ file }) => /justfile$/i.test(file)) ?? named[0];
   return recipe && { recipe, args: rest };
 }
@@ -83,26 +92,24 @@ function readMakefile(texts: Texts, file: string): readonly Recipe[] {
         const values = new Map(
           Object.entries({ $: "$", "*": shell.trace.node.name, MAKE: "make", CURDIR: posix.join(root, shell.folder) }),
         );
+
         const fill = (line: string): string =>
           line.replace(/\$(?:\(((?:[^()]|\([^()]*\))*)\)|\{(\w+)\}|(.))/g, (all, round, curly, single) => {
             const key: string = round ?? curly ?? single;
             if (key.startsWith("shell ")) return followShell(fill(key.slice(6)), subshell(shell)).output.trimEnd();
             return typed.get(key) ?? values.get(key) ?? shell.trace.unknown(all);
           });
-        for (const { 0: line, 1: exported, 2: key = "", 3: value = "", index } of source.matchAll(
-          /^ *(export )?(\w+) *[:?+]?= *([^#\n]*)/gm,
-        )) {
-          const isConditional =
-            source
-              .slice(0, index)
-              .match(/^(if|endif)/gm)
-              ?.at(-1) === "if";
+
+        for (const match of source.matchAll(/^ *(export )?(\w+) *[:?+]?= *([^#\n]*)/gm)) {
+          const [line, exported, key = "", value = ""] = match;
+          const directives = source.slice(0, match.index).match(/^(if|endif)/gm);
+          const isConditional = directives?.at(-1) === "if";
           values.set(key, values.has(key) || isConditional ? shell.trace.unknown(line) : fill(value.trim()));
           if (exported) exportVariable(shell, key, fill(`$(${key})`));
         }
-        return source.includes(".ONESHELL")
-          ? followShell(fill(text.replace(/^\t@/gm, "")), shell, input)
-          : followLines(fill(text), shell, input);
+
+        if (source.includes(".ONESHELL")) return followShell(fill(text.replace(/^\t@/gm, "")), shell, input);
+        return followLines(fill(text), shell, input);
       },
     }),
   );
@@ -125,11 +132,9 @@ function loadMiseEnvironment(file: string, keys: readonly string[], shell: Shell
   for (const [name, value] of entriesAt(readData(trace.texts, file), ...keys)) {
     for (const dotenv of listAt(value, "file")) loadDotenv(fillMise(String(dotenv), trace), shell);
     if (typeof value !== "string") continue;
-    exportVariable(
-      shell,
-      name,
-      value.includes("{{") ? fillMise(value, trace) : trace.lookup(file, [...keys, name], value),
-    );
+
+    const marked = value.includes("{{") ? fillMise(value, trace) : trace.lookup(file, [...keys, name], value);
+    exportVariable(shell, name, marked);
   }
 }
 

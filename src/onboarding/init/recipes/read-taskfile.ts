@@ -16,23 +16,28 @@ interface Level {
   readonly data: InlineValue;
 }
 
+/** Reads the tasks of a Taskfile. They inherit the variables of the Taskfile in the root. */
 export function readTaskfile(texts: Texts, file: string): readonly Recipe[] {
   const main = [...texts.keys()].find((path) => /^taskfile(\.dist)?\.ya?ml$/i.test(path)) ?? file;
-  const levels = [...new Set([main, file])].map((one) => ({ file: one, keys: [], data: readData(texts, one) }));
+  const levels = [...new Set([main, file])].map((path) => ({ file: path, keys: [], data: readData(texts, path) }));
+
   return entriesAt(levels.at(-1)?.data, "tasks").map(([name, task]) => {
     const text = JSON.stringify(task ?? "");
-    const parameters = (text.match(/(?<=\{\{[- ]*\.)\w+/g) ?? []).filter((one) => !valueAt(task, "vars", one, "sh"));
+    const parameters = (text.match(/(?<=\{\{[- ]*\.)\w+/g) ?? []).filter((key) => !valueAt(task, "vars", key, "sh"));
     const follow: Recipe["follow"] = (shell, input, args) => {
       const given =
         args?.map((arg) => [arg.replace(/=.*/s, ""), arg.replace(/.*?=/, "")] as const) ??
         typedArguments(parameters, shell.trace);
+
       shell.folder = posix.dirname(main);
       const folders = { ROOT_DIR: posix.join(root, shell.folder), TASKFILE_DIR: posix.join(root, posix.dirname(file)) };
       const values: Values = new Map([...Object.entries(folders), ["CLI_ARGS", ""], ...given]);
       for (const level of levels) enter(level, values, shell);
       for (const [key, value] of given) values.set(key, value);
+
       shell.folder = shell.trace.path(shell.folder, fill(textAt(task, "dir") ?? "", values, shell));
       enter({ file, keys: ["tasks", name], data: task }, values, shell);
+
       const commands = [...listAt(task, "deps").filter(isMap), ...listAt(task, "cmd"), ...listAt(task, "cmds")];
       return success(commands.map((command) => followCommand(command, values, subshell(shell), input).output).join(""));
     };
@@ -40,19 +45,22 @@ export function readTaskfile(texts: Texts, file: string): readonly Recipe[] {
   });
 }
 
+/** Loads a level's `vars`, `dotenv` and `env`, in that order. */
 function enter({ file, keys, data }: Level, values: Values, shell: Shell): void {
   const evaluate = (section: string, name: string, value: InlineValue) => {
     const command = textAt(value, "sh");
-    if (command !== undefined)
-      return followShell(
-        fill(command, values, shell),
-        subshell(shell, { variables: new Map([...shell.variables, ...values]) }),
-      ).output.trimEnd();
+    if (command !== undefined) {
+      const script = fill(command, values, shell);
+      const child = subshell(shell, { variables: new Map([...shell.variables, ...values]) });
+      return followShell(script, child).output.trimEnd();
+    }
     if (typeof value !== "string") return shell.trace.unknown(name);
-    return /^v?\d+\.\d+[\w.-]*$|^[\da-f]{64}$/.test(value)
-      ? shell.trace.lookup(file, [...keys, section, name], value)
-      : fill(value, values, shell);
+
+    const isVersionOrId = /^v?\d+\.\d+[\w.-]*$|^[\da-f]{64}$/.test(value);
+    if (isVersionOrId) return shell.trace.lookup(file, [...keys, section, name], value);
+    return fill(value, values, shell);
   };
+
   for (const [name, value] of entriesAt(data, "vars")) values.set(name, evaluate("vars", name, value));
   for (const name of listAt(data, "dotenv").toReversed()) loadDotenv(fill(String(name), values, shell), shell);
   for (const [name, value] of entriesAt(data, "env")) exportVariable(shell, name, evaluate("env", name, value));
@@ -62,15 +70,16 @@ function followCommand(command: InlineValue, values: Values, shell: Shell, input
   const task = textAt(command, "task");
   if (task === undefined)
     return followShell(fill(textAt(command) ?? textAt(command, "cmd") ?? "", values, shell), shell, input);
-  const own = entriesAt(command, "vars").map(([name, value]) => [
+
+  const passed = entriesAt(command, "vars").map(([name, value]) => [
     name,
     fill(textAt(value) ?? shell.trace.unknown(name), values, shell),
   ]);
-  const args = [...typedArguments([...values.keys()], shell.trace), ...own].map((entry) => entry.join("="));
+  const args = [...typedArguments([...values.keys()], shell.trace), ...passed].map((entry) => entry.join("="));
   return shell.program(["task", task, ...args], input, shell);
 }
 
-/** Knows `{{.NAME}}`, its default, and simple conditions. */
+/** Fills in a template of Task. Knows `{{.NAME}}`, its default, and simple conditions. */
 function fill(text: string, values: Values, shell: Shell): string {
   const { trace, variables } = shell;
   const operand = (action: string) => {
@@ -78,17 +87,21 @@ function fill(text: string, values: Values, shell: Shell): string {
     const value = /^"([^"]*)"$/.exec(action)?.[1] ?? values.get(name) ?? variables.get(name);
     return (value || fallback) ?? value ?? trace.unknown(action);
   };
+
   const innermost =
     /\{\{[- ]*(if|range|with) ([^}]*?)[- ]*\}\}((?:(?!\{\{[- ]*(?:if|range|with) ).)*?)\{\{[- ]*end[- ]*\}\}/s;
   const decided = text.replace(innermost, (_, keyword, condition: string, body: string) => {
     if (/^(\s|\\|--insecure|--dry-run|-i|--mode[ =]\S+)*$/.test(body)) return "";
     const [, operator, ...operands] = /^(eq|ne) (\S+) (\S+)$/.exec(condition) ?? ["", "ne", condition, '""'];
-    const [left, right] = operands.map((one) => trace.known(operand(one)));
+    const [left, right] = operands.map((word) => trace.known(operand(word)));
     if (keyword !== "if" || body.includes("else if") || left === undefined || right === undefined)
       return trace.unknown(`${keyword} ${condition}: ${body}`);
-    return body.split(/\{\{[- ]*else[- ]*\}\}/)[(left === right) === (operator === "eq") ? 0 : 1] ?? "";
+
+    const [whenTrue = "", whenFalse = ""] = body.split(/\{\{[- ]*else[- ]*\}\}/);
+    const holds = operator === "eq" ? left === right : left !== right;
+    return holds ? whenTrue : whenFalse;
   });
-  return decided === text
-    ? text.replace(/\{\{[- ]*(.*?)[- ]*\}\}/g, (_, action) => operand(action))
-    : fill(decided, values, shell);
+
+  if (decided !== text) return fill(decided, values, shell);
+  return text.replace(/\{\{[- ]*(.*?)[- ]*\}\}/g, (_, action) => operand(action));
 }

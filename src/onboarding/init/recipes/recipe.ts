@@ -13,21 +13,26 @@ export interface Recipe {
 
 const nodeParameters = [/^(node|host|machine)_?(name)?$/i, /^(node_?)?(ip|name|address|target|n)$/i];
 
-/** What you would type for a recipe's parameters. Only one of them names the node. */
+/**
+ * Guesses what you would type for a recipe's parameters. Only one of them names the node. If one names the cluster,
+ * this sets `trace.cluster`.
+ */
 export function typedArguments(names: readonly string[], trace: Trace): Map<string, string> {
   const { node } = trace;
-  const name = nodeParameters.flatMap((pattern) => names.filter((one) => pattern.test(one)))[0];
-  const cluster = names.find((one) => /^cluster$/i.test(one));
+  const name = nodeParameters.flatMap((pattern) => names.filter((parameter) => pattern.test(parameter)))[0];
+  const cluster = names.find((parameter) => /^cluster$/i.test(parameter));
   const folder = clusterFolder(node.file);
+
   const typed = new Map<string, string>();
   if (name !== undefined) typed.set(name, node.name);
   if (cluster !== undefined && folder !== undefined) typed.set(cluster, folder);
   if (cluster !== undefined) trace.cluster = folder;
-  for (const role of names.filter((one) => /^((machine|node)_?)?(role|type)$/i.test(one)))
+  for (const role of names.filter((parameter) => /^((machine|node)_?)?(role|type)$/i.test(parameter)))
     typed.set(role, node.role ?? trace.unknown(`the argument ${role}`));
   return typed;
 }
 
+/** Guesses a cluster's name from a path: the innermost folder without a generic name such as `talos`. */
 export function clusterFolder(file: string): string | undefined {
   return file
     .split("/")

@@ -35,6 +35,7 @@ export const root = "/repository";
 
 const markPattern = /\uE000(\d+)\uE001/g;
 
+/** Records what a recipe would write and apply for one node, and what the marks in its values stand for. */
 export class Trace {
   readonly texts: Texts;
   readonly node: Candidate;
@@ -54,18 +55,22 @@ export class Trace {
     this.node = node;
   }
 
+  /** Stores a mark, and returns its placeholder: an index between two private-use characters. */
   mark(mark: Mark): string {
     return `\uE000${this.#marks.push(mark) - 1}\uE001`;
   }
 
+  /** Returns a placeholder for a value that only a real run would know. */
   unknown(source: string): string {
     return this.mark({ kind: "unknown", source: this.describe(source) });
   }
 
+  /** Returns a placeholder for a value from a data file, with the template expression that reads it. */
   lookup(file: string, keys: readonly (string | number)[], value: string): string {
     const steps = keys.map((key) => {
       if (key === this.node.name) return "[node.name]";
-      return typeof key === "number" ? `[${key}]` : /^[A-Za-z_]\w*$/.test(key) ? `.${key}` : `['${key}']`;
+      if (typeof key === "number") return `[${key}]`;
+      return /^[A-Za-z_]\w*$/.test(key) ? `.${key}` : `['${key}']`;
     });
     return this.mark({ kind: "lookup", expression: `files['${file}']${steps.join("")}`, value });
   }
@@ -84,11 +89,15 @@ export class Trace {
     return texts.includes(undefined) ? undefined : value.replace(markPattern, () => texts.shift() ?? "");
   }
 
+  /** Fills in the values from data files. Returns undefined if there is any other mark. */
   known(value: string): string | undefined {
     return this.replace(value, (mark) => (mark.kind === "lookup" ? mark.value : undefined));
   }
 
-  /** For people, without values from files. A config itself gives no text, so all that remains was added to it. */
+  /**
+   * Describes a value for people, without values from files. A config itself gives no text, so all that remains was
+   * added to it.
+   */
   describe(value: string): string {
     const sources = new Set<string>();
     const text = this.replace(value, (mark) => {
@@ -100,17 +109,19 @@ export class Trace {
     return (text ?? "").replaceAll(`${root}/`, "").replace(/\s+/g, " ").trim().slice(0, 200);
   }
 
-  /** The path from the repository root. */
+  /** Resolves a name in a folder to its path from the repository root. */
   path(folder: string, name: string): string {
     return posix.relative(root, posix.resolve(root, folder, this.known(name) ?? name));
   }
 
+  /** Returns what the recipe wrote to a file, or else a placeholder for the file. */
   read(folder: string, name: string): string {
     const file = this.path(folder, name);
     if (this.known(file) === undefined) return this.written.get(file) ?? this.unknown(name);
     return this.written.get(file) ?? this.mark({ kind: "config", layers: [{ file }] });
   }
 
+  /** Records a temporary file, and returns its name. */
   temporary(content: string): string {
     const name = `/tmp/${this.written.size}`;
     this.written.set(this.path("", name), content);
@@ -118,7 +129,7 @@ export class Trace {
   }
 }
 
-/** The role in a template's only literal machine.type. */
+/** Reads the role from a template's literal `type:` values. Returns undefined if there are none, or they differ. */
 export function writtenRole(text = ""): Role | undefined {
   const types = [...text.matchAll(/(?:^|[{,])[ \t]*type: *["']?(controlplane|worker)\b/gm)].map(([, type]) => type);
   if (new Set(types).size !== 1) return undefined;
