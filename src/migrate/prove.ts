@@ -35,6 +35,7 @@ export interface NodeProof {
   readonly accepted: boolean;
 }
 
+/** Returns a view of the files as they would be after the writes. */
 export function withWrites(files: RepositoryFiles, writes: Conversion["writes"]): RepositoryFiles {
   const below = (folder: string) => [...writes.keys()].filter((path) => folder === "" || path.startsWith(`${folder}/`));
   return {
@@ -44,11 +45,13 @@ export function withWrites(files: RepositoryFiles, writes: Conversion["writes"])
   };
 }
 
+/** Renders every node of a cluster, without resolving secret references. */
 export async function renderAll(cluster: Cluster, files: RepositoryFiles, signal: AbortSignal) {
   const context = await openRenderContext(files, { signal });
   return desireNodes(cluster, await identifyNodes(cluster, context), context, { concurrency: 4 });
 }
 
+/** Checks that each converted node renders to its expected config. Differences and errors go to `remarks`. */
 export async function prove(
   { writes, cluster, expected }: Conversion,
   files: RepositoryFiles,
@@ -56,31 +59,45 @@ export async function prove(
   signal: AbortSignal,
 ): Promise<readonly NodeProof[]> {
   const rendered = await renderAll(cluster, withWrites(files, writes), signal);
+
   const proofs: NodeProof[] = [];
-  for (const name of new Set([...expected.keys(), ...rendered.map((one) => one.name)])) {
-    const [before, after] = [expected.get(name), rendered.find((one) => one.name === name)];
+  for (const name of new Set([...expected.keys(), ...rendered.map((node) => node.name)])) {
+    const before = expected.get(name);
+    const after = rendered.find((node) => node.name === name);
     if (before === undefined || after?.kind !== "built") {
       const unmatched = refusal({}, `The node ${name} is in only one of the layouts`, "List the same nodes in both.");
       remarks.refuse(after?.kind === "failed" ? after.error : unmatched, { origin: { file: cluster.config.base } });
       proofs.push({ name, result: "invalid", explained: [], accepted: false });
       continue;
     }
+
     const { config, notes } = after.desired;
     const differences = describeDifferences(config, before.config);
     const errors = notes.filter(isError);
     const obstacles = errors.length > 0 ? errors : await checkUpgrade(config, cluster);
-    for (const note of [...differences, ...obstacles, ...notes.filter(({ code }) => code.endsWith("_secret"))])
-      remarks.add(note);
-    const same = before.explained.length > 0 ? "equivalent" : "identical";
-    const result = differences.length > 0 ? "different" : errors.length > 0 ? "invalid" : same;
+    const secretNotes = notes.filter(({ code }) => code.endsWith("_secret"));
+    for (const note of [...differences, ...obstacles, ...secretNotes]) remarks.add(note);
+
+    const result = resultOf(differences, errors, before);
     proofs.push({ name, result, explained: before.explained, accepted: obstacles.length === 0 });
   }
   return proofs;
 }
 
+function resultOf(
+  differences: readonly Note[],
+  errors: readonly Note[],
+  { explained }: Expectation,
+): NodeProof["result"] {
+  if (differences.length > 0) return "different";
+  if (errors.length > 0) return "invalid";
+  return explained.length > 0 ? "equivalent" : "identical";
+}
+
+/** Checks whether a note is an error. */
 export const isError = ({ severity }: Note): boolean => severity === "error";
 
-/** Names only paths, because a value may be a secret. */
+/** Reports each difference as an error. Names only paths, because a value may be a secret. */
 function describeDifferences(after: MachineConfig, before: MachineConfig): readonly Note[] {
   return compareConfigs(byCiphertext(after), byCiphertext(before)).flatMap(({ id, changes }) =>
     changes.map(({ kind, path, live, origin }) => ({
@@ -93,7 +110,11 @@ function describeDifferences(after: MachineConfig, before: MachineConfig): reado
   );
 }
 
-/** A reference has a hash of its encrypted value. So a copy of a SOPS file counts as the same secrets. */
+/**
+ * Removes the file names from SOPS references.
+ *
+ * A reference has a hash of its encrypted value. So a copy of a SOPS file counts as the same secrets.
+ */
 function byCiphertext({ documents }: MachineConfig): MachineConfig {
   const file = /(?<=ref\+sops:\/\/)[^?+]*(?=\?version=)/g;
   const roots = documents.map(({ root }) =>

@@ -3,6 +3,7 @@ import { type Note, UserError } from "../shared/errors.ts";
 
 export type Place = Pick<ConfigNode, "origin">;
 
+/** Creates the error for something that can't be converted, at its place in the old files. */
 export function refusal({ origin }: Place, message: string, hint: string): UserError {
   return new UserError(message, { code: "config_invalid", hint, location: origin });
 }
@@ -31,7 +32,11 @@ export class Remarks {
     this.add({ code, severity: "error", message, hint, location: location ?? place?.origin });
   }
 
-  /** @param place used if the error has no location */
+  /**
+   * Runs a step. If it throws a `UserError`, records that and returns undefined.
+   *
+   * @param place used if the error has no location
+   */
   async attempt<Result>(place: Place, step: () => Result | Promise<Result>): Promise<Result | undefined> {
     try {
       return await step();

@@ -19,6 +19,10 @@ interface Templates {
   readonly signal: AbortSignal;
 }
 
+/**
+ * Moves a cluster's old fields to documents, in memory. A move that would change a node is skipped with a warning.
+ * Files that `others` use stay as they are. Returns undefined if `remarks` has errors.
+ */
 export async function convertToDocuments(
   cluster: Cluster,
   others: readonly Cluster[],
@@ -33,18 +37,22 @@ export async function convertToDocuments(
       `Cannot migrate ${cluster.name}: its base is generated`,
       "To keep its patches on Talos 1.14, see docs/guides/migrate.md#upgrade-to-talos-114.",
     );
-  const own = await renderAll(cluster, files, signal);
+
+  const rendered = await renderAll(cluster, files, signal);
   const foreign = (await Promise.all(others.map((other) => renderAll(other, files, signal)))).flat();
-  for (const one of [...own, ...foreign]) if (one.kind === "failed") remarks.refuse(one.error, base);
-  const built = own.flatMap((one) => (one.kind === "built" ? one.desired : []));
+  for (const node of [...rendered, ...foreign]) if (node.kind === "failed") remarks.refuse(node.error, base);
+  const built = rendered.flatMap((node) => (node.kind === "built" ? node.desired : []));
   for (const note of built.flatMap(({ notes }) => notes.filter(isError))) remarks.add(note);
   if (remarks.hasErrors) return undefined;
+
   const versions = built.flatMap(({ config }) => cluster.talosVersion ?? readInstallImage(config)?.tag ?? []);
   if (versions.length < built.length)
     throw refusal(base, "Cannot find the Talos version", "Set talosVersion in the settings.");
+
   const shared = filesOf(foreign);
-  const templates = { files, paths: new Set([...filesOf(own)].filter((path) => !shared.has(path))), signal };
+  const templates = { files, paths: new Set([...filesOf(rendered)].filter((path) => !shared.has(path))), signal };
   const expected = new Map(built.map(({ node, config }) => [node.name, { config, explained: [] }]));
+
   let conversion: Conversion = { cluster, writes: new Map(), expected, nextSteps: nextSteps(versions) };
   for (const move of movesFor(versions)) {
     const [used] = built.flatMap(({ config }) => usedFields(config, move));
@@ -57,7 +65,7 @@ export async function convertToDocuments(
 }
 
 function filesOf(nodes: readonly Desired[]): ReadonlySet<string> {
-  const documents = nodes.flatMap((one) => (one.kind === "built" ? one.desired.config.documents : []));
+  const documents = nodes.flatMap((node) => (node.kind === "built" ? node.desired.config.documents : []));
   return new Set(documents.flatMap(({ root }) => scalarsOf(root)).flatMap(({ origin }) => origin?.file ?? []));
 }
 
@@ -73,6 +81,7 @@ async function tryMove(
     const text = moveLines(source, move);
     if (text !== source) writes.set(path, text);
   }
+
   const expected = new Map<string, Expectation>();
   for (const after of await renderAll(conversion.cluster, withWrites(files, writes), signal)) {
     const before = conversion.expected.get(after.name);
@@ -82,6 +91,7 @@ async function tryMove(
       return "its lines can't be moved as they are written";
     const error = after.desired.notes.find(isError);
     if (error !== undefined) return error.message;
+
     const moved = usedFields(before.config, move)
       .map(({ field }) => field.from)
       .join(", ");
@@ -94,8 +104,9 @@ async function tryMove(
 }
 
 function nextSteps(versions: readonly string[]): readonly string[] {
-  const again = versions.every((version) => atLeast(version, "1.14"))
-    ? []
-    : ["After the upgrade to Talos 1.14, run migrate again. That version has more documents."];
-  return ["Review the files, then run talos-chatops sync.", ...again];
+  const steps = ["Review the files, then run talos-chatops sync."];
+  if (!versions.every((version) => atLeast(version, "1.14"))) {
+    steps.push("After the upgrade to Talos 1.14, run migrate again. That version has more documents.");
+  }
+  return steps;
 }

@@ -20,30 +20,24 @@ interface Block {
   readonly lines: readonly Line[];
 }
 
+/** Moves the fields' lines into the template's document of that kind, or into a new one at the end. */
 export function moveLines(source: string, move: Move): string {
   const lines = readLines(source.replace(/\r?\n$/, ""));
   const blocks = move.fields.flatMap((field) => findBlocks(lines, field.from).map((block) => ({ ...block, field })));
   const [first] = blocks;
   if (first === undefined) return source;
+
   const { rest, comments } = withoutParents(
     lines.filter((line) => !blocks.some((block) => block.lines.includes(line))),
     blocks,
   );
+
   const existing = rest.findIndex(({ text }) => text === `kind: ${move.kind}`) + 1;
   const shared = first.head.conditions.filter(
-    (one) => !existing && blocks.every(({ head }) => head.conditions.includes(one)),
+    (condition) => !existing && blocks.every(({ head }) => head.conditions.includes(condition)),
   );
-  const body = [...Map.groupBy(blocks, ({ field }) => ("to" in field ? field.to.replace(/\.?\w+$/, "") : ""))].flatMap(
-    ([parent, group]) => [
-      ...(parent ? [`${parent}:`] : []),
-      ...group.flatMap((block) =>
-        wrap(
-          rewrite(block, block.field, parent ? 2 : 0),
-          block.head.conditions.filter((one) => !shared.includes(one)),
-        ),
-      ),
-    ],
-  );
+  const body = documentBody(blocks, shared);
+
   const texts = rest.map(({ text }) => text);
   const header = ["---", ...comments, "apiVersion: v1alpha1", `kind: ${move.kind}`];
   const all = existing
@@ -55,14 +49,32 @@ export function moveLines(source: string, move: Move): string {
   return source.includes("\r\n") ? text.replaceAll("\n", "\r\n") : text;
 }
 
+/** Writes the blocks under their new keys, each inside the conditions that aren't `shared` by the whole document. */
+function documentBody(blocks: readonly (Block & { readonly field: FieldMove })[], shared: readonly string[]) {
+  const byParent = Map.groupBy(blocks, ({ field }) => ("to" in field ? field.to.replace(/\.?\w+$/, "") : ""));
+
+  const body: string[] = [];
+  for (const [parent, group] of byParent) {
+    if (parent) body.push(`${parent}:`);
+    const indent = parent ? 2 : 0;
+    for (const block of group) {
+      const conditions = block.head.conditions.filter((condition) => !shared.includes(condition));
+      body.push(...wrap(rewrite(block, block.field, indent), conditions));
+    }
+  }
+  return body;
+}
+
 function readLines(source: string): readonly Line[] {
   let parents: readonly { readonly indent: number; readonly key: string }[] = [];
   let conditions: readonly string[] = [];
   return source.split(/\r?\n/).map((text) => {
-    const [indent, bare] = [text.search(/\S/), text.trim()];
+    const indent = text.search(/\S/);
+    const bare = text.trim();
     const word = /^\{%[-+]? *(\w+)[^%]*%\}$/.exec(bare)?.[1];
-    const kind = word ? "statement" : bare === "" ? "blank" : /^\{?#/.test(bare) ? "comment" : "content";
+    const kind = lineKind(bare, word);
     conditions = conditionsAfter(conditions, word, bare);
+
     const key = /^(\w+):( |$)/.exec(bare)?.[1];
     // A list can have the same indentation as its key.
     const depth = indent + (bare.startsWith("- ") ? 1 : 0);
@@ -79,36 +91,40 @@ function readLines(source: string): readonly Line[] {
   });
 }
 
+function lineKind(text: string, keyword: string | undefined): Line["kind"] {
+  if (keyword) return "statement";
+  if (text === "") return "blank";
+  return /^\{?#/.test(text) ? "comment" : "content";
+}
+
 function conditionsAfter(open: readonly string[], word: string | undefined, statement: string): readonly string[] {
   if (word === "if") return [...open, statement];
   if (word === "elif" || word === "else") return [...open.slice(0, -1), `${open.at(-1)}\n${statement}`];
   return word === "endif" ? open.slice(0, -1) : open;
 }
 
+/** Finds each occurrence of a key, with its value and the comments above it. */
 function findBlocks(lines: readonly Line[], path: string): readonly Block[] {
   return lines.flatMap((head, index) => {
     if (!head.hasKey || head.path !== path) return [];
+
     const next = lines.findIndex(
       (line, at) => at > index && line.kind === "content" && !line.path.startsWith(`${path}.`),
     );
     const inside = lines.slice(index, next < 0 ? undefined : next);
-    let end =
-      index +
-      1 +
-      inside.findLastIndex(({ kind, indent }) => kind === "content" || (kind === "comment" && indent > head.indent));
-    while (end < lines.length && isOpen(lines.slice(index, end))) end += 1;
-    const start =
-      lines
-        .slice(0, index)
-        .findLastIndex(
-          ({ kind, indent, text }) =>
-            kind !== "comment" || indent !== head.indent || text.includes("yaml-language-server"),
-        ) + 1;
+    const isPartOfValue = ({ kind, indent }: Line) =>
+      kind === "content" || (kind === "comment" && indent > head.indent);
+    let end = index + 1 + inside.findLastIndex(isPartOfValue);
+    while (end < lines.length && hasOpenStatement(lines.slice(index, end))) end += 1;
+
+    const describesKey = ({ kind, indent, text }: Line) =>
+      kind === "comment" && indent === head.indent && !text.includes("yaml-language-server");
+    const start = lines.slice(0, index).findLastIndex((line) => !describesKey(line)) + 1;
     return { head, lines: lines.slice(start, end) };
   });
 }
 
-function isOpen(lines: readonly Line[]): boolean {
+function hasOpenStatement(lines: readonly Line[]): boolean {
   const count = (pattern: RegExp) => lines.flatMap(({ text }) => text.match(pattern) ?? []).length;
   return count(/\{%[-+]? *(if|for)\b/g) > count(/\{%[-+]? *end(if|for)\b/g);
 }
@@ -118,6 +134,7 @@ function withoutParents(lines: readonly Line[], blocks: readonly Block[]) {
   const parents = blocks.flatMap(({ head }) =>
     [...head.path.matchAll(/\./g)].map(({ index }) => head.path.slice(0, index)),
   );
+
   let rest = lines;
   const comments: string[] = [];
   for (const path of new Set(parents.sort((a, b) => b.length - a.length))) {
@@ -137,14 +154,15 @@ const commentsOf = (lines: readonly Line[]) => lines.flatMap(({ text }) => /\{?#
 
 function rewrite({ head, lines }: Block, field: FieldMove, indent: number): readonly string[] {
   if (field.kind === "implied") return commentsOf(lines);
+
   return lines.map((line) => {
     const text = line.text && " ".repeat(indent) + line.text.replace(new RegExp(`^ {0,${head.indent}}`), "");
     if (line !== head) return field.kind === "addresses" ? text.replace(/^ *- /, "$&address: ") : text;
+
     const renamed = text.replace(/\w+/, field.to.replace(/.*\./, ""));
     if (field.kind === "negated") return renamed.replace(/(?<=: +)(true|false)\b/, (flag) => String(flag !== "true"));
-    return field.kind === "same"
-      ? renamed
-      : renamed.replace(/\[.*?\]/, (list) => list.replace(/[^\s,[\]][^,\]]*/g, "{ address: $& }"));
+    if (field.kind === "same") return renamed;
+    return renamed.replace(/\[.*?\]/, (list) => list.replace(/[^\s,[\]][^,\]]*/g, "{ address: $& }"));
   });
 }
 

@@ -18,7 +18,8 @@ const same = (from: string, to: string): FieldMove => ({ kind: "same", from, to 
 const keep = (parent: string, ...keys: string[]) => keys.map((key) => same(`${parent}.${key}`, key));
 const enabled = (parent: string): FieldMove => ({ kind: "negated", from: `${parent}.disabled`, to: "enabled" });
 const implied = (from: string, value = "true"): FieldMove => ({ kind: "implied", from, value });
-const [prism, access] = ["machine.features.kubePrism", "machine.features.kubernetesTalosAPIAccess"];
+const prism = "machine.features.kubePrism";
+const access = "machine.features.kubernetesTalosAPIAccess";
 const component = ["image", "extraArgs", "env", "resources"];
 
 /**
@@ -71,7 +72,7 @@ const moves: readonly Move[] = [
   { kind: "KubeCoreDNSConfig", fields: [enabled("cluster.coreDNS"), ...keep("cluster.coreDNS", "image")] },
 ];
 
-/** The moves whose documents and fields exist in all these versions. */
+/** Lists the moves whose documents exist in all these Talos versions, without the fields that don't. */
 export function movesFor(versions: readonly string[]): readonly Move[] {
   const exists = (kind: string, path?: string) =>
     versions.every((version) => existsIn(findField(kind, path?.split(".")) ?? {}, version));

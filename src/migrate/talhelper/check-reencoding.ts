@@ -5,6 +5,7 @@ import type { MachineConfig } from "../../config/tree/machine-config.ts";
 import { parseDocuments } from "../../config/tree/parse-yaml.ts";
 import { type Remarks, refusal } from "../remarks.ts";
 
+/** Refuses the folded texts and unquoted keys in a file that talhelper may change. */
 export function checkSource(source: string, file: string, remarks: Remarks): void {
   const { documents, lineCounter } = parseDocuments(source);
   for (const document of documents) {
@@ -22,6 +23,7 @@ export function checkSource(source: string, file: string, remarks: Remarks): voi
   }
 }
 
+/** Refuses the texts in a config that start with an empty line, which talhelper may drop. */
 export function checkResult({ documents }: MachineConfig, remarks: Remarks): void {
   for (const node of documents.flatMap(({ root }) => scalarsOf(root)).filter(({ text }) => text.startsWith("\n")))
     remarks.refuse(refusal(node, "talhelper may drop the empty line at the start of this text", "Remove that line."));

@@ -5,11 +5,13 @@ import { encodeYaml } from "../../config/tree/encode-yaml.ts";
 /** Splits YAML into comments and the text between them. A `#` inside a value isn't a comment. */
 export function splitComments(source: string) {
   const parts: { text: string; readonly isComment: boolean; readonly line: number }[] = [];
-  let [line, previous] = [1, ""];
+  let line = 1;
+  let previous = "";
   for (const text of new Lexer().lex(source)) {
     const isComment = text.startsWith("#") && previous !== CST.SCALAR;
     previous = text;
     if ([CST.SCALAR, CST.DOCUMENT, CST.FLOW_END].includes(text)) continue;
+
     const last = parts.at(-1);
     if (last && !last.isComment && !isComment) last.text += text;
     else parts.push({ text, isComment, line });
@@ -41,7 +43,11 @@ export class Comments {
     }
   }
 
-  /** Comments of `sources` that belong to no written value go to the top. */
+  /**
+   * Encodes documents as YAML, with their old comments.
+   *
+   * Comments of `sources` that belong to no written value go to the top.
+   */
   encode(documents: readonly ConfigNode[], sources: readonly ConfigNode[] = []): string {
     const taken = new Set<Comment>();
     const texts = documents.map((root) => {
@@ -52,6 +58,7 @@ export class Comments {
     return asLines(sources.flatMap(originsOf).flatMap((origin) => this.take(origin, taken))) + texts.join("---\n");
   }
 
+  /** Returns the comments that `encode` hasn't written anywhere. */
   unwritten(): string {
     return asLines(this.comments.filter((comment) => !this.written.has(comment)));
   }
@@ -71,13 +78,17 @@ export class Comments {
 
   private take(origin: Origin | undefined, taken: Set<Comment>): readonly Comment[] {
     const found = this.comments.filter(
-      (one) => one.file === origin?.file && one.line === origin.line && !taken.has(one),
+      (comment) => comment.file === origin?.file && comment.line === origin.line && !taken.has(comment),
     );
-    for (const comment of found) for (const set of [taken, this.written]) set.add(comment);
+    for (const comment of found) {
+      taken.add(comment);
+      this.written.add(comment);
+    }
     return found;
   }
 }
 
+/** Returns where a value starts in its file: for a map or list, at its key if it has one. */
 export const startOf = (node: ConfigNode) => (node.kind === "scalar" ? node.origin : (node.keyOrigin ?? node.origin));
 const asLines = (comments: readonly Comment[]) => comments.map(({ text }) => `#${text}\n`).join("");
 

@@ -35,6 +35,7 @@ export interface ConvertedNode extends TalhelperNode {
 /** talhelper merges with the Talos library that it was built with. */
 const mergeRules = { talosVersion: "v1.14.0" };
 
+/** Builds a node's config as talhelper would, and collects its patches. A patch that fails goes to the remarks. */
 export async function convertNode(
   node: TalhelperNode,
   bundle: SecretsBundle,
@@ -43,6 +44,7 @@ export async function convertNode(
   const { remarks } = talconfig;
   const patches: Patch[] = [];
   let config = generate(node, bundle, talconfig);
+
   const apply = (patch: Patch) => {
     patch.documents.forEach(refuseSecretKeys);
     const parsed = readPatchDocuments(patch.documents, patch.documents[0]?.origin?.file ?? talconfig.file);
@@ -54,15 +56,20 @@ export async function convertNode(
         "The last talhelper refuses this JSON patch, because the config has several documents. It is applied to the first",
         "Your nodes have a config from an older talhelper or talosVersion. Read the live diff before you apply.",
       );
+
     const target = { documents: config.documents.filter((document) => !others.includes(document)) };
     const next = { documents: [...applyPatches(target, [parsed], mergeRules).config.documents, ...others] };
-    if (patch.text.trim() !== "")
-      patches.push(parsed.kind === "strategic" ? patch : toStrategic(patch, config, next, talconfig));
+    if (patch.text.trim() !== "") {
+      const strategic = parsed.kind === "strategic" ? patch : toStrategic(patch, config, next, talconfig);
+      patches.push(strategic);
+    }
     config = next;
   };
-  await remarks.attempt(node.own, async () => (await fieldPatches(node, talconfig)).forEach(apply));
-  for (const one of patchEntries(node, talconfig.root))
-    await remarks.attempt(one.entry, async () => apply(await readPatch(one, node, talconfig)));
+
+  await remarks.attempt(node.declaration, async () => (await fieldPatches(node, talconfig)).forEach(apply));
+  for (const source of patchEntries(node, talconfig.root))
+    await remarks.attempt(source.entry, async () => apply(await readPatch(source, node, talconfig)));
+
   checkResult(config, remarks);
   return { ...node, patches, config: await withoutMarks(config, node, talconfig) };
 }
@@ -81,7 +88,8 @@ function refuseSecretKeys(node: ConfigNode): void {
 
 function generate({ role, image }: TalhelperNode, bundle: SecretsBundle, talconfig: Talconfig): MachineConfig {
   const { root, file, variables } = talconfig;
-  const [version, endpoint] = [talosVersion(talconfig), requiredAt(root, "endpoint", scalarAt)];
+  const version = talosVersion(talconfig);
+  const endpoint = requiredAt(root, "endpoint", scalarAt);
   return generateConfig({
     role,
     bundle,
@@ -94,26 +102,31 @@ function generate({ role, image }: TalhelperNode, bundle: SecretsBundle, talconf
   });
 }
 
-function patchEntries({ own, section }: TalhelperNode, root: ConfigNode) {
+function patchEntries({ declaration, section }: TalhelperNode, root: ConfigNode) {
   const from = (map: ConfigNode | undefined, key: string, scope: Scope) =>
     itemsAt(map, key).map((entry) => ({ entry, scope, isManifest: key !== "patches" }));
   const inherited = (key: string, override: string) =>
-    flagAt(own, override) && nodeAt(own, key) ? [] : from(section, key, "role");
+    flagAt(declaration, override) && nodeAt(declaration, key) ? [] : from(section, key, "role");
   return [
     ...inherited("patches", "overridePatches"),
-    ...from(own, "patches", "node"),
+    ...from(declaration, "patches", "node"),
     ...from(root, "patches", "all"),
-    ...from(own, "extraManifests", "node"),
+    ...from(declaration, "extraManifests", "node"),
     ...inherited("extraManifests", "overrideExtraManifests"),
   ];
 }
 
-/** JSON patches don't work with several documents. Their effect is written as deletions, then additions. */
+/**
+ * Converts a JSON patch to a strategic merge patch.
+ *
+ * JSON patches don't work with several documents. Their effect is written as deletions, then additions.
+ */
 function toStrategic(patch: Patch, before: MachineConfig, after: MachineConfig, { comments, file }: Talconfig): Patch {
   const operations = patch.documents.flatMap((list) => (list.kind === "list" ? list.items : []));
   // These could copy a key of a plain secrets bundle into a patch.
   const copy = operations.find((operation) => nodeAt(operation, "from"));
   if (copy) throw refusal(copy, "Cannot convert copy or move in a JSON patch", "Use add and remove.");
+
   const documents = effectOf(before.documents[0]?.root, after.documents[0]?.root, []).flatMap((data) =>
     data ? buildMap(data, { file }) : [],
   );
@@ -126,12 +139,14 @@ function toStrategic(patch: Patch, before: MachineConfig, after: MachineConfig, 
   };
 }
 
+/** Returns two patches that turn one map into the other: deletions, then additions. An empty one is undefined. */
 function effectOf(
   before: ConfigNode | undefined,
   after: ConfigNode | undefined,
   path: readonly string[],
 ): readonly (MapData | undefined)[] {
-  const [old, now] = [entriesOf(before), entriesOf(after)];
+  const old = entriesOf(before);
+  const now = entriesOf(after);
   const effects = Object.keys({ ...old, ...now }).map((key) => ({
     key,
     parts: changeOf(old[key], now[key], [...path, key]),
@@ -142,23 +157,22 @@ function effectOf(
   });
 }
 
+/** Returns the deletion and the addition that turn one value into the other. */
 function changeOf(
   old: ConfigNode | undefined,
   now: ConfigNode | undefined,
   path: readonly string[],
 ): readonly MapData[string][] {
   if (equalNodes(old, now)) return [];
+
   const rule = findField(undefined, path)?.merge;
-  if (old === undefined || (now && rule === "replace") || (now?.kind === "scalar" && now.value))
-    return [undefined, now];
+  const overwrites = (now && rule === "replace") || (now?.kind === "scalar" && now.value);
+  if (old === undefined || overwrites) return [undefined, now];
   if (old.kind === "map" && now?.kind === "map") return effectOf(old, now, path);
-  if (
-    old.kind === "list" &&
-    now?.kind === "list" &&
-    !rule &&
-    old.items.every((item, index) => equalNodes(item, now.items[index]))
-  )
-    return [undefined, now.items.slice(old.items.length)];
+  if (old.kind === "list" && now?.kind === "list" && !rule) {
+    const onlyAppends = old.items.every((item, index) => equalNodes(item, now.items[index]));
+    if (onlyAppends) return [undefined, now.items.slice(old.items.length)];
+  }
   return [{ $patch: "delete" }, now];
 }
 

@@ -22,7 +22,11 @@ export interface TalhelperRequest extends TalhelperPaths {
   findIgnored(paths: readonly string[]): Promise<readonly string[]>;
 }
 
-/** If topf.yaml exists, nothing is written, and the proof covers the existing files. */
+/**
+ * Converts a talhelper folder to a topf layout, in memory. Returns undefined if `remarks` has errors.
+ *
+ * If topf.yaml exists, nothing is written, and the proof covers the existing files.
+ */
 export async function convertTalhelper(
   request: TalhelperRequest,
   files: RepositoryFiles,
@@ -30,11 +34,13 @@ export async function convertTalhelper(
 ): Promise<Conversion | undefined> {
   const talconfig = await readTalconfig(request, files, remarks);
   const secrets = await convertBundle(talconfig);
+
   const nodes: ConvertedNode[] = [];
   for (const entry of itemsAt(talconfig.root, "nodes"))
     await remarks.attempt(entry, async () =>
       nodes.push(await convertNode(readNode(entry, talconfig), secrets.bundle, talconfig)),
     );
+
   await checkEncrypted(talconfig, request.readAgeKeys);
   for (const file of await request.findIgnored([...talconfig.copied]))
     remarks.refuse(
@@ -46,13 +52,13 @@ export async function convertTalhelper(
     );
   if (!remarks.hasErrors) await checkNodes(nodes, talconfig);
   if (remarks.hasErrors) return undefined;
+
   const topf = posix.join(talconfig.folder, "topf.yaml");
   const isNew = (await files.read(topf)) === undefined;
   const writes = await writeTopf(nodes, secrets.file, talconfig);
   if (secrets.text !== undefined) writes.set(secrets.file, secrets.text);
-  for (const file of isNew ? writes.keys() : [])
-    if ((await files.read(file)) !== undefined)
-      throw refusal({ origin: { file } }, `Cannot write ${file}: it exists`, "Rename it.");
+  if (isNew) await refuseExisting(writes.keys(), files);
+
   const settings = new Map([
     [request.settingsPath, await writeSettings(request.settingsPath, writes, nodes, talconfig)],
   ]);
@@ -60,8 +66,16 @@ export async function convertTalhelper(
   const { clusters } = await readSettings(withWrites(files, isNew ? all : settings), { path: request.settingsPath });
   const cluster = clusters.find(({ config }) => config.topf === topf);
   if (cluster === undefined) throw new Error("the settings lack the converted cluster");
+
   const expected = new Map(nodes.map(({ host, config }) => [usableName(host), { config, explained: [] }]));
   return { writes: all, cluster, expected, nextSteps: nextSteps(topf, talconfig) };
+}
+
+async function refuseExisting(paths: Iterable<string>, files: RepositoryFiles): Promise<void> {
+  for (const file of paths) {
+    const exists = (await files.read(file)) !== undefined;
+    if (exists) throw refusal({ origin: { file } }, `Cannot write ${file}: it exists`, "Rename it.");
+  }
 }
 
 /** Validates the old config too, so that an error names a file that exists. */
@@ -69,10 +83,14 @@ async function checkNodes(nodes: readonly ConvertedNode[], talconfig: Talconfig)
   const { root, remarks } = talconfig;
   if (nodes.length === 0) throw refusal(root, "There are no nodes", "List them under nodes.");
   for (const [, second] of Map.groupBy(nodes, ({ host }) => usableName(host)).values())
-    if (second) remarks.refuse(refusal(second.own, `Two nodes are named ${second.host}`, "Rename one of them."));
-  for (const { config } of nodes)
-    for (const note of (await validateConfig(config, { talosVersion: talosVersion(talconfig).text })).filter(isError))
-      remarks.add(note);
+    if (second)
+      remarks.refuse(refusal(second.declaration, `Two nodes are named ${second.host}`, "Rename one of them."));
+
+  for (const { config } of nodes) {
+    const notes = await validateConfig(config, { talosVersion: talosVersion(talconfig).text });
+    for (const note of notes.filter(isError)) remarks.add(note);
+  }
+
   const worker = nodeAt(root, "worker");
   if (worker && nodes.every(({ role }) => role !== "worker"))
     remarks.warn("key_ignored", worker, "There are no workers, so their section isn't converted");
@@ -82,7 +100,11 @@ function shellVariables({ variables }: Talconfig): readonly string[] {
   return [...variables.known].filter(([, { kind }]) => kind === "shell").map(([name]) => name);
 }
 
-/** A cluster that uses talhelper's output keeps its name and its other settings. */
+/**
+ * Returns the text of the settings file with the converted cluster.
+ *
+ * A cluster that uses talhelper's output keeps its name and its other settings.
+ */
 async function writeSettings(
   path: string,
   writes: ReadonlyMap<string, string>,
@@ -90,9 +112,11 @@ async function writeSettings(
   talconfig: Talconfig,
 ): Promise<string> {
   const { files, folder, bundleFile } = talconfig;
-  const [topf, environment] = [posix.join(folder, "topf.yaml"), shellVariables(talconfig)];
+  const topf = posix.join(folder, "topf.yaml");
+  const environment = shellVariables(talconfig);
   const proposal = proposeTopf(topf, new Map([...writes, [bundleFile, await readText(bundleFile, files)]]));
-  const secrets = { ...proposal.secrets, ...(environment.length > 0 && { environment }) };
+  const secrets = environment.length > 0 ? { ...proposal.secrets, environment } : { ...proposal.secrets };
+
   const needsAddresses = nodes.some((node) => (dnsAddress(node) ?? node.host) !== node.host);
   const listed = needsAddresses
     ? nodes.map((node) => ({ name: node.host, role: undefined, address: dnsAddress(node) }))
@@ -101,16 +125,17 @@ async function writeSettings(
     "talos-chatops init",
     "talos-chatops migrate",
   );
+
   const existing = await files.read(path);
   if (existing === undefined) return fresh;
   const { clusters } = await readSettings(files, { path });
   if (clusters.some(({ config }) => config.topf === topf)) return existing;
+
   const name = clusters.find(({ config }) => config.base.startsWith(posix.join(folder, "clusterconfig/")))?.name;
   const document = parseDocument(existing);
   if (name === undefined) {
-    const free = clusters.some((one) => one.name === proposal.name)
-      ? `${proposal.name}-${clusters.length + 1}`
-      : proposal.name;
+    const isTaken = clusters.some((cluster) => cluster.name === proposal.name);
+    const free = isTaken ? `${proposal.name}-${clusters.length + 1}` : proposal.name;
     document.setIn(["clusters", free], parseDocument(fresh).getIn(["clusters", proposal.name]));
     document.setIn(["clusters", free, "environment"], `talos-${free}`);
   } else {

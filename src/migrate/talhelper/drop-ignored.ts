@@ -47,12 +47,18 @@ const talconfig = object({
 /** Older versions of talhelper used these, so the nodes may have what they say. */
 const removedKeys = ["configPatches", "inlinePatch", "extensions"];
 
+/**
+ * Removes nulls, and the keys that talhelper ignores. Those are reported, unless they start with `x-`, `.` or `_`.
+ */
 export function dropIgnored(node: ConfigNode, remarks: Remarks, field: Field = talconfig): ConfigNode {
   if (node.kind === "scalar" || (field.kind !== "object" && field.kind !== "list")) return node;
+
   return mapChildren(node, (child, key) => {
-    const [known, place] = [childField(field, key), { origin: startOf(child) }];
+    const known = childField(field, key);
+    const place = { origin: startOf(child) };
     if (isNull(child)) return undefined;
     if (known !== undefined) return dropIgnored(child, remarks, known);
+
     if (typeof key === "number") remarks.refuse(refusal(place, "Expected a map, found a list", "Remove the dash."));
     else if (removedKeys.includes(key))
       remarks.refuse(refusal(place, `talhelper no longer has ${key}`, "Move it to patches or schematic."));

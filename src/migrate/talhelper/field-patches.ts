@@ -23,18 +23,19 @@ type Draft = readonly [name: string, keys: string, ...documents: MapData[]];
 
 export const aescbcVariable = "aescbcencryptionsecret";
 
+/** Converts the fields of talconfig.yaml that apply to a node into patches. Empty patches are left out. */
 export async function fieldPatches(node: TalhelperNode, talconfig: Talconfig): Promise<readonly Patch[]> {
   const { root, file, comments } = talconfig;
   const toPatch = ([name, keys, ...data]: Draft, from: ConfigNode, scope: Scope): Patch => {
     const sources = keys.split(" ").flatMap((key) => nodeAt(from, key) ?? []);
-    const documents = data.flatMap((one) =>
-      one["kind"]
-        ? buildMap({ apiVersion: "v1alpha1", ...one }, { file })
-        : (withoutEmpty(buildMap(one, { file })) ?? []),
-    );
+    const documents = data.flatMap((fields) => {
+      if (fields["kind"]) return buildMap({ apiVersion: "v1alpha1", ...fields }, { file });
+      return withoutEmpty(buildMap(fields, { file })) ?? [];
+    });
     return { name, scope, documents, text: documents.length > 0 ? comments.encode(documents, sources) : "" };
   };
-  const scopeOf = ([, keys]: Draft) => (keys.split(" ").some((key) => nodeAt(node.own, key)) ? "node" : "role");
+  const scopeOf = ([, keys]: Draft) => (keys.split(" ").some((key) => nodeAt(node.declaration, key)) ? "node" : "role");
+
   return [
     ...(await clusterDrafts(node, talconfig)).map((draft) => toPatch(draft, root, "all")),
     ...(node.role === "controlplane" ? [toPatch(controlPlaneDraft(root), root, "role")] : []),
@@ -57,25 +58,27 @@ async function clusterDrafts(node: TalhelperNode, talconfig: Talconfig): Promise
   const network = { dnsDomain: domain, podSubnets: clusterPodNets, serviceSubnets: clusterSvcNets, cni: cniConfig };
   const inlineManifests = await withContents(itemsAt(root, "inlineManifests"), "contents", talconfig);
   const aescbcEncryptionSecret = variables.known.has(aescbcVariable) ? mark(aescbcVariable) : undefined;
-  const written = scalarAt(node.own, "hostname")?.text ?? "";
+
+  const written = scalarAt(node.declaration, "hostname")?.text ?? "";
   const hostname = mark(".Node.Host") + written.slice(node.host.length);
   const naming = hasLinkDocuments(talconfig)
     ? { kind: "HostnameConfig", auto: "off", hostname }
     : { machine: { network: { hostname } } };
+
   return [
     ["cluster-network", "", { cluster: { network } }],
     ["cert-sans", "", { machine: { certSANs: additionalMachineCertSans } }],
     ["inline-manifests", "inlineManifests", { cluster: { inlineManifests } }],
     ["etcd-encryption", "", { cluster: { aescbcEncryptionSecret } }],
-    ["hostname", "", flagAt(node.own, "ignoreHostname") ? {} : naming],
-    [
-      "install-image",
-      "",
-      imageSettings(node)
-        ? {}
-        : { machine: { install: { image: node.image.replace(node.schematic.id, mark(".SchematicID")) } } },
-    ],
+    ["hostname", "", flagAt(node.declaration, "ignoreHostname") ? {} : naming],
+    ["install-image", "", installImage(node)],
   ];
+}
+
+/** Sets the install image, unless topf's own settings can describe it. */
+function installImage(node: TalhelperNode): MapData {
+  if (imageSettings(node)) return {};
+  return { machine: { install: { image: node.image.replace(node.schematic.id, mark(".SchematicID")) } } };
 }
 
 function controlPlaneDraft(root: ConfigNode): Draft {
@@ -86,21 +89,22 @@ function controlPlaneDraft(root: ConfigNode): Draft {
 }
 
 async function nodeDrafts(node: TalhelperNode, talconfig: Talconfig): Promise<readonly Draft[]> {
-  const { fields, own, section } = node;
+  const { fields, declaration, section } = node;
   const { installDisk, installDiskSelector, machineDisks, kernelModules, nodeTaints, ingressFirewall } =
     entriesOf(fields);
   const each = (key: string, kind: string) => itemsAt(fields, key).map((item) => ({ kind, ...entriesOf(item) }));
+
   const usesImageArguments = hasLinkDocuments(talconfig) || flagAt(fields, "machineSpec.useUKI");
   const kernelArguments = "schematic.customization.extraKernelArgs";
   const extraKernelArgs = usesImageArguments ? [] : itemsAt(fields, kernelArguments);
-  const certSANs = [
-    own,
-    flagAt(own, "overrideMachineCertSANs") && nodeAt(own, "certSANs") ? undefined : section,
-  ].flatMap((map) => itemsAt(map, "certSANs"));
+  const overridesCertSANs = flagAt(declaration, "overrideMachineCertSANs") && nodeAt(declaration, "certSANs");
+  const certSANSources = overridesCertSANs ? [declaration] : [declaration, section];
+  const certSANs = certSANSources.flatMap((map) => itemsAt(map, "certSANs"));
   const defaultAction = {
     kind: "NetworkDefaultActionConfig",
     ingress: scalarAt(ingressFirewall, "defaultAction") ?? "accept",
   };
+
   return [
     [
       "install-disk",
@@ -133,48 +137,52 @@ async function nodeDrafts(node: TalhelperNode, talconfig: Talconfig): Promise<re
   ];
 }
 
-/** `nodeLabels` replaces the generated label of a control plane node. */
+/** Converts a node's labels. `nodeLabels` replaces the generated label of a control plane node. */
 function labels(node: TalhelperNode, talconfig: Talconfig): MapData {
   const isReplaced = node.role === "controlplane" && nodeAt(node.fields, "nodeLabels") !== undefined;
   const deletion = { "node.kubernetes.io/exclude-from-external-load-balancers": { $patch: "delete" } };
-  return { ...(isReplaced && deletion), ...rendered("nodeLabels", node, talconfig) };
+  const nodeLabels = rendered("nodeLabels", node, talconfig);
+  return isReplaced ? { ...deletion, ...nodeLabels } : nodeLabels;
 }
 
 function rendered(key: string, node: TalhelperNode, talconfig: Talconfig): MapData {
   const map = nodeAt(node.fields, key);
-  return entriesOf(
-    map &&
-      mapScalars(map, (value) =>
-        value.text.includes("{{")
-          ? withText(value, renderActions(value.text, value.origin ?? talconfig, node, talconfig))
-          : value,
-      ),
-  );
+  if (map === undefined) return {};
+
+  const result = mapScalars(map, (value) => {
+    if (!value.text.includes("{{")) return value;
+    return withText(value, renderActions(value.text, value.origin ?? talconfig, node, talconfig));
+  });
+  return entriesOf(result);
 }
 
 function resolver(fields: ConfigNode, talconfig: Talconfig): MapData {
-  const [nameservers, disableDefault] = [itemsAt(fields, "nameservers"), flagAt(fields, "disableSearchDomain")];
+  const nameservers = itemsAt(fields, "nameservers");
+  const disableDefault = flagAt(fields, "disableSearchDomain");
   if (nameservers.length === 0 && !disableDefault) return {};
-  return hasLinkDocuments(talconfig)
-    ? {
-        kind: "ResolverConfig",
-        nameservers: nameservers.map((address) => ({ address })),
-        searchDomains: { disableDefault },
-      }
-    : { machine: { network: { nameservers, disableSearchDomain: disableDefault || undefined } } };
+
+  if (hasLinkDocuments(talconfig)) {
+    return {
+      kind: "ResolverConfig",
+      nameservers: nameservers.map((address) => ({ address })),
+      searchDomains: { disableDefault },
+    };
+  }
+  return { machine: { network: { nameservers, disableSearchDomain: disableDefault || undefined } } };
 }
 
 function links(interfaces: readonly ConfigNode[], talconfig: Talconfig): readonly MapData[] {
-  return hasLinkDocuments(talconfig)
-    ? linkDocuments(interfaces, talconfig.remarks)
-    : [{ machine: { network: { interfaces } } }];
+  if (hasLinkDocuments(talconfig)) return linkDocuments(interfaces, talconfig.remarks);
+  return [{ machine: { network: { interfaces } } }];
 }
 
 /** Replaces `@FILE` by the file's text. */
 function withContents(items: readonly ConfigNode[], key: string, talconfig: Talconfig): Promise<readonly MapData[]> {
   const read = async (item: ConfigNode): Promise<MapData> => {
-    const [entry, rest] = [scalarAt(item, key), { ...entriesOf(item), skipEnvsubst: undefined }];
+    const entry = scalarAt(item, key);
+    const rest = { ...entriesOf(item), skipEnvsubst: undefined };
     if (!entry?.text.startsWith("@")) return rest;
+
     const path = pathOf(entry, talconfig);
     talconfig.copied.add(path);
     const text = await readRequired(path, talconfig.files);

@@ -14,15 +14,17 @@ interface Link {
 const ignored =
   "cidr dummy ignore bridgePort bond.primary bond.adActorSystem vip.hcloud vip.equinixMetal dhcpOptions.duidv6";
 
+/** Converts network interfaces to link documents, and warns of the keys that talhelper ignores. */
 export function linkDocuments(devices: readonly ConfigNode[], remarks: Remarks): readonly MapData[] {
   const used = new Set(devices.map((device) => scalarAt(device, "interface")?.text));
   const links = devices.map((device) => ({ name: nameOf(device, used), device, remarks }));
+
   for (const path of ignored.split(" "))
     for (const node of devices.flatMap((device) => nodeAt(device, path) ?? []))
       remarks.warn("key_ignored", node, `talhelper ignores ${path} from Talos 1.12 on, so it isn't converted`);
-  return [ownAlias, memberAliases, bond, dhcp, vip, plainLink, vlans, wireguard, bridge].flatMap((step) =>
-    links.flatMap(step),
-  );
+
+  const steps = [deviceAlias, memberAliases, bond, dhcp, vip, plainLink, vlans, wireguard, bridge];
+  return steps.flatMap((step) => links.flatMap(step));
 }
 
 const prefixes = Object.entries({ bond: "bond", bridge: "br", wireguard: "wg" });
@@ -31,6 +33,7 @@ const logicalPrefix = (device: ConfigNode) => prefixes.find(([key]) => nodeAt(de
 function nameOf(device: ConfigNode, used: Set<string | undefined>): string {
   const given = scalarAt(device, "interface")?.text;
   if (given !== undefined || !nodeAt(device, "deviceSelector")) return given ?? "";
+
   const prefix = logicalPrefix(device) ?? "ethSel";
   let index = 0;
   while (used.has(prefix + index)) index += 1;
@@ -55,7 +58,7 @@ function alias(name: string, selector: ConfigNode | undefined): readonly MapData
   return terms.length === 0 ? [] : [{ kind: "LinkAliasConfig", name, selector: { match: terms.join(" && ") } }];
 }
 
-function ownAlias({ name, device }: Link): readonly MapData[] {
+function deviceAlias({ name, device }: Link): readonly MapData[] {
   return alias(name, nodeAt(device, "deviceSelector"));
 }
 
@@ -106,24 +109,24 @@ function plainLink(link: Link): readonly MapData[] {
 function vlans({ name: parent, device, remarks }: Link): readonly MapData[] {
   return itemsAt(device, "vlans").flatMap((vlan) => {
     const vlanID = nonZero(vlan, "vlanId");
-    const link = { name: `${parent}.${vlanID?.text}`, device: vlan, remarks };
-    return vlanID
-      ? [{ kind: "VLANConfig", name: link.name, vlanID, parent, ...addressing(link) }, ...dhcp(link), ...vip(link)]
-      : [];
+    if (!vlanID) return [];
+
+    const link = { name: `${parent}.${vlanID.text}`, device: vlan, remarks };
+    return [{ kind: "VLANConfig", name: link.name, vlanID, parent, ...addressing(link) }, ...dhcp(link), ...vip(link)];
   });
 }
 
 function wireguard(link: Link): readonly MapData[] {
   const written = nodeAt(link.device, "wireguard");
+  if (!written) return [];
+
   const peers = itemsAt(written, "peers").map((peer) => {
     const endpoint = plainAt(peer, "endpoint");
     if (endpoint === undefined || /^([\d.]+|\[.*\]):\d+$/.test(endpoint.text)) return peer;
     link.remarks.warn("key_ignored", endpoint, "talhelper ignores an endpoint with a host name, so it isn't converted");
     return { ...entriesOf(peer), endpoint: undefined };
   });
-  return written
-    ? [{ kind: "WireguardConfig", name: link.name, ...entriesOf(written), peers, ...addressing(link) }]
-    : [];
+  return [{ kind: "WireguardConfig", name: link.name, ...entriesOf(written), peers, ...addressing(link) }];
 }
 
 function bridge(link: Link): readonly MapData[] {
@@ -140,16 +143,17 @@ function addressing({ device, remarks }: Link): MapData {
     const isDefault = ["0.0.0.0/0", "::/0", undefined].includes(scalarAt(route, "network")?.text);
     return { destination: isDefault ? undefined : network, ...rest };
   });
-  return {
-    mtu: nonZero(device, "mtu"),
-    ...(addresses.length > 0 && { addresses }),
-    ...(routes.length > 0 && { routes }),
-  };
+
+  const settings: Record<string, MapData[string]> = { mtu: nonZero(device, "mtu") };
+  if (addresses.length > 0) settings["addresses"] = addresses;
+  if (routes.length > 0) settings["routes"] = routes;
+  return settings;
 }
 
 function withLength(node: ConfigNode, remarks: Remarks): ConfigNode {
   if (node.kind !== "scalar" || node.text.includes("/")) return node;
   if (!hasMark(node.text)) return withText(node, `${node.text}/${node.text.includes(":") ? 128 : 32}`);
+
   remarks.warn(
     "address_unchecked",
     node,

@@ -15,6 +15,7 @@ interface Use {
   depth: number;
 }
 
+/** Returns topf's name for a node's role. */
 export const topfRole = ({ role }: ConvertedNode): string => (role === "worker" ? role : "control-plane");
 
 /** Returns the path of each node's patches, without the file ending. */
@@ -31,20 +32,27 @@ export function placePatches(nodes: readonly ConvertedNode[]): ReadonlyMap<Patch
       );
       return !isShared || uses.slice(0, index).some((earlier) => earlier.depth > use.depth && overlap(earlier, use));
     });
-  for (let moved = stacks.flatMap(findMisplaced); moved.length > 0; moved = stacks.flatMap(findMisplaced))
-    for (const use of moved) use.depth += 1;
-  return new Map(
-    stacks.flatMap(({ folders, uses }) =>
-      folders.flatMap((folder, depth) =>
-        uses
-          .filter((use) => use.depth === depth)
-          .map(({ patch }, index, { length }) => {
-            const number = String(index + 1).padStart(Math.max(2, String(length).length), "0");
-            return [patch, `${folder}/${number}-${patch.name.replace(/[^\w.-]+/g, "-") || "patch"}`] as const;
-          }),
-      ),
-    ),
-  );
+
+  let misplaced = stacks.flatMap(findMisplaced);
+  while (misplaced.length > 0) {
+    for (const use of misplaced) use.depth += 1;
+    misplaced = stacks.flatMap(findMisplaced);
+  }
+
+  return new Map(stacks.flatMap(({ folders, uses }) => numberPatches(folders, uses)));
+}
+
+/** Numbers a node's patches within each folder, so that their names sort in the order in which they apply. */
+function numberPatches(folders: readonly string[], uses: readonly Use[]) {
+  return folders.flatMap((folder, depth) => {
+    const inFolder = uses.filter((use) => use.depth === depth);
+    const digits = Math.max(2, String(inFolder.length).length);
+    return inFolder.map(({ patch }, index) => {
+      const number = String(index + 1).padStart(digits, "0");
+      const name = patch.name.replace(/[^\w.-]+/g, "-") || "patch";
+      return [patch, `${folder}/${number}-${name}`] as const;
+    });
+  });
 }
 
 function toUse(patch: Patch, index: number, all: readonly Patch[]): Use {
@@ -71,5 +79,5 @@ function leafPaths(node: ConfigNode): readonly string[] {
 }
 
 function overlap(a: Use, b: Use): boolean {
-  return a.paths.some((one) => b.paths.some((other) => one.startsWith(other) || other.startsWith(one)));
+  return a.paths.some((path) => b.paths.some((other) => path.startsWith(other) || other.startsWith(path)));
 }

@@ -13,7 +13,8 @@ import { hasMark, mark, replaceMarks } from "./variables.ts";
 export interface TalhelperNode {
   readonly host: string;
   readonly role: Role;
-  readonly own: ConfigNode;
+  /** Its entry under `nodes`. */
+  readonly declaration: ConfigNode;
   /** The `controlPlane` or `worker` section. */
   readonly section: ConfigNode | undefined;
   /** Its own fields, and those of the section that it doesn't have. */
@@ -23,18 +24,20 @@ export interface TalhelperNode {
   readonly schematic: { readonly id: string; readonly text?: string };
 }
 
-export function readNode(own: ConfigNode, talconfig: Talconfig): TalhelperNode {
-  const isControlPlane = flagAt(own, "controlPlane");
+/** Reads an entry of `nodes`, with the fields that it inherits from its role's section. */
+export function readNode(declaration: ConfigNode, talconfig: Talconfig): TalhelperNode {
+  const isControlPlane = flagAt(declaration, "controlPlane");
   const section = nodeAt(talconfig.root, isControlPlane ? "controlPlane" : "worker");
-  const given = Object.entries(entriesOf(own)).filter(([key, node]) =>
+  const given = Object.entries(entriesOf(declaration)).filter(([key, node]) =>
     key === "machineSpec" ? !Object.values(entriesOf(node)).every(isZero) : !isZero(node),
   );
   const fields = { kind: "map", entries: new Map([...Object.entries(entriesOf(section)), ...given]) } as const;
+
   const url = plainAt(fields, "talosImageURL")?.text;
   return {
-    host: readHost(own),
+    host: readHost(declaration),
     role: isControlPlane ? "controlplane" : "worker",
-    own,
+    declaration,
     section,
     fields,
     image: url ? `${url}:${mark(".TalosVersion")}` : factoryImage(fields, talconfig),
@@ -42,14 +45,15 @@ export function readNode(own: ConfigNode, talconfig: Talconfig): TalhelperNode {
   };
 }
 
-/** Go can't tell these from an absent field. */
+/** Checks for the values that Go can't tell from an absent field. */
 const isZero = (node: ConfigNode) => node.kind === "scalar" && (node.text === "" || node.value === false);
 
-function readHost(own: ConfigNode): string {
-  const address = requiredAt(own, "ipAddress", scalarAt);
+function readHost(declaration: ConfigNode): string {
+  const address = requiredAt(declaration, "ipAddress", scalarAt);
   if (address.text.includes(","))
     throw refusal(address, "A node has several addresses", "Write one node for each machine.");
-  const hostname = requiredAt(own, "hostname", scalarAt);
+
+  const hostname = requiredAt(declaration, "hostname", scalarAt);
   // A secret domain stays out of the node's name.
   const host = hasMark(hostname.text) ? hostname.text.replace(/\..*/, "") : hostname.text;
   if (/^\w[\w.-]*$/.test(host)) return host;
@@ -68,28 +72,32 @@ function factoryImage(fields: ConfigNode, { root, file }: Talconfig): string {
     ID: mark(".SchematicID"),
     Version: mark(".TalosVersion"),
   };
+
   const template = plainAt(root, "imageFactory.installerURLTmpl");
   if (template) return renderGoTemplate(template.text, { file, data: new Struct(values), environment: new Map() }).text;
   return `${values.RegistryURL}/${values.Mode}-installer${values.Secureboot ? "-secureboot" : ""}/${values.ID}:${values.Version}`;
 }
 
-/** topf's settings for an install image, if it has topf's form. */
+/** Returns topf's settings for a node's install image, without defaults. Undefined if topf can't describe it. */
 export function imageSettings({ image, schematic }: TalhelperNode) {
   const [, factory, platform, secureboot, end] = /^(.+)\/([\w-]+)-installer(-secureboot)?\/([^/]+)$/.exec(image) ?? [];
   if (![schematic.id, mark(".SchematicID")].some((id) => end === `${id}:${mark(".TalosVersion")}`)) return undefined;
-  return {
-    ...(factory !== "factory.talos.dev" && { factory }),
-    ...(platform !== "metal" && { platform }),
-    ...(secureboot && { secureboot: true }),
-  };
+
+  const settings: { factory?: string | undefined; platform?: string | undefined; secureboot?: boolean } = {};
+  if (factory !== "factory.talos.dev") settings.factory = factory;
+  if (platform !== "metal") settings.platform = platform;
+  if (secureboot) settings.secureboot = true;
+  return settings;
 }
 
 function readSchematic(fields: ConfigNode, { comments, file }: Talconfig): TalhelperNode["schematic"] {
   const node = nodeAt(fields, "schematic");
   if (node === undefined) return { id: emptySchematic };
+
   const text = comments.encode([node], [node]);
   const computed = schematicId(text, { file, origins: text.split("\n").map(() => node.origin) });
   if (computed.kind === "computed" && !hasMark(text)) return { id: computed.id, text };
+
   const reason = computed.kind === "computed" ? "it needs a variable that is encrypted or not set" : computed.reason;
   throw refusal(
     node,
@@ -98,6 +106,7 @@ function readSchematic(fields: ConfigNode, { comments, file }: Talconfig): Talhe
   );
 }
 
+/** Replaces the marks for the node's host, schematic id and Talos version by their values. */
 export function withNodeValues(text: string, { host, schematic }: TalhelperNode, talconfig: Talconfig): string {
   const values: Readonly<Record<string, string>> = {
     ".Node.Host": host,
@@ -107,7 +116,7 @@ export function withNodeValues(text: string, { host, schematic }: TalhelperNode,
   return replaceMarks(text, (name) => values[name]);
 }
 
-/** With a leading `v`. */
+/** Reads `talosVersion`, with a leading `v`. Refuses 1.14 and later. */
 export function talosVersion({ root }: Talconfig): ScalarNode {
   const node = requiredAt(root, "talosVersion", plainAt);
   if (!atLeast(node.text, "1.14")) return withText(node, node.text.replace(/^v?/, "v"));

@@ -11,7 +11,11 @@ import { aescbcVariable } from "./field-patches.ts";
 import { isEncrypted, readText, type Talconfig } from "./talconfig.ts";
 import { hasMark, replaceMarks, type Variable, type Variables } from "./variables.ts";
 
-/** The bundle stays where it is. Only one with variables needs a new file, which has references instead. */
+/**
+ * Reads the secrets bundle, and refuses it if a plain secret would be copied.
+ *
+ * The bundle stays where it is. Only one with variables needs a new file, which has references instead.
+ */
 export async function convertBundle(talconfig: Talconfig) {
   const { bundleFile: file, variables } = talconfig;
   const source = await readText(file, talconfig.files);
@@ -19,6 +23,7 @@ export async function convertBundle(talconfig: Talconfig) {
   const bundle = hasMark(marked)
     ? parseSecretsBundle(parseYaml(marked, { file })[0], file)
     : await readSecretsBundle(file, talconfig);
+
   const { aescbc } = bundle;
   if (isEncrypted(source)) talconfig.encrypted.set(file, parseSopsFile(source, file));
   if (aescbc && isEncrypted(source)) variables.addEncrypted(aescbcVariable, file, `secrets/${aescbcVariable}`, aescbc);
@@ -28,19 +33,29 @@ export async function convertBundle(talconfig: Talconfig) {
       text: variables.withReferences(aescbc.text),
       origin: aescbc.origin,
     });
+
   // A plain secret may be in a file that Git ignores, so it is never copied.
-  const copied = hasMark(marked) ? parseYaml(marked, { file }).flatMap(scalarsOf) : aescbc ? [aescbc] : [];
+  let copied: readonly ScalarNode[] = [];
+  if (hasMark(marked)) copied = parseYaml(marked, { file }).flatMap(scalarsOf);
+  else if (aescbc) copied = [aescbc];
   const plain = copied.find(({ text }) => text !== "" && !isReference(variables.withReferences(text)));
   if (plain)
     throw refusal(plain, "A secret of the bundle would be copied in plain text", "Encrypt its file with SOPS.");
   if (!hasMark(marked)) return { bundle, file };
-  const text = replaceMarks(marked, (name) =>
-    variables.known.get(name)?.kind === "shell" ? `ref+envsubst://$${name}` : variables.known.get(name)?.text,
-  );
+
+  const text = replaceMarks(marked, (name) => {
+    const variable = variables.known.get(name);
+    return variable?.kind === "shell" ? `ref+envsubst://$${name}` : variable?.text;
+  });
   return { bundle, file: posix.join(talconfig.folder, "secret-references.yaml"), text };
 }
 
-/** talhelper interprets some characters in a decrypted value. The new layout inserts the value as it is. */
+/**
+ * Refuses encrypted files without an age recipient, and secrets that talhelper may change. If a file can't be
+ * decrypted, it only warns.
+ *
+ * talhelper interprets some characters in a decrypted value. The new layout inserts the value as it is.
+ */
 export async function checkEncrypted(
   { encrypted, variables, remarks, bundleFile }: Talconfig,
   readKeys: () => Promise<string>,
@@ -58,6 +73,7 @@ export async function checkEncrypted(
       continue;
     }
     if (file === bundleFile) continue;
+
     try {
       const values = (await decryptSops(source, await readKeys())).flatMap(scalarsOf);
       const hint = "Change the secret first. See docs/guides/migrate.md#secrets.";
@@ -78,6 +94,7 @@ export async function checkEncrypted(
 function isInterpreted({ text, origin }: ScalarNode, { known, used }: Variables): boolean {
   const isInFile = (variable: Variable) => variable.origin?.file === origin?.file;
   if (![...known.values()].some(isInFile)) return /\$[\w{$]|\{\{/.test(text);
+
   const isUsed = [...used].some((variable) => isInFile(variable) && variable.origin?.line === origin?.line);
   return isUsed && /\$[A-Z\d_{]|[\\\n']|^[[{"&*!#\s]|\s#|\s$/.test(text);
 }

@@ -44,25 +44,27 @@ export interface Talconfig {
   readonly remarks: Remarks;
 }
 
+/** Reads a talconfig and its env files, substitutes the variables, and finds the secrets bundle. */
 export async function readTalconfig(
   { file, envFiles, secretFile }: TalhelperPaths,
   files: RepositoryFiles,
   remarks: Remarks,
 ): Promise<Talconfig> {
   const folder = posix.dirname(file);
-  const [variables, comments, encrypted] = [
-    new Variables(folder, remarks),
-    new Comments(),
-    new Map<string, SopsFile>(),
-  ];
+  const variables = new Variables(folder, remarks);
+  const comments = new Comments();
+  const encrypted = new Map<string, SopsFile>();
+
   const source = await readText(file, files);
   const [written] = parseYaml(source, { file });
   if (written?.kind !== "map" || isEncrypted(source))
     throw refusal({ origin: { file } }, `${file} isn't a plain YAML map`, "Keep secrets in talenv.sops.yaml.");
   comments.read(file, source);
   checkSource(source, file, remarks);
+
   const copied = new Set([file]);
-  for (const path of envFiles.length > 0 ? envFiles : await findDefaults(folder, "talenv", files)) {
+  const envPaths = envFiles.length > 0 ? envFiles : await findDefaults(folder, "talenv", files);
+  for (const path of envPaths) {
     const text = await readText(path, files);
     if (isEncrypted(text)) {
       const sops = parseSopsFile(text, path);
@@ -74,16 +76,20 @@ export async function readTalconfig(
       variables.readPlain(path, text);
     }
   }
+
   const root = dropIgnored(substitute(written, variables, file), remarks);
   const bundleFile = secretFile ?? (await findDefaults(folder, "talsecret", files)).at(-1);
   if (bundleFile !== undefined)
     return { file, folder, files, root, written, bundleFile, encrypted, copied, variables, comments, remarks };
+
   const hint = "Add the cluster's talsecret.sops.yaml next to this file, or pass its path with --secret-file.";
   throw refusal(written, "Cannot find the secrets bundle", hint);
 }
 
+/** Checks whether a file's text is encrypted with SOPS. */
 export const isEncrypted = (text: string): boolean => text.includes("ENC[AES256_GCM,") && /^\s*"?sops["_:]/m.test(text);
 
+/** Reads a file that must exist, with Unix line endings. */
 export async function readText(file: string, files: RepositoryFiles): Promise<string> {
   return (await readRequired(file, files)).replaceAll("\r\n", "\n");
 }
@@ -103,28 +109,29 @@ function substitute(node: ConfigNode, variables: Variables, file: string): Confi
     );
     return { ...node, entries: new Map(entries) };
   }
+
   const text = expand(node.text);
   if (text === node.text) return respell(node);
   // Without quotes, a variable can be a number or a list.
-  return respell(
-    (node.quoted ? undefined : parseYaml(text, { file, origins: [node.origin] })[0]) ?? withText(node, text),
-  );
+  const parsed = node.quoted ? undefined : parseYaml(text, { file, origins: [node.origin] })[0];
+  return respell(parsed ?? withText(node, text));
 }
 
-/** talhelper decodes and encodes the file, so `1.10` becomes `1.1`. */
+/** Spells a scalar as talhelper does. It decodes and encodes the file, so `1.10` becomes `1.1`. */
 function respell(node: ConfigNode): ConfigNode {
   if (node.kind !== "scalar" || /^0o[0-7]{3}$/.test(node.text)) return node;
   const value = goScalar(node);
   return value === null || typeof value === "string" ? node : { ...node, value, text: print(value) };
 }
 
-/** A value that decides what is written, so it can't be a secret. */
+/** Reads a value that decides what is written. Refuses one that needs an encrypted or unset variable. */
 export function plainAt(map: ConfigNode | undefined, key: string): ScalarNode | undefined {
   const node = scalarAt(map, key);
   if (node === undefined || !hasMark(node.text)) return node;
   throw refusal(node, `${key} needs a variable that is encrypted or not set`, "Set the variable in talenv.yaml.");
 }
 
+/** Reads a boolean, or returns `fallback` if the key is missing. Refuses any other value. */
 export function flagAt(map: ConfigNode | undefined, key: string, fallback = false): boolean {
   const node = plainAt(map, key);
   const value = node === undefined ? fallback : parseBoolean(node.text);
@@ -132,11 +139,13 @@ export function flagAt(map: ConfigNode | undefined, key: string, fallback = fals
   throw refusal(node ?? {}, `${key} isn't a boolean`, "Write true or false.");
 }
 
+/** Reads a list's items, without nulls. A missing key gives none, and any other value is refused. */
 export function itemsAt(map: ConfigNode | undefined, key: string): readonly ConfigNode[] {
   const list = nodeAt(map, key);
-  if (list === undefined || list.kind === "list")
-    return list?.items.filter((item) => item.kind !== "scalar" || item.value !== null) ?? [];
-  throw refusal(list, `${key} isn't a list`, "Write one entry per line.");
+  if (list === undefined) return [];
+  if (list.kind !== "list") throw refusal(list, `${key} isn't a list`, "Write one entry per line.");
+  return list.items.filter((item) => item.kind !== "scalar" || item.value !== null);
 }
 
+/** Returns a map's entries as an object. Anything else gives an empty one. */
 export const entriesOf = (map: ConfigNode | undefined) => Object.fromEntries(map?.kind === "map" ? map.entries : []);

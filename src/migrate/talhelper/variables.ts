@@ -12,14 +12,22 @@ export interface Variable {
   readonly origin: Origin | undefined;
 }
 
-/** Private-use characters are plain text to YAML. A name that starts with a dot is a value of topf. */
+/**
+ * Wraps a variable's name in a mark, which stands for its value.
+ *
+ * Private-use characters are plain text to YAML. A name that starts with a dot is a value of topf.
+ */
 export const mark = (name: string): string => `\uE000${name}\uE001`;
+
+/** Checks whether a text contains a mark. */
 export const hasMark = (text: string): boolean => text.includes("\uE000");
 
+/** Replaces each mark for which `replace` returns a text. The others stay. */
 export function replaceMarks(text: string, replace: (name: string) => string | undefined): string {
   return text.replace(/\uE000(.*?)\uE001/g, (whole, name) => replace(name) ?? whole);
 }
 
+/** Collects talhelper's variables, and converts between `${NAME}`, marks and values. */
 export class Variables {
   readonly known = new Map<string, Variable>();
   readonly used = new Set<Variable>();
@@ -48,24 +56,26 @@ export class Variables {
     });
   }
 
-  /** talhelper reads the file as dotenv, even if it looks like YAML. */
+  /** Reads a plain env file. talhelper reads the file as dotenv, even if it looks like YAML. */
   readPlain(file: string, source: string): void {
     const earlier = new Map<string, string>();
     const expand = (text: string) =>
       text.replace(/\\\$|\$\{?([A-Z\d_]+)\}?/g, (_, name) => (name ? (earlier.get(name) ?? "") : "$"));
+
     for (const [index, line] of source.split("\n").entries()) {
       if (/^\s*(#|$)|^---$/.test(line)) continue;
       const origin = { file, line: index + 1 };
       const [, name, single, double, bare] =
         /^\s*(?:export )?([\w.]+)\s*[:=]\s*(?:'([^']*)'|"([^"\\]*)"|(?!["'\s])(.*?))(?:\s+#.*|\s*)$/.exec(line) ?? [];
       if (name === undefined) throw notVariable({ origin });
+
       const text = single ?? expand(double ?? bare ?? "");
       earlier.set(name, text);
       this.known.set(name, { kind: "plain", text, origin });
     }
   }
 
-  /** Leaves comments as they are. */
+  /** Turns the variables in YAML into marks. Leaves comments as they are. */
   markYaml(source: string, { file, line: first = 1 }: Origin): string {
     return splitComments(source)
       .map(({ text, isComment, line }) => (isComment ? text : this.markText(text, { file, line: first + line - 1 })))
@@ -80,9 +90,10 @@ export class Variables {
   }
 
   withPlainValues(text: string): string {
-    return replaceMarks(text, (name) =>
-      this.known.get(name)?.kind === "plain" ? this.known.get(name)?.text : undefined,
-    );
+    return replaceMarks(text, (name) => {
+      const variable = this.known.get(name);
+      return variable?.kind === "plain" ? variable.text : undefined;
+    });
   }
 
   withReferences(text: string): string {
@@ -97,11 +108,13 @@ export class Variables {
       this.remarks.refuse(refusal({ origin }, message, "Write the value itself. For a dollar sign, write $$."));
       return "";
     }
+
     if (fallback !== undefined && (variable?.kind ?? "shell") === "shell") {
       const hint = "If your shell sets it for talhelper, add it to talenv.yaml first.";
       this.remarks.warn("variable_default", { origin }, `No env file sets ${name}, so its default is used`, hint);
       return fallback;
     }
+
     if (variable === undefined) {
       this.known.set(name, { kind: "shell", text: `ref+env://${name}+`, origin });
       const hint = "Set it wherever talos-chatops runs. If it isn't a secret, add it to talenv.yaml first.";

@@ -14,7 +14,7 @@ const contractComment = `# talos-chatops generates the config in the form of thi
 # Keep it when you raise talosVersion: newer versions of Talos accept this form. topf itself ignores it.
 `;
 
-/** Paths start at the repository root. */
+/** Returns the texts of topf.yaml, its patches and its schematics, by their paths from the repository root. */
 export async function writeTopf(
   nodes: readonly ConvertedNode[],
   bundleFile: string,
@@ -24,19 +24,25 @@ export async function writeTopf(
   const patchesDir = await choosePatchesDir(talconfig);
   const writes = new Map<string, string>();
   const write = (path: string, text: string) => writes.set(posix.join(folder, patchesDir ?? "", path), text);
+
   const data: Record<string, ScalarNode> = {};
   for (const [{ text }, path] of placePatches(nodes)) {
     if (hasMark(text)) write(`${path}.yaml.tpl`, toTemplate(text, data, talconfig));
     else write(`${path}.yaml`, text);
   }
+
   const images = nodes.map((node) => {
     const { id, text } = node.schematic;
     const path = `schematics/${schematicName(node, nodes)}.yaml`;
     if (text !== undefined) write(path, text);
     const schematicId = text === undefined ? id : `@${posix.join(patchesDir ?? "", path)}`;
-    return { ...imageSettings(node), ...(schematicId !== emptySchematic && { schematicId }) };
+    const settings = imageSettings(node) ?? {};
+    return schematicId === emptySchematic ? settings : { ...settings, schematicId };
   });
   const isShared = new Set(images.map((image) => JSON.stringify(image))).size === 1;
+  const sharedImage = isShared ? images[0] : undefined;
+  const nodeImages = isShared ? [] : images;
+
   const encode = (map: MapData) =>
     comments.encode([
       mapScalars(buildMap(map, { file }), (node) =>
@@ -50,7 +56,7 @@ export async function writeTopf(
       clusterEndpoint: scalarAt(root, "endpoint"),
       talosVersion: atDefinition(version, "talosVersion", talconfig),
       kubernetesVersion: atDefinition(scalarAt(root, "kubernetesVersion"), "kubernetesVersion", talconfig),
-      ...(isShared && images[0]),
+      ...sharedImage,
       secretsPath: posix.relative(folder, bundleFile),
       patchesDir,
     }),
@@ -58,7 +64,7 @@ export async function writeTopf(
     Object.keys(data).length > 0 ? encode({ data }) : "",
     encode({
       nodes: nodes.map((node, index) =>
-        buildMap({ ...nodeEntry(node), ...(!isShared && images[index]) }, node.own.origin ?? { file }),
+        buildMap({ ...nodeEntry(node), ...nodeImages[index] }, node.declaration.origin ?? { file }),
       ),
     }),
     comments.unwritten().replace(/^#/, "# Other comments from talhelper's files:\n#"),
@@ -66,7 +72,7 @@ export async function writeTopf(
   return writes.set(posix.join(folder, "topf.yaml"), sections.filter(Boolean).join("\n"));
 }
 
-/** topf reads every file in its folders, so they have to be new. */
+/** Chooses a subfolder if topf's usual folders have files. topf reads every file there, so they have to be new. */
 async function choosePatchesDir({ files, folder }: Talconfig): Promise<string | undefined> {
   const lists = ["all", "control-plane", "worker", "node", "schematics"].map((name) =>
     files.list(posix.join(folder, name)),
@@ -74,7 +80,7 @@ async function choosePatchesDir({ files, folder }: Talconfig): Promise<string | 
   return (await Promise.all(lists)).flat().length > 0 ? "topf" : undefined;
 }
 
-/** Adds the variables that it uses to `data`. */
+/** Turns a text with marks into a Go template. Adds the variables that it uses to `data`. */
 function toTemplate(text: string, data: Record<string, ScalarNode>, talconfig: Talconfig): string {
   const expression = (name: string) => {
     const variable = talconfig.variables.known.get(name);
@@ -83,9 +89,11 @@ function toTemplate(text: string, data: Record<string, ScalarNode>, talconfig: T
     if (name === variableAt("kubernetesVersion", talconfig)) return ".KubernetesVersion";
     if (name === variableAt("talosVersion", talconfig))
       return variable.text.startsWith("v") ? ".TalosVersion" : 'trimPrefix "v" .TalosVersion';
+
     data[name] = buildScalar(variable.kind === "plain" ? variable.text : variable.text.slice(0, -1), variable.origin);
     return `.Data.${name}`;
   };
+
   return replaceMarks(text.replace(/\{\{+|\{(?=\uE000)/g, '{{ "$&" }}'), (name) => `{{ ${expression(name)} }}`);
 }
 
@@ -93,27 +101,33 @@ function variableAt(key: string, { written }: Talconfig): string | undefined {
   return /^\$\{?(\w+)\}?$/.exec(scalarAt(written, key)?.text ?? "")?.[1];
 }
 
-/** Renovate's comment is where the version is defined. */
+/** Gives a version the origin of its variable, because Renovate's comment is there. */
 function atDefinition(node: ScalarNode | undefined, key: string, talconfig: Talconfig): ScalarNode | undefined {
-  return (
-    node && { ...node, origin: talconfig.variables.known.get(variableAt(key, talconfig) ?? "")?.origin ?? node.origin }
-  );
+  if (node === undefined) return undefined;
+
+  const variable = talconfig.variables.known.get(variableAt(key, talconfig) ?? "");
+  return { ...node, origin: variable?.origin ?? node.origin };
 }
 
 function schematicName(node: ConvertedNode, nodes: readonly ConvertedNode[]): string {
   const isSame = ({ schematic }: ConvertedNode) => schematic.text === node.schematic.text;
   if (nodes.every(isSame)) return "all";
-  return nodes.every((other) => isSame(other) === (other.role === node.role))
-    ? topfRole(node)
-    : (nodes.find(isSame) ?? node).host;
+
+  const belongsToRole = nodes.every((other) => isSame(other) === (other.role === node.role));
+  if (belongsToRole) return topfRole(node);
+  return (nodes.find(isSame) ?? node).host;
 }
 
 function nodeEntry(node: ConvertedNode): MapData {
-  return { host: node.host, ip: dnsAddress(node) ? undefined : scalarAt(node.own, "ipAddress"), role: topfRole(node) };
+  return {
+    host: node.host,
+    ip: dnsAddress(node) ? undefined : scalarAt(node.declaration, "ipAddress"),
+    role: topfRole(node),
+  };
 }
 
-/** talhelper's `ipAddress` can be a DNS name, but topf's `ip` can't. */
-export function dnsAddress({ own }: ConvertedNode): string | undefined {
-  const address = scalarAt(own, "ipAddress")?.text ?? "";
+/** Returns a node's `ipAddress` if it is a DNS name. talhelper allows that, but topf's `ip` doesn't. */
+export function dnsAddress({ declaration }: ConvertedNode): string | undefined {
+  const address = scalarAt(declaration, "ipAddress")?.text ?? "";
   return isIpAddress(address) || hasMark(address) ? undefined : address;
 }
