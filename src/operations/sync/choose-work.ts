@@ -10,15 +10,20 @@ import type { ConfigChange } from "../steps/verify-config.ts";
 import { type UpgradeTarget, upgradeNode } from "../upgrade/upgrade-node.ts";
 import { configChangeOf, type NodeGap, timeConfig } from "./node-goal.ts";
 
+/** Chooses a node's work in a round: a Talos upgrade, a config change, or both with one reboot. */
 export async function chooseWork(round: Round, gap: NodeGap): Promise<NodeWork> {
   const { desired, target, facts, rebootMode } = gap;
   const change = configChangeOf(gap);
   const noChange = { ...change, config: change.live, unchanged: true, unsaved: facts.stagedConfig };
-  const isPending = pendingInstall(facts) !== undefined;
-  if (round.kind === "talos" && target !== undefined)
+  const hasPendingInstall = pendingInstall(facts) !== undefined;
+
+  if (round.kind === "talos" && target !== undefined) {
     return upgradeWith(gap, atVersion(target, round.version), noChange);
-  if (round.kind === "nodes" && target !== undefined && (isPending || !runsTarget(facts, target))) {
-    return upgradeWith(gap, target, (await timeConfig(gap)) === "after" ? noChange : change);
+  }
+  if (round.kind === "nodes" && target !== undefined && (hasPendingInstall || !runsTarget(facts, target))) {
+    const configComesLater = (await timeConfig(gap)) === "after";
+    if (configComesLater) return upgradeWith(gap, target, noChange);
+    return upgradeWith(gap, target, change);
   }
 
   const apply = applyConfig(desired.node, change, {
@@ -27,8 +32,8 @@ export async function chooseWork(round: Round, gap: NodeGap): Promise<NodeWork> 
     skipsDrain: gap.skipsDrain,
     revertAfterSeconds: 0,
   });
-  const startsPending = isPending && apply.intent.disrupts && target !== undefined;
-  return startsPending ? discardWith(gap, change) : apply;
+  const wouldBootPending = hasPendingInstall && apply.intent.disrupts && target !== undefined;
+  return wouldBootPending ? discardWith(gap, change) : apply;
 }
 
 /** Reboots for a config, but into the running Talos. Nothing is installed, so there is no image to check. */
@@ -42,30 +47,40 @@ function atVersion(target: UpgradeTarget, version: string): UpgradeTarget {
   return { ...target, version, image: `${parseImageReference(target.image)?.repository}:${version}` };
 }
 
-/** Stages the config after the drain, so that one reboot activates it together with the image. */
+/**
+ * Plans an upgrade with a config change.
+ *
+ * Stages the config after the drain, so that one reboot activates it together with the image.
+ */
 function upgradeWith({ desired, facts, rebootMode }: NodeGap, target: UpgradeTarget, change: ConfigChange): NodeWork {
   const { node } = desired;
-  const stages = !change.unchanged || change.unsaved;
-  const beforeReboot = (turn: NodeTurn) => applyWith(turn, change, "staged");
-  const upgrade = upgradeNode(node, target, { stage: false, mode: rebootMode, facts, ...(stages && { beforeReboot }) });
+  const stagesConfig = !change.unchanged || change.unsaved;
+  const beforeReboot = stagesConfig ? (turn: NodeTurn) => applyWith(turn, change, "staged") : undefined;
+  const upgrade = upgradeNode(node, target, { stage: false, mode: rebootMode, facts, beforeReboot });
+
   const changes = change.changes === 1 ? "1 change" : `${change.changes} changes`;
   const prefix = change.unchanged ? "replaces the config on disk, " : `${changes} and `;
   return {
     ...upgrade,
-    summary: `${stages ? prefix : ""}Talos ${upgrade.summary}`,
+    summary: `${stagesConfig ? prefix : ""}Talos ${upgrade.summary}`,
     run: async (turn) => {
       await checkLive(node, change, turn.ports, turn);
-      if (stages) await checkAccepted(turn, change);
+      if (stagesConfig) await checkAccepted(turn, change);
       await upgrade.run(turn);
-      if (stages) await turn.verify({ config: change.config });
+      if (stagesConfig) await turn.verify({ config: change.config });
     },
   };
 }
 
-/** A rejected config must not leave a drained node with a new image. A dry run would cancel the revert of a try. */
+/**
+ * Validates the config on the node in a dry run, so that a rejection can't leave a drained node with a new image.
+ *
+ * It skips a node with another config on disk, because a dry run would cancel the revert of a try.
+ */
 async function checkAccepted(turn: NodeTurn, { config }: ConfigChange): Promise<void> {
   const { node, reading, ports, signal } = turn;
   if (factsOf(node, reading).stagedConfig) return;
+
   await turn.holdLock();
   await turn.step("check", () => ports.nodeControl.apply(node, { config, mode: "staged", dryRun: true }, { signal }));
 }

@@ -7,7 +7,11 @@ import { type Execution, type ExecutionResult, fail } from "../execution/executi
 import type { NodeGap, NodeGoal } from "./node-goal.ts";
 import { readGaps } from "./read-gaps.ts";
 
-/** Succeeds only if every node answers and matches the repository. Never rejects. */
+/**
+ * Compares the nodes with the repository once more.
+ *
+ * Succeeds only if every node answers and matches the repository. Never rejects.
+ */
 export async function compareAgain(goals: readonly NodeGoal[], execution: Execution): Promise<ExecutionResult> {
   try {
     await execution.progress.step(undefined, "diff", async (detail) => detail(await requireMatch(goals, execution)));

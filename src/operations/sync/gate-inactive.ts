@@ -4,7 +4,10 @@ import { describeInactive } from "../../diff/describe-inactive.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { Forecast } from "./plan-rounds.ts";
 
-/** @param forecasts the rounds of one node */
+/**
+ * Reports the config changes that still aren't active after the node's last round.
+ * @param forecasts the rounds of one node
+ */
 export function gateInactiveSync(forecasts: readonly Forecast[]): readonly GateFinding[] {
   const applying = forecasts.findLastIndex(({ gap }) => gap.documents.length > 0);
   const [apply, ...later] = applying === -1 ? [] : forecasts.slice(applying);

@@ -16,6 +16,7 @@ import { lowestVersion } from "../upgrade-kubernetes/plan-kubernetes.ts";
 import { kubernetesTraits } from "../upgrade-kubernetes/traits.ts";
 import type { Forecast } from "./plan-rounds.ts";
 
+/** Checks the Talos version step that each node takes in each round. */
 export function gateTalosRounds(
   forecasts: readonly Forecast[],
   intent: OperationIntent,
@@ -26,6 +27,7 @@ export function gateTalosRounds(
   );
 }
 
+/** Checks that the first Kubernetes round can start, and that no round removes a feature that is in use. */
 export async function gateKubernetesRounds(
   forecasts: readonly Forecast[],
   observation: ClusterObservation,
@@ -38,6 +40,7 @@ export async function gateKubernetesRounds(
   const { kubernetes } = observation;
   if (first === undefined) return [];
   if (kubernetes.kind !== "read") return gateKubernetesApi(observation, "error");
+
   let from = lowestVersion(kubernetes.facts) ?? kubernetes.facts.version;
   const nodes = observation.nodes
     .filter(({ node }) => node.role === "controlplane")
@@ -48,11 +51,12 @@ export async function gateKubernetesRounds(
     ...gateUpgrade(observation, { from, to: first.to, nodes: [] }),
     ...gateOperation(observation, { traits: kubernetesTraits, nodes, consents }),
   ];
+
   for (const [to, group] of Map.groupBy(steps, (step) => step.to)) {
     const known = group.map(async ({ gap: { desired, documents } }) => ({
       node: desired.node.name,
       facts: await access.nodes.components(desired.node, { signal }),
-      ...(documents.length === 0 && { nextConfig: encodeMachineConfig(desired.config, { secrets: "redact" }) }),
+      nextConfig: documents.length === 0 ? encodeMachineConfig(desired.config, { secrets: "redact" }) : undefined,
     }));
     findings.push(...(await checkRemoved(from, to, await Promise.all(known), access.kubernetes, { signal })));
     from = to;
@@ -60,29 +64,39 @@ export async function gateKubernetesRounds(
   return findings;
 }
 
-/** A canary needs a change that can be undone. @param own the canary's forecasts */
-export function gateCanary(name: string, own: readonly Forecast[], runnerNode?: string): readonly GateFinding[] {
+/**
+ * Checks that the node can be the canary, which needs a change that can be undone.
+ * @param forecasts the rounds of that node
+ */
+export function gateCanary(name: string, forecasts: readonly Forecast[], runnerNode?: string): readonly GateFinding[] {
   const refuse = (why: string, hint: string): readonly GateFinding[] => [
     { code: "canary_unusable", severity: "error", message: `${name} can't be the canary: ${why}`, evidence: [], hint },
   ];
-  const untilLast = own.slice(0, own.findLastIndex(({ work }) => work) + 1);
-  if (own.length === 0) return refuse("it isn't one of the planned nodes", "Add it to the nodes of the command.");
+  const untilLastWork = forecasts.slice(0, forecasts.findLastIndex(({ work }) => work) + 1);
+
+  if (forecasts.length === 0) return refuse("it isn't one of the planned nodes", "Add it to the nodes of the command.");
   if (name === runnerNode) return refuse("the runner is on it", "Choose another node.");
-  if (own[0]?.gap.facts.stagedConfig) return refuse("it has a staged config or a running try", "Choose another node.");
-  if (own.every(({ work }) => work?.unchanged ?? true)) {
+  if (forecasts[0]?.gap.facts.stagedConfig)
+    return refuse("it has a staged config or a running try", "Choose another node.");
+  if (forecasts.every(({ work }) => work?.unchanged ?? true)) {
     return refuse("its Talos version and config don't change", "Choose a node that changes, or remove --canary.");
   }
-  if (untilLast.some(({ round }) => round.kind === "talos")) {
+
+  if (untilLastWork.some(({ round }) => round.kind === "talos")) {
     return refuse("Talos can undo only one upgrade", "Sync one minor version at a time, or remove --canary.");
   }
-  if (!untilLast.some(({ round }) => round.kind === "kubernetes")) return [];
+  if (!untilLastWork.some(({ round }) => round.kind === "kubernetes")) return [];
   return refuse("Kubernetes has to be upgraded first, which can't be undone", "Run `upgrade-k8s` first.");
 }
 
-/** The plan's warning, and the reason why the operation pauses. */
+/**
+ * Reports that the maintenance windows are closed. That is the plan's warning, and the reason why the operation pauses.
+ * @returns undefined if nothing has to wait
+ */
 export function gateWindow({ windows }: Cluster, now: number) {
   const next = nextWindow(windows, now);
   if (next === undefined) return undefined;
+
   const message = `Reboots and Kubernetes upgrades wait for the next maintenance window: ${next.text}`;
   return {
     code: "outside_window",

@@ -43,11 +43,15 @@ export interface NodeGap extends NodeGoal {
   readonly documents: readonly DocumentDiff[];
 }
 
-/** @throws UserError `config_invalid`, or as `factsOf` */
+/**
+ * Finds what a node lacks to reach its goal, apart from the Kubernetes version.
+ * @throws UserError `config_invalid`, or as `factsOf`
+ */
 export function findGap(goal: NodeGoal, live: LiveNode, observation: ClusterObservation): NodeGap {
   const { node } = goal.desired;
   const facts = factsOf(node, viewOf(node.name, observation, undefined).reading);
   const liveConfig = parseLiveConfig(node, live).config;
+
   const restoresImages = goal.isDamaged && canRestoreImages(goal.desired, liveConfig, observation);
   const config = restoresImages ? goal.desired.config : keepKubernetes(goal.desired, liveConfig, observation);
   return { ...goal, facts, live, config, documents: compareConfigs(config, liveConfig) };
@@ -61,7 +65,9 @@ export function findGap(goal: NodeGoal, live: LiveNode, observation: ClusterObse
  */
 function canRestoreImages(node: DesiredNode, config: MachineConfig, observation: ClusterObservation): boolean {
   const kubelet = readVersion(imagePlace(config, "kubelet").node);
-  const serverFailed = observation.nodes.some((one) => one.node.name === node.node.name && lacksApiServer(one));
+  const serverFailed = observation.nodes.some(
+    (observed) => observed.node.name === node.node.name && lacksApiServer(observed),
+  );
 
   return compareKubernetes(node, config).every(({ component, live = "", desired = "" }) => {
     if (minorsBetween(live, desired) === 0) return true;
@@ -69,17 +75,23 @@ function canRestoreImages(node: DesiredNode, config: MachineConfig, observation:
   });
 }
 
-/** Changes the tree, not its text. Parsed again, a secret would be plain text that any message can quote. */
+/**
+ * Returns the desired config with the Kubernetes versions that the node has now.
+ *
+ * Changes the tree, not its text. Parsed again, a secret would be plain text that any message can quote.
+ */
 function keepKubernetes(desired: DesiredNode, live: MachineConfig, observation: ClusterObservation): MachineConfig {
   const { name } = desired.node;
   let { config } = desired;
   for (const { component, desired: version } of compareKubernetes(desired, live)) {
     const image = imageIn(desired.config, component);
     if (image === undefined) throw unpinned(desired, component);
+
     const running = runningVersion(desired, component, observation);
     const pinned = running === version ? image : running && imageOf(component, running, image);
     const kept = imageIn(live, component) ?? pinned;
     if (kept === undefined) throw new UserError(`Cannot read the version of ${component} on ${name}`, unanswered);
+
     config = withImage(config, component, kept);
   }
   return config;
@@ -92,9 +104,12 @@ const unanswered = {
 
 function runningVersion({ node }: DesiredNode, component: Component, observation: ClusterObservation) {
   const { kubernetes } = observation;
-  const known = findKubernetesNode({ node, reading: viewOf(node.name, observation, undefined).reading }, kubernetes);
+  const kubernetesNode = findKubernetesNode(
+    { node, reading: viewOf(node.name, observation, undefined).reading },
+    kubernetes,
+  );
   const running = kubernetes.kind === "read" ? runningComponents(kubernetes.facts) : [];
-  return running.find((one) => one.node === known?.name && one.name === component)?.version;
+  return running.find((candidate) => candidate.node === kubernetesNode?.name && candidate.name === component)?.version;
 }
 
 function unpinned({ node, config }: DesiredNode, component: Component): UserError {
@@ -104,11 +119,13 @@ function unpinned({ node, config }: DesiredNode, component: Component): UserErro
   });
 }
 
+/** Returns the image that the config sets for a component. It reveals an image that comes from a secret. */
 export function imageIn(config: MachineConfig, component: Component): string | undefined {
   const image = imagePlace(config, component).node;
   return image?.value instanceof Secret ? image.value.reveal() : image?.text;
 }
 
+/** Turns a gap into the change that is sent to the node. Its config has the secrets in plain text. */
 export function configChangeOf({ config, live, documents, facts }: NodeGap): ConfigChange {
   return {
     config: Buffer.from(encodeMachineConfig(config, { secrets: "reveal" })),
@@ -120,12 +137,14 @@ export function configChangeOf({ config, live, documents, facts }: NodeGap): Con
   };
 }
 
-/** When the config is applied, relative to the Talos upgrade. */
+/** Decides whether the config is applied before, with or after the Talos upgrade. */
 export async function timeConfig(gap: NodeGap): Promise<"before" | "with" | "after"> {
   const { config, desired, documents, facts, live, target } = gap;
   if (target === undefined || runsTarget(facts, target) || documents.length === 0) return "with";
+
   // Talos validates even a staged config by the rules of the version that runs.
   if (!(await isAlsoValid(config, { on: facts.version, writtenFor: target.version }))) return "after";
+
   // The installer gets the active config. An older installer refuses fields that it doesn't know.
   const isDowngrade = (minorsBetween(facts.version, target.version) ?? 0) < 0;
   if (isDowngrade) return "before";
@@ -135,6 +154,7 @@ export async function timeConfig(gap: NodeGap): Promise<"before" | "with" | "aft
   return documents.some(affectsInstaller) ? "before" : "with";
 }
 
+/** Checks that a config for the Talos version `writtenFor` has no additional errors on the version `on`. */
 export async function isAlsoValid(
   config: MachineConfig,
   versions: { readonly on: string; readonly writtenFor: string },
@@ -146,7 +166,7 @@ export async function isAlsoValid(
 
 const installerPaths = /^machine\.(registries|install($|\.(extraKernelArgs|grubUseUKICmdline|legacyBIOSSupport)))/;
 
-/** Includes the settings for pulling its image. */
+/** Checks whether a change affects the installer, or how its image is pulled. */
 function affectsInstaller({ id: { kind }, changes }: DocumentDiff): boolean {
   if (kind !== undefined) return /^(Registry|TrustedRoots|ImageVerification)/.test(kind);
   return changes.some(({ path }) => installerPaths.test(formatPath(path)));

@@ -28,31 +28,45 @@ const kubernetesPatches: typeof talosPatches = { 28: 15, 29: 14, 30: 14, 31: 14,
 const minorOf = (version: string) => parseTalosVersion(version)?.minor ?? Number.NaN;
 const nameOf = ({ desired }: NodeGap) => desired.node.name;
 
-/** Talos goes first whenever the support matrix allows it. */
+/**
+ * Orders the Talos upgrades, config changes and Kubernetes upgrades into rounds.
+ *
+ * Talos goes first whenever the support matrix allows it.
+ */
 export async function planRounds(gaps: readonly NodeGap[], kubernetes: KubernetesGap): Promise<Route> {
-  const talos = await talosRounds(gaps);
-  const steps = kubernetesSteps(kubernetes);
+  const remainingTalos = await talosRounds(gaps);
+  const remainingKubernetes = kubernetesSteps(kubernetes);
   const rounds: Round[] = [];
-  let [now, running] = [gaps, kubernetes.running];
+  let current = gaps;
+  let running = kubernetes.running;
+
   for (;;) {
-    const [[round], [version]] = [talos, steps];
-    const next = now.map((gap) => (round ? withVersionAfter(round, gap) : gap));
-    const upgraded = next.filter((gap, index) => gap.facts.version !== now[index]?.facts.version);
-    const conflict = findConflict(upgraded, running);
-    const obstacle = version === undefined ? conflict : findConflict(now, [version]);
-    if (round !== undefined && conflict === undefined) {
-      rounds.push(...talos.splice(0, 1));
-      now = next;
+    const [round] = remainingTalos;
+    const [version] = remainingKubernetes;
+    const next = current.map((gap) => (round ? withVersionAfter(round, gap) : gap));
+    const upgraded = next.filter((gap, index) => gap.facts.version !== current[index]?.facts.version);
+    const talosConflict = findConflict(upgraded, running);
+    const obstacle = version === undefined ? talosConflict : findConflict(current, [version]);
+
+    if (round !== undefined && talosConflict === undefined) {
+      rounds.push(round);
+      remainingTalos.shift();
+      current = next;
     } else if (version !== undefined && obstacle === undefined) {
       rounds.push({ kind: "kubernetes", version, nodes: gaps.map(nameOf) });
-      running = steps.splice(0, 1);
+      remainingKubernetes.shift();
+      running = [version];
     } else {
-      return { rounds: [...rounds, ...talos], findings: obstacle ? [obstacle] : [] };
+      return { rounds: [...rounds, ...remainingTalos], findings: obstacle ? [obstacle] : [] };
     }
   }
 }
 
-/** Gives some nodes, such as damaged ones or a canary, their own rounds before all others. No work moves ahead of a Kubernetes upgrade. */
+/**
+ * Gives some nodes, such as damaged ones or a canary, their own rounds before all others.
+ *
+ * No work moves ahead of a Kubernetes upgrade.
+ */
 export function nodesFirst(rounds: readonly Round[], first: readonly string[] = []): readonly Round[] {
   if (first.length === 0) return rounds;
 
@@ -70,6 +84,7 @@ export function nodesFirst(rounds: readonly Round[], first: readonly string[] = 
   ];
 }
 
+/** Lists a round for each minor version on the way, the round to the target, and the config rounds around them. */
 async function talosRounds(gaps: readonly NodeGap[]): Promise<Round[]> {
   const skipped = ({ facts, target }: NodeGap) => minorsInBetween(facts.version, target?.version ?? facts.version);
   const steps = [...new Set(gaps.flatMap(skipped))]
@@ -79,6 +94,7 @@ async function talosRounds(gaps: readonly NodeGap[]): Promise<Round[]> {
       return { kind: "talos", version: `v1.${minor}.${talosPatches[minor] ?? 0}`, nodes };
     });
   const upgrades: readonly Round[] = [...steps, { kind: "nodes", nodes: gaps.map(nameOf) }];
+
   const positions = await Promise.all(gaps.map((gap) => placeConfig(gap, steps)));
   const configRound = (position: number): readonly Round[] => {
     const nodes = gaps.filter((_, index) => positions[index] === position).map(nameOf);
@@ -97,12 +113,21 @@ async function placeConfig(start: NodeGap, steps: readonly Round[]): Promise<num
     if (step.nodes.includes(nameOf(gap)) && (await timeConfig(gap)) === "before") return index;
     gap = withVersionAfter(step, gap);
   }
-  return { before: steps.length, with: undefined, after: steps.length + 1 }[await timeConfig(gap)];
+
+  const timing = await timeConfig(gap);
+  if (timing === "before") return steps.length;
+  if (timing === "after") return steps.length + 1;
+  return undefined;
 }
 
-/** An interrupted upgrade is finished with its own version first. */
+/**
+ * Lists the Kubernetes versions on the way to the target, one for each minor version.
+ *
+ * An interrupted upgrade is finished with its own version first.
+ */
 function kubernetesSteps({ running, target }: KubernetesGap): string[] {
   if (target === undefined) return [];
+
   const stepTo = (minor: number) =>
     running.findLast((version) => minorOf(version) === minor) ?? `v1.${minor}.${kubernetesPatches[minor] ?? 0}`;
   return [...minorsInBetween(running[0] ?? target, target).map(stepTo), target];
@@ -123,11 +148,13 @@ function withVersionAfter(round: Round, gap: NodeGap): NodeGap {
   return { ...gap, facts: { ...facts, version: round.kind === "talos" ? round.version : target.version } };
 }
 
+/** Reports the first node whose Talos doesn't support one of these Kubernetes versions. */
 function findConflict(gaps: readonly NodeGap[], versions: readonly string[]): GateFinding | undefined {
   for (const { facts, desired } of gaps) {
-    const version = versions.find((one) => !supports(facts.version, one));
+    const version = versions.find((kubernetes) => !supports(facts.version, kubernetes));
     const range = kubernetesRange(facts.version);
     if (version === undefined || range === undefined) continue;
+
     const nearest = minorOf(version) > range.newest ? range.newest : range.oldest;
     const talos = minorOf(facts.version) + minorOf(version) - nearest;
     return {
@@ -154,12 +181,18 @@ export async function forecastWorks(rounds: readonly Round[], start: NodeGap): P
   const forecasts: Forecast[] = [];
   let gap = start;
   for (const round of rounds.filter(({ nodes }) => nodes.includes(nameOf(start)))) {
-    forecasts.push({ round, gap, ...(round.kind !== "kubernetes" && { work: await chooseWork(round, gap) }) });
-    if (round.kind === "kubernetes") continue;
+    if (round.kind === "kubernetes") {
+      forecasts.push({ round, gap });
+      continue;
+    }
+
+    const work = await chooseWork(round, gap);
+    forecasts.push({ round, gap, work });
+
     const isApplied = round.kind === "config" || (round.kind === "nodes" && (await timeConfig(gap)) !== "after");
-    const install = forecasts.at(-1)?.work?.intent.disrupts ? undefined : gap.facts.install;
+    const install = work.intent.disrupts ? undefined : gap.facts.install;
     const facts = { ...withVersionAfter(round, gap).facts, stagedConfig: false, install };
-    gap = { ...gap, facts, ...(isApplied && { documents: [] }) };
+    gap = { ...gap, facts, documents: isApplied ? [] : gap.documents };
   }
   return forecasts;
 }

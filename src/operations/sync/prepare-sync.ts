@@ -42,41 +42,48 @@ import { type Forecast, forecastWorks, nodesFirst, planRounds } from "./plan-rou
 import { runRounds, type SyncPlan } from "./run-rounds.ts";
 import { sourceOfSync } from "./source-of-sync.ts";
 
-type SyncRequest = OperationSpec<OperationCommandOf<"sync">>;
+type SyncSpec = OperationSpec<OperationCommandOf<"sync">>;
 
+/**
+ * Plans a sync without changing anything.
+ *
+ * It finds what each node lacks (its gap), orders that work into rounds, and predicts each round (the forecasts). The
+ * gates and the approver see those forecasts. The canary and damaged nodes go first.
+ */
 export async function prepareSync(
-  request: SyncRequest,
+  spec: SyncSpec,
   inputs: PlanInputs,
   { access, pace }: PreparePorts,
   { signal }: Waiting,
 ): Promise<ExecutablePlan> {
-  const { command, cluster } = request;
+  const { command, cluster } = spec;
   const { bound, observation, place, nodes } = inputs;
   const canary = command.canary && selectNodes(cluster.name, nodes, [command.canary])[0]?.name;
   const goesFirst = ({ name }: Node) => name === canary || inputs.repairable?.includes(name) === true;
   const ordered = inputs.ordered.toSorted((a, b) => Number(goesFirst(b)) - Number(goesFirst(a)));
-  const { goals, gaps, blocked } = findGaps(request, ordered, inputs);
+
+  const { goals, gaps, blocked } = findGaps(spec, ordered, inputs);
   const kubernetes = findKubernetesGap(gaps, inputs);
   const route = await planRounds(gaps, kubernetes);
   const forecasts = (await Promise.all(gaps.map((gap) => forecastWorks(route.rounds, gap)))).flat();
   const forecastsOf = (name: string) => forecasts.filter(({ gap }) => gap.desired.node.name === name);
+
   const planned = gaps.map(({ desired: { node } }) =>
     combine(node, forecastsOf(node.name), kubernetes.running[0], canary),
   );
   const works = [...planned, ...blocked];
   const steps = forecasts.flatMap(({ work }) => (work?.unchanged === false ? [work.intent] : []));
   const accepted = cluster.acceptDowntime ? { ...command, acceptDowntime: true } : command;
-  const intent = withRepairs(
-    intentOf(accepted, inputs.traits, works, chooseDrain(command, cluster)),
-    steps,
-    inputs.repairable,
-  );
+  const baseIntent = intentOf(accepted, inputs.traits, works, chooseDrain(command, cluster));
+  const intent = withRepairs(baseIntent, steps, inputs.repairable);
+
   const targets = steps.flatMap(({ target }) => target ?? []);
   for (const token of publicTokens(observation, targets)) bound.redactor.allow(token);
+
   const isDisruptive = kubernetes.target !== undefined || steps.some(({ disrupts }) => disrupts);
-  const closed = isDisruptive && !command.now && pace && gateWindow(cluster, pace.now());
+  const closedWindow = isDisruptive && !command.now && pace && gateWindow(cluster, pace.now());
   bound.redactor.addVisible(editedNames(sourceOfSync(forecasts)));
-  const listed = await listObjects(sourceOfSync(forecasts), request, { access, observation, signal });
+  const listed = await listObjects(sourceOfSync(forecasts), spec, { access, observation, signal });
   const findings: readonly GateFinding[] = [
     ...blocked.flatMap((work) => (work.blocked ? [unplannable(work.intent.node.name, work.blocked)] : [])),
     ...kubernetes.findings,
@@ -85,29 +92,30 @@ export async function prepareSync(
     ...ordered.flatMap(({ name }) => gateInactiveSync(forecastsOf(name))),
     ...gateTalosRounds(forecasts, intent, observation),
     ...(await gateConfigs(bound, { upgrades: true })),
-    ...gateTalosLimits(request, steps, observation),
+    ...gateTalosLimits(spec, steps, observation),
     ...gateOperation(observation, intent),
     ...(await gateKubernetesRounds(forecasts, observation, { access, consents: intent.consents, signal })),
     ...(canary ? gateCanary(canary, forecastsOf(canary), place.name) : []),
     ...gateRunnerNode(intent, place),
     ...(await gateImages({ ...intent, nodes: steps }, access.registry, { signal })),
-    ...(closed ? [{ ...closed, severity: "warning" as const, evidence: [] }] : []),
+    ...(closedWindow ? [{ ...closedWindow, severity: "warning" as const, evidence: [] }] : []),
   ];
-  const saving = gaps.filter(({ facts, documents }) => facts.stagedConfig && documents.length === 0);
-  const parts = extraParts(
-    request,
-    intent,
-    saving.map(({ desired }) => desired),
-  );
+
+  const unsaved = gaps
+    .filter(({ facts, documents }) => facts.stagedConfig && documents.length === 0)
+    .map(({ desired }) => desired);
+  const parts = extraParts(spec, intent, unsaved);
+
   const sync: SyncPlan = {
     traits: intent.traits,
     goals,
     repairs: intent.repairs,
-    order: (some, observed) => orderNodes(some, observed, place, intent.repairs),
+    order: (roundNodes, observed) => orderNodes(roundNodes, observed, place, intent.repairs),
     stayUp: planned.filter((work) => !work.intent.disrupts).map((work) => work.intent.node.name),
     planKubernetes: (version, execution) =>
       planKubernetesRound({ version, desiredImage: imagesOf(goals) }, { access, place }, execution),
   };
+
   return {
     prepared: {
       ...toPrepared(command, bindParts(bound, [...parts, ...listed.parts]), { observation, works, findings }),
@@ -121,20 +129,25 @@ export async function prepareSync(
       kubernetes.target === undefined ? needsSnapshot(cluster, steps) : cluster.snapshots.beforeControlPlanes,
     needsChecks: isDisruptive || canary !== undefined,
     rounds: nodesFirst(nodesFirst(route.rounds, canary ? [canary] : []), intent.repairs),
-    ...(!command.now && { closedWindow: (now: number) => gateWindow(cluster, now) }),
+    closedWindow: command.now ? undefined : (now) => gateWindow(cluster, now),
     changeNodes: (execution) => runRounds(sync, execution),
   };
 }
 
-/** A node that doesn't answer still has a goal, because a resumed sync waits for it. */
+/**
+ * Finds each node's goal and gap, or the error that blocks it.
+ *
+ * A node that doesn't answer still has a goal, because a resumed sync waits for it.
+ */
 function findGaps(
-  { command, cluster }: SyncRequest,
+  { command, cluster }: SyncSpec,
   nodes: readonly Node[],
   { bound, observation, repairable = [] }: PlanInputs,
 ) {
   const goals: NodeGoal[] = [];
   const gaps: NodeGap[] = [];
   const blocked: ChosenWork[] = [];
+
   for (const node of nodes) {
     const diff = bound.diffs.get(node.name);
     const { desired, live } = bound.evidence.get(node.name) ?? {};
@@ -148,6 +161,7 @@ function findGaps(
         isDamaged: repairable.includes(node.name),
       };
       goals.push(goal);
+
       if (live === undefined) throw unread(node);
       gaps.push(findGap(goal, live, observation));
     } catch (error) {
@@ -158,7 +172,11 @@ function findGaps(
   return { goals, gaps, blocked };
 }
 
-/** Kubernetes is upgraded for the whole cluster or not at all. */
+/**
+ * Finds the running Kubernetes versions, and the target if there is an upgrade.
+ *
+ * Kubernetes is upgraded for the whole cluster or not at all.
+ */
 function findKubernetesGap(
   gaps: readonly NodeGap[],
   { bound, observation: { kubernetes }, nodes, ordered }: PlanInputs,
@@ -167,31 +185,37 @@ function findKubernetesGap(
   const isRestored = (gap: NodeGap) =>
     gap.isDamaged && gap.documents.length > 0 && compareKubernetes(gap.desired, gap.config).length === 0;
   const others = gaps.filter((gap) => !isRestored(gap));
+
   const names = new Set(others.map(({ facts, desired }) => facts.kubernetesName ?? desired.node.name));
   const components = kubernetes.kind === "read" ? runningComponents(kubernetes.facts) : [];
   const versions = new Set(components.filter(({ node }) => names.has(node)).map(({ version }) => version));
   const running = [...versions].sort((a, b) => Number(atLeast(a, b)) - Number(atLeast(b, a)));
+
   const diffs = others.flatMap(({ desired }) => bound.diffs.get(desired.node.name) ?? []);
   const changes = diffs.flatMap((diff) => (diff.kind === "changed" ? (diff.kubernetes ?? []) : []));
   const differs = changes.some(({ live, desired = "" }) => live !== undefined || !versions.has(desired));
+
   const unchanged = (...findings: readonly GateFinding[]) => ({ running, target: undefined, findings });
   const repairsApi =
     kubernetes.kind !== "read" && gaps.some(({ isDamaged, documents }) => isDamaged && documents.length > 0);
-  if ((ordered.length < nodes.length || repairsApi) && differs) return unchanged(kubernetesLeft);
+  const isPartialSync = ordered.length < nodes.length;
+  if ((isPartialSync || repairsApi) && differs) return unchanged(kubernetesKept);
   if (gaps.length < nodes.length) return unchanged();
+
   try {
     const target = desiredKubernetesVersion(gaps.map(({ desired }) => desired));
-    return differs || running.some((version) => version !== target) ? { running, target, findings: [] } : unchanged();
+    const needsUpgrade = differs || running.some((version) => version !== target);
+    return needsUpgrade ? { running, target, findings: [] } : unchanged();
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
+    if (!differs) return unchanged();
+
     const { message, hint = "" } = error;
-    return differs
-      ? unchanged({ code: "kubernetes_version", severity: "error", message, hint, evidence: [] })
-      : unchanged();
+    return unchanged({ code: "kubernetes_version", severity: "error", message, hint, evidence: [] });
   }
 }
 
-const kubernetesLeft: GateFinding = {
+const kubernetesKept: GateFinding = {
   code: "kubernetes_change",
   severity: "warning",
   message: "The repository has another Kubernetes version, but these nodes keep theirs",
@@ -199,7 +223,7 @@ const kubernetesLeft: GateFinding = {
   hint: "Run `sync` without nodes afterwards to upgrade Kubernetes.",
 };
 
-/** One line and one intent for all rounds of a node. */
+/** Combines all rounds of a node into one summary and one intent. */
 function combine(node: Node, forecasts: readonly Forecast[], kubernetes = "?", canary?: string): PlannedWork {
   const works = forecasts.flatMap(({ work }) => (work?.unchanged === false ? [work] : []));
   let from = kubernetes;
@@ -209,11 +233,13 @@ function combine(node: Node, forecasts: readonly Forecast[], kubernetes = "?", c
     from = round.version;
     return [line];
   });
+
   const disrupts = works.some(({ intent }) => intent.disrupts);
   // The gates would take the version for a single step.
   const { version, ...target } = works.findLast(({ intent }) => intent.target)?.intent.target ?? {};
+  const intent = { node, disrupts, drains: disrupts, leavesEtcd: false };
   return {
-    intent: { node, disrupts, drains: disrupts, leavesEtcd: false, ...(version !== undefined && { target }) },
+    intent: version === undefined ? intent : { ...intent, target },
     unchanged: lines.length === 0,
     revertible: true,
     summary: `${node.name === canary ? "canary: " : ""}${lines.join("; then ") || "matches the repository"}`,

@@ -18,7 +18,10 @@ export interface RoundStart {
 
 const concurrency = 16;
 
-/** @throws UserError `plan_changed`, or `unreachable` if a node stays silent */
+/**
+ * Observes the cluster and finds each node's current gap. It retries while a node doesn't answer.
+ * @throws UserError `plan_changed`, or `unreachable` if a node stays silent
+ */
 export async function readGaps(goals: readonly NodeGoal[], execution: Execution): Promise<RoundStart> {
   const { nodes, ports, signal } = execution;
   const read = async () => {
@@ -28,6 +31,7 @@ export async function readGaps(goals: readonly NodeGoal[], execution: Execution)
   const ignoreSilence = (error: unknown): undefined => {
     if (!(error instanceof UserError) || error.code !== "unreachable") throw error;
   };
+
   return (await poll(() => read().catch(ignoreSilence), execution, apiSeconds)) ?? read();
 }
 
@@ -38,20 +42,25 @@ async function readGap(goal: NodeGoal, observation: ClusterObservation, executio
     const { message, hint } = reading.problem;
     throw new UserError(`Cannot sync ${node.name}: ${message}`, { code: "unreachable", hint });
   }
+
   requireKnownConfig(node.name, reading.live.config, execution);
   return findGap(goal, reading.live, observation);
 }
 
-/** @throws UserError `plan_changed` */
+/**
+ * Requires the node's config to be the one from the plan, or one that this operation has sent.
+ * @throws UserError `plan_changed`
+ */
 export function requireKnownConfig(name: string, config: Uint8Array, execution: Execution): void {
   if (isOriginalConfig(name, config, execution) || sentTo(name, execution).includes(sha256(config))) return;
+
   throw new UserError(`Cannot sync ${name}: its config has changed since the plan`, {
     code: "plan_changed",
     hint: "Run the command again and approve the new plan.",
   });
 }
 
-/** Whether the node had this config when the plan was approved. */
+/** Checks whether the node had this config when the plan was approved. */
 function isOriginalConfig(name: string, config: Uint8Array, { journal }: Execution): boolean {
   return journal.current().digestParts[`live/${name}`] === sha256(config);
 }

@@ -29,15 +29,23 @@ export interface SyncPlan {
   planKubernetes(version: string, execution: Execution): Promise<KubernetesRound>;
 }
 
-/** Takes the rounds from the journal, so that a resumed sync follows the approved order. Never rejects. */
+/**
+ * Executes the remaining rounds, then compares the nodes with the repository.
+ *
+ * Takes the rounds from the journal, so that a resumed sync follows the approved order. Never rejects.
+ */
 export async function runRounds(plan: SyncPlan, operation: Execution): Promise<ExecutionResult> {
   const { journal } = operation;
   const ports = { ...operation.ports, nodeControl: recordConfigs(operation) };
   const execution: Execution = { ...operation, ports, progress: acrossRounds(operation) };
+
   for (const { name } of journal.nodes()) execution.progress.node(name, "waiting");
   const result = await runAll(plan, execution);
-  const waiting = operation.progress.current().nodes.filter(({ state }) => state === "waiting" || state === "running");
-  for (const { name } of waiting) execution.progress.node(name, "not-started");
+
+  const unfinished = operation.progress
+    .current()
+    .nodes.filter(({ state }) => state === "waiting" || state === "running");
+  for (const { name } of unfinished) execution.progress.node(name, "not-started");
   if (execution.snapshot) operation.snapshot = execution.snapshot;
   return result;
 }
@@ -48,6 +56,7 @@ async function runAll(plan: SyncPlan, execution: Execution): Promise<ExecutionRe
     const { rounds = [] } = journal.current();
     const [round, ...later] = rounds;
     if (round === undefined) return compareAgain(plan.goals, execution);
+
     const result = await runRound(round, plan, execution).catch((error: unknown) => fail(error, execution));
     if (result.state !== "succeeded") return result;
     journal.startRound(later);
@@ -61,6 +70,7 @@ async function runRound(round: Round, sync: SyncPlan, execution: Execution): Pro
     execution.intent = intent;
     return upgradeKubernetes(plan, observation, execution);
   }
+
   const works = await planWorks(round, sync, execution);
   execution.intent = {
     traits: sync.traits,
@@ -71,9 +81,11 @@ async function runRound(round: Round, sync: SyncPlan, execution: Execution): Pro
   return rollNodes(works, execution);
 }
 
+/** Plans a round's work from fresh readings, in the order of its execution. */
 async function planWorks(round: Round, sync: SyncPlan, execution: Execution): Promise<readonly NodeWork[]> {
   const goals = sync.goals.filter(({ desired }) => round.nodes.includes(desired.node.name));
   if (goals.length < round.nodes.length) throw new Error("a node of the round has no desired config");
+
   const { observation, gaps } = await readGaps(goals, execution);
   const works = await Promise.all(gaps.map((gap) => chooseWork(round, gap)));
   const order = sync.order(
@@ -81,20 +93,22 @@ async function planWorks(round: Round, sync: SyncPlan, execution: Execution): Pr
     observation,
   );
 
-  const surprise = works.find(({ intent }) => intent.disrupts && sync.stayUp.includes(intent.node.name));
-  if (surprise && round.kind === "nodes") throw unplanned(surprise.intent.node, "reboot");
+  const unplannedReboot = works.find(({ intent }) => intent.disrupts && sync.stayUp.includes(intent.node.name));
+  if (unplannedReboot && round.kind === "nodes") throw unplanned(unplannedReboot.intent.node, "reboot");
   return works.sort((a, b) => order.indexOf(a.intent.node) - order.indexOf(b.intent.node));
 }
 
-/** A round reports its own part of a node's work. People see the state of all of it. */
+/** Wraps the progress so that it shows a node's state over all rounds. A round reports only its own part. */
 function acrossRounds({ progress, journal }: Execution): ProgressRecorder {
   const overall = (name: string, state: NodeState): NodeState => {
     if (state === "running" || state === "failed" || state === "handed-over") return state;
+
     const { rounds = [], nodes } = journal.current();
     const record = nodes.find((node) => node.name === name);
     const isChanged = state === "done" || record?.changedEarlier || record?.sent !== undefined;
     const isRoundOver = state === "done" || state === "unchanged";
     const hasMore = rounds.slice(isRoundOver ? 1 : 0).some((round) => round.nodes.includes(name));
+
     if (!hasMore) return isChanged ? "done" : "unchanged";
     if (isChanged) return "partly-done";
     return isRoundOver ? "waiting" : state;

@@ -7,7 +7,12 @@ import type { ManifestSource } from "../upgrade-kubernetes/list-objects.ts";
 import { imageIn } from "./node-goal.ts";
 import type { Forecast } from "./plan-rounds.ts";
 
-/** Each Kubernetes round applies the manifests as the rounds before it have left them. */
+/**
+ * Describes where the bootstrap manifests of a sync come from.
+ *
+ * Each Kubernetes round applies the manifests as the rounds before it have left them.
+ * @returns undefined if no control plane node has a Kubernetes round
+ */
 export function sourceOfSync(forecasts: readonly Forecast[]): ManifestSource | undefined {
   const steps = forecasts.flatMap(({ round, gap }) => (round.kind === "kubernetes" ? [{ ...gap, ...round }] : []));
   const source = manifestSource(steps, ({ desired }) => desired.node);
@@ -16,12 +21,12 @@ export function sourceOfSync(forecasts: readonly Forecast[]): ManifestSource | u
   const { desired, live } = source;
   const configs = { live: parseLiveConfig(desired.node, live).config, desired: desired.config };
   const image = imageIn(desired.config, "kube-proxy");
-  const own = steps.filter((step) => step.desired === desired);
-  const passes = own.map(({ version, facts, documents }) => ({
+  const sourceSteps = steps.filter((step) => step.desired === desired);
+  const passes = sourceSteps.map(({ version, facts, documents }) => ({
     proxyImage: versionOf(image) === version ? image : imageOf("kube-proxy", version, image),
     upgradesTalos: facts.version !== live.version,
     configs: documents.length === 0 ? configs : undefined,
     applies: steps.every((step) => step.version !== version || atLeast(step.facts.version, inventorySince)),
   }));
-  return { node: desired.node, config: live.config, version: (own.at(-1) ?? source).version, passes };
+  return { node: desired.node, config: live.config, version: (sourceSteps.at(-1) ?? source).version, passes };
 }
