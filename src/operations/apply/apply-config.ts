@@ -16,7 +16,11 @@ export interface ApplyOptions {
   readonly revertAfterSeconds: number;
 }
 
-/** In mode auto, a change that needs a reboot is staged. Then the node is drained and rebooted. */
+/**
+ * Plans the work that applies a config to one node.
+ *
+ * In mode auto, a change that needs a reboot is staged. Then the node is drained and rebooted.
+ */
 export function applyConfig(node: Node, change: ConfigChange, options: ApplyOptions): NodeWork {
   const reboots = options.mode === "auto" && !change.unchanged && change.reboot.kind !== "none";
   return {
@@ -34,16 +38,24 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
       if (isUnconfirmed(turn, change)) return resumeTry(turn, change);
       if (options.mode === "try") return tryConfig(turn, change, options.revertAfterSeconds);
       if (options.mode === "staged") return applyWith(turn, change, "staged");
-      if (reboots && (((await dryRun(turn, change)) ?? "reboot") === "reboot" || change.reboot.kind === "manual")) {
+
+      if (reboots && (await needsReboot(turn, change))) {
         await drainAndReboot(turn, options.rebootMode, () => applyWith(turn, change, "staged"));
         return turn.verify({ config: change.config });
       }
+
       if (!reboots && options.mode === "auto") await refuseReboot(turn, change);
       if (options.mode === "auto" && canTry(turn)) return tryConfig(turn, change);
       await applyWith(turn, change, "no-reboot");
       await turn.verify({ config: change.config });
     },
   };
+}
+
+/** Checks whether the planned reboot is needed. The forecast stands if the node can't be asked. */
+async function needsReboot(turn: NodeTurn, change: ConfigChange): Promise<boolean> {
+  const resolved = (await dryRun(turn, change)) ?? "reboot";
+  return resolved === "reboot" || change.reboot.kind === "manual";
 }
 
 function summarize(
@@ -53,6 +65,7 @@ function summarize(
 ): string {
   if (unsaved) return "saves the active config, replacing a different one on disk";
   if (unchanged) return "already has the desired config";
+
   const what = changes === 1 ? "1 change" : `${changes} changes`;
   if (reboots) return `${what}, ${skipsDrain ? "no drain" : "drains"}, ${describeReboot(rebootMode)}`;
   if (mode === "staged") return `${what}, active after the next reboot`;
@@ -61,6 +74,10 @@ function summarize(
   return reboot.kind === "manual" ? `${what}, partly active only after a reboot` : `${what}, without a reboot`;
 }
 
+/**
+ * Reads the node's config, and requires it to be the one that the change was planned against.
+ * @throws UserError `unreachable`, `plan_changed`
+ */
 export async function checkLive(
   node: Node,
   { live }: ConfigChange,
@@ -72,6 +89,7 @@ export async function checkLive(
     const { message, hint } = reading.problem;
     throw new UserError(`Cannot apply to ${node.name}: ${message}`, { code: "unreachable", hint });
   }
+
   if (Buffer.compare(reading.live.config, live) === 0) return;
   throw new UserError(`Cannot apply to ${node.name}: its config has changed since the plan`, {
     code: "plan_changed",
@@ -87,11 +105,16 @@ async function refuseReboot(turn: NodeTurn, change: ConfigChange): Promise<void>
   });
 }
 
-/** Up to Talos 1.13 the node reports whether it needs a reboot. A dry run would cancel the revert of a running try. */
+/**
+ * Asks the node whether the config needs a reboot.
+ * @returns undefined from Talos 1.14 on, which doesn't report it. Also with another config on disk, because a dry run
+ * would cancel the revert of a running try.
+ */
 async function dryRun(turn: NodeTurn, { config }: ConfigChange) {
   const { ports, reading, signal, node } = turn;
   const facts = factsOf(node, reading);
   if (atLeast(facts.version, "1.14") || facts.stagedConfig) return undefined;
+
   return turn.step("check", async (detail) => {
     const { resolved } = await ports.nodeControl.apply(node, { config, mode: "auto", dryRun: true }, { signal });
     detail(resolved === "reboot" ? "the node says that it needs a reboot" : "the node says that no reboot is needed");
@@ -99,6 +122,10 @@ async function dryRun(turn: NodeTurn, { config }: ConfigChange) {
   });
 }
 
+/**
+ * Sends the config to the node, unless its live config has changed since the plan.
+ * @throws as `checkLive`
+ */
 export async function applyWith(turn: NodeTurn, change: ConfigChange, mode: "no-reboot" | "staged"): Promise<void> {
   const { ports, signal, node } = turn;
   await checkLive(node, change, ports, { signal });

@@ -51,6 +51,7 @@ export const applyOperation: OperationDefinition<OperationCommandOf<"apply">> = 
 function configChange(node: Node, known: NodeInputs): ConfigChange {
   const { diff, evidence } = known;
   if (evidence?.desired === undefined || evidence.live === undefined) throw unread(node);
+
   return {
     config: Buffer.from(encodeMachineConfig(evidence.desired.config, { secrets: "reveal" })),
     live: evidence.live.config,

@@ -6,11 +6,17 @@ import type { NodeIntent } from "../../health/intent.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import type { BoundPlan } from "../engine/planning/bind-plan.ts";
 
-/** Up to Talos 1.13 a node refuses a change that needs a reboot. Later versions accept it and delay part of it. */
+/**
+ * Reports changes that need a reboot in the modes `no-reboot` and `try`.
+ *
+ * Up to Talos 1.13 a node refuses a change that needs a reboot. Later versions accept it and delay part of it.
+ */
 export function gateApplyMode(mode: string, diffs: BoundPlan["diffs"]): readonly GateFinding[] {
   if (mode !== "no-reboot" && mode !== "try") return [];
+
   return [...diffs.values()].flatMap((diff): readonly GateFinding[] => {
     if (diff.kind !== "changed" || diff.reboot.kind === "none") return [];
+
     const { name } = diff.node;
     const isRefused = diff.reboot.kind === "automatic";
     const message = isRefused
@@ -22,14 +28,20 @@ export function gateApplyMode(mode: string, diffs: BoundPlan["diffs"]): readonly
   });
 }
 
-/** A second try would revert to the first try's config, not to the one on disk. */
+/**
+ * Refuses a try on a node with a staged config or a running try.
+ *
+ * A second try would revert to the first try's config, not to the one on disk.
+ */
 export function gateTry({ node }: NodeIntent, { stagedConfig }: NodeFacts): readonly GateFinding[] {
   if (!stagedConfig) return [];
+
   const message = `Cannot try a config on ${node.name}: it has a staged config or a running try`;
   const hint = "Wait for the try to end, or apply without `--mode try`.";
   return [{ code: "staged_config", severity: "error", message, evidence: [], hint, node: node.name }];
 }
 
+/** Reports the config changes that `apply` sends, but doesn't activate. */
 export function gateInactiveApply(diffs: BoundPlan["diffs"]): readonly GateFinding[] {
   return [...diffs.values()].flatMap((diff) => {
     if (diff.kind !== "changed") return [];

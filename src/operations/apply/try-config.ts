@@ -30,6 +30,7 @@ export async function tryConfig(turn: NodeTurn, { config }: ConfigChange, second
   const verifySeconds = seconds === undefined ? restartSeconds(limits) : seconds * shareToVerify;
   const revertAfterSeconds = Math.ceil((seconds ?? verifySeconds + confirmSeconds) + watchSeconds(node, limits));
   const revertsAt = pace.now() + revertAfterSeconds * 1000;
+
   turn.note({ revertsAt });
   await turn.write("apply", async (detail) => {
     const warnings = await sendTry(turn, config, revertAfterSeconds);
@@ -49,7 +50,11 @@ export async function tryConfig(turn: NodeTurn, { config }: ConfigChange, second
   await confirm(turn, config, revertsAt);
 }
 
-/** Returns the node's warnings. A config can drop the connection before the answer, so the verification decides then. */
+/**
+ * Starts the try, and returns the node's warnings.
+ *
+ * A config can drop the connection before the answer, so the verification decides then.
+ */
 async function sendTry(turn: NodeTurn, config: Uint8Array, revertAfterSeconds: number): Promise<readonly string[]> {
   const { node, ports, signal } = turn;
   try {
@@ -61,22 +66,29 @@ async function sendTry(turn: NodeTurn, config: Uint8Array, revertAfterSeconds: n
   }
 }
 
-/** After an interrupted try, the node has the desired config, but is going to revert it. */
+/**
+ * Checks whether the desired config is active, but still has to be saved.
+ *
+ * After an interrupted try, the node has the desired config, but is going to revert it.
+ */
 export function isUnconfirmed({ reading, started }: NodeView, { unchanged, unsaved }: ConfigChange): boolean {
-  return (
-    unchanged &&
-    (unsaved || hasStarted(started, "apply", "confirm")) &&
-    reading.kind === "read" &&
-    reading.facts.stagedConfig
-  );
+  if (!unchanged) return false;
+
+  const mayBeUnsaved = unsaved || hasStarted(started, "apply", "confirm");
+  return mayBeUnsaved && reading.kind === "read" && reading.facts.stagedConfig;
 }
 
+/** Finishes an interrupted try: verifies the node, runs the gates and confirms the active config. */
 export async function resumeTry(turn: NodeTurn, { live }: ConfigChange): Promise<void> {
   await turn.verify({ config: live });
   await requireGates(turn);
   await confirm(turn, live);
 }
 
+/**
+ * Makes the tried config permanent.
+ * @param endsAt when the node reverts it, in milliseconds by `pace.now()`
+ */
 async function confirm(turn: NodeTurn, config: Uint8Array, endsAt = Number.POSITIVE_INFINITY): Promise<void> {
   const { node, ports, signal } = turn;
   await turn.write("confirm", async () => {
@@ -85,17 +97,19 @@ async function confirm(turn: NodeTurn, config: Uint8Array, endsAt = Number.POSIT
     // Confirming a config that the node has reverted would apply it again, permanently.
     if (turn.pace.now() >= endsAt || active === "different") throw endedEarly(node.name);
     if (active === undefined) throw configUnknown(turn);
+
     await ports.nodeControl.apply(node, { config, mode: "no-reboot" }, { signal });
   });
   turn.note({ revertsAt: undefined });
 }
 
-/** A config can harm other nodes while its own stays healthy. */
+/** Runs the gates before the config is confirmed. A config can harm other nodes while its own stays healthy. */
 async function requireGates({ node, gate }: NodeTurn): Promise<void> {
   try {
     await gate();
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
+
     const { code, hint } = error;
     const message = `Cannot confirm the config on ${node.name}. ${error.message}`;
     throw new UnhealthyNodeError(message, { code, hint, node, symptoms: [{ kind: "check", text: message }] });
@@ -109,7 +123,7 @@ function endedEarly(name: string): UserError {
   });
 }
 
-/** A second try would revert to the first try's config, not to the one on disk. */
+/** Refuses a try. A second try would revert to the first try's config, not to the one on disk. */
 function stagedAlready(name: string): UserError {
   return new UserError(`Cannot try a config on ${name}: it has a staged config or a running try`, {
     code: "operation_refused",
