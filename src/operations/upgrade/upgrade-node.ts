@@ -31,17 +31,25 @@ export interface UpgradeOptions {
   /** Undefined if the node couldn't be read for the plan. */
   readonly facts: NodeFacts | undefined;
   /** Runs on the drained node. */
-  readonly beforeReboot?: (turn: NodeTurn) => Promise<void>;
+  readonly beforeReboot?: ((turn: NodeTurn) => Promise<void>) | undefined;
 }
 
+/**
+ * Plans the work that brings one node to the target image.
+ *
+ * From Talos 1.13 on, pull, install and reboot are separate steps. Older versions do all of them in one call.
+ */
 export function upgradeNode(node: Node, target: UpgradeTarget, options: UpgradeOptions): NodeWork {
   const { stage, mode, facts } = options;
   // Before Talos 1.13, even a staged upgrade reboots.
   const staysUp = stage && facts !== undefined && hasInstallApi(facts);
-  const isDone = (now: NodeFacts) =>
-    pendingInstall(now) === undefined ? runsTarget(now, target) : staysUp && isStaged(now, target);
+  const isDone = (current: NodeFacts) => {
+    if (pendingInstall(current) === undefined) return runsTarget(current, target);
+    return staysUp && isStaged(current, target);
+  };
   const unchanged = facts !== undefined && isDone(facts);
   const disrupts = !staysUp && !unchanged;
+
   return {
     intent: { node, disrupts, drains: disrupts, leavesEtcd: false, target },
     unchanged,
@@ -89,16 +97,17 @@ function summarize(
     return staysUp ? `installs ${change}, ${start}` : `${change}, ${start}`;
   }
 
-  const clearing =
-    pending.state === "installed"
-      ? `to discard the staged ${pending.version}`
-      : `to settle an unfinished install, which may start ${pending.version}`;
-  return isRunning
-    ? `stays at ${target.version}, reboots ${clearing}`
-    : `${change}, ${start}, after a reboot ${clearing}`;
+  const purpose = describeClearing(pending);
+  if (isRunning) return `stays at ${target.version}, reboots ${purpose}`;
+  return `${change}, ${start}, after a reboot ${purpose}`;
 }
 
-/** The interrupted operation rebooted the node, and it came back with the old version. */
+function describeClearing({ state, version }: InstallRecord): string {
+  if (state === "installed") return `to discard the staged ${version}`;
+  return `to settle an unfinished install, which may start ${version}`;
+}
+
+/** Checks whether the interrupted operation rebooted the node, and it came back with the old version. */
 function wasRolledBack(running: NodeFacts, started: NodeRecord | undefined, target: UpgradeTarget): boolean {
   if (started?.image !== target.image || started.state === "failed" || started.bootTime === undefined) return false;
 
@@ -127,9 +136,11 @@ async function installAndReboot(
 ) {
   const staged = pendingInstall(running);
   const pinned = staged ? target.image : await pull(turn, target.image);
+
   await disruptNode(turn, {
     prepare: async () => {
-      await (staged ? awaitInstaller(turn, running, staged) : installOnce(turn, running, target, pinned));
+      if (staged) await awaitInstaller(turn, running, staged);
+      else await installOnce(turn, running, target, pinned);
       await beforeReboot?.(turn);
     },
     act: () => startInstalled(turn, mode),
@@ -150,7 +161,8 @@ async function rebootFirst(turn: NodeTurn, pending: InstallRecord, target: Upgra
 
   await disruptNode(turn, {
     prepare: async () => {
-      await (isInstalled ? readSameBoot(turn, before) : awaitInstaller(turn, before, pending));
+      if (isInstalled) await readSameBoot(turn, before);
+      else await awaitInstaller(turn, before, pending);
       await beforeReboot?.(turn);
     },
     act: () => (isInstalled ? switchEntry(turn, before) : startInstalled(turn, mode)),
@@ -189,6 +201,7 @@ async function pull(turn: NodeTurn, image: string): Promise<string> {
   );
 }
 
+/** Upgrades a node before Talos 1.13, where one call installs and reboots. */
 async function upgradeAtOnce(
   turn: NodeTurn,
   running: NodeFacts,

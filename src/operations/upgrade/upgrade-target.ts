@@ -10,7 +10,12 @@ import type { NodeFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { UpgradeTarget } from "../steps/boot-entries.ts";
 
-/** Uses `--image`, else `--version` with the node's schematic, else the image in the desired config. */
+/**
+ * Chooses a node's target image.
+ *
+ * Uses `--image`, else `--version` with the node's schematic, else the image in the desired config.
+ * @throws UserError `config_invalid`, `input_invalid`
+ */
 export function upgradeTarget(
   { name }: Node,
   { version, image }: { readonly version?: string; readonly image?: string },
@@ -18,8 +23,10 @@ export function upgradeTarget(
   facts: NodeFacts,
   evidence: NodeEvidence | undefined,
 ): UpgradeTarget {
-  const given = image ?? (version === undefined ? undefined : ownImage(version, cluster.factory, facts));
+  let given = image;
+  if (given === undefined && version !== undefined) given = imageAtVersion(version, cluster.factory, facts);
   if (given !== undefined) return targetOf(given, `The image for ${name}`, facts.schematic, facts.schematicId);
+
   const target = evidence?.desired && desiredUpgrade(evidence.desired);
   if (target === undefined) {
     throw new UserError(`Cannot upgrade ${name}: its config has no install image`, {
@@ -30,29 +37,38 @@ export function upgradeTarget(
   return target;
 }
 
-/** Undefined if the config has no install image. */
+/**
+ * Returns the target that the desired config names, or undefined if it has no install image.
+ * @throws UserError `config_invalid` if the image's tag isn't a Talos version
+ */
 export function desiredUpgrade({ node, image, schematic }: DesiredNode): UpgradeTarget | undefined {
   if (image === undefined) return undefined;
   return targetOf(image, `The install image of ${node.name}`, schematic?.text, schematic?.id);
 }
 
-/** Keeps the node's schematic, and so its extensions. */
-function ownImage(version: string, factory: string, { platform, secureBoot, schematicId: booted }: NodeFacts): string {
+/** Builds the installer image of a version. Keeps the node's schematic, and so its extensions. */
+function imageAtVersion(
+  version: string,
+  factory: string,
+  { platform, secureBoot, schematicId: booted }: NodeFacts,
+): string {
   const parsed = parseTalosVersion(version);
   if (parsed === undefined) {
     throw new UserError("Cannot upgrade: invalid version", { code: "input_invalid", hint: "Write it as v1.13.9." });
   }
+
   const schematic = booted ?? plainSchematic();
   return installerImage({ factory, schematic, platform, secureBoot, version: formatTalosVersion(parsed) });
 }
 
-/** Talos without extensions. */
+/** Returns the schematic id of Talos without extensions. */
 function plainSchematic(): string {
   const identity = schematicId("customization: {}\n", { file: "schematic" });
   if (identity.kind === "needs-factory") throw new Error("the empty schematic has an id");
   return identity.id;
 }
 
+/** Reads the version and schematic id from an image. The schematic's `text` is added if `textId` is that id. */
 function targetOf(image: string, what: string, text: string | undefined, textId: string | undefined): UpgradeTarget {
   const reference = parseImageReference(image);
   const version = parseTalosVersion(reference?.tag ?? "");
@@ -62,12 +78,10 @@ function targetOf(image: string, what: string, text: string | undefined, textId:
       hint: "Add a tag such as v1.13.9. A digest can follow it.",
     });
   }
-  const schematic = reference.installer?.schematic;
-  const id = schematic !== undefined && isSchematicId(schematic) ? schematic : undefined;
-  return {
-    image,
-    version: formatTalosVersion(version),
-    ...(id !== undefined && { schematicId: id }),
-    ...(id !== undefined && id === textId && text !== undefined && { schematic: text }),
-  };
+
+  const target = { image, version: formatTalosVersion(version) };
+  const id = reference.installer?.schematic;
+  if (id === undefined || !isSchematicId(id)) return target;
+  if (id !== textId || text === undefined) return { ...target, schematicId: id };
+  return { ...target, schematicId: id, schematic: text };
 }
