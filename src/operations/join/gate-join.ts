@@ -9,6 +9,7 @@ import type { ClusterObservation, KubernetesNode } from "../../health/observatio
 import { factsIn } from "../../health/observe-cluster.ts";
 import { memberOf } from "../steps/remove-member.ts";
 
+/** Checks that etcd and Kubernetes can take the node in, and that its old machine no longer runs. */
 export function gateJoin(observation: ClusterObservation, node: Node, replaces: boolean): readonly GateFinding[] {
   const { nodes, kubernetes } = observation;
   const outage = findEtcdOutage(nodes);
@@ -17,6 +18,7 @@ export function gateJoin(observation: ClusterObservation, node: Node, replaces: 
     const message = `Cannot check whether ${node.name} still runs: the Kubernetes API doesn't answer`;
     return [{ code: "kubernetes_unreadable", severity: "error", message, evidence: [kubernetes.problem.message] }];
   }
+
   return [
     ...gateOldMachine(observation, node),
     ...gateOldMember(observation, node, replaces),
@@ -24,12 +26,16 @@ export function gateJoin(observation: ClusterObservation, node: Node, replaces: 
   ];
 }
 
-/** The Node object that the old machine registered. */
+/** Finds the Node object that the old machine registered. */
 export function oldNodeObject({ kubernetes }: ClusterObservation, node: Node): KubernetesNode | undefined {
   return findKubernetesNode({ node, reading: { kind: "maintenance" } }, kubernetes);
 }
 
-/** Kubernetes is a second witness, in case the machine is only cut off from us. */
+/**
+ * Refuses while the node's old machine still runs.
+ *
+ * Kubernetes is a second witness, in case the machine is only cut off from us.
+ */
 export function gateOldMachine(observation: ClusterObservation, node: Node): readonly GateFinding[] {
   const { name, address } = node;
   const finding = { code: "node_still_running", severity: "error", evidence: [], node: name } as const;
@@ -37,16 +43,22 @@ export function gateOldMachine(observation: ClusterObservation, node: Node): rea
     const hint = `Power the old machine off, or use \`reset ${name}\`. If this is the new machine, run \`join ${name}\`.`;
     return [{ ...finding, message: `${name} still answers at ${address}`, hint }];
   }
+
   if (oldNodeObject(observation, node)?.ready !== true) return [];
   const hint = "Power the old machine off. Kubernetes notices that within a minute.";
   return [{ ...finding, message: `Kubernetes still reports ${name} as Ready`, hint }];
 }
 
-/** Talos would remove a member of the same name by itself. That takes the permission for `replace`. */
+/**
+ * Refuses if etcd still has a member for the node, unless `replace` removes it.
+ *
+ * Talos would remove a member of the same name by itself. That takes the permission for `replace`.
+ */
 function gateOldMember(observation: ClusterObservation, node: Node, replaces: boolean): readonly GateFinding[] {
   const { name, role } = node;
   const member = memberOf(observation, node);
   if (member === undefined || (replaces && role === "controlplane")) return [];
+
   const hint = role === "worker" ? "Correct the node's role or address." : `Run \`replace ${name}\` instead.`;
   const evidence = [`${member.hostname} (${member.id})`];
   return [
@@ -61,14 +73,20 @@ function gateOldMember(observation: ClusterObservation, node: Node, replaces: bo
   ];
 }
 
-/** A second dead member is only a warning. As an error, it would block the replacement of both. */
+/**
+ * Checks the quorum and the health of the other members.
+ *
+ * A second dead member is only a warning. As an error, it would block the replacement of both.
+ */
 function gateOtherMembers(observation: ClusterObservation, node: Node): readonly GateFinding[] {
   const members = etcdMembers(observation.nodes);
   const { healthy, quorum } = countVotes(members);
   if (healthy < quorum) return gateQuorum(members);
-  const own = memberOf(observation, node)?.id;
-  const evidence = members.filter(({ id, problem }) => id !== own && problem !== undefined).map(describeMember);
+
+  const oldMemberId = memberOf(observation, node)?.id;
+  const evidence = members.filter(({ id, problem }) => id !== oldMemberId && problem !== undefined).map(describeMember);
   if (evidence.length === 0) return [];
+
   const message = `etcd may not accept ${node.name} while another member is unhealthy`;
   const hint = "Repair or replace that member next. Then both join.";
   return [{ code: "etcd_degraded", severity: "warning", message, evidence, hint }];

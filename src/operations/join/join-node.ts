@@ -18,12 +18,14 @@ export interface JoinPlan {
   readonly observation: ClusterObservation;
 }
 
+/** Sends the machine its first config if it needs one, and waits until it has joined. */
 export async function joinNode(
   { node, install, replaces, observation }: JoinPlan,
   execution: Execution,
 ): Promise<void> {
   stopIfAsked(execution);
   const turn = startTurn(node, observation, execution);
+
   if (install !== undefined) {
     if (replaces && node.role === "controlplane") await snapshotOnce(observation, execution);
     const checked = await turn.step("check", async () => {
@@ -35,18 +37,20 @@ export async function joinNode(
     await turn.write("apply", () => sendFirstConfig(install, execution));
   }
   await waitUntilJoined(turn);
+
   // The old machine may have died in the middle of an operation.
   const old = oldNodeObject(observation, node);
-  if (old?.cordon)
-    await turn.write("uncordon", () =>
-      retryKubernetes(() => turn.ports.kubernetesControl.uncordon(old.name, turn), turn),
-    );
+  if (old?.cordon) {
+    const uncordon = () => turn.ports.kubernetesControl.uncordon(old.name, turn);
+    await turn.write("uncordon", () => retryKubernetes(uncordon, turn));
+  }
   setState(node, "done", execution);
 }
 
 async function removeOldNode(turn: BasicTurn): Promise<void> {
   const { node, observation, ports } = turn;
   if (node.role === "controlplane") await removeMember(turn, memberOf(observation, node));
+
   const name = oldNodeObject(observation, node)?.name;
   if (name === undefined) return;
   const remove = () => ports.kubernetesControl.removeObject({ group: "", version: "v1", kind: "Node", name }, turn);

@@ -17,29 +17,24 @@ import { joinNode } from "./join-node.ts";
 
 type JoinCommand = OperationCommandOf<"join" | "replace">;
 
+/** Plans a machine's install, and what `replace` removes first. If it has its config, the plan only waits for it. */
 export async function planJoin(command: JoinCommand, source: RecoverySource): Promise<RecoveryPlan> {
   const { observation, previous } = source;
   const observed = findNode(command.node, source);
   const { node } = observed;
   const replaces = command.name === "replace";
-  const {
-    installs: [install],
-    findings,
-    missing,
-    pending,
-  } = await planInstalls([observed], source);
+
+  const { installs, findings, missing, pending } = await planInstalls([observed], source);
+  const [install] = installs;
   const isRead = observed.reading.kind === "read";
   // A machine doesn't answer for a while after it got its config.
   const wasSent = hasStarted(previous?.nodes[0], "apply") && (isRead || missing.length > 0);
   if (wasSent || (isRead && !replaces)) return planWait(observed, observation);
+
   const removals = replaces && !isRead ? describeRemovals(node, observation) : {};
+  const joins = node.role === "controlplane" ? "joins etcd and Kubernetes" : "joins Kubernetes";
   return {
-    works: [
-      plannedWork(node, [
-        install?.summary,
-        node.role === "controlplane" ? "joins etcd and Kubernetes" : "joins Kubernetes",
-      ]),
-    ],
+    works: [plannedWork(node, [install?.summary, joins])],
     findings: [
       ...gateJoin(observation, node, replaces),
       ...missing,
@@ -56,6 +51,7 @@ export async function planJoin(command: JoinCommand, source: RecoverySource): Pr
 function findNode(selector: string, { revision, observation }: RecoverySource): ObservedNode {
   const [chosen] = selectNodes(revision.cluster.name, revision.nodes, [selector]);
   if (chosen !== undefined && "error" in chosen) throw chosen.error;
+
   const observed = observation.nodes.find(({ node }) => node === chosen);
   if (observed === undefined) throw new Error(`${selector} was not observed`);
   return observed;
@@ -65,11 +61,12 @@ function planWait(observed: ObservedNode, observation: ClusterObservation): Reco
   const { node } = observed;
   const isReady = findKubernetesNode(observed, observation.kubernetes)?.ready === true;
   const unchanged = isReady && (node.role === "worker" || whyUnhealthy(observed) === undefined);
+  const summary = unchanged ? "has joined already" : "has its config, and has yet to join";
+  const outage = findEtcdOutage(observation.nodes);
+
   return {
-    works: [
-      plannedWork(node, [unchanged ? "has joined already" : "has its config, and has yet to join"], { unchanged }),
-    ],
-    findings: [findEtcdOutage(observation.nodes) ?? []].flat(),
+    works: [plannedWork(node, [summary], { unchanged })],
+    findings: outage ? [outage] : [],
     consequences: [],
     pending: {},
     run: (execution) => joinNode({ node, install: undefined, replaces: false, observation }, execution),
@@ -77,20 +74,29 @@ function planWait(observed: ObservedNode, observation: ClusterObservation): Reco
 }
 
 function describeRemovals(node: Node, observation: ClusterObservation): Readonly<Record<string, string>> {
-  const [member, object] = [memberOf(observation, node), oldNodeObject(observation, node)];
-  return {
-    ...(member && {
-      [`member/${node.name}`]: `Removes the etcd member ${member.hostname} (${member.id}). The old machine can't join again until it is wiped.`,
-    }),
-    ...(object && {
-      [`object/${node.name}`]: `Deletes the Kubernetes Node ${object.name}, with its pods and the labels that aren't in its config.`,
-    }),
-  };
+  const member = memberOf(observation, node);
+  const object = oldNodeObject(observation, node);
+
+  const removals: Record<string, string> = {};
+  if (member) {
+    removals[`member/${node.name}`] =
+      `Removes the etcd member ${member.hostname} (${member.id}). The old machine can't join again until it is wiped.`;
+  }
+  if (object) {
+    removals[`object/${node.name}`] =
+      `Deletes the Kubernetes Node ${object.name}, with its pods and the labels that aren't in its config.`;
+  }
+  return removals;
 }
 
-/** The bot can't see disks. So the command itself has to say that it is destructive. */
+/**
+ * Requires `--confirm` for a `join` whose install disk has partitions.
+ *
+ * The bot can't see disks. So the command itself has to say that it is destructive.
+ */
 function gateConfirmation({ name, confirm }: JoinCommand, install: Install | undefined): readonly GateFinding[] {
   if (name === "replace" || confirm !== undefined || !install?.disk?.volumes?.length) return [];
+
   const node = install.node.name;
   const hint = `Check that you don't need their data, then run \`join ${node} --confirm ${node}\`.`;
   return [
