@@ -14,14 +14,18 @@ import { hasStarted, type OperationRecord } from "../state/operation-record.ts";
 import { findEtcdStart, firstControlPlane } from "../steps/bootstrap-etcd.ts";
 import { gateRestore, restoreEtcd, waitForNodes } from "./restore-etcd.ts";
 
+/** Plans the restore of the named snapshot. The plan has only an error while etcd has a quorum. */
 export async function planRestore(name: string, source: RecoverySource): Promise<RecoveryPlan> {
   const { access, observation, revision, redactor, previous } = source;
   if (previous?.nodes.some((node) => hasStarted(node, "restore"))) return planRest(previous, source);
+
   const refusals = gateRestore(observation);
   if (refusals.length > 0) return { works: [], findings: refusals, consequences: [], pending: {}, run: refused };
+
   const snapshot = await access.storedSnapshots.find(name, revision.context);
   redactor.allow(snapshot.name);
   const unusable = await access.storedSnapshots.whyNotRestored(snapshot, revision.context);
+
   const [{ installs, findings, missing, pending }, { survivors, unknown }] = await Promise.all([
     planInstalls(observation.nodes, source),
     findSurvivors(source),
@@ -29,14 +33,13 @@ export async function planRestore(name: string, source: RecoverySource): Promise
   const controlPlanes = observation.nodes.map(({ node }) => node).filter(({ role }) => role === "controlplane");
   const first = firstControlPlane(controlPlanes);
   const works = [...new Set([first, ...controlPlanes, ...installs.map(({ node }) => node)])].map((node) => {
-    const wipe = survivors.find((one) => one.node === node);
-    const install = installs.find((one) => one.node.name === node.name);
-    return plannedWork(
-      node,
-      [install?.summary, wipe && `wipes ${wipe.partitions.join()}`, node === first ? "restores the snapshot" : "joins"],
-      { wipes: wipe !== undefined },
-    );
+    const wipe = survivors.find((survivor) => survivor.node === node);
+    const install = installs.find((candidate) => candidate.node.name === node.name);
+    const wipeStep = wipe && `wipes ${wipe.partitions.join()}`;
+    const lastStep = node === first ? "restores the snapshot" : "joins";
+    return plannedWork(node, [install?.summary, wipeStep, lastStep], { wipes: wipe !== undefined });
   });
+
   return {
     works,
     findings: [
@@ -66,6 +69,7 @@ export async function planRestore(name: string, source: RecoverySource): Promise
 async function fetchPlanned({ name, fileHash }: HashedSnapshot, snapshots: SnapshotSource, waiting: Waiting) {
   const verified = await snapshots.fetch(name, waiting);
   if (verified.fileHash === fileHash) return verified;
+
   const hint = "Find out who replaced it before you restore it.";
   throw new UserError(`The snapshot ${name} has changed since the plan`, { code: "plan_changed", hint });
 }
@@ -74,7 +78,7 @@ async function refused(): Promise<never> {
   throw new Error("a refused plan was executed");
 }
 
-/** The journal is stored in the restored etcd, so only waiting is left. */
+/** Plans the rest of an interrupted restore. The journal is stored in the restored etcd, so only waiting is left. */
 function planRest({ nodes }: OperationRecord, { observation }: RecoverySource): RecoveryPlan {
   const planned = observation.nodes.filter(({ node }) => nodes.some(({ name }) => name === node.name));
   const works = planned.map(({ node }) => plannedWork(node, ["joins"]));
@@ -87,9 +91,12 @@ function planRest({ nodes }: OperationRecord, { observation }: RecoverySource): 
   };
 }
 
+/** Finds the control plane nodes that still have etcd data, and plans their wipes. */
 async function findSurvivors({ observation, access, revision }: RecoverySource) {
   const read = observation.nodes.filter(({ node, reading }) => node.role === "controlplane" && reading.kind === "read");
-  const starts = await Promise.all(read.map((one) => findEtcdStart([one], access.machines, revision.context)));
+  const starts = await Promise.all(
+    read.map((observed) => findEtcdStart([observed], access.machines, revision.context)),
+  );
   const evidence = starts.flatMap((start) => (start.kind === "unknown" ? [start.why] : []));
   const message = "Cannot tell which nodes have etcd data";
   const finding: GateFinding = {
@@ -105,7 +112,11 @@ async function findSurvivors({ observation, access, revision }: RecoverySource) 
   return { survivors, unknown: evidence.length === 0 ? survivors.flatMap(({ findings }) => findings) : [finding] };
 }
 
-/** Control plane nodes that don't answer could come back as a second cluster. */
+/**
+ * Adds a hint for a missing machine, and makes a missing worker a warning.
+ *
+ * Control plane nodes that don't answer could come back as a second cluster.
+ */
 function explainMissing(finding: GateFinding, controlPlanes: readonly Node[]): GateFinding {
   if (!controlPlanes.some(({ name }) => name === finding.node))
     return {
@@ -129,6 +140,7 @@ function describeLosses(
       ? "take an etcd snapshot first and restore that"
       : "copy /var/lib/etcd/member/snap/db from there first";
   const time = signed && takenAt ? `${takenAt.slice(0, 16).replace("T", " ")} UTC, the time` : "the state";
+
   return [
     `All Kubernetes objects go back to ${time} of ${name}.`,
     onEphemeral &&

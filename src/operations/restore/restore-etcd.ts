@@ -35,27 +35,30 @@ export interface RestorePlan {
   fetchSnapshot(): Promise<VerifiedSnapshot>;
 }
 
+/** Sets up the new machines, wipes old etcd data, restores the snapshot on one node and waits for the others. */
 export async function restoreEtcd(plan: RestorePlan, execution: Execution): Promise<void> {
   const { observation } = plan;
   const snapshot = await execution.progress.step(undefined, "verify", plan.fetchSnapshot);
   // A survivor's data is newer than any snapshot, and it can give that data only until it restarts.
   if (etcdSources(observation.nodes).length > 0) await snapshotOnce(observation, execution);
+
   await setUpMachines(plan, execution);
   await wipeSurvivors(plan, execution);
+
   const first = startTurn(firstControlPlane(execution.nodes), observation, execution);
   await recover(first, snapshot, execution);
   await waitForApi(first);
+
   await execution.progress.step(undefined, "lock", (detail) => takeLock(execution, detail));
   await waitForNodes(observation, execution);
 }
 
-/** Any sign of a quorum counts. */
+/** Refuses a restore while etcd works. Any sign of a quorum counts. */
 export function gateRestore({ nodes, kubernetes }: ClusterObservation): readonly GateFinding[] {
-  const evidence = [
-    ...nodes.filter(seesQuorum).map(({ node }) => `etcd works on ${node.name}`),
-    ...(kubernetes.kind === "read" && !nodes.some(etcdOf) ? ["the Kubernetes API answers"] : []),
-  ];
+  const evidence = nodes.filter(seesQuorum).map(({ node }) => `etcd works on ${node.name}`);
+  if (kubernetes.kind === "read" && !nodes.some(etcdOf)) evidence.push("the Kubernetes API answers");
   if (evidence.length === 0) return [];
+
   const hint =
     "Use `replace` for a dead node. To go back to a snapshot anyway, run `reset-cluster` first. After an interrupted restore, run `status`: the other nodes join by themselves.";
   return [
@@ -76,36 +79,41 @@ async function setUpMachines({ installs, observation }: RestorePlan, execution: 
     await turn.write("apply", () => sendFirstConfig(install, execution));
     if (install.node.role === "controlplane") turns.push(turn);
   }
+
   for (const turn of turns) await waitUntilEmpty(turn, "install");
 }
 
 /** After a power cut, or right after an earlier restore, etcd may need this long to show a leader. */
 const electionSeconds = 60;
 
+/** Wipes the old etcd data node by node. Before each wipe, it checks again that etcd has no quorum. */
 async function wipeSurvivors({ survivors, observation }: RestorePlan, execution: Execution): Promise<void> {
   const { nodes, progress, pace, signal } = execution;
   const quorum = quorumOf(nodes.filter(({ role }) => role === "controlplane").length);
-  if (survivors.length >= quorum || survivors.some(({ node }) => !factsIn(observation, node.name)?.etcd)) {
+  const mayRecover = survivors.length >= quorum || survivors.some(({ node }) => !factsIn(observation, node.name)?.etcd);
+  if (mayRecover) {
     await progress.step(undefined, "check", (detail) => {
       detail(`giving etcd ${electionSeconds} seconds to recover by itself`);
       return pace.sleep(electionSeconds * 1000, signal);
     });
   }
+
   for (const { node, partitions } of survivors) {
     stopIfAsked(execution);
     const turn = startTurn(node, observation, execution);
     const checked = await turn.step("check", () =>
       passGate((now) => [...gateRestore(now), ...gateSilent(now)], execution),
     );
+
     const facts = factsIn(checked, node.name);
     // After a reboot, its data may be that of another restore.
-    if (facts && facts.stage !== "resetting" && isSameBoot(turn, facts.bootTime))
-      await turn.write("reset", () => wipe(turn, partitions));
+    const needsWipe = facts && facts.stage !== "resetting" && isSameBoot(turn, facts.bootTime);
+    if (needsWipe) await turn.write("reset", () => wipe(turn, partitions));
     await waitUntilEmpty(turn, "reboot");
   }
 }
 
-/** Nodes that are only cut off from us could have a quorum. */
+/** Refuses if a control plane node doesn't answer. Nodes that are only cut off from us could have a quorum. */
 function gateSilent({ nodes }: ClusterObservation): readonly GateFinding[] {
   return nodes
     .filter(({ node, reading }) => node.role === "controlplane" && reading.kind !== "read")
@@ -129,11 +137,13 @@ async function waitUntilEmpty(turn: BasicTurn, step: "install" | "reboot"): Prom
   const { node, ports } = turn;
   await waitFor(turn, step, async (observed) => {
     const { reading } = observed;
-    if (reading.kind !== "read")
-      return reading.kind === "maintenance" ? "it is in maintenance mode" : "it does not answer";
+    if (reading.kind === "maintenance") return "it is in maintenance mode";
+    if (reading.kind !== "read") return "it does not answer";
     if (isSameBoot(turn, reading.facts.bootTime)) return "it is shutting down";
+
     const start = await findEtcdStart([observed], ports.machines, turn);
-    if (start.kind !== "started") return start.kind === "unknown" ? start.why : undefined;
+    if (start.kind === "unknown") return start.why;
+    if (start.kind !== "started") return undefined;
     throw new UserError(`${node.name} has etcd data that isn't in the plan`, {
       code: "gate_refused",
       hint: "Run the command again.",
@@ -143,17 +153,19 @@ async function waitUntilEmpty(turn: BasicTurn, step: "install" | "reboot"): Prom
 
 const uploadRetrySeconds = 60;
 
+/** Uploads the snapshot to the node, and bootstraps etcd from it. */
 function recover(turn: BasicTurn, snapshot: VerifiedSnapshot, execution: Execution): Promise<void> {
-  const {
-    node,
-    ports: { nodeControl },
-  } = turn;
+  const { node } = turn;
+  const { nodeControl } = turn.ports;
+
   return turn.write("restore", async (detail) => {
     detail(`uploading ${snapshot.name}`);
     const upload = () => nodeControl.uploadSnapshot(node, () => snapshot.chunks(turn), turn);
     await retry(upload, turn, uploadRetrySeconds, ({ code }) => code === "unreachable" || code === "node_busy");
+
     const isSent = await bootstrapEtcd(execution, detail, () => nodeControl.bootstrap(node, { recover: true }, turn));
     if (isSent) return detail(snapshot.name);
+
     const hint = "Run `etcd status`, and find out who else works on the cluster.";
     throw new UserError("The snapshot was not restored: etcd was started in the meantime", {
       code: "gate_refused",
@@ -162,15 +174,17 @@ function recover(turn: BasicTurn, snapshot: VerifiedSnapshot, execution: Executi
   });
 }
 
-/** Talos has only accepted the snapshot so far. */
+/** Waits until etcd and Kubernetes answer. Talos has only accepted the snapshot so far. */
 function waitForApi(turn: BasicTurn): Promise<void> {
   return waitFor(turn, "verify", async (observed) => {
     if (etcdService(observed)?.state === "Failed") {
       const hint = "Run `talosctl service etcd` to see why. Then restore again, with another snapshot if needed.";
       throw new UserError(`etcd on ${turn.node.name} could not restore the snapshot`, { code: "node_failed", hint });
     }
+
     const problem = whyUnhealthy(observed);
     if (problem !== undefined) return problem;
+
     const { kind } = await turn.ports.probes.kubernetes.observe(turn);
     return kind === "read" ? undefined : "etcd is restored, but the Kubernetes API does not answer";
   });
@@ -183,6 +197,7 @@ function waitFor(
 ): Promise<void> {
   const { node, ports } = turn;
   const check = async () => findProblem({ node, reading: await ports.probes.nodes.observe(node, turn) });
+
   return turn.step(step, async (detail) => {
     const problem = await waitWhile(check, turn, setupSeconds(turn), detail);
     if (problem === undefined) return detail(step === "verify" ? "etcd and Kubernetes answer" : "waits for etcd");
@@ -193,7 +208,7 @@ function waitFor(
   });
 }
 
-/** This replaces the journal in the snapshot. */
+/** Acquires the lock in the restored cluster. This replaces the journal in the snapshot. */
 async function takeLock({ journal, signal }: Execution, detail: Detail): Promise<void> {
   detail("a lock in the snapshot has to expire first");
   try {
@@ -206,7 +221,7 @@ async function takeLock({ journal, signal }: Execution, detail: Detail): Promise
   }
 }
 
-/** The other nodes join by themselves. */
+/** Waits until all planned nodes have joined, which they do by themselves. */
 export async function waitForNodes(observation: ClusterObservation, execution: Execution): Promise<void> {
   for (const { node } of execution.intent.nodes) {
     await waitUntilJoined(startTurn(node, observation, execution));
