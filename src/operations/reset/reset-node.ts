@@ -18,6 +18,7 @@ import { memberOf, removeMember } from "../steps/remove-member.ts";
 import { verifyWiped } from "../steps/verify-wiped.ts";
 import { waitUntilBack, waitUntilGone } from "../steps/wait-for-node.ts";
 
+/** Plans the work that drains and wipes one node. It comes back only if it reboots and keeps its STATE partition. */
 export function resetNode(node: Node, request: ResetRequest): NodeWork {
   const comesBack = request.reboot && !request.partitions.includes("STATE");
   return {
@@ -42,12 +43,17 @@ export function resetNode(node: Node, request: ResetRequest): NodeWork {
 }
 
 function summarize({ role }: Node, { partitions, graceful, reboot }: ResetRequest, comesBack: boolean): string {
-  const leaves = role === "controlplane" ? (graceful ? "leaves etcd, " : "is removed from etcd, ") : "";
-  const end = comesBack ? "comes back with its config" : reboot ? "reboots into maintenance mode" : "halts";
-  return `${leaves}wipes ${partitions.join(" and ")}, ${end}`;
+  const steps: string[] = [];
+  if (role === "controlplane") steps.push(graceful ? "leaves etcd" : "is removed from etcd");
+  steps.push(`wipes ${partitions.join(" and ")}`);
+
+  if (comesBack) steps.push("comes back with its config");
+  else if (reboot) steps.push("reboots into maintenance mode");
+  else steps.push("halts");
+  return steps.join(", ");
 }
 
-/** Relies on the journal, because a node that is off shows nothing. */
+/** Tells how far the reset has come. Relies on the journal, because a node that is off shows nothing. */
 function status(view: NodeView, comesBack: boolean): WorkStatus {
   const { reading, started } = view;
   if (!hasStarted(started, "reset")) return "pending";
@@ -59,6 +65,7 @@ function status(view: NodeView, comesBack: boolean): WorkStatus {
 async function reset(turn: NodeTurn, request: ResetRequest, comesBack: boolean): Promise<void> {
   const { node, reading, observation, ports, signal } = turn;
   const isMember = node.role === "controlplane";
+
   if (status(turn, comesBack) === "started") {
     // The node is wiped. Only etcd and Kubernetes still need cleaning up.
     await waitUntilGone(turn);
@@ -66,9 +73,11 @@ async function reset(turn: NodeTurn, request: ResetRequest, comesBack: boolean):
     if (isMember) await removeMember(turn, memberOf(observation, node));
     return uncordon(turn);
   }
+
   const facts = factsOf(node, reading);
   checkRequest(node, request);
   const member = memberOf(observation, node);
+
   await disruptNode(turn, {
     act: async () => {
       // A node with an empty database can't join while its old member is listed.
