@@ -12,6 +12,10 @@ import { type PlannedWipe, planWipe } from "../engine/planning/plan-wipe.ts";
 import { plannedWork, type RecoveryPlan, type RecoverySource } from "../engine/recovery-plan.ts";
 import { resetCluster } from "./reset-cluster.ts";
 
+/**
+ * Plans the wipe of every node that can be read.
+ * @throws UserError `nothing_to_continue`, because this operation can't be resumed
+ */
 export async function planResetCluster(source: RecoverySource): Promise<RecoveryPlan> {
   const { observation, access, revision, previous } = source;
   // Its own snapshot has its journal, so a restore brings that back.
@@ -22,6 +26,7 @@ export async function planResetCluster(source: RecoverySource): Promise<Recovery
       hint,
     });
   }
+
   const found = await Promise.all(
     observation.nodes.map(async ({ node, reading }) => ({
       node,
@@ -30,10 +35,12 @@ export async function planResetCluster(source: RecoverySource): Promise<Recovery
   );
   const nodesOf = (...kinds: readonly (typeof found)[number]["kind"][]) =>
     found.filter(({ kind }) => kinds.includes(kind)).map(({ node }) => node);
+
   const wiped = inWipeOrder(nodesOf("read"), observation);
   const planOne = (node: Node) => planWipe(node, ["STATE", "EPHEMERAL"], access.machines, revision.context);
   const wipes = await pMap(wiped, planOne, { concurrency: 16 });
   const unread = nodesOf("configured", "unreachable");
+
   return {
     works: [
       ...wipes.map(({ node, partitions }) =>
@@ -52,10 +59,17 @@ export async function planResetCluster(source: RecoverySource): Promise<Recovery
   };
 }
 
-/** The talosconfig's endpoints come last, because they forward the calls to all others. */
+/**
+ * Sorts workers before control plane nodes.
+ *
+ * The talosconfig's endpoints come last, because they forward the calls to all others.
+ */
 function inWipeOrder(nodes: readonly Node[], { access }: ClusterObservation): readonly Node[] {
-  const rank = ({ role, address }: Node) =>
-    role === "worker" ? 0 : access.endpoints.map(hostOf).includes(address) ? 2 : 1;
+  const rank = ({ role, address }: Node) => {
+    if (role === "worker") return 0;
+    const isEndpoint = access.endpoints.map(hostOf).includes(address);
+    return isEndpoint ? 2 : 1;
+  };
   return nodes.toSorted((a, b) => rank(a) - rank(b));
 }
 
@@ -70,10 +84,11 @@ async function describeLosses(wipes: readonly PlannedWipe[], source: RecoverySou
   const pods = kubernetes.kind === "read" ? kubernetes.facts.pods : [];
   const byPartitions = Map.groupBy(wipes, ({ partitions }) => partitions.join(" and "));
   const namespaces = [...new Set(pods.map(({ namespace }) => namespace))].sort();
+
   return [
     ...[...byPartitions].map(
-      ([labels, some]) =>
-        `Wipes ${labels} on ${some.map(({ node }) => node.name).join(", ")}. They lose their configs and keys.`,
+      ([labels, group]) =>
+        `Wipes ${labels} on ${group.map(({ node }) => node.name).join(", ")}. They lose their configs and keys.`,
     ),
     "Deletes etcd with all Kubernetes objects, including Secrets.",
     ...(await describeVolumes(source)),
@@ -96,12 +111,14 @@ const volumeSchema = z.object({
 async function describeVolumes({ observation, access, revision }: RecoverySource): Promise<readonly string[]> {
   if (observation.kubernetes.kind !== "read")
     return ["Deletes all PersistentVolumes. They can't be listed, because Kubernetes doesn't answer."];
+
   const found = await access.kubernetes.resources({ apiVersion: "v1", kind: "PersistentVolume" }, revision.context);
   const volumes = found.map((object) => {
     const { metadata, spec } = volumeSchema.parse(object);
     const name = spec.claimRef ? `${spec.claimRef.namespace}/${spec.claimRef.name}` : metadata.name;
     return spec.capacity ? `${name} (${spec.capacity.storage})` : name;
   });
+
   if (volumes.length === 0) return [];
   return [`Deletes ${plural(volumes.length, "PersistentVolume")}: ${shortList(volumes.sort(), 100)}.`];
 }

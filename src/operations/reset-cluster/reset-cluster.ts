@@ -10,12 +10,14 @@ import { startTurn, stopIfAsked, type Wipe, wipe } from "../steps/recovery-steps
 import { snapshotOnce } from "../steps/take-snapshot.ts";
 import { verifyWiped } from "../steps/verify-wiped.ts";
 
+/** Wipes the workers, then the control plane nodes. The snapshot step comes first, if an etcd member answers. */
 export async function resetCluster(
   wipes: readonly Wipe[],
   observation: ClusterObservation,
   execution: Execution,
 ): Promise<void> {
   if (etcdSources(observation.nodes).length > 0) await snapshotOnce(observation, execution);
+
   const { worker: workers = [], controlplane: controlPlanes = [] } = Object.groupBy(wipes, ({ node }) => node.role);
   const turnOf = ({ node }: Wipe) => startTurn(node, observation, execution);
   for (const worker of workers) {
@@ -24,6 +26,7 @@ export async function resetCluster(
     await turn.write("reset", () => startWipe(turn, worker));
   }
   await waitUntilWiped(workers.map(turnOf), execution);
+
   stopIfAsked(execution);
   await execution.journal.hold(execution);
   // The lock is held until it goes down with etcd, so the journal can't record these steps.
@@ -31,6 +34,7 @@ export async function resetCluster(
     const turn = turnOf(controlPlane);
     await turn.step("reset", () => startWipe(turn, controlPlane));
   }
+
   const turns = controlPlanes.map(turnOf);
   await Promise.all([execution.journal.release().catch(ignoreUserError), waitUntilWiped(turns, execution)]);
 }
@@ -38,20 +42,25 @@ export async function resetCluster(
 const retrySeconds = 120;
 
 /**
+ * Starts a node's wipe unless it has begun, and retries after errors.
+ *
  * The endpoint that forwards the call may be going down itself, if the talosconfig has it by another name. Then any
  * error, and even "maintenance mode", can be about the endpoint.
  */
 function startWipe(turn: BasicTurn, { partitions }: Wipe): Promise<void> {
-  const { node, ports } = turn;
   const attempt = async () => {
-    const reading = await ports.probes.nodes.observe(node, turn);
-    const isStarted =
-      reading.kind === "read"
-        ? reading.facts.stage === "resetting"
-        : (await ports.machines.inspect(node, turn)).kind === "maintenance";
-    if (!isStarted) await wipe(turn, partitions);
+    if (!(await hasWipeStarted(turn))) await wipe(turn, partitions);
   };
   return retry(attempt, turn, retrySeconds);
+}
+
+async function hasWipeStarted(turn: BasicTurn): Promise<boolean> {
+  const { node, ports } = turn;
+  const reading = await ports.probes.nodes.observe(node, turn);
+  if (reading.kind === "read") return reading.facts.stage === "resetting";
+
+  const machine = await ports.machines.inspect(node, turn);
+  return machine.kind === "maintenance";
 }
 
 function ignoreUserError(error: unknown): void {
@@ -63,5 +72,8 @@ async function waitUntilWiped(turns: readonly BasicTurn[], execution: Execution)
     await verifyWiped(turn, "Then run the command again.");
     setState(turn.node, "done", execution);
   };
-  for (const result of await Promise.allSettled(turns.map(wait))) if (result.status === "rejected") throw result.reason;
+
+  const results = await Promise.allSettled(turns.map(wait));
+  const failure = results.find((result) => result.status === "rejected");
+  if (failure) throw failure.reason;
 }
