@@ -29,6 +29,7 @@ function shutdownNode(node: Node, { force }: { readonly force: boolean }): NodeW
       return hasStarted(view.started, "shutdown") && isDone ? "done" : "pending";
     },
     run: async (turn) => {
+      // Throws if the node couldn't be read.
       factsOf(node, turn.reading);
       await disruptNode(turn, {
         act: () =>
