@@ -35,13 +35,19 @@ export const snapshotOperation: OperationDefinition<OperationCommandOf<"etcd sna
   },
 };
 
-/** Any member that gives its status can give a snapshot, also without a quorum. */
+/**
+ * Checks that a member can give a snapshot.
+ *
+ * Any member that gives its status can give a snapshot, also without a quorum.
+ */
 function gateSource({ nodes }: ClusterObservation): readonly GateFinding[] {
   const outage = findEtcdOutage(nodes);
   if (outage === undefined) return [];
+
   const { code, message, evidence } = outage;
   if (etcdSources(nodes).length > 0) return [{ code, severity: "warning", message, evidence }];
   if (code !== "etcd_quorum_lost") return [outage];
+
   const hint = "Copy the database file instead: `talosctl copy /var/lib/etcd/member/snap/db .`";
   return [{ ...outage, message: `${message}, and no member can give a snapshot`, hint }];
 }
