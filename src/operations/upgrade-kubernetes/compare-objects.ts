@@ -50,6 +50,7 @@ export function otherManagers(live: ManifestObject, { desired, preview }: Write 
   return [...new Set(names)].sort();
 }
 
+/** Checks whether an inventory other than Talos' owns the object. */
 export function hasOtherInventory({ metadata }: ManifestObject): boolean {
   return (metadata.annotations?.[ownerAnnotation] ?? inventoryName.name) !== inventoryName.name;
 }

@@ -4,7 +4,10 @@ import { parseTalosVersion } from "../../config/images/talos-version.ts";
 import { componentsOf, readVersion } from "../../diff/compare-kubernetes.ts";
 import { UserError } from "../../shared/errors.ts";
 
-/** The Kubernetes version in the repository. @throws UserError `config_invalid` unless all images name the same one */
+/**
+ * Reads the Kubernetes version from the desired configs.
+ * @throws UserError `config_invalid` unless all images name the same one
+ */
 export function desiredKubernetesVersion(nodes: readonly DesiredNode[]): string {
   const images = nodes.flatMap((desired) =>
     componentsOf(desired).map((component) => {
@@ -14,9 +17,11 @@ export function desiredKubernetesVersion(nodes: readonly DesiredNode[]): string 
       return { version, text: `${title} of ${desired.node.name} is ${version}${place}` };
     }),
   );
+
   const [first] = images;
   const other = images.find(({ version }) => version !== first?.version);
   if (first !== undefined && other === undefined && parseTalosVersion(first.version)) return first.version;
+
   const found = [first, other].flatMap((image) => image?.text ?? []).join(", but ");
   throw new UserError(`Cannot take the Kubernetes version from the repository: ${found}`, {
     code: "config_invalid",

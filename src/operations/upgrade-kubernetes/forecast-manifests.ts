@@ -28,6 +28,7 @@ export interface ChangesBefore {
 const proxyManifest = "10-kube-proxy";
 const newConfig = "the config is applied";
 
+/** Predicts a node's manifests after the given changes, and marks those that can't be known in advance. */
 export function forecastManifests(
   current: readonly Manifest[],
   { proxyImage, upgradesTalos, configs }: ChangesBefore,
@@ -51,6 +52,7 @@ export function manifestSource<Item>(items: readonly Item[], nodeOf: (item: Item
 /** Tells Talos' own manifests from the user's, which are named `99-<name>` or `<priority>-<URL>`. */
 export const isGenerated = ({ id }: Manifest): boolean => /^[01]\d-[a-z0-9-]+$/.test(id);
 
+/** Checks whether the object is the DaemonSet of kube-proxy. */
 export function isProxy({ kind, namespace, name }: ObjectName): boolean {
   return kind === "DaemonSet" && namespace === "kube-system" && name === "kube-proxy";
 }
@@ -73,7 +75,8 @@ const downloadSettings = [
 ];
 
 function withConfig(current: readonly Manifest[], live: MachineConfig, desired: MachineConfig) {
-  const [before, after] = [inlineManifests(live), inlineManifests(desired)];
+  const before = inlineManifests(live);
+  const after = inlineManifests(desired);
   const differs = (setting: string) => settingText(live, setting) !== settingText(desired, setting);
 
   const others = current
@@ -84,7 +87,7 @@ function withConfig(current: readonly Manifest[], live: MachineConfig, desired: 
     });
 
   const inline = [...after].map(([id, contents]) => {
-    const manifest = current.find((one) => one.id === id) ?? { id, objects: [] };
+    const manifest = current.find((candidate) => candidate.id === id) ?? { id, objects: [] };
     return revealed(before.get(id)) === revealed(contents) ? manifest : withContents(manifest, contents);
   });
   return [...others, ...inline];
@@ -96,7 +99,7 @@ function settingText(config: MachineConfig, setting: string): string {
   return values.map((value) => value && canonicalText(value)).join();
 }
 
-/** The contents, by the id that Talos gives the manifest. */
+/** Returns the contents of the inline manifests, by the id that Talos gives them. */
 function inlineManifests(config: MachineConfig): ReadonlyMap<string, ScalarNode | undefined> {
   const entries = [
     ...itemsAt(rootDocument(config)?.root, "cluster.inlineManifests"),
@@ -116,7 +119,11 @@ function revealed(node: ScalarNode | undefined): string | undefined {
 
 const placeholder = "TALOS-CHATOPS-SECRET";
 
-/** The plan shows the names of objects, so they are read from the text without its secrets. */
+/**
+ * Replaces a manifest's objects by those in the new contents.
+ *
+ * The plan shows the names of objects, so they are read from the text without its secrets.
+ */
 function withContents(manifest: Manifest, contents: ScalarNode | undefined): ExpectedManifest {
   const pieces = contents?.value instanceof Secret ? contents.value.revealPieces() : [{ text: contents?.text ?? "" }];
   const objects = parseObjects(pieces.map(({ text, reference }) => (reference ? placeholder : text)).join(""));
@@ -137,7 +144,7 @@ const objectSchema = z.looseObject({
   metadata: z.looseObject({ name: z.string(), namespace: z.optional(z.string()) }),
 });
 
-/** Undefined if the text isn't a valid manifest. */
+/** Parses a manifest. Returns undefined if it isn't valid. */
 function parseObjects(text: string): readonly ManifestObject[] | undefined {
   const documents = parseAllDocuments(text, { merge: true, uniqueKeys: false, logLevel: "error" });
   if (documents.some(({ errors }) => errors.length > 0)) return undefined;

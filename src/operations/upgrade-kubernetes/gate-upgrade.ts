@@ -10,13 +10,19 @@ import type { ComponentFacts, KubernetesProbe, Waiting } from "../../health/prob
 import type { KubernetesPlan } from "./plan-kubernetes.ts";
 import { type RemovedFeatures, removedFeatures } from "./removed-features.ts";
 
+/** Checks the version step, and that Kubernetes and the settings have the same nodes. */
 export function gateUpgrade(observation: ClusterObservation, { from, to }: KubernetesPlan): readonly GateFinding[] {
   return [...gatePath(from, to, observation), ...gateUnlistedNodes(observation), ...gateMissing(observation)];
 }
 
-/** Starts at the oldest component, which can be kube-proxy. The API server has its own gate. */
+/**
+ * Allows only the same or the next minor version.
+ *
+ * Starts at the oldest component, which can be kube-proxy. The API server has its own gate.
+ */
 function gatePath(from: string, to: string, { kubernetes }: ClusterObservation): readonly GateFinding[] {
   if (kubernetes.kind === "problem" || isStep(from, to) || !isStep(kubernetes.facts.version, to)) return [];
+
   const message = `Cannot upgrade Kubernetes from ${from} to ${to}: it must be the same or the next minor version`;
   const evidence = [`lowest version of a component: ${from}`];
   const hint = "Upgrade to each minor version in turn.";
@@ -28,11 +34,16 @@ function isStep(from: string, to: string): boolean {
   return distance === 0 || distance === 1;
 }
 
-/** A skipped control plane node would keep serving the old API. A worker's kubelet is allowed to be older. */
+/**
+ * Reports Kubernetes nodes that aren't in the settings.
+ *
+ * A skipped control plane node would keep serving the old API. A worker's kubelet is allowed to be older.
+ */
 function gateUnlistedNodes(observation: ClusterObservation): readonly GateFinding[] {
   return [true, false].flatMap((controlPlane): readonly GateFinding[] => {
     const found = findUnlistedNodes(observation).filter((node) => node.controlPlane === controlPlane);
     if (found.length === 0) return [];
+
     const names = found.map(({ name }) => name).join(", ");
     const message = `Kubernetes has ${controlPlane ? "control plane nodes" : "workers"} that aren't in the settings: ${names}`;
     const evidence = found.map(({ name, kubeletVersion }) => `${name}: ${kubeletVersion}`);
@@ -48,6 +59,7 @@ function gateMissing({ nodes, kubernetes }: ClusterObservation): readonly GateFi
   return nodes.flatMap((observed): readonly GateFinding[] => {
     const { node } = observed;
     if (findKubernetesNode(observed, kubernetes) !== undefined) return [];
+
     const severity = node.role === "controlplane" ? "error" : "warning";
     const message = `Kubernetes has no node for ${node.name}, so nothing is upgraded on it`;
     return [{ code: "kubernetes_nodes_differ", severity, message, evidence: [], node: node.name }];
@@ -58,9 +70,14 @@ export interface KnownComponents {
   readonly node: string;
   readonly facts: ComponentFacts;
   /** The config that the node gets before the upgrade. A setting that it lacks is gone by then. */
-  readonly nextConfig?: string;
+  readonly nextConfig?: string | undefined;
 }
 
+/**
+ * Reports flags, feature gates, admission plugins and APIs that are in use, but removed in `to`.
+ *
+ * It checks only a step to the next minor version, and warns if it has no data for that version.
+ */
 export async function checkRemoved(
   from: string,
   to: string,
@@ -68,7 +85,8 @@ export async function checkRemoved(
   probe: Pick<KubernetesProbe, "resources">,
   waiting: Waiting,
 ): Promise<readonly GateFinding[]> {
-  const [old, desired] = [parseTalosVersion(from), parseTalosVersion(to)];
+  const old = parseTalosVersion(from);
+  const desired = parseTalosVersion(to);
   if (old === undefined || desired?.minor !== old.minor + 1) return [];
 
   const removed = removedFeatures[desired.minor];
@@ -85,6 +103,7 @@ export async function checkRemoved(
       return length === 0 ? [] : [`${length} of ${api.kind} (${api.apiVersion})`];
     }),
   );
+
   return [
     ...describe(
       settings,
@@ -117,6 +136,7 @@ function removedSettings(
     const plugins =
       component === "kube-apiserver" ? listed(command, "enable-admission-plugins", removed.admissionPlugins ?? []) : [];
     const flags = (removed.flags?.[component] ?? []).filter((flag) => hasFlag(command, flag));
+
     const where = `${node}: ${component}`;
     return [
       ...gates.filter(stays).map((gate) => `${where}: feature gate ${gate}`),

@@ -19,42 +19,54 @@ export const ownerAnnotation = "config.k8s.io/owning-inventory";
 
 export const inventorySince = "1.13";
 
+/** Checks that all readable nodes run a Talos version that keeps an inventory. */
 export function usesInventory({ nodes }: ClusterObservation): boolean {
   return nodes.every(({ reading }) => reading.kind !== "read" || atLeast(reading.facts.version, inventorySince));
 }
 
+/** Returns a copy of the object that is annotated as part of Talos' inventory. */
 export function withOwner(object: ManifestObject): ManifestObject {
   const annotations = { ...object.metadata.annotations, [ownerAnnotation]: inventoryName.name };
   return { ...object, metadata: { ...object.metadata, annotations } };
 }
 
+/** Lists the keys in the inventory's ConfigMap. A missing one has none. */
 export function readInventory(object: ManifestObject | undefined): readonly string[] {
   const data = object?.["data"];
   return typeof data === "object" && data !== null ? Object.keys(data) : [];
 }
 
+/** Returns the group, version, kind, name and namespace that identify an object. */
 export function objectName({ apiVersion, kind, metadata: { name, namespace } }: ManifestObject): ObjectName {
   const slash = apiVersion.indexOf("/");
   const group = slash === -1 ? "" : apiVersion.slice(0, slash);
-  return { group, version: apiVersion.slice(slash + 1), kind, name, ...(namespace !== undefined && { namespace }) };
+  const identity = { group, version: apiVersion.slice(slash + 1), kind, name };
+  return namespace === undefined ? identity : { ...identity, namespace };
 }
 
+/** Formats the object's key in the inventory. */
 export function objectKey(object: ManifestObject): string {
   const { namespace = "", name, group, kind } = objectName(object);
   return [namespace, name.replaceAll(":", "__"), group, kind].join("_");
 }
 
-/** Undefined for an invalid key. Such entries stay in the inventory. */
+/** Parses a key of the inventory. Returns undefined for an invalid one, which stays in the inventory. */
 export function parseObjectKey(key: string): ObjectName | undefined {
   const match = /^([^_]*)_(.+)_([^_]*)_([^_]+)$/.exec(key);
   if (match === null) return undefined;
+
   const [, namespace = "", name = "", group = "", kind = ""] = match;
-  return { group, kind, name: name.replaceAll("__", ":"), ...(namespace !== "" && { namespace }) };
+  const identity = { group, kind, name: name.replaceAll("__", ":") };
+  return namespace === "" ? identity : { ...identity, namespace };
 }
 
-/** A manifest can set a namespace on a cluster-scoped object. The inventory has none for it. */
+/**
+ * Checks whether an entry of the inventory names this object.
+ *
+ * A manifest can set a namespace on a cluster-scoped object. The inventory has none for it.
+ */
 export function sameObject({ group, kind, name, namespace }: ObjectName, object: ManifestObject): boolean {
-  const own = objectName(object);
-  const isSameNamespace = namespace === undefined || namespace === (own.namespace ?? "default");
-  return group === own.group && kind === own.kind && name === own.name && isSameNamespace;
+  const actual = objectName(object);
+  const isSameNamespace = namespace === undefined || namespace === (actual.namespace ?? "default");
+  return group === actual.group && kind === actual.kind && name === actual.name && isSameNamespace;
 }

@@ -31,6 +31,7 @@ export interface ObjectList {
 
 type Options = Waiting & { readonly access: ReadAccess; readonly observation: ClusterObservation };
 
+/** Describes where the manifests of `upgrade-k8s` come from. Returns undefined without a control plane node. */
 export function sourceOfUpgrade(
   { nodes, to }: KubernetesPlan,
   observation: ClusterObservation,
@@ -50,10 +51,15 @@ export function editedNames(source: ManifestSource | undefined): readonly string
   return objects.flatMap((object) => [object.apiVersion, objectTitle(objectName(object))]);
 }
 
-/** A failed read is a finding. @param source undefined if no manifests are applied */
+/**
+ * Lists what happens to the objects of the bootstrap manifests, with findings and digest parts.
+ *
+ * A failed read is a finding.
+ * @param source undefined if no manifests are applied
+ */
 export async function listObjects(
   source: ManifestSource | undefined,
-  request: OperationSpec,
+  spec: OperationSpec,
   options: Options,
 ): Promise<ObjectList> {
   // The gates of the upgrade report an API that doesn't answer.
@@ -61,11 +67,11 @@ export async function listObjects(
   if (source === undefined || !isReadable) return { objects: [], findings: [], parts: [] };
 
   try {
-    const planned = await planPasses(source, request, options);
+    const planned = await planPasses(source, spec, options);
     return {
       objects: planned.map(({ change }) => change),
       findings: [...gateProxy(planned, source, options.observation), ...gateKept(planned)],
-      parts: partsOf(planned, source, request.files.revision),
+      parts: partsOf(planned, source, spec.files.revision),
     };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
@@ -106,7 +112,11 @@ function partsOf(planned: readonly PlannedObject[], { config }: ManifestSource, 
     .map(({ change, desired }) => [partName(change), `${JSON.stringify([change, desired])}${salt}`]);
 }
 
-/** The upgrade is done only when kube-proxy has the new version too. */
+/**
+ * Refuses a plan that keeps an outdated kube-proxy.
+ *
+ * The upgrade is done only when kube-proxy has the new version too.
+ */
 function gateProxy(
   planned: readonly PlannedObject[],
   { version }: ManifestSource,
@@ -114,7 +124,7 @@ function gateProxy(
 ): readonly GateFinding[] {
   const kept = planned.find(({ change }) => isProxy(change) && !isWritten(change));
   const running = kubernetes.kind === "read" ? runningComponents(kubernetes.facts) : [];
-  const isOutdated = running.some((one) => one.name === "kube-proxy" && one.version !== version);
+  const isOutdated = running.some((component) => component.name === "kube-proxy" && component.version !== version);
   if (kept === undefined || !isOutdated) return [];
 
   const { change, needs } = kept;

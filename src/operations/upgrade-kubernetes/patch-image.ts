@@ -7,16 +7,23 @@ import { type MachineConfig, parseMachineConfig } from "../../config/tree/machin
 import { parseDocuments } from "../../config/tree/parse-yaml.ts";
 import { UserError } from "../../shared/errors.ts";
 
-/** @throws UserError `config_invalid` if YAML anchors would spread the change to other values */
+/**
+ * Sets a component's image in the text of a config, and verifies that no other value has changed.
+ * @throws UserError `config_invalid` if YAML anchors would spread the change to other values
+ */
 export function patchImage(text: string, component: Component, image: string, node: string): string {
   const file = `the config of ${node}`;
   const before = parseMachineConfig(text, { file });
   const place = imagePlace(before, component);
   const patched = place.node?.text === image ? text : writeImage(text, place, image);
-  const after = patched === undefined ? undefined : parseMachineConfig(patched, { file });
-  const expected = withImage(before, component, image).documents;
-  const isRight = after?.documents.every(({ root }, index) => equalNodes(root, expected[index]?.root));
-  if (patched !== undefined && isRight === true && after?.documents.length === before.documents.length) return patched;
+
+  if (patched !== undefined) {
+    const actual = parseMachineConfig(patched, { file }).documents;
+    const expected = withImage(before, component, image).documents;
+    const matches = actual.every(({ root }, index) => equalNodes(root, expected[index]?.root));
+    if (matches && actual.length === before.documents.length) return patched;
+  }
+
   throw new UserError(`Cannot set ${place.title} in the config of ${node} without changing other values`, {
     code: "config_invalid",
     hint: `Run \`apply ${node}\` first. A rendered config has no YAML anchors.`,
@@ -53,7 +60,7 @@ interface Edit {
 
 function writeImage(text: string, { kind, path }: ImagePlace, image: string): string | undefined {
   const { documents, lineCounter: lines } = parseDocuments(text);
-  const root = documents.find((one) => kindOf(one) === kind && isMap(one.contents))?.contents;
+  const root = documents.find((document) => kindOf(document) === kind && isMap(document.contents))?.contents;
   const edit = isMap(root) ? editOf(root as YAMLMap.Parsed, path, image, { text, lines }) : undefined;
   return edit && text.slice(0, edit.start) + edit.text + text.slice(edit.end);
 }
@@ -69,16 +76,18 @@ function editOf(map: YAMLMap.Parsed, path: readonly string[], image: string, sou
   const { text } = source;
   const pair = map.items.find((item) => isScalar(item.key) && item.key.value === key);
   if (pair === undefined) return insertInto(map, path, image, source);
+
   const { value } = pair;
   if (rest.length === 0) return isScalar(value) ? replaceScalar(value as Scalar.Parsed, image, text) : undefined;
   if (isMap(value)) return editOf(value as YAMLMap.Parsed, rest, image, source);
-  return isScalar(value) && value.value === null
-    ? replaceScalar(value as Scalar.Parsed, flowMap(rest, image), text)
-    : undefined;
+  const isNull = isScalar(value) && value.value === null;
+  if (isNull) return replaceScalar(value as Scalar.Parsed, flowMap(rest, image), text);
+  return undefined;
 }
 
 function replaceScalar({ range: [start, end] }: Scalar.Parsed, value: string, text: string): Edit {
   if (start !== end) return { start, end, text: value };
+
   // An empty value sits between the colon and whatever follows.
   const before = text[start - 1] === ":" ? " " : "";
   return { start, end, text: `${before}${value}${text[start] === "#" ? " " : ""}` };
@@ -89,6 +98,7 @@ function insertInto(map: YAMLMap.Parsed, path: readonly string[], image: string,
   const first = map.items[0]?.key;
   if (map.flow === true) return insertIntoFlow(map, path, image);
   if (first === undefined || !first?.range) return undefined;
+
   const [start] = first.range;
   const column = lines.linePos(start).col - 1;
   const written = path.map((key, depth) => `${" ".repeat(column + depth * indentWidth)}${key}:`).join("\n");
@@ -101,7 +111,7 @@ function insertIntoFlow({ range: [start], items }: YAMLMap.Parsed, path: readonl
   return { start: start + 1, end: start + 1, text: items.length === 0 ? written : `${written.trimEnd()},` };
 }
 
-/** `{ apiServer: { image: … } }` */
+/** Writes the path as nested flow maps: `{ apiServer: { image: … } }`. */
 function flowMap([key = "", ...rest]: readonly string[], image: string): string {
   return `{ ${key}: ${rest.length === 0 ? image : flowMap(rest, image)} }`;
 }

@@ -57,7 +57,7 @@ export interface KubernetesPlan {
   readonly nodes: readonly KubernetesNodePlan[];
 }
 
-/** The lowest version of a static pod or kube-proxy, if known. */
+/** Finds the lowest version of a static pod or kube-proxy, if one is known. */
 export function lowestVersion({ pods }: Pick<KubernetesFacts, "pods">): string | undefined {
   const found = runningComponents({ nodes: [], pods }).flatMap(({ version: text }) => {
     const version = parseTalosVersion(text);
@@ -66,7 +66,10 @@ export function lowestVersion({ pods }: Pick<KubernetesFacts, "pods">): string |
   return found.toSorted((a, b) => compareTalosVersions(a.version, b.version))[0]?.text;
 }
 
-/** @throws UserError `config_invalid` if the config can't be parsed or patched */
+/**
+ * Plans the image of each Kubernetes component on one node.
+ * @throws UserError `config_invalid` if the config can't be parsed or patched
+ */
 export function planNode(
   known: LiveKubernetesNode,
   to: KubernetesTarget,
@@ -75,8 +78,11 @@ export function planNode(
   const { node, kubernetesNode, config } = known;
   const targets = targetsOf(known, to);
   const changed = targets.filter(({ current, image }) => current !== image);
+
+  // The result isn't used: a config that can't be patched has to fail while planning.
   let text = Buffer.from(config).toString();
   for (const { component, image } of changed) text = patchImage(text, component, image, node.name);
+
   const waiting = targets.filter(({ component, image }) => !isRunning(component, image, kubernetesNode, pods));
   const isControlPlane = node.role === "controlplane";
   const unchanged = changed.length === 0 && waiting.length === 0;
@@ -94,10 +100,10 @@ export function planNode(
 function targetsOf({ node, facts, config }: LiveKubernetesNode, to: KubernetesTarget): readonly ComponentTarget[] {
   const imageFor = (component: Component, current: string | undefined) => {
     const desired = to.desiredImage?.(node, component);
-    return desired !== undefined && versionOf(desired) === to.version
-      ? desired
-      : imageOf(component, to.version, current);
+    if (desired !== undefined && versionOf(desired) === to.version) return desired;
+    return imageOf(component, to.version, current);
   };
+
   const parsed = parseMachineConfig(Buffer.from(config).toString(), { file: `the config of ${node.name}` });
   return components.flatMap((component): readonly ComponentTarget[] => {
     if (component === "kube-proxy") {
@@ -110,7 +116,11 @@ function targetsOf({ node, facts, config }: LiveKubernetesNode, to: KubernetesTa
   });
 }
 
-/** kube-proxy follows its manifest later, so only its config counts here. */
+/**
+ * Checks whether the component runs this image.
+ *
+ * kube-proxy follows its manifest later, so only its config counts here.
+ */
 function isRunning(
   component: Component,
   image: string,
@@ -126,6 +136,7 @@ function summarize(changed: readonly ComponentTarget[], waiting: readonly Compon
   if (changed.length === 0 && waiting.length === 0) return `already runs ${to}`;
   if (changed.length === 0)
     return `${waiting.map(({ component }) => component).join(", ")}: configured, not running yet`;
+
   const byVersion = Map.groupBy(changed, ({ current }) => versionOf(current) ?? "not set");
   const changes = [...byVersion].map(
     ([from, targets]) => `${targets.map(({ component }) => component).join(", ")}: ${from} → ${to}`,

@@ -35,7 +35,10 @@ type Planning = ManifestOptions & { readonly probe: ObjectProbe };
 
 const concurrency = 8;
 
-/** @throws UserError `kubernetes_failed`, `kubernetes_unreachable` */
+/**
+ * Decides which objects are created, changed, deleted or kept, and whether the inventory is written.
+ * @throws UserError `kubernetes_failed`, `kubernetes_unreachable`
+ */
 export async function planManifests(
   manifests: readonly ExpectedManifest[],
   probe: ObjectProbe,

@@ -39,57 +39,63 @@ import { outdatedImages, type Repository, suggestChange } from "./suggest-change
 import { kubernetesTraits } from "./traits.ts";
 import { upgradeKubernetes } from "./upgrade-kubernetes.ts";
 
-type KubernetesRequest = OperationSpec<OperationCommandOf<"upgrade-k8s">>;
+type KubernetesSpec = OperationSpec<OperationCommandOf<"upgrade-k8s">>;
 
 const readConcurrency = 16;
 
+/** Plans the upgrade to the command's Kubernetes version (default: the repository's), without changing anything. */
 export async function prepareKubernetes(
-  request: KubernetesRequest,
+  spec: KubernetesSpec,
   inputs: PlanInputs,
   ports: PreparePorts,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<ExecutablePlan> {
-  const { command } = request;
+  const { command } = spec;
   const { access } = ports;
   const { revision, nodes, ordered, observation, place } = inputs;
+
   const desired = await desire(revision);
   const version = command.version ?? desiredKubernetesVersion(desired.map(requireBuilt));
   const { consents } = intentOf(command, inputs.traits, []);
   const { plan, intent, gates } = await planAndGate({ version }, ordered, observation, { access, consents, signal });
-  const { suggestion, notes, repositoryNote } = await compareWithRepository(plan, request, desired, ports, signal);
-  const listed = await listObjects(sourceOfUpgrade(plan, observation), request, { access, observation, signal });
-  const works = listed.objects.some(isWritten)
-    ? withManifests(plan.nodes, "applies the bootstrap manifests")
-    : plan.nodes;
+  const { suggestion, notes, repositoryNote } = await compareWithRepository(plan, spec, desired, ports, signal);
+
+  const listed = await listObjects(sourceOfUpgrade(plan, observation), spec, { access, observation, signal });
+  const writesObjects = listed.objects.some(isWritten);
+  const works = writesObjects ? withManifests(plan.nodes, "applies the bootstrap manifests") : plan.nodes;
   const hasWork = works.some(({ unchanged }) => !unchanged);
   const findings = [...gates, ...listed.findings, ...notes];
+
   const images = plan.nodes.map(({ intent: { node }, targets }): [string, string] => [
     `kubernetes/${node.name}`,
     JSON.stringify(targets.map(({ component, current }) => [component, current])),
   ]);
   const bound = bindParts(inputs.bound, [...images, ["version", version], ...listed.parts]);
+  const changesImages = works.some(({ targets }) => targets.some(({ current, image }) => current !== image));
+
   return {
     prepared: { ...toPrepared(command, bound, { observation, works, findings }), objects: listed.objects },
     intent,
     nodes,
     own: place.name,
-    takesSnapshot:
-      request.cluster.snapshots.beforeControlPlanes &&
-      works.some(({ targets }) => targets.some(({ current, image }) => current !== image)),
+    takesSnapshot: spec.cluster.snapshots.beforeControlPlanes && changesImages,
     needsChecks: hasWork,
-    ...(suggestion && { suggestedChange: suggestion }),
+    suggestedChange: suggestion,
     changeNodes: (execution) => upgradeKubernetes({ ...plan, nodes: works }, observation, execution, repositoryNote),
   };
 }
 
 const desire = ({ cluster, nodes, context }: Revision) => desireNodes(cluster, nodes, context, { concurrency: 4 });
 
-function requireBuilt(one: Desired) {
-  if (one.kind === "failed") throw one.error;
-  return one.desired;
+function requireBuilt(result: Desired) {
+  if (result.kind === "failed") throw result.error;
+  return result.desired;
 }
 
-/** Plans a round of `sync`. The cluster may still be recovering from the round before. @throws UserError `gate_refused` */
+/**
+ * Plans a Kubernetes round of `sync`. It waits while the cluster recovers from the round before.
+ * @throws UserError `gate_refused`
+ */
 export async function planKubernetesRound(
   target: KubernetesTarget,
   { access, place }: { readonly access: ReadAccess; readonly place: RunnerNode },
@@ -101,11 +107,16 @@ export async function planKubernetesRound(
     const options = { access, consents: intent.consents, signal };
     return { observation, ...(await planAndGate(target, orderNodes(nodes, observation, place), observation, options)) };
   };
+
   // Talos needs a moment to drop a setting that the round before has removed.
   const mayClear = ({ code }: GateFinding) => transientCodes.has(code) || code === "kubernetes_removed_feature";
-  const attempt = () => planNow().then((round) => (errorsOf(round.gates).some(mayClear) ? undefined : round));
+  const attempt = async () => {
+    const planned = await planNow();
+    return errorsOf(planned.gates).some(mayClear) ? undefined : planned;
+  };
   const round = (await poll(attempt, execution, cluster.operations.rebootSeconds)) ?? (await planNow());
   refuse(errorsOf(round.gates));
+
   const skipped = nodes.find(({ name }) => !round.intent.nodes.some(({ node }) => node.name === name));
   if (skipped === undefined) return round;
   const hint = "Check the node with `status`, then run `continue`.";
@@ -125,6 +136,7 @@ async function planAndGate(
   const { plan, failed, known } = await planCluster(target, ordered, observation, access, signal);
   const nodes = plan.nodes.map((work) => work.intent);
   const intent = { traits: kubernetesTraits, nodes, consents, kubernetesVersion: target.version } as const;
+
   const components = known.map(({ node, facts }) => ({ node: node.name, facts }));
   const gates = [
     ...gateKubernetesApi(observation, "error"),
@@ -149,19 +161,20 @@ async function planCluster(
   if (kubernetes.kind === "problem" || parsed === undefined) {
     return { plan: { from: to, to, nodes: [] }, known: [], failed: [] };
   }
+
   const from = lowestVersion(kubernetes.facts) ?? kubernetes.facts.version;
   const inOrder = [...nodes.filter(isControlPlane), ...nodes.filter((node) => !isControlPlane(node))];
   const planOne = async (node: Node): Promise<NodeResult> => {
     try {
       const read = await readNode(node, observation, access, signal);
-      return read.known
-        ? { ...read, plan: planNode(read.known, { version: to, desiredImage }, kubernetes.facts.pods) }
-        : read;
+      if (!read.known) return read;
+      return { ...read, plan: planNode(read.known, { version: to, desiredImage }, kubernetes.facts.pods) };
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
       return { finding: unplannable(node.name, error) };
     }
   };
+
   const results = await pMap(inOrder, planOne, { concurrency: readConcurrency });
   const plans = results.flatMap(({ plan }) => plan ?? []);
   return {
@@ -179,24 +192,33 @@ interface NodeResult {
   readonly finding?: GateFinding;
 }
 
-/** Skips a node that is unreachable or unknown to Kubernetes. The gates report it. */
+/**
+ * Reads a node's config and components.
+ *
+ * Skips a node that is unreachable or unknown to Kubernetes. The gates report it.
+ */
 async function readNode(
   node: Node,
   observation: ClusterObservation,
   { nodes, liveNodes }: PreparePorts["access"],
   signal: AbortSignal,
 ): Promise<NodeResult> {
-  const observed = observation.nodes.find((one) => one.node.name === node.name);
+  const observed = observation.nodes.find((candidate) => candidate.node.name === node.name);
   const kubernetesNode = observed && findKubernetesNode(observed, observation.kubernetes);
   if (observed?.reading.kind !== "read" || kubernetesNode === undefined) return {};
   if (observed.reading.facts.stagedConfig) return { finding: staged(node) };
+
   const [read, facts] = await Promise.all([liveNodes.read(node, { signal }), nodes.components(node, { signal })]);
   if (read.kind !== "read") throw new UserError(read.problem.message, { code: "unreachable", hint: read.problem.hint });
   if (read.live.persistentConfig !== undefined) return { finding: staged(node) };
   return { known: { node, kubernetesNode, facts, config: read.live.config } };
 }
 
-/** The upgrade saves the active config with new images, so the one on disk would be lost. */
+/**
+ * Refuses a node with a staged config.
+ *
+ * The upgrade saves the active config with new images, so the one on disk would be lost.
+ */
 function staged({ name }: Node): GateFinding {
   const message = `${name} has a different config on disk, which the Kubernetes upgrade would overwrite`;
   const evidence = [`${name}: the config on disk isn't the active one`];
@@ -204,7 +226,7 @@ function staged({ name }: Node): GateFinding {
   return { code: "staged_config", severity: "error", message, evidence, hint, node: name };
 }
 
-/** If all configs are up to date, the first node stands for the manifests, such as that of an old kube-proxy. */
+/** Gives the manifests to the first node as its work, if no node has any. An old kube-proxy may still need them. */
 function withManifests(plans: readonly KubernetesNodePlan[], summary: string): readonly KubernetesNodePlan[] {
   const [first, ...others] = plans;
   if (first === undefined || plans.some(({ unchanged }) => !unchanged)) return plans;
@@ -213,7 +235,7 @@ function withManifests(plans: readonly KubernetesNodePlan[], summary: string): r
 
 async function compareWithRepository(
   plan: KubernetesPlan,
-  { files, cluster }: KubernetesRequest,
+  { files, cluster }: KubernetesSpec,
   desired: readonly Desired[],
   { access: _, runner: _runner, ...ports }: PreparePorts,
   signal: AbortSignal,
@@ -221,6 +243,7 @@ async function compareWithRepository(
   const render: Repository["render"] = async (...edited) => desire(await openRevision(...edited, ports, signal));
   const suggestion = await suggestChange(plan, { cluster, files, desired, render });
   if (suggestion === undefined) return { suggestion, notes: [], repositoryNote: "the repository is up to date" };
+
   const places = outdatedImages(plan, desired).map(({ path, before, file, line }) => {
     const where = file === undefined ? "" : ` (${file}${line === undefined ? "" : `:${line}`})`;
     return `${path} is ${before ?? "not set"}${where}`;

@@ -20,8 +20,10 @@ interface Workload extends ManifestObject {
   };
 }
 
+/** Tells whether a workload's rollout is done, has failed, or what it waits for. */
 export function rolloutStatus(workload: Workload | undefined): RolloutStatus {
   if (workload === undefined) return waiting("it doesn't exist");
+
   const { kind, metadata, status: { observedGeneration = 0 } = {} } = workload;
   if (observedGeneration < Number(metadata["generation"] ?? 0)) return waiting("its controller hasn't seen the change");
   return kind === "DaemonSet" ? daemonSetStatus(workload) : deploymentStatus(workload);

@@ -28,13 +28,17 @@ export interface OutdatedImage {
   readonly line: number | undefined;
 }
 
+/** Lists the planned images that the repository doesn't set to the target version. */
 export function outdatedImages({ to, nodes }: KubernetesPlan, desired: readonly Desired[]): readonly OutdatedImage[] {
-  const configs = new Map(desired.map((one) => [one.name, one.kind === "built" ? one.desired.config : undefined]));
+  const configs = new Map(
+    desired.map((result) => [result.name, result.kind === "built" ? result.desired.config : undefined]),
+  );
   return nodes.flatMap(({ intent: { node }, targets }) =>
     targets.flatMap(({ component, image }): readonly OutdatedImage[] => {
       const config: MachineConfig = configs.get(node.name) ?? { documents: [] };
       const { title, node: written } = imagePlace(config, component);
       if (versionOf(written?.text) === to) return [];
+
       const after = written === undefined ? image : imageOf(component, to, written.text);
       const { file, line } = written?.origin ?? {};
       return [{ path: title, before: written?.text, after, file, line }];
@@ -42,21 +46,26 @@ export function outdatedImages({ to, nodes }: KubernetesPlan, desired: readonly 
   );
 }
 
-/** @returns undefined if the repository is up to date */
+/**
+ * Suggests the edits that bring the repository to the new version, and lists the values that they don't reach.
+ * @returns undefined if the repository is up to date
+ */
 export async function suggestChange(
   plan: KubernetesPlan,
   repository: Repository,
 ): Promise<SuggestedChange | undefined> {
   const outdated = outdatedImages(plan, repository.desired);
   if (outdated.length === 0) return undefined;
+
   const changes = await findChanges(plan.to, outdated, repository);
-  const left = outdatedImages(plan, await tryChanges(plan.to, changes, outdated, repository));
-  const values = new Map(left.map(({ path, after }) => [`${path} ${after}`, { path, value: after }]));
+  const remaining = outdatedImages(plan, await tryChanges(plan.to, changes, outdated, repository));
+  const values = new Map(remaining.map(({ path, after }) => [`${path} ${after}`, { path, value: after }]));
   return { changes, unplaced: [...values.values()] };
 }
 
 type Change = SuggestedChange["changes"][number];
 
+/** Finds the lines with the old version: the image's own line, or else those that name its variables. */
 async function findChanges(
   to: string,
   outdated: readonly OutdatedImage[],
@@ -68,22 +77,27 @@ async function findChanges(
     texts.set(file, lines);
     return lines;
   };
+
   const dataFiles = [...valueFiles(cluster.config), ...(cluster.config.definitionFiles ?? [])];
   const values = { ...cluster.config.variables, ...cluster.config.definitions };
   const candidates = [...new Set([...desired.flatMap(filesOf), ...dataFiles, defaultSettingsPath])];
+
   const changes = new Map<string, Change>();
   const add = (file: string, line: number, before: string, old: string) => {
     const after = withVersion(before, old, to);
     if (after !== before) changes.set(`${file}:${line}`, { file, line, before, after });
   };
+
   for (const { file, line, before: value } of outdated) {
     const old = versionOf(value);
     if (file === undefined || line === undefined || old === undefined) continue;
+
     const written = (await linesOf(file))[line - 1] ?? "";
     if (withVersion(written, old, to) !== written) {
       add(file, line, written, old);
       continue;
     }
+
     const names = variablesIn(written).flatMap((name) => [name, ...variablesIn(String(values[name])).slice(-1)]);
     for (const candidate of candidates) {
       for (const [index, text] of (await linesOf(candidate)).entries()) {
@@ -91,19 +105,21 @@ async function findChanges(
       }
     }
   }
+
   return [...changes.values()].toSorted((a, b) => a.file.localeCompare(b.file) || a.line - b.line);
 }
 
-/** The files that a node's config was rendered from. */
-function filesOf(one: Desired): readonly string[] {
-  if (one.kind === "failed") return [];
+/** Lists the files that a node's config was rendered from. */
+function filesOf(result: Desired): readonly string[] {
+  if (result.kind === "failed") return [];
+
   const found = new Set<string>();
   const walk = (node: ConfigNode) => {
     if (node.origin !== undefined) found.add(node.origin.file);
     if (node.kind === "list") for (const item of node.items) walk(item);
     if (node.kind === "map") for (const item of node.entries.values()) walk(item);
   };
-  for (const { root } of one.desired.config.documents) walk(root);
+  for (const { root } of result.desired.config.documents) walk(root);
   return [...found];
 }
 
@@ -122,7 +138,11 @@ function variablesIn(line: string): readonly string[] {
 
 const hasWord = (text: string, word: string): boolean => new RegExp(`(?<!\\w)${word}(?!\\w)`).test(text);
 
-/** Only the settings of the default branch are trusted. So their variables are edited in memory, not read again. */
+/**
+ * Renders the repository as it would be with the changes.
+ *
+ * Only the settings of the default branch are trusted. So their variables are edited in memory, not read again.
+ */
 async function tryChanges(
   to: string,
   changes: readonly Change[],
@@ -137,8 +157,10 @@ async function tryChanges(
     },
     list: (directory, options) => files.list(directory, options),
   };
+
   const settings = changes.filter(({ file }) => file === defaultSettingsPath);
   if (settings.length === 0) return render(cluster, changed);
+
   const old = new Set(outdated.flatMap(({ before }) => versionOf(before) ?? []));
   const replaceIn = <T>(values: Readonly<Record<string, T | string>>): Readonly<Record<string, T | string>> =>
     Object.fromEntries(
@@ -148,6 +170,7 @@ async function tryChanges(
         return [name, [...old].reduce<string>((text, version) => withVersion(text, version, to), value)];
       }),
     );
+
   const { variables, definitions } = cluster.config;
   const config = { ...cluster.config, variables: replaceIn(variables), definitions: replaceIn(definitions) };
   const nodes = cluster.nodes.map((node) => ({ ...node, variables: replaceIn(node.variables) }));
@@ -155,9 +178,9 @@ async function tryChanges(
 }
 
 function edit(text: string, changes: readonly Change[], path: string): string {
-  const own = new Map(changes.filter(({ file }) => file === path).map(({ line, after }) => [line, after]));
+  const newLines = new Map(changes.filter(({ file }) => file === path).map(({ line, after }) => [line, after]));
   return text
     .split("\n")
-    .map((line, index) => own.get(index + 1) ?? line)
+    .map((line, index) => newLines.get(index + 1) ?? line)
     .join("\n");
 }

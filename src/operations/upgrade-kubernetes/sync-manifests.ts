@@ -98,12 +98,17 @@ async function waitForRollout(object: ManifestObject, sync: Sync): Promise<void>
     if (status.kind === "waiting") return reason;
     throw new UserError(`Cannot roll out ${reason}`, { code: "kubernetes_failed", hint });
   };
+
   const problem = await waitWhile(whyWaiting, sync, rolloutSeconds, sync.detail);
   if (problem === undefined) return;
   throw new UserError(`Cannot roll out ${problem} after ${rolloutSeconds} seconds`, { code: "node_timeout", hint });
 }
 
-/** A pod without a readiness probe, such as kube-proxy, counts as available until it crashes. */
+/**
+ * Waits until the workloads have stayed available for the stabilization time.
+ *
+ * A pod without a readiness probe, such as kube-proxy, counts as available until it crashes.
+ */
 async function requireStable(workloads: readonly ManifestObject[], sync: Sync): Promise<void> {
   const findUnavailable = async () => {
     for (const object of workloads) {
@@ -126,7 +131,7 @@ async function requireStable(workloads: readonly ManifestObject[], sync: Sync): 
 const read = (name: ObjectName, sync: Sync) => retryKubernetes(() => sync.control.readObject(name, sync), sync);
 const underLock = <T>(send: () => Promise<T>, sync: Sync) => retryKubernetes(() => sync.holdLock().then(send), sync);
 
-/** Dependencies come first, as in Talos. */
+/** Ranks an object for the order of writes. Dependencies come first, as in Talos. */
 function stageOf({ kind }: ManifestObject): number {
   if (["Namespace", "CustomResourceDefinition", "ClusterRole"].includes(kind) || kind.endsWith("Class")) return 0;
   return ["ConfigMap", "Secret", "ServiceAccount"].includes(kind) ? 1 : 2;

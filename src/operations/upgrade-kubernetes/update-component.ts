@@ -33,7 +33,10 @@ export interface ComponentUpdate {
   readonly started: Set<string>;
 }
 
-/** @throws UserError `plan_changed`, `gate_refused`, `node_timeout`, `canary_failed` */
+/**
+ * Brings one component of a node to its target image, unless it runs that already.
+ * @throws UserError `plan_changed`, `gate_refused`, `node_timeout`, `canary_failed`
+ */
 export async function updateComponent(plan: KubernetesNodePlan, target: ComponentTarget, update: ComponentUpdate) {
   const { node } = plan.intent;
   const { execution } = update;
@@ -55,6 +58,7 @@ export async function updateComponent(plan: KubernetesNodePlan, target: Componen
       if (problem !== undefined) throw await notRunning(turn, target, problem);
       detail(title);
     });
+
   // The image of kube-proxy takes effect later, with the manifests.
   const work = { ...workOn(plan), run, revertible: target.component !== "kube-proxy" };
   const view = viewOf(node.name, observation, undefined);
@@ -103,15 +107,19 @@ function writeStep({ name }: Node, step: StepName, update: ComponentUpdate, run:
   });
 }
 
+/** Reads the node's live config, and throws if it was changed outside this operation. */
 async function readConfig(node: Node, { execution, configs }: ComponentUpdate): Promise<Uint8Array> {
   const reading = await execution.ports.liveNodes.read(node, { signal: execution.signal });
   if (reading.kind === "problem") {
     const { message, hint } = reading.problem;
     throw new UserError(`Cannot upgrade Kubernetes on ${node.name}: ${message}`, { code: "unreachable", hint });
   }
+
   const { config, persistentConfig } = reading.live;
   const known = configs.get(node.name);
-  if (known !== undefined && Buffer.compare(config, known) === 0 && persistentConfig === undefined) return config;
+  const isExpected = known !== undefined && Buffer.compare(config, known) === 0;
+  if (isExpected && persistentConfig === undefined) return config;
+
   throw new UserError(`Cannot upgrade Kubernetes on ${node.name}: its config has changed since the plan`, {
     code: "plan_changed",
     hint: "Review the change with `diff`, then run the command again.",
@@ -123,11 +131,12 @@ async function configuredImage(node: Node, component: Component, config: Uint8Ar
     const { images } = await execution.ports.components.components(node, { signal: execution.signal });
     return images[component];
   }
+
   const file = `the config of ${node.name}`;
   return imagePlace(parseMachineConfig(Buffer.from(config).toString(), { file }), component).node?.text;
 }
 
-/** After the first change, the gates wait for transient errors to clear. */
+/** Runs the node's gates. After the first change, the gates wait for transient errors to clear. */
 function checkGates({ intent }: KubernetesNodePlan, { execution, started }: ComponentUpdate) {
   const waitSeconds = started.size > 0 ? execution.cluster.operations.rebootSeconds : 0;
   return execution.progress.step(intent.node.name, "check", (detail) =>
@@ -138,7 +147,11 @@ function checkGates({ intent }: KubernetesNodePlan, { execution, started }: Comp
 async function notRunning(turn: NodeTurn, { component, image }: ComponentTarget, problem: string): Promise<UserError> {
   const { node, ports, signal } = turn;
   const found = await readSymptoms(turn, await ports.probes.nodes.observe(node, { signal }));
-  const own: Symptom = { kind: component === "kubelet" ? "service" : "static-pod", name: component, text: problem };
+  const fallback: Symptom = {
+    kind: component === "kubelet" ? "service" : "static-pod",
+    name: component,
+    text: problem,
+  };
 
   return new UnhealthyNodeError(
     `${component} on ${node.name} does not run ${image} after ${runningSeconds} seconds: ${problem}`,
@@ -146,7 +159,7 @@ async function notRunning(turn: NodeTurn, { component, image }: ComponentTarget,
       code: "node_timeout",
       hint: "Run `continue` when it is healthy.",
       node,
-      symptoms: found.length > 0 ? found : [own],
+      symptoms: found.length > 0 ? found : [fallback],
     },
   );
 }
@@ -154,17 +167,18 @@ async function notRunning(turn: NodeTurn, { component, image }: ComponentTarget,
 async function whyNotRunning(plan: KubernetesNodePlan, { component, image }: ComponentTarget, execution: Execution) {
   if (component === "kube-proxy") return undefined;
   if (component === "kubelet") return whyKubeletNotRunning(plan.intent.node, image, execution);
+
   const { ports, signal } = execution;
   const pods = await ports.kubernetesControl.podsOn(plan.kubernetesName, { signal }).catch(ignoreOutage);
   if (pods === undefined) return "the Kubernetes API does not answer";
 
-  const own = pods.filter((pod) => componentOf(pod) === component);
-  const current = own.find(({ images, deleting }) => images[component] === image && !deleting);
-  if (current === undefined) return own.length === 0 ? "its pod is missing" : "its pod has the old image";
+  const componentPods = pods.filter((pod) => componentOf(pod) === component);
+  const current = componentPods.find(({ images, deleting }) => images[component] === image && !deleting);
+  if (current === undefined) return componentPods.length === 0 ? "its pod is missing" : "its pod has the old image";
   return current.ready ? undefined : "its pod is not Ready";
 }
 
-/** The new API server may be the only one. */
+/** Ignores an unreachable Kubernetes API. The new API server may be the only one. */
 function ignoreOutage(error: unknown): undefined {
   if (error instanceof UserError && error.code === "kubernetes_unreachable") return undefined;
   throw error;
@@ -173,10 +187,12 @@ function ignoreOutage(error: unknown): undefined {
 async function whyKubeletNotRunning(node: Node, image: string, { ports, signal }: Execution) {
   const { images } = await ports.components.components(node, { signal });
   if (images.kubelet !== image) return "Talos hasn't applied the image yet";
+
   const reading = await ports.probes.nodes.observe(node, { signal });
   if (reading.kind !== "read") return "the node does not answer";
   const service = reading.facts.services.find(({ id }) => id === "kubelet");
   if (service?.state !== "Running" || !service.healthy) return "its service is starting";
+
   const kubernetes = await ports.probes.kubernetes.observe({ signal });
   if (kubernetes.kind === "problem") return "the Kubernetes API does not answer";
   const found = findKubernetesNode({ node, reading }, kubernetes);
@@ -184,13 +200,18 @@ async function whyKubeletNotRunning(node: Node, image: string, { ports, signal }
   return found?.ready ? undefined : "its node is not Ready";
 }
 
-/** Pulls before anything changes. The kubelet is a Talos service, so it uses another image store than pods. */
+/**
+ * Pulls a node's new images before anything changes.
+ *
+ * The kubelet is a Talos service, so it uses another image store than pods.
+ */
 export async function pullImages(plan: KubernetesNodePlan, update: ComponentUpdate): Promise<void> {
   const { node } = plan.intent;
   const desired = plan.targets.filter(
     ({ component, current, image }) => component !== "kube-proxy" && current !== image,
   );
   if (desired.length === 0) return;
+
   const { ports, cluster } = update.execution;
   const seconds = cluster.operations.installSeconds;
   await writeStep(node, "pull", update, async (detail) => {
@@ -206,7 +227,7 @@ export async function pullImages(plan: KubernetesNodePlan, update: ComponentUpda
   });
 }
 
-/** The node then pulls the image on demand. */
+/** Ignores that a node doesn't support the pull. It then pulls the image on demand. */
 function skipUnsupported(error: unknown): undefined {
   if (error instanceof UserError && error.code === "operation_unsupported") return undefined;
   throw error;

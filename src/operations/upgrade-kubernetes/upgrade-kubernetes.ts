@@ -26,7 +26,10 @@ interface Upgrade extends ComponentUpdate {
   current?: Node;
 }
 
-/** @param repositoryNote says whether the repository has the new version */
+/**
+ * Executes a planned Kubernetes upgrade. A failed step becomes the result.
+ * @param repositoryNote says whether the repository has the new version
+ */
 export async function upgradeKubernetes(
   plan: KubernetesPlan,
   observation: ClusterObservation,
@@ -37,10 +40,12 @@ export async function upgradeKubernetes(
   const configs = new Map(plan.nodes.map(({ intent, config }) => [intent.node.name, config]));
   const started = new Set(nodes.map(({ name }) => name).filter((name) => execution.journal.previous(name)?.step));
   const upgrade: Upgrade = { plan, observation, execution, configs, started, finished: new Set() };
+
   const result = await runSteps(upgrade, repositoryNote).catch((error: unknown) => {
     if (upgrade.current) upgrade.finished.add(upgrade.current);
     return fail(error, execution, upgrade.current);
   });
+
   for (const node of nodes) {
     if (!upgrade.finished.has(node) && !started.has(node.name)) setState(node, "not-started", execution);
   }
@@ -60,20 +65,25 @@ async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<Exec
     for (const node of plan.nodes) {
       const stopped = checkStop(execution);
       if (stopped !== undefined) return stopped;
+
       upgrade.current = node.intent.node;
       const changes = node.targets.some(
-        (one) => one.current !== one.image && (step === "pull" || step === one.component),
+        (target) => target.current !== target.image && (step === "pull" || step === target.component),
       );
       const reason = changes ? await execution.reasonToPause?.({ disrupts: true }) : undefined;
       if (reason !== undefined) return { state: "paused", reason };
-      await (step === "pull" ? pullImages(node, upgrade) : updateOn(node, step, upgrade));
+
+      if (step === "pull") await pullImages(node, upgrade);
+      else await updateOn(node, step, upgrade);
     }
   }
+
   const stopped = checkStop(execution);
   if (stopped !== undefined) return stopped;
   // The manifests restart kube-proxy and CoreDNS.
   const reason = await execution.reasonToPause?.({ disrupts: true });
   if (reason !== undefined) return { state: "paused", reason };
+
   const [first] = plan.nodes;
   if (first) await applyManifests(first, upgrade);
   await verify(upgrade, repositoryNote);
@@ -82,7 +92,7 @@ async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<Exec
 }
 
 async function updateOn(node: KubernetesNodePlan, component: Component, upgrade: Upgrade): Promise<void> {
-  const target = node.targets.find((one) => one.component === component);
+  const target = node.targets.find((candidate) => candidate.component === component);
   if (target !== undefined) await updateComponent(node, target, upgrade);
   // The first node finishes last, because its journal entry records the manifests.
   if (component === components.at(-1) && node !== upgrade.plan.nodes[0]) finish(node, upgrade);
@@ -93,8 +103,9 @@ async function applyManifests(first: KubernetesNodePlan, upgrade: Upgrade): Prom
   const { node } = first.intent;
   upgrade.current = node;
   await journal.write(node.name, { state: "running", step: "manifests" }, { signal });
+
   await progress.step(undefined, "manifests", async (detail) => {
-    const source = manifestSource(upgrade.plan.nodes, (one) => one.intent.node) ?? first;
+    const source = manifestSource(upgrade.plan.nodes, (candidate) => candidate.intent.node) ?? first;
     detail(`from ${source.intent.node.name}`);
     const manifests = await readManifests(source, upgrade.execution);
 
@@ -110,12 +121,15 @@ async function applyManifests(first: KubernetesNodePlan, upgrade: Upgrade): Prom
   });
 }
 
+/** Reads the node's manifests, once Talos has generated them with the new image of kube-proxy. */
 async function readManifests({ intent: { node }, targets }: KubernetesNodePlan, execution: Execution) {
   const proxy = targets.find(({ component }) => component === "kube-proxy");
   const read = async () => {
     const objects = await execution.ports.components.manifests(node, { signal: execution.signal });
-    return proxy === undefined || JSON.stringify(objects).includes(JSON.stringify(proxy.image)) ? objects : undefined;
+    const isCurrent = proxy === undefined || JSON.stringify(objects).includes(JSON.stringify(proxy.image));
+    return isCurrent ? objects : undefined;
   };
+
   const objects = await poll(read, execution, manifestSeconds);
   if (objects !== undefined) return objects;
   throw new UserError(`The bootstrap manifests of ${node.name} don't contain ${proxy?.image ?? ""}`, {
@@ -131,6 +145,7 @@ async function verify({ plan: { to }, execution }: Upgrade, repositoryNote?: str
     const lowest = reading.kind === "read" ? lowestVersion(reading.facts) : undefined;
     return lowest === to ? undefined : (lowest ?? "an unknown version");
   };
+
   await progress.step(undefined, "verify", async (detail) => {
     const other = await waitWhile(findOtherVersion, execution, settleSeconds);
     if (other === undefined) return detail(`everything runs ${to}${repositoryNote ? `; ${repositoryNote}` : ""}`);
