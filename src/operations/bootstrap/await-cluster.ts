@@ -11,6 +11,7 @@ export interface Condition {
 
 type Check = (observation: ClusterObservation) => Condition;
 
+/** Turns a check into a stage's `whyDone`, which returns the check's text if its condition is met. */
 export function whyMet(check: Check): Stage["whyDone"] {
   return async ({ observation }) => {
     const { isMet, text } = check(observation);
@@ -32,7 +33,7 @@ export async function awaitCluster(check: Check, turn: StageTurn, seconds = 0): 
   return last;
 }
 
-/** `m01, m02: Ready; m03: not registered`. Nodes without a state aren't listed. */
+/** Lists nodes by state: `m01, m02: Ready; m03: not registered`. Nodes without a state aren't listed. */
 export function describeNodes(
   nodes: readonly ObservedNode[],
   stateOf: (node: ObservedNode) => string | undefined,

@@ -8,6 +8,7 @@ import { bootstrapEtcd, type EtcdStart, firstControlPlane } from "../steps/boots
 import { awaitCluster, type Condition, describeNodes, whyMet } from "./await-cluster.ts";
 import type { Stage, StageSource } from "./stage.ts";
 
+/** Plans the stage `kubernetes`. If a node has started etcd already, the stage only waits. */
 export function planEtcd({ cluster }: StageSource, { nodes }: ClusterObservation, start: EtcdStart): Stage {
   const first = firstControlPlane(nodes.map(({ node }) => node));
   const stage = {
@@ -15,6 +16,7 @@ export function planEtcd({ cluster }: StageSource, { nodes }: ClusterObservation
     timeoutSeconds: cluster.operations.rebootSeconds,
     whyDone: whyMet(haveJoined),
   };
+
   if (start.kind === "started") {
     return {
       ...stage,
@@ -23,6 +25,7 @@ export function planEtcd({ cluster }: StageSource, { nodes }: ClusterObservation
       run: (turn) => awaitCluster(haveJoined, turn),
     };
   }
+
   return {
     ...stage,
     summary: `bootstrap a new, empty etcd on ${first.name}`,
@@ -36,11 +39,17 @@ export function planEtcd({ cluster }: StageSource, { nodes }: ClusterObservation
   };
 }
 
-/** No node can join these clusters. A new etcd has no leader at first either, but all its nodes answer. */
+/**
+ * Refuses an etcd that no node can join: it is split, or has lost its quorum and a node.
+ *
+ * A new etcd has no leader at first either, but all its nodes answer.
+ */
 function gateOutage(nodes: ClusterObservation["nodes"]): readonly GateFinding[] {
   const outage = findEtcdOutage(nodes);
   const lacksNode = nodes.some(({ node, reading }) => node.role === "controlplane" && reading.kind !== "read");
-  return outage?.code === "etcd_split" || (outage?.code === "etcd_quorum_lost" && lacksNode) ? [outage] : [];
+  if (outage?.code === "etcd_split") return [outage];
+  if (outage?.code === "etcd_quorum_lost" && lacksNode) return [outage];
+  return [];
 }
 
 function haveJoined({ nodes }: ClusterObservation): Condition {

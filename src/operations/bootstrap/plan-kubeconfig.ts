@@ -5,6 +5,7 @@ import { retry } from "../execution/poll.ts";
 import type { KubeconfigFile } from "../ports/kubeconfig-file.ts";
 import type { Stage, StageSource } from "./stage.ts";
 
+/** Plans the stage `kubeconfig`. Without a file, it only waits for the Kubernetes API. */
 export function planKubeconfig({ cluster }: StageSource, file: KubeconfigFile | undefined): Stage {
   const unsaved = "the Kubernetes API answers; to get a kubeconfig, run talos-chatops kubeconfig";
   return {
@@ -17,11 +18,11 @@ export function planKubeconfig({ cluster }: StageSource, file: KubeconfigFile | 
       return (await file.isCurrent({ signal })) ? `${file.path} is up to date` : undefined;
     },
     async run(turn) {
-      const show = ({ message }: UserError) => {
+      const showAndRetry = ({ message }: UserError) => {
         turn.detail(message);
         return true;
       };
-      const kubeconfig = await retry(() => turn.ports.kubernetesControl.kubeconfig(turn), turn, Infinity, show);
+      const kubeconfig = await retry(() => turn.ports.kubernetesControl.kubeconfig(turn), turn, Infinity, showAndRetry);
       return file ? file.save(kubeconfig) : unsaved;
     },
   };

@@ -13,6 +13,7 @@ interface Machines {
   readonly pending: Readonly<Record<string, string>>;
 }
 
+/** Plans the stage `talos`. It is done when all nodes have booted with a config. */
 export function planTalos(
   { cluster: { operations } }: StageSource,
   observation: ClusterObservation,
@@ -48,10 +49,11 @@ function haveBooted({ nodes }: ClusterObservation): Condition {
   return { isMet: problems === "", text: problems || "all nodes have a config" };
 }
 
-/** A node stays in the stage `booting` until etcd runs. */
+/** Explains why a node hasn't booted yet. A node stays in the stage `booting` until etcd runs. */
 function whyNotBooted({ reading }: ObservedNode): string | undefined {
   if (reading.kind === "maintenance") return "in maintenance mode";
   if (reading.kind === "problem") return reading.problem.kind === "credential" ? reading.problem.message : "no answer";
+
   const { stage } = reading.facts;
   return stage === "booting" || stage === "running" ? undefined : stage;
 }

@@ -7,6 +7,7 @@ import { watchSeconds } from "../steps/verify-node.ts";
 import { awaitCluster, type Condition, describeNodes, whyMet } from "./await-cluster.ts";
 import type { Stage, StageSource } from "./stage.ts";
 
+/** Plans the stage `wait`. The nodes have to stay registered for the stabilization time. */
 export function planWait({ cluster }: StageSource): Stage {
   const seconds = watchSeconds({ role: "controlplane" }, cluster.operations);
   return {
@@ -21,16 +22,19 @@ export function planWait({ cluster }: StageSource): Stage {
 
 function areRegistered({ nodes, kubernetes }: ClusterObservation): Condition {
   if (kubernetes.kind === "problem") return { isMet: false, text: kubernetes.problem.message };
+
   const stateOf = (observed: ObservedNode) => {
     const found = findKubernetesNode(observed, kubernetes);
     // The Node object of a wiped machine can still exist.
     if (found === undefined || observed.reading.kind === "maintenance") return "not registered";
+
     // Static pods use the host's network, so they need no CNI.
     const [symptom] = observed.reading.kind === "read" ? staticPodSymptoms(observed.reading.facts) : [];
     if (symptom !== undefined) return symptom.text;
     if (found.ready) return "Ready";
     return found.awaitsCni ? "registered, no CNI yet" : "registered, but not Ready";
   };
+
   const isMet = nodes.map(stateOf).every((state) => state === "Ready" || state === "registered, no CNI yet");
   return { isMet, text: describeNodes(nodes, stateOf) };
 }

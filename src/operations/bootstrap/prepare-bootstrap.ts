@@ -25,6 +25,7 @@ import type { Stage, StageSource } from "./stage.ts";
 
 type BootstrapSpec = OperationSpec<OperationCommandOf<"bootstrap">>;
 
+/** Plans the command's stages (default: all), and finds out which of them are done already. */
 export async function prepareBootstrap(
   spec: BootstrapSpec,
   { traits, revision, nodes, bound, observation }: PlanInputs,
@@ -35,25 +36,34 @@ export async function prepareBootstrap(
   const { access } = ports;
   const stores = access.stores.map((store) => withRedaction(store, bound.redactor));
   const source: StageSource = { cluster, context: revision.context, stores, helmVersions: access.helmVersions };
+
   const planners: Record<StageName, () => Stage | Promise<Stage>> = {
-    talos: async () =>
-      planTalos(
-        source,
+    talos: async () => {
+      const machines = await planInstalls(observation.nodes, {
+        revision,
+        access,
+        redactor: bound.redactor,
         observation,
-        await planInstalls(observation.nodes, { revision, access, redactor: bound.redactor, observation }),
-      ),
-    kubernetes: async () =>
-      planEtcd(source, observation, await findEtcdStart(observation.nodes, access.machines, { signal })),
+      });
+      return planTalos(source, observation, machines);
+    },
+    kubernetes: async () => {
+      const start = await findEtcdStart(observation.nodes, access.machines, { signal });
+      return planEtcd(source, observation, start);
+    },
     kubeconfig: () => planKubeconfig(source, ports.kubeconfigFile),
     wait: () => planWait(source),
     ...appPlanners(source, spec.earlier),
   };
+
   const stages: SelectedStage[] = [];
-  for (const name of command.stages.length === 0 ? stageNames : command.stages) {
+  const selectedNames = command.stages.length === 0 ? stageNames : command.stages;
+  for (const name of selectedNames) {
     const stage = await planners[name]();
     const done = await stage.whyDone({ observation, probes: access, signal }).catch(ignoreKubernetesError);
     stages.push({ name, stage, done });
   }
+
   const pending = stages.filter(({ done }) => done === undefined);
   const intent = intentOf(command, traits, []);
   const findings = [
@@ -61,12 +71,13 @@ export async function prepareBootstrap(
     ...gateFirstStage(pending[0]?.name, observation),
     ...pending.flatMap(({ stage }) => stage.findings ?? []),
   ];
+
   const prepared = toPrepared(command, bindParts(bound, stages.flatMap(partsOf)), { observation, works: [], findings });
   const described = stages.map(describeStage);
-  const closes =
+  const closesJournal =
     pending.length === 0 && observation.kubernetes.kind === "read" && (await wasInterrupted(spec, ports, { signal }));
   return {
-    prepared: { ...prepared, stages: closes ? withClosing(described) : described },
+    prepared: { ...prepared, stages: closesJournal ? withClosing(described) : described },
     intent,
     nodes,
     own: undefined,
@@ -82,7 +93,11 @@ async function wasInterrupted({ command, commandText }: BootstrapSpec, { access 
   return command.stages.length === 0 ? recorded.startsWith(command.name) : recorded === commandText;
 }
 
-/** A plan without work isn't executed, so the journal would stay. */
+/**
+ * Gives the last stage the work of closing the journal.
+ *
+ * A plan without work isn't executed, so the journal would stay.
+ */
 function withClosing(stages: readonly PlannedStage[]): readonly PlannedStage[] {
   const closing = { unchanged: false, details: ["mark the interrupted bootstrap as finished"] };
   return stages.map((stage) => (stage === stages.at(-1) ? { ...stage, ...closing } : stage));
@@ -99,7 +114,7 @@ function withRedaction(store: SecretStore, redactor: Redactor): SecretStore {
   };
 }
 
-/** There may be no Kubernetes API yet. The stage is asked again before it runs. */
+/** Ignores errors from Kubernetes, whose API may not exist yet. The stage is asked again before it runs. */
 function ignoreKubernetesError(error: unknown): undefined {
   if (error instanceof UserError && error.code.startsWith("kubernetes_")) return undefined;
   throw error;
@@ -107,6 +122,7 @@ function ignoreKubernetesError(error: unknown): undefined {
 
 function gateFirstStage(name: StageName | undefined, { kubernetes }: ClusterObservation): readonly GateFinding[] {
   if (name === undefined || !needsApi(name) || kubernetes.kind === "read") return [];
+
   const message = `The stage ${name} needs the Kubernetes API`;
   const hint = "Run the earlier stages too.";
   return [{ code: "kubernetes_unreadable", severity: "error", message, evidence: [kubernetes.problem.message], hint }];

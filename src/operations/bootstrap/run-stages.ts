@@ -17,10 +17,12 @@ export interface SelectedStage {
 /** These run before there is a Kubernetes API, or wait for it. All others need the lock. */
 const earlyStages: readonly StageName[] = ["talos", "kubernetes", "kubeconfig", "wait"];
 
+/** Checks whether a stage can start only with a working Kubernetes API. */
 export const needsApi = (name: StageName): boolean => !earlyStages.includes(name);
 
 const hint = "Run the command again to resume.";
 
+/** Runs the stages in order, and skips those that are done. A failure or a cancellation becomes the result. */
 export async function runStages(stages: readonly SelectedStage[], execution: Execution): Promise<ExecutionResult> {
   try {
     for (const selected of stages) {
@@ -28,6 +30,7 @@ export async function runStages(stages: readonly SelectedStage[], execution: Exe
       const done = selected.done ?? (await runUnlessDone(selected, execution));
       if (done !== undefined) execution.progress.skip(undefined, selected.name, done);
     }
+
     // The apps may have brought up the cluster's endpoint.
     const kubeconfig = stages.slice(0, -1).find(({ name }) => name === "kubeconfig");
     if (kubeconfig) await runUnlessDone(kubeconfig, execution);
@@ -41,11 +44,15 @@ function cancelled(message: string): ExecutionResult {
   return { state: "cancelled", reason: { code: "cancelled", message, hint } };
 }
 
-/** @returns why the stage didn't have to run */
+/**
+ * Runs a stage unless a new observation shows that it is done. It acquires the lock once Kubernetes answers.
+ * @returns why the stage didn't have to run
+ */
 async function runUnlessDone(selected: SelectedStage, execution: Execution): Promise<string | undefined> {
   const { name, stage } = selected;
   const { journal, nodes, progress, signal } = execution;
   const { probes } = execution.ports;
+
   const done = await retryKubernetes(async () => {
     const observation = await observeCluster(nodes, probes, { signal });
     const { kubernetes } = observation;
@@ -54,19 +61,22 @@ async function runUnlessDone(selected: SelectedStage, execution: Execution): Pro
     return stage.whyDone({ observation, probes, signal });
   }, execution);
   if (done !== undefined && !stage.stabilizes) return done;
+
   await journal.hold(execution);
   await progress.step(undefined, name, async (detail) => detail(await runInTime(selected, execution, detail)));
   return undefined;
 }
 
+/** Runs a stage within its timeout. The error for a timeout quotes the last progress text. */
 async function runInTime({ name, stage }: SelectedStage, execution: Execution, show: Detail): Promise<string> {
-  let last = "no answer yet";
+  let lastDetail = "no answer yet";
   let deadline: AbortSignal | undefined;
   let running: Promise<string> | undefined;
   const detail = (text: string) => {
-    last = text;
+    lastDetail = text;
     show(text);
   };
+
   try {
     return await withTimeout(`The stage ${name}`, execution, stage.timeoutSeconds, (signal) => {
       deadline = signal;
@@ -75,7 +85,8 @@ async function runInTime({ name, stage }: SelectedStage, execution: Execution, s
     });
   } catch (error) {
     if (!(deadline?.reason instanceof UserError)) throw error;
-    const message = `${deadline.reason.message}: ${last}`;
+
+    const message = `${deadline.reason.message}: ${lastDetail}`;
     // Keep the lock until the stage's programs have ended.
     await running?.catch(() => undefined);
     throw new UserError(message, { code: "stage_timeout", hint });

@@ -10,7 +10,10 @@ import { planNamespaces, planResources } from "./plan-objects.ts";
 
 type Planner = (source: StageSource) => Promise<Stage>;
 
-/** @param defaultBranch set if `source` is another revision, such as a pull request */
+/**
+ * Returns a planner for each of these stages. They read the default branch, never a pull request.
+ * @param defaultBranch set if `source` is another revision, such as a pull request
+ */
 export function appPlanners(source: StageSource, defaultBranch: RepositoryFiles | undefined) {
   const trusted = (plan: Planner) => () => (defaultBranch ? planAt(defaultBranch, plan, source) : plan(source));
   return {
@@ -22,13 +25,18 @@ export function appPlanners(source: StageSource, defaultBranch: RepositoryFiles 
   };
 }
 
-/** A hook is code on the runner, and a Pod is code in the cluster. Neither may come from a pull request. */
+/**
+ * Plans a stage from the default branch.
+ *
+ * A hook is code on the runner, and a Pod is code in the cluster. Neither may come from a pull request.
+ */
 async function planAt(defaultBranch: RepositoryFiles, plan: Planner, source: StageSource): Promise<Stage> {
   const stores: StageSource["stores"] = source.stores.map((store) => ({
     ...store,
     read: (references, waiting) => store.read(references, { ...waiting, files: defaultBranch }),
   }));
   const stage = await plan({ ...source, stores, context: await openRenderContext(defaultBranch, source.context) });
+
   const warning: GateFinding = {
     code: "default_branch_used",
     severity: "warning",

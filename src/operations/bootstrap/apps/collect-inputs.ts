@@ -11,9 +11,16 @@ interface InputOptions {
   readonly include: readonly string[];
 }
 
-/** The helmfiles' folders, the paths that they name, each release's app folder and `include`. Returns text by path. */
+/**
+ * Reads the helmfiles' folders, the paths that they name, each release's app folder and `include`.
+ * @returns the text of each file, by path
+ */
 export async function collectInputs(releases: readonly Release[], { files, appsDirectory, include }: InputOptions) {
-  for (const path of include) if ((await readAll([path], files)).size === 0) throw missingPath(path);
+  for (const path of include) {
+    const found = await readAll([path], files);
+    if (found.size === 0) throw missingPath(path);
+  }
+
   const folders = releases.map(({ file }) => (file.includes("/") ? posix.dirname(file) : file));
   const named = [...(await readAll(folders, files))].flatMap(([file, text]) => namedPaths(file, text));
   const apps = releases.map(({ id }) => `${appsDirectory}/${id}`);

@@ -12,18 +12,27 @@ export interface Layout {
   readonly apps: readonly string[];
 }
 
+/**
+ * Finds the bootstrap folders, resources and helmfiles: from the settings, or else by their usual names.
+ * @throws UserError `file_missing` if a folder from the settings has no files
+ */
 export async function findLayout({ bootstrap = {}, config }: Cluster, files: RepositoryFiles): Promise<Layout> {
   const findFolder = async (setting: string | undefined, names: readonly [string, ...string[]]) => {
     const near = parentsOf(config.base).flatMap((parent) => names.map((name) => posix.join(parent, name)));
-    for (const folder of setting ? [setting] : near) if ((await files.list(folder)).length > 0) return folder;
+    const candidates = setting ? [setting] : near;
+    for (const folder of candidates) {
+      if ((await files.list(folder)).length > 0) return folder;
+    }
     if (setting) throw missingPath(setting);
     return names[0];
   };
+
   const directory = await findFolder(bootstrap.directory, ["bootstrap", "kubernetes/bootstrap"]);
   const all = await files.list(directory);
   const matching = (pattern: RegExp) => all.filter((path) => pattern.test(path.slice(directory.length + 1)));
   const helmfiles = matching(/^helmfile((\.d)?\/[^/]+)?\.ya?ml(\.gotmpl)?$/);
   const crds = helmfiles.filter((path) => /crd[^/]*$/i.test(path) && !bootstrap.apps?.includes(path));
+
   return {
     directory,
     appsDirectory: await findFolder(bootstrap.appsDirectory, ["kubernetes/apps", "apps"]),
@@ -33,12 +42,13 @@ export async function findLayout({ bootstrap = {}, config }: Cluster, files: Rep
   };
 }
 
-/** Nearest first, so that each cluster of a repository finds its own folder. */
+/** Lists the parent folders, nearest first, so that each cluster of a repository finds its own folder. */
 function parentsOf(path: string): readonly string[] {
   const parent = posix.dirname(path);
   return parent === "." ? [parent] : [parent, ...parentsOf(parent)];
 }
 
+/** Creates the error for a bootstrap path that isn't in the repository. */
 export function missingPath(path: string): UserError {
   return new UserError(`Cannot find ${path}`, {
     code: "file_missing",
@@ -49,5 +59,7 @@ export function missingPath(path: string): UserError {
 /** Resolves a path that `file` names. Undefined for the repository root, and for anything outside it. */
 export function resolveFrom(file: string, path: string): string | undefined {
   const resolved = posix.join(posix.dirname(file), path).replace(/\/$/, "");
-  return /^\/|:|^github\.com\//.test(path) || /^\.\.?(\/|$)/.test(resolved) ? undefined : resolved;
+  const isAbsoluteOrRemote = /^\/|:|^github\.com\//.test(path);
+  const isRootOrOutside = /^\.\.?(\/|$)/.test(resolved);
+  return isAbsoluteOrRemote || isRootOrOutside ? undefined : resolved;
 }

@@ -15,7 +15,11 @@ const liveSchema = z.looseObject({
 export type LiveObject = z.infer<typeof liveSchema>;
 export type Reader = StageView | StageTurn;
 
-/** A running stage retries, because installing a CNI can interrupt the API. */
+/**
+ * Lists the objects in the cluster that match the query.
+ *
+ * A running stage retries, because installing a CNI can interrupt the API.
+ */
 export async function listLive(query: Parameters<KubernetesProbe["resources"]>[0], reader: Reader) {
   const found = await ("ports" in reader
     ? retryKubernetes(() => reader.ports.probes.kubernetes.resources(query, reader), reader)
@@ -23,6 +27,7 @@ export async function listLive(query: Parameters<KubernetesProbe["resources"]>[0
   return found.map((object) => liveSchema.parse(object));
 }
 
+/** Reads the cluster's version of an object. Returns undefined if it doesn't exist. */
 export async function readLive({ apiVersion, kind, metadata }: ManifestObject, reader: Reader) {
   const [live] = await listLive(
     { apiVersion, kind, name: metadata.name, namespace: metadata.namespace ?? "default" },
@@ -31,18 +36,24 @@ export async function readLive({ apiVersion, kind, metadata }: ManifestObject, r
   return live;
 }
 
+/** Finds a status condition by its type, such as `Ready`. */
 export const conditionOf = (live: LiveObject | undefined, name: string) =>
   live?.status.conditions.find(({ type }) => type === name);
 
-/** Once Flux manages an object, the bootstrap files may be out of date. */
+/**
+ * Checks whether an object is missing, or differs and isn't managed by Flux.
+ *
+ * Once Flux manages an object, the bootstrap files may be out of date.
+ */
 export async function needsApply(object: ManifestObject, reader: Reader): Promise<boolean> {
   const live = await readLive(object, reader);
   if (live === undefined) return true;
+
   const isManaged = ["kustomize", "helm"].some((owner) => `${owner}.toolkit.fluxcd.io/name` in live.metadata.labels);
   return !isManaged && !contains(live, asStored(object));
 }
 
-/** The server moves the `stringData` of a Secret into `data`. */
+/** Returns the object as the server stores it. The server moves the `stringData` of a Secret into `data`. */
 function asStored({ stringData, status: _, ...object }: ManifestObject): object {
   const encoded = Object.entries(stringData ?? {}).map(([key, text]) => [
     key,
@@ -60,7 +71,7 @@ function contains(live: unknown, desired: unknown): boolean {
 /** The API server needs a moment to serve a new CRD. */
 const kindSeconds = 30;
 
-/** Returns how many objects were applied. */
+/** Applies the objects that need it, Namespaces and CRDs first. Returns how many it applied. */
 export async function applyObjects(objects: readonly ManifestObject[], turn: StageTurn): Promise<number> {
   const isFirst = ({ kind }: ManifestObject) => Number(kind === "Namespace" || kind === "CustomResourceDefinition");
   let applied = 0;
@@ -73,10 +84,18 @@ export async function applyObjects(objects: readonly ManifestObject[], turn: Sta
   return applied;
 }
 
+/**
+ * Applies one object, and retries while the API server doesn't know its kind.
+ * @throws UserError `kubernetes_failed`
+ */
 export async function applyObject(object: ManifestObject, turn: StageTurn): Promise<void> {
   const send = () =>
     turn.ports.kubernetesControl.applyObject(object, { manager: "talos-chatops", signal: turn.signal });
-  const attempt = async () => (await underLock(send, turn)) !== "unknown-kind" || undefined;
+  const attempt = async () => {
+    const outcome = await underLock(send, turn);
+    return outcome === "unknown-kind" ? undefined : true;
+  };
+
   if (await poll(attempt, turn, kindSeconds)) return;
   throw new UserError(`Cannot apply ${object.metadata.name}: unknown kind ${object.kind} in ${object.apiVersion}`, {
     code: "kubernetes_failed",
@@ -84,7 +103,9 @@ export async function applyObject(object: ManifestObject, turn: StageTurn): Prom
   });
 }
 
+/** Calls Kubernetes with retries, and checks the lock before each attempt. */
 export const underLock = <Result>(send: () => Promise<Result>, turn: StageTurn) =>
   retryKubernetes(() => turn.journal.hold(turn).then(send), turn);
 
+/** Formats the length of a list with a noun: `1 release`, `2 releases`. */
 export const countOf = ({ length }: readonly unknown[], noun: string) => `${length} ${noun}${length === 1 ? "" : "s"}`;

@@ -7,11 +7,13 @@ import { type HelmfilePlan, planHelmfiles, timeoutOf } from "./plan-helmfiles.ts
 import { type Release, releaseId } from "./read-releases.ts";
 import { readNotes, writeNotes } from "./stage-notes.ts";
 
+/** Plans the stage `apps`. It is done when all releases are installed. */
 export async function planApps(source: StageSource): Promise<Stage> {
   const plan = await planHelmfiles("apps", source);
   const { directory, helmfiles, releases, digestText, findings } = plan;
   const all = countOf(releases, "release");
   const ids = releases.map(({ id }) => id);
+
   return {
     summary: `install ${all} from ${helmfiles.join(", ")}`,
     graph: releases.map(({ id, needs }) => ({
@@ -22,22 +24,32 @@ export async function planApps(source: StageSource): Promise<Stage> {
     findings,
     timeoutSeconds: timeoutOf(source.cluster) ?? 1800,
     async whyDone(view) {
-      for (const release of releases) if (!(await observe(release, source.cluster, view)).isDone) return undefined;
+      for (const release of releases) {
+        const { isDone } = await observe(release, source.cluster, view);
+        if (!isDone) return undefined;
+      }
       return releases.length === 0 ? `no helmfile for apps in ${directory}` : `${all} already installed`;
     },
     async run(turn) {
       let installed = 0;
-      for (const release of await listEnabled(plan, turn)) if (await install(release, plan, turn)) installed += 1;
+      for (const release of await listEnabled(plan, turn)) {
+        if (await install(release, plan, turn)) installed += 1;
+      }
       return `${installed} of ${all} installed`;
     },
   };
 }
 
-/** Templates and conditions can disable a release. They must not add one that the approver didn't see. */
+/**
+ * Asks helmfile which of the planned releases are enabled.
+ *
+ * Templates and conditions can disable a release. They must not add one that the approver didn't see.
+ */
 async function listEnabled({ helmfiles, releases, callFor }: HelmfilePlan, turn: StageTurn) {
   const helmfile = await turn.ports.openHelmfile();
   const enabled: string[] = [];
   for (const file of helmfiles) enabled.push(...(await helmfile.list(await callFor(file, turn))).map(releaseId));
+
   const unplanned = enabled.find((id) => !releases.some((release) => release.id === id));
   if (unplanned === undefined) return releases.filter(({ id }) => enabled.includes(id));
   throw new UserError(`No release was installed: helmfile lists ${unplanned}, which isn't in the plan`, {
@@ -46,15 +58,17 @@ async function listEnabled({ helmfiles, releases, callFor }: HelmfilePlan, turn:
   });
 }
 
-/** Returns false if there was nothing to do. */
+/** Installs one release. Returns false if there was nothing to do. */
 async function install(release: Release, { callFor }: HelmfilePlan, turn: StageTurn): Promise<boolean> {
   const onLine = (line: string) => turn.detail(`${release.name}: ${line}`);
   const { isDone, isInterrupted, pending } = await observe(release, turn.cluster, turn);
   onLine(isDone ? "already installed" : "installing");
   if (isDone) return false;
+
   if (pending && !isInterrupted) throw busy(release);
   // A killed helm leaves its revision pending, which blocks every retry. Without it, helm adopts the objects.
   if (pending) await underLock(() => turn.ports.kubernetesControl.removeObject(pending, turn), turn);
+
   await writeNotes({ [noteKey(release)]: "started" }, turn);
   const helmfile = await turn.ports.openHelmfile();
   await helmfile.sync(release, { ...(await callFor(release.file, turn)), onLine });
@@ -62,13 +76,18 @@ async function install(release: Release, { callFor }: HelmfilePlan, turn: StageT
   return true;
 }
 
-/** Helm keeps one Secret for each revision. It says `deployed` before helmfile has run the release's hooks. */
+/**
+ * Reads how far the install of a release has come.
+ *
+ * Helm keeps one Secret for each revision. It says `deployed` before helmfile has run the release's hooks.
+ */
 async function observe(release: Release, cluster: Cluster, reader: Reader) {
   const secrets = { kind: "Secret", namespace: namespaceOf(release) };
   const revisions = await listLive({ ...secrets, apiVersion: "v1", labels: `owner=helm,name=${release.name}` }, reader);
   const find = (status: string) => revisions.find(({ metadata }) => metadata.labels["status"]?.startsWith(status));
   const isInterrupted = (await readNotes(cluster, reader))[noteKey(release)] === "started";
   const pending = find("pending");
+
   return {
     isDone: find("deployed") !== undefined && !isInterrupted,
     isInterrupted,

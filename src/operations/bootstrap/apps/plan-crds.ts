@@ -11,6 +11,7 @@ import { objectSchema } from "./to-object.ts";
 
 const kind = "CustomResourceDefinition";
 
+/** Plans the stage `crds`. It is done when the CRDs from the same inputs are all established. */
 export async function planCrds(source: StageSource): Promise<Stage> {
   const { directory, helmfiles, releases, digestText, findings, callFor } = await planHelmfiles("crds", source);
   return {
@@ -20,16 +21,22 @@ export async function planCrds(source: StageSource): Promise<Stage> {
     timeoutSeconds: timeoutOf(source.cluster) ?? 600,
     async whyDone(view) {
       if (releases.length === 0) return `no helmfile for CRDs in ${directory}`;
+
       const { crdsDigest, crds = "" } = await readNotes(source.cluster, view);
+      if (crdsDigest !== digestText) return undefined;
+
       const names = crds.split("\n");
-      return crdsDigest !== digestText || (await findProblem(names, view))
-        ? undefined
-        : `${countOf(names, "CRD")} already applied`;
+      if (await findProblem(names, view)) return undefined;
+      return `${countOf(names, "CRD")} already applied`;
     },
     async run(turn) {
       const helmfile = await turn.ports.openHelmfile();
       const crds: ManifestObject[] = [];
-      for (const file of helmfiles) crds.push(...parseCrds(await helmfile.template(await callFor(file, turn)), file));
+      for (const file of helmfiles) {
+        const manifests = await helmfile.template(await callFor(file, turn));
+        crds.push(...parseCrds(manifests, file));
+      }
+
       const applied = await applyObjects(crds, turn);
       const names = crds.map(({ metadata }) => metadata.name);
       await waitWhile(() => findProblem(names, turn), turn, Infinity, turn.detail);

@@ -8,9 +8,11 @@ import { readReleases } from "./read-releases.ts";
 
 const done = "Flux has applied the repository";
 
+/** Plans the stage `flux`. It is done when the root Kustomizations are ready, or if the cluster doesn't use Flux. */
 export async function planFlux({ cluster, context: { files } }: StageSource): Promise<Stage> {
   const releases = await readReleases((await findLayout(cluster, files)).apps, files);
   const installsFlux = releases.some(({ name }) => /\bflux(2|cd)?\b/.test(name));
+
   return {
     summary: "wait until Flux has applied the repository",
     digestText: String(installsFlux),
@@ -27,7 +29,7 @@ export async function planFlux({ cluster, context: { files } }: StageSource): Pr
   };
 }
 
-/** The Kustomizations that no other one created. The apps below them can take hours to restore their data. */
+/** Lists the Kustomizations that no other one created. The apps below them can take hours to restore their data. */
 async function listRoots(reader: Reader): Promise<readonly LiveObject[]> {
   const all = await listLive({ apiVersion: "kustomize.toolkit.fluxcd.io/v1", kind: "Kustomization" }, reader);
   return all.filter(({ metadata: { name, labels } }) => (labels["kustomize.toolkit.fluxcd.io/name"] ?? name) === name);
@@ -36,6 +38,7 @@ async function listRoots(reader: Reader): Promise<readonly LiveObject[]> {
 async function findProblem(reader: Reader): Promise<string | undefined> {
   const roots = await listRoots(reader);
   if (roots.length === 0) return "Flux has no Kustomization yet";
+
   for (const root of roots) {
     // The source knows the cause, such as a wrong deploy key.
     const problem = whyNotReady(root);

@@ -22,14 +22,17 @@ export interface HelmfilePlan {
   callFor(file: string, turn: StageTurn): Promise<HelmfileCall>;
 }
 
+/** Reads a stage's releases, files and variables, and checks the installed helm and helmfile. */
 export async function planHelmfiles(stage: "crds" | "apps", source: StageSource): Promise<HelmfilePlan> {
   const { files } = source.context;
   const { include = [], variables: unresolved = {} } = source.cluster.bootstrap ?? {};
   const { directory, appsDirectory, [stage]: paths } = await findLayout(source.cluster, files);
+
   const releases = await readReleases(paths, files);
   const helmfiles = [...new Set(releases.map(({ file }) => file))];
   const inputs = await collectInputs(releases, { files, appsDirectory, include });
   const variables = await resolveVariables(unresolved, source);
+
   return {
     directory,
     helmfiles,
@@ -45,6 +48,7 @@ export async function planHelmfiles(stage: "crds" | "apps", source: StageSource)
   };
 }
 
+/** Returns `bootstrap.timeout` in seconds, if it is set. */
 export const timeoutOf = ({ bootstrap }: Cluster) => durationSeconds(bootstrap?.timeout ?? "");
 
 async function resolveVariables(variables: HelmfileCall["variables"], source: StageSource) {
@@ -59,7 +63,7 @@ const installPages = {
   helmfile: "https://github.com/helmfile/helmfile/releases",
 };
 
-/** `--hide-notes` needs Helm 3.16. Helm 4 needs helmfile 1.2. */
+/** Checks the versions of helm and helmfile. `--hide-notes` needs Helm 3.16. Helm 4 needs helmfile 1.2. */
 async function gatePrograms({ helmVersions, context }: StageSource): Promise<readonly GateFinding[]> {
   const [helm, helmfile] = await Promise.all([helmVersions("helm", context), helmVersions("helmfile", context)]);
   return [
@@ -74,6 +78,7 @@ function gateProgram(
   oldest: string,
 ): readonly GateFinding[] {
   if (version !== undefined && version.localeCompare(oldest, "en", { numeric: true }) >= 0) return [];
+
   const message =
     version === undefined ? `${program} isn't on the PATH, or doesn't start` : `${program} ${version} is too old`;
   const hint = `Install ${program} ${oldest} or later: \`brew install ${program}\`, or from ${installPages[program]}`;

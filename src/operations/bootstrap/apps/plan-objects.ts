@@ -14,9 +14,11 @@ import { readNamespaces } from "./read-namespaces.ts";
 import { resolveDocuments } from "./resolve-documents.ts";
 import { textAt, toObject, toPlain, unwrapList } from "./to-object.ts";
 
+/** Plans the stage `namespaces`, which applies the Namespace objects of the app folders. */
 export async function planNamespaces({ cluster, context: { files } }: StageSource): Promise<Stage> {
   const { appsDirectory } = await findLayout(cluster, files);
   const { namespaces, problems } = await readNamespaces(appsDirectory, files);
+
   const warning: GateFinding = {
     code: "namespace_incomplete",
     severity: "warning",
@@ -31,12 +33,14 @@ export async function planNamespaces({ cluster, context: { files } }: StageSourc
   };
 }
 
+/** Plans the stage `resources`: renders its files and resolves their secrets. The digest has no secret values. */
 export async function planResources(source: StageSource): Promise<Stage> {
   const { cluster, context } = source;
   const { directory, resources } = await findLayout(cluster, context.files);
   const render = async (file: string) => {
     if (/\.sops\.ya?ml$/.test(file))
       return withReferences(parseSopsFile(await readRequired(file, context.files), file)).flatMap(unwrapList);
+
     // An undefined variable would become an empty password.
     const { text, origins } = await context.render(file, {
       environment: cluster.bootstrap?.variables ?? {},
@@ -44,20 +48,26 @@ export async function planResources(source: StageSource): Promise<Stage> {
     });
     return parseYaml(text, { file, origins }).flatMap(unwrapList);
   };
+
   const documents = (await Promise.all(resources.map(render))).flat();
   const digestText = JSON.stringify(documents.map(toObject));
+
   const resolved = await resolveDocuments(documents, source);
   for (const document of resolved) requireBase64(document);
   const objects = resolved.map(toObject);
   return { ...applyStage(objects, "object", resources.join(", ") || `${directory}/*.yaml.j2`), digestText };
 }
 
-/** Kubernetes would reject this only after the machines are installed. */
+/** Requires the `data` of a Secret to be base64. Kubernetes would reject this only after the machines are installed. */
 function requireBase64(document: ConfigNode): void {
   const data = textAt(document, "kind") === "Secret" && nodeAt(document, "data");
-  for (const [key, value] of data ? childrenOf(data) : []) {
+  if (!data) return;
+
+  for (const [key, value] of childrenOf(data)) {
     const text = String(toPlain(value) ?? "").replace(/[\r\n]/g, "");
-    if (text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text)) continue;
+    const isBase64 = text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text);
+    if (isBase64) continue;
+
     const hint = "Move it to stringData.";
     throw new UserError(`Cannot read a Secret: data.${key} isn't base64`, {
       code: "config_invalid",

@@ -17,10 +17,12 @@ interface Search {
 
 type Namespaces = readonly ManifestObject[];
 
+/** Reads the Namespace objects of each folder in `directory`. `problems` lists what it couldn't find or evaluate. */
 export async function readNamespaces(directory: string, files: RepositoryFiles) {
   const paths = (await files.list(directory)).filter((path) => /\.ya?ml$/.test(path));
   const steps = paths.map((path) => path.slice(directory.length + 1).split("/"));
   const folders = new Set(steps.filter(({ length }) => length > 1).map(([first]) => `${directory}/${first}`));
+
   const problems = new Set<string>();
   const search: Search = { files, parents: [], warn: (problem) => problems.add(problem) };
   const byName = new Map<string, ManifestObject>();
@@ -28,6 +30,7 @@ export async function readNamespaces(directory: string, files: RepositoryFiles) 
     const plainFiles = paths.filter((path) => posix.dirname(path) === folder);
     const found = (await build(folder, [], search)) ?? (await readPlain(plainFiles, search));
     if (found.length === 0) search.warn(`${folder} has no Namespace`);
+
     for (const { metadata, ...object } of found) {
       // A placeholder such as `_` is left if a transformer or Flux sets the name.
       const name = /^[a-z0-9-]+$/.test(metadata.name) ? metadata.name : posix.basename(folder);
@@ -37,7 +40,11 @@ export async function readNamespaces(directory: string, files: RepositoryFiles) 
   return { namespaces: [...byName.values()], problems: [...problems] };
 }
 
-/** Undefined if the folder has no kustomization. @param given what a component receives from its parent */
+/**
+ * Evaluates a folder's kustomization, but only for Namespaces.
+ * @param given what a component receives from its parent
+ * @returns undefined if the folder has no kustomization
+ */
 async function build(folder: string, given: Namespaces, search: Search): Promise<Namespaces | undefined> {
   for (const file of ["kustomization.yaml", "kustomization.yml", "Kustomization"].map((name) => `${folder}/${name}`)) {
     const text = await search.files.read(file);
@@ -45,6 +52,7 @@ async function build(folder: string, given: Namespaces, search: Search): Promise
     if (search.parents.includes(file)) {
       throw new UserError(`Cannot read ${file}: it includes itself`, { code: "config_invalid", location: { file } });
     }
+
     const [root] = parseYaml(text, { file });
     const inner = { ...search, parents: [...search.parents, file] };
     let found = given;
@@ -52,8 +60,9 @@ async function build(folder: string, given: Namespaces, search: Search): Promise
       found = [...found, ...(await include(entry, file, [], inner))];
     }
     for (const entry of scalarsAt(root, "components")) found = await include(entry, file, found, inner);
-    for (const patch of found.length > 0 ? itemsAt(root, "patches") : [])
-      found = await applyPatch(patch, file, found, search);
+
+    const patches = found.length > 0 ? itemsAt(root, "patches") : [];
+    for (const patch of patches) found = await applyPatch(patch, file, found, search);
     return found.map((namespace) => transform(namespace, root));
   }
   return undefined;
@@ -63,6 +72,7 @@ async function include(entry: ScalarNode, file: string, given: Namespaces, searc
   const path = resolveFrom(file, entry.text);
   // Each file costs a call to GitHub, and ks.yaml holds only the Flux Kustomization of an app.
   if (path?.endsWith("/ks.yaml")) return given;
+
   const isFile = path !== undefined && /\.(ya?ml|json)$/.test(path);
   const found = path && (isFile ? await readFile(path, search) : await build(path, given, search));
   if (!found) search.warn(`${file} includes ${entry.text}, which isn't in the repository`);
@@ -76,29 +86,37 @@ async function readPlain(paths: readonly string[], search: Search): Promise<Name
 async function readFile(file: string, { files }: Search): Promise<Namespaces | undefined> {
   const text = await files.read(file);
   if (text === undefined) return undefined;
-  return /\bNamespace\b/.test(text)
-    ? parseYaml(text, { file }).flatMap(unwrapList).filter(isNamespace).map(toObject)
-    : [];
+  if (!/\bNamespace\b/.test(text)) return [];
+  return parseYaml(text, { file }).flatMap(unwrapList).filter(isNamespace).map(toObject);
 }
 
 const isNamespace = (node: ConfigNode | undefined) => textAt(node, "kind") === "Namespace";
 
-/** Supports changes to labels and annotations. Pod security labels are often set this way, and a CNI needs them. */
+/**
+ * Applies a kustomize patch to the Namespaces.
+ *
+ * Supports changes to labels and annotations. Pod security labels are often set this way, and a CNI needs them.
+ */
 async function applyPatch(patch: ConfigNode, file: string, found: Namespaces, search: Search): Promise<Namespaces> {
   const target = nodeAt(patch, "target");
   if (target && !isNamespace(target)) return found;
+
   const path = resolveFrom(file, textAt(patch, "path") ?? "");
   const [content] = parseYaml(textAt(patch, "patch") ?? (path && (await search.files.read(path))) ?? "", { file });
   if (!isNamespace(target ?? content)) return found;
+
   const changes: readonly MetadataChange[] =
     content?.kind === "list" ? content.items.map(toChange) : [plainAt(content, "metadata")];
   const name = target ? textAt(target, "name") : textAt(content, "metadata.name");
   const hasSelector = nodeAt(target, "labelSelector") ?? nodeAt(target, "annotationSelector");
   const matching = found.filter(({ metadata }) => [undefined, ".*", metadata.name].includes(name));
-  if (hasSelector || nodeAt(content, "$patch") || matching.length === 0 || changes.includes(undefined)) {
+  const needsKustomize =
+    hasSelector || nodeAt(content, "$patch") || matching.length === 0 || changes.includes(undefined);
+  if (needsKustomize) {
     search.warn(`${file} has a patch for a Namespace that only kustomize can apply`);
     return found;
   }
+
   return found.map((namespace) => (matching.includes(namespace) ? changes.reduce(withMetadata, namespace) : namespace));
 }
 
@@ -111,12 +129,17 @@ function toChange(operation: ConfigNode): MetadataChange {
   const [, field, key] = /^\/metadata\/(labels|annotations)(?:\/(.+))?$/.exec(textAt(operation, "path") ?? "") ?? [];
   const supported = key === undefined ? ["add", "replace"] : ["add", "replace", "remove"];
   if (field === undefined || !supported.includes(textAt(operation, "op") ?? "")) return undefined;
+
   if (key === undefined) return { [field]: plainAt(operation, "value"), replaces: field };
   const value = nodeAt(operation, "value");
   return { [field]: { [key.replaceAll("~1", "/")]: value?.kind === "scalar" ? value.text : null } };
 }
 
-/** The `namespace` of a kustomization also renames its Namespace objects. */
+/**
+ * Applies a kustomization's labels and annotations.
+ *
+ * The `namespace` of a kustomization also renames its Namespace objects.
+ */
 function transform(namespace: ManifestObject, root: ConfigNode | undefined): ManifestObject {
   const name = textAt(root, "namespace") ?? namespace.metadata.name;
   return [
@@ -127,7 +150,8 @@ function transform(namespace: ManifestObject, root: ConfigNode | undefined): Man
 
 function withMetadata({ metadata, ...object }: ManifestObject, change: MetadataChange): ManifestObject {
   const merge = (field: "labels" | "annotations") => {
-    const entries = Object.entries({ ...(change?.replaces !== field && Object(metadata[field])), ...change?.[field] });
+    const kept = change?.replaces === field ? {} : Object(metadata[field]);
+    const entries = Object.entries({ ...kept, ...change?.[field] });
     return Object.fromEntries(entries.flatMap(([key, value]) => (value === null ? [] : [[key, String(value)]])));
   };
   return { ...object, metadata: { ...metadata, labels: merge("labels"), annotations: merge("annotations") } };

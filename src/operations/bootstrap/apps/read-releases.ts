@@ -16,7 +16,7 @@ export interface Release extends HelmRelease {
   readonly installed: boolean;
 }
 
-/** `kube-system/cilium`, as in `needs`. */
+/** Formats a release as `needs` names it: `kube-system/cilium`. */
 export const releaseId = ({ namespace, name }: HelmRelease) => (namespace === "" ? name : `${namespace}/${name}`);
 
 /** Returns each release after those that it needs. @throws UserError `helmfile_invalid` */
@@ -26,12 +26,11 @@ export async function readReleases(helmfiles: readonly string[], files: Reposito
     .filter(({ file }) => !states.some(({ bases }) => bases.includes(file)))
     .flatMap(({ file, documents }) => {
       // A later list replaces an earlier one.
-      const entries = itemsAt(
-        documents.findLast((document) => nodeAt(document, "releases")),
-        "releases",
-      );
+      const lastWithReleases = documents.findLast((document) => nodeAt(document, "releases"));
+      const entries = itemsAt(lastWithReleases, "releases");
       return sortByNeeds(entries.map((entry) => toRelease(entry, documents, file)));
     });
+
   refuseDuplicates(releases);
   return releases.filter(({ installed }) => installed);
 }
@@ -39,12 +38,14 @@ export async function readReleases(helmfiles: readonly string[], files: Reposito
 async function readState(file: string, files: RepositoryFiles) {
   const text = await files.read(file);
   if (text === undefined) throw missingPath(file);
-  const own = parseState(text, file);
-  const bases = own
+
+  const declared = parseState(text, file);
+  const bases = declared
     .flatMap((document) => scalarsAt(document, "bases"))
     .flatMap((base) => resolveFrom(file, base.text) ?? []);
   const inherited = await Promise.all(bases.map(async (base) => parseState((await files.read(base)) ?? "", base)));
-  const documents = [...inherited.flat(), ...own];
+  const documents = [...inherited.flat(), ...declared];
+
   const [nested] = documents.flatMap((document) => itemsAt(document, "helmfiles"));
   if (nested === undefined) return { file, bases, documents };
   throw invalid("nested helmfiles aren't supported", nested, "List them under bootstrap.apps in the settings.");
@@ -52,7 +53,7 @@ async function readState(file: string, files: RepositoryFiles) {
 
 const templateMark = "_TEMPLATE_";
 
-/** Go templates aren't valid YAML. They are replaced without changing line numbers. */
+/** Parses a helmfile. Go templates aren't valid YAML. They are replaced without changing line numbers. */
 function parseState(text: string, file: string): readonly ConfigNode[] {
   const marked = text.replace(/\{\{(?:`[^`]*`|[^`])*?\}\}/g, (action) => templateMark + action.replace(/[^\n]/g, ""));
   return parseYaml(marked.replace(new RegExp(`^ *(${templateMark} *)+$`, "gm"), ""), { file });
@@ -69,8 +70,9 @@ function toRelease(entry: ConfigNode, documents: readonly ConfigNode[], file: st
     id: text.includes("/") ? text.split("/").slice(-2).join("/") : releaseId({ namespace, name: text }),
     origin,
   }));
+
   const id = releaseId({ name, namespace });
-  if ([{ id }, ...needs].every((one) => /^([a-z0-9-]+\/)?[a-z0-9.-]+$/.test(one.id))) {
+  if ([{ id }, ...needs].every((release) => /^([a-z0-9-]+\/)?[a-z0-9.-]+$/.test(release.id))) {
     return { id, name, namespace, file, needs, origin: entry.origin, installed: installed !== "false" };
   }
   const hint = "Write name, namespace and needs in lower case, without templates.";
@@ -103,6 +105,7 @@ function sortByNeeds(releases: readonly Release[]): readonly Release[] {
     }
     sorted.add(release);
   };
+
   for (const release of releases) visit(release, [release.id]);
   return [...sorted];
 }
@@ -113,15 +116,13 @@ function suggest(unknown: string, releases: readonly Release[]): string {
   return meant === undefined ? "Add the release to this file, or remove it from needs." : `Did you mean ${meant}?`;
 }
 
-/** A release without a namespace can only be selected by its name. */
+/** Throws if two releases can't be told apart. A release without a namespace can only be selected by its name. */
 function refuseDuplicates(releases: readonly Release[]): void {
   const second = releases.findLast((a) => releases.some((b) => a !== b && (a.id === b.id || a.id === b.name)));
-  if (second)
-    throw invalid(
-      `there are two releases ${second.id}`,
-      second,
-      "Remove one, or choose the files with bootstrap.apps in the settings.",
-    );
+  if (!second) return;
+
+  const hint = "Remove one, or choose the files with bootstrap.apps in the settings.";
+  throw invalid(`there are two releases ${second.id}`, second, hint);
 }
 
 function invalid(problem: string, { origin }: Pick<ConfigNode, "origin">, hint: string): UserError {

@@ -11,10 +11,13 @@ const configMap = ({ operations }: Cluster) => ({
   metadata: { name: "talos-chatops-bootstrap", namespace: operations.lockNamespace },
 });
 
+/** Reads the notes that earlier stages have left in the cluster. They are empty if the ConfigMap doesn't exist. */
 export async function readNotes(cluster: Cluster, reader: Reader): Promise<Notes> {
   return Object((await readLive(configMap(cluster), reader))?.["data"]);
 }
 
+/** Adds or replaces these notes, and keeps all others. */
 export async function writeNotes(notes: Notes, turn: StageTurn): Promise<void> {
-  await applyObject({ ...configMap(turn.cluster), data: { ...(await readNotes(turn.cluster, turn)), ...notes } }, turn);
+  const previous = await readNotes(turn.cluster, turn);
+  await applyObject({ ...configMap(turn.cluster), data: { ...previous, ...notes } }, turn);
 }

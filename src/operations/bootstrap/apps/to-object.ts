@@ -18,6 +18,7 @@ export const objectSchema = z.looseObject({
 export function toObject(document: ConfigNode): ManifestObject {
   const result = objectSchema.safeParse(toPlain(document));
   if (result.success) return result.data;
+
   const field = result.error.issues[0]?.path.join(".") || "kind";
   throw new UserError(`Cannot read a Kubernetes object: ${field} is missing or has the wrong type`, {
     code: "config_invalid",
@@ -26,17 +27,22 @@ export function toObject(document: ConfigNode): ManifestObject {
   });
 }
 
+/** Returns the scalars in the list at a path. */
 export const scalarsAt = (node: ConfigNode | undefined, path: string): readonly ScalarNode[] =>
   itemsAt(node, path).filter((item) => item.kind === "scalar");
 
+/** Returns the text of the scalar at a path. */
 export const textAt = (node: ConfigNode | undefined, path: string) => scalarAt(node, path)?.text;
 
+/** Returns the items of a `kind: List`, or else the document itself. */
 export const unwrapList = (document: ConfigNode): readonly ConfigNode[] =>
   textAt(document, "kind") === "List" ? itemsAt(document, "items") : [document];
 
+/** Converts a YAML node to plain values, with its secrets revealed. */
 export function toPlain(node: ConfigNode): unknown {
   if (node.kind === "list") return node.items.map(toPlain);
   if (node.kind === "map") return Object.fromEntries([...node.entries].map(([key, child]) => [key, toPlain(child)]));
+
   const { value, text, quoted } = node;
   if (value instanceof Secret) return value.reveal();
   // kubectl reads `defaultMode: 0644` as octal.
