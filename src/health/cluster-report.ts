@@ -12,7 +12,7 @@ export interface ClusterReport {
   readonly etcd: EtcdReport;
   readonly kubernetes: KubernetesReport;
   readonly credential: CredentialReport;
-  readonly lock?: LockReport;
+  readonly lock?: LockReport | undefined;
   /** How many checks ran. */
   readonly checks: number;
   /** Errors first. */
@@ -31,12 +31,12 @@ export interface NodeReport {
   readonly address?: string;
   readonly stage?: string;
   readonly version?: string;
-  readonly desiredVersion?: string;
-  readonly schematicId?: string;
-  readonly desiredSchematicId?: string;
-  readonly kubernetesVersion?: string;
+  readonly desiredVersion?: string | undefined;
+  readonly schematicId?: string | undefined;
+  readonly desiredSchematicId?: string | undefined;
+  readonly kubernetesVersion?: string | undefined;
   /** Only for control plane nodes. */
-  readonly etcd?: "leader" | "learner" | "member" | "none" | "split" | "unhealthy" | "unknown";
+  readonly etcd?: "leader" | "learner" | "member" | "none" | "split" | "unhealthy" | "unknown" | undefined;
   readonly notes: readonly string[];
 }
 
@@ -56,14 +56,14 @@ export interface EtcdMemberReport {
   readonly leader: boolean;
   readonly learner: boolean;
   readonly healthy: boolean;
-  readonly problem?: string;
-  readonly databaseBytes?: number;
+  readonly problem?: string | undefined;
+  readonly databaseBytes?: number | undefined;
   /** Decimal text, because it can be too large for a JSON number. */
-  readonly raftIndex?: string;
+  readonly raftIndex?: string | undefined;
   /** Entries that the member has received but not applied. */
-  readonly unapplied?: number;
+  readonly unapplied?: number | undefined;
   /** Entries that it lags behind the newest member. */
-  readonly behind?: number;
+  readonly behind?: number | undefined;
   readonly alarms: readonly ("NOSPACE" | "CORRUPT")[];
 }
 

@@ -27,10 +27,12 @@ export interface DescribeOptions {
   readonly invalid?: readonly { readonly name: string; readonly reason: string }[];
 }
 
+/** Turns an observation and its findings into the report for `status`, `health` and `etcd status`. */
 export function describeCluster(observation: ClusterObservation, options: DescribeOptions): ClusterReport {
   const { cluster, chosen, findings, checks, lock, invalid = [] } = options;
   const isChosen = (name: string) => chosen === undefined || chosen.has(name);
   const { endpoints, roles, daysLeft } = observation.access;
+
   const members = etcdMembers(observation.nodes);
   const nodes = [
     ...observation.nodes
@@ -39,6 +41,7 @@ export function describeCluster(observation: ClusterObservation, options: Descri
       .map((node) => withSkew(node, findings)),
     ...invalid.filter(({ name }) => isChosen(name)).map(describeInvalid),
   ];
+
   return {
     cluster,
     healthy: nodes.every(({ healthy }) => healthy) && findings.every(({ severity }) => severity === "warning"),
@@ -46,7 +49,7 @@ export function describeCluster(observation: ClusterObservation, options: Descri
     etcd: describeEtcd(observation, members),
     kubernetes: describeKubernetes(observation),
     credential: { endpoints, roles, daysLeft },
-    ...(lock && { lock }),
+    lock,
     checks,
     findings,
   };
@@ -55,6 +58,7 @@ export function describeCluster(observation: ClusterObservation, options: Descri
 function withSkew(node: NodeReport, findings: readonly GateFinding[]): NodeReport {
   const skew = findings.find((finding) => finding.code === "kubernetes_skew" && finding.node === node.name);
   if (skew === undefined) return node;
+
   const notes = [...node.notes, ...skew.evidence];
   if (!node.healthy) return { ...node, notes };
   return { ...node, notes, healthy: false, state: "version-skew", states: ["version-skew", ...node.states] };
@@ -78,42 +82,44 @@ function describeNode(
   target: NodeTarget | undefined,
 ): NodeReport {
   const { node, reading } = observed;
-  const known = findKubernetesNode(observed, kubernetes);
-  const { primary, all } = nodeState(observed, known, target);
+  const kubernetesNode = findKubernetesNode(observed, kubernetes);
+  const { primary, all } = nodeState(observed, kubernetesNode, target);
   const etcd = node.role === "controlplane" ? etcdRole(node.name, members, nodes) : undefined;
+  const isEtcdHealthy = etcd === undefined || etcd === "leader" || etcd === "member";
+
   const base = {
     name: node.name,
     state: primary,
     states: all,
-    healthy:
-      all.every((state) => healthyStates.has(state)) && (etcd === undefined || etcd === "leader" || etcd === "member"),
+    healthy: all.every((state) => healthyStates.has(state)) && isEtcdHealthy,
     role: node.role,
     address: node.address,
-    ...(target?.version !== undefined && { desiredVersion: target.version }),
-    ...(target?.schematicId !== undefined && { desiredSchematicId: target.schematicId }),
-    ...(known && { kubernetesVersion: known.kubeletVersion }),
-    ...(etcd && { etcd }),
+    desiredVersion: target?.version,
+    desiredSchematicId: target?.schematicId,
+    kubernetesVersion: kubernetesNode?.kubeletVersion,
+    etcd,
   };
   if (reading.kind === "maintenance") return { ...base, notes: ["has no config"] };
   if (reading.kind === "problem") return { ...base, notes: [reading.problem.message] };
+
   const { facts } = reading;
   return {
     ...base,
     version: facts.version,
     stage: facts.stage,
-    ...(facts.schematicId !== undefined && { schematicId: facts.schematicId }),
+    schematicId: facts.schematicId,
     notes: notesOn(facts),
   };
 }
 
 function notesOn(facts: NodeFacts): readonly string[] {
-  return [
-    ...(facts.stage === "running" ? [] : [`stage ${facts.stage}`]),
-    ...facts.unmetConditions.map(({ name, reason }) => `${name}: ${reason}`),
-    ...unhealthyServices(facts).map(({ id, state }) => `${id} is ${state}`),
-    ...(facts.stagedConfig ? ["another config is staged"] : []),
-    ...(facts.virtualAddresses.length === 0 ? [] : [`holds ${facts.virtualAddresses.join(", ")}`]),
-  ];
+  const notes: string[] = [];
+  if (facts.stage !== "running") notes.push(`stage ${facts.stage}`);
+  for (const { name, reason } of facts.unmetConditions) notes.push(`${name}: ${reason}`);
+  for (const { id, state } of unhealthyServices(facts)) notes.push(`${id} is ${state}`);
+  if (facts.stagedConfig) notes.push("another config is staged");
+  if (facts.virtualAddresses.length > 0) notes.push(`holds ${facts.virtualAddresses.join(", ")}`);
+  return notes;
 }
 
 function etcdRole(
@@ -123,6 +129,7 @@ function etcdRole(
 ): NonNullable<NodeReport["etcd"]> {
   const member = members.find(({ node }) => node?.name === name);
   const outage = findEtcdOutage(nodes)?.code;
+
   if (outage === "etcd_split") return "split";
   if (member === undefined) return outage === undefined || outage === "etcd_not_bootstrapped" ? "none" : "unknown";
   if (member.isLearner) return "learner";
@@ -137,6 +144,7 @@ function describeEtcd({ nodes }: ClusterObservation, members: readonly EtcdMembe
   const votes = countVotes(members);
   const isListed = sources.some(({ facts }) => facts.members !== undefined);
   const voters = isListed ? votes.voters : nodes.filter(({ node }) => node.role === "controlplane").length;
+
   return {
     members: members.map(({ id, hostname, node, facts, isLearner, problem }) => ({
       id,
@@ -144,13 +152,11 @@ function describeEtcd({ nodes }: ClusterObservation, members: readonly EtcdMembe
       leader: sources.some((source) => source.facts.leaderId === id),
       learner: isLearner,
       healthy: problem === undefined,
-      ...(problem !== undefined && { problem }),
-      ...(facts && {
-        databaseBytes: facts.databaseBytes,
-        raftIndex: String(facts.raftIndex),
-        unapplied: Number(facts.raftIndex - facts.raftAppliedIndex),
-        behind: Number(newest - facts.raftIndex),
-      }),
+      problem,
+      databaseBytes: facts?.databaseBytes,
+      raftIndex: facts && String(facts.raftIndex),
+      unapplied: facts && Number(facts.raftIndex - facts.raftAppliedIndex),
+      behind: facts && Number(newest - facts.raftIndex),
       alarms: [...new Set(alarms.filter(({ memberId }) => memberId === id).map(({ kind }) => kind))],
     })),
     voters,
@@ -163,6 +169,7 @@ function describeKubernetes({ kubernetes }: ClusterObservation): KubernetesRepor
   if (kubernetes.kind === "problem") {
     return { nodes: 0, ready: 0, pods: 0, budgets: 0, problem: kubernetes.problem.message };
   }
+
   const { version, nodes, pods, budgets } = kubernetes.facts;
   const ready = nodes.filter((node) => node.ready).length;
   return { version, nodes: nodes.length, ready, pods: pods.length, budgets: budgets.length };

@@ -13,7 +13,10 @@ export interface DrainExceptions {
 
 export type ReasonToStay = "daemon-set" | "excluded" | "finished" | "mirror" | "own";
 
-/** @returns undefined if the pod must be evicted */
+/**
+ * Tells why a drain leaves a pod on its node.
+ * @returns undefined if the pod must be evicted
+ */
 export function whyLeft(pod: KubernetesPod, { ownPod, exclude = [] }: DrainExceptions = {}): ReasonToStay | undefined {
   if (ownPod !== undefined && podTitle(pod) === podTitle(ownPod)) return "own";
   if (pod.mirror) return "mirror";
@@ -22,7 +25,10 @@ export function whyLeft(pod: KubernetesPod, { ownPod, exclude = [] }: DrainExcep
   return exclude.some((selector) => matchesSelector(selector, pod)) ? "excluded" : undefined;
 }
 
-/** @param selector `key=value` or `key`, joined by commas */
+/**
+ * Checks the pod's labels against a selector.
+ * @param selector `key=value` or `key`, joined by commas
+ */
 function matchesSelector(selector: string, { labels }: KubernetesPod): boolean {
   return selector.split(",").every((requirement) => {
     const [key = "", value] = requirement.split("=");
@@ -30,8 +36,10 @@ function matchesSelector(selector: string, { labels }: KubernetesPod): boolean {
   });
 }
 
+/** Checks whether a disruption budget applies to a pod. */
 export function covers(budget: DisruptionBudget, pod: KubernetesPod): boolean {
   return budget.namespace === pod.namespace && matchesLabels(budget.selector, pod.labels);
 }
 
+/** Formats a pod as `namespace/name`. */
 export const podTitle = ({ namespace, name }: PodName): string => `${namespace}/${name}`;

@@ -9,11 +9,11 @@ export interface EtcdMemberView {
   readonly hostname: string;
   readonly isLearner: boolean;
   /** Undefined if no control plane node of this cluster runs the member. */
-  readonly node?: Node;
+  readonly node?: Node | undefined;
   /** Undefined if the member doesn't answer. */
-  readonly facts?: EtcdFacts;
+  readonly facts?: EtcdFacts | undefined;
   /** Why the member doesn't count for the quorum. */
-  readonly problem?: string;
+  readonly problem?: string | undefined;
 }
 
 export interface EtcdSource {
@@ -21,7 +21,7 @@ export interface EtcdSource {
   readonly facts: EtcdFacts;
 }
 
-/** The control plane nodes whose etcd answered. */
+/** Lists the control plane nodes whose etcd answered. */
 export function etcdSources(nodes: readonly ObservedNode[]): readonly EtcdSource[] {
   return nodes.flatMap(({ node, reading }) => {
     if (node.role !== "controlplane" || reading.kind !== "read" || reading.facts.etcd === undefined) return [];
@@ -29,40 +29,46 @@ export function etcdSources(nodes: readonly ObservedNode[]): readonly EtcdSource
   });
 }
 
-/** Never decreases within one etcd cluster. A restore starts a new log. Undefined unless the leader answers. */
+/**
+ * Returns the leader's Raft index, or undefined unless exactly one leader answers.
+ *
+ * It never decreases within one etcd cluster. A restore starts a new log.
+ */
 export function leaderIndex(nodes: readonly ObservedNode[]): number | undefined {
   const leaders = etcdSources(nodes).filter(({ facts }) => facts.leaderId === facts.memberId);
   return leaders.length === 1 ? Number(leaders[0]?.facts.raftIndex) : undefined;
 }
 
-/** In the order of the nodes. Members without a node come last. */
+/** Lists etcd's members with their health, in the order of the nodes. Members without a node come last. */
 export function etcdMembers(nodes: readonly ObservedNode[]): readonly EtcdMemberView[] {
   const controlPlanes = nodes.filter(({ node }) => node.role === "controlplane");
   const listed = new Map(listMembers(etcdSources(nodes)).map((member) => [member.id, member]));
   const views = [...listed.values()].map((member): EtcdMemberView => {
-    const owner = controlPlanes.find((one) => isMemberOf(one, member));
+    const owner = controlPlanes.find((observed) => isMemberOf(observed, member));
     const facts = owner && etcdOf(owner);
     const problem = problemOf(member, owner);
     return {
       id: member.id,
       hostname: member.hostname,
       isLearner: member.isLearner || facts?.isLearner === true,
-      ...(owner && { node: owner.node }),
-      ...(facts && { facts }),
-      ...(problem !== undefined && { problem }),
+      node: owner?.node,
+      facts,
+      problem,
     };
   });
+
   const place = ({ node }: EtcdMemberView) => {
-    const index = controlPlanes.findIndex((one) => one.node.name === node?.name);
+    const index = controlPlanes.findIndex((observed) => observed.node.name === node?.name);
     return index === -1 ? controlPlanes.length : index;
   };
   return views.sort((a, b) => place(a) - place(b));
 }
 
-/** Without a member list, only the members that gave their status are known. */
+/** Joins the member lists of all sources. Without a member list, only the members that gave their status are known. */
 function listMembers(sources: readonly EtcdSource[]): readonly EtcdMember[] {
   const listed = sources.flatMap(({ facts }) => facts.members ?? []);
   if (listed.length > 0) return listed;
+
   return sources.map(({ node, facts: { memberId, isLearner } }) => ({
     id: memberId,
     hostname: node.name,
@@ -71,19 +77,26 @@ function listMembers(sources: readonly EtcdSource[]): readonly EtcdMember[] {
   }));
 }
 
+/** Returns what the node's etcd reports, or undefined if it has none that answers. */
 export function etcdOf({ reading }: ObservedNode): EtcdFacts | undefined {
   return reading.kind === "read" ? reading.facts.etcd : undefined;
 }
 
-/** Trusts the id that a node reports. Names and addresses are compared only if its etcd doesn't answer. */
+/**
+ * Checks whether the node runs this member.
+ *
+ * Trusts the id that a node reports. Names and addresses are compared only if its etcd doesn't answer.
+ */
 function isMemberOf(observed: ObservedNode, member: EtcdMember): boolean {
   const facts = etcdOf(observed);
   if (facts !== undefined) return facts.memberId === member.id;
+
   const { node, reading } = observed;
   const names = [node.name, ...(reading.kind === "read" ? [reading.facts.hostname] : [])];
   return names.includes(member.hostname) || hasPeerAddress(member, node);
 }
 
+/** Checks whether one of the member's peer URLs has the node's address. */
 export function hasPeerAddress({ peerUrls }: EtcdMember, { address }: Node): boolean {
   return peerUrls.some((url) => URL.parse(url)?.hostname.replace(/^\[|\]$/g, "") === address);
 }
@@ -93,13 +106,18 @@ function problemOf(member: EtcdMember, owner: ObservedNode | undefined): string 
   return whyUnhealthy(owner) ?? (member.isLearner ? "joining" : undefined);
 }
 
+/** Explains what is wrong with the node's etcd member. Returns undefined if it is healthy. */
 export function whyUnhealthy(observed: ObservedNode): string | undefined {
   const { reading } = observed;
-  if (reading.kind !== "read") return reading.kind === "maintenance" ? "node in maintenance mode" : "node unreachable";
-  const [facts, service] = [reading.facts.etcd, etcdService(observed)];
+  if (reading.kind === "maintenance") return "node in maintenance mode";
+  if (reading.kind !== "read") return "node unreachable";
+
+  const facts = reading.facts.etcd;
+  const service = etcdService(observed);
   if (facts === undefined) {
     return service?.state === "Running" ? "etcd doesn't answer" : `etcd service is ${service?.state ?? "not started"}`;
   }
+
   if (!hasLeader(facts)) return "no leader";
   if (facts.isLearner) return "joining";
   if (service?.healthy === false) return "etcd service is unhealthy";
@@ -108,29 +126,34 @@ export function whyUnhealthy(observed: ObservedNode): string | undefined {
   return facts.alarms === undefined ? "alarms unreadable" : undefined;
 }
 
+/** Finds etcd among the node's Talos services. */
 export function etcdService({ reading }: ObservedNode): ServiceFacts | undefined {
   return reading.kind === "read" ? reading.facts.services.find(({ id }) => id === "etcd") : undefined;
 }
 
+/** Checks whether the member knows a leader. Without one, etcd reports the id 0. */
 export function hasLeader({ leaderId }: EtcdFacts): boolean {
   return !/^0*$/.test(leaderId);
 }
 
+/** Formats a member as `name (id): problem`. */
 export function describeMember({ id, hostname, node, problem }: EtcdMemberView): string {
   return `${node?.name ?? (hostname || "not started")} (${id}): ${problem ?? "healthy"}`;
 }
 
-/** Learners don't vote, so they don't count for the quorum. */
+/** Counts the voting members, the healthy ones among them, and the quorum. Learners don't vote. */
 export function countVotes(members: readonly EtcdMemberView[]) {
   const voters = members.filter(({ isLearner }) => !isLearner);
   const healthy = voters.filter(({ problem }) => problem === undefined).length;
   return { voters: voters.length, healthy, quorum: quorumOf(voters.length) };
 }
 
+/** Returns the highest Raft index that a member reports, or 0 if none answers. */
 export function newestRaftIndex(sources: readonly EtcdSource[]): bigint {
   return sources.reduce((most, { facts }) => (facts.raftIndex > most ? facts.raftIndex : most), 0n);
 }
 
+/** Returns the smallest majority of this many voting members. */
 export function quorumOf(members: number): number {
   return Math.floor(members / 2) + 1;
 }

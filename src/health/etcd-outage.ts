@@ -23,42 +23,56 @@ const outages = {
   },
 } satisfies Partial<Record<GateCode, Pick<GateFinding, "message" | "hint">>>;
 
+/** Reports that etcd is split, or why no node can list its members. Returns undefined if neither is the case. */
 export function findEtcdOutage(nodes: readonly ObservedNode[]): GateFinding | undefined {
   const sources = etcdSources(nodes);
   if (sources.some(({ facts }) => facts.members !== undefined)) return findSplit(sources);
+
   const controlPlanes = nodes.filter(({ node }) => node.role === "controlplane");
   const code = nameOutage(controlPlanes, sources);
-  const evidence = controlPlanes.map((one) => `${one.node.name}: ${whyUnhealthy(one)}`);
+  const evidence = controlPlanes.map((observed) => `${observed.node.name}: ${whyUnhealthy(observed)}`);
   return { code, severity: "error", ...outages[code], evidence };
 }
 
 function nameOutage(controlPlanes: readonly ObservedNode[], sources: readonly EtcdSource[]): keyof typeof outages {
   if (awaitsBootstrap(controlPlanes)) return "etcd_not_bootstrapped";
   if (sources.some(({ facts }) => hasLeader(facts))) return "etcd_unreadable";
+
   // Without a leader, etcd doesn't list its members. The settings say how many there should be.
   const quorum = quorumOf(controlPlanes.length);
   if (sources.length > 0) {
-    return sources.filter(({ facts }) => !facts.isLearner).length < quorum ? "etcd_quorum_lost" : "etcd_no_leader";
+    const voters = sources.filter(({ facts }) => !facts.isLearner);
+    return voters.length < quorum ? "etcd_quorum_lost" : "etcd_no_leader";
   }
+
   // A member that starts without a quorum runs, but answers nothing.
   const running = controlPlanes.map(etcdService).filter((service) => service?.state === "Running");
   const isStalled = running.length < quorum && running.some((service) => service?.healthy === false);
   return isStalled ? "etcd_quorum_lost" : "etcd_unreadable";
 }
 
-/** An unreachable node may run etcd. A bootstrap next to it would make a second cluster. */
+/**
+ * Checks that etcd is still preparing on every node that isn't in maintenance mode.
+ *
+ * An unreachable node may run etcd. A bootstrap next to it would make a second cluster.
+ */
 function awaitsBootstrap(controlPlanes: readonly ObservedNode[]): boolean {
   const configured = controlPlanes.filter(({ reading }) => reading.kind !== "maintenance");
-  return configured.length > 0 && configured.every((one) => etcdService(one)?.state === "Preparing");
+  return configured.length > 0 && configured.every((observed) => etcdService(observed)?.state === "Preparing");
 }
 
-/** Member lists can overlap even so: a node that is bootstrapped again gets its old member id. */
+/**
+ * Finds separate etcd clusters: a member doesn't list one that follows another leader.
+ *
+ * Their member lists can still overlap, because a node that is bootstrapped again gets its old member id.
+ */
 function findSplit(sources: readonly EtcdSource[]): GateFinding | undefined {
-  const led = sources.filter(({ facts }) => hasLeader(facts));
+  const withLeader = sources.filter(({ facts }) => hasLeader(facts));
   const excludes = ({ facts: one }: EtcdSource, { facts: other }: EtcdSource) =>
     one.leaderId !== other.leaderId && one.members?.every(({ id }) => id !== other.memberId);
-  if (!led.some((one) => led.some((other) => excludes(one, other)))) return undefined;
-  const clusters = [...Map.groupBy(led, ({ facts }) => facts.leaderId).values()];
+  if (!withLeader.some((one) => withLeader.some((other) => excludes(one, other)))) return undefined;
+
+  const clusters = [...Map.groupBy(withLeader, ({ facts }) => facts.leaderId).values()];
   return {
     code: "etcd_split",
     severity: "error",
@@ -88,6 +102,7 @@ export async function unlessEtcdIsDown<Value>(
     const code = findEtcdOutage(nodes)?.code;
     if (code === "etcd_not_bootstrapped" || code === "etcd_quorum_lost") down.abort();
   });
+
   const [value] = await Promise.all([reading, watching]);
   return value;
 }

@@ -102,10 +102,13 @@ export interface GateFinding {
   readonly consent?: ConsentName;
 }
 
+/** Returns the findings that block an operation. */
 export const errorsOf = (findings: readonly GateFinding[]) => findings.filter(({ severity }) => severity === "error");
 
+/** Puts errors before warnings, and keeps the order within each. */
 export function errorsFirst(findings: readonly GateFinding[]): readonly GateFinding[] {
   return [...errorsOf(findings), ...findings.filter(({ severity }) => severity === "warning")];
 }
 
+/** Returns a copy of the finding that doesn't block. */
 export const asWarning = (finding: GateFinding): GateFinding => ({ ...finding, severity: "warning" });

@@ -105,7 +105,7 @@ export interface DrainPolicy {
   readonly exclude?: readonly string[] | undefined;
 }
 
-/** Works without resolved secrets. */
+/** Reads the Talos version, image and schematic that the repository sets for a node. Works without resolved secrets. */
 export function desiredTarget({ config, schematic }: DesiredNode): NodeTarget {
   const image = readImage(config);
   const schematicId = image?.schematic ?? schematic?.id;
@@ -118,7 +118,7 @@ export function desiredTarget({ config, schematic }: DesiredNode): NodeTarget {
   };
 }
 
-/** Config validation reports an invalid image. */
+/** Reads the install image. An invalid one counts as missing, because the config's validation reports it. */
 function readImage(config: DesiredNode["config"]): ReturnType<typeof readInstallImage> {
   try {
     return readInstallImage(config);

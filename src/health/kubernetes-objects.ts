@@ -8,25 +8,34 @@ import type {
   ObservedNode,
 } from "./observation.ts";
 
-/** Matches the name that the kubelet registered. Without one, it tries the address, then the name in the settings. */
+/**
+ * Finds a node's Node object in Kubernetes.
+ *
+ * Matches the name that the kubelet registered. Without one, it tries the address, then the name in the settings.
+ */
 export function findKubernetesNode(
   { node, reading }: ObservedNode,
   kubernetes: KubernetesReading,
 ): KubernetesNode | undefined {
   if (kubernetes.kind === "problem") return undefined;
+
   const { nodes } = kubernetes.facts;
   const registered = reading.kind === "read" ? reading.facts.kubernetesName : undefined;
   if (registered !== undefined) return nodes.find(({ name }) => name === registered);
   return nodes.find((known) => hasAddress(known, node.address)) ?? nodes.find(({ name }) => name === node.name);
 }
 
-/** Compares with each address of the Node. An IPv6 address has several spellings. */
+/** Checks whether the Node has this address, in any of the spellings of IPv6. */
 export function hasAddress({ addresses }: KubernetesNode, address: string): boolean {
   const normalize = (text: string) => URL.parse(`https://[${text}]`)?.hostname ?? text;
   return addresses.map(normalize).includes(normalize(address));
 }
 
-/** As in Kubernetes: all requirements must match, and NotIn also matches a missing label. */
+/**
+ * Checks labels against a selector.
+ *
+ * As in Kubernetes: all requirements must match, and NotIn also matches a missing label.
+ */
 export function matchesLabels(selector: LabelSelector, labels: Readonly<Record<string, string>>): boolean {
   const labelOf = (key: string) => (Object.hasOwn(labels, key) ? labels[key] : undefined);
   return (
@@ -48,7 +57,7 @@ export interface RunningComponent {
   readonly version: string;
 }
 
-/** The kubelets, and the Kubernetes pods that Talos manages. */
+/** Lists the kubelets, and the Kubernetes pods that Talos manages, with their versions. */
 export function runningComponents({
   nodes,
   pods,
@@ -63,7 +72,11 @@ export function runningComponents({
   ];
 }
 
-/** Other projects run their own schedulers and API servers, with the same images, labels and container names. */
+/**
+ * Names the Kubernetes component that a pod runs, if Talos manages it.
+ *
+ * Other projects run their own schedulers and API servers, with the same images, labels and container names.
+ */
 export function componentOf({ namespace, name, node, mirror, owner, labels }: KubernetesPod): Component | undefined {
   if (namespace !== "kube-system") return undefined;
   if (owner === "DaemonSet" && labels["k8s-app"] === "kube-proxy") return "kube-proxy";

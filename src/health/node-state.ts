@@ -27,7 +27,7 @@ interface ObservedState {
 /** The clock may be set at boot, and the boot time moves with it (proc_stat(5), btime). */
 const bootTimeTolerance = 2;
 
-/** Compares two boot times, in Unix seconds. */
+/** Checks whether two boot times, in Unix seconds, belong to different boots. */
 export function hasRebooted(before: number, now: number): boolean {
   return Math.abs(now - before) > bootTimeTolerance;
 }
@@ -44,12 +44,15 @@ export const essentialServices: ReadonlySet<string> = new Set([
   "udevd",
 ]);
 
-/** Finished and skipped services don't have to run. */
+/** Lists the node's unhealthy services. Finished and skipped services don't have to run. */
 export function unhealthyServices({ services }: NodeFacts): readonly ServiceFacts[] {
   return services.filter(({ healthy, state }) => !healthy && state !== "Finished" && state !== "Skipped");
 }
 
-/** @param kubernetesNode undefined if Kubernetes is unreachable or doesn't know the node */
+/**
+ * Names the states that a node is in, the most important first.
+ * @param kubernetesNode undefined if Kubernetes is unreachable or doesn't know the node
+ */
 export function nodeState(
   { reading }: ObservedNode,
   kubernetesNode: KubernetesNode | undefined,
@@ -58,22 +61,26 @@ export function nodeState(
   const cordon = cordonStates(kubernetesNode);
   if (reading.kind === "maintenance") return stateOf("maintenance", ...cordon);
   if (reading.kind === "problem") return stateOf(problemState(reading.problem.kind), ...cordon);
+
   const { facts } = reading;
   if (facts.stage === "maintenance") return stateOf("maintenance", ...cordon);
   if (facts.stage !== "running") return stateOf("booting", ...cordon);
+
   const reached = target && reachedState(facts, target);
   const isInstalled = pendingInstall(facts) !== undefined;
   const runsPods = facts.staticPods?.every(({ state }) => state === "ready") ?? true;
   const isReady = facts.ready && runsPods && kubernetesNode?.ready !== false;
   const isDone = isReady && cordon.length === 0 && (reached ?? "running-target") === "running-target";
-  const [first, ...others]: readonly LiveState[] = [
-    ...(isInstalled ? ["installed-not-rebooted" as const] : []),
-    ...(isReady ? [] : ["not-ready" as const]),
-    ...cordon,
-    ...(isDone && !isInstalled ? ["ready" as const] : []),
-    ...(reached === undefined ? [] : [reached]),
-  ];
-  return stateOf(first ?? "ready", ...others);
+
+  const states: LiveState[] = [];
+  if (isInstalled) states.push("installed-not-rebooted");
+  if (!isReady) states.push("not-ready");
+  states.push(...cordon);
+  if (isDone && !isInstalled) states.push("ready");
+  if (reached !== undefined) states.push(reached);
+
+  const [primary = "ready", ...others] = states;
+  return stateOf(primary, ...others);
 }
 
 function stateOf(primary: LiveState, ...others: readonly LiveState[]): ObservedState {
@@ -97,4 +104,5 @@ function reachedState(facts: NodeFacts, target: NodeTarget): LiveState {
   return isSchematic ? "running-target" : "running-target-wrong-schematic";
 }
 
+/** Checks that the node runs the target's version and schematic, as far as the target names them. */
 export const runsTarget = (facts: NodeFacts, target: NodeTarget) => reachedState(facts, target) === "running-target";

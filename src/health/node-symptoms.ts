@@ -59,7 +59,11 @@ function stageSymptoms({ stage }: NodeFacts): readonly Symptom[] {
   return stage === "running" ? [] : [{ kind: "machine", text: `stage ${stage}` }];
 }
 
-/** Talos' ready flag decides whether the other services, such as those of extensions, have to run. */
+/**
+ * Lists the essential services that are unhealthy.
+ *
+ * Talos' ready flag decides whether the other services, such as those of extensions, have to run.
+ */
 function serviceSymptoms(facts: NodeFacts): readonly Symptom[] {
   return unhealthyServices(facts)
     .filter(({ id }) => essentialServices.has(id) || !facts.ready)
@@ -94,17 +98,23 @@ function kubernetesSymptoms(
 ): readonly Symptom[] {
   if (kubernetes.kind === "problem") return [facts.reachesApi === false ? apiServerClosed : kubernetesSilent];
 
-  const known = findKubernetesNode(observed, kubernetes);
-  if (known?.ready !== true) return [{ kind: "node", text: "its Kubernetes node is not Ready" }];
+  const kubernetesNode = findKubernetesNode(observed, kubernetes);
+  if (kubernetesNode?.ready !== true) return [{ kind: "node", text: "its Kubernetes node is not Ready" }];
 
   return (facts.staticPods ?? []).flatMap((pod): readonly Symptom[] => {
-    const mirror = kubernetes.facts.pods.find((one) => one.node === known.name && componentOf(one) === pod.name);
+    const mirror = kubernetes.facts.pods.find(
+      (candidate) => candidate.node === kubernetesNode.name && componentOf(candidate) === pod.name,
+    );
     const problem = whyNotCurrent(pod, mirror);
     return problem === undefined ? [] : [{ kind: "static-pod", name: pod.name, text: `${pod.name} ${problem}` }];
   });
 }
 
-/** Only the mirror pod shows which manifest the kubelet runs. */
+/**
+ * Explains why a static pod isn't ready with its current manifest.
+ *
+ * Only the mirror pod shows which manifest the kubelet runs.
+ */
 function whyNotCurrent({ manifestVersion }: StaticPodFacts, mirror: KubernetesPod | undefined): string | undefined {
   if (mirror === undefined) return "is absent";
   if (manifestVersion !== undefined && mirror.manifestVersion !== manifestVersion) return "still has its old config";

@@ -10,7 +10,11 @@ export interface ClusterProbes {
   readonly kubernetes: KubernetesProbe;
 }
 
-/** Pass all nodes, because the gates for one node depend on the others. Rejects only if the signal aborts. */
+/**
+ * Reads the nodes and Kubernetes at the same time.
+ *
+ * Pass all nodes, because the gates for one node depend on the others. Rejects only if the signal aborts.
+ */
 export async function observeCluster(
   nodes: readonly Node[],
   probes: ClusterProbes,
@@ -20,6 +24,7 @@ export async function observeCluster(
     node,
     reading: await probes.nodes.observe(node, { signal }),
   });
+
   const observing = pMap(nodes, observe, { concurrency, signal }).then((observed) => ({ nodes: observed }));
   const kubernetes = await unlessEtcdIsDown(observing, (waiting) => probes.kubernetes.observe(waiting), { signal });
   return { ...(await observing), kubernetes: kubernetes ?? withoutEtcd, access: probes.nodes.access };
@@ -30,13 +35,13 @@ const withoutEtcd: KubernetesReading = {
   problem: { kind: "unreachable", message: "The Kubernetes API is unavailable while etcd is down" },
 };
 
-/** Undefined if the node couldn't be read. */
+/** Returns the facts of the named node, or undefined if it couldn't be read. */
 export function factsIn({ nodes }: ClusterObservation, name: string): NodeFacts | undefined {
   const reading = nodes.find(({ node }) => node.name === name)?.reading;
   return reading?.kind === "read" ? reading.facts : undefined;
 }
 
-/** Names and ids that look random but aren't secret, so that redaction leaves them readable. */
+/** Lists names and ids that look random but aren't secret, so that redaction leaves them readable. */
 export function publicTokens(
   { nodes, kubernetes }: ClusterObservation,
   targets: readonly NodeTarget[] = [],
@@ -46,14 +51,17 @@ export function publicTokens(
     ...targets.map(({ schematicId }) => schematicId),
   ];
   const names = nodes.map(({ node }) => node.name);
-  const ofKubernetes =
-    kubernetes.kind === "problem"
-      ? []
-      : [
-          ...kubernetes.facts.pods.flatMap(({ namespace, name }) => [namespace, name]),
-          ...kubernetes.facts.budgets.flatMap(({ namespace, name }) => [namespace, name]),
-          ...kubernetes.facts.nodes.flatMap(({ name, cordon }) => [name, cordon?.operation]),
-        ];
   const isName = (text: string | undefined): text is string => text !== undefined && /^[a-z0-9.-]{1,253}$/.test(text);
-  return [...new Set([...schematics, ...names, ...ofKubernetes].filter(isName))];
+  return [...new Set([...schematics, ...names, ...kubernetesNames(kubernetes)].filter(isName))];
+}
+
+function kubernetesNames(kubernetes: KubernetesReading): readonly (string | undefined)[] {
+  if (kubernetes.kind === "problem") return [];
+
+  const { pods, budgets, nodes } = kubernetes.facts;
+  return [
+    ...pods.flatMap(({ namespace, name }) => [namespace, name]),
+    ...budgets.flatMap(({ namespace, name }) => [namespace, name]),
+    ...nodes.flatMap(({ name, cordon }) => [name, cordon?.operation]),
+  ];
 }

@@ -17,26 +17,32 @@ export function gateRole(
   const needed = ["os:admin", ...otherRoles];
   const isAllowed = roles.some((role) => needed.includes(role));
   if (isAllowed && roles.some((role) => readingRoles.includes(role))) return [];
+
   const missing = isAllowed ? "os:reader too" : needed.join(" or ");
   const message = `${commandName} needs the role ${missing}, but the talosconfig has ${roles.join(", ") || "none"}`;
   const hint = "Use a talosconfig with that role.";
   return [{ code: "credential_role", severity: "error", message, evidence: roles, hint }];
 }
 
-/** An expired certificate doesn't connect at all. A short-lived one is renewed by its issuer. */
+/**
+ * Warns of a certificate that expires soon, and of endpoints that are the cluster's virtual IP.
+ *
+ * An expired certificate doesn't connect at all. A short-lived one is renewed by its issuer.
+ */
 export function gateAccess(
   { endpoints, daysLeft, shortLived }: TalosAccess,
   nodes: readonly ObservedNode[],
 ): readonly GateFinding[] {
+  const findings: GateFinding[] = [];
+  if (daysLeft < warnDays && shortLived !== true) findings.push(expiring(daysLeft));
+
   const virtual = virtualEndpoints(endpoints, nodes);
-  return [
-    ...(daysLeft < warnDays && shortLived !== true ? [expiring(daysLeft)] : []),
-    ...(virtual.length === 0 ? [] : [virtualAddress(virtual, virtual.length === endpoints.length)]),
-  ];
+  if (virtual.length > 0) findings.push(virtualAddress(virtual, virtual.length === endpoints.length));
+  return findings;
 }
 
 function expiring(daysLeft: number): GateFinding {
-  const when = daysLeft <= 0 ? "today" : daysLeft === 1 ? "tomorrow" : `in ${daysLeft} days`;
+  const when = describeDay(daysLeft);
   return {
     code: "credential_expiring",
     severity: "warning",
@@ -46,6 +52,12 @@ function expiring(daysLeft: number): GateFinding {
   };
 }
 
+function describeDay(daysFromNow: number): string {
+  if (daysFromNow <= 0) return "today";
+  if (daysFromNow === 1) return "tomorrow";
+  return `in ${daysFromNow} days`;
+}
+
 function virtualEndpoints(endpoints: readonly string[], nodes: readonly ObservedNode[]): readonly string[] {
   const addresses = new Set(
     nodes.flatMap(({ reading }) => (reading.kind === "read" ? reading.facts.virtualAddresses : [])),
@@ -53,12 +65,14 @@ function virtualEndpoints(endpoints: readonly string[], nodes: readonly Observed
   return endpoints.filter((endpoint) => addresses.has(hostOf(endpoint)));
 }
 
-/** `10.0.0.1:50000`, `[fd00::1]:50000`, `fd00::1`, `https://10.0.0.1` */
+/** Returns the host of an endpoint such as `10.0.0.1:50000`, `[fd00::1]:50000`, `fd00::1` or `https://10.0.0.1`. */
 export function hostOf(endpoint: string): string {
   const bare = endpoint.replace(/^[a-z]+:\/\//, "").replace(/\/.*$/, "");
   const bracketed = /^\[([^\]]+)\]/.exec(bare)?.[1];
   if (bracketed !== undefined) return bracketed;
-  return bare.split(":").length === 2 ? (bare.split(":", 1)[0] ?? bare) : bare;
+
+  const hasPort = bare.split(":").length === 2;
+  return hasPort ? (bare.split(":", 1)[0] ?? bare) : bare;
 }
 
 function virtualAddress(virtual: readonly string[], isOnly: boolean): GateFinding {

@@ -8,6 +8,7 @@ import { runsTarget } from "../node-state.ts";
 import type { NodeFacts } from "../observation.ts";
 import { requireConsent } from "../require-consent.ts";
 
+/** Checks that the work keeps a working boot entry, and warns if its reboot starts a pending install. */
 export function gateBootEntries(
   facts: NodeFacts,
   planned: NodeIntent,
@@ -25,13 +26,16 @@ export function gateBootEntries(
 
   const message = describePending(node.name, pending);
   const finding = { code: "staged_upgrade", message, evidence: [], node: node.name } as const;
-  if (target !== undefined && !disrupts && !isStaged(facts, target)) {
+  const stagesAnotherImage = target !== undefined && !disrupts && !isStaged(facts, target);
+  if (stagesAnotherImage) {
     const hint = "Run the command without --stage. It reboots the node before it installs again.";
     const loss = `A second install would delete the running ${facts.version}`;
     return [{ ...finding, severity: "error", message: `${message}. ${loss}`, hint }];
   }
 
-  if (target !== undefined || !disrupts || intent.traits.choosesBootEntry) return [];
+  const startsPending = target === undefined && disrupts && !intent.traits.choosesBootEntry;
+  if (!startsPending) return [];
+
   const hint = `Run \`sync ${node.name}\` first. It verifies that version, or discards it if the repository has another.`;
   return [{ ...finding, severity: "warning", hint }];
 }
@@ -44,7 +48,11 @@ function gateMetaKeys(facts: NodeFacts, { node, target }: NodeIntent): readonly 
   return [{ code: "meta_full", severity: "error", message, evidence: [], hint, node: node.name }];
 }
 
-/** When a boot first gets ready, Talos drops the fallback that the staged upgrade needs. */
+/**
+ * Refuses to stage an upgrade on a node that isn't ready.
+ *
+ * When a boot first gets ready, Talos drops the fallback that the staged upgrade needs.
+ */
 function gateStageEarly(facts: NodeFacts, { node, disrupts, target }: NodeIntent): readonly GateFinding[] {
   const stages = target !== undefined && !disrupts && !runsTarget(facts, target);
   if (!stages || (facts.ready && facts.stage === "running")) return [];
@@ -54,7 +62,11 @@ function gateStageEarly(facts: NodeFacts, { node, disrupts, target }: NodeIntent
   return [{ code: "node_not_ready", severity: "error", message, evidence: [], hint, node: node.name }];
 }
 
-/** Until a new Talos has been ready once, only the other entry is known to work. */
+/**
+ * Requires consent for an install that deletes the last Talos that worked.
+ *
+ * Until a new Talos has been ready once, only the other entry is known to work.
+ */
 function gateUnconfirmed(facts: NodeFacts, { node, target }: NodeIntent, { consents }: OperationIntent) {
   if (target?.image === undefined || !facts.fallbackPending || facts.ready) return [];
 

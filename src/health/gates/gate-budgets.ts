@@ -14,30 +14,40 @@ export function gateBudgets(
   exclude: readonly string[] = [],
 ): readonly GateFinding[] {
   if (kubernetes.kind === "problem") return [];
+
   const { facts } = kubernetes;
   const name = findKubernetesNode(observed, kubernetes)?.name;
   if (name === undefined) return [];
+
   const pods = facts.pods.filter((pod) => pod.node === name && isEvicted(pod, exclude));
   const budgetsOf = (pod: KubernetesPod) => facts.budgets.filter((budget) => covers(budget, pod));
-  const twice = pods.filter((pod) => budgetsOf(pod).length > 1);
+  const withSeveralBudgets = pods.filter((pod) => budgetsOf(pod).length > 1);
+
   const blocking = facts.budgets.flatMap((budget) => {
-    const blocked = pods.filter((pod) => !twice.includes(pod) && covers(budget, pod) && needs(budget, pod));
+    const blocked = pods.filter(
+      (pod) => !withSeveralBudgets.includes(pod) && covers(budget, pod) && isProtected(budget, pod),
+    );
     const isImpossible =
       facts.nodes.length === 1 && blocked.filter(({ ready }) => ready).length > budget.disruptionsAllowed;
     if (isImpossible) return [onOnlyNode(noDisruption(observed.node.name, budget, blocked))];
     if (blocked.length === 0 || budget.disruptionsAllowed > 0) return [];
     return [noDisruption(observed.node.name, budget, blocked)];
   });
-  return [...twice.map((pod) => severalBudgets(observed.node.name, pod, budgetsOf(pod))), ...blocking];
+
+  return [...withSeveralBudgets.map((pod) => severalBudgets(observed.node.name, pod, budgetsOf(pod))), ...blocking];
 }
 
-/** Budgets apply only to running pods that a drain evicts. */
+/** Checks whether budgets matter for this pod. Budgets apply only to running pods that a drain evicts. */
 function isEvicted(pod: KubernetesPod, exclude: readonly string[]): boolean {
   return whyLeft(pod, { exclude }) === undefined && !pod.deleting && pod.phase === "Running";
 }
 
-/** A pod that isn't ready can be evicted while enough others are healthy. */
-function needs({ currentHealthy, desiredHealthy }: DisruptionBudget, { ready }: KubernetesPod): boolean {
+/**
+ * Checks whether evicting the pod counts against the budget.
+ *
+ * A pod that isn't ready can be evicted while enough others are healthy.
+ */
+function isProtected({ currentHealthy, desiredHealthy }: DisruptionBudget, { ready }: KubernetesPod): boolean {
   return ready || desiredHealthy === 0 || currentHealthy < desiredHealthy;
 }
 
@@ -51,6 +61,7 @@ function noDisruption(node: string, budget: DisruptionBudget, pods: readonly Kub
     `${namespace}/${name}: ${disruptionsAllowed} disruptions allowed, ${currentHealthy} healthy, ${desiredHealthy} needed`,
     ...names.map((pod) => `${pod} on ${node}`),
   ];
+
   const hint =
     currentHealthy > 0 && currentHealthy <= desiredHealthy
       ? "Add a replica, or allow one disruption in the budget. Some operators move the pod themselves. To stop it with its node, give the operation `--drain-exclude <selector>`."

@@ -6,7 +6,7 @@ import { gateEtcdHealth, gateRedundancy } from "./gate-etcd-health.ts";
 import { gateKubernetesApi, gateSkew } from "./gate-kubernetes.ts";
 import { gateNodeHealth, gateUnlistedNodes } from "./gate-node-health.ts";
 
-/** The gates for `health`, when nothing is planned. An error means that the cluster is unhealthy. */
+/** Runs the gates for `health`, when nothing is planned. An error means that the cluster is unhealthy. */
 export function gateCluster(observation: ClusterObservation): readonly GateFinding[] {
   const { nodes, access } = observation;
   return errorsFirst([

@@ -7,6 +7,7 @@ import { findKubernetesNode } from "../kubernetes-objects.ts";
 import type { ClusterObservation, KubernetesPod, ObservedNode } from "../observation.ts";
 import { gateBudgets } from "./gate-budgets.ts";
 
+/** Reports the budgets that block a node's drain, the pods that stay on it, and the data that is lost. */
 export function gateDrain(
   observation: ClusterObservation,
   observed: ObservedNode,
@@ -23,14 +24,13 @@ export function gateDrain(
   const byTalos = isDrainedByTalos(observed, planned);
   const evicted = pods.filter((pod) => byTalos || !spared.includes(pod));
 
-  return [
-    ...(skip ? [] : gateBudgets(observation, observed, exclude)),
-    ...(skip || spared.length > 0 ? [skipped(node, spared, { skip, byTalos })] : []),
-    ...gateLosses(node, evicted),
-  ];
+  const findings: GateFinding[] = [];
+  if (!skip) findings.push(...gateBudgets(observation, observed, exclude));
+  if (skip || spared.length > 0) findings.push(skipped(node, spared, { skip, byTalos }));
+  return [...findings, ...gateLosses(node, evicted)];
 }
 
-/** Talos evicts pods itself in a shutdown, a graceful reset, and an upgrade before 1.13. */
+/** Checks whether Talos evicts pods itself: in a shutdown, a graceful reset, and an upgrade before 1.13. */
 function isDrainedByTalos({ reading }: ObservedNode, { target, staysAway, wipes }: NodeIntent): boolean {
   if (wipes) return wipes.graceful;
   const isOldUpgrade = target !== undefined && reading.kind === "read" && !atLeast(reading.facts.version, "1.13");
@@ -48,7 +48,11 @@ function skipped(
   return { code: "drain_skipped", severity: "warning", message, evidence, node };
 }
 
-/** `kubectl drain` asks for --force and --delete-emptydir-data in these cases. */
+/**
+ * Warns of pods without a controller, and of emptyDir data.
+ *
+ * `kubectl drain` asks for --force and --delete-emptydir-data in these cases.
+ */
 function gateLosses(node: string, evicted: readonly KubernetesPod[]): readonly GateFinding[] {
   const bare = evicted.filter(({ owner }) => owner === undefined);
   const withData = evicted.filter(({ hasEmptyDir }) => hasEmptyDir);
@@ -63,7 +67,7 @@ function gateLosses(node: string, evicted: readonly KubernetesPod[]): readonly G
   return [{ code: "drain_loses_data", severity: "warning", message, evidence, hint, node }];
 }
 
-/** One line for all pods, because reports cut long lists of evidence. */
+/** Lists all pods in one line, because reports cut long lists of evidence. */
 function listPods(what: string, pods: readonly KubernetesPod[]): string[] {
   return pods.length === 0 ? [] : [`${what}: ${pods.map(podTitle).join(", ")}`];
 }

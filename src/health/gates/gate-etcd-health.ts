@@ -24,14 +24,17 @@ const maxMemberLag = 5_000n;
 export function gateEtcdHealth(nodes: readonly ObservedNode[]): readonly GateFinding[] {
   const outage = findEtcdOutage(nodes);
   if (outage !== undefined) return [outage];
-  const [sources, members] = [etcdSources(nodes), etcdMembers(nodes)];
+
+  const sources = etcdSources(nodes);
+  const members = etcdMembers(nodes);
   const listing = sources.filter(({ facts }) => facts.members !== undefined);
   const unlisted = nodes.filter(
     ({ node }) => node.role === "controlplane" && !members.some((member) => member.node?.name === node.name),
   );
-  const foreign = unlisted.filter((one) => runsAnotherEtcd(one, listing));
-  const listed = etcdSources(nodes.filter((one) => !foreign.includes(one)));
-  const missing = unlisted.filter((one) => !foreign.includes(one));
+  const foreign = unlisted.filter((observed) => runsAnotherEtcd(observed, listing));
+  const listed = etcdSources(nodes.filter((observed) => !foreign.includes(observed)));
+  const missing = unlisted.filter((observed) => !foreign.includes(observed));
+
   return [
     ...foreign.map(foreignMember),
     ...gateLearners(members),
@@ -43,11 +46,16 @@ export function gateEtcdHealth(nodes: readonly ObservedNode[]): readonly GateFin
   ];
 }
 
-/** For reports only. As a gate, it would block the reboot that repairs the unhealthy member. */
+/**
+ * Reports that etcd has its quorum, but an unhealthy voting member.
+ *
+ * For reports only. As a gate, it would block the reboot that repairs the unhealthy member.
+ */
 export function gateRedundancy(nodes: readonly ObservedNode[]): readonly GateFinding[] {
   const members = etcdMembers(nodes);
   const { voters, healthy, quorum } = countVotes(members);
   if (healthy === voters || healthy < quorum || findEtcdOutage(nodes) !== undefined) return [];
+
   const margin = healthy === quorum ? "can't survive another failure" : `can lose only ${healthy - quorum} more`;
   const message = `etcd has ${healthy} of ${voters} voting members and ${margin}`;
   const evidence = members.filter(({ problem }) => problem !== undefined).map(describeMember);
@@ -55,12 +63,15 @@ export function gateRedundancy(nodes: readonly ObservedNode[]): readonly GateFin
   return [{ code: "etcd_degraded", severity: "error", message, evidence, hint }];
 }
 
-/** Talos adds a joining node to the member list before it starts etcd. An unlisted etcd runs on other data. */
+/**
+ * Checks whether an unlisted node runs an etcd that doesn't follow this cluster's leader.
+ *
+ * Talos adds a joining node to the member list before it starts etcd. An unlisted etcd runs on other data.
+ */
 function runsAnotherEtcd(observed: ObservedNode, listing: readonly EtcdSource[]): boolean {
-  const [own] = etcdSources([observed]);
-  return (
-    etcdService(observed)?.state === "Running" && listing.every(({ facts }) => facts.leaderId !== own?.facts.leaderId)
-  );
+  const [source] = etcdSources([observed]);
+  const isRunning = etcdService(observed)?.state === "Running";
+  return isRunning && listing.every(({ facts }) => facts.leaderId !== source?.facts.leaderId);
 }
 
 function foreignMember({ node: { name, address } }: ObservedNode): GateFinding {
@@ -95,8 +106,9 @@ function gateAgreement(sources: readonly EtcdSource[]): readonly GateFinding[] {
   const lists = new Set(sources.flatMap((source) => idsOf(source) ?? []));
   const leaders = new Set(sources.map(({ facts }) => facts.leaderId));
   if (lists.size <= 1 && leaders.size <= 1) return [];
+
   const evidence = sources.map(
-    (one) => `${one.node.name}: ${idsOf(one) ?? "members unknown"}; leader ${one.facts.leaderId}`,
+    (source) => `${source.node.name}: ${idsOf(source) ?? "members unknown"}; leader ${source.facts.leaderId}`,
   );
   const message = "The control plane nodes disagree about etcd's members or leader";
   const hint = "Try again in a few seconds. The leader or the members may have just changed.";
@@ -104,21 +116,23 @@ function gateAgreement(sources: readonly EtcdSource[]): readonly GateFinding[] {
 }
 
 function gateMembers(members: readonly EtcdMemberView[], missing: readonly ObservedNode[]): readonly GateFinding[] {
-  const evidence = [
-    ...members.filter(({ node }) => node === undefined).map(describeMember),
-    ...missing.map(
-      (one) => `${one.node.name}: ${etcdService(one)?.state === "Preparing" ? "waiting to join" : "not a member"}`,
-    ),
-  ];
+  const evidence = members.filter(({ node }) => node === undefined).map(describeMember);
+  for (const observed of missing) {
+    const state = etcdService(observed)?.state === "Preparing" ? "waiting to join" : "not a member";
+    evidence.push(`${observed.node.name}: ${state}`);
+  }
   if (evidence.length === 0) return [];
+
   const message = "etcd's members don't match the control plane nodes";
   const hint = "Wait for new nodes to join, one at a time. Remove members whose nodes no longer exist.";
   return [{ code: "etcd_members_unexpected", severity: "error", message, evidence, hint }];
 }
 
+/** Refuses if fewer voting members are healthy than the quorum needs. */
 export function gateQuorum(members: readonly EtcdMemberView[]): readonly GateFinding[] {
   const { voters, healthy, quorum } = countVotes(members);
   if (healthy >= quorum) return [];
+
   const message = `Only ${healthy} of ${voters} voting etcd members are healthy, and the quorum is ${quorum}`;
   const hint = "Wait 20 seconds if a member has just started or joined. Otherwise read its log: `talosctl logs etcd`.";
   return [{ code: "etcd_quorum", severity: "error", message, evidence: members.map(describeMember), hint }];
@@ -130,6 +144,7 @@ function gateAlarms(sources: readonly EtcdSource[], members: readonly EtcdMember
     (facts.alarms ?? []).map(({ memberId, kind }) => `${nameOf(memberId)}: ${kind}`),
   );
   if (alarms.length === 0) return [];
+
   const message = "etcd has raised an alarm";
   const hint = "NOSPACE: defragment, then disarm it. CORRUPT: replace the member.";
   return [{ code: "etcd_alarm", severity: "error", message, evidence: [...new Set(alarms)], hint }];
@@ -137,15 +152,15 @@ function gateAlarms(sources: readonly EtcdSource[], members: readonly EtcdMember
 
 function gateLag(sources: readonly EtcdSource[]): readonly GateFinding[] {
   const newest = newestRaftIndex(sources);
-  const late = sources.flatMap(({ node, facts }) => {
-    const applying = facts.raftIndex - facts.raftAppliedIndex;
+  const late: string[] = [];
+  for (const { node, facts } of sources) {
+    const unapplied = facts.raftIndex - facts.raftAppliedIndex;
     const behind = newest - facts.raftIndex;
-    return [
-      ...(applying > maxApplyLag ? [`${node.name}: ${applying} entries not applied`] : []),
-      ...(behind > maxMemberLag ? [`${node.name}: ${behind} entries behind`] : []),
-    ];
-  });
+    if (unapplied > maxApplyLag) late.push(`${node.name}: ${unapplied} entries not applied`);
+    if (behind > maxMemberLag) late.push(`${node.name}: ${behind} entries behind`);
+  }
   if (late.length === 0) return [];
+
   const message = "An etcd member is behind the others";
   const hint = "Wait until it catches up. If it doesn't, check for a slow disk.";
   return [{ code: "etcd_lag", severity: "error", message, evidence: late, hint }];

@@ -13,15 +13,18 @@ export function gateEtcdLoss(
   intent: OperationIntent,
 ): readonly GateFinding[] {
   if (planned.node.role !== "controlplane") return [];
-  const condition = gateEtcdHealth(nodes);
+
+  const healthFindings = gateEtcdHealth(nodes);
   const members = etcdMembers(nodes);
-  if (intent.removedMember === planned.node.name && !members.some(({ node }) => node?.name === planned.node.name)) {
-    return gateEtcdHealth(nodes.filter(({ node }) => node.name !== planned.node.name));
-  }
-  const isLearner = members.some((member) => member.isLearner && member.node?.name === planned.node.name);
-  if (isLearner || findEtcdOutage(nodes) !== undefined) return condition;
+  const { name } = planned.node;
+  const wasRemoved = intent.removedMember === name && !members.some(({ node }) => node?.name === name);
+  if (wasRemoved) return gateEtcdHealth(nodes.filter(({ node }) => node.name !== name));
+
+  const isLearner = members.some((member) => member.isLearner && member.node?.name === name);
+  if (isLearner || findEtcdOutage(nodes) !== undefined) return healthFindings;
+
   const voters = members.filter((member) => !member.isLearner);
-  return [...condition, ...gateLoss(voters, planned, intent)];
+  return [...healthFindings, ...gateLoss(voters, planned, intent)];
 }
 
 function gateLoss(
@@ -30,20 +33,24 @@ function gateLoss(
   intent: OperationIntent,
 ): readonly GateFinding[] {
   if (voters.length <= 1) return leavesEtcd ? [lastMember(node)] : gateDowntime(node, intent);
+
   const evidence = voters.map(describeMember);
   if (voters.length === 2) {
     const message = `etcd has two voting members: without ${node.name} it has no quorum`;
     const hint = "Add a third control plane node first.";
     return [{ code: "etcd_two_members", severity: "error", message, evidence, hint, node: node.name }];
   }
-  const left = voters.filter((member) => member.node?.name !== node.name && member.problem === undefined).length;
+
+  const remaining = voters.filter((member) => member.node?.name !== node.name && member.problem === undefined).length;
   const needed = quorumOf(voters.length);
-  if (left < needed) {
-    const message = `Without ${node.name} etcd has ${left} of ${voters.length} members, its quorum is ${needed}`;
+  if (remaining < needed) {
+    const message = `Without ${node.name} etcd has ${remaining} of ${voters.length} members, its quorum is ${needed}`;
     const hint = "Bring the other members back first.";
     return [{ code: "etcd_quorum", severity: "error", message, evidence, hint, node: node.name }];
   }
-  return leavesEtcd && left <= quorumOf(voters.length - 1) ? [noneToSpare(node, left, evidence)] : [];
+
+  const losesRedundancy = leavesEtcd && remaining <= quorumOf(voters.length - 1);
+  return losesRedundancy ? [noneToSpare(node, remaining, evidence)] : [];
 }
 
 function gateDowntime(node: Node, { traits, consents }: OperationIntent): readonly GateFinding[] {
@@ -51,6 +58,7 @@ function gateDowntime(node: Node, { traits, consents }: OperationIntent): readon
   const evidence = [`${node.name}: 1 of 1 members`];
   if (consents.acceptDowntime)
     return [{ code: "downtime_not_accepted", severity: "warning", message, evidence, node: node.name }];
+
   const setting = traits.hasDowntimeSetting ? " For every sync, set `acceptDowntime: true` in the settings." : "";
   const hint = `Add --accept-downtime to proceed.${setting}`;
   return [{ code: "downtime_not_accepted", severity: "error", message, evidence, hint, node: node.name }];
@@ -61,7 +69,7 @@ function lastMember({ name }: Node): GateFinding {
   return { code: "etcd_quorum", severity: "error", message, evidence: [`${name}: 1 of 1 members`], node: name };
 }
 
-function noneToSpare(node: Node, left: number, evidence: readonly string[]): GateFinding {
-  const message = `After ${node.name} leaves etcd, the remaining ${left} members can't survive a failure`;
+function noneToSpare(node: Node, remaining: number, evidence: readonly string[]): GateFinding {
+  const message = `After ${node.name} leaves etcd, the remaining ${remaining} members can't survive a failure`;
   return { code: "etcd_quorum", severity: "warning", message, evidence, node: node.name };
 }

@@ -13,28 +13,42 @@ export function gateIdentity(
 ): readonly GateFinding[] {
   const { node, reading } = observed;
   if (reading.kind !== "read") return [];
-  const others = nodes.filter((one) => one.node.name !== node.name);
+
   const { facts } = reading;
-  const found = matchesName(facts.hostname, node.name)
-    ? undefined
-    : others.find((other) => matchesName(facts.hostname, other.node.name));
-  const twin = others.find(({ reading: other }) => other.kind === "read" && isSame(other.facts, facts));
-  const holder = nodes.find(
-    ({ reading: one }) => one.kind === "read" && one.facts.virtualAddresses.includes(node.address),
-  );
-  const what =
-    (found && `is ${found.node.name}`) ??
-    (twin && `is the same machine as at ${twin.node.address}, the address of ${twin.node.name}`) ??
-    (holder && "is the current holder of the cluster's virtual IP") ??
-    (traits.removesNode ? describeMismatch(node, facts, findKubernetesNode(observed, kubernetes)) : undefined);
+  let what = describeOtherMachine(node, facts, nodes);
+  if (what === undefined && traits.removesNode) {
+    what = describeMismatch(node, facts, findKubernetesNode(observed, kubernetes));
+  }
   if (what === undefined) return [];
+
   const message = `${node.name}: the machine at ${node.address} ${what}`;
   const evidence = [`${node.address} has the hostname ${facts.hostname}`];
   const hint = "Correct the node's address in the settings or in its config.";
   return [{ code: "node_identity", severity: "error", message, evidence, hint, node: node.name }];
 }
 
-/** A reset can't be undone, so both the name and the address must match. */
+/** Describes the sign that the node's address leads to another node. Returns undefined if there is none. */
+function describeOtherMachine(node: Node, facts: NodeFacts, nodes: readonly ObservedNode[]): string | undefined {
+  const others = nodes.filter((other) => other.node.name !== node.name);
+  if (!matchesName(facts.hostname, node.name)) {
+    const named = others.find((other) => matchesName(facts.hostname, other.node.name));
+    if (named) return `is ${named.node.name}`;
+  }
+
+  const twin = others.find(({ reading }) => reading.kind === "read" && isSame(reading.facts, facts));
+  if (twin) return `is the same machine as at ${twin.node.address}, the address of ${twin.node.name}`;
+
+  const isVirtual = nodes.some(
+    ({ reading }) => reading.kind === "read" && reading.facts.virtualAddresses.includes(node.address),
+  );
+  return isVirtual ? "is the current holder of the cluster's virtual IP" : undefined;
+}
+
+/**
+ * Describes how the machine differs from the settings.
+ *
+ * A reset can't be undone, so both the name and the address must match.
+ */
 function describeMismatch(node: Node, facts: NodeFacts, known: KubernetesNode | undefined): string | undefined {
   const names = [facts.hostname, facts.kubernetesName, known?.name];
   if (!names.map(firstLabel).includes(firstLabel(node.name))) return `is named ${facts.hostname}`;
@@ -44,13 +58,14 @@ function describeMismatch(node: Node, facts: NodeFacts, known: KubernetesNode | 
   return `has the address ${known.addresses.join(" and ")} in Kubernetes`;
 }
 
-/** `m01` of `M01.lan`. */
+/** Returns the first label of a hostname in lower case: `m01` of `M01.lan`. */
 export const firstLabel = (name: string | undefined): string | undefined => name?.split(".")[0]?.toLowerCase();
 
-/** A short name matches its fully qualified form. */
+/** Compares a hostname with a node's name, ignoring case. A short name matches its fully qualified form. */
 export function matchesName(hostname: string, name: string): boolean {
-  const [called, named] = [hostname.toLowerCase(), name.toLowerCase()];
-  return called === named || called.startsWith(`${named}.`) || named.startsWith(`${called}.`);
+  const actual = hostname.toLowerCase();
+  const expected = name.toLowerCase();
+  return actual === expected || actual.startsWith(`${expected}.`) || expected.startsWith(`${actual}.`);
 }
 
 function isSame(a: NodeFacts, b: NodeFacts): boolean {
@@ -58,9 +73,10 @@ function isSame(a: NodeFacts, b: NodeFacts): boolean {
   return a.hostname === b.hostname && !hasRebooted(a.bootTime, b.bootTime);
 }
 
-/** Permission rules and the etcd gates use the role from the repository, so the live node has to confirm it. */
+/** Checks that the live node has the role from the repository, which permission rules and the etcd gates rely on. */
 export function gateNodeRole({ node, reading }: ObservedNode): readonly GateFinding[] {
   if (reading.kind !== "read" || reading.facts.role === node.role) return [];
+
   const { role } = reading.facts;
   const message = `${node.name} has the role ${node.role} in the repository, but the live node reports ${role ?? "no role"}`;
   const hint =

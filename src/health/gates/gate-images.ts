@@ -9,7 +9,7 @@ import type { NodeFacts } from "../observation.ts";
 import type { ImageRegistry, Waiting } from "../probes.ts";
 import { requireConsent } from "../require-consent.ts";
 
-/** Queries the registry once for each installer image. */
+/** Checks that the target images exist. Queries the registry once for each installer image. */
 export async function gateImages(
   intent: { readonly nodes: readonly Pick<NodeIntent, "node" | "target">[] },
   registry: Pick<ImageRegistry, "hasImage">,
@@ -31,26 +31,28 @@ async function gateImageExists(
     const message = `Cannot verify the image ${image}: its registry doesn't answer`;
     return [{ code: "image_unverified", severity: "warning", message, evidence: [image] }];
   }
+
   const message = `The image ${image} does not exist, or its registry cannot build it`;
   const hint = "Check the version and schematic. Not every extension exists for every Talos version.";
   return [{ code: "image_missing", severity: "error", message, evidence: [image], hint }];
 }
 
-/** An upgrade must keep the node's extensions and its secure boot mode. */
+/** Checks that an upgrade keeps the node's extensions and its secure boot mode. */
 export function gateImageChange(facts: NodeFacts, planned: NodeIntent, consents: Consents): readonly GateFinding[] {
   const { node, target } = planned;
   if (target === undefined) return [];
 
   const { image } = target;
-  return [
-    ...(image === undefined ? [] : gateSecureBoot(node.name, facts, image, consents)),
-    ...(isCustomUpgrade(facts, planned)
-      ? gateCustomBuild(node.name, facts, target)
-      : gateExtensions(node.name, facts, target, consents)),
-  ];
+  const secureBoot = image === undefined ? [] : gateSecureBoot(node.name, facts, image, consents);
+  if (isCustomUpgrade(facts, planned)) return [...secureBoot, ...gateCustomBuild(node.name, facts, target)];
+  return [...secureBoot, ...gateExtensions(node.name, facts, target, consents)];
 }
 
-/** Whether a node goes from one custom build to another. Only the node can tell what is in it, after the boot. */
+/**
+ * Checks whether a node goes from one custom build to another.
+ *
+ * Only the node can tell what is in it, after the boot.
+ */
 export function isCustomUpgrade(facts: NodeFacts, { target, disrupts }: NodeIntent): boolean {
   if (facts.schematicId !== undefined || target?.image === undefined || !isCustomInstaller(target.image)) return false;
   // Nothing verifies the boot of a staged upgrade.
@@ -104,6 +106,7 @@ function gateExtensions(
   const changes = target.image !== undefined || target.schematicId !== undefined;
   if (!changes || facts.extensions.length === 0) return [];
   if (target.schematicId !== undefined && target.schematicId === facts.schematicId) return [];
+
   const base = { code: "schematic_drops_extensions", node: name, hint: "Add them to the schematic." } as const;
   const runs = `${name} runs ${facts.extensions.map((extension) => extension.name).join(", ")}`;
   if (target.schematic === undefined) {
@@ -112,20 +115,28 @@ function gateExtensions(
     const message = `Cannot verify that ${what} keeps the extensions of ${name}`;
     return [requireConsent("extensions", { ...base, message, evidence: [runs] }, consents)];
   }
+
   const desired = tryParseSchematic(target.schematic)?.officialExtensions;
   const lost = lostExtensions(facts, desired);
   if (lost.length === 0) return [];
+
   const message = `The new image of ${name} lacks extensions that it runs: ${lost.join(", ")}`;
   const evidence = [runs, `the new schematic has ${desired?.join(", ") || "none"}`];
   return [requireConsent("extensions", { ...base, message, evidence }, consents)];
 }
 
-/** Prefers the names in the booted schematic, because extensions can report other names. */
+/**
+ * Lists the node's extensions that the new schematic lacks.
+ *
+ * Prefers the names in the booted schematic, because extensions can report other names.
+ */
 function lostExtensions(facts: NodeFacts, desired: readonly string[] | undefined): readonly string[] {
   if (desired === undefined) return facts.extensions.map(({ name }) => name);
+
   const booted = tryParseSchematic(facts.schematic)?.officialExtensions;
   const kept = new Set(desired.map(extensionName));
   if (booted !== undefined) return booted.filter((name) => !kept.has(extensionName(name)));
+
   const names = new Set([...kept].map((name) => name.slice(name.lastIndexOf("/") + 1)));
   return facts.extensions.map(({ name }) => name).filter((name) => !names.has(name));
 }

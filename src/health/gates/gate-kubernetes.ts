@@ -7,25 +7,31 @@ import type { ClusterObservation } from "../observation.ts";
 import { requireConsent } from "../require-consent.ts";
 import { minorsBetween } from "./gate-versions.ts";
 
+/** Reports that the Kubernetes API can't be read, with the given severity. */
 export function gateKubernetesApi(
   { kubernetes }: ClusterObservation,
   severity: GateFinding["severity"],
 ): readonly GateFinding[] {
   if (kubernetes.kind === "read") return [];
+
   const { message: cause, hint } = kubernetes.problem;
   const message = "Kubernetes cannot be read";
-  return [{ code: "kubernetes_unreadable", severity, message, evidence: [cause], ...(hint && { hint }) }];
+  const finding: GateFinding = { code: "kubernetes_unreadable", severity, message, evidence: [cause] };
+  return hint ? [{ ...finding, hint }] : [finding];
 }
 
 /** Finds static pods and kubelets that break https://kubernetes.io/releases/version-skew-policy/. */
 export function gateSkew({ nodes, kubernetes }: ClusterObservation): readonly GateFinding[] {
   if (kubernetes.kind === "problem") return [];
+
   const running = runningComponents(kubernetes.facts).filter(({ name }) => name !== "kube-proxy");
   const servers = running.filter(({ name }) => name === "kube-apiserver");
   return [...Map.groupBy(running, ({ node }) => node)].flatMap(([nodeName, components]): readonly GateFinding[] => {
     const skews = components.flatMap((component) => servers.flatMap((server) => describeSkew(component, server) ?? []));
     if (skews.length === 0) return [];
-    const node = nodes.find((one) => findKubernetesNode(one, kubernetes)?.name === nodeName)?.node.name ?? nodeName;
+
+    const observed = nodes.find((candidate) => findKubernetesNode(candidate, kubernetes)?.name === nodeName);
+    const node = observed?.node.name ?? nodeName;
     const message = `${node} has a version skew that Kubernetes doesn't support`;
     const hint =
       "Run `upgrade-k8s`. If it refuses, commit the right version and run `apply all --allow kubernetes-version`.";
@@ -37,11 +43,17 @@ function describeSkew({ name, version }: RunningComponent, server: RunningCompon
   const behind = minorsBetween(version, server.version);
   if (behind === undefined) return undefined;
   if (behind < 0 && name !== server.name) return `${name} ${version} is newer than ${server.name} ${server.version}`;
-  if (behind <= (name === "kubelet" ? 3 : 1)) return undefined;
+
+  const maxBehind = name === "kubelet" ? 3 : 1;
+  if (behind <= maxBehind) return undefined;
   return `${name} ${version} is ${behind} minor versions behind ${server.name} ${server.version}`;
 }
 
-/** `apply` starts with the workers and checks no upgrade path, so it leaves Kubernetes versions to `upgrade-k8s`. */
+/**
+ * Requires consent for a config that changes a Kubernetes version.
+ *
+ * `apply` starts with the workers and checks no upgrade path, so it leaves Kubernetes versions to `upgrade-k8s`.
+ */
 export function gateKubernetesChange(
   observation: ClusterObservation,
   diffs: ReadonlyMap<string, NodeDiff>,
@@ -63,12 +75,17 @@ export function gateKubernetesChange(
   });
 }
 
-/** If the live config names no image, the running version counts. Pinning that version changes nothing. */
+/**
+ * Lists the version changes of all nodes.
+ *
+ * If the live config names no image, the running version counts. Pinning that version changes nothing.
+ */
 function findChanges({ nodes, kubernetes }: ClusterObservation, diffs: ReadonlyMap<string, NodeDiff>) {
   const running = kubernetes.kind === "read" ? runningComponents(kubernetes.facts) : [];
   return nodes.flatMap((observed) => {
     const diff = diffs.get(observed.node.name);
     if (diff?.kind !== "changed") return [];
+
     const nodeName = findKubernetesNode(observed, kubernetes)?.name;
     return (diff.kubernetes ?? []).flatMap((change) => {
       const live =

@@ -4,46 +4,54 @@ import { essentialServices, unhealthyServices } from "../node-state.ts";
 import { apiServerClosed, staticPodSymptoms } from "../node-symptoms.ts";
 import type { ClusterObservation, KubernetesNode, NodeFacts, ObservedNode } from "../observation.ts";
 
+/** Reports which of these nodes are unreachable, not ready or cordoned, or have unhealthy services. */
 export function gateNodeHealth(nodes: readonly ObservedNode[], cluster: ClusterObservation): readonly GateFinding[] {
   return nodes.flatMap((observed) => findProblems(observed, cluster.kubernetes));
 }
 
-/** Kubernetes nodes that aren't in the settings. */
+/** Lists the Kubernetes nodes that aren't in the settings. */
 export function findUnlistedNodes({ nodes, kubernetes }: ClusterObservation): readonly KubernetesNode[] {
   const listed = new Set(nodes.map((observed) => findKubernetesNode(observed, kubernetes)?.name));
   return kubernetes.kind === "read" ? kubernetes.facts.nodes.filter(({ name }) => !listed.has(name)) : [];
 }
 
+/** Warns of Kubernetes nodes that are neither Ready nor in the settings. */
 export function gateUnlistedNodes(observation: ClusterObservation): readonly GateFinding[] {
   const notReady = findUnlistedNodes(observation).filter(({ ready }) => !ready);
   if (notReady.length === 0) return [];
+
   const message = `Kubernetes has nodes that are not Ready and not in the settings: ${notReady.map(({ name }) => name).join(", ")}`;
   const evidence = notReady.map(({ name }) => `${name}: not Ready`);
   return [{ code: "node_not_ready", severity: "warning", message, evidence }];
 }
 
 function findProblems(observed: ObservedNode, kubernetes: ClusterObservation["kubernetes"]): readonly GateFinding[] {
-  const known = findKubernetesNode(observed, kubernetes);
+  const kubernetesNode = findKubernetesNode(observed, kubernetes);
   const { node, reading } = observed;
   if (reading.kind === "problem") {
     const { message, hint } = reading.problem;
     const problem = { message: `${node.name} cannot be read`, evidence: [message], node: node.name };
     return [
       { code: "node_unreachable", severity: "error", ...problem, ...(hint && { hint }) },
-      ...gateCordon(node.name, known),
+      ...gateCordon(node.name, kubernetesNode),
     ];
   }
-  if (reading.kind === "maintenance") return [gateMaintenance(observed, known)];
+  if (reading.kind === "maintenance") return [gateMaintenance(observed, kubernetesNode)];
+
   return [
-    ...gateReadiness(node.name, reading.facts, known, kubernetes.kind === "read"),
+    ...gateReadiness(node.name, reading.facts, kubernetesNode, kubernetes.kind === "read"),
     ...gateServices(node.name, reading.facts),
-    ...gateCordon(node.name, known),
+    ...gateCordon(node.name, kubernetesNode),
   ];
 }
 
-/** A new worker that waits for its first config is harmless. A node that lost its config isn't. */
-function gateMaintenance({ node }: ObservedNode, known: KubernetesNode | undefined): GateFinding {
-  const isNew = known === undefined && node.role === "worker";
+/**
+ * Reports a node in maintenance mode.
+ *
+ * A new worker that waits for its first config is harmless. A node that lost its config isn't.
+ */
+function gateMaintenance({ node }: ObservedNode, kubernetesNode: KubernetesNode | undefined): GateFinding {
+  const isNew = kubernetesNode === undefined && node.role === "worker";
   const message = `${node.name} is in maintenance mode${isNew ? ", and Kubernetes does not know it yet" : ""}`;
   const evidence = [`${node.name}: reachable, but has no config`];
   return { code: "node_unreachable", severity: isNew ? "warning" : "error", message, evidence, node: node.name };
@@ -52,42 +60,49 @@ function gateMaintenance({ node }: ObservedNode, known: KubernetesNode | undefin
 function gateReadiness(
   name: string,
   facts: NodeFacts,
-  known: KubernetesNode | undefined,
+  kubernetesNode: KubernetesNode | undefined,
   kubernetesRead: boolean,
 ): readonly GateFinding[] {
-  const unmet = facts.unmetConditions.map((condition) => `${name}: ${condition.name}: ${condition.reason}`);
-  const reasons = [
-    ...(facts.stage === "running" ? [] : [`${name}: stage ${facts.stage}`]),
-    ...(facts.stage === "running" && !facts.ready ? [`${name}: Talos is not ready`, ...unmet] : []),
-    ...(facts.ready ? staticPodSymptoms(facts).map(({ text }) => `${name}: ${text}`) : []),
-    ...(!kubernetesRead && facts.reachesApi === false ? [`${name}: ${apiServerClosed.text}`] : []),
-    ...(known?.ready === false ? [`${name}: Kubernetes node ${known.name} is not Ready`] : []),
-    ...(kubernetesRead && known === undefined && facts.kubernetesName !== undefined
-      ? [`${name}: Kubernetes has no node ${facts.kubernetesName}`]
-      : []),
-  ];
+  const reasons: string[] = [];
+  if (facts.stage !== "running") {
+    reasons.push(`stage ${facts.stage}`);
+  } else if (!facts.ready) {
+    const unmet = facts.unmetConditions.map((condition) => `${condition.name}: ${condition.reason}`);
+    reasons.push("Talos is not ready", ...unmet);
+  }
+  if (facts.ready) reasons.push(...staticPodSymptoms(facts).map(({ text }) => text));
+
+  if (!kubernetesRead && facts.reachesApi === false) reasons.push(apiServerClosed.text);
+  if (kubernetesNode?.ready === false) reasons.push(`Kubernetes node ${kubernetesNode.name} is not Ready`);
+  const isUnregistered = kubernetesRead && kubernetesNode === undefined && facts.kubernetesName !== undefined;
+  if (isUnregistered) reasons.push(`Kubernetes has no node ${facts.kubernetesName}`);
   if (reasons.length === 0) return [];
+
   const message = `${name} is not ready`;
-  return [{ code: "node_not_ready", severity: "error", message, evidence: reasons, node: name }];
+  const evidence = reasons.map((reason) => `${name}: ${reason}`);
+  return [{ code: "node_not_ready", severity: "error", message, evidence, node: name }];
 }
 
 function gateServices(name: string, facts: NodeFacts): readonly GateFinding[] {
   const unhealthy = unhealthyServices(facts);
   if (unhealthy.length === 0) return [];
+
   const severity = unhealthy.some(({ id }) => essentialServices.has(id)) ? "error" : "warning";
   const message = `${name} has unhealthy services: ${unhealthy.map(({ id }) => id).join(", ")}`;
   const evidence = unhealthy.map(({ id, state }) => `${name}: ${id} is ${state}`);
   return [{ code: "services_unhealthy", severity, message, evidence, node: name }];
 }
 
-function gateCordon(name: string, known: KubernetesNode | undefined): readonly GateFinding[] {
-  if (known?.unschedulable !== true) return [];
-  const evidence = [`${known.name}: unschedulable`];
-  if (known.cordon === undefined) {
+function gateCordon(name: string, kubernetesNode: KubernetesNode | undefined): readonly GateFinding[] {
+  if (kubernetesNode?.unschedulable !== true) return [];
+
+  const evidence = [`${kubernetesNode.name}: unschedulable`];
+  if (kubernetesNode.cordon === undefined) {
     const message = `${name} was cordoned outside talos-chatops and stays cordoned`;
     return [{ code: "cordoned_by_other", severity: "warning", message, evidence, node: name }];
   }
-  const { operation, at } = known.cordon;
+
+  const { operation, at } = kubernetesNode.cordon;
   const message = `${name} has been cordoned by operation ${operation} since ${at}`;
   const hint = "Run `continue` if that operation was interrupted.";
   return [{ code: "cordoned_by_other", severity: "warning", message, evidence, hint, node: name }];

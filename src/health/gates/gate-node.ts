@@ -16,38 +16,46 @@ import { gateKubernetesApi } from "./gate-kubernetes.ts";
 import { gateNodeHealth, gateUnlistedNodes } from "./gate-node-health.ts";
 import { gateTalosVersion } from "./gate-versions.ts";
 
-/** Needs an observation of all nodes. A node that isn't in the intent is treated like a drained reboot. */
+/**
+ * Runs all gates for the work on one node.
+ *
+ * Needs an observation of all nodes. A node that isn't in the intent is treated like a drained reboot.
+ */
 export function gateNode(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
   const reboot = { node, disrupts: true, drains: true, leavesEtcd: false };
-  const planned: NodeIntent = intent.nodes.find((one) => one.node.name === node.name) ?? reboot;
-  const observed = observation.nodes.find((one) => one.node.name === node.name);
+  const planned: NodeIntent = intent.nodes.find((candidate) => candidate.node.name === node.name) ?? reboot;
+  const observed = observation.nodes.find((candidate) => candidate.node.name === node.name);
   if (observed === undefined) return [unobserved(node)];
+
   const facts = factsIn(observation, node.name);
-  return [
+  const findings = [
     ...gateIdentity(observation, observed, intent),
     ...gateNodeRole(observed),
     ...gatePlannedNode(observation, observed, planned, intent),
-    ...(facts && planned.target ? gateTalosVersion(observation, observed, facts, planned.target, intent) : []),
-    ...(facts ? gateBootEntries(facts, planned, intent) : []),
-    ...(facts ? gateImageChange(facts, planned, intent.consents) : []),
-    ...(planned.disrupts
-      ? gateDisruption(observation, observed, planned, intent)
-      : gateLiveApply(observation, planned, intent)),
   ];
+  if (facts) {
+    if (planned.target) findings.push(...gateTalosVersion(observation, observed, facts, planned.target, intent));
+    findings.push(...gateBootEntries(facts, planned, intent), ...gateImageChange(facts, planned, intent.consents));
+  }
+
+  if (planned.disrupts) return [...findings, ...gateDisruption(observation, observed, planned, intent)];
+  return [...findings, ...gateLiveApply(observation, planned, intent)];
 }
 
+/** Checks that the rest of the cluster can do without the node. */
 function gateDisruption(
   observation: ClusterObservation,
   observed: ObservedNode,
   planned: NodeIntent,
   intent: OperationIntent,
 ): readonly GateFinding[] {
-  const others = observation.nodes.filter((one) => one.node.name !== planned.node.name);
+  const others = observation.nodes.filter((other) => other.node.name !== planned.node.name);
   // A worker has no etcd member, but its pods can't be scheduled elsewhere without a healthy etcd.
   const etcd =
     planned.node.role === "controlplane"
       ? gateEtcdLoss(observation.nodes, planned, intent)
       : gateEtcdHealth(observation.nodes);
+
   return [
     ...etcd,
     ...gateNodeHealth(others, observation),
@@ -57,9 +65,14 @@ function gateDisruption(
   ];
 }
 
-/** A config can take a node off the network without a reboot. This only warns, because it can also be the repair. */
+/**
+ * Warns if etcd can't spare a node that gets a config.
+ *
+ * A config can take a node off the network without a reboot. This only warns, because it can also be the repair.
+ */
 function gateLiveApply({ nodes }: ClusterObservation, planned: NodeIntent, intent: OperationIntent) {
   if (!intent.traits.appliesConfig) return [];
+
   const isAboutLoss = ({ code }: GateFinding) =>
     ["etcd_no_leader", "etcd_quorum", "etcd_quorum_lost", "etcd_split", "etcd_two_members"].includes(code);
   return gateEtcdLoss(nodes, planned, intent).filter(isAboutLoss).map(asWarning);
@@ -73,7 +86,7 @@ function unobserved(node: Node): GateFinding {
 /** Talos runs one sequence at a time. */
 const busy: ReadonlySet<MachineStage> = new Set(["installing", "rebooting", "resetting", "shutting down", "upgrading"]);
 
-/** The current node must answer and be idle. It may be unhealthy, because the operation may be the repair. */
+/** Checks that the current node answers and is idle. It may be unhealthy, because the operation may be the repair. */
 function gatePlannedNode(
   observation: ClusterObservation,
   observed: ObservedNode,
@@ -82,18 +95,20 @@ function gatePlannedNode(
 ): readonly GateFinding[] {
   const isBusy = observed.reading.kind === "read" && busy.has(observed.reading.facts.stage);
   const isFatal = ({ code }: GateFinding) => code === "node_unreachable" || (code === "node_not_ready" && isBusy);
-  return [
-    ...gateNodeHealth([observed], observation).map((finding) =>
-      isFatal(finding) ? { ...finding, severity: "error" as const } : asWarning(finding),
-    ),
-    ...(traits.needsHealthyMember?.(planned) ? gateOwnEtcd(observation, observed) : []),
-    ...(planned.disrupts && !traits.appliesConfig ? gateStaged(observed) : []),
-  ];
+
+  const findings = gateNodeHealth([observed], observation).map((finding): GateFinding => {
+    if (isFatal(finding)) return { ...finding, severity: "error" };
+    return asWarning(finding);
+  });
+  if (traits.needsHealthyMember?.(planned)) findings.push(...gateEtcdMember(observation, observed));
+  if (planned.disrupts && !traits.appliesConfig) findings.push(...gateStaged(observed));
+  return findings;
 }
 
-function gateOwnEtcd({ nodes }: ClusterObservation, { node }: ObservedNode): readonly GateFinding[] {
+function gateEtcdMember({ nodes }: ClusterObservation, { node }: ObservedNode): readonly GateFinding[] {
   const problem = etcdMembers(nodes).find((member) => member.node?.name === node.name)?.problem;
   if (problem === undefined) return [];
+
   const message = `etcd on ${node.name} is unhealthy`;
   const hint = "Fix etcd first. An upgrade won't repair it.";
   const evidence = [`${node.name}: ${problem}`];
@@ -102,6 +117,7 @@ function gateOwnEtcd({ nodes }: ClusterObservation, { node }: ObservedNode): rea
 
 function gateStaged({ node, reading }: ObservedNode): readonly GateFinding[] {
   if (reading.kind !== "read" || !reading.facts.stagedConfig) return [];
+
   const message = `${node.name} has a different config on disk, which becomes active when it reboots`;
   const evidence = [`${node.name}: the config on disk isn't the active one`];
   const hint = "Run `diff` first to compare them.";

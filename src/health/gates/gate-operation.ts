@@ -7,23 +7,28 @@ import { gateNode } from "./gate-node.ts";
 
 /** Checks each node in order, against the cluster as the nodes before it will leave it. */
 export function gateOperation(observation: ClusterObservation, intent: OperationIntent): readonly GateFinding[] {
-  let now = observation;
+  let predicted = observation;
   const findings: GateFinding[] = [...(intent.traits.gate?.(observation, intent) ?? [])];
   for (const planned of intent.nodes) {
-    findings.push(...gateNode(now, planned.node, intent));
-    now = without(now, planned);
+    findings.push(...gateNode(predicted, planned.node, intent));
+    predicted = without(predicted, planned);
   }
-  return errorsFirst([...new Map(findings.map((one) => [`${one.severity} ${one.code} ${one.message}`, one])).values()]);
+
+  const unique = new Map(
+    findings.map((finding) => [`${finding.severity} ${finding.code} ${finding.message}`, finding]),
+  );
+  return errorsFirst([...unique.values()]);
 }
 
 /** Predicts the cluster after a node has left it. */
 function without(observation: ClusterObservation, planned: NodeIntent): ClusterObservation {
   const { node, leavesEtcd, staysAway = false } = planned;
-  const member = leavesEtcd ? etcdMembers(observation.nodes).find((one) => one.node?.name === node.name) : undefined;
+  const member = leavesEtcd ? etcdMembers(observation.nodes).find((view) => view.node?.name === node.name) : undefined;
   if (!staysAway && member === undefined) return observation;
+
   const nodes = observation.nodes
-    .filter((one) => !leavesEtcd || one.node.name !== node.name)
-    .map((one) => (one.node.name === node.name ? gone(one) : withoutMember(one, member?.id)));
+    .filter((observed) => !leavesEtcd || observed.node.name !== node.name)
+    .map((observed) => (observed.node.name === node.name ? gone(observed) : withoutMember(observed, member?.id)));
   return { ...observation, nodes };
 }
 
@@ -34,7 +39,8 @@ function gone({ node }: ObservedNode): ObservedNode {
 function withoutMember(observed: ObservedNode, id: string | undefined): ObservedNode {
   const { node, reading } = observed;
   if (id === undefined || reading.kind !== "read" || reading.facts.etcd?.members === undefined) return observed;
+
   const { etcd } = reading.facts;
-  const left = { ...etcd, members: reading.facts.etcd.members.filter((one) => one.id !== id) };
-  return { node, reading: { kind: "read", facts: { ...reading.facts, etcd: left } } };
+  const members = reading.facts.etcd.members.filter((member) => member.id !== id);
+  return { node, reading: { kind: "read", facts: { ...reading.facts, etcd: { ...etcd, members } } } };
 }

@@ -17,17 +17,24 @@ export function gateTalosVersion(
   intent: OperationIntent,
 ): readonly GateFinding[] {
   if (version === undefined || version === facts.version) return [];
+
   const { name } = observed.node;
   const path = gateTalosPath(name, facts, version, intent, nodes);
   const nodeName = findKubernetesNode(observed, kubernetes)?.name;
   if (kubernetes.kind === "problem" || nodeName === undefined) return path;
+
   const unsupported = runningComponents(kubernetes.facts).filter(
-    (one) => one.node === nodeName && !supports(version, one.version),
+    (component) => component.node === nodeName && !supports(version, component.version),
   );
   const [first] = unsupported;
   return first ? [...path, { ...mismatch(name, version, first.version, unsupported), node: name }] : path;
 }
 
+/**
+ * Checks the step from the node's Talos version to `version`.
+ *
+ * A downgrade needs consent. It only warns if etcd allows it, and it undoes a failed upgrade or is installed already.
+ */
 export function gateTalosPath(
   name: string,
   facts: NodeFacts,
@@ -49,7 +56,7 @@ export function gateTalosPath(
     }
 
     const wentWrong =
-      install?.state === "started" || nodes.some((one) => hasFailedUpgrade(one, version, running, intent));
+      install?.state === "started" || nodes.some((observed) => hasFailedUpgrade(observed, version, running, intent));
     const undoesUpgrade = wentWrong && isRelease(install?.previous, version);
     // That install has passed this gate, and has replaced the record of the upgrade.
     const isInstalled = isRelease(pendingInstall(facts), version);
@@ -80,19 +87,25 @@ function isRelease(system: { readonly version: string } | undefined, version: st
   return system !== undefined && releaseOf(system.version) === releaseOf(version);
 }
 
-/** Kubernetes is upgraded one minor version at a time, and every node's Talos version must support it. */
+/** Checks that the Kubernetes target is the same or the next minor version, and that every node's Talos supports it. */
 export function gateKubernetesVersion(
   { nodes, kubernetes }: ClusterObservation,
   target: string | undefined,
 ): readonly GateFinding[] {
   if (target === undefined) return [];
+
   const running = kubernetes.kind === "read" ? allVersions(kubernetes.facts) : [];
   const talos = nodes.flatMap(({ node, reading }) =>
     reading.kind === "read" ? [{ name: node.name, version: reading.facts.version }] : [],
   );
-  const tooOld = talos.filter(({ version }) => !supports(version, target));
-  const names = tooOld.map(({ name }) => name).join(", ");
-  return [...gatePath(running, target), ...(tooOld[0] ? [mismatch(names, tooOld[0].version, target, tooOld)] : [])];
+  const unsupported = talos.filter(({ version }) => !supports(version, target));
+
+  const path = gatePath(running, target);
+  const [first] = unsupported;
+  if (first === undefined) return path;
+
+  const names = unsupported.map(({ name }) => name).join(", ");
+  return [...path, mismatch(names, first.version, target, unsupported)];
 }
 
 function gatePath(running: readonly Component[], target: string): readonly GateFinding[] {
@@ -102,6 +115,7 @@ function gatePath(running: readonly Component[], target: string): readonly GateF
     { code: "kubernetes_version", severity: "error", message, evidence, hint },
   ];
   if (to === undefined) return refuse(`${target} isn't a Kubernetes version`, "Write it as v1.34.1.");
+
   const steps = running.flatMap(({ version }) => {
     const distance = minorsBetween(version, target);
     return distance === undefined ? [] : [{ version, distance }];
@@ -111,6 +125,7 @@ function gatePath(running: readonly Component[], target: string): readonly GateF
     const message = `Upgrading Kubernetes from ${skipping.version} to ${target} skips a minor version`;
     return refuse(message, "Upgrade to each minor version in turn.");
   }
+
   const back = steps.find(({ distance }) => distance < 0);
   if (back === undefined) return [];
   return refuse(
@@ -119,9 +134,14 @@ function gatePath(running: readonly Component[], target: string): readonly GateF
   );
 }
 
-/** Negative for a downgrade. Undefined if the versions can't be compared. */
+/**
+ * Counts the minor versions from one version to another.
+ *
+ * Negative for a downgrade. Undefined if the versions can't be compared.
+ */
 export function minorsBetween(from: string, to: string): number | undefined {
-  const [old, next] = [parseTalosVersion(from), parseTalosVersion(to)];
+  const old = parseTalosVersion(from);
+  const next = parseTalosVersion(to);
   return old && next && minorDistance(old, next);
 }
 
@@ -137,7 +157,11 @@ function allVersions({ version, nodes }: KubernetesFacts): readonly Component[] 
   ];
 }
 
-/** Unknown versions count as supported: custom builds have their own numbers. */
+/**
+ * Checks whether a Talos version supports a Kubernetes version.
+ *
+ * Unknown versions count as supported: custom builds have their own numbers.
+ */
 export function supports(talosVersion: string, kubernetesVersion: string): boolean {
   const range = kubernetesRange(talosVersion);
   const version = parseTalosVersion(kubernetesVersion);

@@ -24,21 +24,25 @@ export async function runChecks(
   probe: Resources,
   options: CheckOptions,
 ): Promise<readonly GateFinding[]> {
-  return (
-    await pMap(checks, (check) => awaitCheck(check, probe, options), { concurrency, signal: options.signal })
-  ).flat();
+  const findings = await pMap(checks, (check) => awaitCheck(check, probe, options), {
+    concurrency,
+    signal: options.signal,
+  });
+  return findings.flat();
 }
 
+/** Returns how long a failing check is repeated (default: 600 seconds). */
 export const timeoutSeconds = ({ timeout = "" }: HealthCheck): number => durationSeconds(timeout) ?? defaultSeconds;
 
 async function awaitCheck(check: HealthCheck, probe: Resources, { pace, signal }: CheckOptions) {
   if (pace === undefined) return runCheck(check, probe, signal);
+
   const deadline = pace.now() + timeoutSeconds(check) * 1000;
   for (;;) {
     const findings = await runCheck(check, probe, signal);
-    const leftMs = deadline - pace.now();
-    if (findings.length === 0 || leftMs <= 0) return findings;
-    await pace.sleep(Math.min(pauseMs, leftMs), signal);
+    const remainingMs = deadline - pace.now();
+    if (findings.length === 0 || remainingMs <= 0) return findings;
+    await pace.sleep(Math.min(pauseMs, remainingMs), signal);
   }
 }
 
@@ -46,14 +50,17 @@ async function runCheck(check: HealthCheck, probe: Resources, signal: AbortSigna
   const { parseExpression } = await import("../../cluster/check-expression.ts");
   const expression = parseExpression(check.expr);
   if (expression.kind === "invalid") return [failed(check, [`expression ${expression.reason}`])];
+
   try {
     const objects = await find(check, probe, signal);
     if (objects.length === 0) return [matchesNothing(check)];
+
     const checked = objects.map((object) => ({ name: nameOf(object), result: expression.evaluate(object) }));
     const errors = checked.flatMap(({ name, result }) =>
       result.kind === "error" ? [`${name}: ${result.reason}`] : [],
     );
     if (errors.length > 0) return [failed(check, errors)];
+
     const wrong = checked.flatMap(({ name, result }) => {
       if (result.kind !== "false") return [];
       // Never show the values of a Secret.
@@ -122,7 +129,8 @@ function matchesNothing(check: HealthCheck): GateFinding {
 function refuse(code: GateCode, message: string, evidence: readonly string[], hint?: string): GateFinding {
   const more = evidence.length - maxEvidence;
   const shown = more > 0 ? [...evidence.slice(0, maxEvidence), `and ${more} more`] : evidence;
-  return { code, severity: "error", message, evidence: shown, ...(hint !== undefined && { hint }) };
+  const finding: GateFinding = { code, severity: "error", message, evidence: shown };
+  return hint === undefined ? finding : { ...finding, hint };
 }
 
 function titleOf({ description, kind, name, namespace }: HealthCheck): string {
@@ -131,7 +139,7 @@ function titleOf({ description, kind, name, namespace }: HealthCheck): string {
   return place === "" ? `of every ${kind}` : `of ${kind} ${place}`;
 }
 
-/** Checks that didn't run haven't passed. */
+/** Reports that the checks can't run while etcd is down. Checks that didn't run haven't passed. */
 export function skippedChecks(checks: readonly unknown[]): readonly GateFinding[] {
   const message = "Cannot run the checks while etcd is down";
   return checks.length === 0 ? [] : [{ code: "check_error", severity: "error", message, evidence: [] }];
