@@ -49,6 +49,7 @@ function compareDocument(desired: ConfigDocument, live: ConfigDocument | undefin
     const change = { kind: "added", path: [], desired: tree, origin: tree.origin } as const;
     return [{ id: desired.id, kind: "added", desired: tree, changes: [change] }];
   }
+
   const liveTree = normaliseDocument(live);
   const changes = compareTrees(tree, liveTree);
   if (changes.length === 0) return [];
@@ -76,7 +77,7 @@ function orderNode(node: ConfigNode, model: ConfigNode | undefined): ConfigNode 
   return { ...node, items: node.items.map((item, index) => orderNode(item, model.items[index])) };
 }
 
-/** Whether a node that runs `talosVersion` reboots, or needs to, when these changes are applied in mode auto. */
+/** Predicts whether a node with `talosVersion` reboots, or needs to, when these changes are applied in mode auto. */
 export function forecastReboot(documents: readonly DocumentDiff[], talosVersion: string): RebootForecast {
   const pathsOf = (matches: (document: DocumentDiff, change: Change) => boolean) =>
     documents.flatMap((document) => {
@@ -84,6 +85,7 @@ export function forecastReboot(documents: readonly DocumentDiff[], talosVersion:
       const changes = document.changes.filter((change) => matches(document, change));
       return changes.map(({ path }) => formatPath(kind === undefined ? path : [kind, ...path]));
     });
+
   const forced = atLeast(talosVersion, "1.14") ? [] : pathsOf(({ id }, { path }) => forcesReboot(id.kind, path));
   const delayed = pathsOf((document, change) =>
     findDelays(document, change, talosVersion).some(({ waitsFor }) => waitsFor === "reboot"),
@@ -129,13 +131,15 @@ function normalise(node: ConfigNode, field: Field): ConfigNode {
   );
 }
 
-/** Go reads plain scalars by YAML 1.1: `0644` is 420, and a date is a timestamp. */
+/** Normalises a scalar in free YAML. Go reads plain scalars by YAML 1.1: `0644` is 420, and a date is a timestamp. */
 function normaliseFree(node: ScalarNode): ScalarNode {
   if (node.value instanceof Secret) return { ...node, quoted: !isPlainSecret(node.value.reveal(), node) };
   if (node.quoted) return { ...node, quoted: needsQuotes(node.text) };
   if (typeof node.value === "bigint") return node;
+
   const number = parseNumber(node.text);
   if (number !== undefined) return { ...node, value: number, text: String(number) };
+
   const timestamp = `${node.text}T00:00:00Z`;
   return /^\d{4}-\d\d-\d\d$/.test(node.text) ? { ...node, value: timestamp, text: timestamp } : node;
 }
@@ -148,7 +152,7 @@ function normaliseTyped(node: ScalarNode, field: Field): ScalarNode {
   return { ...node, value: new Secret(text, value.references, value.revealPieces()), quoted: false };
 }
 
-/** Booleans and numbers are shown without quotes. */
+/** Converts the text to its field's type, so that booleans and numbers are shown without quotes. */
 function typedValue(text: string, { kind }: Field): ScalarNode["value"] {
   if (kind === "bool" && /^(true|false)$/.test(text)) return text === "true";
   const isNumeric = ["int", "file-mode", "port-range", "routing-table"].includes(kind);

@@ -10,21 +10,25 @@ import type { LiveNode } from "./live-nodes.ts";
 import type { ImageComparison } from "./node-diff.ts";
 import { runsVersion } from "./runs-version.ts";
 
+/** Compares the desired Talos version and schematic with those that the node runs, and names the upgrade it needs. */
 export function compareImages(desired: DesiredNode, live: LiveNode): ImageComparison {
   const image = readInstallImage(desired.config);
   const desiredVersion = image?.tag;
   const desiredSchematic = image?.schematic ?? desired.schematic?.id;
-  const version =
+
+  const versionDiffers =
     desiredVersion !== undefined && !runsVersion(live, { version: desiredVersion, image: image?.reference });
-  const schematic = desiredSchematic !== undefined && desiredSchematic !== live.schematicId;
+  const schematicDiffers = desiredSchematic !== undefined && desiredSchematic !== live.schematicId;
+  const isPending = image !== undefined && pendingInstall(live) !== undefined;
+
   return {
     liveVersion: live.version,
-    ...(desiredVersion !== undefined && { desiredVersion }),
-    ...(live.schematicId !== undefined && { liveSchematic: live.schematicId }),
-    ...(desiredSchematic !== undefined && { desiredSchematic }),
-    ...(image !== undefined && { desiredImage: image.reference }),
-    upgrade: nameUpgrade({ version, schematic, isPending: image !== undefined && pendingInstall(live) !== undefined }),
-    reasons: schematic ? explainSchematics(desired, desiredSchematic, live) : [],
+    desiredVersion,
+    liveSchematic: live.schematicId,
+    desiredSchematic,
+    desiredImage: image?.reference,
+    upgrade: nameUpgrade({ version: versionDiffers, schematic: schematicDiffers, isPending }),
+    reasons: schematicDiffers ? explainSchematics(desired, desiredSchematic, live) : [],
   };
 }
 
@@ -38,7 +42,7 @@ function nameUpgrade({
   return isPending ? "discard" : "none";
 }
 
-/** This needs the text of the desired schematic, not only its id. */
+/** Explains how the schematics differ. This needs the text of the desired schematic, not only its id. */
 function explainSchematics(desired: DesiredNode, desiredId: string, live: LiveNode): readonly string[] {
   if (live.schematicId === undefined) return ["the booted image isn't from an Image Factory"];
   if (desired.schematic?.id !== desiredId) return [];

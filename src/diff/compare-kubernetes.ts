@@ -21,6 +21,7 @@ export interface KubernetesChange {
   readonly origin: Origin | undefined;
 }
 
+/** Lists the node's Kubernetes components whose version differs between the desired and the live config. */
 export function compareKubernetes(
   { node, config }: DesiredNode,
   liveConfig: MachineConfig,
@@ -35,21 +36,30 @@ export function compareKubernetes(
     .filter(({ live, desired }) => live !== desired);
 }
 
-/** The components whose version the node's config decides. */
+/** Lists the components whose version the node's config decides. */
 export function componentsOf({ node, config }: Pick<DesiredNode, "node" | "config">): readonly Component[] {
   if (node.role === "worker") return ["kubelet"];
   return components.filter((component) => component !== "kube-proxy" || !isProxyDisabled(config));
 }
 
-/** The image may hold a secret, such as a private registry. Only a version number leaves this function. */
+/**
+ * Reads the version in an image's tag, or `unknown` if it has none that can be shown.
+ *
+ * The image may hold a secret, such as a private registry. Only a version number leaves this function.
+ */
 export function readVersion(image: ScalarNode | undefined): string | undefined {
   if (image === undefined) return undefined;
+
   const tag = versionOf(image.value instanceof Secret ? image.value.reveal() : image.text) ?? "";
   const version = /^v?\d+\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?(?![.\d])/.exec(tag)?.[0];
   return version === undefined || isTagSplit(image) ? "unknown" : version;
 }
 
-/** `:v1.34.` before a reference would print the first digits of that secret. */
+/**
+ * Checks whether the tag is made of several pieces.
+ *
+ * `:v1.34.` before a reference would print the first digits of that secret.
+ */
 function isTagSplit({ value }: ScalarNode): boolean {
   if (!(value instanceof Secret)) return false;
 
@@ -58,7 +68,7 @@ function isTagSplit({ value }: ScalarNode): boolean {
   return tag.replace(/^\0?v?\0?/, "").includes("\0");
 }
 
-/** One note for each pair of versions. */
+/** Returns one warning for each pair of versions. */
 export function describeKubernetesChanges(changes: readonly KubernetesChange[]): readonly Note[] {
   return changes
     .filter((change) => change === changes.find((other) => changeText(other) === changeText(change)))
@@ -71,14 +81,13 @@ export function describeKubernetesChanges(changes: readonly KubernetesChange[]):
     }));
 }
 
-/** `Kubernetes 1.34.3 → 1.31.0` */
+/** Formats a change as `Kubernetes 1.34.3 → 1.31.0`. */
 export function changeText({ live, desired }: KubernetesChange): string {
   return `Kubernetes ${[live, desired].map((version) => version?.replace(/^v/, "") ?? "Talos default").join(" → ")}`;
 }
 
 function nextStep({ live, desired = "" }: KubernetesChange): string {
   const isUpgrade = parseTalosVersion(desired) !== undefined && (live === undefined || atLeast(desired, live));
-  return isUpgrade
-    ? `Run \`sync\`, or \`upgrade-k8s ${desired}\` before you apply.`
-    : "Set the images in the repository to the live version. To change the version, use `upgrade-k8s`.";
+  if (isUpgrade) return `Run \`sync\`, or \`upgrade-k8s ${desired}\` before you apply.`;
+  return "Set the images in the repository to the live version. To change the version, use `upgrade-k8s`.";
 }

@@ -14,6 +14,7 @@ import { describePending, pendingInstall } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";
 import type { NodeDiff } from "./node-diff.ts";
 
+/** Compares a node's config and image with the repository. If only the image differs, the node is `unchanged`. */
 export function compareNode(desired: DesiredNode, live: LiveNode, liveConfig: LiveConfig): NodeDiff {
   const documents = compareConfigs(desired.config, liveConfig.config);
   const kubernetes = compareKubernetes(desired, liveConfig.config);
@@ -21,6 +22,7 @@ export function compareNode(desired: DesiredNode, live: LiveNode, liveConfig: Li
   const versionNotes = describeKubernetesChanges(kubernetes.filter((change) => change.live !== undefined));
   const image = compareImages(desired, live);
   const differs = { config: documents.length > 0, image: image.upgrade !== "none" };
+
   const common = {
     node: desired.node,
     image,
@@ -35,6 +37,7 @@ export function compareNode(desired: DesiredNode, live: LiveNode, liveConfig: Li
       ...stagedNote(desired, liveConfig),
     ],
   };
+
   if (documents.length === 0) return { kind: "unchanged", ...common };
   return { kind: "changed", documents, kubernetes, reboot: forecastReboot(documents, live.version), ...common };
 }
@@ -65,21 +68,25 @@ export interface LiveConfig {
   readonly persistent?: MachineConfig;
 }
 
-/** @throws UserError `config_invalid` */
+/**
+ * Parses the node's active config, and the one on disk if that differs.
+ * @throws UserError `config_invalid`
+ */
 export function parseLiveConfig(node: Node, live: LiveNode): LiveConfig {
   const parse = (bytes: Uint8Array, which: string) =>
     parseMachineConfig(new TextDecoder().decode(bytes), { file: `${which} config of ${node.name}` });
+
   const config = parse(live.config, "active");
-  return live.persistentConfig === undefined
-    ? { config }
-    : { config, persistent: parse(live.persistentConfig, "persistent") };
+  if (live.persistentConfig === undefined) return { config };
+  return { config, persistent: parse(live.persistentConfig, "persistent") };
 }
 
-/** A different hostname may mean that the address belongs to another node. */
+/** Warns if the config sets another hostname than the node has. The address may then belong to another node. */
 export function checkIdentity({ node, config }: DesiredNode, live: LiveNode): readonly Note[] {
   const hostname = desiredHostname(config);
   // Some nodes report their fully qualified name.
   if (hostname === undefined || live.hostname === "" || firstLabel(hostname) === firstLabel(live.hostname)) return [];
+
   return [
     {
       code: "hostname_differs",

@@ -13,8 +13,10 @@ import type { DocumentDiff, NodeDiff } from "./node-diff.ts";
 const nothing: MachineConfig = { documents: [] };
 
 /**
- * The offline diff of one node: the base takes the place of the live node. Secret references are compared unresolved.
- * At least one revision has the node. If the base can't be rendered, the whole config counts as new.
+ * Compares one node between two revisions, offline: the base takes the place of the live node.
+ *
+ * Secret references are compared unresolved. At least one revision has the node. If the base can't be rendered, the
+ * whole config counts as new.
  */
 export function compareRevisions(head: DesiredNode | undefined, base: DesiredNode | UserError | undefined): NodeDiff {
   if (head === undefined) {
@@ -25,9 +27,11 @@ export function compareRevisions(head: DesiredNode | undefined, base: DesiredNod
     const why = base === undefined ? added : unbuiltBase(base);
     return describeWhole(head, compareConfigs(head.config, nothing), [...head.notes, why]);
   }
+
   const { node, notes } = head;
   const documents = compareConfigs(head.config, base.config);
   if (documents.length === 0) return { kind: "unchanged", node, notes };
+
   // Offline, assume that the node runs the version in the base's install image.
   const version = readInstallImage(base.config)?.tag;
   const reboot = version === undefined ? ({ kind: "none" } as const) : forecastReboot(documents, version);
@@ -69,7 +73,7 @@ const removed: Note = {
   message: "The node is removed from the repository. This doesn't reset it or shut it down",
 };
 
-/** Adding or removing a node reboots nothing. */
+/** Returns the diff of a node that is added or removed, which reboots nothing. */
 function describeWhole({ node }: DesiredNode, documents: readonly DocumentDiff[], notes: readonly Note[]): NodeDiff {
   return { kind: "changed", node, documents, reboot: { kind: "none" }, notes };
 }

@@ -11,7 +11,10 @@ export function compareTrees(desired: ConfigNode, live: ConfigNode, path: Config
   return canonicalText(desired) === canonicalText(live) ? [] : [{ ...added(desired, path), kind: "changed", live }];
 }
 
-/** Equal only for trees with the same meaning. With `names`, references replace the values of secrets. */
+/**
+ * Writes a tree as text that is equal only for trees with the same meaning.
+ * @param secrets with `values`, the text contains the secrets. With `names`, their references replace them.
+ */
 export function canonicalText(node: ConfigNode, secrets: "values" | "names" = "values"): string {
   if (node.kind === "scalar") return JSON.stringify(secrets === "names" ? withoutSecret(node) : plainValue(node));
   if (node.kind === "list") return `[${node.items.map((item) => canonicalText(item, secrets))}]`;
@@ -20,16 +23,22 @@ export function canonicalText(node: ConfigNode, secrets: "values" | "names" = "v
 }
 
 /**
+ * Returns what a scalar is compared by, with its secret revealed.
+ *
  * Values compare by their text, so that a secret can equal a number or a boolean. After normalisation only free YAML
  * has quotes. There, `"1"` and `1` differ.
  */
 function plainValue({ value, text: written, quoted }: ScalarNode): unknown {
   if (value === null) return null;
-  const text = typeof value === "object" ? value.reveal() : typeof value === "number" ? written : String(value);
+
+  let text: string;
+  if (typeof value === "object") text = value.reveal();
+  else if (typeof value === "number") text = written;
+  else text = String(value);
   return quoted && needsQuotes(text) ? { quoted: text } : text;
 }
 
-/** Whether the text would be a boolean or a number without quotes. */
+/** Checks whether the text would be a boolean or a number without quotes. */
 export function needsQuotes(text: string): boolean {
   return text === "true" || text === "false" || parseNumber(text) !== undefined;
 }
@@ -46,6 +55,7 @@ function compareMaps(desired: MapNode, live: MapNode, path: ConfigPath): readonl
     if (other === undefined) changes.push(added(value, below));
     else changes.push(...compareTrees(value, other, below));
   }
+
   for (const [key, value] of live.entries) {
     if (!desired.entries.has(key)) changes.push({ kind: "removed", path: [...path, key], live: value });
   }
@@ -62,7 +72,8 @@ function compareLists(desired: ListNode, live: ListNode, path: ConfigPath): read
   const ranges = pairRanges(desired, live, [desiredKeys, liveKeys]);
   return ranges.flatMap(({ desiredStart, liveStart, inserted, deleted }) => [
     ...inserted.flatMap((item, offset) => {
-      const [old, below] = [deleted[offset], [...path, desiredStart + offset]];
+      const old = deleted[offset];
+      const below = [...path, desiredStart + offset];
       return old === undefined ? [added(item, below)] : compareTrees(item, old, below);
     }),
     ...deleted
@@ -74,23 +85,32 @@ function compareLists(desired: ListNode, live: ListNode, path: ConfigPath): read
 /** `diffArrays` is quadratic in the number of edits. With more, the whole lists are paired by position. */
 const maxEditLength = 1000;
 
+/** Splits both lists into pairs of ranges: the runs of equal keys, and what lies between them. */
 function pairRanges(desired: ListNode, live: ListNode, keys: [string[], string[]]) {
-  let [desiredStart, liveStart, desiredEnd, liveEnd] = [0, 0, 0, 0];
+  let desiredStart = 0;
+  let liveStart = 0;
+  let desiredEnd = 0;
+  let liveEnd = 0;
   const rangeUpTo = (desiredStop?: number, liveStop?: number) => ({
     desiredStart,
     liveStart,
     inserted: desired.items.slice(desiredStart, desiredStop),
     deleted: live.items.slice(liveStart, liveStop),
   });
+
   const ranges = [];
   for (const part of diffArrays(...keys, { maxEditLength }) ?? []) {
     if (!part.added) desiredEnd += part.count;
     if (!part.removed) liveEnd += part.count;
     if (part.added || part.removed) continue;
+
     ranges.push(rangeUpTo(desiredEnd - part.count, liveEnd - part.count));
-    [desiredStart, liveStart] = [desiredEnd - part.count, liveEnd - part.count];
+    desiredStart = desiredEnd - part.count;
+    liveStart = liveEnd - part.count;
+
     ranges.push(rangeUpTo(desiredEnd, liveEnd));
-    [desiredStart, liveStart] = [desiredEnd, liveEnd];
+    desiredStart = desiredEnd;
+    liveStart = liveEnd;
   }
   return [...ranges, rangeUpTo()];
 }

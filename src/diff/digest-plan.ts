@@ -47,6 +47,7 @@ function nodeParts({ name, desired, live }: NodeEvidence, revision: string): rea
   const image = [desired?.image, desired?.schematic?.id, live?.version, live?.schematicId];
   const pending = live && pendingInstall(live);
   if (pending !== undefined) image.push(pending.imageHash, pending.state);
+
   return [
     [`desired/${name}`, sha256(documents.join("\n"))],
     [`live/${name}`, sha256(live === undefined ? "" : live.config)],
@@ -59,8 +60,10 @@ function nodeParts({ name, desired, live }: NodeEvidence, revision: string): rea
 }
 
 /**
- * The prefix makes the key differ from the published hash of the live config.
- * Without the revision and the name, one commit or node could use a secret, another a guess, and the parts would match.
+ * Hashes the node's secrets with a key from its live config.
+ *
+ * The prefix makes the key differ from the published hash of the live config. Without the revision and the name, one
+ * commit or node could use a secret, another a guess, and the parts would match.
  */
 function secretsPart(desired: DesiredNode, live: LiveNode, revision: string): string {
   const key = createHash("sha256").update("talos-chatops secrets of a plan\n").update(live.config).digest();
@@ -70,6 +73,7 @@ function secretsPart(desired: DesiredNode, live: LiveNode, revision: string): st
     .digest("hex");
 }
 
+/** Lists all secrets of a tree in plain text, in an order that doesn't depend on the order of its keys. */
 export function secretValues(node: ConfigNode): readonly string[] {
   if (node.kind === "list") return node.items.flatMap(secretValues);
   if (node.kind === "map") {
@@ -79,6 +83,7 @@ export function secretValues(node: ConfigNode): readonly string[] {
   return typeof node.value === "object" && node.value !== null ? [node.value.reveal()] : [];
 }
 
+/** Returns the SHA-256 hash in hexadecimal. */
 export function sha256(data: string | Uint8Array): string {
   return createHash("sha256").update(data).digest("hex");
 }

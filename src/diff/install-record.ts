@@ -39,27 +39,29 @@ export function pendingInstall({ install, bootId }: BootFacts): InstallRecord | 
   return install?.bootId === bootId && install?.state !== "at-once" ? install : undefined;
 }
 
-/** Whether the node has installed this image, and starts it at its next reboot. */
+/** Checks whether the node has installed this image, and starts it at its next reboot. */
 export function isStaged(facts: BootFacts, target: { readonly image?: string | undefined }): boolean {
   const pending = pendingInstall(facts);
   return pending?.state === "installed" && isInstallOf(pending, target);
 }
 
+/** Checks whether the record is about this installer image. */
 export function isInstallOf({ imageHash }: InstallRecord, { image }: { readonly image?: string | undefined }): boolean {
   return image !== undefined && imageHash === hashImage(image);
 }
 
+/** Hashes an installer's reference for the record, because it can come from a secret. */
 export function hashImage(reference: string): string {
   return createHash("sha256").update(reference).digest("hex");
 }
 
 /** Says what a pending install does at the node's next reboot. */
 export function describePending(node: string, { state, version }: InstallRecord): string {
-  return state === "installed"
-    ? `${node} has a staged upgrade: its next reboot starts ${version}`
-    : `${node} has an install with an unknown result: its next reboot may start ${version}`;
+  if (state === "installed") return `${node} has a staged upgrade: its next reboot starts ${version}`;
+  return `${node} has an install with an unknown result: its next reboot may start ${version}`;
 }
 
+/** Compares two systems by version and schematic, and by boot entry if both are known. */
 export function isSameSystem(a: TalosSystem, b: TalosSystem): boolean {
   const isOtherEntry = a.entry !== undefined && b.entry !== undefined && a.entry !== b.entry;
   return !isOtherEntry && a.version === b.version && a.schematicId === b.schematicId;

@@ -19,7 +19,7 @@ export function createProposalMarker(trusted: readonly MachineConfig[]): (config
   });
 }
 
-/** A key that moves out of the root document keeps its reference, but gets this filter. */
+/** Drops the filter `b64dec`. A key that moves out of the root document keeps its reference, but gets this filter. */
 function withoutFilter({ text }: ScalarNode): string {
   return text.replace(/\|b64dec$/, "");
 }

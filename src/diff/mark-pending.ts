@@ -5,31 +5,42 @@ import { compareConfigs } from "./compare-configs.ts";
 import { canonicalText } from "./compare-trees.ts";
 import type { Change, DocumentDiff, NodeDiff } from "./node-diff.ts";
 
-/** Both revisions have unresolved secret references. */
+/** Marks the changes and the upgrade that the base would make too. Both revisions have unresolved secret references. */
 export function markPending(diff: NodeDiff, head: DesiredNode, base: DesiredNode): NodeDiff {
-  if ((diff.kind !== "changed" && diff.kind !== "unchanged") || head.node.address !== base.node.address) return diff;
+  if (diff.kind !== "changed" && diff.kind !== "unchanged") return diff;
+  if (head.node.address !== base.node.address) return diff;
+
   const isUpgradePending = head.image === base.image && head.schematic?.id === base.schematic?.id;
   if (diff.kind === "unchanged") return { ...diff, isUpgradePending };
+
   const edited = compareConfigs(head.config, base.config);
   const documents = diff.documents.map((document) => {
     const edits = edited.filter((other) => mayBeSame(document, other)).flatMap(({ changes }) => changes);
-    const isOwn = (change: Change) => isEncrypted(change) || edits.some((edit) => overlaps(change, edit));
-    return { ...document, changes: document.changes.map((change) => ({ ...change, isPending: !isOwn(change) })) };
+    const isFromHead = (change: Change) => isEncrypted(change) || edits.some((edit) => overlaps(change, edit));
+    return { ...document, changes: document.changes.map((change) => ({ ...change, isPending: !isFromHead(change) })) };
   });
   return { ...diff, documents, isUpgradePending };
 }
 
-/** A name can be a secret, which only one side has resolved. */
+/**
+ * Checks whether two diffs may be about the same document.
+ *
+ * A name can be a secret, which only one side has resolved.
+ */
 function mayBeSame({ id }: DocumentDiff, { id: unresolved }: DocumentDiff): boolean {
   return unresolved.name?.includes("://") ? id.kind === unresolved.kind : documentKey(id) === documentKey(unresolved);
 }
 
-/** A pull request can change such a value without changing its reference. */
+/** Checks for a value from SOPS. A pull request can change such a value without changing its reference. */
 function isEncrypted({ desired }: Change): boolean {
   return desired !== undefined && canonicalText(desired, "names").includes("ref+sops:");
 }
 
-/** A list counts as one value, because its items can have other positions on the node. */
+/**
+ * Checks whether two changes may touch the same value.
+ *
+ * A list counts as one value, because its items can have other positions on the node.
+ */
 function overlaps({ path }: Change, { path: other }: Change): boolean {
   const fork = path.findIndex((step, index) => typeof step === "number" || step !== other[index]);
   return typeof path[fork] !== "string" || fork >= other.length || String(other[fork]).includes("://");

@@ -35,10 +35,10 @@ export type RebootForecast =
 
 export interface ImageComparison {
   readonly liveVersion: string;
-  readonly desiredVersion?: string;
-  readonly liveSchematic?: string;
-  readonly desiredSchematic?: string;
-  readonly desiredImage?: string;
+  readonly desiredVersion?: string | undefined;
+  readonly liveSchematic?: string | undefined;
+  readonly desiredSchematic?: string | undefined;
+  readonly desiredImage?: string | undefined;
   /** `discard`: the node runs the desired image, but its next reboot starts another. */
   readonly upgrade: "none" | "discard" | "version" | "schematic" | "version-and-schematic";
   /** Why the schematics differ: "same content in another order", "siderolabs/i915 added". */

@@ -3,9 +3,10 @@ import { releaseOf } from "../config/images/talos-version.ts";
 import { type BootFacts, isInstallOf } from "./install-record.ts";
 
 /**
- * Whether a node runs the Talos version of an installer.
+ * Checks whether a node runs the Talos version of an installer.
  *
- * A custom build need not report its tag: `v1.13.9` can report `v1.13.9-2-gabc1234`, and `v1.13.9-rpi` can report `v1.13.9`.
+ * A custom build need not report its tag: `v1.13.9` can report `v1.13.9-2-gabc1234`, and `v1.13.9-rpi` can report
+ * `v1.13.9`.
  */
 export function runsVersion(
   node: BootFacts & { readonly version: string },
@@ -14,8 +15,8 @@ export function runsVersion(
   if (node.version === target.version) return true;
 
   const release = releaseOf(target.version);
-  if (target.image === undefined || !isCustomInstaller(target.image) || releaseOf(node.version) !== release)
-    return false;
+  const isCustomBuild = target.image !== undefined && isCustomInstaller(target.image);
+  if (!isCustomBuild || releaseOf(node.version) !== release) return false;
 
   const namesBuild = !release.endsWith(target.version);
   if (!namesBuild) return true;

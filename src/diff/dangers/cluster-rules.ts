@@ -179,7 +179,7 @@ export const clusterRules: readonly ConfigRule[] = [
   },
 ];
 
-/** The endpoint is the default issuer, and has its own rule. */
+/** Reads the issuers other than the endpoint. The endpoint is the default issuer, and has its own rule. */
 function otherIssuers(config: MachineConfig): readonly WatchedValue[] {
   const issuers = valuesAt(
     config,
@@ -195,12 +195,14 @@ function role(config: MachineConfig): readonly WatchedValue[] {
   });
 }
 
-/** Writing down the name that a node got from DHCP changes nothing. */
+/** Finds a change of the hostname. Writing down the name that a node got from DHCP changes nothing. */
 function findRename({ live, desired, hostname }: ConfigPair): readonly WatchedValue[] {
   const read = at("HostnameConfig:hostname", "machine.network.hostname");
-  const [[before], [after]] = [read(live), read(desired)];
+  const [before] = read(live);
+  const [after] = read(desired);
   const usesDomain = hasValue(live, "true", "machine.kubelet.registerWithFQDN", "KubeNodeConfig:registerWithFQDN");
   const nodeName = (text: string) => (usesDomain ? text : text.replace(/\..*/, "")).toLowerCase();
+
   if (after !== undefined) return nodeName(after.text) === nodeName(before?.text ?? hostname) ? [] : [after];
   if (before !== undefined) return [{ ...before, origin: undefined }];
 
@@ -210,7 +212,11 @@ function findRename({ live, desired, hostname }: ConfigPair): readonly WatchedVa
   return isGenerated && isStable(live) !== isStable(desired) ? [{ text: "", place: "the generated hostname" }] : [];
 }
 
-/** Flannel is the default in the root document. With a KubeNetworkConfig, it needs a document of its own. */
+/**
+ * Returns a value if Flannel is on.
+ *
+ * Flannel is the default in the root document. With a KubeNetworkConfig, it needs a document of its own.
+ */
 function flannel(config: MachineConfig): readonly WatchedValue[] {
   const [document] = valuesAt(config, "KubeFlannelCNIConfig:");
   if (document !== undefined) return [{ ...document, text: "flannel" }];
@@ -237,7 +243,11 @@ function findEtcdDowngrade(pair: ConfigPair): readonly WatchedValue[] {
   return isUpgrade ? [] : changed(read)(pair);
 }
 
-/** Undefined if a secret is a part of the version. Comparing it would tell whether that secret is large or small. */
+/**
+ * Reads the pinned version of etcd.
+ *
+ * Undefined if a secret is a part of the version. Comparing it would tell whether that secret is large or small.
+ */
 function etcdVersion(config: MachineConfig): string | undefined {
   const image = valuesAt(config, "cluster.etcd.image")[0]?.node;
   if (image?.kind !== "scalar") return undefined;

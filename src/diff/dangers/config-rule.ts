@@ -20,6 +20,7 @@ export interface ConfigRule extends DangerRule {
 
 type Read = (config: MachineConfig) => readonly WatchedValue[];
 
+/** Reads the values at these places, which are written as for `valuesAt`. */
 export function at(...places: readonly string[]): Read {
   return (config) => valuesAt(config, ...places);
 }
@@ -32,6 +33,7 @@ export function withDefault(text: string, place: string, ...others: readonly str
   };
 }
 
+/** Reads the values at these places that match the pattern. */
 export function matching(pattern: RegExp, ...places: readonly string[]): Read {
   return (config) => valuesAt(config, ...places).filter(({ text }) => pattern.test(text));
 }
@@ -52,6 +54,7 @@ export function lost(...reads: readonly Read[]): ConfigRule["find"] {
     });
 }
 
+/** Finds values that are added, removed or replaced. */
 export function changed(...reads: readonly Read[]): ConfigRule["find"] {
   return (pair) => [...added(...reads)(pair), ...lost(...reads)(pair)];
 }
@@ -76,8 +79,10 @@ function inScopesOf(others: readonly WatchedValue[], values: readonly WatchedVal
   return values.filter(({ scope }) => scopes.has(scope));
 }
 
+/** Names the two places where a config can set a flag of the API server. */
 export const apiServerFlag = (name: string) =>
   [`cluster.apiServer.extraArgs.${name}`, `KubeAPIServerConfig:extraArgs.${name}`] as const;
 
+/** Names the two places where a config can set a flag of the controller manager. */
 export const controllerFlag = (name: string) =>
   [`cluster.controllerManager.extraArgs.${name}`, `KubeControllerManagerConfig:extraArgs.${name}`] as const;

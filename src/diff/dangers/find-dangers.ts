@@ -93,7 +93,9 @@ function findInImage(node: Node, current: CurrentNode, change: NodeChange): read
 
   const isSameSchematic = image.installer !== undefined && image.installer.schematic === current.schematicId;
   const booted = current.schematic ?? (isSameSchematic ? change.schematic : undefined);
-  const places = componentsOf({ node, config: change.bootConfig }).map((one) => imagePlace(change.bootConfig, one));
+  const places = componentsOf({ node, config: change.bootConfig }).map((component) =>
+    imagePlace(change.bootConfig, component),
+  );
   const pair: ImagePair = {
     live: { ...current, schematic: tryParseSchematic(booted) },
     image,

@@ -109,7 +109,11 @@ function findOtherPlatform({ live, image, schematic }: ImagePair): string | unde
   return isOverridden || platform === live.platform.toLowerCase() ? undefined : `${live.platform} → ${platform}`;
 }
 
-/** The Image Factory serves both architectures under one name. Overlays exist only for arm64 boards. */
+/**
+ * Finds an installer that isn't for the node's architecture.
+ *
+ * The Image Factory serves both architectures under one name. Overlays exist only for arm64 boards.
+ */
 function findOtherArchitecture({ live, image, schematic, architectures = [] }: ImagePair): string | undefined {
   const isMissing = live.arch && architectures.length > 0 && !architectures.includes(live.arch);
   if (isMissing) return `${live.arch} → ${architectures.join(", ")}`;

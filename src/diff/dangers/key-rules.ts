@@ -67,7 +67,7 @@ export const keyRules: readonly ConfigRule[] = [
   },
 ];
 
-/** One value for each key, with the resources that it encrypts. Talos names the keys of the root document. */
+/** Reads one value for each key, with the resources that it encrypts. Talos names the keys of the root document. */
 function encryptionKeys(config: MachineConfig): readonly WatchedValue[] {
   const inRoot = Object.entries({ secretbox: "key2", aescbc: "key1" }).flatMap(([provider, name]) =>
     valuesAt(config, `cluster.${provider}EncryptionSecret`).map((secret) => {

@@ -76,14 +76,14 @@ export const machineRules: readonly ConfigRule[] = [
   },
 ];
 
-/** The place of a document is its kind and its name in Git. */
+/** Identifies a document by its place, which is its kind and its name in Git. */
 const identify = ({ place, origin }: FoundValue): WatchedValue => ({ text: place, place, origin });
 
 /** These exist without a document too. */
 const systemVolumes = ["STATE", "EPHEMERAL", "ETCD", "CRI", "KUBELET", "LOG"];
 
 function inSystemVolume(config: MachineConfig, name: string, path: string): readonly FoundValue[] {
-  const volume = valuesAt(config, "VolumeConfig:").find((one) => textBelow(one, "name") === name);
+  const volume = valuesAt(config, "VolumeConfig:").find((document) => textBelow(document, "name") === name);
   return volume === undefined ? [] : valuesBelow(volume, path);
 }
 
@@ -103,7 +103,11 @@ function dataVolumeKeys(config: MachineConfig): readonly WatchedValue[] {
   );
 }
 
-/** Leaves out the options of a TPM key, which matter only when it is enrolled. */
+/**
+ * Reads one value for each encryption key.
+ *
+ * Leaves out the options of a TPM key, which matter only when it is enrolled.
+ */
 function describeKeys(keys: readonly FoundValue[], volume: Omit<WatchedValue, "text">): readonly WatchedValue[] {
   if (keys.length === 0) return [{ ...volume, text: "unencrypted" }];
 
@@ -130,14 +134,22 @@ const layout = {
 };
 
 function dataVolumeLayouts(config: MachineConfig): readonly WatchedValue[] {
-  return valuesAt(config, ...dataVolumes).map((one) => ({ ...one, scope: one.place, text: summarize(one, layout) }));
+  return valuesAt(config, ...dataVolumes).map((document) => ({
+    ...document,
+    scope: document.place,
+    text: summarize(document, layout),
+  }));
 }
 
 function summarize(parent: FoundValue, defaults: Readonly<Record<string, string>>): string {
   return JSON.stringify(Object.entries(defaults).map(([path, fallback]) => textBelow(parent, path) ?? fallback));
 }
 
-/** Without `provisioning`, all system volumes but STATE and EPHEMERAL are folders. */
+/**
+ * Reads the disk of each system volume.
+ *
+ * Without `provisioning`, all system volumes but STATE and EPHEMERAL are folders.
+ */
 function systemVolumeDisks(config: MachineConfig): readonly WatchedValue[] {
   return systemVolumes.map((name) => {
     const [selector] = inSystemVolume(config, name, "provisioning.diskSelector.match");
@@ -153,7 +165,11 @@ function wholeDisks(config: MachineConfig): readonly WatchedValue[] {
   return [...disks, ...groups].map(identify);
 }
 
-/** A path, a selector and an expression can name the same disk, so each form is compared only with itself. */
+/**
+ * Reads the install disk.
+ *
+ * A path, a selector and an expression can name the same disk, so each form is compared only with itself.
+ */
 function installDisk(config: MachineConfig): readonly WatchedValue[] {
   const [expression] = valuesAt(config, "UnattendedInstallConfig:provisioning.diskSelector.match");
   if (expression !== undefined) {
@@ -166,10 +182,18 @@ function installDisk(config: MachineConfig): readonly WatchedValue[] {
   return valuesAt(config, "machine.install.disk").map((disk) => ({ ...disk, scope: "path" }));
 }
 
-/** The root document doesn't wipe by default, but an UnattendedInstallConfig does. */
+/**
+ * Finds the settings that wipe the install disk.
+ *
+ * The root document doesn't wipe by default, but an UnattendedInstallConfig does.
+ */
 function installWipe(config: MachineConfig): readonly WatchedValue[] {
-  const documents = valuesAt(config, "UnattendedInstallConfig:").map((one) => {
-    return { ...one, place: `${one.place} provisioning.wipe`, text: textBelow(one, "provisioning.wipe") ?? "true" };
+  const documents = valuesAt(config, "UnattendedInstallConfig:").map((document) => {
+    return {
+      ...document,
+      place: `${document.place} provisioning.wipe`,
+      text: textBelow(document, "provisioning.wipe") ?? "true",
+    };
   });
   return [...valuesAt(config, "machine.install.wipe"), ...documents].filter(({ text }) => text === "true");
 }

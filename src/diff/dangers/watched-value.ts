@@ -49,14 +49,17 @@ export function valuesBelow({ node, field, place }: Omit<FoundValue, "text">, pa
   );
 }
 
+/** Returns the text of the first value at a path below `parent`. It may be a secret. */
 export function textBelow(parent: FoundValue, path: string): string | undefined {
   return valuesBelow(parent, path)[0]?.text;
 }
 
+/** Checks whether one of these places has this value. */
 export function hasValue(config: MachineConfig, text: string, ...places: readonly string[]): boolean {
   return valuesAt(config, ...places).some((value) => value.text === text);
 }
 
+/** Writes a value as text that doesn't depend on its spelling. It reveals secrets. */
 function comparable(node: ConfigNode, field: Field | undefined): string {
   if (isNull(node)) return "";
   if (node.kind === "list") return node.items.map((item) => comparable(item, childField(field, 0))).join();
@@ -71,7 +74,11 @@ function comparable(node: ConfigNode, field: Field | undefined): string {
   return /^(base64|pem)-(certificate|key)$/.test(field.kind) ? asPem(text, field) : canonicalSpelling(text, field);
 }
 
-/** The root document has keys in base64, the newer documents as plain text. Offline, both are references. */
+/**
+ * Converts a key or certificate to PEM without white space.
+ *
+ * The root document has keys in base64, the newer documents as plain text. Offline, both are references.
+ */
 function asPem(text: string, { kind }: Field): string {
   const isEncoded = kind.startsWith("base64") && /^[A-Za-z\d+/=\s]*$/.test(text);
   const decoded = isEncoded ? Buffer.from(text, "base64").toString("latin1") : text;
