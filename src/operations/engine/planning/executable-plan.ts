@@ -29,11 +29,11 @@ export interface ExecutablePlan {
   readonly takesSnapshot: boolean;
   /** Its durations are stored for later estimates. */
   readonly isTimed?: boolean | undefined;
-  readonly suggestedChange?: SuggestedChange;
+  readonly suggestedChange?: SuggestedChange | undefined;
   /** Only for `sync`. */
   readonly rounds?: readonly Round[];
   /** Why nothing may be disrupted at this time. */
-  readonly closedWindow?: (now: number) => Reason | undefined;
+  readonly closedWindow?: ((now: number) => Reason | undefined) | undefined;
   changeNodes(execution: Execution): Promise<ExecutionResult>;
 }
 
