@@ -62,20 +62,8 @@ async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<Exec
   for (const step of ["pull", ...components] as const) {
     // Each component builds on all earlier changes, so undoing one of them could break the version skew policy.
     execution.lateReverts.clear();
-    for (const node of plan.nodes) {
-      const stopped = checkStop(execution);
-      if (stopped !== undefined) return stopped;
-
-      upgrade.current = node.intent.node;
-      const changes = node.targets.some(
-        (target) => target.current !== target.image && (step === "pull" || step === target.component),
-      );
-      const reason = changes ? await execution.reasonToPause?.({ disrupts: true }) : undefined;
-      if (reason !== undefined) return { state: "paused", reason };
-
-      if (step === "pull") await pullImages(node, upgrade);
-      else await updateOn(node, step, upgrade);
-    }
+    const interrupted = await runOnEachNode(step, upgrade);
+    if (interrupted !== undefined) return interrupted;
   }
 
   const stopped = checkStop(execution);
@@ -89,6 +77,26 @@ async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<Exec
   await verify(upgrade, repositoryNote);
   if (first) finish(first, upgrade);
   return { state: "succeeded" };
+}
+
+/** Runs a step on one node at a time. Returns a result only if the upgrade stops or pauses. */
+async function runOnEachNode(step: Component | "pull", upgrade: Upgrade): Promise<ExecutionResult | undefined> {
+  const { plan, execution } = upgrade;
+  for (const node of plan.nodes) {
+    const stopped = checkStop(execution);
+    if (stopped !== undefined) return stopped;
+
+    upgrade.current = node.intent.node;
+    const changes = node.targets.some(
+      (target) => target.current !== target.image && (step === "pull" || step === target.component),
+    );
+    const reason = changes ? await execution.reasonToPause?.({ disrupts: true }) : undefined;
+    if (reason !== undefined) return { state: "paused", reason };
+
+    if (step === "pull") await pullImages(node, upgrade);
+    else await updateOn(node, step, upgrade);
+  }
+  return undefined;
 }
 
 async function updateOn(node: KubernetesNodePlan, component: Component, upgrade: Upgrade): Promise<void> {
