@@ -79,7 +79,7 @@ describe.concurrent("a command in a comment is refused", () => {
     expect(refused).toContain("plan_changed");
     expect(refused).toContain("the live config of talos-m02");
     expect(plan).toContain("the plan has changed");
-    expect(plan).toMatch(/^-\s*mtu: "?1300/m);
+    expect(plan).toMatch(/^-\s*mtu: <not in Git>/m);
     expect(comment.reactions.map(({ content }) => content)).toEqual(["eyes", "rocket", "-1"]);
     expect(scene.cluster.writes()).toHaveLength(1);
     expect(announced(scene)).toEqual([]);

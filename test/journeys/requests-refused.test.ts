@@ -5,15 +5,15 @@ import { changeMtu, node, openPull } from "../support/drive-action.ts";
 import { byComment, letBobWrite, outputs, shown, states } from "../support/request-results.ts";
 
 describe.concurrent("the bot's requests", () => {
-  it("aren't executed if the plan changed after approval", async () => {
+  it("aren't executed if the approval is for another plan than the posted one", async () => {
     const scene = await startBotScene({ settings: byComment });
     letBobWrite(scene);
     const first = await scene.request("/talos apply talos-m02");
     await scene.approve(first.request, { ...first.notes[0], digest: "0".repeat(64) } as (typeof first.notes)[number]);
     const second = await scene.runNext(first.request);
     expect(outputs(second)).toMatchObject({ outcome: "refused" });
-    expect(second.comments.join()).toContain("plan_changed");
-    expect(second.notes).toMatchObject([{ outcome: "planned" }, { outcome: "refused", code: "plan_changed" }]);
+    expect(second.comments.join()).toContain("plan_unseen");
+    expect(second.notes).toMatchObject([{ outcome: "planned" }, { outcome: "refused", code: "plan_unseen" }]);
     expect(scene.cluster.writes()).toEqual([]);
   });
 

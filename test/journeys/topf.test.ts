@@ -69,7 +69,7 @@ labels: { a: x{{ .Data.registryPassword }}, b: "ref+sops://new.sops.yaml#/regist
       inputs: { ...defaultInputs(), "github-token": token, talosconfig: cluster.talosconfig },
       environment: { SOPS_AGE_KEY: await readFile("examples/secrets/age.txt", "utf8") },
     });
-    expect(issue.comments[0]?.body).toMatch(/a: <secret .*\n.*b: <secret /);
+    expect(issue.comments[0]?.body).toMatch(/a: x<secret .*\n.*b: <secret /);
     expect(issue.comments[0]?.body).not.toContain(password);
   });
 
