@@ -36,7 +36,8 @@ describe.concurrent("while the Kubernetes API is down", { timeout: 600_000 }, ()
       settings: (text) => `${text}    onMerge: sync\n`,
     });
     await vi.waitUntil(() => !scene.cluster.kubernetes.canWrite, patience);
-    const pull = await openRenovatePull(scene, bundles);
+    const addBadLabel = (text: string) => text.replace("  nodeLabels:\n", "$&    test: breaks-kube-apiserver\n");
+    const pull = await openRenovatePull(scene, bundles, addBadLabel);
 
     await pull.plan();
     expect(pull.issue.comments.at(-1)?.body).toContain("Nothing blocks it now");

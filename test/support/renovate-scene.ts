@@ -17,12 +17,13 @@ const oldNode = { version: "v1.11.4", edits: [[":v1.11.5", ":v1.11.4"]] } as con
 /** The playground's drift for nodes that match the default branch before the update. */
 export const beforeUpdate = { "talos-m01": oldNode, "talos-m02": oldNode, "talos-m03": oldNode };
 
-export async function openRenovatePull(playground: Playground, bundles: string) {
+/** Opens the pull request. It also undoes `editBase`, a change to the template on the default branch. */
+export async function openRenovatePull(playground: Playground, bundles: string, editBase = (text: string) => text) {
   const { repository, server, world } = playground;
   const head = () => repository.branches.get("main") ?? "";
   const updated = repository.objects.files(head())[template]?.content.toString() ?? "";
   world.push(repository, "main", {
-    [template]: updated.replace(":v1.11.5", ":v1.11.4"),
+    [template]: editBase(updated.replace(":v1.11.5", ":v1.11.4")),
     ".github/workflows/bot.yaml": readExampleWorkflow("bot"),
     ".github/workflows/schedule.yaml": readExampleWorkflow("schedule"),
   });

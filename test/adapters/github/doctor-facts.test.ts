@@ -105,7 +105,7 @@ describe("listRunners()", () => {
   const query = { per_page: 100 };
   const mine = `${home}/actions/runners`;
   const shared = "/api/v3/orgs/acme/actions/runners";
-  const read = { name: "pi", online: true, labels: ["talos-plan"], ephemeral: false, version: "2.330.0" };
+  const read = { name: "pi", online: true, labels: ["talos-plan"], ephemeral: undefined, version: "2.330.0" };
 
   test("lists the runners of the repository and its organization", async () => {
     const ephemeral = { ...runner, name: "arc", status: "offline", ephemeral: true, version: null };
@@ -197,6 +197,7 @@ describe("calls with the App's own token", () => {
       kind: "found",
       value: {
         id: 3,
+        isPersonal: false,
         suspended: false,
         onAll: false,
         url: "https://ghes.example.com/settings/installations/3",

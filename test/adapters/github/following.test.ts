@@ -103,7 +103,7 @@ describe("listJobs()", () => {
         url: "https://github.test/acme/home-ops/actions/runs/7/job/70",
         status: "completed",
         conclusion: "success",
-
+        startedAt: "2026-11-02T10:00:10Z",
         labels: ["self-hosted", "talos-plan"],
         hasRunner: true,
       },

@@ -106,7 +106,11 @@ describe("readLastPush()", () => {
   it("uses the server's clock", async () => {
     const { world, repository, github } = await start();
     const sha = world.push(repository, "change", { "a.yaml": "2" });
-    expect(await readLastPush(github, "change", calm)).toEqual({ sha, at: repository.activity[0]?.timestamp });
+    expect(await readLastPush(github, "change", calm)).toEqual({
+      sha,
+      at: repository.activity[0]?.timestamp,
+      isMerge: false,
+    });
     expect(await readLastPush(github, "never", calm)).toBeUndefined();
   });
 });

@@ -52,6 +52,7 @@ describe("reading a node", () => {
         hostname: "talos-m01",
         version: "v1.13.8",
         platform: "metal",
+        arch: "",
         config: new Uint8Array(Buffer.from(config)),
         extensions: [],
         secureBoot: false,
