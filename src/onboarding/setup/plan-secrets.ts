@@ -141,6 +141,9 @@ async function planTalosconfig(
   if (clusters.length > 1 && clusters.some(({ context }) => context === undefined)) {
     return { ...step, manual: "Give each cluster a context in the settings, then run setup again." };
   }
+  if (clusters.length > 1 && call.options.text("context")) {
+    return { ...step, manual: "Run setup again without --context, so that each cluster uses its own." };
+  }
 
   try {
     const issuers = await Promise.all(clusters.map((cluster) => findIssuer(call, local, cluster)));
