@@ -69,7 +69,10 @@ async function findRepository({ options, environment }: CommandCall, root: strin
   if (given !== undefined) return { repository: given, apiUrl };
 
   const remote = await readRemote(root);
-  const isKnown = remote !== undefined && (remote.host === "github.com" || new URL(apiUrl).host.endsWith(remote.host));
+  if (remote === undefined) return { repository: undefined, apiUrl };
+
+  const { hostname } = new URL(apiUrl);
+  const isKnown = remote.host === "github.com" || hostname === remote.host || hostname.endsWith(`.${remote.host}`);
   return { repository: isKnown ? remote.repository : undefined, apiUrl };
 }
 
