@@ -2,7 +2,7 @@
  * Signs what a later run must be able to trust: a plan comment, which writers can edit.
  * The key is that of the Talos CA, which every runner that can plan can read. Only if no node has it, it is `machine.token`.
  */
-import { createHmac } from "node:crypto";
+import { createHmac, timingSafeEqual } from "node:crypto";
 import { scalarAt } from "../config/tree/config-node.ts";
 import { rootDocument } from "../config/tree/machine-config.ts";
 import { parseLiveConfig } from "../diff/compare-node.ts";
@@ -98,12 +98,13 @@ export function verifyComment(
   signer: Signer,
 ): ShownPlan | "unsigned" | "edited" {
   const last = parts.at(-1) ?? "";
-  const [line, desired = "", base = "", signature, writeIds] = signatureLine.exec(last) ?? [];
+  const [line, desired = "", base = "", signature = "", writeIds] = signatureLine.exec(last) ?? [];
   if (line === undefined) return "unsigned";
 
   const shown = { desired, base, writeIds: writeIds?.split(",") ?? [] };
   const texts = parts.with(-1, last.slice(0, -line.length));
-  return signature === commentSignature(texts, subject, shown, signer) ? shown : "edited";
+  const expected = commentSignature(texts, subject, shown, signer);
+  return timingSafeEqual(Buffer.from(signature), Buffer.from(expected)) ? shown : "edited";
 }
 
 function commentSignature(parts: readonly string[], subject: CommentSubject, shown: ShownPlan, { sign }: Signer) {
