@@ -8,7 +8,7 @@ import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { transientCodes } from "../execution/await-gates.ts";
-import { type Execution, type ExecutionResult, fail } from "../execution/execution.ts";
+import { bugOf, type Execution, type ExecutionResult, fail } from "../execution/execution.ts";
 import { type Journal, openJournal, releaseUnused } from "../execution/journal.ts";
 import { type ProgressRecorder, recordProgress } from "../execution/record-progress.ts";
 import type { HeldLock } from "../ports/cluster-lock.ts";
@@ -271,7 +271,7 @@ async function lookOnceMore(result: ExecutionResult, execution: Execution): Prom
     if (result.state === "failed") await reportLateFailures(result, execution);
     return result;
   } catch (error) {
-    if (result.state === "failed") return result;
+    if (result.state === "failed") return { ...result, bug: result.bug ?? bugOf(error, execution.signal) };
     return lookOnceMore(fail(error, execution), execution);
   }
 }

@@ -80,8 +80,12 @@ export function fail(error: unknown, execution: Execution, node?: Node): Executi
   if (node && node.name !== failed?.name) setState(node, "not-started", execution);
   if (failed) setState(failed, "failed", execution, { ...reason, log: undefined });
 
-  const bug = error instanceof UserError ? undefined : error;
-  return { state: "failed", reason, bug };
+  return { state: "failed", reason, bug: bugOf(error, execution.signal) };
+}
+
+/** Returns the error if it is internal: neither a `UserError` nor the result of a cancellation. */
+export function bugOf(error: unknown, signal: AbortSignal): unknown {
+  return error instanceof UserError || signal.aborted ? undefined : error;
 }
 
 /** Sets a node's state in the progress and in the journal. The journal's next write stores it. */

@@ -10,7 +10,7 @@ import { observeCluster } from "../../../health/observe-cluster.ts";
 import { isRepair } from "../../../health/repair.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { awaitGates, type GateOptions } from "../../execution/await-gates.ts";
-import { type Execution, type ExecutionResult, reasonOf } from "../../execution/execution.ts";
+import { bugOf, type Execution, type ExecutionResult, reasonOf } from "../../execution/execution.ts";
 import type { Detail } from "../../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../../execution/unhealthy-node.ts";
 import type { OperationRecord } from "../../state/operation-record.ts";
@@ -104,6 +104,8 @@ export async function verifyLeftovers(
 /**
  * After a failure, withdraws "done" from each earlier node that is broken now.
  * If a revert has cured another node, these are reverted too.
+ *
+ * @throws the first internal error of a revert, after all nodes have had their turn
  */
 export async function reportLateFailures({ reason }: ExecutionResult, execution: Execution): Promise<void> {
   const { journal, progress, ports } = execution;
@@ -111,14 +113,17 @@ export async function reportLateFailures({ reason }: ExecutionResult, execution:
   if (done.length === 0) return;
 
   const { nodes, kubernetes } = await observeCluster(execution.nodes, ports.probes, execution);
+  const errors: unknown[] = [];
   for (const observed of nodes.filter(({ node }) => done.some(({ name }) => name === node.name))) {
     const symptom = findSymptoms(observed, kubernetes).find((candidate) => !isMissingAnswer(candidate));
     if (symptom === undefined) continue;
 
     const { node } = observed;
-    if (reason?.code === "canary_failed") await revertIfBroken(observed, execution);
+    if (reason?.code === "canary_failed")
+      await revertIfBroken(observed, execution).catch((error) => errors.push(error));
     else progress.node(node.name, "failed", { code: "node_failed", message: describeLate(node, symptom) });
   }
+  if (errors.length > 0) throw errors[0];
 }
 
 async function revertIfBroken(observed: ObservedNode, execution: Execution): Promise<void> {
@@ -128,6 +133,7 @@ async function revertIfBroken(observed: ObservedNode, execution: Execution): Pro
     await progress.step(node.name, "verify", (detail) => verifyAgain(node, expectedName(observed), execution, detail));
   } catch (error) {
     progress.node(node.name, "failed", { ...reasonOf(error, signal), log: undefined });
+    if (bugOf(error, signal)) throw error;
   }
 }
 
