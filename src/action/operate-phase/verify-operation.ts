@@ -57,7 +57,7 @@ export async function verifyOperation(
   await requirePermission(command, cluster, context);
   requireNamedCommit(command, requested);
 
-  const risk = command.name === "continue" ? assumedRisk(operation, cluster, event) : riskOf(command);
+  const risk = command.name === "continue" ? assumedRisk(operation, cluster) : riskOf(command);
   const policy = requireSamePolicy(operation, cluster, risk, event);
   if (appliesHead(command)) {
     if (target.sha !== operation.sha) throw headMoved(event.pullRequest);
@@ -111,8 +111,10 @@ export async function verifyResume(state: LockState, verified: VerifiedOperation
 }
 
 /** Infers the risk of `continue` from its environment. `verifyResume` checks the real one in the journal. */
-function assumedRisk({ environment }: PlannedOperation, cluster: Cluster, event: CommandEvent): Risk {
-  return environment === environmentOf(choosePolicy(cluster, "change", event)) ? "change" : "destroy";
+function assumedRisk({ environment }: PlannedOperation, cluster: Cluster): Risk {
+  // `choosePolicy` would throw if nobody can approve a change, even when this isn't one.
+  const changeEnvironment = cluster.approvals.change === "environment" ? cluster.environment : "";
+  return environment === changeEnvironment ? "change" : "destroy";
 }
 
 /** Returns the current approval policy, and checks that the cluster and environment are the planned ones. */
