@@ -34,16 +34,17 @@ function exchangeWithVals(references: readonly SecretReference[]): Exchange {
 /** Writes one reference per line, between boundaries. They are random, so that no value can imitate one. */
 function exchangeLines(references: readonly SecretReference[]): Exchange {
   const boundary = `talos-chatops-${randomBytes(16).toString("hex")}`;
-  // Without braces, `op inject` may end a reference at a space.
-  const lines = references.flatMap(({ text }, index) => [
-    `${boundary}-${index}`,
-    text.includes(" ") ? `{{ ${text} }}` : text,
-  ]);
+  const lines = references.flatMap(({ text }, index) => [`${boundary}-${index}`, formatReference(text)]);
 
   return {
     request: `${[...lines, `${boundary}-${references.length}`].join("\n")}\n`,
     read: (output) => cutOut(output, references, boundary) ?? readDocument(output, references),
   };
+}
+
+/** Puts a reference with spaces in braces. Without them, `op inject` may end it at a space. */
+function formatReference(text: string): string {
+  return text.includes(" ") ? `{{ ${text} }}` : text;
 }
 
 function cutOut(
@@ -59,7 +60,7 @@ function cutOut(
     const end = cutAt(after, `${boundary}-${index + 1}`);
     if (end === undefined) return undefined;
 
-    const isUntouched = end.before.trim() === text;
+    const isUntouched = [text, formatReference(text)].includes(end.before.trim());
     if (isUntouched) values.push(missing("the program didn't resolve it"));
     else values.push({ kind: "found", value: end.before.slice(1) });
     rest = after;
