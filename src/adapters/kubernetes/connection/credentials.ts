@@ -100,6 +100,8 @@ export function serverUrl(address: string): string {
 
   const host = isIPv6(address) ? `[${address}]` : address;
   const url = new URL(`https://${host}`);
-  if (url.port === "") url.port = String(apiPort);
+  // `url.port` is also empty for 443.
+  const hasPort = /:\d+(\/|$)/.test(host);
+  if (!hasPort) url.port = String(apiPort);
   return url.href;
 }

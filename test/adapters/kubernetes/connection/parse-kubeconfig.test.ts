@@ -74,6 +74,7 @@ describe("serverUrl()", () => {
   test.each([
     { address: "10.0.0.11", url: "https://10.0.0.11:6443/" },
     { address: "10.0.0.11:7443", url: "https://10.0.0.11:7443/" },
+    { address: "10.0.0.11:443", url: "https://10.0.0.11/" },
     { address: "fd00::11", url: "https://[fd00::11]:6443/" },
     { address: "[fd00::11]:7443", url: "https://[fd00::11]:7443/" },
     { address: "node.example.com", url: "https://node.example.com:6443/" },
