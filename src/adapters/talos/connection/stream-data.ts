@@ -26,6 +26,9 @@ export async function* streamData(
   signal?.addEventListener("abort", cancel, { once: true });
 
   try {
+    // The listener misses an abort that came while the stream was opening.
+    signal?.throwIfAborted();
+
     const read = createDataReader();
     for await (const chunk of stream) {
       sessions.notifyResponseByteRead(stream);
