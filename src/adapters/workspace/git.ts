@@ -53,15 +53,17 @@ export async function runGit(folder: string, args: readonly string[], maxBuffer 
   } catch (error) {
     const hasExitCode = error instanceof Error && "code" in error && typeof error.code === "number";
     if (hasExitCode) return undefined;
-    throw failure(error);
+    throw failure(error, maxBuffer);
   }
 }
 
-function failure(error: unknown): unknown {
+function failure(error: unknown, limitBytes: number): unknown {
   const code = systemErrorCode(error);
   if (code === "ENOENT") return new UserError("Cannot run git: it is not installed", { code: "input_invalid" });
   if (code === "ERR_CHILD_PROCESS_STDIO_MAXBUFFER") {
-    return new UserError(`Cannot read from Git: a file is larger than ${maxBytes} bytes`, { code: "input_invalid" });
+    return new UserError(`Cannot read from Git: a file or listing is larger than ${limitBytes} bytes`, {
+      code: "input_invalid",
+    });
   }
   return error;
 }
