@@ -23,6 +23,7 @@ export function splitWords(line: string): readonly Word[] {
   return words;
 }
 
+/** Reads the word that begins with `token`. A quote, at its start or after `name=`, can extend it past spaces. */
 function readWord(line: string, token: string, offset: number): Word {
   const start = closing[token.charAt(0)] ? 0 : token.indexOf("=") + 1;
   const ends = closing[token.charAt(start)];

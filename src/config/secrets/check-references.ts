@@ -59,6 +59,7 @@ function checkKey(text: string, schemes: readonly string[]): Problem | undefined
   return { subject: "a reference in a key", hint: "Write the key as plain text. Only values can be secrets." };
 }
 
+/** Returns the first problem in a value's references, or else in the text around them. */
 function checkValue(node: ScalarNode, shown: Visibility | undefined, schemes: readonly string[]): Problem | undefined {
   const { value: text, quoted, replacedUrl } = node;
   if (typeof text !== "string") return undefined;
