@@ -71,7 +71,7 @@ export async function openCluster(
       kubernetes: kubernetes.probe,
       lock: kubernetes.lock,
       registry,
-      helmVersions: async (program, waiting) => (await openHelmfile()).version(program, waiting),
+      helmVersions: async (program, abortable) => (await openHelmfile()).version(program, abortable),
       storedSnapshots: snapshots,
       close,
     },
@@ -249,7 +249,8 @@ function toRegistry(factory: ImageFactory): ImageRegistry {
       throw error;
     });
   return {
-    hasImage: (reference, waiting) => orUnknown(factory.hasImage(reference, waiting), waiting.signal),
-    architecturesOf: (reference, waiting) => orUnknown(factory.architecturesOf(reference, waiting), waiting.signal),
+    hasImage: (reference, abortable) => orUnknown(factory.hasImage(reference, abortable), abortable.signal),
+    architecturesOf: (reference, abortable) =>
+      orUnknown(factory.architecturesOf(reference, abortable), abortable.signal),
   };
 }

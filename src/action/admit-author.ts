@@ -5,7 +5,7 @@ import type { Identity } from "../chatops/permission.ts";
 import type { Task } from "./choose-task.ts";
 import type { Job } from "./job/open-job.ts";
 import { writeOutputs } from "./job/outputs.ts";
-import type { Repository } from "./job/repository.ts";
+import type { JobRepository } from "./job/repository.ts";
 
 /** Sets the output `author`. It grants nothing: the plan phase checks the permission for each command. */
 export async function admitAuthor(task: Task, { repository, publisher }: Job): Promise<void> {
@@ -15,7 +15,7 @@ export async function admitAuthor(task: Task, { repository, publisher }: Job): P
   else publisher.log.info("No reply: the requester has no access");
 }
 
-async function isKnown(author: Identity, { github, settingsAt, signal }: Repository): Promise<boolean> {
+async function isKnown(author: Identity, { github, settingsAt, signal }: JobRepository): Promise<boolean> {
   const role = await readRole(github, author, { signal });
   if (role !== "none" && role !== "read") return true;
 

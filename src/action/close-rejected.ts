@@ -10,7 +10,7 @@ import { type PlannedOperation, parseOperation } from "./command/planned-operati
 import { mergeNoticePlace } from "./command/post-merge-notice.ts";
 import { writeStatus } from "./command/show-status.ts";
 import type { Job } from "./job/open-job.ts";
-import type { Repository } from "./job/repository.ts";
+import type { JobRepository } from "./job/repository.ts";
 
 /** Shows in a plan's comment that a reviewer rejected it. Does nothing if nobody did. */
 export async function closeRejected(task: Task, { inputs, publisher, repository }: Job): Promise<void> {
@@ -32,7 +32,7 @@ export async function closeRejected(task: Task, { inputs, publisher, repository 
   await writeStatus(placeOf(operation, task, repository), status.join("\n\n"), publisher);
 }
 
-function placeOf({ cluster, number, pullRequest }: PlannedOperation, task: Task, repository: Repository) {
+function placeOf({ cluster, number, pullRequest }: PlannedOperation, task: Task, repository: JobRepository) {
   if (pullRequest !== undefined) return mergeNoticePlace(pullRequest, { name: cluster });
   return task.kind === "command" ? commandPlace({ event: task.event, repository }, number) : undefined;
 }

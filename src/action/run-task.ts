@@ -1,7 +1,7 @@
 /** Runs a task in the phase that the workflow selects. Each phase is loaded only when it is needed. */
 
 import { setFailed } from "@actions/core";
-import { realPace } from "../adapters/clock/real-pace.ts";
+import { realClock } from "../adapters/clock/real-clock.ts";
 import { renderErrorComment } from "../report/render-error.ts";
 import { visibleText } from "../report/text/plain-text.ts";
 import type { Task } from "./choose-task.ts";
@@ -53,7 +53,7 @@ async function routeTask(task: ActiveTask, runner: Runner, job: Job, cancel: Can
 
   if (phase === "watch") {
     const { watchRunner } = await import("./watch-runner.ts");
-    await watchRunner(task, job, realPace);
+    await watchRunner(task, job, realClock);
   } else if (phase === "close") {
     const { closeRejected } = await import("./close-rejected.ts");
     await closeRejected(task, job);
@@ -110,7 +110,7 @@ async function runRequest(task: RequestTask, phase: "plan" | "operate", job: Job
 
   try {
     const { verifyRequest } = await import("./command/verify-request.ts");
-    const result = await verifyRequest(task, job.repository, realPace);
+    const result = await verifyRequest(task, job.repository, realClock);
     if (result.kind === "refused") writeRunNote(subject, await refuseRequest(result, job));
     else writeRunNote(subject, await runPhase(result.event, job, cancel));
   } catch (error) {

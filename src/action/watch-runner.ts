@@ -4,27 +4,27 @@ import { readRole } from "../adapters/github/people.ts";
 import { listBranchPulls } from "../adapters/github/pull-request.ts";
 import { removeStickyComment } from "../adapters/github/sticky-comment.ts";
 import { isPlanJob, listJobs, type RunJob } from "../adapters/github/workflow-run.ts";
-import type { Pace } from "../operations/ports/pace.ts";
+import type { Clock } from "../operations/ports/clock.ts";
 import { renderRunnerNotice, runnerWaitMs } from "../report/runner-notice.ts";
 import type { Task } from "./choose-task.ts";
 import type { Job } from "./job/open-job.ts";
-import type { Repository } from "./job/repository.ts";
+import type { JobRepository } from "./job/repository.ts";
 
 const pollEveryMs = 10_000;
 
 /** Posts a notice if a job of this run waits too long for a runner. Otherwise it removes an earlier notice. */
-export async function watchRunner(task: Task, { repository, publisher }: Job, pace: Pace): Promise<void> {
+export async function watchRunner(task: Task, { repository, publisher }: Job, clock: Clock): Promise<void> {
   const number = await findPullRequest(task, repository);
   if (number === undefined) return;
 
   const place = { number, key: "runner" };
-  const stuck = await findStuckJob(repository, pace);
+  const stuck = await findStuckJob(repository, clock);
   if (stuck) await publisher.comment(place, [renderRunnerNotice(stuck.labels, publisher.links.runUrl)]);
-  else await publisher.post((github, waiting) => removeStickyComment(github, place, waiting));
+  else await publisher.post((github, abortable) => removeStickyComment(github, place, abortable));
 }
 
 /** Finds the pull request to notify. People without access get no reply. */
-async function findPullRequest(task: Task, { github, signal }: Repository): Promise<number | undefined> {
+async function findPullRequest(task: Task, { github, signal }: JobRepository): Promise<number | undefined> {
   if (task.kind === "pull-request") return task.number;
   if (task.kind === "branch") return (await listBranchPulls(github, task.branch, { signal }))[0]?.number;
   if (task.kind !== "command") return undefined;
@@ -33,14 +33,14 @@ async function findPullRequest(task: Task, { github, signal }: Repository): Prom
   return role === "none" || role === "read" ? undefined : task.event.pullRequest;
 }
 
-async function findStuckJob({ github, run, signal }: Repository, pace: Pace): Promise<RunJob | undefined> {
-  const deadline = pace.now() + runnerWaitMs;
+async function findStuckJob({ github, run, signal }: JobRepository, clock: Clock): Promise<RunJob | undefined> {
+  const deadline = clock.now() + runnerWaitMs;
   for (;;) {
     const jobs = await listJobs(github, Number(run.id), { signal });
     const queued = jobs.find(({ status, hasRunner }) => status === "queued" && !hasRunner);
     // GitHub may list this job before the others.
     const isListed = jobs.some(isPlanJob);
-    if ((isListed && queued === undefined) || pace.now() >= deadline) return queued;
-    await pace.sleep(pollEveryMs, signal);
+    if ((isListed && queued === undefined) || clock.now() >= deadline) return queued;
+    await clock.sleep(pollEveryMs, signal);
   }
 }

@@ -1,7 +1,7 @@
 import type { ApplicationFunction, Context } from "probot";
 import type { HandlerTable } from "./create-handlers.ts";
 import { logFor, readScope } from "./deliveries/delivery.ts";
-import type { Repository } from "./github/repository.ts";
+import type { BotRepository } from "./github/repository.ts";
 import type { BotLog } from "./telemetry/create-log.ts";
 
 export interface AppOptions {
@@ -25,7 +25,7 @@ export function createApp(handlers: HandlerTable, options: AppOptions): Applicat
   };
 }
 
-function repositoryOf(context: Context, { appId, serverUrl, log, signal }: AppOptions): Repository | undefined {
+function repositoryOf(context: Context, { appId, serverUrl, log, signal }: AppOptions): BotRepository | undefined {
   const scope = readScope(context.payload);
   if (scope === undefined) return undefined;
 

@@ -1,20 +1,20 @@
 /** Connects each webhook event to what the bot does about it. */
 import type { Probot } from "probot";
-import type { Pace } from "../operations/ports/pace.ts";
+import type { Clock } from "../operations/ports/clock.ts";
 import { fromComment, fromLabel } from "./commands/command-event.ts";
 import { createCommandHandler } from "./commands/handle-commands.ts";
 import { readCommentPayload, readLabelPayload } from "./commands/read-payload.ts";
 import { refuseRerun } from "./commands/refuse-rerun.ts";
 import { createEditHandler } from "./commands/withdraw-requests.ts";
 import type { Delivery, DeliveryFilter } from "./deliveries/delivery.ts";
-import { createSettingsCache, type Repository } from "./github/repository.ts";
+import { type BotRepository, createSettingsCache } from "./github/repository.ts";
 import { Dispatcher } from "./requests/dispatcher.ts";
 import { Follower } from "./requests/follower.ts";
 import { createKnownRuns, requestOfEvent } from "./requests/known-runs.ts";
 import type { RequestMetrics } from "./telemetry/create-metrics.ts";
 
 /** A delivery can arrive twice or out of order. If a handler throws, the delivery is requested again. */
-export type BotHandler = (delivery: Pick<Delivery, "id" | "name" | "payload">, repo: Repository) => Promise<void>;
+export type BotHandler = (delivery: Pick<Delivery, "id" | "name" | "payload">, repo: BotRepository) => Promise<void>;
 
 export type HandlerTable = readonly (readonly [
   event: Extract<Parameters<Probot["on"]>[0], string>,
@@ -28,11 +28,11 @@ export type HandlerTable = readonly (readonly [
  *
  * Call this once per process. All handlers must share one follower, or a request could get two runs.
  */
-export function createHandlers(settingsPath: string, metrics: RequestMetrics, pace: Pace) {
+export function createHandlers(settingsPath: string, metrics: RequestMetrics, clock: Clock) {
   const settings = createSettingsCache(settingsPath);
-  const dispatcher = new Dispatcher(metrics, pace);
-  const follower = new Follower(dispatcher, metrics, pace);
-  const handleCommands = createCommandHandler({ settings, dispatcher, follower, metrics, pace });
+  const dispatcher = new Dispatcher(metrics, clock);
+  const follower = new Follower(dispatcher, metrics, clock);
+  const handleCommands = createCommandHandler({ settings, dispatcher, follower, metrics, clock });
   const handleEdit = createEditHandler(dispatcher);
   const runs = createKnownRuns();
 
@@ -44,7 +44,7 @@ export function createHandlers(settingsPath: string, metrics: RequestMetrics, pa
 
   const onLabel: BotHandler = async ({ payload }, repo) => {
     const label = readLabelPayload(payload);
-    const event = label.kind === "label" && (await fromLabel(repo, label, pace));
+    const event = label.kind === "label" && (await fromLabel(repo, label, clock));
     if (event) await handleCommands(repo, event);
   };
 

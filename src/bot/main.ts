@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { setTimeout } from "node:timers/promises";
 import packageJson from "../../package.json" with { type: "json" };
-import type { Pace } from "../operations/ports/pace.ts";
+import type { Clock } from "../operations/ports/clock.ts";
 import { UserError } from "../shared/errors.ts";
 import type { BotOptions } from "./options/bot-options.ts";
 import { formatProblems, formatUsage } from "./options/option-table.ts";
@@ -64,7 +64,7 @@ async function run(options: BotOptions): Promise<void> {
   process.on("unhandledRejection", fail("the bot crashed"));
 
   try {
-    const bot = await startBot(options, { log, pace });
+    const bot = await startBot(options, { log, clock });
     const stopping = stopOnSignal(bot, log);
     bot.ready.catch((error: unknown) => {
       if (!stopping.aborted) fail("the bot cannot sign in")(error);
@@ -95,7 +95,7 @@ function stopOnSignal(bot: RunningBot, log: BotLog): AbortSignal {
   return stopping.signal;
 }
 
-const pace: Pace = {
+const clock: Clock = {
   now: () => Date.now(),
   sleep: (ms, signal) => setTimeout(ms, undefined, { signal }),
 };

@@ -3,7 +3,7 @@
 import { once } from "node:events";
 import type { Server } from "node:http";
 import type { Probot } from "probot";
-import type { Pace } from "../operations/ports/pace.ts";
+import type { Clock } from "../operations/ports/clock.ts";
 import { UserError } from "../shared/errors.ts";
 import { createApp } from "./create-app.ts";
 import { createHandlers, filterFor, type HandlerTable } from "./create-handlers.ts";
@@ -23,7 +23,7 @@ import { createMetrics, type Metrics } from "./telemetry/create-metrics.ts";
 
 export interface Runtime {
   readonly log: BotLog;
-  readonly pace: Pace;
+  readonly clock: Clock;
   /** Tests override the remaining fields. */
   readonly handlers?: HandlerTable;
   readonly secondMs?: number;
@@ -47,7 +47,7 @@ const stopWithinMs = 25_000;
  * @throws UserError `input_invalid` if it can't listen
  */
 export async function startBot(options: BotOptions, runtime: Runtime): Promise<RunningBot> {
-  const { log, pace } = runtime;
+  const { log, clock } = runtime;
   const stopping = new AbortController();
   let isSignedIn = false;
 
@@ -74,7 +74,7 @@ export async function startBot(options: BotOptions, runtime: Runtime): Promise<R
     isWanted,
     isStopping: () => stopping.signal.aborted,
     uploads: { open: new Set(), bytes: 0 },
-    now: pace.now,
+    now: clock.now,
     notReadyReasons,
     metrics,
     log,
@@ -83,12 +83,12 @@ export async function startBot(options: BotOptions, runtime: Runtime): Promise<R
   const port = await listen(server, options);
   log.info("listening", { host: options.host, port });
 
-  const ready = authenticateApp(probot, { appId: options.appId, log, pace }, stopping.signal).then((app) => {
+  const ready = authenticateApp(probot, { appId: options.appId, log, clock }, stopping.signal).then((app) => {
     isSignedIn = true;
     log.info("ready", { app });
   });
 
-  const sweep = { app: () => probot.auth(), journal, isWanted, metrics, log, pace };
+  const sweep = { app: () => probot.auth(), journal, isWanted, metrics, log, clock };
   const loops = ready.then(
     () => Promise.all([sweepDeliveries(sweep, stopping.signal), follower.poll(stopping.signal)]),
     () => undefined,
@@ -99,7 +99,7 @@ export async function startBot(options: BotOptions, runtime: Runtime): Promise<R
     stopping.abort(new Error("the bot is stopping"));
     server.close();
 
-    const inTime = await within(stopWithinMs, Promise.all([queue.idle(), loops]), pace);
+    const inTime = await within(stopWithinMs, Promise.all([queue.idle(), loops]), clock);
     server.closeAllConnections();
     close();
     if (inTime) log.info("stopped");
@@ -109,8 +109,8 @@ export async function startBot(options: BotOptions, runtime: Runtime): Promise<R
 }
 
 async function startWorkers(options: BotOptions, runtime: Runtime, metrics: Metrics) {
-  const { handlers: defaultHandlers, follower } = createHandlers(options.settingsPath, metrics, runtime.pace);
-  const { log, pace, secondMs = 1_000, handlers = defaultHandlers } = runtime;
+  const { handlers: defaultHandlers, follower } = createHandlers(options.settingsPath, metrics, runtime.clock);
+  const { log, clock, secondMs = 1_000, handlers = defaultHandlers } = runtime;
   const stopped = new AbortController();
   const probot = await createProbot(options, { log, metrics, secondMs });
   const { appId, serverUrl } = options;
@@ -120,7 +120,7 @@ async function startWorkers(options: BotOptions, runtime: Runtime, metrics: Metr
   const receive = ({ id, name, payload }: Delivery) =>
     probot.receive({ id, name, payload } as Parameters<Probot["receive"]>[0]);
   const journal = createDeliveryJournal(20_000);
-  const work = (delivery: Delivery) => workOnDelivery(delivery, { receive, journal, metrics, log, now: pace.now });
+  const work = (delivery: Delivery) => workOnDelivery(delivery, { receive, journal, metrics, log, now: clock.now });
   const queue = createDeliveryQueue(work, runtime.queue ?? defaultQueue);
   const close = () => stopped.abort(new Error("the bot has stopped"));
   return { probot, queue, journal, isWanted: filterFor(handlers), follower, close };
@@ -143,7 +143,7 @@ async function listen(server: Server, { host, port }: BotOptions): Promise<numbe
 }
 
 /** Waits up to `ms` for the work, and returns whether it finished. It doesn't cancel the work. */
-async function within(ms: number, work: Promise<unknown>, { sleep }: Pace): Promise<boolean> {
+async function within(ms: number, work: Promise<unknown>, { sleep }: Clock): Promise<boolean> {
   const done = new AbortController();
   const late = sleep(ms, done.signal).then(
     () => false,

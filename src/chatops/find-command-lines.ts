@@ -14,7 +14,7 @@ export const maxCommands = 10;
 /** Finds the lines of visible prose that start with `/talos`, in any case: phones capitalize it. */
 export function findCommandLines(comment: string): readonly CommandLine[] {
   if (!comment.toLowerCase().includes("/talos")) return [];
-  return plainSpaces(visibleText(comment))
+  return plainSpaces(visibleCommentText(comment))
     .split("\n")
     .map((line) => line.trim().replace(/^\/talos/i, "/talos"))
     .filter((line) => /^\/talos(\s|$)/.test(line))
@@ -56,7 +56,7 @@ markdown.validateLink = () => true;
  * Only prose can start a line. Anything else (code, a quote, a link, a collapsed section) becomes one line in
  * backticks. It isn't dropped, because it may be a flag like `--dry-run`.
  */
-export function visibleText(comment: string): string {
+export function visibleCommentText(comment: string): string {
   const html = markdown.render(comment);
   if (html.split("<").length > maxTags) return "";
 

@@ -1,5 +1,5 @@
 /** All CLI commands and options. A command's module is loaded only when it runs. */
-import type { CommandSpec, OptionSpec } from "../terminal/command.ts";
+import type { CliCommandSpec, OptionSpec } from "../terminal/command.ts";
 import { operationCommands } from "./operation-commands.ts";
 
 export const globalOptions: readonly OptionSpec[] = [
@@ -28,7 +28,7 @@ const githubOptions: readonly OptionSpec[] = [
   { flags: "--token-file <file>", description: "file with a GitHub token (default: $GITHUB_TOKEN, else gh's login)" },
 ];
 
-export const commandTable: readonly CommandSpec[] = [
+export const cliCommandTable: readonly CliCommandSpec[] = [
   {
     name: "setup",
     summary: "set up a repository: settings, workflows, environment and secrets",
@@ -254,7 +254,7 @@ export const commandTable: readonly CommandSpec[] = [
       { line: "completion bash", does: "source the output in ~/.bashrc" },
       { line: "completion zsh", does: "save the output as _talos-chatops in your fpath" },
     ],
-    load: async () => (await import("./commands/completion.ts")).completionOf(commandTable, globalOptions),
+    load: async () => (await import("./commands/completion.ts")).completionOf(cliCommandTable, globalOptions),
   },
   {
     name: "init",

@@ -9,7 +9,7 @@ import {
 import type { ArgumentSpec, CommandSpec as ChatCommandSpec, FlagSpec } from "../chatops/command-spec.ts";
 import { commandTable } from "../chatops/command-table.ts";
 import { argumentForm, fallbackOf, flagForm } from "../chatops/format-command.ts";
-import type { CommandModule, CommandSpec, OptionSpec } from "../terminal/command.ts";
+import type { CliCommandSpec, CommandModule, OptionSpec } from "../terminal/command.ts";
 
 const yes: OptionSpec = { flags: "-y, --yes", description: "skip the confirmation prompt" };
 const yesToDestroy: OptionSpec = { ...yes, description: `${yes.description}; also needs --confirm` };
@@ -81,12 +81,12 @@ const modules: { readonly [Name in SharedName]: () => Promise<CommandModule> } =
 
 const exitCodes = "Exit code: 0 on success, 1 if it failed or was refused, 2 if --dry-run finds something to do.";
 
-export const operationCommands: readonly CommandSpec[] = commandTable.flatMap((entry) => {
+export const operationCommands: readonly CliCommandSpec[] = commandTable.flatMap((entry) => {
   const load = Object.entries(modules).find(([name]) => name === entry.name)?.[1];
   return load === undefined ? [] : [{ ...toSpec(entry), load }];
 });
 
-function toSpec(entry: ChatCommandSpec): Omit<CommandSpec, "load"> {
+function toSpec(entry: ChatCommandSpec): Omit<CliCommandSpec, "load"> {
   const { name, summary, description, args, flags, examples, risk } = entry;
   const hasDryRun = flags.some(({ field }) => field === "dryRun");
   const prompts = hasDryRun || name === "unlock" || name === "continue";

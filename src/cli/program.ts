@@ -4,12 +4,12 @@ import type { CommandSpec as ChatCommandSpec } from "../chatops/command-spec.ts"
 import { findCommand as findChatCommand } from "../chatops/command-table.ts";
 import { UserError } from "../shared/errors.ts";
 import { nearestName } from "../shared/nearest-name.ts";
-import { type CommandCall, type CommandSpec, commandOptions, type OptionSpec } from "../terminal/command.ts";
+import { type CliCommandSpec, type CommandCall, commandOptions, type OptionSpec } from "../terminal/command.ts";
 import { commandGroups } from "./command-groups.ts";
-import { commandTable, globalOptions } from "./command-table.ts";
+import { cliCommandTable, globalOptions } from "./command-table.ts";
 
 export type Invocation =
-  | ({ readonly kind: "run"; readonly command: CommandSpec } & Pick<CommandCall, "args" | "options">)
+  | ({ readonly kind: "run"; readonly command: CliCommandSpec } & Pick<CommandCall, "args" | "options">)
   | { readonly kind: "help"; readonly text: string }
   /** No command was given. */
   | { readonly kind: "usage"; readonly text: string };
@@ -77,7 +77,7 @@ function findName(argv: readonly string[]): number {
 
 /** Joins a two-word name such as `etcd snapshot`, because commander needs it as one argument. */
 function joinName(argv: readonly string[], nameIndex: number): readonly string[] {
-  const group = commandTable.map(({ name }) => name).filter((name) => name.startsWith(`${argv[nameIndex]} `));
+  const group = cliCommandTable.map(({ name }) => name).filter((name) => name.startsWith(`${argv[nameIndex]} `));
   if (group.length === 0) return argv;
 
   const second = argv[nameIndex + 1] ?? "";
@@ -88,7 +88,7 @@ function joinName(argv: readonly string[], nameIndex: number): readonly string[]
 
 /** Throws for `help nonsense`, which commander would answer with the general help. */
 function refuseUnknownTopic([first, topic]: readonly string[]): void {
-  const names = ["help", ...commandTable.flatMap(({ name, aliases = [] }) => [name, ...aliases])];
+  const names = ["help", ...cliCommandTable.flatMap(({ name, aliases = [] }) => [name, ...aliases])];
   const asksForTopic = first === "help" && topic !== undefined && !topic.startsWith("-");
   if (!asksForTopic || names.includes(topic)) return;
 
@@ -115,19 +115,19 @@ function buildProgram(onCall: (invocation: Invocation) => void): Command {
   return program.helpCommand("help [command]", "show help for a command");
 }
 
-function groupCommands(): ReadonlyMap<string, readonly CommandSpec[]> {
-  const groups = new Map<string, readonly CommandSpec[]>();
+function groupCommands(): ReadonlyMap<string, readonly CliCommandSpec[]> {
+  const groups = new Map<string, readonly CliCommandSpec[]>();
   for (const [heading, names] of Object.entries(commandGroups)) {
-    const specs = names.flatMap((name) => commandTable.filter((spec) => spec.name === name));
+    const specs = names.flatMap((name) => cliCommandTable.filter((spec) => spec.name === name));
     groups.set(heading, specs);
   }
 
   const grouped = [...groups.values()].flat();
-  const others = commandTable.filter((spec) => !grouped.includes(spec));
+  const others = cliCommandTable.filter((spec) => !grouped.includes(spec));
   return groups.set("Other commands", others);
 }
 
-function buildCommand(spec: CommandSpec, onCall: (invocation: Invocation) => void): Command {
+function buildCommand(spec: CliCommandSpec, onCall: (invocation: Invocation) => void): Command {
   const command = new Command(spec.name)
     .aliases(spec.aliases ?? [])
     .summary(spec.summary)
@@ -151,7 +151,7 @@ function toOption({ flags, description, repeatable = false }: OptionSpec): Optio
   return option;
 }
 
-function formatExamples({ examples }: CommandSpec): string {
+function formatExamples({ examples }: CliCommandSpec): string {
   const lines = examples.map(({ line, does }) => `  $ talos-chatops ${line}\n      ${does}`);
   return `\nExamples:\n${lines.join("\n")}`;
 }
@@ -162,7 +162,7 @@ function translateError(error: CommanderError, command: string): UserError {
   const chatCommand = unknown === undefined ? undefined : findChatCommand(unknown);
   const suggestion =
     /\(Did you mean (.*)\?\)/.exec(rest.join(" "))?.[1] ??
-    commandTable.find(({ name }) => name.startsWith(`${unknown} `))?.name;
+    cliCommandTable.find(({ name }) => name.startsWith(`${unknown} `))?.name;
 
   const sentence = message.charAt(0).toUpperCase() + message.slice(1);
   const isCommentOnly = chatCommand !== undefined && !chatCommand.sources.includes("cli");

@@ -8,11 +8,11 @@ import {
 } from "@marcbachmann/cel-js";
 
 export type ParsedExpression =
-  | { readonly kind: "expression"; evaluate(object: unknown): Evaluation }
+  | { readonly kind: "expression"; evaluate(object: unknown): CheckEvaluation }
   /** `line` and `column` start at 1. */
   | { readonly kind: "invalid"; readonly reason: string; readonly column?: number; readonly line?: number };
 
-export type Evaluation =
+export type CheckEvaluation =
   | { readonly kind: "true" }
   /** `values` are the fields that the expression read. They are untrusted. */
   | { readonly kind: "false"; readonly values: readonly FieldValue[] }
@@ -74,7 +74,7 @@ function lowerFirst(text: string): string {
 
 type Expression = ReturnType<Environment["parse"]>;
 
-function evaluate(expression: Expression, object: unknown, paths: readonly (readonly string[])[]): Evaluation {
+function evaluate(expression: Expression, object: unknown, paths: readonly (readonly string[])[]): CheckEvaluation {
   try {
     const data = toCel(object);
     const status = isRecord(data) && isRecord(data["status"]) ? data["status"] : {};

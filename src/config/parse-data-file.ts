@@ -27,12 +27,12 @@ export function parseDataFile(text: string, file: string, { asText = false } = {
 /** Parses a file whose top-level keys become names in templates. */
 export function parseDefinitions(text: string, file: string): InlineNames {
   const data = parseDataFile(text, file);
-  if (isMap(data)) return data;
+  if (isInlineMap(data)) return data;
   throw invalid(file, "it isn't a single map", "Write one `name: value` for each name.");
 }
 
 /** Checks whether a template value is a map. */
-export function isMap(value: InlineValue): value is InlineNames {
+export function isInlineMap(value: InlineValue): value is InlineNames {
   return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Float);
 }
 

@@ -1,14 +1,14 @@
 /** A machine in maintenance mode. It isn't authenticated, so everything that it reports is untrusted. */
 import type { Node } from "../cluster/cluster.ts";
-import type { Waiting } from "./probes.ts";
+import type { Abortable } from "./probes.ts";
 
 export interface MachineProbe {
   /** Connects directly and without credentials, because no endpoint forwards to a machine in maintenance mode. */
-  inspect(node: Node, waiting: Waiting): Promise<MachineReading>;
+  inspect(node: Node, abortable: Abortable): Promise<MachineReading>;
   /** Also true once it has accepted a bootstrap. @throws UserError if it can't tell, as early in a boot */
-  hasEtcdData(node: Node, waiting: Waiting): Promise<boolean>;
+  hasEtcdData(node: Node, abortable: Abortable): Promise<boolean>;
   /** Lists the volumes of a node that has its config. @throws UserError if it doesn't answer */
-  volumes(node: Node, waiting: Waiting): Promise<readonly NodeVolume[]>;
+  volumes(node: Node, abortable: Abortable): Promise<readonly NodeVolume[]>;
 }
 
 export interface NodeVolume {

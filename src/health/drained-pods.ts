@@ -6,7 +6,7 @@ type PodName = Pick<KubernetesPod, "namespace" | "name">;
 
 export interface DrainExceptions {
   /** The runner's pod is never evicted. */
-  readonly ownPod?: PodName | undefined;
+  readonly runnerPod?: PodName | undefined;
   /** Label selectors. A pod that matches any of them stays. */
   readonly exclude?: readonly string[] | undefined;
 }
@@ -17,8 +17,11 @@ export type ReasonToStay = "daemon-set" | "excluded" | "finished" | "mirror" | "
  * Tells why a drain leaves a pod on its node.
  * @returns undefined if the pod must be evicted
  */
-export function whyLeft(pod: KubernetesPod, { ownPod, exclude = [] }: DrainExceptions = {}): ReasonToStay | undefined {
-  if (ownPod !== undefined && podTitle(pod) === podTitle(ownPod)) return "own";
+export function whyRemaining(
+  pod: KubernetesPod,
+  { runnerPod, exclude = [] }: DrainExceptions = {},
+): ReasonToStay | undefined {
+  if (runnerPod !== undefined && podTitle(pod) === podTitle(runnerPod)) return "own";
   if (pod.mirror) return "mirror";
   if (pod.phase === "Succeeded" || pod.phase === "Failed") return "finished";
   if (pod.owner === "DaemonSet") return "daemon-set";

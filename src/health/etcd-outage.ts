@@ -2,7 +2,7 @@
 import { type EtcdSource, etcdService, etcdSources, hasLeader, quorumOf, whyUnhealthy } from "./etcd-members.ts";
 import type { GateCode, GateFinding } from "./gate.ts";
 import type { ObservedNode } from "./observation.ts";
-import type { Waiting } from "./probes.ts";
+import type { Abortable } from "./probes.ts";
 
 const outages = {
   etcd_not_bootstrapped: {
@@ -90,8 +90,8 @@ function findSplit(sources: readonly EtcdSource[]): GateFinding | undefined {
  */
 export async function unlessEtcdIsDown<Value>(
   observing: Promise<{ readonly nodes: readonly ObservedNode[] }>,
-  read: (waiting: Waiting) => Promise<Value>,
-  { signal }: Waiting,
+  read: (abortable: Abortable) => Promise<Value>,
+  { signal }: Abortable,
 ): Promise<Value | undefined> {
   const down = new AbortController();
   const reading = read({ signal: AbortSignal.any([signal, down.signal]) }).catch((error: unknown) => {

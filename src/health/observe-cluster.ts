@@ -3,7 +3,7 @@ import type { Node } from "../cluster/cluster.ts";
 import { unlessEtcdIsDown } from "./etcd-outage.ts";
 import type { NodeTarget } from "./intent.ts";
 import type { ClusterObservation, KubernetesReading, NodeFacts, ObservedNode } from "./observation.ts";
-import type { KubernetesProbe, NodeProbe, Waiting } from "./probes.ts";
+import type { Abortable, KubernetesProbe, NodeProbe } from "./probes.ts";
 
 export interface ClusterProbes {
   readonly nodes: NodeProbe;
@@ -18,7 +18,7 @@ export interface ClusterProbes {
 export async function observeCluster(
   nodes: readonly Node[],
   probes: ClusterProbes,
-  { signal, concurrency = 32 }: Waiting & { readonly concurrency?: number | undefined },
+  { signal, concurrency = 32 }: Abortable & { readonly concurrency?: number | undefined },
 ): Promise<ClusterObservation> {
   const observe = async (node: Node): Promise<ObservedNode> => ({
     node,
@@ -26,7 +26,7 @@ export async function observeCluster(
   });
 
   const observing = pMap(nodes, observe, { concurrency, signal }).then((observed) => ({ nodes: observed }));
-  const kubernetes = await unlessEtcdIsDown(observing, (waiting) => probes.kubernetes.observe(waiting), { signal });
+  const kubernetes = await unlessEtcdIsDown(observing, (abortable) => probes.kubernetes.observe(abortable), { signal });
   return { ...(await observing), kubernetes: kubernetes ?? withoutEtcd, access: probes.nodes.access };
 }
 

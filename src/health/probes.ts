@@ -3,23 +3,23 @@ import type { Node } from "../cluster/cluster.ts";
 import type { StaticPod } from "../config/images/kubernetes-images.ts";
 import type { KubernetesReading, NodeReading, TalosAccess } from "./observation.ts";
 
-export interface Waiting {
+export interface Abortable {
   readonly signal: AbortSignal;
 }
 
 export interface NodeProbe {
   readonly access: TalosAccess;
   /** Rejects only if the signal aborts. A node's problem is part of the reading. */
-  observe(node: Node, waiting: Waiting): Promise<NodeReading>;
+  observe(node: Node, abortable: Abortable): Promise<NodeReading>;
 }
 
 /** Needs the role os:admin. All methods throw UserError `unreachable` or `credential_invalid`. */
 export interface ComponentProbe {
-  components(node: Node, waiting: Waiting): Promise<ComponentFacts>;
+  components(node: Node, abortable: Abortable): Promise<ComponentFacts>;
   /** The bootstrap manifests that a control plane node generates from its config. */
-  manifests(node: Node, waiting: Waiting): Promise<readonly Manifest[]>;
+  manifests(node: Node, abortable: Abortable): Promise<readonly Manifest[]>;
   /** The last lines of a log. They are untrusted and can contain secrets. */
-  logTail(node: Node, source: LogSource, waiting: Waiting): Promise<readonly string[]>;
+  logTail(node: Node, source: LogSource, abortable: Abortable): Promise<readonly string[]>;
 }
 
 export interface LogSource {
@@ -31,9 +31,9 @@ export interface LogSource {
 
 export interface KubernetesProbe {
   /** Rejects only if the signal aborts. */
-  observe(waiting: Waiting): Promise<KubernetesReading>;
+  observe(abortable: Abortable): Promise<KubernetesReading>;
   /** Checks that the API server on this very node answers a request. Rejects only if the signal aborts. */
-  isServing(node: Node, waiting: Waiting): Promise<boolean>;
+  isServing(node: Node, abortable: Abortable): Promise<boolean>;
   /** Reads objects for the checks. A missing object or kind gives an empty list. @throws UserError `kubernetes_failed` */
   resources(
     query: {
@@ -44,26 +44,26 @@ export interface KubernetesProbe {
       /** A label selector, such as `owner=helm`. */
       readonly labels?: string;
     },
-    waiting: Waiting,
+    abortable: Abortable,
   ): Promise<readonly unknown[]>;
 }
 
 /** Reads single Kubernetes objects. Both methods throw UserError `kubernetes_failed` or `kubernetes_unreachable`. */
 export interface ObjectProbe {
   /** @returns undefined when there is no such object, or no such kind */
-  readObject(name: ObjectName, waiting: Waiting): Promise<ManifestObject | undefined>;
+  readObject(name: ObjectName, abortable: Abortable): Promise<ManifestObject | undefined>;
   /** Shows what an object would be after a forced server-side apply, or else after it is replaced. It is a dry run. */
   previewObject(
     object: ManifestObject,
-    options: Waiting & { readonly applies: boolean },
+    options: Abortable & { readonly applies: boolean },
   ): Promise<ManifestObject | "rejected">;
 }
 
 export interface ImageRegistry {
   /** @returns undefined if the registry doesn't answer */
-  hasImage(reference: string, waiting: Waiting): Promise<boolean | undefined>;
+  hasImage(reference: string, abortable: Abortable): Promise<boolean | undefined>;
   /** @returns such as `arm64`. Empty or undefined if the registry doesn't say */
-  architecturesOf(reference: string, waiting: Waiting): Promise<readonly string[] | undefined>;
+  architecturesOf(reference: string, abortable: Abortable): Promise<readonly string[] | undefined>;
 }
 
 export interface ComponentFacts {

@@ -66,9 +66,9 @@ export async function inspectCluster(
     const observing = observeCluster(nodes, access, { signal });
     const [observation, checked = skippedChecks(checks), targets, lock] = await Promise.all([
       observing,
-      unlessEtcdIsDown(observing, (waiting) => runChecks(checks, access.kubernetes, waiting), { signal }),
+      unlessEtcdIsDown(observing, (abortable) => runChecks(checks, access.kubernetes, abortable), { signal }),
       readTargets(cluster, identified, context, redactor),
-      unlessEtcdIsDown(observing, (waiting) => readLock(access.lock, waiting.signal), { signal }),
+      unlessEtcdIsDown(observing, (abortable) => readLock(access.lock, abortable.signal), { signal }),
     ]);
     for (const token of publicTokens(observation, [...targets.values()])) redactor.allow(token);
 

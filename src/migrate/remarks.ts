@@ -1,10 +1,10 @@
 import type { ConfigNode } from "../config/tree/config-node.ts";
 import { type Note, UserError } from "../shared/errors.ts";
 
-export type Place = Pick<ConfigNode, "origin">;
+export type RemarkLocation = Pick<ConfigNode, "origin">;
 
 /** Creates the error for something that can't be converted, at its place in the old files. */
-export function refusal({ origin }: Place, message: string, hint: string): UserError {
+export function refusal({ origin }: RemarkLocation, message: string, hint: string): UserError {
   return new UserError(message, { code: "config_invalid", hint, location: origin });
 }
 
@@ -24,11 +24,11 @@ export class Remarks {
     this.notes.set(JSON.stringify([note.message, note.location]), note);
   }
 
-  warn(code: string, { origin }: Place, message: string, hint?: string): void {
+  warn(code: string, { origin }: RemarkLocation, message: string, hint?: string): void {
     this.add({ code, severity: "warning", message, hint, location: origin });
   }
 
-  refuse({ code, message, hint, location }: UserError, place?: Place): void {
+  refuse({ code, message, hint, location }: UserError, place?: RemarkLocation): void {
     this.add({ code, severity: "error", message, hint, location: location ?? place?.origin });
   }
 
@@ -37,7 +37,7 @@ export class Remarks {
    *
    * @param place used if the error has no location
    */
-  async attempt<Result>(place: Place, step: () => Result | Promise<Result>): Promise<Result | undefined> {
+  async attempt<Result>(place: RemarkLocation, step: () => Result | Promise<Result>): Promise<Result | undefined> {
     try {
       return await step();
     } catch (error) {

@@ -7,12 +7,12 @@ import type { OperationPlan } from "../operations/engine/planning/operation-spec
 import {
   hasStarted,
   isStopped,
+  type JournalApproval,
   type OperationRecord,
-  type StoredApproval,
 } from "../operations/state/operation-record.ts";
 import type { MergeNotice } from "../report/operation/render-merge-notice.ts";
 import { UserError } from "../shared/errors.ts";
-import type { Merge, MergeContext } from "./merge-ports.ts";
+import type { Merge, OnMergeContext } from "./merge-ports.ts";
 import { planSync, tryPlanSync } from "./plan-sync.ts";
 import { findEnd, isAborted, type SyncContext } from "./read-approval.ts";
 import { openSigner, type SyncOrigin } from "./signatures.ts";
@@ -44,7 +44,7 @@ export interface ApprovedSync {
  *
  * @param merge the latest merge, unless it has an outcome
  */
-export async function decideSync(merge: Merge | undefined, context: MergeContext): Promise<SyncDecision> {
+export async function decideSync(merge: Merge | undefined, context: OnMergeContext): Promise<SyncDecision> {
   const state = await context.lock.read(context).catch(keepUnreachable);
   if (state instanceof UserError) return decideRepair(merge, state, context);
   if (state.kind === "person") return wait(merge, `${state.holder.name} has locked the cluster`);
@@ -89,8 +89,8 @@ const maxRepairAgeMs = 3_600_000;
  *
  * Without the lock and the journal, only a new merge that repairs the Kubernetes API can start.
  */
-async function decideRepair(merge: Merge | undefined, unreachable: UserError, context: MergeContext) {
-  if (merge === undefined || context.ports.pace.now() - merge.at > maxRepairAgeMs) throw unreachable;
+async function decideRepair(merge: Merge | undefined, unreachable: UserError, context: OnMergeContext) {
+  if (merge === undefined || context.ports.clock.now() - merge.at > maxRepairAgeMs) throw unreachable;
 
   const plan = await planSync(context);
   const startsWithoutLock = plan.findings.some(
@@ -100,7 +100,7 @@ async function decideRepair(merge: Merge | undefined, unreachable: UserError, co
   return decideMerge(merge, plan, context);
 }
 
-type SignedJournal = OperationRecord & { readonly approval: StoredApproval };
+type SignedJournal = OperationRecord & { readonly approval: JournalApproval };
 
 /**
  * Decides what happens to a sync that was approved, but hasn't finished.
@@ -169,7 +169,10 @@ async function verifyResume(journal: SignedJournal, sha: string, latest: Operati
  *
  * A writer can delete a closed plan and post it again, but can't backdate the copy.
  */
-async function hasIntactPlan({ pullRequest: number, at }: StoredApproval, { history }: MergeContext): Promise<boolean> {
+async function hasIntactPlan(
+  { pullRequest: number, at }: JournalApproval,
+  { history }: OnMergeContext,
+): Promise<boolean> {
   const comment = number === undefined ? undefined : await history.readPlanComment({ number });
   return comment !== undefined && !comment.isEdited && comment.postedAt <= at;
 }
@@ -182,10 +185,10 @@ async function hasIntactPlan({ pullRequest: number, at }: StoredApproval, { hist
 function resume(
   journal: SignedJournal,
   newer: Merge | undefined,
-  { cluster, ports, sha: validAt }: MergeContext,
+  { cluster, ports, sha: validAt }: OnMergeContext,
 ): SyncDecision {
   const { id, approval: origin, command, revision: sha, digest, pausedFor } = journal;
-  if (pausedFor === "outside_window" && !isWindowOpen(cluster.windows, ports.pace.now())) {
+  if (pausedFor === "outside_window" && !isWindowOpen(cluster.windows, ports.clock.now())) {
     return wait(newer, `Operation ${id} waits for the next maintenance window`);
   }
   return { kind: "execute", sync: { origin, command, sha, validAt, digest, resumes: id } };

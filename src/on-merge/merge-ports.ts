@@ -4,8 +4,8 @@ import type { Identity } from "../chatops/permission.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import type { OperationPlan, PreparePorts } from "../operations/engine/planning/operation-spec.ts";
+import type { Clock } from "../operations/ports/clock.ts";
 import type { ClusterLock } from "../operations/ports/cluster-lock.ts";
-import type { Pace } from "../operations/ports/pace.ts";
 import type { MergeNotice } from "../report/operation/render-merge-notice.ts";
 
 /** A pull request that was merged into the default branch. */
@@ -52,13 +52,13 @@ export interface MergeHistory {
 }
 
 /** A cluster and the default branch at one commit. Nothing in here can change a node. */
-export interface MergeContext {
+export interface OnMergeContext {
   readonly cluster: Cluster;
   readonly sha: string;
   readonly history: MergeHistory;
-  readonly ports: PreparePorts & { readonly pace: Pace };
+  readonly ports: PreparePorts & { readonly clock: Clock };
   readonly lock: Pick<ClusterLock, "read">;
   readonly signal: AbortSignal;
 }
 
-export type Branch = Pick<MergeContext, "cluster" | "history" | "sha">;
+export type Branch = Pick<OnMergeContext, "cluster" | "history" | "sha">;

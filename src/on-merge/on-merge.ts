@@ -5,7 +5,7 @@ import type { OperationProgress, Reason } from "../operations/state/operation.ts
 import type { MergeNotice } from "../report/operation/render-merge-notice.ts";
 import { UserError } from "../shared/errors.ts";
 import { type ApprovedSync, decideSync, type SyncDecision } from "./decide-sync.ts";
-import type { Branch, Merge, MergeContext, MergeOutcome } from "./merge-ports.ts";
+import type { Branch, Merge, MergeOutcome, OnMergeContext } from "./merge-ports.ts";
 import { approvalMs } from "./read-approval.ts";
 import { approvalOf } from "./signatures.ts";
 import { findLatestMerge } from "./verify-merge.ts";
@@ -23,7 +23,7 @@ const outcomes: Partial<Record<MergeNotice["kind"], MergeOutcome>> = {
 };
 
 /** Decides what the latest merge or an unfinished sync needs, and tells the pull requests. */
-export async function followMerges(context: MergeContext): Promise<SyncDecision> {
+export async function followMerges(context: OnMergeContext): Promise<SyncDecision> {
   const { history } = context;
   const merge = await findOpenMerge(context);
   const decision = await decideSync(merge, context).catch(async (error: unknown) => {
@@ -41,7 +41,7 @@ export async function followMerges(context: MergeContext): Promise<SyncDecision>
 }
 
 /** Finds the sync that is approved and due, for the job that executes it. It posts nothing. */
-export async function findApprovedSync(context: MergeContext): Promise<ApprovedSync | undefined> {
+export async function findApprovedSync(context: OnMergeContext): Promise<ApprovedSync | undefined> {
   const decision = await decideSync(await findOpenMerge(context), context);
   return decision.kind === "execute" ? decision.sync : undefined;
 }

@@ -3,11 +3,11 @@ import { recordedCommand } from "../operations/continue-operation.ts";
 import type { OperationPlan } from "../operations/engine/planning/operation-spec.ts";
 import { prepareOperation } from "../operations/operate.ts";
 import { UserError } from "../shared/errors.ts";
-import type { MergeContext } from "./merge-ports.ts";
+import type { OnMergeContext } from "./merge-ports.ts";
 
 /** Plans a sync at the context's commit. Read-only. */
 export async function planSync(
-  { cluster, history, ports, sha, signal }: MergeContext,
+  { cluster, history, ports, sha, signal }: OnMergeContext,
   commandText = "sync",
 ): Promise<OperationPlan> {
   const files = history.filesAt(sha);
@@ -21,7 +21,7 @@ export async function planSync(
  *
  * Use it for commits other than the default branch's head. They may not render with today's settings.
  */
-export async function tryPlanSync(context: MergeContext, commandText?: string): Promise<OperationPlan | undefined> {
+export async function tryPlanSync(context: OnMergeContext, commandText?: string): Promise<OperationPlan | undefined> {
   return planSync(context, commandText).catch((error: unknown) => {
     if (error instanceof UserError && error.code !== "github_failed") return undefined;
     throw error;

@@ -2,7 +2,7 @@
 
 import { recordedCommand } from "../operations/continue-operation.ts";
 import { isStopped, type OperationRecord } from "../operations/state/operation-record.ts";
-import type { Merge, MergeContext } from "./merge-ports.ts";
+import type { Merge, OnMergeContext } from "./merge-ports.ts";
 import { type ShownPlan, type Signer, verifyComment } from "./signatures.ts";
 
 /** Two weekly maintenance windows. */
@@ -10,7 +10,7 @@ const approvalDays = 14;
 export const approvalMs = approvalDays * 86_400_000;
 
 /** What the cluster knows about earlier syncs. Both are missing while the Kubernetes API is down. */
-export interface SyncContext extends MergeContext {
+export interface SyncContext extends OnMergeContext {
   readonly journal?: OperationRecord | undefined;
   /** The last `abort`, in Unix milliseconds. */
   readonly abortedAt?: number | undefined;
@@ -50,7 +50,7 @@ export async function readApproval(merge: Merge, signer: Signer, context: SyncCo
 /** Says why an approval from that time has ended, if it has. */
 export function findEnd(approvedAt: number, context: SyncContext): string | undefined {
   if (isAborted(approvedAt, context)) return "It was aborted";
-  const isValid = context.ports.pace.now() - approvedAt <= approvalMs;
+  const isValid = context.ports.clock.now() - approvedAt <= approvalMs;
   return isValid ? undefined : `The approval has expired after ${approvalDays} days`;
 }
 

@@ -7,7 +7,7 @@ import { scalarAt } from "../config/tree/config-node.ts";
 import { rootDocument } from "../config/tree/machine-config.ts";
 import { parseLiveConfig } from "../diff/compare-node.ts";
 import { digestPlan, type NodeEvidence, secretValues } from "../diff/digest-plan.ts";
-import type { PlanState, StoredApproval } from "../operations/state/operation-record.ts";
+import type { JournalApproval, PlanState } from "../operations/state/operation-record.ts";
 
 export interface Signer {
   readonly state: PlanState;
@@ -114,10 +114,10 @@ function commentSignature(parts: readonly string[], subject: CommentSubject, sho
   return sign("comment", cluster, pullRequest, headSha, shown.desired, shown.base, shown.writeIds, texts);
 }
 
-export type SyncOrigin = Omit<StoredApproval, keyof PlanState>;
+export type SyncOrigin = Omit<JournalApproval, keyof PlanState>;
 
 /** Binds an approval to the state that its plan compared. The lock signs it with the rest of the journal. */
-export function approvalOf(origin: SyncOrigin, evidence: readonly NodeEvidence[]): StoredApproval | undefined {
+export function approvalOf(origin: SyncOrigin, evidence: readonly NodeEvidence[]): JournalApproval | undefined {
   const state = openSigner(evidence)?.state;
   return state && { ...origin, ...state };
 }

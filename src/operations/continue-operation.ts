@@ -8,7 +8,7 @@ import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import type { IdentifiedNode } from "../config/identify-nodes.ts";
 import { extendDigest } from "../diff/digest-plan.ts";
 import { leaderIndex } from "../health/etcd-members.ts";
-import type { Waiting } from "../health/probes.ts";
+import type { Abortable } from "../health/probes.ts";
 import { definitionOf } from "../operations/table.ts";
 import { openRevision } from "../plan/open-revision.ts";
 import { UserError } from "../shared/errors.ts";
@@ -48,7 +48,7 @@ export interface ContinueRequest {
   readonly approval?: ApprovedPlan | undefined;
 }
 
-type ResumePorts = PreparePorts & Pick<OperatePorts, "pace">;
+type ResumePorts = PreparePorts & Pick<OperatePorts, "clock">;
 
 /**
  * Plans what is left of an operation. Read-only. The digest covers the whole journal too.
@@ -58,11 +58,11 @@ export async function prepareResume(
   record: OperationRecord,
   request: ContinueRequest,
   ports: ResumePorts,
-  waiting: Waiting,
+  abortable: Abortable,
 ): Promise<OperationPlan> {
   if (record.cluster !== request.cluster.name) throw nothingToContinue();
 
-  const { plan, digest, refusal } = await planRest(record, request, ports, waiting);
+  const { plan, digest, refusal } = await planRest(record, request, ports, abortable);
   if (isFromSnapshot(record, plan)) throw restoredSince(record);
 
   const blocking = blockingErrors(plan, record);
@@ -85,7 +85,7 @@ export async function prepareResume(
   return { ...prepared, digest, safe, nodes, resumes: record };
 }
 
-/** Adds what only the journal shows: that a node has had its turn, or that its change may still be reverted. */
+/** Adds what only the journal shows: that a node has been processed, or that its change may still be reverted. */
 function withProgress(planned: OperationPlan["nodes"][number], { nodes, rounds }: OperationRecord) {
   const entry = nodes.find(({ name }) => name === planned.node.name);
 
@@ -180,12 +180,12 @@ async function reopen(
   const { id, startedAt } = record;
   // A handover inherits the latest approval.
   const previous = { ...record, digest: approval?.digest ?? record.digest };
-  const context = openOperation({ id, request: spec, plan, ports, options, startedAt, previous });
+  const context = openOperation({ id, spec, plan, ports, options, startedAt, previous });
   return { context, refusal: refusal ?? (approval && planChanged(changedParts(approval, digest))) };
 }
 
 /** Plans the recorded command at its original commit, and compares that with the first plan. */
-async function planRest(record: OperationRecord, request: ContinueRequest, ports: ResumePorts, options: Waiting) {
+async function planRest(record: OperationRecord, request: ContinueRequest, ports: ResumePorts, options: Abortable) {
   const files = await request.openFiles(record.revision);
   const spec: OperationSpec = {
     cluster: await clusterAt(request.cluster, files, { signal: options.signal }),
@@ -221,8 +221,8 @@ function unplanned(name: string): Reason {
 async function waitForBoots(
   { nodes }: OperationRecord,
   { cluster, files, command }: OperationSpec,
-  { access, pace, factory }: ResumePorts,
-  { signal }: Waiting,
+  { access, clock, factory }: ResumePorts,
+  { signal }: Abortable,
 ): Promise<void> {
   const disrupted = nodes.filter(({ state, disruptedAt }) => state !== "done" && disruptedAt);
   const started = new Map(disrupted.map((entry) => [entry.name, entry]));
@@ -231,8 +231,8 @@ async function waitForBoots(
   const revision = await openRevision(cluster, files, { factory }, signal);
   const settle = async (node: IdentifiedNode) => {
     if ("error" in node || !started.has(node.name)) return;
-    const seconds = bootSecondsLeft(started.get(node.name), cluster.operations, pace.now());
-    await poll(async () => settled(await access.nodes.observe(node, { signal })), { pace, signal }, seconds);
+    const seconds = bootSecondsLeft(started.get(node.name), cluster.operations, clock.now());
+    await poll(async () => settled(await access.nodes.observe(node, { signal })), { clock, signal }, seconds);
   };
   await Promise.all(revision.nodes.map(settle));
 }

@@ -54,9 +54,9 @@ export async function operate(
     ({ lock, plan } = await lockAndPlan(spec, ports, options));
   }
 
-  const startedAt = ports.pace.now();
+  const startedAt = ports.clock.now();
   const id = operationId(spec.command.name, startedAt, ports.holder.identity);
-  const context = openOperation({ id, request: spec, plan, ports, options, startedAt });
+  const context = openOperation({ id, spec, plan, ports, options, startedAt });
   if (lock.kind === "refused" || (lock.kind === "unreachable" && !repairsApi(plan))) {
     return refuse(context, reasonOf(lock.error, options.signal));
   }

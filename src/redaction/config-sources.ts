@@ -9,7 +9,7 @@ import { writtenText } from "./placeholders.ts";
 export type ConfigSource = "trusted" | "proposed";
 
 /** What is written in Git, and where. It holds no resolved secret. */
-export class ConfigSources {
+export class ConfigSourceIndex {
   /** Text that readers of a report can see anyway. */
   readonly visibleTexts = new Set<string>();
   /** The part of it that no pull request chose. */

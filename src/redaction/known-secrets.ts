@@ -1,5 +1,5 @@
 import type { MachineConfig } from "../config/tree/machine-config.ts";
-import { type ConfigSource, ConfigSources } from "./config-sources.ts";
+import { type ConfigSource, ConfigSourceIndex } from "./config-sources.ts";
 import { byteForms, decodedBytes, encodedForms } from "./encoded-forms.ts";
 import { findShapes, type ShapeOptions } from "./find-shapes.ts";
 import { isOrdinary } from "./looks-secret.ts";
@@ -18,7 +18,7 @@ export interface Scrubber {
 
 /** The values that must not be shown. A form that is visible in Git isn't one: redacting it would confirm a guess. */
 export class KnownSecrets implements Scrubber {
-  readonly sources: ConfigSources;
+  readonly sources: ConfigSourceIndex;
   /** The `valueKey` of each live value in the place of a reference. */
   readonly liveValues = new Set<string>();
   readonly isPublished: boolean;
@@ -32,7 +32,7 @@ export class KnownSecrets implements Scrubber {
   private readonly learned = new Map<string, Set<string>>();
 
   constructor(isPublished: boolean, onVisible?: (text: string) => void) {
-    this.sources = new ConfigSources(onVisible);
+    this.sources = new ConfigSourceIndex(onVisible);
     this.isPublished = isPublished;
   }
 

@@ -13,7 +13,7 @@ import type { CommandCall } from "./command.ts";
 import { openContext, type Repository } from "./open-repository.ts";
 import { errorLines, errorObject, formatNote } from "./show-error.ts";
 
-export interface Finding {
+export interface ValidationFinding {
   readonly cluster: string;
   readonly nodes: readonly Desired[];
   /** Notes about the whole cluster. */
@@ -21,7 +21,11 @@ export interface Finding {
 }
 
 /** Renders and validates the nodes that the arguments select (default: all). It contacts no node. */
-export async function checkCluster(call: CommandCall, cluster: Cluster, repository: Repository): Promise<Finding> {
+export async function checkCluster(
+  call: CommandCall,
+  cluster: Cluster,
+  repository: Repository,
+): Promise<ValidationFinding> {
   const { output, args } = call;
   const context = await openContext(call, cluster, repository);
   const selectors = args.length === 0 ? ["all"] : args;
@@ -79,7 +83,7 @@ export function notesOf(node: Desired): readonly Note[] {
 }
 
 /** Converts a cluster's result to the data for `--json`. */
-export function describeFinding({ cluster, nodes, notes }: Finding) {
+export function describeFinding({ cluster, nodes, notes }: ValidationFinding) {
   return { cluster, nodes: nodes.map(describeNode), notes };
 }
 
@@ -89,7 +93,7 @@ function describeNode(node: Desired) {
 }
 
 /** Formats a cluster's result for the terminal. `passed` is the label of a node without errors. */
-export function formatFinding({ cluster, nodes, notes }: Finding, color: boolean, passed = "ok"): string {
+export function formatFinding({ cluster, nodes, notes }: ValidationFinding, color: boolean, passed = "ok"): string {
   const details = (node: Desired) => {
     const notes = notesOf(node).map((note) => formatNote(note, color));
     return (node.kind === "failed" ? errorLines(node.error, { color, stack: false }) : notes).join("\n");

@@ -54,7 +54,7 @@ export interface OptionSpec {
   readonly choices?: readonly string[] | undefined;
 }
 
-export interface CommandSpec {
+export interface CliCommandSpec {
   readonly name: string;
   readonly aliases?: readonly string[];
   readonly summary: string;

@@ -3,7 +3,7 @@
 import { randomUUID } from "node:crypto";
 import { hostname, userInfo } from "node:os";
 import { resolve } from "node:path";
-import { realPace } from "../adapters/clock/real-pace.ts";
+import { realClock } from "../adapters/clock/real-clock.ts";
 import { findRunnerPlace } from "../adapters/workspace/find-runner-place.ts";
 import { readHead } from "../adapters/workspace/git.ts";
 import { checkNodes } from "../cluster/check-nodes.ts";
@@ -48,7 +48,7 @@ export async function withCluster(
     onProgress: progressLine(call.output),
     holder: holderOf(call),
     runner: findRunnerPlace(call.environment),
-    pace: realPace,
+    clock: realClock,
     onQueued: ({ name }) => call.output.say(`Waiting for the cluster lock, held by ${name}. Press Ctrl-C to cancel.`),
   };
 

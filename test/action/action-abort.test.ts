@@ -40,7 +40,7 @@ test.each([
 
     const ended = new AbortController();
     let polls = 0;
-    const pace = { now: () => now, sleep: async () => void (++polls > 3 && ended.abort()) };
+    const clock = { now: () => now, sleep: async () => void (++polls > 3 && ended.abort()) };
     const requests: string[] = [];
     const job = quietJob({ GITHUB_RUN_ID: String(run.id) });
     const relay = {
@@ -49,7 +49,7 @@ test.each([
       lock: { requestAbort: async (by: string) => requests.push(by) >= lockedAtTry },
       publisher: { log: job.publisher.log, react: async () => undefined },
     };
-    await relayAbort(relay, { pace, signal: ended.signal });
+    await relayAbort(relay, { clock, signal: ended.signal });
 
     expect(requests).toEqual(asked);
   },

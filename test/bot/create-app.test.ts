@@ -4,7 +4,7 @@ import { createApp } from "../../src/bot/create-app.ts";
 import { createHandlers } from "../../src/bot/create-handlers.ts";
 import { createLog } from "../../src/bot/telemetry/create-log.ts";
 import { interceptHttp } from "../support/intercept-http.ts";
-import { realPace } from "../support/start-bot.ts";
+import { realClock } from "../support/start-bot.ts";
 
 const alice = { id: 1, login: "alice", type: "User" };
 const repository = { id: 1, name: "home-ops", owner: { login: "acme" }, default_branch: "main", private: false };
@@ -19,7 +19,7 @@ async function receiveComment(body: string): Promise<void> {
   }));
   const probot = new Probot({ githubToken: "test", Octokit, logLevel: "fatal" });
   const metrics = { acknowledged() {}, dispatched() {}, request() {} };
-  const { handlers } = createHandlers(".github/talos-chatops.yaml", metrics, realPace);
+  const { handlers } = createHandlers(".github/talos-chatops.yaml", metrics, realClock);
   const log = createLog({ level: "error", secrets: [], write() {} });
   const { signal } = new AbortController();
   await probot.load(createApp(handlers, { appId: 5, serverUrl: "https://github.com", log, signal }));

@@ -4,7 +4,7 @@ import type { HandlerTable } from "../../src/bot/create-handlers.ts";
 import { createLog } from "../../src/bot/telemetry/create-log.ts";
 import { eventNeeds } from "../../src/shared/app-needs.ts";
 import { UserError } from "../../src/shared/errors.ts";
-import { botHandlers, commentPayload, eventually, realPace, startTestBot } from "../support/start-bot.ts";
+import { botHandlers, commentPayload, eventually, realClock, startTestBot } from "../support/start-bot.ts";
 
 const onComment = (handler: HandlerTable[number][1]): HandlerTable => [["issue_comment.created", handler]];
 
@@ -29,10 +29,10 @@ describe("startBot()", () => {
       before: ({ server }) =>
         server.faults.add({ method: "GET", path: /^\/app$/, fault: { kind: "status", status: 502 }, times: 2 }),
       runtime: {
-        pace: {
-          ...realPace,
+        clock: {
+          ...realClock,
           sleep: (ms, signal) => {
-            if (pauses.length >= 2) return realPace.sleep(ms, signal);
+            if (pauses.length >= 2) return realClock.sleep(ms, signal);
             pauses.push(ms);
             return Promise.resolve();
           },
@@ -98,7 +98,7 @@ describe("startBot()", () => {
         await new Promise(() => undefined);
       }),
       runtime: {
-        pace: { ...realPace, sleep: (ms, signal) => realPace.sleep(ms === 25_000 ? 1 : ms, signal) },
+        clock: { ...realClock, sleep: (ms, signal) => realClock.sleep(ms === 25_000 ? 1 : ms, signal) },
       },
     });
     await send(commentPayload(1));

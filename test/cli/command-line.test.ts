@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { commandTable } from "../../src/cli/command-table.ts";
+import { cliCommandTable } from "../../src/cli/command-table.ts";
 import { runCli } from "../support/run-cli.ts";
 
 describe("talos-chatops", () => {
   test("prints usage on stderr without a command", async () => {
     const { code, stdout, stderr } = await runCli([]);
     expect({ code, stdout }).toEqual({ code: 1, stdout: "" });
-    for (const { name } of commandTable) expect(stderr).toMatch(new RegExp(`^ {2}${name}[ |]`, "m"));
+    for (const { name } of cliCommandTable) expect(stderr).toMatch(new RegExp(`^ {2}${name}[ |]`, "m"));
   });
 
   test("groups the commands in its help", async () => {
@@ -21,7 +21,7 @@ describe("talos-chatops", () => {
     expect(stdout).toMatch(/--root <folder>/);
   });
 
-  test.each(commandTable)(
+  test.each(cliCommandTable)(
     "shows help of $name with its options and examples",
     async ({ name, options = [], examples }) => {
       const { code, stdout } = await runCli([name, "--help"]);

@@ -1,12 +1,12 @@
 import { execFileSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
-import { commandTable, globalOptions } from "../../src/cli/command-table.ts";
+import { cliCommandTable, globalOptions } from "../../src/cli/command-table.ts";
 import { completionScript, shells } from "../../src/cli/commands/completion.ts";
 import { bundles } from "../support/bundles.ts";
 import { runCli } from "../support/run-cli.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 
-const bash = completionScript("bash", commandTable, globalOptions);
+const bash = completionScript("bash", cliCommandTable, globalOptions);
 
 /** The completions of bash for the last word. */
 function complete(...words: readonly string[]): readonly string[] {
@@ -46,8 +46,8 @@ describe("completionScript()", () => {
   });
 
   test.each(shells)("names every command and flag in %s", (shell) => {
-    const script = completionScript(shell, commandTable, globalOptions);
-    for (const { name, options = [] } of commandTable) {
+    const script = completionScript(shell, cliCommandTable, globalOptions);
+    for (const { name, options = [] } of cliCommandTable) {
       for (const word of name.split(" ")) expect(script).toContain(word);
       for (const { flags } of options) expect(script).toContain(/--([a-z0-9-]+)/.exec(flags)?.[1]);
     }

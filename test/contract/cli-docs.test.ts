@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { commandTable } from "../../src/cli/command-table.ts";
+import { cliCommandTable } from "../../src/cli/command-table.ts";
 
 const page = readFileSync("docs/reference/cli.md", "utf8");
 
@@ -10,7 +10,7 @@ function sectionOf(command: string): string {
 }
 
 describe("docs/reference/cli.md", () => {
-  test.each(commandTable.filter(({ name }) => name !== "version"))(
+  test.each(cliCommandTable.filter(({ name }) => name !== "version"))(
     "describes $name with every option",
     ({ name, options = [] }) => {
       const section = sectionOf(name);
@@ -26,7 +26,7 @@ describe("docs/reference/cli.md", () => {
     const shown = [...page.matchAll(/talos-chatops ([a-z]+[a-z0-9-]*(?: (?:snapshots?|status)\b)?)/g)].map(
       (match) => match[1] ?? "",
     );
-    const names = commandTable.map(({ name }) => name);
+    const names = cliCommandTable.map(({ name }) => name);
     expect(shown.filter((name) => !names.includes(name))).toEqual([]);
   });
 });

@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import { commandNames } from "../../src/chatops/command-table.ts";
 import { shortDigest } from "../../src/chatops/format-command.ts";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
-import { commandTable, globalOptions } from "../../src/cli/command-table.ts";
+import { cliCommandTable, globalOptions } from "../../src/cli/command-table.ts";
 import { readCommandLine } from "../../src/cli/program.ts";
 import { isConsentName } from "../../src/shared/consents.ts";
 import { looseFlags } from "../support/hint-flags.ts";
@@ -13,8 +13,8 @@ import { looseFlags } from "../support/hint-flags.ts";
 /** Stands for a value that the code inserts. */
 const hole = "<value>";
 const examples = ["m1", "v1.35.0", "os:admin", "1", shortDigest("0".repeat(64)), "extensions", "status"];
-const cliNames = commandTable.map(({ name }) => name);
-const cliOptions = [...globalOptions, ...commandTable.flatMap(({ options = [] }) => options)];
+const cliNames = cliCommandTable.map(({ name }) => name);
+const cliOptions = [...globalOptions, ...cliCommandTable.flatMap(({ options = [] }) => options)];
 const knownFlags = ["--help", ...cliOptions.flatMap(({ flags }) => flags.match(/--[a-z-]+/g) ?? [])];
 
 function textsIn(file: string): readonly string[] {

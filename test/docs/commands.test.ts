@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import packageJson from "../../package.json" with { type: "json" };
-import { realPace } from "../../src/adapters/clock/real-pace.ts";
+import { realClock } from "../../src/adapters/clock/real-clock.ts";
 import { commandTable as commentTable } from "../../src/chatops/command-table.ts";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
-import { commandTable } from "../../src/cli/command-table.ts";
+import { cliCommandTable } from "../../src/cli/command-table.ts";
 import { readCommandLine } from "../../src/cli/program.ts";
 import { docPages } from "../support/doc-pages.ts";
 import { findCommands } from "./find-commands.ts";
@@ -44,7 +44,7 @@ test("the documented npm scripts exist", () => {
   expect(Object.keys(packageJson.scripts)).toEqual(expect.arrayContaining(named));
 });
 
-test.each(commandTable)("the examples in the help of $name are valid", ({ name, examples }) => {
+test.each(cliCommandTable)("the examples in the help of $name are valid", ({ name, examples }) => {
   for (const { line } of examples) {
     expect(readCommandLine(splitWords(line.replace(/ [|<>] .*/, "")), 100)).toMatchObject({ command: { name } });
   }
@@ -70,6 +70,6 @@ function stopAtPlan(line: string): string {
 
 /** Polls pass quickly. Deadlines are longer, and keep their length. */
 function shortenPauses(): void {
-  const { sleep } = realPace;
-  vi.spyOn(realPace, "sleep").mockImplementation((ms, signal) => sleep(ms <= 60_000 ? Math.min(ms, 30) : ms, signal));
+  const { sleep } = realClock;
+  vi.spyOn(realClock, "sleep").mockImplementation((ms, signal) => sleep(ms <= 60_000 ? Math.min(ms, 30) : ms, signal));
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { HealthCheck } from "../../src/cluster/cluster.ts";
 import { runChecks } from "../../src/health/gates/run-checks.ts";
 import { UserError } from "../../src/shared/errors.ts";
-import { FakePace } from "../support/fake-kubernetes.ts";
+import { FakeClock } from "../support/fake-kubernetes.ts";
 
 const { signal } = new AbortController();
 const ceph: HealthCheck = {
@@ -76,26 +76,26 @@ describe("runChecks()", () => {
   });
 
   test("retries until a check passes", async () => {
-    const pace = new FakePace();
+    const clock = new FakeClock();
     const answers = [[], [ill], [object("ceph", {})], [healthy]];
     const resources = async () => answers.shift() ?? [];
-    expect(await runChecks([ceph], { resources }, { signal, pace })).toEqual([]);
-    expect(pace.slept).toEqual([5_000, 5_000, 5_000]);
+    expect(await runChecks([ceph], { resources }, { signal, clock })).toEqual([]);
+    expect(clock.slept).toEqual([5_000, 5_000, 5_000]);
   });
 
   test.each([
     [{ ...ceph, timeout: "12s" }, 12_000],
     [ceph, 600_000],
   ])("gives up after the check's timeout", async (check, ms) => {
-    const pace = new FakePace();
-    expect(await runChecks([check], probe(ill), { signal, pace })).toMatchObject([{ code: "check_false" }]);
-    expect(pace.now()).toBe(ms);
+    const clock = new FakeClock();
+    expect(await runChecks([check], probe(ill), { signal, clock })).toMatchObject([{ code: "check_false" }]);
+    expect(clock.now()).toBe(ms);
   });
 
   test("ends with the signal's reason", async () => {
     const stop = new AbortController();
-    const pace = new FakePace();
-    pace.at(5_000, () => stop.abort(new Error("stopped")));
-    await expect(runChecks([ceph], probe(ill), { signal: stop.signal, pace })).rejects.toThrow("stopped");
+    const clock = new FakeClock();
+    clock.at(5_000, () => stop.abort(new Error("stopped")));
+    await expect(runChecks([ceph], probe(ill), { signal: stop.signal, clock })).rejects.toThrow("stopped");
   });
 });

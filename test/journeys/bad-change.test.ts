@@ -24,9 +24,9 @@ async function run(cluster: SimulatedCluster, line: string, desired = config) {
   const sleep = (ms: number, signal: AbortSignal) => {
     const isBroken = cluster.nodes.some(({ machine }) => machine.broken.size > 0 && machine.stage === "running");
     if (isWaiting && isBroken) skippedMs += 60_000;
-    return operator.ports.pace.sleep(ms <= 5000 ? 100 : ms, signal);
+    return operator.ports.clock.sleep(ms <= 5000 ? 100 : ms, signal);
   };
-  const ports = { ...operator.ports, pace: { now: () => Date.now() + skippedMs, sleep } };
+  const ports = { ...operator.ports, clock: { now: () => Date.now() + skippedMs, sleep } };
   return (await operate(operator.request(line), ports, undefined, signals)).progress.reason;
 }
 

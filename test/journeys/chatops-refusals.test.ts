@@ -19,9 +19,9 @@ async function changeNode({ cluster }: ChatopsScene, name: string): Promise<void
   const { machine } = cluster.node(name);
   const text = Buffer.from(machine.activeConfig ?? []).toString("utf8");
   const config = Buffer.from(text.replace(/mtu: "?9000"?/, "mtu: 1300"));
-  const waiting = { signal: AbortSignal.timeout(20_000) };
+  const abortable = { signal: AbortSignal.timeout(20_000) };
   const known = { name, role: "controlplane", address: machine.address } as const;
-  await talos.control.apply(known, { config, mode: "no-reboot" }, waiting);
+  await talos.control.apply(known, { config, mode: "no-reboot" }, abortable);
   talos.close();
 }
 

@@ -250,7 +250,7 @@ describe("a sync that waits for its window", () => {
       (scene) =>
         abortOperation(portsOf(scene.world, scene.process(), {}).write.lock, "bob", {
           ...calm,
-          pace: scene.world.time,
+          clock: scene.world.time,
           say: String,
         }),
     ],

@@ -4,7 +4,7 @@ import { onTestFinished } from "vitest";
 import { stringify } from "yaml";
 import { simulatedHelmPath } from "../../simulators/helm/programs.ts";
 import { startSimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
-import { realPace } from "../../src/adapters/clock/real-pace.ts";
+import { realClock } from "../../src/adapters/clock/real-clock.ts";
 import { createHelmfile } from "../../src/adapters/helmfile/create-helmfile.ts";
 import { createSecretStores } from "../../src/adapters/secret-stores/create-secret-stores.ts";
 import type { BootstrapSettings } from "../../src/cluster/cluster.ts";
@@ -50,7 +50,7 @@ export async function startApps(files: Record<string, string>, options: SceneOpt
     ...operator.ports,
     access: { ...operator.ports.access, stores: [...stores, sops], helmVersions: helmfile.version },
     write: { ...operator.ports.write, openHelmfile: async () => helmfile },
-    pace: { ...realPace, sleep: (ms, signal) => (ms >= 300_000 ? deadline.promise : realPace.sleep(ms, signal)) },
+    clock: { ...realClock, sleep: (ms, signal) => (ms >= 300_000 ? deadline.promise : realClock.sleep(ms, signal)) },
     onOperation({ steps }) {
       log.push(steps.at(-1)?.detail ?? "");
       if (timeoutAt && log.at(-1)?.includes(timeoutAt)) deadline.resolve();

@@ -1,12 +1,12 @@
 /** An in-memory KubernetesControl with pods, budgets and grace periods. */
 
 import type { KubernetesPod } from "../../src/health/observation.ts";
+import type { Clock } from "../../src/operations/ports/clock.ts";
 import type { Eviction, KubernetesControl } from "../../src/operations/ports/kubernetes-control.ts";
-import type { Pace } from "../../src/operations/ports/pace.ts";
 import { UserError } from "../../src/shared/errors.ts";
 
 /** A clock that advances only during sleep, without waiting. */
-export class FakePace implements Pace {
+export class FakeClock implements Clock {
   readonly slept: number[] = [];
   readonly #at: { readonly ms: number; readonly action: () => void }[] = [];
   #now = 0;
@@ -57,10 +57,10 @@ export type Answers = Readonly<Record<string, (tries: number) => Eviction | User
 export function fakePods(
   pods: readonly KubernetesPod[],
   {
-    pace,
+    clock,
     answers = {},
     graceMs = 500,
-  }: { readonly pace: FakePace; readonly answers?: Answers; readonly graceMs?: number },
+  }: { readonly clock: FakeClock; readonly answers?: Answers; readonly graceMs?: number },
 ): FakePods {
   let current = [...pods];
   const evictions: string[] = [];
@@ -89,7 +89,7 @@ export function fakePods(
         if (answer instanceof UserError) throw answer;
         if (answer.kind !== "evicted") return answer;
         change(name, { deleting: true });
-        pace.at(pace.now() + graceMs, () => remove(uid));
+        clock.at(clock.now() + graceMs, () => remove(uid));
         return answer;
       },
     },

@@ -99,9 +99,9 @@ export async function startFollowScene() {
   };
   const outcomes: string[] = [];
   const addReplica = (sleep = async () => {}) => {
-    const pace = { now: () => now, sleep };
+    const clock = { now: () => now, sleep };
     const metrics = { acknowledged() {}, dispatched() {}, request: (outcome: string) => void outcomes.push(outcome) };
-    const { handlers, follower } = createHandlers(".github/talos-chatops.yaml", metrics, pace);
+    const { handlers, follower } = createHandlers(".github/talos-chatops.yaml", metrics, clock);
     const repo = { github: github(), url: "https://github.test/acme/home-ops", appId: app.id, log, ...calm };
     const handle = async (event: WebhookEvent, id = "guid", client = repo.github) => {
       const [, handler] = handlers.find(([name]) => name.split(".")[0] === event.name) ?? [];
@@ -111,7 +111,7 @@ export async function startFollowScene() {
       if (/^workflow_|^deployment_review$/.test(event.name)) await handle(event);
     };
     const decide = (command: ApprovalCommand, comment: ApprovalComment) =>
-      recordApproval(repo, { command, comment }, follower, pace);
+      recordApproval(repo, { command, comment }, follower, clock);
     const follow = (id: number) => follower.follow(repo, id);
     return { repo, github: repo.github, follower, handle, deliver, decide, follow };
   };

@@ -82,7 +82,7 @@ export async function openOperator(
     },
     holder: { name: identity, identity },
     runner: { inCluster: false },
-    pace: {
+    clock: {
       now: () => Date.now(),
       sleep: async (ms, signal) => {
         await setTimeout(ms, undefined, { signal }).catch(() => signal.throwIfAborted());

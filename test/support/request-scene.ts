@@ -2,7 +2,7 @@
 import type { Comment, Issue } from "../../simulators/github/state.ts";
 import type { Job } from "../../src/action/job/open-job.ts";
 import type { BotRequest } from "../../src/chatops/request-record.ts";
-import type { Pace } from "../../src/operations/ports/pace.ts";
+import type { Clock } from "../../src/operations/ports/clock.ts";
 import { startTestGitHub, type TestGitHub } from "./github.ts";
 import { type InstalledBot, installBot } from "./install-bot.ts";
 import { quietJob } from "./quiet-job.ts";
@@ -22,9 +22,9 @@ export interface RequestScene extends TestGitHub {
 export const runId = 4242;
 
 /** A clock that advances only during sleep. */
-export function quickPace(
+export function quickClock(
   meanwhile: () => Promise<unknown> = async () => undefined,
-): Pace & { readonly slept: () => number } {
+): Clock & { readonly slept: () => number } {
   let now = Date.now();
   let slept = 0;
   return {

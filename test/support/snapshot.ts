@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { type CheckOptions, createSnapshotChecks } from "../../src/adapters/snapshots/check-snapshots.ts";
+import { createSnapshotChecks, type SnapshotCheckOptions } from "../../src/adapters/snapshots/check-snapshots.ts";
 import { signSnapshot } from "../../src/adapters/snapshots/snapshot-signature.ts";
 import { createSnapshotSource } from "../../src/adapters/snapshots/snapshot-source.ts";
 import { signer } from "./signer.ts";
@@ -25,7 +25,7 @@ export function withSignatures(files: Record<string, Uint8Array>, by = signer): 
 }
 
 /** @param files by name, such as `main-20261123T084026Z.db`. All with such a name count as signed. */
-export function snapshotsInMemory(files: Map<string, Uint8Array>, options: CheckOptions = { environment: {} }) {
+export function snapshotsInMemory(files: Map<string, Uint8Array>, options: SnapshotCheckOptions = { environment: {} }) {
   const list = async () =>
     Object.entries(withSignatures(Object.fromEntries(files))).map(([name, content]) => ({
       name,

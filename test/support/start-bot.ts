@@ -11,7 +11,7 @@ import type { BotOptions } from "../../src/bot/options/bot-options.ts";
 import type { Runtime } from "../../src/bot/start-bot.ts";
 import { type RunningBot, startBot } from "../../src/bot/start-bot.ts";
 import { createLog } from "../../src/bot/telemetry/create-log.ts";
-import type { Pace } from "../../src/operations/ports/pace.ts";
+import type { Clock } from "../../src/operations/ports/clock.ts";
 
 export interface StartedBot {
   readonly bot: RunningBot;
@@ -47,13 +47,13 @@ export interface BotSetting {
   readonly before?: (scene: Pick<StartedBot, "app" | "repository" | "server" | "world">) => void;
 }
 
-export const realPace: Pace = {
+export const realClock: Clock = {
   now: () => Date.now(),
   sleep: (ms, signal) => setTimeout(ms, undefined, { signal }),
 };
 
 const noMetrics = { acknowledged() {}, dispatched() {}, request() {} };
-export const botHandlers = createHandlers("", noMetrics, realPace).handlers;
+export const botHandlers = createHandlers("", noMetrics, realClock).handlers;
 
 /** Polls with a timeout that is long enough for a busy machine. */
 export function eventually<T>(read: () => T) {
@@ -86,7 +86,7 @@ export async function startTestBot(setting: BotSetting = {}): Promise<StartedBot
   const log = createLog({ level: options.logLevel, secrets, write: (line) => lines.push(line) });
   const bot = await startBot(options, {
     log,
-    pace: realPace,
+    clock: realClock,
     handlers: setting.handlers ?? [],
     secondMs: 1,
     ...setting.runtime,

@@ -17,8 +17,8 @@ export async function startCluster({
   operated = true,
   ...options
 }: TestClusterOptions = {}): Promise<SimulatedCluster> {
-  const pace = options.clock === undefined ? { speed: 200 } : {};
-  const cluster = await startSimulatedCluster({ nodes: threeAndOne, ...pace, ...options });
+  const speed = options.clock === undefined ? { speed: 200 } : {};
+  const cluster = await startSimulatedCluster({ nodes: threeAndOne, ...speed, ...options });
   onTestFinished(watchCluster(cluster, { violations, operated }));
   return cluster;
 }

@@ -4,7 +4,7 @@ import { readEnvironment } from "../../adapters/github/environment.ts";
 import type { Risk } from "../../chatops/command.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { Repository } from "../job/repository.ts";
+import type { JobRepository } from "../job/repository.ts";
 import type { CommandEvent } from "./command-event.ts";
 
 export type ApprovalPolicy =
@@ -50,7 +50,7 @@ export function environmentOf(policy: ApprovalPolicy): string {
  * @returns warnings for the approver
  * @throws UserError `approval_unavailable`
  */
-export async function requireReviewers(environment: string, risk: Risk, { github, signal }: Repository) {
+export async function requireReviewers(environment: string, risk: Risk, { github, signal }: JobRepository) {
   const protection = await readEnvironment(github, environment, { signal });
   if (protection.kind === "unknown") throw environmentUnreadable(environment);
   if (protection.kind === "missing") throw unavailable(`the environment ${environment} doesn't exist`, risk);

@@ -13,13 +13,13 @@ import { chooseCluster } from "../../cluster/choose-cluster.ts";
 import type { Cluster, Settings } from "../../cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommentPlace } from "../job/publisher.ts";
-import type { Repository, Target } from "../job/repository.ts";
+import type { JobRepository, Target } from "../job/repository.ts";
 import { pullRequestTarget } from "../job/repository.ts";
 import type { CommandEvent } from "./command-event.ts";
 
 export interface CommandContext {
   readonly event: CommandEvent;
-  readonly repository: Repository;
+  readonly repository: JobRepository;
   target(): Promise<CommandTarget>;
   settings(): Promise<Settings>;
   rightsOf(person: Identity, cluster: Cluster): ReturnType<typeof resolvePermissions>;
@@ -43,7 +43,7 @@ export interface CommandTarget extends Target {
  */
 export function openCommand(
   event: CommandEvent,
-  repository: Repository,
+  repository: JobRepository,
   defaultCluster?: string,
   resolve = () => resolveTarget(event, repository),
 ): CommandContext {
@@ -132,7 +132,7 @@ export function commandPlace(context: ReplyContext, position: number): CommentPl
  */
 export async function resolveTarget(
   { pullRequest, sha, plannedSha, request }: CommandEvent,
-  repository: Repository,
+  repository: JobRepository,
 ): Promise<CommandTarget> {
   if (pullRequest === undefined) return defaultBranchTarget(plannedSha ?? sha, repository);
 
@@ -155,7 +155,7 @@ export async function resolveTarget(
   return { ...pullRequestTarget(pull, defaultBranch.sha, repository), defaultBranch, headRef: pull.headRef };
 }
 
-async function defaultBranchTarget(sha: string | undefined, { github, signal }: Repository): Promise<CommandTarget> {
+async function defaultBranchTarget(sha: string | undefined, { github, signal }: JobRepository): Promise<CommandTarget> {
   const defaultBranch = await readDefaultBranch(github, { signal });
   const settingsSha = defaultBranch.sha;
   if (sha !== undefined && !(await isAncestor(github, { commit: sha, of: settingsSha }, { signal }))) {

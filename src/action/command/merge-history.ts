@@ -9,14 +9,14 @@ import { readPullRequest } from "../../adapters/github/pull-request.ts";
 import { appendToComment } from "../../adapters/github/sticky-comment.ts";
 import { authorizeCommand, resolvePermissions } from "../../chatops/authorize-command.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import type { Merge, MergeContext, MergeHistory, MergeOutcome } from "../../on-merge/merge-ports.ts";
+import type { Merge, MergeHistory, MergeOutcome, OnMergeContext } from "../../on-merge/merge-ports.ts";
 import { watchedPaths } from "../../on-merge/watched-paths.ts";
 import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import { UserError } from "../../shared/errors.ts";
 import { memoize } from "../../shared/memoize.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
-import type { Repository } from "../job/repository.ts";
+import type { JobRepository } from "../job/repository.ts";
 import { postMergeNotice } from "./post-merge-notice.ts";
 import { verifyRun } from "./verify-command.ts";
 
@@ -25,7 +25,7 @@ import { verifyRun } from "./verify-command.ts";
  *
  * @throws UserError `rerun_refused`, `ref_refused`, or for invalid settings
  */
-export async function readBranch({ github, run, settingsAt, signal }: Repository) {
+export async function readBranch({ github, run, settingsAt, signal }: JobRepository) {
   const branch = await readDefaultBranch(github, { signal });
   verifyRun(run, branch);
   return { ...branch, settings: await settingsAt(branch.sha) };
@@ -33,9 +33,9 @@ export async function readBranch({ github, run, settingsAt, signal }: Repository
 
 /** Opens the cluster for `work`, which gets the lock but nothing that can change a node. */
 export function withMergeContext<T>(
-  branch: Pick<MergeContext, "cluster" | "history" | "sha" | "signal">,
+  branch: Pick<OnMergeContext, "cluster" | "history" | "sha" | "signal">,
   connector: Connector,
-  work: (context: MergeContext) => Promise<T>,
+  work: (context: OnMergeContext) => Promise<T>,
 ): Promise<T> {
   const files = branch.history.filesAt(branch.sha);
   return connector.withCluster(branch.cluster, files, ({ write: { lock }, ...ports }) =>
@@ -62,7 +62,7 @@ const closedMarker = "\n<!-- talos-chatops closed -->";
  */
 export function openMergeHistory(
   cluster: Cluster,
-  repository: Repository,
+  repository: JobRepository,
   publisher: Publisher,
   signer?: ClusterSigner,
 ): MergeHistory {
@@ -81,10 +81,10 @@ export function openMergeHistory(
       return plan?.body.endsWith(closedMarker) === true;
     },
     async saveOutcome(merge, outcome) {
-      const waiting = { signal: publisher.finalSignal() };
-      if (outcome !== "superseded") await appendToComment(github, planOf(merge), closedMarker, waiting);
+      const abortable = { signal: publisher.finalSignal() };
+      if (outcome !== "superseded") await appendToComment(github, planOf(merge), closedMarker, abortable);
       const check = { ...checkOf(merge), ...checks[outcome], summary: `See the comments on #${merge.number}.` };
-      await recordCheckRun(github, check, waiting);
+      await recordCheckRun(github, check, abortable);
     },
     async readPlanComment(merge) {
       const comments = await listOwnComments(github, planOf(merge), { signal });
@@ -114,7 +114,7 @@ export function openMergeHistory(
   };
 }
 
-async function* readMerges(sha: string, cluster: Cluster, repository: Repository, { log }: Publisher) {
+async function* readMerges(sha: string, cluster: Cluster, repository: JobRepository, { log }: Publisher) {
   const { filesAt, github, settingsPath, signal } = repository;
   const paths = await watchedPaths(cluster, filesAt(sha), settingsPath);
 
@@ -124,7 +124,7 @@ async function* readMerges(sha: string, cluster: Cluster, repository: Repository
   }
 }
 
-async function expectsSync({ sha }: Merge, { name }: Cluster, { settingsAt }: Repository): Promise<boolean> {
+async function expectsSync({ sha }: Merge, { name }: Cluster, { settingsAt }: JobRepository): Promise<boolean> {
   try {
     return (await settingsAt(sha)).clusters.some((cluster) => cluster.name === name && cluster.onMerge !== "plan");
   } catch (error) {

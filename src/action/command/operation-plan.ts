@@ -10,7 +10,7 @@ import { renderOperationPlan, renderOperationPlanSummary } from "../../report/op
 import { isCutOff } from "../../report/text/pack-pieces.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import { redactionFailed } from "../job/publisher.ts";
-import type { Repository } from "../job/repository.ts";
+import type { JobRepository } from "../job/repository.ts";
 import type { CommandContext } from "./command-context.ts";
 import { type PlanSubject, planUnseen, postSignedPlan } from "./signed-plan.ts";
 
@@ -40,7 +40,7 @@ export async function specOf(
 export async function offerPlan(
   view: OperationPlanView,
   { place, redactor, signer }: Omit<PlanSubject, "digest"> & { readonly redactor: Redactor },
-  repository: Repository,
+  repository: JobRepository,
   { isClean, links }: Publisher,
 ) {
   const parts = renderOperationPlan(view, links);

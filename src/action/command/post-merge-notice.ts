@@ -12,7 +12,7 @@ import { describePreparation } from "../../report/operation/operation-plan.ts";
 import { describeNotice, type MergeNotice, renderMergeNotice } from "../../report/operation/render-merge-notice.ts";
 import { writeSummary } from "../job/outputs.ts";
 import type { Publisher } from "../job/publisher.ts";
-import type { Repository } from "../job/repository.ts";
+import type { JobRepository } from "../job/repository.ts";
 import { offerPlan, publishPlan } from "./operation-plan.ts";
 
 interface Post {
@@ -29,7 +29,7 @@ interface Post {
  *
  * @throws UserError if a call for approval wasn't posted, so that the next run tries again
  */
-export async function postMergeNotice(post: Post, repository: Repository, publisher: Publisher): Promise<void> {
+export async function postMergeNotice(post: Post, repository: JobRepository, publisher: Publisher): Promise<void> {
   const { cluster, pull, notice, plan, signer } = post;
   const { kind } = notice;
   const { links, problems } = publisher;
@@ -42,7 +42,7 @@ export async function postMergeNotice(post: Post, repository: Repository, publis
   if (hasEnded) {
     const body = kind === "failed" ? `The sync for #${pull.number} failed. Post commands there.\n\n${text}` : undefined;
     const issue = { key: cluster.name, title: `Drift in ${cluster.name}`, body };
-    await publisher.post((github, waiting) => publishDriftIssue(github, issue, waiting));
+    await publisher.post((github, abortable) => publishDriftIssue(github, issue, abortable));
   }
 
   // The progress comment shows the result.
@@ -71,11 +71,11 @@ export async function postMergeNotice(post: Post, repository: Repository, publis
  * When a sync starts, its progress replaces the notice. A failure then gets a new comment, which notifies people.
  */
 export async function removeMergeNotice(number: number, cluster: Cluster, { post }: Publisher): Promise<void> {
-  await post((github, waiting) => removeStickyComment(github, mergeNoticePlace(number, cluster), waiting));
+  await post((github, abortable) => removeStickyComment(github, mergeNoticePlace(number, cluster), abortable));
 }
 
 /** Returns the environment whose reviewers can approve a sync in this run, if any. */
-export async function findReviewers({ approvals, environment }: Cluster, { github, signal }: Repository) {
+export async function findReviewers({ approvals, environment }: Cluster, { github, signal }: JobRepository) {
   if (approvals.change !== "environment" || environment === undefined) return undefined;
   const protection = await readEnvironment(github, environment, { signal });
   return protection.kind === "found" && protection.reviewers > 0 ? environment : undefined;

@@ -9,14 +9,14 @@ import { watchedPaths } from "../../on-merge/watched-paths.ts";
 import { planChanges } from "../../plan/plan-changes.ts";
 import { shortList } from "../../report/text/plain-text.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { Repository, Target } from "../job/repository.ts";
+import type { JobRepository, Target } from "../job/repository.ts";
 
 /**
  * Refuses a pull request's commit if it lacks the default branch's changes to the cluster's files.
  *
  * @throws UserError `branch_outdated`
  */
-export async function refuseOutdated(target: Target, cluster: Cluster, repository: Repository): Promise<void> {
+export async function refuseOutdated(target: Target, cluster: Cluster, repository: JobRepository): Promise<void> {
   const missing = await findMissingChanges(target, cluster, repository);
   if (missing.length === 0) return;
 
@@ -31,7 +31,7 @@ export async function refuseOutdated(target: Target, cluster: Cluster, repositor
 }
 
 /** Lists the cluster's files that have changed on the default branch, unless the pull request has the same content. */
-export async function findMissingChanges(target: Target, cluster: Cluster, repository: Repository) {
+export async function findMissingChanges(target: Target, cluster: Cluster, repository: JobRepository) {
   const { sha, settingsSha, pullRequest } = target;
   const { github, settingsPath, signal } = repository;
   if (pullRequest === undefined || sha === settingsSha) return [];
@@ -55,7 +55,7 @@ export async function findMissingChanges(target: Target, cluster: Cluster, repos
  *
  * Templates can read files outside the watched folders, so it renders them too.
  */
-async function findSources(cluster: Cluster, sha: string, { filesAt, settingsPath, signal }: Repository) {
+async function findSources(cluster: Cluster, sha: string, { filesAt, settingsPath, signal }: JobRepository) {
   const used = new Map<string, string | undefined>();
   const files = recordReads(filesAt(sha), used);
 

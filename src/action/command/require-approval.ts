@@ -8,11 +8,11 @@ import type { Command, Risk } from "../../chatops/command.ts";
 import type { RequestRecord } from "../../chatops/request-record.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { Repository } from "../job/repository.ts";
+import type { JobRepository } from "../job/repository.ts";
 import type { ApprovalPolicy } from "./approval-policy.ts";
 import { environmentUnreadable } from "./approval-policy.ts";
 import type { CommandContext } from "./command-context.ts";
-import { commandIn, commentChanged, planChanged, readCommentLines } from "./verify-command.ts";
+import { commandIn, commentChanged, planChangedError, readCommentLines } from "./verify-command.ts";
 
 interface ApprovalSubject {
   /** The approver needs permission for this command. */
@@ -72,7 +72,7 @@ export async function findCommentApproval(
     });
   }
 
-  if (digest !== undefined && digest !== approval.digest) throw planChanged("a different plan was approved");
+  if (digest !== undefined && digest !== approval.digest) throw planChangedError("a different plan was approved");
   return approval;
 }
 
@@ -91,7 +91,7 @@ async function readUnlessRejected({ event, repository: { github, signal } }: Com
 }
 
 /** Checks that the approver's comment is unchanged, and approves the recorded digest. */
-async function verifyApprovalComment(approval: ApprovalRecord, request: RequestRecord, repository: Repository) {
+async function verifyApprovalComment(approval: ApprovalRecord, request: RequestRecord, repository: JobRepository) {
   const { commentId, number, person, digest } = approval;
   const comment = { id: commentId, position: number, since: request.requestedAt };
   const [line] = await readCommentLines(comment, { author: person, pullRequest: request.pullRequest }, repository);
@@ -128,7 +128,7 @@ async function requireReview(environment: string, risk: Risk, { event, repositor
  *
  * GitHub's own check looks at who started the run, which may be the bot.
  */
-async function allowsSelfReview(environment: string, { github, signal }: Repository): Promise<boolean> {
+async function allowsSelfReview(environment: string, { github, signal }: JobRepository): Promise<boolean> {
   const protection = await readEnvironment(github, environment, { signal });
   return protection.kind === "found" && !protection.preventsSelfReview;
 }

@@ -22,13 +22,13 @@ interface StatusSubject {
  * @returns the comment's new status
  */
 export async function showStatus(subject: StatusSubject, state: string, text: string, publisher: Publisher) {
-  const status = composeStatus(subject, state, text, publisher);
+  const status = composeStatusReply(subject, state, text, publisher);
   await writeStatus(commandPlace(subject.context, subject.operation.number), status, publisher);
   return status;
 }
 
 /** Renders a status as Markdown: a heading with the command, its state and its approvers, then `text`. */
-export function composeStatus(
+export function composeStatusReply(
   subject: Omit<StatusSubject, "context">,
   state: string,
   text: string,
@@ -68,5 +68,5 @@ export async function showDiscarded(record: OperationRecord, text: string, publi
 export async function writeStatus(place: CommentPlace | undefined, status: string, { post, finalSignal }: Publisher) {
   if (place === undefined) return;
   const edit = (comment: string) => replaceStatus(comment, status);
-  await post((github, waiting) => openLiveComment(github, place).write(edit, waiting), finalSignal());
+  await post((github, abortable) => openLiveComment(github, place).write(edit, abortable), finalSignal());
 }

@@ -9,7 +9,7 @@ import type { ClusterSigner, Statement } from "../../operations/ports/cluster-si
 import { planMarker } from "../../report/operation/command-status.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommentPlace } from "../job/publisher.ts";
-import type { Repository } from "../job/repository.ts";
+import type { JobRepository } from "../job/repository.ts";
 
 export interface PlanSubject {
   /** Without a pull request, the plan is in the job summary, which nobody can edit. */
@@ -28,7 +28,7 @@ const signatureLine = /<!-- signed (\d+) ([\w+/=.]+) -->\r?\n/;
 export async function postSignedPlan(
   parts: readonly string[],
   subject: PlanSubject,
-  { github, signal }: Repository,
+  { github, signal }: JobRepository,
 ): Promise<number | undefined> {
   const { place, signer } = subject;
   if (place === undefined) return undefined;
@@ -50,7 +50,7 @@ export async function postSignedPlan(
 export async function requireSignedPlan(
   subject: PlanSubject,
   lastId: number | undefined,
-  { github, signal }: Repository,
+  { github, signal }: JobRepository,
 ): Promise<void> {
   const { place, signer } = subject;
   if (place === undefined) return;

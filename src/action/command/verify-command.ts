@@ -9,7 +9,7 @@ import { formatCommand } from "../../chatops/format-command.ts";
 import { parseCommand } from "../../chatops/parse-command.ts";
 import { commentDeleted, commitDiffers, fromFork, headMoved, retryHint } from "../../chatops/refusals.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { CurrentRun, Repository, Target } from "../job/repository.ts";
+import type { CurrentRun, JobRepository, Target } from "../job/repository.ts";
 import type { CommandContext } from "./command-context.ts";
 import type { CommandComment, CommandEvent } from "./command-event.ts";
 
@@ -81,7 +81,7 @@ export async function refuseLaterPush({ event, repository, target }: CommandCont
 export async function verifyCommand(
   event: CommandEvent,
   expected: { readonly number: number; readonly command: string },
-  repository: Repository,
+  repository: JobRepository,
 ): Promise<Command> {
   const lines = event.comment ? await readCommentLines(event.comment, event, repository) : event.lines;
   const command = commandIn(lines[expected.number - 1]);
@@ -98,7 +98,7 @@ export async function verifyCommand(
 export async function readCommentLines(
   { id, position, since }: CommandComment,
   { author, pullRequest }: Pick<CommandEvent, "author" | "pullRequest">,
-  { github, signal }: Repository,
+  { github, signal }: JobRepository,
 ): Promise<readonly string[]> {
   const comment = await readComment(github, id, { signal });
   const refuse = (problem: string) => commentChanged(`${author.login}'s comment ${problem}`);
@@ -124,6 +124,6 @@ export function commentChanged(reason: string): UserError {
 }
 
 /** Builds the error for an approved plan that no longer applies. */
-export function planChanged(reason: string): UserError {
+export function planChangedError(reason: string): UserError {
   return new UserError(`Command not run: ${reason}`, { code: "plan_changed", hint: retryHint });
 }

@@ -8,14 +8,14 @@ import { listRequests, readRequest } from "../../adapters/github/request-store.t
 import { retryHint } from "../../chatops/refusals.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
 import type { Settings } from "../../cluster/cluster.ts";
-import type { Pace } from "../../operations/ports/pace.ts";
+import type { Clock } from "../../operations/ports/clock.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { CurrentRun, Repository } from "../job/repository.ts";
+import type { CurrentRun, JobRepository } from "../job/repository.ts";
 import { resolveTarget } from "./command-context.ts";
 import type { CommandEvent, RequestTask, VerifiedRequest } from "./command-event.ts";
 import { verifyCommand, verifyRun } from "./verify-command.ts";
 
-export type Verification = { readonly kind: "verified"; readonly event: CommandEvent } | RefusedRequest;
+export type RequestVerification = { readonly kind: "verified"; readonly event: CommandEvent } | RefusedRequest;
 
 export interface RefusedRequest {
   readonly kind: "refused";
@@ -30,7 +30,11 @@ export interface RefusedRequest {
  * A `UserError` is returned as a refusal. A handover gets only the first checks: `requireResumable` compares it
  * with the journal later.
  */
-export async function verifyRequest(task: RequestTask, repository: Repository, pace: Pace): Promise<Verification> {
+export async function verifyRequest(
+  task: RequestTask,
+  repository: JobRepository,
+  clock: Clock,
+): Promise<RequestVerification> {
   const { github, run, signal } = repository;
   let boundRequest: BotRequest | undefined;
 
@@ -46,8 +50,8 @@ export async function verifyRequest(task: RequestTask, repository: Repository, p
 
     if (belongsTo(stored, run)) boundRequest = stored;
     verifyRun(run, branch);
-    boundRequest ??= await waitForRunId({ stored, appId }, repository, pace);
-    await requireActive({ stored: boundRequest, appId }, repository, pace);
+    boundRequest ??= await waitForRunId({ stored, appId }, repository, clock);
+    await requireActive({ stored: boundRequest, appId }, repository, clock);
 
     const event = toEvent({ stored: boundRequest, appId });
     await resolveTarget(event, repository);
@@ -67,7 +71,7 @@ function requireAppId({ bot }: Settings): number {
 }
 
 /** Reads a request, and checks that the App in the settings created it. */
-async function readGenuine(id: number, appId: number, { github, signal }: Repository): Promise<BotRequest> {
+async function readGenuine(id: number, appId: number, { github, signal }: JobRepository): Promise<BotRequest> {
   const stored = await readRequest(github, id, { signal });
   if (stored?.appId === appId) return stored;
   throw unknownRequest(stored === undefined ? "it doesn't exist" : "the bot didn't create it");
@@ -82,21 +86,21 @@ function belongsTo({ runId }: BotRequest, run: CurrentRun): boolean {
  *
  * The bot records the run's id after the dispatch, so the run may be faster. A forged or replayed run times out.
  */
-async function waitForRunId({ stored, appId }: VerifiedRequest, repository: Repository, pace: Pace) {
-  const deadline = pace.now() + 60_000;
-  while (pace.now() < deadline) {
+async function waitForRunId({ stored, appId }: VerifiedRequest, repository: JobRepository, clock: Clock) {
+  const deadline = clock.now() + 60_000;
+  while (clock.now() < deadline) {
     const current = await readGenuine(stored.id, appId, repository);
     if (belongsTo(current, repository.run)) return current;
-    await pace.sleep(2_000, repository.signal);
+    await clock.sleep(2_000, repository.signal);
   }
   throw unknownRequest("the bot started another run for it", "See that run for the outcome.");
 }
 
 /** Checks that a request isn't finished, expired or a duplicate. */
-async function requireActive({ stored, appId }: VerifiedRequest, { github, signal }: Repository, pace: Pace) {
+async function requireActive({ stored, appId }: VerifiedRequest, { github, signal }: JobRepository, clock: Clock) {
   const { expiresAt } = stored.record;
   if (stored.status === "completed") throw expiredRequest("it has already finished");
-  if (pace.now() >= Date.parse(expiresAt)) throw expiredRequest(`it expired at ${expiresAt}`);
+  if (clock.now() >= Date.parse(expiresAt)) throw expiredRequest(`it expired at ${expiresAt}`);
 
   const requests = await listRequests(github, { sha: stored.sha, appId }, { signal });
   const first = requests.find(({ key }) => key === stored.key);

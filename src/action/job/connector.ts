@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { getIDToken } from "@actions/core";
-import { realPace } from "../../adapters/clock/real-pace.ts";
+import { realClock } from "../../adapters/clock/real-clock.ts";
 import { talosconfigPlaces } from "../../adapters/talos/talosconfig/find-talosconfig.ts";
 import { findRunnerPlace } from "../../adapters/workspace/find-runner-place.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
@@ -77,7 +77,7 @@ export function createConnector(
         write,
         factory,
         runner,
-        pace: realPace,
+        clock: realClock,
         isPublished,
         onVisible: scope?.onVisible,
       });

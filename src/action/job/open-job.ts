@@ -9,14 +9,14 @@ import type { Inputs } from "./inputs.ts";
 import { readInputs } from "./inputs.ts";
 import type { Publisher, PublisherOptions } from "./publisher.ts";
 import { createPublisher } from "./publisher.ts";
-import type { CurrentRun, Repository } from "./repository.ts";
-import { openRepository } from "./repository.ts";
+import type { CurrentRun, JobRepository } from "./repository.ts";
+import { openJobRepository } from "./repository.ts";
 import type { RunLog } from "./run-log.ts";
 
 /** Only the entry point of a phase takes a job. It passes each step the parts that the step needs. */
 export interface Job {
   readonly inputs: Inputs;
-  readonly repository: Repository;
+  readonly repository: JobRepository;
   readonly publisher: Publisher;
   readonly connector: Connector;
 }
@@ -51,7 +51,7 @@ export function openJob({ context, environment }: Runner, options: PublisherOpti
 
   return {
     inputs,
-    repository: openRepository({ github, teams, run, signal }, inputs),
+    repository: openJobRepository({ github, teams, run, signal }, inputs),
     publisher: createPublisher(github, links, options),
     connector: createConnector(inputs, environment, { ...options, isPublished, openArtifacts, workflow }),
   };

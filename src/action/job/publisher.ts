@@ -3,7 +3,7 @@ import { setFailed } from "@actions/core";
 import { reactToComment } from "../../adapters/github/comments.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import { publishStickyComment } from "../../adapters/github/sticky-comment.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import { visibleText } from "../../report/text/plain-text.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -16,7 +16,7 @@ export interface Publisher {
   /** The posts that failed, in order. */
   readonly problems: readonly UserError[];
   /** @returns undefined after a `UserError` */
-  post<T>(write: (github: GitHub, waiting: Waiting) => Promise<T>, signal?: AbortSignal): Promise<T | undefined>;
+  post<T>(write: (github: GitHub, abortable: Abortable) => Promise<T>, signal?: AbortSignal): Promise<T | undefined>;
   /** Creates or updates a comment. Does nothing without a place. */
   comment(place: CommentPlace | undefined, parts: readonly string[], signal?: AbortSignal): Promise<void>;
   react(commentId: number | undefined, content: "eyes" | "rocket" | "+1" | "-1", signal?: AbortSignal): Promise<void>;
@@ -74,12 +74,12 @@ export function createPublisher(github: GitHub, links: Publisher["links"], optio
     post,
     async comment(place, parts, signal) {
       if (place === undefined) return;
-      const posted = await post((_, waiting) => publishStickyComment(github, { ...place, parts }, waiting), signal);
+      const posted = await post((_, abortable) => publishStickyComment(github, { ...place, parts }, abortable), signal);
       if (posted) log.info(`Comment: ${posted.url}`);
     },
     async react(commentId, content, signal) {
       if (commentId === undefined) return;
-      await post((_, waiting) => reactToComment(github, { commentId, content }, waiting), signal);
+      await post((_, abortable) => reactToComment(github, { commentId, content }, abortable), signal);
     },
     finalSignal: () => AbortSignal.timeout(options.signal.aborted ? 2_000 : 60_000),
     isClean(texts, planRedactor) {

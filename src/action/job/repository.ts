@@ -27,7 +27,7 @@ export interface CurrentRun {
   readonly workflow: string | undefined;
 }
 
-export interface Repository extends RepositoryAccess {
+export interface JobRepository extends RepositoryAccess {
   readonly settingsPath: string;
   filesAt(sha: string): RepositoryFiles;
   /** @param nodesAt the commit whose files define the nodes that the settings don't list */
@@ -64,7 +64,10 @@ export interface Selection {
 }
 
 /** Gives access to the repository's files and settings. Each commit is opened once. */
-export function openRepository(access: RepositoryAccess, { settingsPath: path, root, cluster }: Inputs): Repository {
+export function openJobRepository(
+  access: RepositoryAccess,
+  { settingsPath: path, root, cluster }: Inputs,
+): JobRepository {
   const { github, signal } = access;
   const opened = new Map<string, RepositoryFiles>();
 
@@ -112,7 +115,7 @@ export type PullRequestCommits = Pick<PullRequest, "number" | "headSha" | "baseS
 export function pullRequestTarget(
   pull: PullRequestCommits,
   settingsSha: string,
-  { github, signal }: Repository,
+  { github, signal }: JobRepository,
 ): Target {
   const readBase = () => readMergeBase(github, { base: pull.baseSha, head: pull.headSha }, { signal });
   return { sha: pull.headSha, settingsSha, pullRequest: pull.number, trusted: !pull.fork, readBase };

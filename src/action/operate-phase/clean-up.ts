@@ -12,7 +12,7 @@ import { openJob, type Runner } from "../job/open-job.ts";
 import { cancelledOutcome, writeRunNote } from "../job/outputs.ts";
 import type { Publisher } from "../job/publisher.ts";
 import { redactionFailed } from "../job/publisher.ts";
-import type { Repository } from "../job/repository.ts";
+import type { JobRepository } from "../job/repository.ts";
 import type { RunLog } from "../job/run-log.ts";
 import { createRunLog } from "../job/run-log.ts";
 import type { Held, SafeProgress } from "./saved-state.ts";
@@ -48,7 +48,7 @@ export async function cleanUp(runner: Runner): Promise<void> {
 }
 
 /** Releases the lock if this job still holds it, and keeps the journal. */
-async function releaseLock(held: Held, repository: Repository, connector: Connector, log: RunLog): Promise<void> {
+async function releaseLock(held: Held, repository: JobRepository, connector: Connector, log: RunLog): Promise<void> {
   const { filesAt, github, settingsAt, signal } = repository;
   const { sha } = await readDefaultBranch(github, { signal });
   const cluster = chooseCluster(await settingsAt(sha), { name: held.cluster });

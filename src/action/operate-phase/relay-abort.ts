@@ -21,14 +21,14 @@ interface Relay {
 const pollEveryMs = 15_000;
 
 /** Passes the first permitted abort since the job's start to the cluster lock. It ends with `signal`, and never throws. */
-export async function relayAbort(relay: Relay, { pace, signal }: Timing): Promise<void> {
+export async function relayAbort(relay: Relay, { clock, signal }: Timing): Promise<void> {
   const { github } = relay.context.repository;
   const ignored = new Set<number>();
   let since: string | undefined;
 
   while (!signal.aborted) {
     try {
-      await pace.sleep(pollEveryMs, signal);
+      await clock.sleep(pollEveryMs, signal);
       since ??= await readJobStart(relay, signal);
       const comments = since === undefined ? [] : await listNewComments(github, since, { signal });
 

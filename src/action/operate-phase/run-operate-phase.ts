@@ -14,7 +14,7 @@ import { lockDigest, resumeRequest } from "../command/lock-state.ts";
 import { specOf } from "../command/operation-plan.ts";
 import { type PlannedOperation, parseOperation } from "../command/planned-operation.ts";
 import { showApproval, showDiscarded, showStatus } from "../command/show-status.ts";
-import { commandIn, planChanged } from "../command/verify-command.ts";
+import { commandIn, planChangedError } from "../command/verify-command.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Cancel } from "../job/listen-for-cancel.ts";
 import type { Job } from "../job/open-job.ts";
@@ -107,9 +107,10 @@ export async function executeCommand(
   const sha = appliesHead(command) ? operation.sha : settingsSha;
   const files = context.repository.filesAt(sha);
   return connector.withCluster(cluster, files, async (opened) => {
-    const readLock = () => watchLock(opened.write.lock, { pace: opened.pace, signal, say: log.info });
+    const readLock = () => watchLock(opened.write.lock, { clock: opened.clock, signal, say: log.info });
     if (command.name === "unlock") {
-      if (lockDigest(await readLock()) !== operation.digest) throw planChanged("the lock has changed since the plan");
+      if (lockDigest(await readLock()) !== operation.digest)
+        throw planChangedError("the lock has changed since the plan");
       await opened.write.lock.unlock({ signal });
       return { state: "succeeded" };
     }
@@ -130,7 +131,7 @@ export async function executeCommand(
     const ended = new AbortController();
     const relaying = relayAbort(
       { cluster, context, publisher, lock: opened.write.lock },
-      { pace: opened.pace, signal: ended.signal },
+      { clock: opened.clock, signal: ended.signal },
     );
 
     try {
@@ -166,7 +167,7 @@ async function start(verified: VerifiedOperation, ports: OperatePorts, options: 
 async function resume(state: LockState, verified: VerifiedOperation, ports: OperatePorts, options: OperateOptions) {
   const { cluster, context } = verified;
   const isAborted = state.kind !== "person" && state.record?.state === "cancelled";
-  if (verified.resumes && isAborted) throw planChanged("it was aborted");
+  if (verified.resumes && isAborted) throw planChangedError("it was aborted");
 
   const request = await resumeRequest(cluster, context);
   if (verified.resumes) return continueOperation({ ...request, id: verified.resumes }, ports, options);

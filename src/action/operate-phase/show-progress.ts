@@ -1,6 +1,6 @@
 /** Shows a running operation in a live comment and a deployment, and saves its progress for the post step. */
 
-import { realPace } from "../../adapters/clock/real-pace.ts";
+import { realClock } from "../../adapters/clock/real-clock.ts";
 import { createDeployment, setDeploymentStatus } from "../../adapters/github/deployment.ts";
 import type { LiveComment } from "../../adapters/github/sticky-comment.ts";
 import { openLiveComment } from "../../adapters/github/sticky-comment.ts";
@@ -16,10 +16,10 @@ import type { PlannedOperation } from "../command/planned-operation.ts";
 import { internalError } from "../job/outputs.ts";
 import type { Publisher } from "../job/publisher.ts";
 import { redactionFailed } from "../job/publisher.ts";
-import type { PacedUpdates } from "./pace-updates.ts";
-import { paceUpdates } from "./pace-updates.ts";
 import type { Held, SafeProgress } from "./saved-state.ts";
 import { removeProgress, saveHeld, saveProgress } from "./saved-state.ts";
+import type { PacedUpdates } from "./throttle-updates.ts";
+import { throttleUpdates } from "./throttle-updates.ts";
 import type { VerifiedOperation } from "./verify-operation.ts";
 
 export type FinalState = Exclude<OperationState, "running">;
@@ -34,7 +34,7 @@ export interface ProgressDisplay {
 }
 
 /** GitHub allows 80 content changes per minute. */
-const pacing = { intervalMs: 5_000, refreshMs: 30_000, pace: realPace };
+const pacing = { intervalMs: 5_000, refreshMs: 30_000, clock: realClock };
 
 /**
  * Creates the display for an operation's progress.
@@ -114,16 +114,16 @@ export function openProgressComment({ pullRequest: number, planKey }: Held, { po
   let updates: PacedUpdates | undefined;
 
   const write = (id: string, text: string) =>
-    post(async (github, waiting) => {
+    post(async (github, abortable) => {
       if (number === undefined) return;
       live ??= openLiveComment(github, { number, key: `operation ${id}` }, planKey);
-      await live.write((found) => replaceStatus(found, text), waiting);
+      await live.write((found) => replaceStatus(found, text), abortable);
     }, finalSignal());
 
   return {
     url: () => live?.url,
     update(id: string, render: () => string) {
-      updates ??= paceUpdates((text) => write(id, text), pacing);
+      updates ??= throttleUpdates((text) => write(id, text), pacing);
       updates.update(render);
     },
     /** @returns the comment's URL */
@@ -184,7 +184,7 @@ export async function updateDeployment(
   if (id === undefined) return;
   const urls = { logUrl: links.runUrl, environmentUrl: commentUrl || undefined };
   const status = { state: deploymentStates[state], description, ...urls };
-  await post((github, waiting) => setDeploymentStatus(github, id, status, waiting), finalSignal());
+  await post((github, abortable) => setDeploymentStatus(github, id, status, abortable), finalSignal());
 }
 
 function describeError(error: unknown, redactor: Redactor) {

@@ -12,10 +12,10 @@ import { type PlannedOperation, parseOperation } from "../command/planned-operat
 import { findReviewers, mergeNoticePlace } from "../command/post-merge-notice.ts";
 import { requireApproval } from "../command/require-approval.ts";
 import { requireSignedPlan } from "../command/signed-plan.ts";
-import { planChanged } from "../command/verify-command.ts";
+import { planChangedError } from "../command/verify-command.ts";
 import type { Cancel } from "../job/listen-for-cancel.ts";
 import type { Job } from "../job/open-job.ts";
-import type { Repository } from "../job/repository.ts";
+import type { JobRepository } from "../job/repository.ts";
 import { type OperateOutcome, writeOperateOutputs } from "./report-outcome.ts";
 import { executeCommand } from "./run-operate-phase.ts";
 import type { VerifiedOperation } from "./verify-operation.ts";
@@ -47,15 +47,19 @@ export async function syncMerges(job: Job, cancel: Cancel): Promise<void> {
 }
 
 /** Checks that the sync is still for the latest merge, and that a reviewer approved this run. */
-async function verifyReview(planned: PlannedOperation, branch: Branch, repository: Repository): Promise<ApprovedSync> {
+async function verifyReview(
+  planned: PlannedOperation,
+  branch: Branch,
+  repository: JobRepository,
+): Promise<ApprovedSync> {
   const { environment, digest, sha } = planned;
   const { cluster } = branch;
   const merge = await findLatestMerge(branch);
   if (merge === undefined || merge.number !== planned.pullRequest) {
-    throw planChanged("this is no longer the latest merge");
+    throw planChangedError("this is no longer the latest merge");
   }
   if (environment !== (await findReviewers(cluster, repository))) {
-    throw planChanged("the cluster's settings have changed since the plan");
+    throw planChangedError("the cluster's settings have changed since the plan");
   }
 
   const subject = { command: recordedCommand({ command: "sync" }), risk: "change", cluster, digest } as const;
@@ -98,7 +102,7 @@ function toOperation(
   sync: ApprovedSync,
   planned: PlannedOperation,
   branch: Branch,
-  repository: Repository,
+  repository: JobRepository,
 ): VerifiedOperation {
   const { cluster } = branch;
   const { command, digest, sha, resumes, origin } = sync;
@@ -131,7 +135,7 @@ function toRefusal(error: unknown): OperateOutcome {
   throw error;
 }
 
-async function runAgain({ github, run: { workflow, ref } }: Repository): Promise<void> {
+async function runAgain({ github, run: { workflow, ref } }: JobRepository): Promise<void> {
   if (workflow === undefined) return;
   const target = { workflow, ref: ref.replace("refs/heads/", ""), inputs: {} };
   await dispatchWorkflow(github, target, { signal: AbortSignal.timeout(30_000) });

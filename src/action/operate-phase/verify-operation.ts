@@ -17,7 +17,13 @@ import type { PlannedOperation } from "../command/planned-operation.ts";
 import { refuseOutdated } from "../command/refuse-outdated.ts";
 import { requireApproval } from "../command/require-approval.ts";
 import { requireSignedPlan } from "../command/signed-plan.ts";
-import { planChanged, refuseFork, requireNamedCommit, verifyCommand, verifyRun } from "../command/verify-command.ts";
+import {
+  planChangedError,
+  refuseFork,
+  requireNamedCommit,
+  verifyCommand,
+  verifyRun,
+} from "../command/verify-command.ts";
 import type { Connector } from "../job/connector.ts";
 
 export interface VerifiedOperation {
@@ -100,7 +106,7 @@ export async function verifyResume(state: LockState, verified: VerifiedOperation
   const { context, operation } = verified;
   const record = requireResumable(state, context.event);
   if (record.revision !== operation.sha) {
-    throw planChanged("another operation has been interrupted since the plan");
+    throw planChangedError("another operation has been interrupted since the plan");
   }
 
   const { command, cluster } = await authorizeResume(record, verified.cluster, context);
@@ -121,5 +127,5 @@ function assumedRisk({ environment }: PlannedOperation, cluster: Cluster): Risk 
 function requireSamePolicy(operation: PlannedOperation, cluster: Cluster, risk: Risk, event: CommandEvent) {
   const policy = choosePolicy(cluster, risk, event);
   if (cluster.name === operation.cluster && environmentOf(policy) === operation.environment) return policy;
-  throw planChanged("the cluster's settings have changed since the plan");
+  throw planChangedError("the cluster's settings have changed since the plan");
 }

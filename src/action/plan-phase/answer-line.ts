@@ -68,8 +68,8 @@ async function route(command: Command, number: number, context: CommandContext, 
       return { answers: [await inspect(command, context, connector, redactor)] };
     }
     case "etcd snapshots": {
-      const { listSnapshots } = await import("./list-snapshots.ts");
-      return { answers: [await listSnapshots(command, context, connector, redactor)] };
+      const { reportSnapshots } = await import("./list-snapshots.ts");
+      return { answers: [await reportSnapshots(command, context, connector, redactor)] };
     }
     case "download-image": {
       const { linkImages } = await import("./link-images.ts");

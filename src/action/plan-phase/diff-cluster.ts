@@ -7,7 +7,7 @@ import type { PlanProgress, PlanResult } from "../../plan/plan-request.ts";
 import { withSecretScope } from "../../redaction/secret-scope.ts";
 import type { Connector } from "../job/connector.ts";
 import { talosconfigMissing } from "../job/connector.ts";
-import type { Repository, Selection } from "../job/repository.ts";
+import type { JobRepository, Selection } from "../job/repository.ts";
 import type { RunLog } from "../job/run-log.ts";
 
 interface DiffRequest extends Omit<Selection, "clusters"> {
@@ -25,7 +25,7 @@ interface DiffRequest extends Omit<Selection, "clusters"> {
  */
 export async function diffCluster(
   { cluster, files, selectors, target, isDetected, mustBeLive, onStarted }: DiffRequest,
-  { filesAt, signal }: Repository,
+  { filesAt, signal }: JobRepository,
   connector: Connector,
   log: RunLog,
 ): Promise<PlanResult> {

@@ -11,7 +11,7 @@ import { UserError } from "../../shared/errors.ts";
 import { findMissingChanges } from "../command/refuse-outdated.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeSummary } from "../job/outputs.ts";
-import type { PullRequestCommits, Repository, Selection, Target } from "../job/repository.ts";
+import type { JobRepository, PullRequestCommits, Selection, Target } from "../job/repository.ts";
 import { pullRequestTarget } from "../job/repository.ts";
 import type { RunLog } from "../job/run-log.ts";
 import type { CommandResult } from "./command-result.ts";
@@ -54,7 +54,7 @@ export async function diffEvent(task: DiffTask, job: Job): Promise<void> {
     const selection = await repository.select(target, inputs.selectors, { mayDetect: task.kind === "pull-request" });
     diffs = await diffClusters(selection, placesOf, job);
     const oldFailure = placesOf().comment;
-    if (oldFailure) await publisher.post((github, waiting) => removeStickyComment(github, oldFailure, waiting));
+    if (oldFailure) await publisher.post((github, abortable) => removeStickyComment(github, oldFailure, abortable));
   } catch (error) {
     repository.signal.throwIfAborted();
     diffs = [await publishDiff(async () => presentFailure(error, publisher), placesOf(), repository, publisher)];
@@ -90,7 +90,7 @@ export async function diffCommand(selection: Selection, job: Job): Promise<Comma
   return { diffs, summary: summaryOf(diffs) };
 }
 
-async function pinCommits(task: DiffTask, repository: Repository): Promise<Target> {
+async function pinCommits(task: DiffTask, repository: JobRepository): Promise<Target> {
   const { github, signal } = repository;
   const isDefaultHead = task.kind === "commit" && task.onDefaultBranch;
   const settingsSha = isDefaultHead ? task.sha : (await readDefaultBranch(github, { signal })).sha;
@@ -170,14 +170,14 @@ async function prepareReview(
   return { forecast, isBehind: missing.length > 0 };
 }
 
-function noteDetectedSettings({ settingsPath }: Repository, log: RunLog) {
+function noteDetectedSettings({ settingsPath }: JobRepository, log: RunLog) {
   const message = `The default branch has no ${settingsPath}, so this diff uses the one in this branch, or else the detected layout. talos-chatops init writes that file.`;
   return [{ code: "settings_detected", severity: "info", message: log.redactor.text(message) } as const];
 }
 
 async function noteChangedSettings(
   { pullRequest, isMerged }: Target,
-  { github, settingsPath, signal }: Repository,
+  { github, settingsPath, signal }: JobRepository,
   log: RunLog,
 ) {
   if (pullRequest === undefined || isMerged) return [];

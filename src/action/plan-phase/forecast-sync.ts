@@ -46,20 +46,20 @@ export async function forecastSync(
 }
 
 async function planSync(spec: OperationSpec, { connector, repository }: Job): Promise<Partial<SyncForecast>> {
-  const waiting = { signal: AbortSignal.any([repository.signal, AbortSignal.timeout(timeoutMs)]) };
+  const abortable = { signal: AbortSignal.any([repository.signal, AbortSignal.timeout(timeoutMs)]) };
   try {
     return await connector.withUnapproved(spec.cluster, spec.files, async ({ write: { lock }, ...ports }) => {
-      const plan = await prepareOperation(spec, ports, waiting);
+      const plan = await prepareOperation(spec, ports, abortable);
       const command = withConsents(spec.commandText, plan.findings);
       // Without Kubernetes, the lock can't be read. The gates report that.
       if (plan.observation.kubernetes.kind !== "read") return { command, ...describePlan(plan, undefined, {}) };
 
-      const [state, durations] = await Promise.all([lock.read(waiting), lock.readDurations(waiting)]);
+      const [state, durations] = await Promise.all([lock.read(abortable), lock.readDurations(abortable)]);
       return { command, ...describePlan(plan, state, durations) };
     });
   } catch (error) {
     repository.signal.throwIfAborted();
-    if (waiting.signal.aborted) return { unknown: `no answer within ${timeoutMs / 1000} seconds` };
+    if (abortable.signal.aborted) return { unknown: `no answer within ${timeoutMs / 1000} seconds` };
     if (error instanceof UserError) return { unknown: error.message };
     throw error;
   }

@@ -7,7 +7,7 @@ import { type CommandContext, requirePermission } from "../command/command-conte
 import type { Connector } from "../job/connector.ts";
 
 /** Answers `etcd snapshots`. Uses only the default branch's settings, and works while the cluster is down. */
-export async function listSnapshots(
+export async function reportSnapshots(
   command: Command,
   context: CommandContext,
   connector: Connector,

@@ -15,7 +15,7 @@ import type { CommandContext } from "../command/command-context.ts";
 import { commandPlace, requirePermission } from "../command/command-context.ts";
 import { lockDigest } from "../command/lock-state.ts";
 import { findCommentApproval } from "../command/require-approval.ts";
-import { composeStatus, showDiscarded } from "../command/show-status.ts";
+import { composeStatusReply, showDiscarded } from "../command/show-status.ts";
 import { postSignedPlan } from "../command/signed-plan.ts";
 import { refuseFork, refuseLaterPush, verifyRun } from "../command/verify-command.ts";
 import type { Connector } from "../job/connector.ts";
@@ -43,7 +43,7 @@ export async function answerLockCommand(
 
   const answer = (text: string): CommandResult => ({ answers: [{ kind: "said", message: redactor.text(text) }] });
   return connector.withUnapproved(cluster, filesAt(target.settingsSha), async ({ write: { lock }, ...ports }) => {
-    const watching = { pace: ports.pace, signal, say: log.info };
+    const watching = { clock: ports.clock, signal, say: log.info };
     if (command.name === "abort") {
       const onCancel = (record: OperationRecord) => showDiscarded(record, "It was aborted while it waited.", publisher);
       const [abort] = await Promise.allSettled([abortOperation(lock, login, { ...watching, onCancel })]);
@@ -90,7 +90,7 @@ async function proposeUnlock(
   const safe = (text: string) => hintText(redactor.text(text));
   const text = [safe(describeApproval(policy, digest)), planMarker, safe(description)].join("\n\n");
   const title = policy.kind === "none" ? "🚀 starts now" : "✋ needs approval";
-  const summary = composeStatus({ operation, approvedBy: [] }, title, text, publisher);
+  const summary = composeStatusReply({ operation, approvedBy: [] }, title, text, publisher);
 
   const subject = { place: commandPlace(context, line.number), digest, signer };
   const lastComment = await postSignedPlan([summary], subject, context.repository);

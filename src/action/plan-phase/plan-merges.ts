@@ -1,6 +1,6 @@
 /** The plan phase of the sync workflow: follows the merges of each cluster, and outputs the syncs to execute. */
 
-import { realPace } from "../../adapters/clock/real-pace.ts";
+import { realClock } from "../../adapters/clock/real-clock.ts";
 import { awaitMergeLink } from "../../adapters/github/merges.ts";
 import { listOwnComments } from "../../adapters/github/own-comments.ts";
 import { chooseClusters } from "../../cluster/choose-cluster.ts";
@@ -20,7 +20,7 @@ export async function planMerges(job: Job): Promise<boolean> {
   const isLinked = await awaitMergeLink(
     repository.github,
     { name, sha },
-    { pace: realPace, signal: repository.signal },
+    { clock: realClock, signal: repository.signal },
   );
   if (!isLinked) {
     publisher.log.warn("GitHub lists no pull request for the latest merge yet. Start this workflow again.");

@@ -20,7 +20,7 @@ import { findCommentApproval } from "../command/require-approval.ts";
 import { refuseFork, refuseLaterPush, verifyRun } from "../command/verify-command.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
-import type { Repository } from "../job/repository.ts";
+import type { JobRepository } from "../job/repository.ts";
 import type { CommandResult } from "./command-result.ts";
 import { awaitingComment, scheduled } from "./command-result.ts";
 
@@ -122,7 +122,11 @@ async function admit(command: OperationCommand, context: CommandContext) {
   return { cluster, policy, sha: target.sha };
 }
 
-async function chooseNextStep(plan: OperationPlan, policy: ApprovalPolicy, repository: Repository): Promise<NextStep> {
+async function chooseNextStep(
+  plan: OperationPlan,
+  policy: ApprovalPolicy,
+  repository: JobRepository,
+): Promise<NextStep> {
   const { command, digest, findings, redactor } = plan;
   if (command.dryRun) return { kind: "dry-run" };
   if (findings.some(({ severity }) => severity === "error")) return { kind: "refused" };

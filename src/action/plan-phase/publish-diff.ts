@@ -6,7 +6,7 @@ import { publishDriftIssue } from "../../adapters/github/drift-issue.ts";
 import { listOwnComments, readIdentity } from "../../adapters/github/own-comments.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
-import type { Repository } from "../job/repository.ts";
+import type { JobRepository } from "../job/repository.ts";
 import type { ClusterDiff } from "./present-diff.ts";
 
 export interface DiffPlaces {
@@ -26,7 +26,7 @@ export interface DiffPlaces {
 export async function publishDiff(
   compute: (onStarted: () => void) => Promise<ClusterDiff>,
   places: DiffPlaces,
-  { github, signal }: Repository,
+  { github, signal }: JobRepository,
   publisher: Publisher,
 ): Promise<ClusterDiff> {
   let started: Promise<CheckRun | undefined> | undefined;
@@ -73,13 +73,13 @@ async function needsComment(
   const { mode, notes } = diff.result.safe;
   if (mode !== "offline" || notes.some(({ code }) => code === "settings_changed")) return true;
 
-  const earlier = await post((github, waiting) => listOwnComments(github, comment, waiting));
+  const earlier = await post((github, abortable) => listOwnComments(github, comment, abortable));
   return earlier?.length !== 0;
 }
 
 async function postComment(diff: ClusterDiff, { comment: place }: DiffPlaces, { comment, post }: Publisher) {
   // GitHub doesn't tell our edits from those of a branch's workflow, so a signed plan is always a new comment.
-  if (place && diff.isSigned) await post((github, waiting) => removeStickyComment(github, place, waiting));
+  if (place && diff.isSigned) await post((github, abortable) => removeStickyComment(github, place, abortable));
   await comment(place, diff.comment);
 }
 
@@ -88,7 +88,7 @@ async function updateDriftIssue({ drift, issue }: ClusterDiff, key: string, { lo
   if (drift === "unknown") return;
 
   const content = { key, title: `Drift in ${key}`, body: drift === "drifted" ? issue : undefined };
-  const posted = await post((github, waiting) => publishDriftIssue(github, content, waiting));
+  const posted = await post((github, abortable) => publishDriftIssue(github, content, abortable));
   if (posted) log.info(`Drift issue ${posted.action}${posted.url === undefined ? "" : `: ${posted.url}`}`);
 }
 

@@ -1,9 +1,9 @@
 /** Reads the Actions settings that `doctor` checks. */
 
-import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { type Lookup, lookUp } from "./github-error.ts";
 
-export interface Runner {
+export interface RegisteredRunner {
   readonly name: string;
   readonly online: boolean;
   readonly labels: readonly string[];
@@ -14,7 +14,7 @@ export interface Runner {
 }
 
 export interface Runners {
-  readonly runners: readonly Runner[];
+  readonly runners: readonly RegisteredRunner[];
   /** False if the token can't list the organization's runners. */
   readonly complete: boolean;
 }
@@ -28,7 +28,7 @@ interface Listed {
 }
 
 /** Lists the runners of the repository and its organization. Needs `administration: read`, which no workflow token has. */
-export async function listRunners(github: GitHub, options: CallOptions): Promise<Lookup<Runners>> {
+export async function listRunners(github: GitHub, options: GitHubCallOptions): Promise<Lookup<Runners>> {
   const { rest, repo, request } = await openApi(github, options);
   const repositoryCall = rest.actions.listSelfHostedRunnersForRepo({ ...repo, per_page: 100 });
   const repository = await lookUp(repositoryCall, "list the runners", ({ runners }) => runners.map(toRunner));
@@ -43,7 +43,7 @@ export async function listRunners(github: GitHub, options: CallOptions): Promise
   return { kind: "found", value: { runners: [...repository.value, ...organization.value], complete: true } };
 }
 
-function toRunner({ name, status, labels, ephemeral, version }: Listed): Runner {
+function toRunner({ name, status, labels, ephemeral, version }: Listed): RegisteredRunner {
   return {
     name,
     online: status === "online",
@@ -62,7 +62,7 @@ export interface WorkflowPermissions {
 /** Reads what a workflow's token may do by default. */
 export async function readWorkflowPermissions(
   github: GitHub,
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<Lookup<WorkflowPermissions>> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.actions.getGithubActionsDefaultWorkflowPermissionsRepository(repo);
@@ -73,7 +73,7 @@ export async function readWorkflowPermissions(
 }
 
 /** Reads which fork contributors need approval before their workflows run. */
-export async function readForkApproval(github: GitHub, options: CallOptions): Promise<Lookup<string>> {
+export async function readForkApproval(github: GitHub, options: GitHubCallOptions): Promise<Lookup<string>> {
   const { repo } = await openApi(github, options);
   const { request } = await github.octokit();
   const call = request("GET /repos/{owner}/{repo}/actions/permissions/fork-pr-contributor-approval", repo);
@@ -81,7 +81,10 @@ export async function readForkApproval(github: GitHub, options: CallOptions): Pr
 }
 
 /** Lists the paths of the workflows that were turned off, by a person or after 60 idle days. */
-export async function listDisabledWorkflows(github: GitHub, options: CallOptions): Promise<Lookup<readonly string[]>> {
+export async function listDisabledWorkflows(
+  github: GitHub,
+  options: GitHubCallOptions,
+): Promise<Lookup<readonly string[]>> {
   const { rest, repo } = await openApi(github, options);
   return lookUp(rest.actions.listRepoWorkflows({ ...repo, per_page: 100 }), "list the workflows", ({ workflows }) =>
     workflows.filter(({ state }) => state.startsWith("disabled")).map(({ path }) => path),

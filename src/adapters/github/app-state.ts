@@ -1,6 +1,6 @@
 /** Reads an App's permissions, installation and webhook status with the App's own token. */
 
-import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, type Lookup, lookUp } from "./github-error.ts";
 import { listDeliveries } from "./webhook-deliveries.ts";
 
@@ -40,7 +40,7 @@ export interface Deliveries {
 }
 
 /** Reads the App that is signed in, with the permissions and events that it asks for. */
-export async function readApp(app: GitHub, options: CallOptions): Promise<App> {
+export async function readApp(app: GitHub, options: GitHubCallOptions): Promise<App> {
   const { rest, request } = await openApi(app, options);
   const { data } = await awaitApi(rest.apps.getAuthenticated({ request }), "read the GitHub App");
   if (data === null) throw new Error("GitHub returned no App for a valid key");
@@ -50,7 +50,7 @@ export async function readApp(app: GitHub, options: CallOptions): Promise<App> {
 }
 
 /** Reads the App's installation on this repository, with what it was granted. */
-export async function readInstallation(app: GitHub, options: CallOptions): Promise<Lookup<Installation>> {
+export async function readInstallation(app: GitHub, options: GitHubCallOptions): Promise<Lookup<Installation>> {
   const { rest, repo } = await openApi(app, options);
   return lookUp(rest.apps.getRepoInstallation(repo), "find the App's installation", (data) => ({
     id: data.id,
@@ -64,7 +64,7 @@ export async function readInstallation(app: GitHub, options: CallOptions): Promi
 }
 
 /** Reads the settings of the App's webhook. */
-export async function readWebhook(app: GitHub, options: CallOptions): Promise<Webhook> {
+export async function readWebhook(app: GitHub, options: GitHubCallOptions): Promise<Webhook> {
   const { rest, request } = await openApi(app, options);
   const { data } = await awaitApi(rest.apps.getWebhookConfigForApp({ request }), "read the App's webhook");
   return {
@@ -78,7 +78,7 @@ export async function readWebhook(app: GitHub, options: CallOptions): Promise<We
 /** Summarizes the latest 100 attempts. GitHub keeps them for three days. */
 export async function readDeliveries(
   app: GitHub,
-  options: CallOptions & { readonly since: Date },
+  options: GitHubCallOptions & { readonly since: Date },
 ): Promise<Deliveries> {
   const { attempts } = await listDeliveries(await app.octokit(), undefined, options);
   const recent = attempts.filter(({ at }) => at >= options.since.getTime());
@@ -94,7 +94,7 @@ export async function readDeliveries(
 export async function createReadingToken(
   app: GitHub,
   { id, permissions }: Pick<Installation, "id" | "permissions">,
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<string> {
   const { rest, request } = await openApi(app, options);
   const call = rest.apps.createInstallationAccessToken({

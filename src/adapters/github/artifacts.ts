@@ -1,7 +1,7 @@
 /** Snapshot files as workflow artifacts. Each artifact is one file, without a zip archive. */
 import { addAbortListener } from "node:events";
 import { basename, dirname } from "node:path";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import type { Destination, StoredFile } from "../../operations/ports/snapshot-store.ts";
 import { UserError } from "../../shared/errors.ts";
 import { describeFailure, fetchRetrying, transferTimeoutMs } from "../../shared/network.ts";
@@ -18,14 +18,14 @@ export interface ArtifactOptions {
 export function openArtifacts(github: GitHub, { repositoryUrl, runUrl }: ArtifactOptions): Destination {
   return {
     location: "the workflow artifacts",
-    list: (waiting) => list(github, repositoryUrl, waiting),
-    upload: async (path, waiting) => `${runUrl}/artifacts/${await upload(path, waiting)}`,
+    list: (abortable) => list(github, repositoryUrl, abortable),
+    upload: async (path, abortable) => `${runUrl}/artifacts/${await upload(path, abortable)}`,
   };
 }
 
-async function list(github: GitHub, repositoryUrl: string, waiting: Waiting): Promise<readonly StoredFile[]> {
-  const { rest, paginate, repo } = await openApi(github, waiting);
-  const branch = await readDefaultBranch(github, waiting);
+async function list(github: GitHub, repositoryUrl: string, abortable: Abortable): Promise<readonly StoredFile[]> {
+  const { rest, paginate, repo } = await openApi(github, abortable);
+  const branch = await readDefaultBranch(github, abortable);
   const call = paginate(rest.actions.listArtifactsForRepo, { ...repo, per_page: 100 });
   const artifacts = await awaitApi(call, "list the artifacts", "actions: read");
 
@@ -45,14 +45,14 @@ async function list(github: GitHub, repositoryUrl: string, waiting: Waiting): Pr
   });
 }
 
-async function* download(github: GitHub, id: number, waiting: Waiting): AsyncGenerator<Uint8Array> {
-  const { rest, repo } = await openApi(github, waiting);
+async function* download(github: GitHub, id: number, abortable: Abortable): AsyncGenerator<Uint8Array> {
+  const { rest, repo } = await openApi(github, abortable);
   // Octokit would hold the file in memory. The format is always `zip`, but the file arrives as it was uploaded.
   const request = { ...repo.request, redirect: "manual" } as const;
   const call = rest.actions.downloadArtifact({ ...repo, request, artifact_id: id, archive_format: "zip" });
   const { headers } = await awaitApi(call, "download the artifact", "actions: read");
 
-  const { body } = await fetchContent(headers.location ?? "", waiting);
+  const { body } = await fetchContent(headers.location ?? "", abortable);
   try {
     yield* body ?? [];
   } catch (error) {
@@ -60,14 +60,14 @@ async function* download(github: GitHub, id: number, waiting: Waiting): AsyncGen
   }
 }
 
-async function remove(github: GitHub, id: number, waiting: Waiting): Promise<void> {
-  const { rest, repo } = await openApi(github, waiting);
+async function remove(github: GitHub, id: number, abortable: Abortable): Promise<void> {
+  const { rest, repo } = await openApi(github, abortable);
   const call = rest.actions.deleteArtifact({ ...repo, artifact_id: id }).catch(ignoreStatus(404));
   await awaitApi(call, "delete an artifact", "actions: write");
 }
 
 /** Uploads one file, and returns the artifact's ID. */
-async function upload(path: string, { signal }: Waiting): Promise<number> {
+async function upload(path: string, { signal }: Abortable): Promise<number> {
   // The package is several megabytes, so it has a file of its own in the bundle.
   const { default: client } = await import("@actions/artifact");
   signal.throwIfAborted();
@@ -104,7 +104,7 @@ function explainUploadError(error: unknown): string {
 }
 
 /** Fetches an artifact's content. Never shows the URL, because it can contain a signature. */
-async function fetchContent(url: string, { signal }: Waiting): Promise<Response> {
+async function fetchContent(url: string, { signal }: Abortable): Promise<Response> {
   const response = await fetchRetrying(url, {}, { signal, timeoutMs: transferTimeoutMs }).catch((error: unknown) => {
     signal.throwIfAborted();
     throw failed("download", describeFailure(error, transferTimeoutMs));

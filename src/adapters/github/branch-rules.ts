@@ -1,5 +1,5 @@
 /** The rulesets that keep a writer from changing the default branch alone. */
-import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, failureStatus, lookUp } from "./github-error.ts";
 
 export type BranchRules =
@@ -12,7 +12,11 @@ export type BranchRules =
 const roleIds = { write: 4, admin: 5 };
 
 /** Reads whether a second person and the code owners have to approve each change to the branch, including the last push. */
-export async function readBranchRules(github: GitHub, branch: string, options: CallOptions): Promise<BranchRules> {
+export async function readBranchRules(
+  github: GitHub,
+  branch: string,
+  options: GitHubCallOptions,
+): Promise<BranchRules> {
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.repos.getBranchRules, { ...repo, branch, per_page: 100 });
   const rules = await awaitApi(call.catch(ignorePlanLimit), `read the rules of ${branch}`);
@@ -37,7 +41,7 @@ function ignorePlanLimit(error: unknown): undefined {
   if (failureStatus(error) !== 403 || !String(error).includes("Upgrade to GitHub")) throw error;
 }
 
-async function readExemptions(github: GitHub, id: number, options: CallOptions): Promise<BranchRules> {
+async function readExemptions(github: GitHub, id: number, options: GitHubCallOptions): Promise<BranchRules> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.getRepoRuleset({ ...repo, ruleset_id: id });
   const found = await lookUp(call, "read the ruleset", ({ bypass_actors }) => bypass_actors);
@@ -52,7 +56,7 @@ async function readExemptions(github: GitHub, id: number, options: CallOptions):
 }
 
 /** Adds a ruleset that requires a review. Admins may bypass it: they could delete it anyway, and may work alone. */
-export async function protectDefaultBranch(github: GitHub, options: CallOptions): Promise<void> {
+export async function protectDefaultBranch(github: GitHub, options: GitHubCallOptions): Promise<void> {
   const { rest, repo } = await openApi(github, options);
   const parameters = {
     required_approving_review_count: 1,

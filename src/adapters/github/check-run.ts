@@ -1,4 +1,4 @@
-import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 
 export interface CheckAnnotation {
@@ -31,7 +31,7 @@ const annotationsPerRequest = 50;
 export async function beginCheckRun(
   github: GitHub,
   check: { readonly name: string; readonly sha: string; readonly detailsUrl?: string; readonly externalId?: string },
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<CheckRun> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.checks.create({
@@ -48,7 +48,12 @@ export async function beginCheckRun(
 }
 
 /** Completes a check run. Sends the annotations in batches. The last batch sets the conclusion. */
-export async function finishCheckRun(github: GitHub, { id }: CheckRun, result: CheckResult, options: CallOptions) {
+export async function finishCheckRun(
+  github: GitHub,
+  { id }: CheckRun,
+  result: CheckResult,
+  options: GitHubCallOptions,
+) {
   const { rest, repo } = await openApi(github, options);
   const { conclusion, title, summary, text } = result;
 
@@ -71,7 +76,7 @@ interface CheckPlace {
 export async function recordCheckRun(
   github: GitHub,
   { name, sha, conclusion, ...output }: CheckPlace & Pick<CheckResult, "conclusion" | "title" | "summary">,
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<void> {
   const { rest, repo } = await openApi(github, options);
   await awaitApi(
@@ -82,7 +87,11 @@ export async function recordCheckRun(
 }
 
 /** Tells whether the commit has a check run with this name, from any App. */
-export async function hasCheckRun(github: GitHub, { name, sha }: CheckPlace, options: CallOptions): Promise<boolean> {
+export async function hasCheckRun(
+  github: GitHub,
+  { name, sha }: CheckPlace,
+  options: GitHubCallOptions,
+): Promise<boolean> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.checks.listForRef({ ...repo, ref: sha, check_name: name, per_page: 1 });
   return (await awaitApi(call, "read the check runs", "checks: read")).data.total_count > 0;

@@ -1,4 +1,4 @@
-import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
 import { commentMarker } from "./own-comments.ts";
 
@@ -19,7 +19,11 @@ export interface ReadComment {
  *
  * @returns undefined if the comment was deleted
  */
-export async function readComment(github: GitHub, id: number, options: CallOptions): Promise<ReadComment | undefined> {
+export async function readComment(
+  github: GitHub,
+  id: number,
+  options: GitHubCallOptions,
+): Promise<ReadComment | undefined> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.issues.getComment({ ...repo, comment_id: id }).catch(ignoreStatus(404));
   const response = await awaitApi(call, "read the comment", "pull-requests: read");
@@ -40,7 +44,7 @@ export interface RecentComment extends Omit<ReadComment, "number"> {
 export async function listRecentComments(
   github: GitHub,
   { number, since }: { readonly number: number; readonly since: string },
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<readonly RecentComment[]> {
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.issues.listComments, { ...repo, issue_number: number, since, per_page: 100 });
@@ -60,7 +64,7 @@ export async function listRecentComments(
 export async function listNewComments(
   github: GitHub,
   since: string,
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<readonly ReadComment[]> {
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.issues.listCommentsForRepo, { ...repo, since, per_page: 100 });
@@ -89,7 +93,7 @@ export async function editBotComment(
   github: GitHub,
   place: { readonly number: number; readonly key: string; readonly since: string },
   edit: (body: string) => string,
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<void> {
   const { rest, repo } = await openApi(github, options);
   const marker = commentMarker(place.key, 1);
@@ -107,7 +111,7 @@ export type Reaction = "eyes" | "rocket" | "+1" | "-1" | "confused";
 export async function reactToComment(
   github: GitHub,
   { commentId, content }: { readonly commentId: number; readonly content: Reaction },
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<void> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.reactions.createForIssueComment({ ...repo, comment_id: commentId, content });

@@ -1,4 +1,4 @@
-import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
 
 export interface DefaultBranch {
@@ -8,7 +8,7 @@ export interface DefaultBranch {
 }
 
 /** Reads the default branch's name and head, and whether the repository is public. */
-export async function readDefaultBranch(github: GitHub, options: CallOptions): Promise<DefaultBranch> {
+export async function readDefaultBranch(github: GitHub, options: GitHubCallOptions): Promise<DefaultBranch> {
   const { rest, repo } = await openApi(github, options);
   const { data } = await awaitApi(rest.repos.get(repo), "find the default branch", "contents: read");
   const name = data.default_branch;
@@ -16,7 +16,7 @@ export async function readDefaultBranch(github: GitHub, options: CallOptions): P
 }
 
 /** Returns the SHA of the branch's latest commit. */
-export async function readBranchHead(github: GitHub, name: string, options: CallOptions): Promise<string> {
+export async function readBranchHead(github: GitHub, name: string, options: GitHubCallOptions): Promise<string> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.git.getRef({ ...repo, ref: `heads/${name}` });
   return (await awaitApi(call, "find the default branch", "contents: read")).data.object.sha;
@@ -30,7 +30,7 @@ export async function readBranchHead(github: GitHub, name: string, options: Call
 export async function readMergeBase(
   github: GitHub,
   { base, head }: { readonly base: string; readonly head: string },
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<string> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.compareCommitsWithBasehead({ ...repo, basehead: `${base}...${head}`, per_page: 1 });
@@ -45,7 +45,7 @@ export async function readMergeBase(
 export async function isAncestor(
   github: GitHub,
   { commit, of }: { readonly commit: string; readonly of: string },
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<boolean> {
   return commit === of || (await readMergeBase(github, { base: of, head: commit }, options)) === commit;
 }
@@ -54,7 +54,7 @@ export async function isAncestor(
  * Lists the paths that a pull request changes.
  * Includes the old paths of renamed files. GitHub lists at most 3,000 files.
  */
-export async function listChangedFiles(github: GitHub, number: number, options: CallOptions): Promise<string[]> {
+export async function listChangedFiles(github: GitHub, number: number, options: GitHubCallOptions): Promise<string[]> {
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.pulls.listFiles, { ...repo, pull_number: number, per_page: 100 });
   const files = await awaitApi(call, "list the changed files", "pull-requests: read");
@@ -65,7 +65,7 @@ export async function listChangedFiles(github: GitHub, number: number, options: 
  * Reads the last push or merge to the branch, if GitHub lists one.
  * The time is GitHub's, in whole seconds. Commit dates can't be trusted, because the author chooses them.
  */
-export async function readLastPush(github: GitHub, branch: string, options: CallOptions) {
+export async function readLastPush(github: GitHub, branch: string, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.listActivities({ ...repo, ref: `refs/heads/${branch}`, per_page: 1 });
   const [last] = (await awaitApi(call, "find the branch's last push", "contents: read")).data;
@@ -76,7 +76,7 @@ export async function readLastPush(github: GitHub, branch: string, options: Call
 export async function readHeadsSince(
   github: GitHub,
   { branch, since }: { readonly branch: string; readonly since: string },
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<readonly string[]> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.listActivities({ ...repo, ref: `refs/heads/${branch}`, per_page: 100 });
@@ -94,7 +94,11 @@ export async function readHeadsSince(
  *
  * @returns undefined if it doesn't exist, or if the repository is private
  */
-export async function findPublicCommit(github: GitHub, ref: string, options: CallOptions): Promise<string | undefined> {
+export async function findPublicCommit(
+  github: GitHub,
+  ref: string,
+  options: GitHubCallOptions,
+): Promise<string | undefined> {
   const { rest, repo } = await openApi(github, options);
   const call = Promise.all([rest.repos.get(repo), rest.repos.getCommit({ ...repo, ref, per_page: 1 })]);
   const [repository, commit] = (await awaitApi(call.catch(ignoreStatus(404, 409, 422)), `look up ${ref}`)) ?? [];

@@ -1,5 +1,5 @@
 /** The repository settings that `setup` changes, with an administrator's token. */
-import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, lookUp } from "./github-error.ts";
 import { sealSecret } from "./seal-secret.ts";
 
@@ -13,7 +13,7 @@ export interface Protection {
 export async function protectEnvironment(
   github: GitHub,
   { name, reviewers, preventsSelfReview }: Protection,
-  options: CallOptions,
+  options: GitHubCallOptions,
 ) {
   const { rest, repo } = await openApi(github, options);
   // Plans without reviewers refuse these fields even if they are empty.
@@ -28,7 +28,7 @@ export async function protectEnvironment(
 }
 
 /** Lets a branch use the environment. */
-export async function allowBranch(github: GitHub, environment: string, name: string, options: CallOptions) {
+export async function allowBranch(github: GitHub, environment: string, name: string, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.createDeploymentBranchPolicy({
     ...repo,
@@ -40,7 +40,7 @@ export async function allowBranch(github: GitHub, environment: string, name: str
 }
 
 /** Makes the workflow runs of all external contributors wait for approval. */
-export async function requireForkApproval(github: GitHub, options: CallOptions) {
+export async function requireForkApproval(github: GitHub, options: GitHubCallOptions) {
   const { repo } = await openApi(github, options);
   const { request } = await github.octokit();
   const policy = { ...repo, approval_policy: "all_external_contributors" } as const;
@@ -49,7 +49,7 @@ export async function requireForkApproval(github: GitHub, options: CallOptions) 
 }
 
 /** Turns off "Allow GitHub Actions to create and approve pull requests". */
-export async function forbidWorkflowApprovals(github: GitHub, options: CallOptions) {
+export async function forbidWorkflowApprovals(github: GitHub, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.actions.setGithubActionsDefaultWorkflowPermissionsRepository({
     ...repo,
@@ -59,14 +59,14 @@ export async function forbidWorkflowApprovals(github: GitHub, options: CallOptio
 }
 
 /** Lists the names of an environment's secrets. */
-export async function listEnvironmentSecrets(github: GitHub, environment: string, options: CallOptions) {
+export async function listEnvironmentSecrets(github: GitHub, environment: string, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.actions.listEnvironmentSecrets({ ...repo, environment_name: environment, per_page: 100 });
   return lookUp(call, `list the secrets of ${environment}`, ({ secrets }) => secrets.map(({ name }) => name));
 }
 
 /** Lists the secrets that every branch gets, from the repository and its organization. A workflow gets at most 100 of each. */
-export async function listSecretNames(github: GitHub, options: CallOptions) {
+export async function listSecretNames(github: GitHub, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   const page = { ...repo, per_page: 100 };
   return lookUp(rest.actions.listRepoSecrets(page), "list the secrets", async ({ secrets }) => {
@@ -84,7 +84,7 @@ interface NewSecret {
 }
 
 /** Encrypts and stores a secret. */
-export async function writeSecret(github: GitHub, { name, value, environment }: NewSecret, options: CallOptions) {
+export async function writeSecret(github: GitHub, { name, value, environment }: NewSecret, options: GitHubCallOptions) {
   const {
     rest: { actions },
     repo,
@@ -104,7 +104,7 @@ export async function writeSecret(github: GitHub, { name, value, environment }: 
 }
 
 /** Tells whether a classic token can't push workflows. GitHub doesn't list the permissions of other tokens. */
-export async function lacksWorkflowScope(github: GitHub, options: CallOptions): Promise<boolean> {
+export async function lacksWorkflowScope(github: GitHub, options: GitHubCallOptions): Promise<boolean> {
   const { rest, repo } = await openApi(github, options);
   const scopes = (await awaitApi(rest.repos.get(repo), "read the repository")).headers["x-oauth-scopes"] ?? "";
 
@@ -112,13 +112,13 @@ export async function lacksWorkflowScope(github: GitHub, options: CallOptions): 
 }
 
 /** Looks up a label's ID. */
-export async function findLabel(github: GitHub, name: string, options: CallOptions) {
+export async function findLabel(github: GitHub, name: string, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   return lookUp(rest.issues.getLabel({ ...repo, name }), `find the label ${name}`, ({ id }) => id);
 }
 
 /** Creates a label in the repository. */
-export async function createLabel(github: GitHub, name: string, options: CallOptions) {
+export async function createLabel(github: GitHub, name: string, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   await awaitApi(
     rest.issues.createLabel({ ...repo, name, color: "fb8c00" }),

@@ -1,6 +1,6 @@
 import { UserError } from "../../shared/errors.ts";
 import type { AppCredentials } from "./app-credentials.ts";
-import { type CallOptions, connectGitHub, type GitHub, openApi } from "./connect-github.ts";
+import { connectGitHub, type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import type { GitHubConnection } from "./github-connection.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
 
@@ -15,7 +15,7 @@ export async function connectApp(
 }
 
 /** Sets the secret with which GitHub signs the App's webhook deliveries. */
-export async function setWebhookSecret(app: GitHub, secret: string, options: CallOptions): Promise<void> {
+export async function setWebhookSecret(app: GitHub, secret: string, options: GitHubCallOptions): Promise<void> {
   const { rest, request } = await openApi(app, options);
   await awaitApi(rest.apps.updateWebhookConfigForApp({ secret, request }), "set the webhook secret");
 }
@@ -24,7 +24,7 @@ export async function setWebhookSecret(app: GitHub, secret: string, options: Cal
 export async function convertManifest(
   server: Pick<GitHubConnection, "apiUrl" | "log">,
   code: string,
-  options: CallOptions,
+  options: GitHubCallOptions,
 ) {
   // The code is the only credential.
   const anonymous = connectGitHub({ ...server, token: "", repository: "", paced: false });

@@ -10,7 +10,7 @@ export interface GitHub {
   readonly at: { readonly owner: string; readonly repo: string };
 }
 
-export interface CallOptions {
+export interface GitHubCallOptions {
   readonly signal: AbortSignal | undefined;
 }
 
@@ -23,7 +23,7 @@ export function connectGitHub(connection: GitHubConnection): GitHub {
 }
 
 /** Returns the client, and the common parameters to spread into a call. */
-export async function openApi(github: GitHub, { signal }: CallOptions) {
+export async function openApi(github: GitHub, { signal }: GitHubCallOptions) {
   const { rest, paginate } = await github.octokit();
   const request = signal ? { signal } : {};
   const repo = { ...github.at, request };

@@ -1,6 +1,6 @@
 /** Records operations as GitHub deployments, for auditing. */
 
-import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 
 export interface NewDeployment {
@@ -27,7 +27,11 @@ const maxDescription = 140;
  *
  * @returns the deployment's id
  */
-export async function createDeployment(github: GitHub, fields: NewDeployment, options: CallOptions): Promise<number> {
+export async function createDeployment(
+  github: GitHub,
+  fields: NewDeployment,
+  options: GitHubCallOptions,
+): Promise<number> {
   const { rest, repoWithoutRetry } = await openApi(github, options);
   const call = rest.repos.createDeployment({
     ...repoWithoutRetry,
@@ -48,7 +52,12 @@ export async function createDeployment(github: GitHub, fields: NewDeployment, op
 }
 
 /** Adds a status to a deployment. */
-export async function setDeploymentStatus(github: GitHub, id: number, status: DeploymentStatus, options: CallOptions) {
+export async function setDeploymentStatus(
+  github: GitHub,
+  id: number,
+  status: DeploymentStatus,
+  options: GitHubCallOptions,
+) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.createDeploymentStatus({
     ...repo,

@@ -1,5 +1,5 @@
 import { UserError } from "../../shared/errors.ts";
-import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, failureStatus, ignoreStatus } from "./github-error.ts";
 
 export interface Dispatch {
@@ -20,7 +20,7 @@ export interface DispatchedRun {
  *
  * @returns undefined if the server doesn't return the run (GitHub Enterprise Server up to 3.20)
  */
-export async function dispatchWorkflow(github: GitHub, dispatch: Dispatch, options: CallOptions) {
+export async function dispatchWorkflow(github: GitHub, dispatch: Dispatch, options: GitHubCallOptions) {
   const { rest, repoWithoutRetry } = await openApi(github, options);
   const { workflow, ref, inputs } = dispatch;
 
@@ -97,7 +97,7 @@ interface RunQuery {
 export async function findRun(
   github: GitHub,
   query: RunQuery & { readonly startedBy: string | undefined },
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<DispatchedRun | undefined> {
   const runs = await listRequestRuns(github, query, options);
   const run = runs.find(({ startedBy, isOver }) => startedBy === query.startedBy && !isOver);
@@ -105,7 +105,11 @@ export async function findRun(
 }
 
 /** Lists the runs that bots dispatched for a request, oldest first. Other branches can't be trusted. */
-export async function listRequestRuns(github: GitHub, { workflow, branch, requestId }: RunQuery, options: CallOptions) {
+export async function listRequestRuns(
+  github: GitHub,
+  { workflow, branch, requestId }: RunQuery,
+  options: GitHubCallOptions,
+) {
   const { rest, repo } = await openApi(github, options);
   // GitHub lists the newest runs first, so one page is enough.
   const query = { ...repo, workflow_id: workflow, event: "workflow_dispatch", branch, per_page: 100 };

@@ -1,6 +1,6 @@
 /** Keeps one drift issue per cluster. It is open while the nodes differ from the repository. */
 
-import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 import { isAuthor, readIdentity } from "./own-comments.ts";
 
@@ -22,11 +22,15 @@ export interface PublishedIssue {
 export const driftLabel = "talos-drift";
 
 /** Opens, updates, reopens or closes the cluster's drift issue, so that it matches the drift. */
-export function publishDriftIssue(github: GitHub, drift: DriftIssue, options: CallOptions): Promise<PublishedIssue> {
+export function publishDriftIssue(
+  github: GitHub,
+  drift: DriftIssue,
+  options: GitHubCallOptions,
+): Promise<PublishedIssue> {
   return awaitApi(publish(github, drift, options), "update the drift issue", "issues: write");
 }
 
-async function publish(github: GitHub, drift: DriftIssue, options: CallOptions): Promise<PublishedIssue> {
+async function publish(github: GitHub, drift: DriftIssue, options: GitHubCallOptions): Promise<PublishedIssue> {
   const { rest, repo, repoWithoutRetry } = await openApi(github, options);
   const issue = await findIssue(github, drift.key, options);
   const isOpen = issue?.state === "open";
@@ -48,7 +52,7 @@ async function publish(github: GitHub, drift: DriftIssue, options: CallOptions):
 }
 
 /** Finds our oldest issue with this key. GitHub lists pull requests as issues too. */
-async function findIssue(github: GitHub, key: string, options: CallOptions) {
+async function findIssue(github: GitHub, key: string, options: GitHubCallOptions) {
   const { rest, repo, paginate } = await openApi(github, options);
   const identity = await readIdentity(github, options);
   return (await paginate(rest.issues.listForRepo, { ...repo, labels: driftLabel, state: "all", per_page: 100 }))
@@ -56,7 +60,7 @@ async function findIssue(github: GitHub, key: string, options: CallOptions) {
     .find(({ body, user, pull_request }) => !pull_request && isAuthor(identity, user) && body?.startsWith(marker(key)));
 }
 
-async function close(github: GitHub, number: number, options: CallOptions): Promise<PublishedIssue> {
+async function close(github: GitHub, number: number, options: GitHubCallOptions): Promise<PublishedIssue> {
   const { rest, repo, repoWithoutRetry } = await openApi(github, options);
   const issue = { issue_number: number };
   await rest.issues.createComment({ ...repoWithoutRetry, ...issue, body: "The nodes match the repository again." });

@@ -1,5 +1,5 @@
 import type { DeploymentReview } from "../../chatops/request-snapshot.ts";
-import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus, type Lookup, lookUp } from "./github-error.ts";
 
 export type EnvironmentProtection =
@@ -18,7 +18,7 @@ export type EnvironmentProtection =
 export async function readEnvironment(
   github: GitHub,
   name: string,
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<EnvironmentProtection> {
   const found = await lookUpEnvironment(github, name, options);
   if (found.kind !== "found") return { kind: found.kind === "missing" ? "missing" : "unknown" };
@@ -40,7 +40,7 @@ export interface EnvironmentRules {
 export async function readEnvironmentRules(
   github: GitHub,
   name: string,
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<Lookup<EnvironmentRules>> {
   const found = await lookUpEnvironment(github, name, options);
   if (found.kind !== "found") return found;
@@ -52,7 +52,7 @@ export async function readEnvironmentRules(
   return { kind: "found", value: { ...rules, branches } };
 }
 
-async function lookUpEnvironment(github: GitHub, name: string, options: CallOptions) {
+async function lookUpEnvironment(github: GitHub, name: string, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.getEnvironment({ ...repo, environment_name: name });
   return lookUp(call, `read the environment ${name}`, (data) => {
@@ -73,7 +73,7 @@ function nameOf(reviewer: object | undefined): string {
   return "slug" in reviewer ? `team ${String(reviewer.slug)}` : "?";
 }
 
-async function readPatterns(github: GitHub, name: string, options: CallOptions): Promise<readonly string[]> {
+async function readPatterns(github: GitHub, name: string, options: GitHubCallOptions): Promise<readonly string[]> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.listDeploymentBranchPolicies({ ...repo, environment_name: name, per_page: 100 });
   const found = await lookUp(call, `list the branches of the environment ${name}`, (data) => data.branch_policies);
@@ -89,7 +89,7 @@ async function readPatterns(github: GitHub, name: string, options: CallOptions):
 export async function readDeploymentReviews(
   github: GitHub,
   { runId, environment }: { readonly runId: number; readonly environment?: string },
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<readonly DeploymentReview[] | undefined> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.actions.getReviewsForRun({ ...repo, run_id: runId }).catch(ignoreStatus(403, 404));
@@ -108,7 +108,7 @@ export async function readDeploymentReviews(
  *
  * @returns an empty list if the token can't read them
  */
-export async function readPendingDeployments(github: GitHub, runId: number, options: CallOptions) {
+export async function readPendingDeployments(github: GitHub, runId: number, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.actions.getPendingDeploymentsForRun({ ...repo, run_id: runId }).catch(ignoreStatus(403, 404));
   const response = await awaitApi(call, "list the run's pending deployments", "actions: read");

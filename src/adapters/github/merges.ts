@@ -1,7 +1,7 @@
 /** Finds the pull requests that were merged into the default branch, by merge commit, squash or rebase. */
 import type { Timing } from "../../operations/execution/poll.ts";
 import { type DefaultBranch, readLastPush } from "./commits.ts";
-import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 
 interface MergedPull {
@@ -22,7 +22,11 @@ interface Search {
 const maxPushesInRow = 30;
 
 /** Yields the merged pull requests that changed the paths, newest first. It reads only as far as the caller does. */
-export async function* listMerges(github: GitHub, search: Search, options: CallOptions): AsyncGenerator<MergedPull> {
+export async function* listMerges(
+  github: GitHub,
+  search: Search,
+  options: GitHubCallOptions,
+): AsyncGenerator<MergedPull> {
   const lists = search.paths.map((path) => listMergesOf(github, search, path, options));
   const next = await Promise.all(lists.map(async (list) => (await list.next()).value));
 
@@ -42,7 +46,7 @@ async function* listMergesOf(
   github: GitHub,
   { sha: head, warn }: Search,
   path: string,
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): AsyncGenerator<MergedPull, undefined> {
   let pushes = 0;
   for await (const { sha } of listCommits(github, head, path, options)) {
@@ -57,7 +61,7 @@ async function* listMergesOf(
   }
 }
 
-async function findMergedPull(github: GitHub, sha: string, options: CallOptions) {
+async function findMergedPull(github: GitHub, sha: string, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.listPullRequestsAssociatedWithCommit({ ...repo, commit_sha: sha });
   const { data } = await awaitApi(call, "find the commit's pull request", "pull-requests: read");
@@ -89,12 +93,12 @@ export async function awaitMergeLink(
     // The list of pushes can lag too.
     const push = await readLastPush(github, name, options);
     if (push === undefined || (push.sha === sha && !push.isMerge)) return true;
-    await options.pace.sleep(pauseMs, options.signal);
+    await options.clock.sleep(pauseMs, options.signal);
   }
   return (await findMergedPull(github, sha, options)) !== undefined;
 }
 
-async function* listCommits(github: GitHub, sha: string, path: string, options: CallOptions) {
+async function* listCommits(github: GitHub, sha: string, path: string, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   for (let page = 1; ; page++) {
     const call = rest.repos.listCommits({ ...repo, sha, ...(path !== "." && { path }), page });

@@ -1,4 +1,4 @@
-import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 
 export interface OwnComment {
@@ -20,7 +20,7 @@ export function commentMarker(key: string, part: number): string {
 }
 
 /** Lists our comments with this key, oldest first. */
-export async function listOwnComments(github: GitHub, { number, key }: CommentTarget, options: CallOptions) {
+export async function listOwnComments(github: GitHub, { number, key }: CommentTarget, options: GitHubCallOptions) {
   const { rest, repo, paginate } = await openApi(github, options);
   const identity = await readIdentity(github, options);
 
@@ -47,7 +47,7 @@ function markedPart(body: string, key: string): number | undefined {
   return part === undefined ? undefined : Number(part);
 }
 
-export interface Identity {
+export interface CommentIdentity {
   readonly login: string;
   readonly id?: number | undefined;
 }
@@ -55,10 +55,10 @@ export interface Identity {
 // The account behind a workflow's own token. A person's login can't contain brackets.
 export const actionsLogin = "github-actions[bot]";
 
-const known = new WeakMap<GitHub, Promise<Identity>>();
+const known = new WeakMap<GitHub, Promise<CommentIdentity>>();
 
 /** Reads the account that the token belongs to, once per connection. Falls back to `github-actions[bot]`. */
-export function readIdentity(github: GitHub, options: CallOptions): Promise<Identity> {
+export function readIdentity(github: GitHub, options: GitHubCallOptions): Promise<CommentIdentity> {
   const identity = known.get(github) ?? queryViewer(github, options);
   known.set(github, identity);
   return identity;
@@ -68,19 +68,22 @@ export function readIdentity(github: GitHub, options: CallOptions): Promise<Iden
  * Asks GitHub for the token's account.
  * Only GraphQL tells an installation token who it is. At worst, the fallback causes a second comment.
  */
-async function queryViewer(github: GitHub, { signal }: CallOptions): Promise<Identity> {
+async function queryViewer(github: GitHub, { signal }: GitHubCallOptions): Promise<CommentIdentity> {
   const { graphql } = await github.octokit();
   const call = graphql("{ viewer { login databaseId } }", { request: { ...(signal && { signal }), retries: 1 } });
   return parseViewer(await call.catch(() => signal?.throwIfAborted())) ?? { login: actionsLogin };
 }
 
 /** Tells whether the author has the identity's ID or login. */
-export function isAuthor(identity: Identity, author: { readonly login: string; readonly id: number } | null): boolean {
+export function isAuthor(
+  identity: CommentIdentity,
+  author: { readonly login: string; readonly id: number } | null,
+): boolean {
   if (author === null) return false;
   return identity.id === author.id || identity.login === author.login;
 }
 
-function parseViewer(answer: unknown): Identity | undefined {
+function parseViewer(answer: unknown): CommentIdentity | undefined {
   if (typeof answer !== "object" || answer === null || !("viewer" in answer)) return undefined;
   const { viewer } = answer;
   if (typeof viewer !== "object" || viewer === null || !("login" in viewer)) return undefined;

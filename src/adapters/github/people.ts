@@ -1,5 +1,5 @@
 import type { Identity, People, Person, RepositoryRole } from "../../chatops/permission.ts";
-import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus, type Lookup, lookUp } from "./github-error.ts";
 
 /**
@@ -21,7 +21,7 @@ export function connectPeople(
 }
 
 /** Reads a person's role in the repository. Returns `none` if the login now belongs to another person. */
-export async function readRole(github: GitHub, person: Identity, options: CallOptions): Promise<Person["role"]> {
+export async function readRole(github: GitHub, person: Identity, options: GitHubCallOptions): Promise<Person["role"]> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.getCollaboratorPermissionLevel({ ...repo, username: person.login });
   const data = (await awaitApi(call.catch(ignoreStatus(404)), "look up the person's permission"))?.data;
@@ -32,7 +32,11 @@ export async function readRole(github: GitHub, person: Identity, options: CallOp
 }
 
 /** Returns the ID of the user with this login, or undefined if there is none. */
-export async function findUserId(github: GitHub, username: string, options: CallOptions): Promise<number | undefined> {
+export async function findUserId(
+  github: GitHub,
+  username: string,
+  options: GitHubCallOptions,
+): Promise<number | undefined> {
   const { rest, request } = await openApi(github, options);
   const call = rest.users.getByUsername({ username, request }).catch(ignoreStatus(404));
   return (await awaitApi(call, `look up the user ${username}`))?.data.id;
@@ -43,7 +47,7 @@ export async function findUserId(github: GitHub, username: string, options: Call
  *
  * @param team `organization/team`
  */
-export async function isTeamMember(github: GitHub, team: string, username: string, options: CallOptions) {
+export async function isTeamMember(github: GitHub, team: string, username: string, options: GitHubCallOptions) {
   const { rest, request } = await openApi(github, options);
   const [org = "", slug = ""] = team.split("/");
   const call = rest.teams.getMembershipForUserInOrg({ org, team_slug: slug, username, request });
@@ -54,7 +58,11 @@ export async function isTeamMember(github: GitHub, team: string, username: strin
 const roles: readonly RepositoryRole[] = ["read", "triage", "write", "maintain", "admin"];
 
 /** Looks up the ID of `organization/team`. GitHub hides teams from anyone outside the organization. */
-export async function findTeam(github: GitHub, team: string, options: CallOptions): Promise<Lookup<{ id: number }>> {
+export async function findTeam(
+  github: GitHub,
+  team: string,
+  options: GitHubCallOptions,
+): Promise<Lookup<{ id: number }>> {
   const { rest, request } = await openApi(github, options);
   const [org = "", slug = ""] = team.split("/");
   return lookUp(rest.teams.getByName({ org, team_slug: slug, request }), `find the team ${team}`, ({ id }) => ({ id }));

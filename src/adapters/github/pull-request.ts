@@ -1,5 +1,5 @@
 import type { Identity } from "../../chatops/permission.ts";
-import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
 
 export interface PullRequest {
@@ -15,7 +15,11 @@ export interface PullRequest {
 }
 
 /** Reads a pull request. The head can move at any time. Read it once per command and keep the result. */
-export async function readPullRequest(github: GitHub, number: number, options: CallOptions): Promise<PullRequest> {
+export async function readPullRequest(
+  github: GitHub,
+  number: number,
+  options: GitHubCallOptions,
+): Promise<PullRequest> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.pulls.get({ ...repo, pull_number: number });
   const { data } = await awaitApi(call, `read pull request ${number}`, "pull-requests: read");
@@ -31,7 +35,7 @@ export async function readPullRequest(github: GitHub, number: number, options: C
 export async function listBranchPulls(
   github: GitHub,
   branch: string,
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<readonly PullRequest[]> {
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.pulls.list, { ...repo, state: "open", head: `${repo.owner}:${branch}`, per_page: 100 });
@@ -61,7 +65,7 @@ export function isFork(headRepositoryId: unknown, baseRepositoryId: unknown): bo
 export async function findLabeling(
   github: GitHub,
   claim: { readonly number: number; readonly label: string; readonly by: number; readonly at: string },
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<{ readonly id: number; readonly at: string } | undefined> {
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.issues.listEvents, { ...repo, issue_number: claim.number, per_page: 100 });
@@ -79,7 +83,7 @@ export async function findLabeling(
 export async function removeLabel(
   github: GitHub,
   { number, label }: { readonly number: number; readonly label: string },
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<void> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.issues.removeLabel({ ...repo, issue_number: number, name: label }).catch(ignoreStatus(404));

@@ -1,7 +1,7 @@
 /** Reads the files of one commit through the API. There is no checkout, so a pull request's code never runs. */
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { UserError } from "../../shared/errors.ts";
-import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 
 export interface FileLimits {
@@ -62,7 +62,12 @@ export function openRepositoryFiles(
 }
 
 /** Maps each file in these files or folders to the id of its content. `.` is the whole repository. */
-export async function listFileIds(github: GitHub, revision: string, paths: readonly string[], { signal }: CallOptions) {
+export async function listFileIds(
+  github: GitHub,
+  revision: string,
+  paths: readonly string[],
+  { signal }: GitHubCallOptions,
+) {
   const tree = await listTree(github, revision, signal);
   const ids = new Map<string, string>();
   for (const path of paths) {
@@ -134,7 +139,7 @@ async function listTree(github: GitHub, revision: string, signal: AbortSignal | 
   return whole.truncated ? walkFolders(github, revision, signal) : indexEntries(whole.entries);
 }
 
-async function readTree(github: GitHub, sha: string, options: CallOptions & { readonly recursive: boolean }) {
+async function readTree(github: GitHub, sha: string, options: GitHubCallOptions & { readonly recursive: boolean }) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.git.getTree({ ...repo, tree_sha: sha, ...(options.recursive && { recursive: "1" }) });
   const { data } = await awaitApi(call, `list the files of ${sha.slice(0, 12)}`, "contents: read");

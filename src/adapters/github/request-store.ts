@@ -15,7 +15,7 @@ import {
   requestKey,
   requestName,
 } from "../../chatops/request-record.ts";
-import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
 
 export interface ShownRequest {
@@ -39,7 +39,11 @@ type Check = Awaited<ReturnType<typeof listChecks>>[number];
  * Records a request as a queued check run.
  * Never retries: the caller has to know which check run it created, because it starts that one's run.
  */
-export async function createRequest(github: GitHub, record: RequestRecord, options: CallOptions): Promise<BotRequest> {
+export async function createRequest(
+  github: GitHub,
+  record: RequestRecord,
+  options: GitHubCallOptions,
+): Promise<BotRequest> {
   const { rest, repoWithoutRetry } = await openApi(github, options);
   const call = rest.checks.create({
     ...repoWithoutRetry,
@@ -59,7 +63,11 @@ export async function createRequest(github: GitHub, record: RequestRecord, optio
  *
  * @returns undefined if the check run doesn't exist or isn't a request
  */
-export async function readRequest(github: GitHub, id: number, options: CallOptions): Promise<BotRequest | undefined> {
+export async function readRequest(
+  github: GitHub,
+  id: number,
+  options: GitHubCallOptions,
+): Promise<BotRequest | undefined> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.checks.get({ ...repo, check_run_id: id }).catch(ignoreStatus(404));
   const response = await awaitApi(call, "read the request", "checks: read");
@@ -67,7 +75,11 @@ export async function readRequest(github: GitHub, id: number, options: CallOptio
 }
 
 /** Lists the App's requests on a commit, oldest first, including duplicates. */
-export async function listRequests(github: GitHub, commit: AppCommit, options: CallOptions): Promise<BotRequest[]> {
+export async function listRequests(
+  github: GitHub,
+  commit: AppCommit,
+  options: GitHubCallOptions,
+): Promise<BotRequest[]> {
   return (await listChecks(github, commit, options)).flatMap((check) => toRequest(check) ?? []);
 }
 
@@ -76,7 +88,7 @@ export async function bindRun(
   github: GitHub,
   { id, status }: Pick<BotRequest, "id" | "status">,
   runUrl: string,
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<BotRequest> {
   const { rest, repo } = await openApi(github, options);
   const start = status === "queued" && { status: "in_progress" as const };
@@ -91,7 +103,7 @@ export async function showRequest(
   github: GitHub,
   request: Pick<BotRequest, "id" | "record" | "status">,
   { status, conclusion = "neutral", title, summary }: ShownRequest,
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<void> {
   const { rest, repo } = await openApi(github, options);
   // Sending any other status could reopen a request that another process has just completed.
@@ -108,7 +120,7 @@ export async function showRequest(
 export async function createApproval(
   github: GitHub,
   { sha, record }: { readonly sha: string; readonly record: ApprovalRecord },
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<StoredApproval> {
   const { rest, repo } = await openApi(github, options);
   const { decision, person, request } = record;
@@ -133,14 +145,14 @@ export async function createApproval(
 export async function listApprovals(
   github: GitHub,
   query: AppCommit & { readonly request?: number },
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<readonly StoredApproval[]> {
   return (await listChecks(github, query, options))
     .flatMap((check) => toApproval(check) ?? [])
     .filter(({ record }) => query.request === undefined || record.request === query.request);
 }
 
-async function listChecks(github: GitHub, { sha, appId }: AppCommit, options: CallOptions) {
+async function listChecks(github: GitHub, { sha, appId }: AppCommit, options: GitHubCallOptions) {
   const { rest, repo, paginate } = await openApi(github, options);
   // The default filter hides the older of two check runs with the same name.
   const call = paginate(rest.checks.listForRef, { ...repo, ref: sha, app_id: appId, filter: "all", per_page: 100 });

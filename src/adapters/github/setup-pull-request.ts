@@ -1,5 +1,5 @@
 /** The pull request with the files that `setup` or `migrate` writes. No local branch or file is touched. */
-import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 
 export interface SetupBranch {
@@ -27,7 +27,7 @@ const branchPrefix = (command: ProposedFiles["command"]) => `talos-chatops/${com
 export async function findSetupBranch(
   github: GitHub,
   login: string,
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<SetupBranch | undefined> {
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.pulls.list, { ...repo, state: "open", per_page: 100 });
@@ -39,7 +39,12 @@ export async function findSetupBranch(
 }
 
 /** Adds a commit to the open pull request, or opens one. Returns its URL. */
-export async function proposeFiles(github: GitHub, base: SetupBranch, proposal: ProposedFiles, options: CallOptions) {
+export async function proposeFiles(
+  github: GitHub,
+  base: SetupBranch,
+  proposal: ProposedFiles,
+  options: GitHubCallOptions,
+) {
   const { rest, repo } = await openApi(github, options);
   const sha = await awaitApi(commitFiles(github, base.sha, proposal, options), "commit the files", "workflows: write");
 
@@ -64,7 +69,12 @@ export async function proposeFiles(github: GitHub, base: SetupBranch, proposal: 
   return (await awaitApi(call, `open a pull request for ${head}`, "pull-requests: write")).data.html_url;
 }
 
-async function commitFiles(github: GitHub, parent: string, { title, files }: ProposedFiles, options: CallOptions) {
+async function commitFiles(
+  github: GitHub,
+  parent: string,
+  { title, files }: ProposedFiles,
+  options: GitHubCallOptions,
+) {
   const { rest, repo } = await openApi(github, options);
   const { data: base } = await rest.git.getCommit({ ...repo, commit_sha: parent });
   const { data: tree } = await rest.git.createTree({

@@ -1,6 +1,6 @@
 /** Keeps one comment on a pull request up to date. A long comment has several parts. */
 
-import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus, mayHaveHappened } from "./github-error.ts";
 import { type CommentTarget, commentMarker, listOwnComments, type OwnComment } from "./own-comments.ts";
 
@@ -26,7 +26,7 @@ export interface PublishedComment {
 export async function publishStickyComment(
   github: GitHub,
   comment: StickyComment,
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<PublishedComment> {
   const bodies = comment.parts.map((text, index) => `${commentMarker(comment.key, index + 1)}\n${text}`);
 
@@ -57,12 +57,16 @@ export async function publishStickyComment(
 }
 
 /** Deletes all parts of our comment with this key. */
-export async function removeStickyComment(github: GitHub, target: CommentTarget, options: CallOptions): Promise<void> {
+export async function removeStickyComment(
+  github: GitHub,
+  target: CommentTarget,
+  options: GitHubCallOptions,
+): Promise<void> {
   for (const posted of await listOwnComments(github, target, options)) await remove(github, posted, options);
 }
 
 /** Makes each part of the comment end with this text. */
-export async function appendToComment(github: GitHub, target: CommentTarget, text: string, options: CallOptions) {
+export async function appendToComment(github: GitHub, target: CommentTarget, text: string, options: GitHubCallOptions) {
   for (const { id, body } of await listOwnComments(github, target, options)) {
     if (body.endsWith(text)) continue;
     await awaitApi(update(github, id, `${body}${text}`, options), "update the comment", "pull-requests: write");
@@ -70,7 +74,12 @@ export async function appendToComment(github: GitHub, target: CommentTarget, tex
 }
 
 /** Posts a comment. If the response is lost, the comment may exist. Look for it before trying again. */
-async function createOnce(github: GitHub, target: CommentTarget, body: string, options: CallOptions): Promise<void> {
+async function createOnce(
+  github: GitHub,
+  target: CommentTarget,
+  body: string,
+  options: GitHubCallOptions,
+): Promise<void> {
   const { rest, repo, request } = await openApi(github, options);
   const create = (retries: number) =>
     rest.issues.createComment({ ...repo, issue_number: target.number, body, request: { ...request, retries } });
@@ -83,12 +92,12 @@ async function createOnce(github: GitHub, target: CommentTarget, body: string, o
   await awaitApi(call, "post the comment", "pull-requests: write");
 }
 
-async function update(github: GitHub, id: number, body: string, options: CallOptions) {
+async function update(github: GitHub, id: number, body: string, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   return rest.issues.updateComment({ ...repo, comment_id: id, body });
 }
 
-async function remove(github: GitHub, { id }: OwnComment, options: CallOptions): Promise<void> {
+async function remove(github: GitHub, { id }: OwnComment, options: GitHubCallOptions): Promise<void> {
   const { rest, repo } = await openApi(github, options);
   const call = rest.issues.deleteComment({ ...repo, comment_id: id }).catch(ignoreStatus(404));
   await awaitApi(call, "remove a comment part", "pull-requests: write");
@@ -114,7 +123,7 @@ export interface LiveComment {
  */
 export function openLiveComment(github: GitHub, target: CommentTarget, formerKey?: string): LiveComment {
   let known: OwnComment | undefined;
-  const find = async (key: string, options: CallOptions) =>
+  const find = async (key: string, options: GitHubCallOptions) =>
     (await listOwnComments(github, { ...target, key }, options)).find(({ part }) => part === 1);
 
   return {

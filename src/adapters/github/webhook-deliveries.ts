@@ -1,6 +1,6 @@
 /** Lists and repeats an App's webhook deliveries. Needs the App's own token. */
 
-import type { CallOptions, GitHubClient } from "./connect-github.ts";
+import type { GitHubCallOptions, GitHubClient } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 
 export interface DeliveryAttempt {
@@ -18,7 +18,7 @@ export interface DeliveryAttempt {
 export type AppClient = Pick<GitHubClient, "request">;
 
 /** Lists one page, newest first. The returned cursor leads to older attempts. */
-export async function listDeliveries(app: AppClient, cursor: string | undefined, { signal }: CallOptions) {
+export async function listDeliveries(app: AppClient, cursor: string | undefined, { signal }: GitHubCallOptions) {
   // The ids can be too large for a JavaScript number, so the body is parsed here.
   const request = { ...(signal && { signal }), parseSuccessResponseBody: false };
   const call = app

@@ -2,7 +2,7 @@
 
 import type { RequestJob } from "../../chatops/request-snapshot.ts";
 import { formatRunNote, parseRunNote, type RunNote, runNoteTitle } from "../../chatops/run-note.ts";
-import { type CallOptions, type GitHub, openApi } from "./connect-github.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
 
 /** The first attempt of a run. Later attempts may not act on a request. */
@@ -32,12 +32,16 @@ export interface RunJob extends RequestJob {
  *
  * @returns undefined if the run was deleted
  */
-export async function readRun(github: GitHub, id: number, options: CallOptions): Promise<WorkflowRun | undefined> {
+export async function readRun(
+  github: GitHub,
+  id: number,
+  options: GitHubCallOptions,
+): Promise<WorkflowRun | undefined> {
   const call = readFirstAttempt(github, id, options).catch(ignoreStatus(404));
   return awaitApi(call, "read the workflow run", "actions: read");
 }
 
-async function readFirstAttempt(github: GitHub, id: number, options: CallOptions): Promise<WorkflowRun> {
+async function readFirstAttempt(github: GitHub, id: number, options: GitHubCallOptions): Promise<WorkflowRun> {
   const { rest, repo } = await openApi(github, options);
   const run = { ...repo, run_id: id };
   const latest = await rest.actions.getWorkflowRun(run);
@@ -61,7 +65,7 @@ async function readFirstAttempt(github: GitHub, id: number, options: CallOptions
 }
 
 /** Lists the jobs of the first attempt, oldest first. */
-export async function listJobs(github: GitHub, runId: number, options: CallOptions): Promise<readonly RunJob[]> {
+export async function listJobs(github: GitHub, runId: number, options: GitHubCallOptions): Promise<readonly RunJob[]> {
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.actions.listJobsForWorkflowRun, { ...repo, run_id: runId, filter: "all", per_page: 100 });
   const jobs = await awaitApi(call.catch(ignoreStatus(404)), "read the run's jobs", "actions: read");
@@ -92,7 +96,7 @@ const actionsApp = "github-actions";
 export async function readRunNotes(
   github: GitHub,
   { jobs, request }: { readonly jobs: readonly Pick<RunJob, "id">[]; readonly request: number },
-  options: CallOptions,
+  options: GitHubCallOptions,
 ): Promise<readonly RunNote[]> {
   const notes: RunNote[] = [];
   for (const { id } of jobs) {
@@ -116,7 +120,7 @@ function consistentNotes(notes: readonly RunNote[]): readonly RunNote[] {
   });
 }
 
-async function readJobNotes(github: GitHub, job: number, options: CallOptions): Promise<readonly RunNote[]> {
+async function readJobNotes(github: GitHub, job: number, options: GitHubCallOptions): Promise<readonly RunNote[]> {
   const { rest, repo, paginate } = await openApi(github, options);
   const { data: check } = await rest.checks.get({ ...repo, check_run_id: job });
   if (check.app?.slug !== actionsApp || check.output.annotations_count === 0) return [];
@@ -128,7 +132,7 @@ async function readJobNotes(github: GitHub, job: number, options: CallOptions): 
 }
 
 /** Cancels a workflow run, unless it has ended or was deleted. */
-export async function cancelRun(github: GitHub, id: number, options: CallOptions): Promise<void> {
+export async function cancelRun(github: GitHub, id: number, options: GitHubCallOptions): Promise<void> {
   const { rest, repoWithoutRetry } = await openApi(github, options);
   // 409 means that the run has already ended. Octokit would retry it.
   const call = rest.actions.cancelWorkflowRun({ ...repoWithoutRetry, run_id: id }).catch(ignoreStatus(404, 409));

@@ -6,7 +6,7 @@ import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import type { KubernetesControl } from "../../operations/ports/kubernetes-control.ts";
 import { createCallApi } from "./connection/call-api.ts";
 import { createCredentials } from "./connection/credentials.ts";
-import { type CallLimits, defaultLimits } from "./connection/send-request.ts";
+import { defaultRequestLimits, type RequestLimits } from "./connection/send-request.ts";
 import { createControl } from "./control/create-control.ts";
 import { workingKubeconfig } from "./control/working-kubeconfig.ts";
 import { createClusterLock } from "./lock/create-cluster-lock.ts";
@@ -23,7 +23,7 @@ export interface KubernetesOptions {
   /** Signs and verifies the journal. */
   readonly signer: ClusterSigner;
   readonly now: () => Date;
-  readonly limits?: Partial<CallLimits>;
+  readonly limits?: Partial<RequestLimits>;
   readonly timers?: Timers;
 }
 
@@ -38,18 +38,18 @@ export interface KubernetesConnection {
 export function connectKubernetes(options: KubernetesOptions): KubernetesConnection {
   const { lockNamespace, signer, now, timers = createTimers() } = options;
   const credentials = createCredentials(options.kubeconfig, options.servers);
-  const limits = { ...defaultLimits, ...options.limits };
+  const limits = { ...defaultRequestLimits, ...options.limits };
   const call = createCallApi(credentials, limits);
   const control = createControl(call);
 
   return {
     probe: {
       ...createProbe(call),
-      isServing: ({ address }, waiting) => isServing(address, credentials, limits, waiting),
+      isServing: ({ address }, abortable) => isServing(address, credentials, limits, abortable),
       readObject: control.readObject,
       previewObject: control.previewObject,
     },
-    control: { ...control, kubeconfig: (waiting) => workingKubeconfig(credentials, limits, waiting) },
+    control: { ...control, kubeconfig: (abortable) => workingKubeconfig(credentials, limits, abortable) },
     lock: createClusterLock(call, { namespace: lockNamespace, signer, now, timers }),
     close: credentials.close,
   };

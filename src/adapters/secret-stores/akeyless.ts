@@ -3,7 +3,7 @@ import type { SecretLookup, SecretStore } from "../../config/secrets/secret-stor
 import { UserError } from "../../shared/errors.ts";
 import { field, textField } from "../../shared/untrusted-json.ts";
 import { findValues, missing, plainValue } from "./find-values.ts";
-import { type HttpOptions, type JsonServiceOptions, requestJson } from "./request-json.ts";
+import { type HttpOptions, type JsonServiceOptions, requestServiceJson } from "./request-json.ts";
 
 export type AkeylessLogin =
   | { readonly kind: "api_key"; readonly accessId: string; readonly accessKey: string }
@@ -42,7 +42,7 @@ async function authenticate(
       ? { "access-type": "access_key", "access-key": login.accessKey }
       : { "access-type": "jwt", jwt: await login.getToken() };
   const body = { "access-id": login.accessId, ...credential };
-  const response = await requestJson(service, { method: "POST", path: "/auth", body, signal });
+  const response = await requestServiceJson(service, { method: "POST", path: "/auth", body, signal });
 
   const token = textField(response.body, "token");
   if (response.status === 200 && token !== undefined && token !== "") return token;
@@ -96,7 +96,7 @@ async function getSecretValue(
   names: readonly string[],
   { signal }: ReadOptions,
 ): Promise<BatchResult> {
-  const { status, body } = await requestJson(service, {
+  const { status, body } = await requestServiceJson(service, {
     method: "POST",
     path: "/get-secret-value",
     body: { names, token },

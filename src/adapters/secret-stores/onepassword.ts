@@ -2,7 +2,7 @@ import type { SecretLookup, SecretReference, SecretStore } from "../../config/se
 import { UserError } from "../../shared/errors.ts";
 import { field, textField } from "../../shared/untrusted-json.ts";
 import { missing } from "./find-values.ts";
-import { type HttpOptions, type JsonServiceOptions, requestJson } from "./request-json.ts";
+import { type HttpOptions, type JsonServiceOptions, requestServiceJson } from "./request-json.ts";
 
 export interface OnePasswordOptions extends HttpOptions {
   /** Address of the Connect server. */
@@ -97,7 +97,7 @@ class Session {
   /** Fetches a path. Returns undefined for 404. */
   private async get(path: string): Promise<unknown> {
     const headers = { authorization: `Bearer ${this.token}` };
-    const { status, body } = await requestJson(this.service, { path, headers, signal: this.signal });
+    const { status, body } = await requestServiceJson(this.service, { path, headers, signal: this.signal });
     if (status === 200) return body;
     if (status === 404) return undefined;
 

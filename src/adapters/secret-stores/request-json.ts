@@ -36,7 +36,7 @@ const maxBytes = 4 * 1024 * 1024;
  * Sends a request to a secret store, with retries, and parses the response.
  * Throws for network errors, 429 and 5xx. Doesn't follow redirects, because the request contains a credential.
  */
-export async function requestJson(service: JsonServiceOptions, request: JsonRequest): Promise<JsonResponse> {
+export async function requestServiceJson(service: JsonServiceOptions, request: JsonRequest): Promise<JsonResponse> {
   const { name, baseUrl, fetch, timeoutMs = 10_000, retryDelayMs } = service;
   const url = `${baseUrl.replace(/\/+$/, "")}${request.path}`;
   const retrying = { signal: request.signal, timeoutMs, fetch, delayMs: retryDelayMs };

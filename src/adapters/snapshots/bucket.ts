@@ -3,7 +3,7 @@ import { openAsBlob } from "node:fs";
 import { basename } from "node:path";
 import { S3mini, S3ServiceError } from "s3mini";
 import type { BucketSettings } from "../../cluster/cluster.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import type { Destination, StoredFile } from "../../operations/ports/snapshot-store.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import { describeFailure, type Fetch, fetchRetrying, transferTimeoutMs, untilAborted } from "../../shared/network.ts";
@@ -24,18 +24,18 @@ export function openBucket(settings: BucketSettings, environment: Environment): 
 
   return {
     location: bucket.location,
-    list: (waiting) => list(bucket, waiting),
-    upload: (path, waiting) => upload(bucket, path, waiting),
+    list: (abortable) => list(bucket, abortable),
+    upload: (path, abortable) => upload(bucket, path, abortable),
   };
 }
 
-async function list(bucket: Bucket, waiting: Waiting): Promise<readonly StoredFile[]> {
+async function list(bucket: Bucket, abortable: Abortable): Promise<readonly StoredFile[]> {
   const action = "list the snapshots in";
   const objects = await call(
     bucket,
     action,
     (s3) => s3.listObjects("/", bucket.prefix, 0, { delimiter: "/" }),
-    waiting,
+    abortable,
   );
   if (objects === null) throw failed(bucket, action, "the bucket doesn't exist");
 
@@ -50,21 +50,21 @@ async function list(bucket: Bucket, waiting: Waiting): Promise<readonly StoredFi
   }));
 }
 
-async function upload(bucket: Bucket, path: string, waiting: Waiting): Promise<string> {
+async function upload(bucket: Bucket, path: string, abortable: Abortable): Promise<string> {
   const action = "upload the snapshot to";
   const name = basename(path);
   const content = await openAsBlob(path);
-  await call(bucket, action, (s3) => s3.putAnyObject(bucket.prefix + name, content), waiting);
+  await call(bucket, action, (s3) => s3.putAnyObject(bucket.prefix + name, content), abortable);
 
   // S3 can respond with 200 to a multipart upload that failed.
-  const stored = (await list(bucket, waiting)).find((file) => file.name === name);
+  const stored = (await list(bucket, abortable)).find((file) => file.name === name);
   if (stored?.bytes !== content.size) throw failed(bucket, action, "the bucket doesn't list the complete file");
   return stored.location;
 }
 
-async function* read(bucket: Bucket, key: string, waiting: Waiting): AsyncGenerator<Uint8Array> {
+async function* read(bucket: Bucket, key: string, abortable: Abortable): AsyncGenerator<Uint8Array> {
   const action = "download the snapshot from";
-  const response = await call(bucket, action, (s3) => s3.getObjectResponse(key), waiting);
+  const response = await call(bucket, action, (s3) => s3.getObjectResponse(key), abortable);
   if (!response?.body) throw failed(bucket, action, "it was deleted");
 
   try {
@@ -74,7 +74,7 @@ async function* read(bucket: Bucket, key: string, waiting: Waiting): AsyncGenera
   }
 }
 
-async function call<T>(bucket: Bucket, action: string, send: (s3: S3mini) => Promise<T>, { signal }: Waiting) {
+async function call<T>(bucket: Bucket, action: string, send: (s3: S3mini) => Promise<T>, { signal }: Abortable) {
   const { url: endpoint, region = "us-east-1" } = bucket;
   const { accessKeyId, secretAccessKey } = await requireAccessKey(bucket, action);
 

@@ -4,7 +4,7 @@ import type { SnapshotChecks, SnapshotProblem, SnapshotSource } from "../../oper
 import { UserError } from "../../shared/errors.ts";
 import { type Environment, readIdentities } from "./decrypt-age.ts";
 
-export interface CheckOptions {
+export interface SnapshotCheckOptions {
   readonly environment: Environment;
   /** Only in a workflow run. There, an approved job can get secrets that the job with the plan lacks. */
   readonly workflow?: { isPublic(): Promise<boolean> } | undefined;
@@ -16,7 +16,7 @@ type SnapshotCluster = Pick<Cluster, "name" | "snapshots">;
 export function createSnapshotChecks(
   cluster: SnapshotCluster,
   source: SnapshotSource,
-  options: CheckOptions,
+  options: SnapshotCheckOptions,
 ): SnapshotChecks {
   const { environment, workflow } = options;
   const { s3 } = cluster.snapshots;
@@ -30,9 +30,9 @@ export function createSnapshotChecks(
       const { requireAccessKey } = await import("./bucket.ts");
       return problemOf(requireAccessKey({ environment, location: s3.url }, "save a snapshot in"), hasAllSecrets);
     },
-    async whyNotRestored({ name, encrypted }, waiting) {
+    async whyNotRestored({ name, encrypted }, abortable) {
       const noKey = encrypted ? await problemOf(readIdentities(name, environment), hasAllSecrets) : undefined;
-      return noKey ?? problemOf(source.fetch(name, waiting));
+      return noKey ?? problemOf(source.fetch(name, abortable));
     },
   };
 }
@@ -41,7 +41,7 @@ export function createSnapshotChecks(
  * Refuses a snapshot without encryption in a public repository, where one mistake would publish every secret.
  * @throws UserError `snapshot_refused`
  */
-export async function refuseUnencrypted({ name, snapshots }: SnapshotCluster, { workflow }: CheckOptions) {
+export async function refuseUnencrypted({ name, snapshots }: SnapshotCluster, { workflow }: SnapshotCheckOptions) {
   if (snapshots.recipients.length > 0 || !(await workflow?.isPublic())) return;
   throw new UserError(`Cannot take an unencrypted snapshot of ${name}: the repository is public`, {
     code: "snapshot_refused",

@@ -1,6 +1,6 @@
 /** Retention. It counts and deletes only snapshots that this cluster has signed. */
 import type { SnapshotSettings } from "../../cluster/cluster.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import { listSnapshots, type SnapshotFile, type SnapshotPlace } from "./list-snapshots.ts";
 
@@ -13,11 +13,11 @@ const defaultLast = 7;
 const minLast = 2;
 
 /** Deletes the snapshots that have expired. A failure is only a warning, because the new snapshot is safe. */
-export async function deleteOld(saved: string, keep: Retention, place: SnapshotPlace, waiting: Waiting) {
+export async function deleteOld(saved: string, keep: Retention, place: SnapshotPlace, abortable: Abortable) {
   let deleted = 0;
   try {
-    for (const { file, signatures } of await findExpired(saved, keep, place, waiting)) {
-      for (const stored of [file, ...signatures]) await stored.remove(waiting);
+    for (const { file, signatures } of await findExpired(saved, keep, place, abortable)) {
+      for (const stored of [file, ...signatures]) await stored.remove(abortable);
       deleted += 1;
     }
     return { deleted };
@@ -35,11 +35,11 @@ async function findExpired(
   saved: string,
   { last = defaultLast, days = 0 }: Retention,
   place: SnapshotPlace,
-  waiting: Waiting,
+  abortable: Abortable,
 ) {
   // By name, so that copies of an artifact count once.
   const signedByName = new Map<string, SnapshotFile>();
-  for await (const stored of listSnapshots(place, waiting)) {
+  for await (const stored of listSnapshots(place, abortable)) {
     if (stored.snapshot.signed && stored.snapshot.name <= saved) signedByName.set(stored.snapshot.name, stored);
   }
 

@@ -2,7 +2,7 @@
 
 import { type FileHandle, mkdir, open, rename, unlink } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import type { KeptSnapshot, SnapshotRequest } from "../../operations/ports/snapshot-store.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import { type EncryptStream, encryptAge } from "./encrypt-age.ts";
@@ -21,7 +21,7 @@ export interface FolderStoreOptions {
 
 interface FolderStore {
   /** `file` describes what was written. In a shared folder, reading it back could give another file. */
-  keep(request: SnapshotRequest, waiting: Waiting): Promise<KeptSnapshot & { readonly file: FileFacts }>;
+  keep(request: SnapshotRequest, abortable: Abortable): Promise<KeptSnapshot & { readonly file: FileFacts }>;
 }
 
 const defaultMaxBytes = 64 * 1024 ** 3;

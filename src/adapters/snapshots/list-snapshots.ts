@@ -1,4 +1,4 @@
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import type { Destination, StoredFile, StoredSnapshot } from "../../operations/ports/snapshot-store.ts";
 import { parseFileName } from "./parse-file-name.ts";
@@ -19,11 +19,11 @@ export interface SnapshotFile {
 }
 
 /** Yields the files that are named like this cluster's snapshots, newest first. Each costs one small download. */
-export async function* listSnapshots(place: SnapshotPlace, waiting: Waiting): AsyncGenerator<SnapshotFile> {
-  const files = await place.destination.list(waiting);
+export async function* listSnapshots(place: SnapshotPlace, abortable: Abortable): AsyncGenerator<SnapshotFile> {
+  const files = await place.destination.list(abortable);
   const named = files.filter(({ name }) => parseFileName(name)?.cluster === place.cluster);
   for (const file of named.toSorted((a, b) => (a.name < b.name ? 1 : -1))) {
-    yield await examineFile(file, files, place.signer, waiting);
+    yield await examineFile(file, files, place.signer, abortable);
   }
 }
 
@@ -32,10 +32,10 @@ export async function examineFile(
   file: StoredFile,
   neighbors: readonly StoredFile[],
   signer: ClusterSigner,
-  waiting: Waiting,
+  abortable: Abortable,
 ): Promise<SnapshotFile> {
   const signatures = neighbors.filter(({ name }) => name === file.name + signatureSuffix);
-  const signedHash = await readSignedHash(file, signatures, signer, waiting);
+  const signedHash = await readSignedHash(file, signatures, signer, abortable);
 
   const { name = file.name, takenAt } = parseFileName(file.name) ?? {};
   const { location, bytes } = file;

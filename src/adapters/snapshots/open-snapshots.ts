@@ -3,7 +3,7 @@
 import { rm } from "node:fs/promises";
 import { resolve, sep } from "node:path";
 import type { Cluster } from "../../cluster/cluster.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import type {
   Destination,
@@ -12,7 +12,7 @@ import type {
   SnapshotStore,
 } from "../../operations/ports/snapshot-store.ts";
 import { UserError } from "../../shared/errors.ts";
-import { type CheckOptions, createSnapshotChecks, refuseUnencrypted } from "./check-snapshots.ts";
+import { createSnapshotChecks, refuseUnencrypted, type SnapshotCheckOptions } from "./check-snapshots.ts";
 import { deleteOld } from "./delete-old.ts";
 import { openFolder } from "./folder.ts";
 import { createFolderStore, writeSignature } from "./folder-store.ts";
@@ -20,7 +20,7 @@ import type { SnapshotPlace } from "./list-snapshots.ts";
 import { type FileFacts, signatureSuffix, signSnapshot } from "./snapshot-signature.ts";
 import { createSnapshotSource, type SnapshotSourceOptions } from "./snapshot-source.ts";
 
-export interface SnapshotOptions extends Pick<SnapshotSourceOptions, "currentFolder">, CheckOptions {
+export interface SnapshotOptions extends Pick<SnapshotSourceOptions, "currentFolder">, SnapshotCheckOptions {
   readonly root: string;
   /** Used if the settings name no directory. */
   readonly temporaryFolder: string;
@@ -50,15 +50,15 @@ export async function openSnapshots(
   return {
     ...source,
     ...createSnapshotChecks(cluster, source, options),
-    async keep(request, waiting) {
+    async keep(request, abortable) {
       await refuseUnencrypted(cluster, options);
       if (destination.upload && recipients.length === 0) throw new Error("uploads must be encrypted");
 
-      const { file, ...local } = await createFolderStore({ directory, recipients }).keep(request, waiting);
-      const location = await signAndUpload(local.location, file, place, waiting);
+      const { file, ...local } = await createFolderStore({ directory, recipients }).keep(request, abortable);
+      const location = await signAndUpload(local.location, file, place, abortable);
       if (isTemporary && !destination.upload) return { ...local, temporary: true };
 
-      const retention = keep && !request.keepsOld ? await deleteOld(request.name, keep, place, waiting) : {};
+      const retention = keep && !request.keepsOld ? await deleteOld(request.name, keep, place, abortable) : {};
       return { ...local, location, ...retention };
     },
     discard: ({ location }) => removeLocal(location),
@@ -70,12 +70,12 @@ async function signAndUpload(
   path: string,
   file: FileFacts,
   { destination, signer }: SnapshotPlace,
-  waiting: Waiting,
+  abortable: Abortable,
 ): Promise<string> {
   try {
     await writeSignature(path, signSnapshot(file, signer));
-    const url = await destination.upload?.(path, waiting);
-    await destination.upload?.(path + signatureSuffix, waiting);
+    const url = await destination.upload?.(path, abortable);
+    await destination.upload?.(path + signatureSuffix, abortable);
     return url ?? path;
   } finally {
     if (destination.upload) await removeLocal(path);

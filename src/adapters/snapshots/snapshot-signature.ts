@@ -1,6 +1,6 @@
 /** A signature covers a snapshot's name, size and content. It has its own file, so that talosctl can read the snapshot. */
 import { createHash } from "node:crypto";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import type { ClusterSigner, Statement } from "../../operations/ports/cluster-signer.ts";
 import type { StoredFile } from "../../operations/ports/snapshot-store.ts";
 import { parseFileName } from "./parse-file-name.ts";
@@ -24,25 +24,25 @@ export async function readSignedHash(
   file: StoredFile,
   signatures: readonly StoredFile[],
   signer: ClusterSigner,
-  waiting: Waiting,
+  abortable: Abortable,
 ): Promise<string | undefined> {
   for (const stored of signatures) {
-    const [hash = "", signature = ""] = (await readSignature(stored, waiting)).split(" ");
+    const [hash = "", signature = ""] = (await readSignature(stored, abortable)).split(" ");
     if (signer.verify(statementOf({ ...file, hash }), signature)) return hash;
   }
   return undefined;
 }
 
 /** Returns the SHA-256 of the file as it is stored. */
-export async function hashFile(file: StoredFile, waiting: Waiting): Promise<string> {
+export async function hashFile(file: StoredFile, abortable: Abortable): Promise<string> {
   const hash = createHash("sha256");
-  for await (const chunk of file.read(waiting)) hash.update(chunk);
+  for await (const chunk of file.read(abortable)) hash.update(chunk);
   return hash.digest("hex");
 }
 
-async function readSignature(file: StoredFile, waiting: Waiting): Promise<string> {
+async function readSignature(file: StoredFile, abortable: Abortable): Promise<string> {
   let text = "";
-  for await (const chunk of file.read(waiting)) {
+  for await (const chunk of file.read(abortable)) {
     text += Buffer.from(chunk).toString();
     if (text.length > maxSignatureBytes) return "";
   }

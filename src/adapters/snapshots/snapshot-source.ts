@@ -2,7 +2,7 @@
 
 import { createHash, type Hash } from "node:crypto";
 import { resolve } from "node:path";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import type { SnapshotSource, StoredSnapshot, VerifiedSnapshot } from "../../operations/ports/snapshot-store.ts";
 import { UserError } from "../../shared/errors.ts";
 import { decryptAge, type Environment, readIdentities } from "./decrypt-age.ts";
@@ -21,27 +21,27 @@ export interface SnapshotSourceOptions extends SnapshotPlace {
 /** Creates the source that lists, finds and verifies stored snapshots. */
 export function createSnapshotSource(options: SnapshotSourceOptions): SnapshotSource {
   return {
-    async list(waiting) {
+    async list(abortable) {
       const snapshots: StoredSnapshot[] = [];
-      for await (const { snapshot } of listSnapshots(options, waiting)) snapshots.push(snapshot);
+      for await (const { snapshot } of listSnapshots(options, abortable)) snapshots.push(snapshot);
       return snapshots;
     },
-    async find(name, waiting) {
-      const found = await find(name, options, waiting);
-      return withHash(found, await hashFile(found.file, waiting));
+    async find(name, abortable) {
+      const found = await find(name, options, abortable);
+      return withHash(found, await hashFile(found.file, abortable));
     },
-    fetch: async (name, waiting) => verify(await find(name, options, waiting), options.environment, waiting),
+    fetch: async (name, abortable) => verify(await find(name, options, abortable), options.environment, abortable),
   };
 }
 
-async function find(name: string, options: SnapshotSourceOptions, waiting: Waiting): Promise<SnapshotFile> {
-  if (name === "latest") return findLatest(options, waiting);
+async function find(name: string, options: SnapshotSourceOptions, abortable: Abortable): Promise<SnapshotFile> {
+  if (name === "latest") return findLatest(options, abortable);
   // A local file must work while the bucket is down.
-  return (await findLocal(name, options, waiting)) ?? findNamed(name, options, waiting);
+  return (await findLocal(name, options, abortable)) ?? findNamed(name, options, abortable);
 }
 
-async function findLatest(place: SnapshotPlace, waiting: Waiting): Promise<SnapshotFile> {
-  for await (const found of listSnapshots(place, waiting)) {
+async function findLatest(place: SnapshotPlace, abortable: Abortable): Promise<SnapshotFile> {
+  for await (const found of listSnapshots(place, abortable)) {
     // A second `restore latest` must choose the same snapshot as the first.
     if (found.snapshot.signed && !found.snapshot.name.endsWith("-before-restore")) return found;
   }
@@ -51,21 +51,21 @@ async function findLatest(place: SnapshotPlace, waiting: Waiting): Promise<Snaps
   });
 }
 
-async function findLocal(path: string, { currentFolder, signer }: SnapshotSourceOptions, waiting: Waiting) {
+async function findLocal(path: string, { currentFolder, signer }: SnapshotSourceOptions, abortable: Abortable) {
   if (currentFolder === undefined || !/[./]/.test(path)) return undefined;
   const file = await findFile(resolve(currentFolder, path));
   if (file === undefined) return undefined;
 
   const signature = await findFile(file.location + signatureSuffix);
-  const found = await examineFile(file, signature ? [signature] : [], signer, waiting);
+  const found = await examineFile(file, signature ? [signature] : [], signer, abortable);
   return { ...found, snapshot: { ...found.snapshot, name: file.location } };
 }
 
 /** Prefers the signed file, so that a foreign `x.db` can't stand in for `x.db.age`. */
-async function findNamed(name: string, { destination, signer }: SnapshotPlace, waiting: Waiting) {
-  const files = await destination.list(waiting);
+async function findNamed(name: string, { destination, signer }: SnapshotPlace, abortable: Abortable) {
+  const files = await destination.list(abortable);
   const named = files.filter((file) => file.name === name || parseFileName(file.name)?.name === name);
-  const candidates = await Promise.all(named.map((file) => examineFile(file, files, signer, waiting)));
+  const candidates = await Promise.all(named.map((file) => examineFile(file, files, signer, abortable)));
 
   const found = candidates.find(({ snapshot }) => snapshot.signed) ?? candidates[0];
   if (found !== undefined) return found;
@@ -81,13 +81,13 @@ function withHash({ snapshot, signedHash }: SnapshotFile, fileHash: string) {
 }
 
 /** Reads the whole snapshot to verify it. Each later read throws at its end if the content has changed. */
-async function verify(found: SnapshotFile, environment: Environment, waiting: Waiting): Promise<VerifiedSnapshot> {
+async function verify(found: SnapshotFile, environment: Environment, abortable: Abortable): Promise<VerifiedSnapshot> {
   const { snapshot, file } = found;
   const { name, encrypted } = snapshot;
   const identities = encrypted ? await readIdentities(name, environment) : [];
   let sha256 = "";
 
-  async function* plaintextOf(stored: AsyncIterable<Uint8Array>, { signal }: Waiting) {
+  async function* plaintextOf(stored: AsyncIterable<Uint8Array>, { signal }: Abortable) {
     const check = createSnapshotCheck();
     const plaintext = encrypted ? decryptAge(name, stored, identities) : stored;
     try {
@@ -107,11 +107,11 @@ async function verify(found: SnapshotFile, environment: Environment, waiting: Wa
   }
 
   const hash = createHash("sha256");
-  for await (const _ of plaintextOf(hashed(file.read(waiting), hash), waiting)) {
+  for await (const _ of plaintextOf(hashed(file.read(abortable), hash), abortable)) {
     // Reading to the end runs the checks and fills both hashes.
   }
 
-  const chunks = (reading: Waiting) => plaintextOf(file.read(reading), reading);
+  const chunks = (reading: Abortable) => plaintextOf(file.read(reading), reading);
   return { ...withHash(found, hash.digest("hex")), sha256, chunks };
 }
 

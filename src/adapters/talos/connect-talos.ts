@@ -4,7 +4,7 @@ import { setImmediate } from "node:timers/promises";
 import type { Cluster, Node } from "../../cluster/cluster.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
 import type { MachineProbe } from "../../health/bare-machine.ts";
-import type { ComponentProbe, NodeProbe, Waiting } from "../../health/probes.ts";
+import type { Abortable, ComponentProbe, NodeProbe } from "../../health/probes.ts";
 import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import type { NodeControl } from "../../operations/ports/node-control.ts";
 import { type CallLimits, defaultLimits } from "./connection/call-limits.ts";
@@ -37,9 +37,9 @@ export interface TalosConnection {
   readonly machines: MachineProbe;
   readonly control: NodeControl;
   /** Fetches the admin kubeconfig from a control plane node. */
-  kubeconfig(node: Node, waiting: Waiting): Promise<string>;
+  kubeconfig(node: Node, abortable: Abortable): Promise<string>;
   /** The new talosconfig has the same context name and endpoints as this one. */
-  issueTalosconfig(node: Node, request: TalosconfigRequest, waiting: Waiting): Promise<IssuedTalosconfig>;
+  issueTalosconfig(node: Node, request: TalosconfigRequest, abortable: Abortable): Promise<IssuedTalosconfig>;
   close(): void;
 }
 
@@ -92,7 +92,7 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
   const control = async () => (await nodes()).control();
 
   const maintenance = () => import("./maintenance.ts");
-  const maintenanceOptions = (node: Node, { signal }: Waiting) => ({
+  const maintenanceOptions = (node: Node, { signal }: Abortable) => ({
     endpoint: maintenanceEndpoint(node, maintenanceAddresses, endpoints),
     limits: { ...defaultLimits, ...limits },
     signal,
@@ -104,25 +104,26 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
     endpoints: labels,
     certificate: credential.certificate,
     signer: createSigner(() => keys),
-    liveNodes: { read: async (node, waiting) => (await nodes()).read(node, waiting) },
+    liveNodes: { read: async (node, abortable) => (await nodes()).read(node, abortable) },
     nodes: {
       get access() {
         const { roles, daysLeft, shortLived } = credential.certificate;
         return { endpoints: labels, roles, daysLeft, shortLived };
       },
-      observe: async (node, waiting) => (await nodes()).observe(node, waiting),
-      components: async (node, waiting) => (await nodes()).components(node, waiting),
-      manifests: async (node, waiting) => (await nodes()).manifests(node, waiting),
-      logTail: async (node, source, waiting) => (await nodes()).logTail(node, source, waiting),
+      observe: async (node, abortable) => (await nodes()).observe(node, abortable),
+      components: async (node, abortable) => (await nodes()).components(node, abortable),
+      manifests: async (node, abortable) => (await nodes()).manifests(node, abortable),
+      logTail: async (node, source, abortable) => (await nodes()).logTail(node, source, abortable),
     },
     machines: {
       hasEtcdData: async (...args) => (await control()).hasEtcdData(...args),
-      volumes: async (node, waiting) => (await nodes()).volumes(node, waiting),
-      inspect: async (node, waiting) => (await maintenance()).inspectMachine(node, maintenanceOptions(node, waiting)),
+      volumes: async (node, abortable) => (await nodes()).volumes(node, abortable),
+      inspect: async (node, abortable) =>
+        (await maintenance()).inspectMachine(node, maintenanceOptions(node, abortable)),
     },
     control: {
-      applyFirstConfig: async (node, request, waiting) =>
-        (await maintenance()).applyFirstConfig(node, request, maintenanceOptions(node, waiting)),
+      applyFirstConfig: async (node, request, abortable) =>
+        (await maintenance()).applyFirstConfig(node, request, maintenanceOptions(node, abortable)),
       bootstrap: async (...args) => (await control()).bootstrap(...args),
       uploadSnapshot: async (...args) => (await control()).uploadSnapshot(...args),
       apply: async (...args) => (await control()).apply(...args),
@@ -142,11 +143,11 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
       },
     },
     kubeconfig: async (...args) => (await control()).kubeconfig(...args),
-    issueTalosconfig: async (node, request, waiting) =>
+    issueTalosconfig: async (node, request, abortable) =>
       (await control()).issueTalosconfig(
         node,
         { ...request, context: initial.name, endpoints: initial.endpoints },
-        waiting,
+        abortable,
       ),
     close: () => {
       opened?.then(({ close }) => close()).catch(() => undefined);

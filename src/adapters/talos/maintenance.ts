@@ -3,7 +3,7 @@ import { createHash, X509Certificate } from "node:crypto";
 import type { TLSSocket } from "node:tls";
 import type { Node } from "../../cluster/cluster.ts";
 import type { MachineReading } from "../../health/bare-machine.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import type { FirstConfig } from "../../operations/ports/node-control.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CallLimits } from "./connection/call-limits.ts";
@@ -15,7 +15,7 @@ import type { Endpoint } from "./talosconfig/parse-talosconfig.ts";
 import { apply } from "./writing/apply.ts";
 import { createExecute } from "./writing/execute.ts";
 
-interface MachineOptions extends Waiting {
+interface MachineOptions extends Abortable {
   readonly endpoint: Endpoint;
   readonly limits: CallLimits;
 }

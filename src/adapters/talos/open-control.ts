@@ -1,7 +1,7 @@
 /** Everything that can write to a node. Loaded on first use. */
 
 import type { Node } from "../../cluster/cluster.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import type { NodeControl } from "../../operations/ports/node-control.ts";
 import type { CallLimits } from "./connection/call-limits.ts";
 import type { CallNode } from "./connection/call-node.ts";
@@ -15,9 +15,9 @@ import { createMeta } from "./writing/meta.ts";
 import { createSequences } from "./writing/sequences.ts";
 
 export interface OpenControl extends Omit<NodeControl, "applyFirstConfig"> {
-  hasEtcdData(node: Node, waiting: Waiting): Promise<boolean>;
-  kubeconfig(node: Node, waiting: Waiting): Promise<string>;
-  issueTalosconfig(node: Node, request: ContextRequest, waiting: Waiting): Promise<IssuedTalosconfig>;
+  hasEtcdData(node: Node, abortable: Abortable): Promise<boolean>;
+  kubeconfig(node: Node, abortable: Abortable): Promise<string>;
+  issueTalosconfig(node: Node, request: ContextRequest, abortable: Abortable): Promise<IssuedTalosconfig>;
 }
 
 /** Creates the calls that change nodes, or fetch credentials and snapshots from them. */
@@ -32,9 +32,9 @@ export function openControl(call: CallNode, roles: () => readonly string[], limi
     ...createEtcd(execute, workMs),
     apply: (node, request, { signal }) => apply(node, request, { execute, signal }),
     snapshot: (node, { signal }) => streamSnapshot(node, { execute, limitMs: workMs, signal }),
-    hasEtcdData: (node, waiting) => execute(node, etcdDataCall, waiting),
+    hasEtcdData: (node, abortable) => execute(node, etcdDataCall, abortable),
     issueTalosconfig: async (node, request, { signal }) =>
-      (await import("./writing/issue-talosconfig.ts")).issueTalosconfig(node, request, { execute, signal }),
+      (await import("./writing/issue-talosconfig.ts")).requestTalosconfig(node, request, { execute, signal }),
     kubeconfig: (node, { signal }) => fetchKubeconfig(node, { execute, signal }),
   };
 }

@@ -10,7 +10,7 @@ const maxBytes = 4 * 1024 * 1024;
 const maxListBytes = 64 * 1024 * 1024;
 
 /** Reads the files of a Git revision, with paths relative to `folder`. Returns undefined for an unknown revision. */
-export async function openRevision(folder: string, revision: string): Promise<RepositoryFiles | undefined> {
+export async function openGitRevision(folder: string, revision: string): Promise<RepositoryFiles | undefined> {
   const git = (args: readonly string[], limit?: number, signal?: AbortSignal) => runGit(folder, args, limit, signal);
   const prefix = (await git(["rev-parse", "--show-prefix"]))?.trim();
   if (prefix === undefined) {
@@ -114,7 +114,7 @@ export async function openDefaultBranches(folder: string): Promise<readonly Repo
   if (current?.trim() === `refs/heads/${name}`) return undefined;
 
   const refs = [`refs/heads/${name}`, `refs/remotes/origin/${name}`];
-  return (await Promise.all(refs.map((ref) => openRevision(folder, ref)))).filter((files) => files !== undefined);
+  return (await Promise.all(refs.map((ref) => openGitRevision(folder, ref)))).filter((files) => files !== undefined);
 }
 
 export interface Remote {

@@ -10,10 +10,10 @@ import {
 } from "../../chatops/authorize-command.ts";
 import type { Cluster, Settings } from "../../cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { Repository, SettingsCache } from "../github/repository.ts";
-import type { CommandEvent } from "./command-event.ts";
+import type { BotRepository, SettingsCache } from "../github/repository.ts";
+import type { BotCommandEvent } from "./command-event.ts";
 
-export interface CommandContext {
+export interface BotCommandContext {
   readonly access: RequesterAccess;
   readonly defaultBranch: string;
   readonly pull: PullRequest;
@@ -25,10 +25,10 @@ export interface CommandContext {
 
 /** Reads the pull request, the settings and the requester's permissions. Invalid settings are returned as an error. */
 export async function readCommandContext(
-  repo: Repository,
-  { pullRequest, requester }: Pick<CommandEvent, "pullRequest" | "requester">,
+  repo: BotRepository,
+  { pullRequest, requester }: Pick<BotCommandEvent, "pullRequest" | "requester">,
   cachedSettings: SettingsCache,
-): Promise<CommandContext> {
+): Promise<BotCommandContext> {
   const [{ name: defaultBranch, sha, isPublic }, pull] = await Promise.all([
     readDefaultBranch(repo.github, repo),
     readPullRequest(repo.github, pullRequest, repo),

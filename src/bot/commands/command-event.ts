@@ -8,13 +8,13 @@ import type { ParsedCommand } from "../../chatops/parsed-command.ts";
 import type { Identity } from "../../chatops/permission.ts";
 import { commentEdited, headMoved } from "../../chatops/refusals.ts";
 import type { RequestOrigin } from "../../chatops/request-record.ts";
-import type { Pace } from "../../operations/ports/pace.ts";
+import type { Clock } from "../../operations/ports/clock.ts";
 import type { UserError } from "../../shared/errors.ts";
-import type { Repository } from "../github/repository.ts";
+import type { BotRepository } from "../github/repository.ts";
 import { eventKey } from "../requests/find-requests.ts";
 import type { NewComment, NewLabel } from "./read-payload.ts";
 
-export interface CommandEvent {
+export interface BotCommandEvent {
   /** See `eventKey`. */
   readonly key: string;
   readonly pullRequest: number;
@@ -36,7 +36,14 @@ export interface EventLine {
 }
 
 /** Converts a new comment to an event, with its commands parsed. */
-export function fromComment({ number, commentId, requester, requestedAt, body, commands }: NewComment): CommandEvent {
+export function fromComment({
+  number,
+  commentId,
+  requester,
+  requestedAt,
+  body,
+  commands,
+}: NewComment): BotCommandEvent {
   const originAt = (number: number) => ({ kind: "comment", commentId, number }) as const;
   return {
     key: eventKey(originAt(1)),
@@ -60,12 +67,16 @@ export function fromComment({ number, commentId, requester, requestedAt, body, c
  *
  * Also removes the label, so that adding it again repeats the command.
  */
-export async function fromLabel(repo: Repository, added: NewLabel, pace: Pace): Promise<CommandEvent | undefined> {
+export async function fromLabel(
+  repo: BotRepository,
+  added: NewLabel,
+  clock: Clock,
+): Promise<BotCommandEvent | undefined> {
   const { requester, headSha, label, number } = added;
   const parsed = parseLabel(label);
   if (parsed === undefined) return undefined;
 
-  const labeling = await awaitLabeling(repo, added, pace);
+  const labeling = await awaitLabeling(repo, added, clock);
   if (labeling === undefined) {
     repo.log.warn("GitHub has no record of this label event", { code: "label_unknown" });
     return undefined;
@@ -88,12 +99,12 @@ export async function fromLabel(repo: Repository, added: NewLabel, pace: Pace): 
  *
  * The issue's event list proves who added the label and when. It can lag behind the webhook.
  */
-async function awaitLabeling(repo: Repository, { requester, requestedAt, label, number }: NewLabel, pace: Pace) {
+async function awaitLabeling(repo: BotRepository, { requester, requestedAt, label, number }: NewLabel, clock: Clock) {
   const find = () => findLabeling(repo.github, { number, label, by: requester.id, at: requestedAt }, repo);
   for (const pauseMs of [1_000, 3_000]) {
     const labeling = await find();
     if (labeling !== undefined) return labeling;
-    await pace.sleep(pauseMs, repo.signal);
+    await clock.sleep(pauseMs, repo.signal);
   }
   return find();
 }

@@ -19,8 +19,8 @@ import { explainProblem, type SafeAnswer } from "../../report/answers/render-ans
 import { describeDestruction } from "../../report/operation/describe-consequences.ts";
 import { UserError } from "../../shared/errors.ts";
 import { commentOf } from "../requests/find-requests.ts";
-import type { CommandContext } from "./command-context.ts";
-import type { CommandEvent, EventLine } from "./command-event.ts";
+import type { BotCommandContext } from "./command-context.ts";
+import type { BotCommandEvent, EventLine } from "./command-event.ts";
 import type { ApprovalComment } from "./record-approval.ts";
 import { type Reply, refuseWith } from "./reply.ts";
 import type { PullRequestActivity } from "./screen-event.ts";
@@ -30,8 +30,8 @@ export type CommandDecision =
   | { readonly kind: "approval"; readonly command: ApprovalCommand; readonly comment: ApprovalComment }
   | { readonly kind: "request"; readonly record: RequestRecord };
 
-export interface CommandInput extends CommandContext {
-  readonly event: CommandEvent;
+export interface CommandInput extends BotCommandContext {
+  readonly event: BotCommandEvent;
   readonly activity: PullRequestActivity;
   readonly redactor: Redactor;
 }
@@ -125,21 +125,21 @@ function selectionOf(command: Command, fallback: readonly string[]) {
   return { name: command.cluster, selectors: selectors.length > 0 ? selectors : fallback };
 }
 
-function rightsIn({ name }: Cluster, { rights }: CommandContext): Rights {
+function rightsIn({ name }: Cluster, { rights }: BotCommandContext): Rights {
   const found = rights.get(name);
   if (found === undefined) throw new Error(`permissions for ${name} weren't resolved`);
   return found;
 }
 
 /** Checks that the requester may run the command on the cluster, or on nodes of at least one role. */
-function requireAnyPermission(command: Command, cluster: Cluster, context: CommandContext): void {
+function requireAnyPermission(command: Command, cluster: Cluster, context: BotCommandContext): void {
   const { person, rules } = rightsIn(cluster, context);
   const decideOn = (...roles: NodeRole[]) => decidePermission(command, person, rules, roles);
   if ([decideOn(), decideOn("controlplane"), decideOn("worker")].some(({ kind }) => kind === "allowed")) return;
   throw notAllowed(command.name, cluster.name, decideOn().reason);
 }
 
-function requirePermission(command: Command, cluster: Cluster, context: CommandContext): void {
+function requirePermission(command: Command, cluster: Cluster, context: BotCommandContext): void {
   const { kind, reason } = authorizeCommand(command, cluster, rightsIn(cluster, context));
   if (kind === "denied") throw notAllowed(command.name, cluster.name, reason);
 }

@@ -9,16 +9,16 @@ import { createRequest } from "../../adapters/github/request-store.ts";
 import type { ApprovalCommand } from "../../chatops/command.ts";
 import { type BotRequest, type RequestRecord, requestKey } from "../../chatops/request-record.ts";
 import type { BotSettings } from "../../cluster/cluster.ts";
-import type { Pace } from "../../operations/ports/pace.ts";
+import type { Clock } from "../../operations/ports/clock.ts";
 import { createRedactor, type Redactor } from "../../redaction/create-redactor.ts";
 import { UserError } from "../../shared/errors.ts";
-import { type Repository, react, type SettingsCache } from "../github/repository.ts";
+import { type BotRepository, react, type SettingsCache } from "../github/repository.ts";
 import type { Dispatcher } from "../requests/dispatcher.ts";
 import { findRequests, ofEvent } from "../requests/find-requests.ts";
 import type { Follower } from "../requests/follower.ts";
 import type { RequestMetrics } from "../telemetry/create-metrics.ts";
-import { type CommandContext, readCommandContext } from "./command-context.ts";
-import type { CommandEvent } from "./command-event.ts";
+import { type BotCommandContext, readCommandContext } from "./command-context.ts";
+import type { BotCommandEvent } from "./command-event.ts";
 import { type CommandDecision, type CommandInput, decideCommand } from "./decide-command.ts";
 import { type ApprovalAnswer, recordApproval } from "./record-approval.ts";
 import { postReplies, type Reply, refuseWith } from "./reply.ts";
@@ -29,7 +29,7 @@ interface Services {
   readonly dispatcher: Dispatcher;
   readonly follower: Follower;
   readonly metrics: RequestMetrics;
-  readonly pace: Pace;
+  readonly clock: Clock;
 }
 
 interface DecidedLine {
@@ -46,17 +46,19 @@ const ignoreMs = 60_000;
  * It doesn't reply to people without access, on pull requests that were closed without a merge, or if the settings
  * name another App.
  */
-export function createCommandHandler(services: Services): (repo: Repository, event: CommandEvent) => Promise<void> {
-  const { settings, metrics, pace } = services;
+export function createCommandHandler(
+  services: Services,
+): (repo: BotRepository, event: BotCommandEvent) => Promise<void> {
+  const { settings, metrics, clock } = services;
   // People without access must not be able to use up the App's rate limit.
   const ignoredUntil = new LruMap<number>(5_000);
   return async (repo, event) => {
     const person = `${repo.url} ${event.requester.id}`;
-    if (pace.now() < (ignoredUntil.get(person) ?? 0)) return skip(repo, "ignored", metrics);
+    if (clock.now() < (ignoredUntil.get(person) ?? 0)) return skip(repo, "ignored", metrics);
 
     const context = await readCommandContext(repo, event, settings);
     if (context.access === "ignored") {
-      ignoredUntil.set(person, pace.now() + ignoreMs);
+      ignoredUntil.set(person, clock.now() + ignoreMs);
       return skip(repo, "ignored", metrics);
     }
 
@@ -65,27 +67,27 @@ export function createCommandHandler(services: Services): (repo: Repository, eve
     if (configuredAppId !== repo.appId) return skip(repo, "other_app", metrics);
 
     if (context.access === "allowed") await react(repo, event.commentId, "eyes");
-    metrics.acknowledged((pace.now() - Date.parse(event.requestedAt)) / 1000);
+    metrics.acknowledged((clock.now() - Date.parse(event.requestedAt)) / 1000);
 
     const activity = await readActivity(repo, context.pull, event.requestedAt);
     await handle(repo, { ...context, event, activity, redactor: createRedactor() }, services);
   };
 }
 
-function skip({ log }: Repository, code: string, metrics: RequestMetrics): void {
+function skip({ log }: BotRepository, code: string, metrics: RequestMetrics): void {
   log.info("sent no reply", { code });
   metrics.request(code);
 }
 
-function botOf({ settings }: CommandContext): BotSettings | undefined {
+function botOf({ settings }: BotCommandContext): BotSettings | undefined {
   return settings instanceof UserError ? undefined : settings.bot;
 }
 
-async function handle(repo: Repository, input: CommandInput, { dispatcher, follower, metrics, pace }: Services) {
+async function handle(repo: BotRepository, input: CommandInput, { dispatcher, follower, metrics, clock }: Services) {
   const { event, activity, redactor } = input;
   const key = `answer ${event.key}`;
   const isAnswered = activity.comments.some((comment) => isOwnComment(comment, { appId: repo.appId, key }));
-  const decided = isAnswered ? [] : await decideNewLines(repo, input, follower, pace);
+  const decided = isAnswered ? [] : await decideNewLines(repo, input, follower, clock);
   if (decided === "silent") return skip(repo, "too_many_requests", metrics);
 
   const records = decided.flatMap(({ decision }) => (decision.kind === "request" ? [decision.record] : []));
@@ -103,16 +105,16 @@ async function handle(repo: Repository, input: CommandInput, { dispatcher, follo
 
 /** Decides each command that has no request yet, and records the approvals and rejections among them. */
 async function decideNewLines(
-  repo: Repository,
+  repo: BotRepository,
   input: CommandInput,
   follower: Follower,
-  pace: Pace,
+  clock: Clock,
 ): Promise<readonly DecidedLine[] | "silent"> {
   const { event, activity, redactor } = input;
   const lines = event.lines.filter(({ origin }) => !activity.requests.some(({ key }) => key === requestKey(origin)));
   if (lines[0] === undefined) return [];
 
-  const refusal = screenEvent(event, input, activity, pace.now());
+  const refusal = screenEvent(event, input, activity, clock.now());
   if (refusal === "silent") return refusal;
   if (refusal !== undefined) return [{ line: lines[0].line, decision: refuseWith(refusal, redactor) }];
 
@@ -120,7 +122,7 @@ async function decideNewLines(
   for (const entry of lines) {
     let decision = decideCommand(entry, input);
     if (decision.kind === "approval") {
-      const answer = await recordApproval(repo, decision, follower, pace);
+      const answer = await recordApproval(repo, decision, follower, clock);
       decision = replyToApproval(decision.command, answer, redactor);
     }
     decided.push({ line: entry.line, decision });
@@ -139,7 +141,7 @@ function replyToApproval({ plan = "" }: ApprovalCommand, answer: ApprovalAnswer,
 
 /** Creates the new requests, starts the event's missing runs, and returns the dispatches that failed. */
 async function startRequests(
-  repo: Repository,
+  repo: BotRepository,
   records: readonly RequestRecord[],
   input: CommandInput,
   dispatcher: Dispatcher,
@@ -165,7 +167,7 @@ async function startRequests(
  *
  * If the response is lost, the check run may exist. Look for it before trying again.
  */
-async function createOnce(repo: Repository, record: RequestRecord, read: () => Promise<readonly BotRequest[]>) {
+async function createOnce(repo: BotRepository, record: RequestRecord, read: () => Promise<readonly BotRequest[]>) {
   for (let attempt = 1; ; attempt++) {
     try {
       return await createRequest(repo.github, record, repo);

@@ -18,9 +18,9 @@ import type { Identity } from "../../chatops/permission.ts";
 import { requestProgress } from "../../chatops/request-progress.ts";
 import type { BotRequest, RequestRecord } from "../../chatops/request-record.ts";
 import type { Settings } from "../../cluster/cluster.ts";
-import type { Pace } from "../../operations/ports/pace.ts";
+import type { Clock } from "../../operations/ports/clock.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { Repository } from "../github/repository.ts";
+import type { BotRepository } from "../github/repository.ts";
 import { findRequests } from "../requests/find-requests.ts";
 import type { Follower } from "../requests/follower.ts";
 import { readSnapshot } from "../requests/read-snapshot.ts";
@@ -47,14 +47,14 @@ export type ApprovalAnswer =
  * Repeating the call for the same comment changes nothing and gives the same answer.
  */
 export async function recordApproval(
-  repo: Repository,
+  repo: BotRepository,
   { command, comment }: { readonly command: ApprovalCommand; readonly comment: ApprovalComment },
   follower: Follower,
-  pace: Pace,
+  clock: Clock,
 ): Promise<ApprovalAnswer> {
   const { headRef, headSha } = comment.pull;
-  const [plans, push] = await Promise.all([listPlans(repo, comment, pace), readLastPush(repo.github, headRef, repo)]);
-  const now = new Date(pace.now()).toISOString();
+  const [plans, push] = await Promise.all([listPlans(repo, comment, clock), readLastPush(repo.github, headRef, repo)]);
+  const now = new Date(clock.now()).toISOString();
   const result = decideApproval(
     { command, person: comment.author, comment, headSha, lastPushAt: push?.at, now },
     plans,
@@ -81,7 +81,7 @@ export async function recordApproval(
 }
 
 /** Lists the plans on the head commit that wait for a decision or already have one. */
-async function listPlans(repo: Repository, comment: ApprovalComment, pace: Pace) {
+async function listPlans(repo: BotRepository, comment: ApprovalComment, clock: Clock) {
   const { headSha: sha, number } = comment.pull;
   const [requests, approvals] = await Promise.all([
     findRequests(repo, [sha]),
@@ -92,14 +92,14 @@ async function listPlans(repo: Repository, comment: ApprovalComment, pace: Pace)
   // Another pull request can have the same head. The approver hasn't seen its plans.
   for (const request of requests.filter(({ record }) => record.risk !== "read" && record.pullRequest === number)) {
     const approval = approvals.find(({ record }) => record.request === request.id)?.record;
-    const plan = await readPlan(repo, request, approval, pace.now());
+    const plan = await readPlan(repo, request, approval, clock.now());
     if (plan !== undefined) plans.push({ ...plan, request, approval, right: authorize(request.record, comment) });
   }
   return plans;
 }
 
 /** Reads a request's digest and kind of approval. Returns undefined unless its plan is waiting, expired or decided. */
-async function readPlan(repo: Repository, request: BotRequest, approval: ApprovalRecord | undefined, now: number) {
+async function readPlan(repo: BotRepository, request: BotRequest, approval: ApprovalRecord | undefined, now: number) {
   if (request.status === "completed" || request.runId === undefined) {
     return approval && ({ digest: approval.digest, approvalMode: "comment", pending: [] } as const);
   }
@@ -139,7 +139,7 @@ function authorize(record: RequestRecord, { settings, rights }: ApprovalComment)
  * @returns the decision that counts. If two people decide at once, the first record wins.
  */
 async function store(
-  repo: Repository,
+  repo: BotRepository,
   { request, digest }: WaitingRequest,
   decision: ApprovalRecord["decision"],
   { id: commentId, number, author, createdAt: at }: ApprovalComment,

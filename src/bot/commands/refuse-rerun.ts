@@ -3,7 +3,7 @@ import { readRequest } from "../../adapters/github/request-store.ts";
 import { retryHint } from "../../chatops/refusals.ts";
 import { createRedactor } from "../../redaction/create-redactor.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { Repository, SettingsCache } from "../github/repository.ts";
+import type { BotRepository, SettingsCache } from "../github/repository.ts";
 import type { RequestMetrics } from "../telemetry/create-metrics.ts";
 import { readCommandContext } from "./command-context.ts";
 import { postReplies, refuseWith } from "./reply.ts";
@@ -18,7 +18,7 @@ const schema = z.object({
 
 /** Replies to "Re-run" on a request's check run. */
 export async function refuseRerun(
-  repo: Repository,
+  repo: BotRepository,
   payload: unknown,
   settings: SettingsCache,
   metrics: RequestMetrics,

@@ -2,7 +2,7 @@ import { publishStickyComment } from "../../adapters/github/sticky-comment.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import { renderAnswers, type SafeAnswer } from "../../report/answers/render-answers.ts";
 import type { UserError } from "../../shared/errors.ts";
-import type { Repository } from "../github/repository.ts";
+import type { BotRepository } from "../github/repository.ts";
 
 export interface Reply {
   readonly kind: "reply";
@@ -18,7 +18,7 @@ export function refuseWith(error: UserError, redactor: Redactor): Reply {
 
 /** Posts the replies as one comment. Repeating the call updates that comment. */
 export async function postReplies(
-  repo: Repository,
+  repo: BotRepository,
   target: { readonly number: number; readonly key: string },
   replies: readonly (Reply & { readonly line: string })[],
   redactor: Redactor,

@@ -6,10 +6,10 @@ import { findCommandLines } from "../../chatops/find-command-lines.ts";
 import { notAllowedAnything, retryHint } from "../../chatops/refusals.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { Repository } from "../github/repository.ts";
+import type { BotRepository } from "../github/repository.ts";
 import { commentOf, findRequests, pushedHeads } from "../requests/find-requests.ts";
-import type { CommandContext } from "./command-context.ts";
-import type { CommandEvent } from "./command-event.ts";
+import type { BotCommandContext } from "./command-context.ts";
+import type { BotCommandEvent } from "./command-event.ts";
 
 export interface PullRequestActivity {
   readonly comments: readonly RecentComment[];
@@ -28,7 +28,7 @@ const maxAgeMinutes = 15;
 
 /** Reads a pull request's recent comments, its pushes since the event, and the requests on those commits. */
 export async function readActivity(
-  repo: Repository,
+  repo: BotRepository,
   pull: PullRequest,
   requestedAt: string,
 ): Promise<PullRequestActivity> {
@@ -48,8 +48,8 @@ export async function readActivity(
  * @returns why the whole event is refused, or `silent` if it gets no reply either
  */
 export function screenEvent(
-  event: CommandEvent,
-  { access, pull }: CommandContext,
+  event: BotCommandEvent,
+  { access, pull }: BotCommandContext,
   activity: PullRequestActivity,
   now: number,
 ): UserError | "silent" | undefined {
@@ -70,7 +70,7 @@ export function screenEvent(
  *
  * Only the requester's earlier commands count. So a redelivery gets the same result, and others can't use up the limit.
  */
-function countEarlierCommands(event: CommandEvent, { comments, requests }: PullRequestActivity): number {
+function countEarlierCommands(event: BotCommandEvent, { comments, requests }: PullRequestActivity): number {
   const { requestedAt, requester, commentId = Number.POSITIVE_INFINITY } = event;
   const inWindow = (at: string) =>
     Date.parse(at) >= windowStart(requestedAt) && Date.parse(at) <= Date.parse(requestedAt);

@@ -3,7 +3,7 @@ import { readComment } from "../../adapters/github/comments.ts";
 import { readPullRequest } from "../../adapters/github/pull-request.ts";
 import { cancelRun, isPlanJob, listJobs } from "../../adapters/github/workflow-run.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
-import type { Repository } from "../github/repository.ts";
+import type { BotRepository } from "../github/repository.ts";
 import { showEnd } from "../requests/close-plan-comment.ts";
 import type { Dispatcher } from "../requests/dispatcher.ts";
 import { commentOf, findRequests, pushedHeads } from "../requests/find-requests.ts";
@@ -14,7 +14,9 @@ import type { ChangedComment } from "./read-payload.ts";
  *
  * An operation that has started continues; `abort` stops it.
  */
-export function createEditHandler(dispatcher: Dispatcher): (repo: Repository, edit: ChangedComment) => Promise<void> {
+export function createEditHandler(
+  dispatcher: Dispatcher,
+): (repo: BotRepository, edit: ChangedComment) => Promise<void> {
   // Anyone can edit their comment again and again. Only the first edit costs API calls.
   const withdrawn = new LruMap<true>(5_000);
   return async (repo, { number, commentId, createdAt }) => {
@@ -35,7 +37,7 @@ export function createEditHandler(dispatcher: Dispatcher): (repo: Repository, ed
   };
 }
 
-async function withdraw(repo: Repository, request: BotRequest, dispatcher: Dispatcher): Promise<void> {
+async function withdraw(repo: BotRepository, request: BotRequest, dispatcher: Dispatcher): Promise<void> {
   const { runId, status } = request;
   if (status === "completed") return;
 

@@ -6,7 +6,7 @@ import {
   listDeliveries,
   redeliver,
 } from "../../adapters/github/webhook-deliveries.ts";
-import type { Pace } from "../../operations/ports/pace.ts";
+import type { Clock } from "../../operations/ports/clock.ts";
 import type { BotLog } from "../telemetry/create-log.ts";
 import type { Metrics } from "../telemetry/create-metrics.ts";
 import type { DeliveryFilter } from "./delivery.ts";
@@ -20,7 +20,7 @@ export interface SweepOptions {
   readonly isWanted: DeliveryFilter;
   readonly metrics: Pick<Metrics, "gaveUp" | "redelivered" | "swept">;
   readonly log: BotLog;
-  readonly pace: Pace;
+  readonly clock: Clock;
 }
 
 const everyMs = 3 * 60_000;
@@ -37,9 +37,9 @@ const maxRedeliveries = 100;
 
 /** Sweeps now and then every few minutes, until the signal aborts. Several processes can sweep at once. */
 export async function sweepDeliveries(options: SweepOptions, signal: AbortSignal): Promise<void> {
-  const { pace, log, metrics } = options;
+  const { clock, log, metrics } = options;
   const memory: SweepMemory = {
-    startedAt: pace.now(),
+    startedAt: clock.now(),
     attempts: new Map(),
     sweptUntil: undefined,
     recentSince: Number.POSITIVE_INFINITY,
@@ -56,7 +56,7 @@ export async function sweepDeliveries(options: SweepOptions, signal: AbortSignal
       metrics.swept("failed");
       log.failure("cannot check for missed deliveries", error);
     }
-    await pace.sleep(everyMs, signal).catch(() => undefined);
+    await clock.sleep(everyMs, signal).catch(() => undefined);
   }
 }
 
@@ -75,8 +75,8 @@ interface SweepMemory {
 
 /** Reads the attempts since the last sweep, and requests the missed deliveries that are due. */
 async function sweep(options: SweepOptions, memory: SweepMemory, signal: AbortSignal): Promise<void> {
-  const { pace, journal, isWanted } = options;
-  const now = pace.now();
+  const { clock, journal, isWanted } = options;
+  const now = clock.now();
   const app = await options.app();
   const since = memory.sweptUntil === undefined ? now - repeatableMs : memory.sweptUntil - overlapMs;
   const listed = await listSince(app, since, options, signal);
@@ -157,10 +157,10 @@ async function redeliverDue(
   app: AppClient,
   missed: readonly MissedDelivery[],
   { redelivered }: SweepMemory,
-  { pace, log, metrics }: SweepOptions,
+  { clock, log, metrics }: SweepOptions,
   signal: AbortSignal,
 ): Promise<void> {
-  const due = inOrder(missed.filter((delivery) => isDue(delivery, pace.now())));
+  const due = inOrder(missed.filter((delivery) => isDue(delivery, clock.now())));
   for (const { guid, attemptId, reason, attempts } of due.slice(0, maxRedeliveries)) {
     try {
       await redeliver(app, attemptId, { signal });

@@ -3,7 +3,7 @@ import { Probot, ProbotOctokit } from "probot";
 import packageJson from "../../../package.json" with { type: "json" };
 import { fetchWithin } from "../../adapters/github/create-client.ts";
 import { failureStatus } from "../../adapters/github/github-error.ts";
-import type { Pace } from "../../operations/ports/pace.ts";
+import type { Clock } from "../../operations/ports/clock.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { BotOptions } from "../options/bot-options.ts";
 import type { BotLog } from "../telemetry/create-log.ts";
@@ -85,7 +85,7 @@ const maxPauseMs = 60_000;
  */
 export async function authenticateApp(
   probot: Pick<Probot, "auth">,
-  { appId, log, pace }: { readonly appId: number; readonly log: BotLog; readonly pace: Pace },
+  { appId, log, clock }: { readonly appId: number; readonly log: BotLog; readonly clock: Clock },
   signal: AbortSignal,
 ): Promise<string> {
   for (let pauseMs = 1_000; ; pauseMs = Math.min(pauseMs * 2, maxPauseMs)) {
@@ -99,7 +99,7 @@ export async function authenticateApp(
       if (failureStatus(error) === 401 || failureStatus(error) === 404) throw keyRejected(error);
       log.failure("cannot sign in as the App; retrying", error, { pauseMs });
     }
-    await pace.sleep(pauseMs, signal);
+    await clock.sleep(pauseMs, signal);
   }
   throw keyRejected();
 }

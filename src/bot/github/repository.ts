@@ -8,7 +8,7 @@ import { UserError } from "../../shared/errors.ts";
 import type { BotLog } from "../telemetry/create-log.ts";
 
 /** The App's access to one repository, for one webhook delivery. */
-export interface Repository {
+export interface BotRepository {
   readonly github: GitHub;
   /** Web address. It also identifies the repository in caches. */
   readonly url: string;
@@ -20,7 +20,7 @@ export interface Repository {
 }
 
 /** Adds a reaction if there is a comment. Nothing depends on reactions, so a failure is only logged. */
-export async function react(repo: Repository, commentId: number | undefined, content: Reaction): Promise<void> {
+export async function react(repo: BotRepository, commentId: number | undefined, content: Reaction): Promise<void> {
   if (commentId === undefined) return;
   try {
     await reactToComment(repo.github, { commentId, content }, repo);
@@ -31,7 +31,7 @@ export async function react(repo: Repository, commentId: number | undefined, con
 }
 
 /** Reads the settings at `sha`. Nodes that the settings don't list are discovered at `nodesSha`. */
-export type SettingsCache = (repo: Repository, sha: string, nodesSha?: string) => Promise<Settings>;
+export type SettingsCache = (repo: BotRepository, sha: string, nodesSha?: string) => Promise<Settings>;
 
 /** Creates a cached reader of settings. A commit never changes, so entries don't expire. */
 export function createSettingsCache(path: string): SettingsCache {

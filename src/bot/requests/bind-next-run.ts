@@ -7,7 +7,7 @@ import { bindRun, readRequest } from "../../adapters/github/request-store.ts";
 import { cancelRun, type WorkflowRun } from "../../adapters/github/workflow-run.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
 import type { UserError } from "../../shared/errors.ts";
-import type { Repository } from "../github/repository.ts";
+import type { BotRepository } from "../github/repository.ts";
 import { dispatchRun, type WorkflowRef } from "./start-run.ts";
 
 /**
@@ -15,7 +15,7 @@ import { dispatchRun, type WorkflowRef } from "./start-run.ts";
  *
  * @returns false if there is no such run yet
  */
-export async function bindApprovedRun(repo: Repository, request: BotRequest, run: WorkflowRun): Promise<boolean> {
+export async function bindApprovedRun(repo: BotRepository, request: BotRequest, run: WorkflowRun): Promise<boolean> {
   // A run that ended unbound did nothing: it timed out while the bot was down. A new one can replace it.
   const findNext = async () =>
     (await listLaterRuns(repo, request, run)).find((next) => next.startedBy === run.startedBy?.login && !next.isOver);
@@ -50,14 +50,14 @@ export async function bindApprovedRun(repo: Repository, request: BotRequest, run
  *
  * @returns false if there is no such run yet
  */
-export async function bindHandoverRun(repo: Repository, request: BotRequest, run: WorkflowRun): Promise<boolean> {
+export async function bindHandoverRun(repo: BotRepository, request: BotRequest, run: WorkflowRun): Promise<boolean> {
   // An operation is handed over at most once.
   if (run.startedBy?.login === actionsLogin) return false;
   const next = (await listLaterRuns(repo, request, run)).find(({ startedBy }) => startedBy === actionsLogin);
   return next !== undefined && rebind(repo, request, next);
 }
 
-async function listLaterRuns(repo: Repository, request: BotRequest, run: WorkflowRun) {
+async function listLaterRuns(repo: BotRepository, request: BotRequest, run: WorkflowRun) {
   const runs = await listRequestRuns(repo.github, { ...refOf(run), requestId: request.id }, repo);
   return runs.filter(({ runId }) => runId > run.id);
 }
@@ -67,7 +67,7 @@ function refOf({ path, branch }: WorkflowRun): WorkflowRef {
 }
 
 /** Binds a request to its next run. Leaves the request alone if another process has changed it meanwhile. */
-async function rebind(repo: Repository, request: BotRequest, { url }: DispatchedRun): Promise<boolean> {
+async function rebind(repo: BotRepository, request: BotRequest, { url }: DispatchedRun): Promise<boolean> {
   const current = await readRequest(repo.github, request.id, repo);
   if (current === undefined || current.status === "completed") return false;
   if (current.runId === request.runId) await bindRun(repo.github, current, url, repo);

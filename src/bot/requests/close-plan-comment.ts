@@ -5,10 +5,10 @@ import type { BotRequest } from "../../chatops/request-record.ts";
 import { commandTitle, replaceStatus } from "../../report/operation/command-status.ts";
 import { bold } from "../../report/text/escape-markdown.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { Repository } from "../github/repository.ts";
+import type { BotRepository } from "../github/repository.ts";
 
 /** Shows in a plan's comment that its request was rejected, cancelled or expired before it started. */
-export async function closePlanComment(repo: Repository, request: BotRequest, progress: RequestProgress) {
+export async function closePlanComment(repo: BotRepository, request: BotRequest, progress: RequestProgress) {
   if (progress.kind !== "ended" || progress.begun) return;
   const { outcome, by } = progress;
   if (outcome !== "rejected" && outcome !== "cancelled" && outcome !== "expired") return;
@@ -20,7 +20,7 @@ export async function closePlanComment(repo: Repository, request: BotRequest, pr
  *
  * @param state Markdown
  */
-export async function showEnd(repo: Repository, { id, record }: BotRequest, state: string): Promise<void> {
+export async function showEnd(repo: BotRepository, { id, record }: BotRequest, state: string): Promise<void> {
   const status = `## ${commandTitle(record)}: 🛑 ${state}\n\nNothing was changed.`;
   const place = { number: record.pullRequest, key: `request check-${id} 1`, since: record.requestedAt };
 

@@ -4,10 +4,10 @@ import { LruMap } from "toad-cache";
 import { isRefused } from "../../adapters/github/github-error.ts";
 import { type ShownRequest, showRequest } from "../../adapters/github/request-store.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
-import type { Pace } from "../../operations/ports/pace.ts";
+import type { Clock } from "../../operations/ports/clock.ts";
 import { type UnstartedReason, viewUnstarted } from "../../report/request/view-unstarted.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { Repository } from "../github/repository.ts";
+import type { BotRepository } from "../github/repository.ts";
 import type { RequestMetrics } from "../telemetry/create-metrics.ts";
 import { bindFirstRun, findStartedRun, startRun, type WorkflowRef } from "./start-run.ts";
 
@@ -23,7 +23,7 @@ interface DispatchFailure {
 }
 
 interface OpenRequest {
-  readonly repo: Repository;
+  readonly repo: BotRepository;
   readonly id: number;
   readonly seenAt: number;
 }
@@ -33,20 +33,20 @@ export class Dispatcher {
   readonly #open = new LruMap<OpenRequest>(1_000);
   readonly #writes = new Bottleneck.Group({ maxConcurrent: 1 });
   readonly #metrics: RequestMetrics;
-  readonly #pace: Pace;
+  readonly #clock: Clock;
 
-  constructor(metrics: RequestMetrics, pace: Pace) {
+  constructor(metrics: RequestMetrics, clock: Clock) {
     this.#metrics = metrics;
-    this.#pace = pace;
+    this.#clock = clock;
   }
 
   /** Starts the requests that have no run yet. Of two with the same key, the lower id wins. */
-  async startAll(repo: Repository, requests: readonly BotRequest[], group: RequestGroup) {
+  async startAll(repo: BotRepository, requests: readonly BotRequest[], group: RequestGroup) {
     const failures: DispatchFailure[] = [];
     const open = requests.filter(({ status }) => status !== "completed").toSorted((a, b) => a.id - b.id);
 
     for (const request of open) {
-      const reason = reasonToEnd(request, requests, this.#pace.now());
+      const reason = reasonToEnd(request, requests, this.#clock.now());
       if (reason) {
         await this.end(repo, request, reason);
         continue;
@@ -64,10 +64,10 @@ export class Dispatcher {
    *
    * @returns the error if GitHub refuses for good. A temporary error is thrown, so that the event is redelivered.
    */
-  async #start(repo: Repository, request: BotRequest, group: RequestGroup): Promise<UserError | undefined> {
+  async #start(repo: BotRepository, request: BotRequest, group: RequestGroup): Promise<UserError | undefined> {
     const existing = group.stateOf(request) === "existing" ? await findStartedRun(repo, request, group) : undefined;
     try {
-      const run = existing ?? (await startRun(repo, request, group, this.#pace));
+      const run = existing ?? (await startRun(repo, request, group, this.#clock));
       if (run === undefined) {
         repo.log.warn("the dispatched run isn't listed yet", { request: request.id });
         return undefined;
@@ -81,12 +81,12 @@ export class Dispatcher {
     }
 
     this.markOpen(repo, request.id);
-    this.#metrics.dispatched((this.#pace.now() - Date.parse(request.record.requestedAt)) / 1000);
+    this.#metrics.dispatched((this.#clock.now() - Date.parse(request.record.requestedAt)) / 1000);
     return undefined;
   }
 
   /** Completes a request that no run will execute. */
-  async end(repo: Repository, request: BotRequest, reason: UnstartedReason, cause?: UserError): Promise<void> {
+  async end(repo: BotRepository, request: BotRequest, reason: UnstartedReason, cause?: UserError): Promise<void> {
     await this.show(repo, request, viewUnstarted(request.record, reason, cause));
     repo.log.info("ended a request", { request: request.id, reason });
     this.#metrics.request(reason);
@@ -97,17 +97,17 @@ export class Dispatcher {
    *
    * Writes to one check run are queued, so that an older view can't overtake a newer one.
    */
-  show(repo: Repository, request: BotRequest, view: ShownRequest): Promise<void> {
+  show(repo: BotRepository, request: BotRequest, view: ShownRequest): Promise<void> {
     return this.#writes.key(String(request.id)).schedule(() => showRequest(repo.github, request, view, repo));
   }
 
   /** Remembers a request for polling, and notes that it was just seen. */
-  markOpen(repo: Repository, id: number): void {
-    this.#open.set(`${repo.url}#${id}`, { repo, id, seenAt: this.#pace.now() });
+  markOpen(repo: BotRepository, id: number): void {
+    this.#open.set(`${repo.url}#${id}`, { repo, id, seenAt: this.#clock.now() });
   }
 
   /** Stops polling a request. */
-  markClosed(repo: Repository, id: number): void {
+  markClosed(repo: BotRepository, id: number): void {
     this.#open.delete(`${repo.url}#${id}`);
   }
 

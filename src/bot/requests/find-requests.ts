@@ -2,7 +2,7 @@ import { readHeadsSince } from "../../adapters/github/commits.ts";
 import type { PullRequest } from "../../adapters/github/pull-request.ts";
 import { listRequests } from "../../adapters/github/request-store.ts";
 import type { BotRequest, RequestOrigin } from "../../chatops/request-record.ts";
-import type { Repository } from "../github/repository.ts";
+import type { BotRepository } from "../github/repository.ts";
 
 /** Builds the key that all requests from one comment or label share. */
 export function eventKey(origin: RequestOrigin): string {
@@ -20,7 +20,7 @@ export function ofEvent(requests: readonly BotRequest[], key: string): readonly 
 }
 
 /** Lists the App's requests on these commits, oldest first. */
-export async function findRequests(repo: Repository, shas: readonly string[]): Promise<readonly BotRequest[]> {
+export async function findRequests(repo: BotRepository, shas: readonly string[]): Promise<readonly BotRequest[]> {
   const { github, appId } = repo;
   const found = await Promise.all([...new Set(shas)].map((sha) => listRequests(github, { sha, appId }, repo)));
   return found.flat().toSorted((a, b) => a.id - b.id);
@@ -31,7 +31,7 @@ export async function findRequests(repo: Repository, shas: readonly string[]): P
  *
  * A request stays on the commit where it was created, so after a push the earlier heads have to be searched too.
  */
-export async function pushedHeads(repo: Repository, pull: PullRequest, since: string): Promise<readonly string[]> {
+export async function pushedHeads(repo: BotRepository, pull: PullRequest, since: string): Promise<readonly string[]> {
   // The App can't read the activity of a fork. After a merge, the head no longer moves.
   return pull.fork || pull.merged ? [] : readHeadsSince(repo.github, { branch: pull.headRef, since }, repo);
 }

@@ -10,10 +10,10 @@ import { cancelRun, type WorkflowRun } from "../../adapters/github/workflow-run.
 import { type RequestProgress, requestProgress } from "../../chatops/request-progress.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
 import type { RequestSnapshot } from "../../chatops/request-snapshot.ts";
-import type { Pace } from "../../operations/ports/pace.ts";
+import type { Clock } from "../../operations/ports/clock.ts";
 import { type RequestView, viewRequest } from "../../report/request/view-request.ts";
 import { viewUnstarted } from "../../report/request/view-unstarted.ts";
-import { type Repository, react } from "../github/repository.ts";
+import { type BotRepository, react } from "../github/repository.ts";
 import type { RequestMetrics } from "../telemetry/create-metrics.ts";
 import { bindApprovedRun, bindHandoverRun } from "./bind-next-run.ts";
 import { closePlanComment } from "./close-plan-comment.ts";
@@ -43,14 +43,14 @@ export class Follower {
   readonly #turns = createCoalesced();
   readonly #dispatcher: Dispatcher;
   readonly #metrics: RequestMetrics;
-  readonly #pace: Pace;
+  readonly #clock: Clock;
   readonly #runners: RunnerWatch;
 
-  constructor(dispatcher: Dispatcher, metrics: RequestMetrics, pace: Pace) {
+  constructor(dispatcher: Dispatcher, metrics: RequestMetrics, clock: Clock) {
     this.#dispatcher = dispatcher;
     this.#metrics = metrics;
-    this.#pace = pace;
-    this.#runners = new RunnerWatch(pace);
+    this.#clock = clock;
+    this.#runners = new RunnerWatch(clock);
   }
 
   /**
@@ -58,16 +58,16 @@ export class Follower {
    *
    * Calls for one request take turns. Otherwise each of them would dispatch its next run.
    */
-  follow(repo: Repository, id: number): Promise<void> {
+  follow(repo: BotRepository, id: number): Promise<void> {
     return this.#turns.run(`${repo.url}#${id}`, () => this.#reconcile(repo, id));
   }
 
   /** Follows quiet requests until the signal aborts. GitHub can lose events, and sends none when a request expires. */
   async poll(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      await this.#pace.sleep(pollEveryMs, signal).catch(() => undefined);
+      await this.#clock.sleep(pollEveryMs, signal).catch(() => undefined);
       for (const { repo, id, seenAt } of this.#dispatcher.listOpen()) {
-        const isDue = this.#runners.becameOverdue(repo, id) || this.#pace.now() - seenAt >= quietMs;
+        const isDue = this.#runners.becameOverdue(repo, id) || this.#clock.now() - seenAt >= quietMs;
         if (signal.aborted || !isDue) continue;
 
         await this.follow(repo, id).catch((error: unknown) => {
@@ -79,7 +79,7 @@ export class Follower {
   }
 
   /** Reads and updates a request until nothing is left to change, at most `maxRounds` times. */
-  async #reconcile(repo: Repository, id: number): Promise<void> {
+  async #reconcile(repo: BotRepository, id: number): Promise<void> {
     let rounds: Rounds | "settled" = { pauses: 0, rewrites: 0 };
     for (let round = 0; round < maxRounds; round++) {
       const request = await readRequest(repo.github, id, repo);
@@ -94,14 +94,14 @@ export class Follower {
   }
 
   /** Takes one step: waits for a note, binds the next run, or writes the current view. */
-  async #update(repo: Repository, request: BotRequest, rounds: Rounds): Promise<Rounds | "settled"> {
-    const { snapshot, run } = await readSnapshot(repo, request, this.#pace.now());
+  async #update(repo: BotRepository, request: BotRequest, rounds: Rounds): Promise<Rounds | "settled"> {
+    const { snapshot, run } = await readSnapshot(repo, request, this.#clock.now());
     const progress = requestProgress(request.record, snapshot);
     await this.#runners.update(repo, request, queuedJob(progress, snapshot));
 
     const pauseMs = notePausesMs[rounds.pauses];
     if (pauseMs !== undefined && lacksNote(progress, snapshot)) {
-      await this.#pace.sleep(pauseMs, repo.signal);
+      await this.#clock.sleep(pauseMs, repo.signal);
       return { ...rounds, pauses: rounds.pauses + 1 };
     }
 
@@ -119,7 +119,7 @@ export class Follower {
   }
 
   /** Keeps an open request for polling, or adds the final reaction for a completed one. */
-  async #settle(repo: Repository, request: BotRequest): Promise<void> {
+  async #settle(repo: BotRepository, request: BotRequest): Promise<void> {
     if (request.status !== "completed") return this.#dispatcher.markOpen(repo, request.id);
 
     this.#dispatcher.markClosed(repo, request.id);
@@ -141,7 +141,7 @@ function lacksNote(progress: RequestProgress, { run }: RequestSnapshot): boolean
   return progress.kind === "ended" && progress.outcome === "failed" && progress.code === undefined && hasWorked;
 }
 
-async function bindNextRun(repo: Repository, request: BotRequest, run: WorkflowRun, { kind }: RequestProgress) {
+async function bindNextRun(repo: BotRepository, request: BotRequest, run: WorkflowRun, { kind }: RequestProgress) {
   if (request.status === "completed") return false;
   if (kind === "approved") return bindApprovedRun(repo, request, run);
   return kind === "handed-over" && bindHandoverRun(repo, request, run);
@@ -152,7 +152,7 @@ async function bindNextRun(repo: Repository, request: BotRequest, run: WorkflowR
  *
  * A withdrawal doesn't wait for the follower, and its run doesn't show it. So an update may just have overwritten it.
  */
-async function viewWithdrawal(repo: Repository, { conclusion, record }: BotRequest, progress: RequestProgress) {
+async function viewWithdrawal(repo: BotRepository, { conclusion, record }: BotRequest, progress: RequestProgress) {
   const origin = commentOf(record.origin);
   const hasBegun = progress.kind === "ended" && progress.begun;
   if (conclusion !== "cancelled" || hasBegun || origin === undefined) return undefined;
@@ -183,7 +183,7 @@ function mustCancel(run: WorkflowRun, progress: RequestProgress): boolean {
   return progress.outcome === "rejected" || progress.outcome === "expired";
 }
 
-function reactTo(repo: Repository, { record }: BotRequest, reaction: Reaction): Promise<void> {
+function reactTo(repo: BotRepository, { record }: BotRequest, reaction: Reaction): Promise<void> {
   return react(repo, commentOf(record.origin)?.commentId, reaction);
 }
 

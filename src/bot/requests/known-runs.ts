@@ -4,7 +4,7 @@ import { LruMap } from "toad-cache";
 import * as z from "zod/mini";
 import { requestOfTitle } from "../../adapters/github/dispatch-workflow.ts";
 import { readRun } from "../../adapters/github/workflow-run.ts";
-import type { Repository } from "../github/repository.ts";
+import type { BotRepository } from "../github/repository.ts";
 
 interface RunRef {
   readonly url: string;
@@ -29,7 +29,11 @@ const jobEvent = z.object({
 });
 
 /** Returns the id of the request that an event's run was started for, if there is one. */
-export async function requestOfEvent(repo: Repository, payload: unknown, runs: KnownRuns): Promise<number | undefined> {
+export async function requestOfEvent(
+  repo: BotRepository,
+  payload: unknown,
+  runs: KnownRuns,
+): Promise<number | undefined> {
   const run = runEvent.safeParse(payload).data?.workflow_run;
   if (run === undefined) return requestOfJob(repo, payload, runs);
 
@@ -39,7 +43,7 @@ export async function requestOfEvent(repo: Repository, payload: unknown, runs: K
 }
 
 /** Finds the request of a job's run, in the cache or on GitHub. A job event doesn't include the run's title. */
-async function requestOfJob(repo: Repository, payload: unknown, runs: KnownRuns): Promise<number | undefined> {
+async function requestOfJob(repo: BotRepository, payload: unknown, runs: KnownRuns): Promise<number | undefined> {
   const event = jobEvent.safeParse(payload).data;
   if (event === undefined || event.workflow_job.head_branch !== event.repository.default_branch) return undefined;
 

@@ -4,11 +4,11 @@ import { listApprovals } from "../../adapters/github/request-store.ts";
 import { isPlanJob, listJobs, readRun, readRunNotes, type WorkflowRun } from "../../adapters/github/workflow-run.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
 import type { RequestSnapshot } from "../../chatops/request-snapshot.ts";
-import type { Repository } from "../github/repository.ts";
+import type { BotRepository } from "../github/repository.ts";
 
 /** Reads a request's run, jobs, notes, reviews and approval. `run` is missing if none is bound or it was deleted. */
 export async function readSnapshot(
-  repo: Repository,
+  repo: BotRepository,
   { runId, sha, appId, id }: BotRequest,
   now: number,
 ): Promise<{ readonly snapshot: RequestSnapshot; readonly run?: WorkflowRun }> {
@@ -26,7 +26,11 @@ export async function readSnapshot(
   return { snapshot: { ...empty, ...details, approval: first?.record }, run };
 }
 
-async function readDetails(repo: Repository, run: WorkflowRun, request: number): Promise<Omit<RequestSnapshot, "now">> {
+async function readDetails(
+  repo: BotRepository,
+  run: WorkflowRun,
+  request: number,
+): Promise<Omit<RequestSnapshot, "now">> {
   const { id, url, status, conclusion, createdAt } = run;
   const jobs = (await listJobs(repo.github, id, repo)).filter((job) => job.conclusion !== "skipped");
   const plan = jobs.find(isPlanJob) ?? jobs[0];

@@ -2,9 +2,9 @@ import { LruMap } from "toad-cache";
 import { publishStickyComment, removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
 import type { RequestJob } from "../../chatops/request-snapshot.ts";
-import type { Pace } from "../../operations/ports/pace.ts";
+import type { Clock } from "../../operations/ports/clock.ts";
 import { renderRunnerNotice, runnerWaitMs } from "../../report/runner-notice.ts";
-import type { Repository } from "../github/repository.ts";
+import type { BotRepository } from "../github/repository.ts";
 
 interface Wait {
   readonly jobUrl: string;
@@ -15,16 +15,16 @@ interface Wait {
 /** Tells the pull request if a request's job gets no runner. GitHub sends no event for that. */
 export class RunnerWatch {
   readonly #waits = new LruMap<Wait>(5_000);
-  readonly #pace: Pace;
+  readonly #clock: Clock;
 
-  constructor(pace: Pace) {
-    this.#pace = pace;
+  constructor(clock: Clock) {
+    this.#clock = clock;
   }
 
   /** Returns true once for each wait: follow the request now, to see whether its job is still queued. */
-  becameOverdue(repo: Repository, id: number): boolean {
+  becameOverdue(repo: BotRepository, id: number): boolean {
     const wait = this.#waits.get(`${repo.url}#${id}`);
-    if (wait?.state !== "waiting" || this.#pace.now() - wait.since < runnerWaitMs) return false;
+    if (wait?.state !== "waiting" || this.#clock.now() - wait.since < runnerWaitMs) return false;
     wait.state = "overdue";
     return true;
   }
@@ -34,7 +34,7 @@ export class RunnerWatch {
    *
    * @param queued the request's job, if it waits for a runner
    */
-  async update(repo: Repository, { id, record }: BotRequest, queued: RequestJob | undefined): Promise<void> {
+  async update(repo: BotRepository, { id, record }: BotRequest, queued: RequestJob | undefined): Promise<void> {
     const key = `${repo.url}#${id}`;
     const place = { number: record.pullRequest, key: `runner check-${id}` };
     const wait = this.#waits.get(key);
@@ -42,7 +42,7 @@ export class RunnerWatch {
     // The request goes on without the notice.
     const logFailure = (error: unknown) => repo.log.failure("cannot update the runner notice", error, { request: id });
     if (wait?.jobUrl !== queued?.url) {
-      if (queued) this.#waits.set(key, { jobUrl: queued.url, since: this.#pace.now(), state: "waiting" });
+      if (queued) this.#waits.set(key, { jobUrl: queued.url, since: this.#clock.now(), state: "waiting" });
       else this.#waits.delete(key);
       if (wait?.state === "reported") await removeStickyComment(repo.github, place, repo).catch(logFailure);
     } else if (queued && wait?.state === "overdue") {

@@ -5,8 +5,8 @@ import { isLost } from "../../adapters/github/github-error.ts";
 import { bindRun, readRequest } from "../../adapters/github/request-store.ts";
 import { cancelRun } from "../../adapters/github/workflow-run.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
-import type { Pace } from "../../operations/ports/pace.ts";
-import type { Repository } from "../github/repository.ts";
+import type { Clock } from "../../operations/ports/clock.ts";
+import type { BotRepository } from "../github/repository.ts";
 
 export interface WorkflowRef {
   /** File name in `.github/workflows`. */
@@ -19,33 +19,33 @@ export interface WorkflowRef {
  *
  * @returns undefined if GitHub doesn't list the run yet
  */
-export async function startRun(repo: Repository, request: BotRequest, ref: WorkflowRef, pace: Pace) {
+export async function startRun(repo: BotRepository, request: BotRequest, ref: WorkflowRef, clock: Clock) {
   try {
-    return (await dispatchRun(repo, request, ref)) ?? (await awaitRun(repo, request, ref, pace));
+    return (await dispatchRun(repo, request, ref)) ?? (await awaitRun(repo, request, ref, clock));
   } catch (error) {
     if (!isLost(error)) throw error;
     // Only the response may have been lost. Look for the run before starting another.
-    return (await awaitRun(repo, request, ref, pace)) ?? dispatchRun(repo, request, ref);
+    return (await awaitRun(repo, request, ref, clock)) ?? dispatchRun(repo, request, ref);
   }
 }
 
 /** Dispatches the workflow for a request. Returns the run if GitHub's response names it. */
-export function dispatchRun(repo: Repository, { id, record }: BotRequest, { workflow, branch }: WorkflowRef) {
+export function dispatchRun(repo: BotRepository, { id, record }: BotRequest, { workflow, branch }: WorkflowRef) {
   const inputs = { "request-id": String(id), command: record.command };
   return dispatchWorkflow(repo.github, { workflow, ref: branch, inputs }, repo);
 }
 
 /** Looks for a run that the App has already started for a request. */
-export function findStartedRun(repo: Repository, { id, appLogin }: BotRequest, { workflow, branch }: WorkflowRef) {
+export function findStartedRun(repo: BotRepository, { id, appLogin }: BotRequest, { workflow, branch }: WorkflowRef) {
   return findRun(repo.github, { workflow, branch, requestId: id, startedBy: appLogin }, repo);
 }
 
 /** Polls for a dispatched run. Older servers don't return the run's id. They list the run a few seconds later. */
-async function awaitRun(repo: Repository, request: BotRequest, ref: WorkflowRef, pace: Pace) {
+async function awaitRun(repo: BotRepository, request: BotRequest, ref: WorkflowRef, clock: Clock) {
   for (let attempt = 1; attempt <= 6; attempt++) {
     const run = await findStartedRun(repo, request, ref);
     if (run !== undefined) return run;
-    await pace.sleep(2_000, repo.signal);
+    await clock.sleep(2_000, repo.signal);
   }
   return undefined;
 }
@@ -55,7 +55,7 @@ async function awaitRun(repo: Repository, request: BotRequest, ref: WorkflowRef,
  *
  * @returns false if another process was faster. This run is cancelled then.
  */
-export async function bindFirstRun(repo: Repository, id: number, { runId, url }: DispatchedRun): Promise<boolean> {
+export async function bindFirstRun(repo: BotRepository, id: number, { runId, url }: DispatchedRun): Promise<boolean> {
   const { github, log } = repo;
   const before = await readRequest(github, id, repo);
   const isFree = before !== undefined && before.runId === undefined && before.status !== "completed";

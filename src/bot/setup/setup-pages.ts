@@ -64,7 +64,7 @@ function text(plain: string): string {
   return plain.replace(/[&<>"']/g, (character) => entities[character] ?? character);
 }
 
-export interface ManifestOptions {
+export interface AppManifestOptions {
   readonly name: string;
   readonly webhookUrl: string;
   readonly redirectUrl: string;
@@ -78,7 +78,7 @@ const homepage = `https://github.com/${publisher}`;
  *
  * https://docs.github.com/en/apps/sharing-github-apps/registering-a-github-app-from-a-manifest
  */
-export function appManifest({ name, webhookUrl, redirectUrl }: ManifestOptions) {
+export function appManifest({ name, webhookUrl, redirectUrl }: AppManifestOptions) {
   return {
     name,
     description,

@@ -2,11 +2,11 @@
 
 import { UserError } from "../../shared/errors.ts";
 import { nearestName } from "../../shared/nearest-name.ts";
-import type { CommandModule, CommandSpec, OptionSpec } from "../../terminal/command.ts";
+import type { CliCommandSpec, CommandModule, OptionSpec } from "../../terminal/command.ts";
 import { completeNodes } from "./complete-nodes.ts";
 
 export const shells = ["bash", "zsh", "fish"] as const;
-export type Shell = (typeof shells)[number];
+export type CompletionShell = (typeof shells)[number];
 
 interface CompletedCommand {
   readonly name: string;
@@ -25,7 +25,7 @@ interface CompletedFlag {
 }
 
 /** Creates the `completion` command. It prints a shell's script, or node names for `--nodes`. */
-export function completionOf(commands: readonly CommandSpec[], globalOptions: readonly OptionSpec[]): CommandModule {
+export function completionOf(commands: readonly CliCommandSpec[], globalOptions: readonly OptionSpec[]): CommandModule {
   return {
     async run(call) {
       const shell = findShell(call.args[0] ?? "");
@@ -38,7 +38,7 @@ export function completionOf(commands: readonly CommandSpec[], globalOptions: re
   };
 }
 
-function findShell(name: string): Shell {
+function findShell(name: string): CompletionShell {
   const shell = shells.find((known) => known === name);
   if (shell !== undefined) return shell;
 
@@ -49,8 +49,8 @@ function findShell(name: string): Shell {
 
 /** Builds the completion script for a shell. */
 export function completionScript(
-  shell: Shell,
-  commands: readonly CommandSpec[],
+  shell: CompletionShell,
+  commands: readonly CliCommandSpec[],
   globalOptions: readonly OptionSpec[],
 ): string {
   const completed = commands.map(({ name, summary, options = [], args = [] }) => ({

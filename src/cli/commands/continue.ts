@@ -1,6 +1,6 @@
 /** `continue`: shows the plan for the rest of an operation, asks for confirmation and resumes it. */
 
-import { openRevision } from "../../adapters/workspace/git.ts";
+import { openGitRevision } from "../../adapters/workspace/git.ts";
 import { nameToConfirm, riskOf } from "../../chatops/command-table.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { noJournal, prepareResume, recordedCommand } from "../../operations/continue-operation.ts";
@@ -61,7 +61,7 @@ async function confirmRecord(call: CommandCall, record: OperationRecord): Promis
  * @throws UserError `nothing_to_continue`, `lock_held`
  */
 async function findRecord({ signal, output }: CommandCall, { ports }: ClusterSession): Promise<OperationRecord> {
-  const state = await watchLock(ports.write.lock, { pace: ports.pace, signal, say: output.say });
+  const state = await watchLock(ports.write.lock, { clock: ports.clock, signal, say: output.say });
   if (state.kind === "operation" && !state.expired) {
     const since = state.since.replace(/\.\d+Z$/, "Z");
     throw new UserError(`Cannot resume: ${state.holder.name} has been running an operation since ${since}`, {
@@ -80,7 +80,7 @@ async function filesAt({ root, files }: Repository, revision: string): Promise<R
   if (files.revision === revision) return files;
 
   const isCommit = /^[0-9a-f]{40,64}$/.test(revision);
-  const found = isCommit ? await openRevision(root, revision) : undefined;
+  const found = isCommit ? await openGitRevision(root, revision) : undefined;
   if (found !== undefined) return found;
   throw new UserError(`Cannot resume: the operation started at ${revision}, which isn't available here`, {
     code: "nothing_to_continue",

@@ -1,6 +1,6 @@
 import { stat } from "node:fs/promises";
 import { isAbsolute, resolve } from "node:path";
-import { openRevision } from "../../adapters/workspace/git.ts";
+import { openGitRevision } from "../../adapters/workspace/git.ts";
 import { openWorkspace } from "../../adapters/workspace/open-workspace.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { openFactory, openPlanAccess } from "../../open-cluster.ts";
@@ -55,7 +55,7 @@ async function openBase(call: CommandCall, { root }: Repository): Promise<Reposi
   // If a branch and a folder have the same name, the branch wins. Write ./name for the folder.
   if (isFolder && (isAbsolute(given) || given.startsWith("."))) return openWorkspace(folder);
 
-  const revision = await openRevision(root, given).catch((error: unknown) => {
+  const revision = await openGitRevision(root, given).catch((error: unknown) => {
     if (isFolder && error instanceof UserError) return undefined;
     throw error;
   });

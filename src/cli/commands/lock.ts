@@ -54,7 +54,7 @@ async function withLock(
 ): Promise<ExitCode> {
   const { output, signal } = call;
   return withCluster(call, readCommand(call, name), async ({ cluster, ports }) => {
-    const { text, data } = await work(ports.write.lock, { pace: ports.pace, signal, say: output.say });
+    const { text, data } = await work(ports.write.lock, { clock: ports.clock, signal, say: output.say });
     if (output.json) output.writeJson({ version: 1, kind: name, cluster: cluster.name, ...data });
     else output.write(`${cluster.name}: ${text}.\n`);
     return 0;

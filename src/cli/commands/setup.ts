@@ -3,7 +3,7 @@
 import { isRefused } from "../../adapters/github/github-error.ts";
 import { findSetupBranch } from "../../adapters/github/setup-pull-request.ts";
 import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.ts";
-import { readCodeOwners, withOwner } from "../../onboarding/doctor/code-owners.ts";
+import { readCodeOwners, withCodeOwner } from "../../onboarding/doctor/code-owners.ts";
 import { writersAreAdmins } from "../../onboarding/doctor/examine-credentials.ts";
 import { renderFindings } from "../../onboarding/doctor/finding.ts";
 import { withSettings } from "../../onboarding/init/propose-settings.ts";
@@ -13,7 +13,7 @@ import { findAction } from "../../onboarding/setup/find-action.ts";
 import { planFiles } from "../../onboarding/setup/plan-files.ts";
 import { planRepository } from "../../onboarding/setup/plan-repository.ts";
 import { neededSecrets, planSecrets } from "../../onboarding/setup/plan-secrets.ts";
-import { findLayout } from "../../onboarding/setup/plan-settings.ts";
+import { findSetupLayout } from "../../onboarding/setup/plan-settings.ts";
 import { planWorkflows } from "../../onboarding/setup/plan-workflows.ts";
 import { hasEnvironments, readSetupState, type SetupState } from "../../onboarding/setup/setup-state.ts";
 import type { SetupStep } from "../../onboarding/setup/setup-step.ts";
@@ -45,7 +45,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
 
 async function planSetup(call: CommandCall, state: SetupState): Promise<readonly SetupStep[]> {
   const action = await findAction(call, state);
-  const layout = await findLayout(call, state);
+  const layout = await findSetupLayout(call, state);
   const mode = await chooseMode(call, currentMode(state, layout.clusters));
   const runner = mode === "diff" ? "" : await chooseRunner(call, currentRunner(state));
   const { text, snapshotKey } = await editSettings(call, state, layout, mode);
@@ -81,7 +81,7 @@ async function planOwners(call: CommandCall, state: SetupState): Promise<readonl
   if (state.remote === undefined || !hasEnvironments(state)) return [];
 
   const owners = await readCodeOwners(state.files, call);
-  return [[owners.path, withOwner(owners, state.remote.login)]];
+  return [[owners.path, withCodeOwner(owners, state.remote.login)]];
 }
 
 function showFiles({ output }: CommandCall, steps: readonly SetupStep[]): void {

@@ -5,10 +5,10 @@ import type { Note } from "../../shared/errors.ts";
 import {
   checkCluster,
   describeFinding,
-  type Finding,
   formatFinding,
   hasFailed,
   notesOf,
+  type ValidationFinding,
 } from "../../terminal/check-cluster.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { openRepository, type Repository, settingsPath } from "../../terminal/open-repository.ts";
@@ -17,7 +17,7 @@ import { openRepository, type Repository, settingsPath } from "../../terminal/op
 export async function run(call: CommandCall): Promise<ExitCode> {
   const { output, options } = call;
   const repository = await openRepository(call);
-  const findings: Finding[] = [];
+  const findings: ValidationFinding[] = [];
   for (const cluster of await chooseClusters(call, repository)) {
     findings.push(await checkCluster(call, cluster, repository));
   }

@@ -4,7 +4,7 @@ import { unescape as percentDecode } from "node:querystring";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import type { SecretLookup, SecretReference } from "../secrets/secret-store.ts";
 import { decryptSops } from "./decrypt-sops.ts";
-import { parseSopsFile, scalarBelow, versionOf } from "./sops-file.ts";
+import { parseSopsFile, scalarBelow, sopsVersionOf } from "./sops-file.ts";
 
 interface SopsAccess {
   readonly files: RepositoryFiles;
@@ -27,7 +27,7 @@ export async function lookUpSops(
     if (documents === undefined) return { kind: "missing", reason: `there is no file ${file}` };
     const index = documents.encrypted
       .map((root) => scalarBelow(root, steps))
-      .findIndex((node) => node !== undefined && (version === undefined || versionOf(node) === version));
+      .findIndex((node) => node !== undefined && (version === undefined || sopsVersionOf(node) === version));
     const value = scalarBelow(documents.decrypted[index], steps)?.text;
     if (value === undefined) return { kind: "missing", reason: `${file} has no single value at that path` };
     return { kind: "found", value, exact: value };

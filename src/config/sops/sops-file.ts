@@ -53,7 +53,7 @@ export function withReferences({ file, documents, metadata }: SopsFile): readonl
   const replace = (node: ScalarNode, path: ConfigPath): ScalarNode => {
     const encrypted = parseEncrypted(node);
     if (encrypted === undefined) return node;
-    const reference = `ref+sops://${encodePath(file.split("/"))}?version=${versionOf(node)}#/${encodePath(path)}+`;
+    const reference = `ref+sops://${encodePath(file.split("/"))}?version=${sopsVersionOf(node)}#/${encodePath(path)}+`;
     // SOPS doesn't hide lengths, so a boolean isn't secret.
     const value = encrypted.type === "bool" ? encrypted.data.length === "true".length : reference;
     return { ...node, value, text: String(value), quoted: !["bool", "int", "float"].includes(encrypted.type) };
@@ -67,7 +67,7 @@ export function withReferences({ file, documents, metadata }: SopsFile): readonl
  *
  * Changes when the value is encrypted again, so that an offline diff shows a new secret.
  */
-export function versionOf({ text }: ScalarNode): string {
+export function sopsVersionOf({ text }: ScalarNode): string {
   return createHash("sha256").update(text).digest("hex").slice(0, 8);
 }
 

@@ -3,7 +3,7 @@ import type { Cluster, Node } from "../../cluster/cluster.ts";
 import { nodeSources } from "../../cluster/discover-nodes.ts";
 import type { Note } from "../../shared/errors.ts";
 import { renderGoTemplate } from "../../templates/go/render-go-template.ts";
-import { Placeholder, type Value } from "../../templates/go/values.ts";
+import { type GoValue, Placeholder } from "../../templates/go/values.ts";
 import type { ConfigLayers, DesiredSchematic } from "../desired-node.ts";
 import { generateConfig } from "../generate/generate-config.ts";
 import { readSecretsBundle } from "../generate/secrets-bundle.ts";
@@ -99,7 +99,7 @@ async function readEnvironment(cluster: Cluster, node: Node, context: RenderCont
   const secrets = (cluster.secrets.environment ?? []).map(
     (name) => [name, new Placeholder(`secretref+env://${name}+`)] as const,
   );
-  return new Map<string, Value>([...secrets, ...Object.entries(environment)]);
+  return new Map<string, GoValue>([...secrets, ...Object.entries(environment)]);
 }
 
 async function readSchematic(file: string, render: Render, context: RenderContext): Promise<DesiredSchematic> {

@@ -1,6 +1,6 @@
 /** topf.yaml as its templates see it. Secrets are placeholders, so a template can't encode one past the redaction. */
 
-import { compareBytes, Placeholder, Struct, type Value } from "../../templates/go/values.ts";
+import { compareBytes, type GoValue, Placeholder, Struct } from "../../templates/go/values.ts";
 import { canonicalSpelling } from "../fields/canonical-spelling.ts";
 import { findReferences } from "../secrets/find-references.ts";
 import { type ConfigNode, nodeAt, type ScalarNode, scalarAt } from "../tree/config-node.ts";
@@ -18,7 +18,7 @@ export function templateData(
   { root, nodes }: TopfFile,
   node: ConfigNode,
   { schematicId, talosVersion }: NodeFacts,
-): Value {
+): GoValue {
   const order = (entry: ConfigNode) => `${scalarAt(entry, "role")?.text} ${scalarAt(entry, "host")?.text}`;
   return new Struct({
     ...sharedFields(root),
@@ -35,7 +35,7 @@ export function templateData(
   });
 }
 
-function sharedFields(map: ConfigNode): Record<string, Value> {
+function sharedFields(map: ConfigNode): Record<string, GoValue> {
   const data = nodeAt(map, "data");
   return {
     TalosVersion: textAt(map, "talosVersion"),
@@ -47,7 +47,7 @@ function sharedFields(map: ConfigNode): Record<string, Value> {
   };
 }
 
-function nodeFields(node: ConfigNode): Record<string, Value> {
+function nodeFields(node: ConfigNode): Record<string, GoValue> {
   const written = textAt(node, "ip");
   const ip = typeof written === "string" ? canonicalSpelling(written, { kind: "ip" }) : written;
   const family = typeof ip === "string" && { Is4: !ip.includes(":"), Is6: ip.includes(":") };
@@ -68,7 +68,7 @@ function textAt(map: ConfigNode, key: string): string | Placeholder {
 }
 
 /** Converts YAML to a Go template value. Secrets become placeholders. */
-export function toValue(node: ConfigNode): Value {
+export function toValue(node: ConfigNode): GoValue {
   if (node.kind === "list") return node.items.map(toValue);
   if (node.kind === "scalar") return isSecret(node) ? toPlaceholder(node) : topfScalar(node);
   return new Map([...node.entries].map(([key, item]) => [key, toValue(item)]));

@@ -1,6 +1,6 @@
 import { documentKey } from "../tree/machine-config.ts";
 import type { ConfigValue } from "./config-value.ts";
-import { isEncrypted } from "./network-rules.ts";
+import { usesEncryptedDns } from "./network-rules.ts";
 import { isControlPlane, isWorker, usesDiscoveryService } from "./root-rules.ts";
 import { isUsed, requireUnique } from "./rule.ts";
 
@@ -75,7 +75,7 @@ function checkDependencies(find: Find): void {
   }
 
   if (!has("ResolverConfig", "hostDNS.enabled") && !has("v1alpha1", "machine.features.hostDNS.enabled")) {
-    report("hostDNS.enabled for encrypted DNS", ...find("ResolverConfig", "nameservers.*").filter(isEncrypted));
+    report("hostDNS.enabled for encrypted DNS", ...find("ResolverConfig", "nameservers.*").filter(usesEncryptedDns));
   }
 
   const hasSecret = has("v1alpha1", "cluster.secretboxEncryptionSecret", "cluster.aescbcEncryptionSecret");

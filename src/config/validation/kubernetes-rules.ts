@@ -13,7 +13,7 @@ const labelValue = matching(
   "at most 63 letters, digits, dashes, underscores or dots, with a letter or digit at both ends",
 );
 
-export const labelName: Format = {
+export const labelNameFormat: Format = {
   name: "a name like zone or example.com/zone, with at most 63 characters after the slash",
   test(text) {
     const [, prefix, name] = /^(?:([^/]*)\/)?([^/]+)$/.exec(text) ?? [];
@@ -55,13 +55,13 @@ export const kubernetesRules: Rules = {
 
 /** Checks the names and values of node labels. */
 export function checkLabels(labels: ConfigValue): void {
-  keyFormat(labelName)(labels);
+  keyFormat(labelNameFormat)(labels);
   for (const label of labels.children) label.expect(labelValue);
 }
 
 /** Checks the names, values and effects of node taints. */
 export function checkTaints(taints: ConfigValue): void {
-  keyFormat(labelName)(taints);
+  keyFormat(labelNameFormat)(taints);
   for (const entry of taints.children) {
     if (entry.node) entry.expect(taint);
     else entry.invalid(taint.name, taint.hint);
@@ -70,7 +70,7 @@ export function checkTaints(taints: ConfigValue): void {
 
 /** Checks the names and the total size of node annotations, and refuses those that Talos manages. */
 export function checkAnnotations(annotations: ConfigValue): void {
-  keyFormat(labelName)(annotations);
+  keyFormat(labelNameFormat)(annotations);
   forbidKeys(annotations, (key) => /^talos\.dev\/owned-(labels|annotations|taints)$/.test(key));
   const bytes = annotations.children.reduce((sum, { key, text }) => sum + Buffer.byteLength(key + text), 0);
   if (bytes > 256 * 1024) annotations.invalid("at most 256 KiB in total");

@@ -14,7 +14,7 @@ import {
   type Rules,
   reportConflict,
   requireUnique,
-  since,
+  sinceVersion,
   unique,
   when,
 } from "./rule.ts";
@@ -70,7 +70,7 @@ export const networkRules: Rules = {
   HTTPProbeConfig: [checkProbe, each("url", urlScheme("http", "https"), urlWithHost)],
   LinkAliasConfig: [
     each("selector.match", expression("linkSelector")),
-    since("1.13", each("name", matching(/^([^%]+(%d)?)?$/, "a name like net0, or a pattern like net%d"))),
+    sinceVersion("1.13", each("name", matching(/^([^%]+(%d)?)?$/, "a name like net0, or a pattern like net%d"))),
   ],
   LinkConfig: linkRules,
   NetworkRuleConfig: [each("portSelector.ports", checkPorts)],
@@ -78,9 +78,9 @@ export const networkRules: Rules = {
     each("hostDNS", needs("forwardKubeDNSToHost", "enabled"), needs("resolveMemberNames", "enabled")),
     each(
       "nameservers.*",
-      since("1.14", atLeastOne("address")),
+      sinceVersion("1.14", atLeastOne("address")),
       onlyWith("tlsServerName", "protocol", "dot", "doh"),
-      when(isEncrypted, needs("protocol", "tlsServerName")),
+      when(usesEncryptedDns, needs("protocol", "tlsServerName")),
     ),
     each("nameservers", checkPlainFallback),
   ],
@@ -148,12 +148,12 @@ function checkPorts(ports: ConfigValue): void {
 }
 
 /** Checks whether a nameserver uses DNS over TLS or HTTPS. */
-export function isEncrypted(nameserver: ConfigValue): boolean {
+export function usesEncryptedDns(nameserver: ConfigValue): boolean {
   return nameserver.at("protocol").is("dot", "doh");
 }
 
 function checkPlainFallback(nameservers: ConfigValue): void {
-  if (!nameservers.isSet || !nameservers.all("*").every(isEncrypted)) return;
+  if (!nameservers.isSet || !nameservers.all("*").every(usesEncryptedDns)) return;
   nameservers.warn(
     "value_doubtful",
     "are all encrypted, so a wrong clock can stall the boot",

@@ -16,7 +16,7 @@ import {
   onlyWith,
   type Rules,
   reportConflict,
-  since,
+  sinceVersion,
   unique,
   when,
 } from "./rule.ts";
@@ -58,10 +58,10 @@ const machineRules = each(
   each("logging.destinations.*.endpoint", urlScheme("tcp", "udp"), urlWithHost),
   each("network.interfaces", checkInterfaces),
   each("baseRuntimeSpecOverrides", checkRuntimeSpec),
-  since("1.13", each("features.hostDNS", needs("forwardKubeDNSToHost", "enabled"))),
+  sinceVersion("1.13", each("features.hostDNS", needs("forwardKubeDNSToHost", "enabled"))),
   deprecated("install.extensions", "Add the extensions to the Image Factory schematic."),
   deprecated("network.interfaces.*.cidr", "Use addresses."),
-  since(
+  sinceVersion(
     "1.14",
     deprecated("files", "Use EtcFileConfig or CRICustomizationConfig."),
     deprecated("baseRuntimeSpecOverrides", "Use CRIBaseRuntimeSpecConfig."),

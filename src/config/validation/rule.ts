@@ -28,7 +28,7 @@ export function when(condition: (value: ConfigValue) => boolean | undefined, ...
 }
 
 /** Applies rules from a Talos version on, and never if the version is unknown. */
-export const since = (version: string, ...rules: Rule[]) => when((value) => value.since(version), ...rules);
+export const sinceVersion = (version: string, ...rules: Rule[]) => when((value) => value.since(version), ...rules);
 
 /** Forbids the values at the patterns. `condition` completes "… isn't allowed". */
 export const forbidden = (patterns: string, condition: string, hint?: string) =>

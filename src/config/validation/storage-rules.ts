@@ -15,7 +15,7 @@ import {
   type Rule,
   type Rules,
   requireUnique,
-  since,
+  sinceVersion,
   when,
 } from "./rule.ts";
 
@@ -98,7 +98,7 @@ export const storageRules: Rules = {
         when(isUsed, (lock) => lock.forbid("for this volume")),
       ),
     ),
-    when(hasName("STATE", "IMAGECACHE"), since("1.14", forbidden("mount", "for this volume"))),
+    when(hasName("STATE", "IMAGECACHE"), sinceVersion("1.14", forbidden("mount", "for this volume"))),
     when(hasName("IMAGECACHE"), forbidden("filesystem", "for this volume")),
     when(hasName("ETCD", "CRI", "KUBELET", "LOG"), introducedIn("1.14"), needs("mount", "provisioning")),
   ],

@@ -3,7 +3,7 @@ import { parseImageReference } from "../images/image-reference.ts";
 import { requireVersion } from "./check-fields.ts";
 import type { ConfigValue } from "./config-value.ts";
 import { matching, urlScheme, urlWith, urlWithoutPath } from "./formats.ts";
-import { labelName } from "./kubernetes-rules.ts";
+import { labelNameFormat } from "./kubernetes-rules.ts";
 import {
   atLeastOne,
   atLeastTenSeconds,
@@ -15,7 +15,7 @@ import {
   notNegative,
   type Rules,
   reportConflict,
-  since,
+  sinceVersion,
   unique,
 } from "./rule.ts";
 
@@ -40,7 +40,7 @@ export const systemRules: Rules = {
   ],
   CRIBaseRuntimeSpecConfig: [each("overrides", checkRuntimeSpec)],
   CRICustomizationConfig: [
-    each("name", labelName, matching(/^(?!customization$)/, "a name that Talos doesn't reserve")),
+    each("name", labelNameFormat, matching(/^(?!customization$)/, "a name that Talos doesn't reserve")),
   ],
   EnvironmentConfig: [
     each("variables", keyFormat(matching(/^[a-z_]\w*$/i, "letters, digits and underscores, with no digit first"))),
@@ -64,7 +64,7 @@ export const systemRules: Rules = {
     each("cgroupRankingExpression", expression("oomRanking")),
     each("sampleInterval", notNegative),
     // The field came with a patch release of two minor versions. The table has the older one.
-    since(
+    sinceVersion(
       "1.13",
       each("strictCgroupClassOrdering", (value) => requireVersion(value, "1.13.4")),
     ),

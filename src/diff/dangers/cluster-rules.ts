@@ -10,7 +10,7 @@ import {
   changed,
   controllerFlag,
   lost,
-  matching,
+  readMatching,
   withDefault,
 } from "./config-rule.ts";
 import { hasValue, valuesAt, type WatchedValue } from "./watched-value.ts";
@@ -231,7 +231,7 @@ function kubePrismPort(config: MachineConfig): readonly WatchedValue[] {
 
 function turnedOff(disabled: string, enabled: string) {
   return (config: MachineConfig): readonly WatchedValue[] => {
-    const switches = [...matching(/^true$/, disabled)(config), ...matching(/^false$/, enabled)(config)];
+    const switches = [...readMatching(/^true$/, disabled)(config), ...readMatching(/^false$/, enabled)(config)];
     return switches.map((value) => ({ ...value, text: "off" }));
   };
 }

@@ -34,7 +34,7 @@ export function withDefault(text: string, place: string, ...others: readonly str
 }
 
 /** Reads the values at these places that match the pattern. */
-export function matching(pattern: RegExp, ...places: readonly string[]): Read {
+export function readMatching(pattern: RegExp, ...places: readonly string[]): Read {
   return (config) => valuesAt(config, ...places).filter(({ text }) => pattern.test(text));
 }
 

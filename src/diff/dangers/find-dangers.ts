@@ -25,7 +25,7 @@ export interface CurrentNode extends Omit<ImagePair["live"], "schematic"> {
   readonly schematic?: string | undefined;
 }
 
-export interface NodeChange extends Pick<ImagePair, "architectures"> {
+export interface NodeConfigChange extends Pick<ImagePair, "architectures"> {
   /** Undefined if the config stays. */
   readonly config: MachineConfig | undefined;
   /** Undefined if no Talos is installed. */
@@ -37,7 +37,7 @@ export interface NodeChange extends Pick<ImagePair, "architectures"> {
 }
 
 /** Finds the dangers of a change, one for each rule that it matches. */
-export function findDangers(node: Node, current: CurrentNode, change: NodeChange): readonly Danger[] {
+export function findDangers(node: Node, current: CurrentNode, change: NodeConfigChange): readonly Danger[] {
   const { config: live, hostname } = current;
   const inConfig = change.config ? findInConfig(node, { live, desired: change.config, hostname }) : [];
   const inImage = findInImage(node, current, change);
@@ -87,7 +87,7 @@ function withNamesFromGit({ live, desired }: ConfigPair): MachineConfig {
   return { documents };
 }
 
-function findInImage(node: Node, current: CurrentNode, change: NodeChange): readonly Danger[] {
+function findInImage(node: Node, current: CurrentNode, change: NodeConfigChange): readonly Danger[] {
   const image = parseImageReference(change.image ?? "");
   if (image === undefined) return [];
 

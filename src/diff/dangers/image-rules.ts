@@ -3,7 +3,7 @@ import { type ImageReference, isCustomInstaller, parseImageReference } from "../
 import { releaseOf } from "../../config/images/talos-version.ts";
 import type { Schematic } from "../../config/schematic/parse-schematic.ts";
 import type { MachineConfig } from "../../config/tree/machine-config.ts";
-import { added, type ConfigRule, lost, matching } from "./config-rule.ts";
+import { added, type ConfigRule, lost, readMatching } from "./config-rule.ts";
 import type { DangerRule } from "./danger.ts";
 import { valuesAt, type WatchedValue } from "./watched-value.ts";
 
@@ -86,7 +86,7 @@ export const imageRules: readonly ImageRule[] = [
 
 function kernelArgument(pattern: RegExp): Pick<ConfigRule & ImageRule, "find" | "findInUpgrade"> {
   return {
-    find: added(matching(pattern, "machine.install.extraKernelArgs.*")),
+    find: added(readMatching(pattern, "machine.install.extraKernelArgs.*")),
     findInUpgrade: ({ live, schematic }) => {
       const isNew = (argument: string) => pattern.test(argument) && !live.schematic?.extraKernelArgs.includes(argument);
       return schematic?.extraKernelArgs.some(isNew) ? "extraKernelArgs in the schematic" : undefined;

@@ -1,6 +1,6 @@
 import { scalarAt } from "../../config/tree/config-node.ts";
 import type { MachineConfig } from "../../config/tree/machine-config.ts";
-import { added, at, type ConfigPair, type ConfigRule, changed, lost, matching } from "./config-rule.ts";
+import { added, at, type ConfigPair, type ConfigRule, changed, lost, readMatching } from "./config-rule.ts";
 import { type FoundValue, hasValue, textBelow, valuesAt, valuesBelow, type WatchedValue } from "./watched-value.ts";
 
 const dataVolumes = [
@@ -72,7 +72,7 @@ export const machineRules: readonly ConfigRule[] = [
     consent: "boot",
     change: "Support for a legacy BIOS is turned off",
     reason: "After the next install, such a BIOS finds no disk to boot.",
-    find: lost(matching(/^true$/, "machine.install.legacyBIOSSupport")),
+    find: lost(readMatching(/^true$/, "machine.install.legacyBIOSSupport")),
   },
 ];
 

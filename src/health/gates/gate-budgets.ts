@@ -1,4 +1,4 @@
-import { covers, whyLeft } from "../drained-pods.ts";
+import { covers, whyRemaining } from "../drained-pods.ts";
 import type { GateFinding } from "../gate.ts";
 import { findKubernetesNode } from "../kubernetes-objects.ts";
 import type { ClusterObservation, DisruptionBudget, KubernetesPod, ObservedNode } from "../observation.ts";
@@ -39,7 +39,7 @@ export function gateBudgets(
 
 /** Checks whether budgets matter for this pod. Budgets apply only to running pods that a drain evicts. */
 function isEvicted(pod: KubernetesPod, exclude: readonly string[]): boolean {
-  return whyLeft(pod, { exclude }) === undefined && !pod.deleting && pod.phase === "Running";
+  return whyRemaining(pod, { exclude }) === undefined && !pod.deleting && pod.phase === "Running";
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Tells the approver what a drain loses, what it leaves on the node, and what blocks it. */
 import { atLeast } from "../../config/images/talos-version.ts";
-import { podTitle, whyLeft } from "../drained-pods.ts";
+import { podTitle, whyRemaining } from "../drained-pods.ts";
 import type { GateFinding } from "../gate.ts";
 import type { DrainPolicy, NodeIntent } from "../intent.ts";
 import { findKubernetesNode } from "../kubernetes-objects.ts";
@@ -19,8 +19,8 @@ export function gateDrain(
   if (kubernetes.kind === "problem" || name === undefined) return [];
 
   const node = observed.node.name;
-  const pods = kubernetes.facts.pods.filter((pod) => pod.node === name && !pod.deleting && !whyLeft(pod));
-  const spared = pods.filter((pod) => skip || whyLeft(pod, { exclude }));
+  const pods = kubernetes.facts.pods.filter((pod) => pod.node === name && !pod.deleting && !whyRemaining(pod));
+  const spared = pods.filter((pod) => skip || whyRemaining(pod, { exclude }));
   const byTalos = isDrainedByTalos(observed, planned);
   const evicted = pods.filter((pod) => byTalos || !spared.includes(pod));
 

@@ -6,14 +6,14 @@ import type { GateFinding } from "../gate.ts";
 import type { Consents, NodeIntent, NodeTarget } from "../intent.ts";
 import { runsTarget } from "../node-state.ts";
 import type { NodeFacts } from "../observation.ts";
-import type { ImageRegistry, Waiting } from "../probes.ts";
+import type { Abortable, ImageRegistry } from "../probes.ts";
 import { requireConsent } from "../require-consent.ts";
 
 /** Checks that the target images exist. Queries the registry once for each installer image. */
 export async function gateImages(
   intent: { readonly nodes: readonly Pick<NodeIntent, "node" | "target">[] },
   registry: Pick<ImageRegistry, "hasImage">,
-  { signal }: Waiting,
+  { signal }: Abortable,
 ): Promise<readonly GateFinding[]> {
   const images = new Set(intent.nodes.flatMap(({ target }) => target?.image ?? []));
   const findings = await Promise.all([...images].map((image) => gateImageExists(image, registry, signal)));

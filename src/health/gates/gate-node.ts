@@ -1,4 +1,4 @@
-/** The gates for one node. They run for the plan, at the start of the node's turn, and right before it goes down. */
+/** The gates for one node. They run for the plan, before the node is processed, and right before it goes down. */
 
 import type { Node } from "../../cluster/cluster.ts";
 import { etcdMembers } from "../etcd-members.ts";

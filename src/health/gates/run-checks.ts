@@ -4,11 +4,11 @@ import { durationSeconds } from "../../cluster/operation-settings.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { GateCode, GateFinding } from "../gate.ts";
 import { matchesLabels } from "../kubernetes-objects.ts";
-import type { KubernetesProbe, Waiting } from "../probes.ts";
+import type { Abortable, KubernetesProbe } from "../probes.ts";
 
-export interface CheckOptions extends Waiting {
+export interface CheckOptions extends Abortable {
   /** Repeats a failing check until its timeout. Default: each check runs once. */
-  readonly pace?: { now(): number; sleep(ms: number, signal: AbortSignal): Promise<void> };
+  readonly clock?: { now(): number; sleep(ms: number, signal: AbortSignal): Promise<void> };
 }
 
 type Resources = Pick<KubernetesProbe, "resources">;
@@ -34,15 +34,15 @@ export async function runChecks(
 /** Returns how long a failing check is repeated (default: 600 seconds). */
 export const timeoutSeconds = ({ timeout = "" }: HealthCheck): number => durationSeconds(timeout) ?? defaultSeconds;
 
-async function awaitCheck(check: HealthCheck, probe: Resources, { pace, signal }: CheckOptions) {
-  if (pace === undefined) return runCheck(check, probe, signal);
+async function awaitCheck(check: HealthCheck, probe: Resources, { clock, signal }: CheckOptions) {
+  if (clock === undefined) return runCheck(check, probe, signal);
 
-  const deadline = pace.now() + timeoutSeconds(check) * 1000;
+  const deadline = clock.now() + timeoutSeconds(check) * 1000;
   for (;;) {
     const findings = await runCheck(check, probe, signal);
-    const remainingMs = deadline - pace.now();
+    const remainingMs = deadline - clock.now();
     if (findings.length === 0 || remainingMs <= 0) return findings;
-    await pace.sleep(Math.min(pauseMs, remainingMs), signal);
+    await clock.sleep(Math.min(pauseMs, remainingMs), signal);
   }
 }
 

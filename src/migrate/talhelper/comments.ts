@@ -68,7 +68,7 @@ export class Comments {
       const pair = isMap(target) ? target.items[index] : undefined;
       const value = isSeq(target) ? target.items[index] : pair?.value;
       const start = pair?.key ?? value;
-      for (const { text, isTrailing } of this.take(startOf(child), taken)) {
+      for (const { text, isTrailing } of this.take(startPositionOf(child), taken)) {
         if (isTrailing && isScalar(value)) value.comment = text;
         else if (isNode(start)) start.commentBefore = start.commentBefore ? `${start.commentBefore}\n${text}` : text;
       }
@@ -89,9 +89,10 @@ export class Comments {
 }
 
 /** Returns where a value starts in its file: for a map or list, at its key if it has one. */
-export const startOf = (node: ConfigNode) => (node.kind === "scalar" ? node.origin : (node.keyOrigin ?? node.origin));
+export const startPositionOf = (node: ConfigNode) =>
+  node.kind === "scalar" ? node.origin : (node.keyOrigin ?? node.origin);
 const asLines = (comments: readonly Comment[]) => comments.map(({ text }) => `#${text}\n`).join("");
 
 function originsOf(node: ConfigNode): readonly (Origin | undefined)[] {
-  return [startOf(node), ...[...childrenOf(node)].flatMap(([, child]) => originsOf(child))];
+  return [startPositionOf(node), ...[...childrenOf(node)].flatMap(([, child]) => originsOf(child))];
 }

@@ -19,11 +19,11 @@ import {
 import { documentId, type MachineConfig } from "../../config/tree/machine-config.ts";
 import { refusal } from "../remarks.ts";
 import { checkResult } from "./check-reencoding.ts";
-import { splitComments, startOf } from "./comments.ts";
+import { splitComments, startPositionOf } from "./comments.ts";
 import { fieldPatches } from "./field-patches.ts";
 import { type TalhelperNode, talosVersion, withNodeValues } from "./read-node.ts";
-import { type Patch, readPatch, type Scope, topicOf } from "./read-patch.ts";
-import { entriesOf, flagAt, itemsAt, plainAt, type Talconfig } from "./talconfig.ts";
+import { type Patch, type PatchScope, readPatch, topicOf } from "./read-patch.ts";
+import { entriesOf, flagAt, type Talconfig, talconfigItemsAt, talconfigPlainAt } from "./talconfig.ts";
 import { hasMark } from "./variables.ts";
 
 export interface ConvertedNode extends TalhelperNode {
@@ -78,7 +78,7 @@ function refuseSecretKeys(node: ConfigNode): void {
   for (const [key, child] of childrenOf(node)) {
     if (hasMark(String(key)))
       throw refusal(
-        { origin: startOf(child) },
+        { origin: startPositionOf(child) },
         "A key needs a variable that is encrypted or not set",
         "Set the variable in talenv.yaml. Only values can be secrets.",
       );
@@ -94,7 +94,7 @@ function generate({ role, image }: TalhelperNode, bundle: SecretsBundle, talconf
     role,
     bundle,
     talosVersion: version,
-    kubernetesVersion: requiredAt(root, "kubernetesVersion", plainAt),
+    kubernetesVersion: requiredAt(root, "kubernetesVersion", talconfigPlainAt),
     clusterName: requiredAt(root, "clusterName", scalarAt),
     endpoint: withText(endpoint, variables.withReferences(endpoint.text)),
     installImage: withText(version, image),
@@ -103,8 +103,8 @@ function generate({ role, image }: TalhelperNode, bundle: SecretsBundle, talconf
 }
 
 function patchEntries({ declaration, section }: TalhelperNode, root: ConfigNode) {
-  const from = (map: ConfigNode | undefined, key: string, scope: Scope) =>
-    itemsAt(map, key).map((entry) => ({ entry, scope, isManifest: key !== "patches" }));
+  const from = (map: ConfigNode | undefined, key: string, scope: PatchScope) =>
+    talconfigItemsAt(map, key).map((entry) => ({ entry, scope, isManifest: key !== "patches" }));
   const inherited = (key: string, override: string) =>
     flagAt(declaration, override) && nodeAt(declaration, key) ? [] : from(section, key, "role");
   return [

@@ -13,7 +13,13 @@ import { type Remarks, refusal } from "../remarks.ts";
 import { type ConvertedNode, convertNode } from "./convert-node.ts";
 import { readNode, talosVersion } from "./read-node.ts";
 import { checkEncrypted, convertBundle } from "./secrets.ts";
-import { itemsAt, readTalconfig, readText, type Talconfig, type TalhelperPaths } from "./talconfig.ts";
+import {
+  readTalconfig,
+  readTalhelperFile,
+  type Talconfig,
+  type TalhelperPaths,
+  talconfigItemsAt,
+} from "./talconfig.ts";
 import { dnsAddress, writeTopf } from "./write-topf.ts";
 
 export interface TalhelperRequest extends TalhelperPaths {
@@ -36,7 +42,7 @@ export async function convertTalhelper(
   const secrets = await convertBundle(talconfig);
 
   const nodes: ConvertedNode[] = [];
-  for (const entry of itemsAt(talconfig.root, "nodes"))
+  for (const entry of talconfigItemsAt(talconfig.root, "nodes"))
     await remarks.attempt(entry, async () =>
       nodes.push(await convertNode(readNode(entry, talconfig), secrets.bundle, talconfig)),
     );
@@ -114,7 +120,7 @@ async function writeSettings(
   const { files, folder, bundleFile } = talconfig;
   const topf = posix.join(folder, "topf.yaml");
   const environment = shellVariables(talconfig);
-  const proposal = proposeTopf(topf, new Map([...writes, [bundleFile, await readText(bundleFile, files)]]));
+  const proposal = proposeTopf(topf, new Map([...writes, [bundleFile, await readTalhelperFile(bundleFile, files)]]));
   const secrets = environment.length > 0 ? { ...proposal.secrets, environment } : { ...proposal.secrets };
 
   const needsAddresses = nodes.some((node) => (dnsAddress(node) ?? node.host) !== node.host);

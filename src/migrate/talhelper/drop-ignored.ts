@@ -3,7 +3,7 @@ import { type Field, list, object } from "../../config/fields/field.ts";
 import { childField, findField } from "../../config/fields/find-field.ts";
 import { type ConfigNode, isNull, mapChildren } from "../../config/tree/config-node.ts";
 import { type Remarks, refusal } from "../remarks.ts";
-import { startOf } from "./comments.ts";
+import { startPositionOf } from "./comments.ts";
 
 const anything: Field = { kind: "any" };
 const root = (path: string) => findField(undefined, path.split(".")) ?? anything;
@@ -55,7 +55,7 @@ export function dropIgnored(node: ConfigNode, remarks: Remarks, field: Field = t
 
   return mapChildren(node, (child, key) => {
     const known = childField(field, key);
-    const place = { origin: startOf(child) };
+    const place = { origin: startPositionOf(child) };
     if (isNull(child)) return undefined;
     if (known !== undefined) return dropIgnored(child, remarks, known);
 

@@ -14,8 +14,8 @@ import {
 import { refusal } from "../remarks.ts";
 import { linkDocuments } from "./link-documents.ts";
 import { imageSettings, type TalhelperNode, talosVersion } from "./read-node.ts";
-import { type Patch, pathOf, renderActions, type Scope } from "./read-patch.ts";
-import { entriesOf, flagAt, isEncrypted, itemsAt, type Talconfig } from "./talconfig.ts";
+import { type Patch, type PatchScope, patchPathOf, renderActions } from "./read-patch.ts";
+import { entriesOf, flagAt, isEncrypted, type Talconfig, talconfigItemsAt } from "./talconfig.ts";
 import { mark } from "./variables.ts";
 
 /** @param keys the fields that it comes from */
@@ -26,7 +26,7 @@ export const aescbcVariable = "aescbcencryptionsecret";
 /** Converts the fields of talconfig.yaml that apply to a node into patches. Empty patches are left out. */
 export async function fieldPatches(node: TalhelperNode, talconfig: Talconfig): Promise<readonly Patch[]> {
   const { root, file, comments } = talconfig;
-  const toPatch = ([name, keys, ...data]: Draft, from: ConfigNode, scope: Scope): Patch => {
+  const toPatch = ([name, keys, ...data]: Draft, from: ConfigNode, scope: PatchScope): Patch => {
     const sources = keys.split(" ").flatMap((key) => nodeAt(from, key) ?? []);
     const documents = data.flatMap((fields) => {
       if (fields["kind"]) return buildMap({ apiVersion: "v1alpha1", ...fields }, { file });
@@ -56,7 +56,7 @@ async function clusterDrafts(node: TalhelperNode, talconfig: Talconfig): Promise
   const { root, variables } = talconfig;
   const { domain, clusterPodNets, clusterSvcNets, cniConfig, additionalMachineCertSans } = entriesOf(root);
   const network = { dnsDomain: domain, podSubnets: clusterPodNets, serviceSubnets: clusterSvcNets, cni: cniConfig };
-  const inlineManifests = await withContents(itemsAt(root, "inlineManifests"), "contents", talconfig);
+  const inlineManifests = await withContents(talconfigItemsAt(root, "inlineManifests"), "contents", talconfig);
   const aescbcEncryptionSecret = variables.known.has(aescbcVariable) ? mark(aescbcVariable) : undefined;
 
   const written = scalarAt(node.declaration, "hostname")?.text ?? "";
@@ -92,14 +92,15 @@ async function nodeDrafts(node: TalhelperNode, talconfig: Talconfig): Promise<re
   const { fields, declaration, section } = node;
   const { installDisk, installDiskSelector, machineDisks, kernelModules, nodeTaints, ingressFirewall } =
     entriesOf(fields);
-  const each = (key: string, kind: string) => itemsAt(fields, key).map((item) => ({ kind, ...entriesOf(item) }));
+  const each = (key: string, kind: string) =>
+    talconfigItemsAt(fields, key).map((item) => ({ kind, ...entriesOf(item) }));
 
   const usesImageArguments = hasLinkDocuments(talconfig) || flagAt(fields, "machineSpec.useUKI");
   const kernelArguments = "schematic.customization.extraKernelArgs";
-  const extraKernelArgs = usesImageArguments ? [] : itemsAt(fields, kernelArguments);
+  const extraKernelArgs = usesImageArguments ? [] : talconfigItemsAt(fields, kernelArguments);
   const overridesCertSANs = flagAt(declaration, "overrideMachineCertSANs") && nodeAt(declaration, "certSANs");
   const certSANSources = overridesCertSANs ? [declaration] : [declaration, section];
-  const certSANs = certSANSources.flatMap((map) => itemsAt(map, "certSANs"));
+  const certSANs = certSANSources.flatMap((map) => talconfigItemsAt(map, "certSANs"));
   const defaultAction = {
     kind: "NetworkDefaultActionConfig",
     ingress: scalarAt(ingressFirewall, "defaultAction") ?? "accept",
@@ -120,7 +121,7 @@ async function nodeDrafts(node: TalhelperNode, talconfig: Talconfig): Promise<re
     [
       "files",
       "machineFiles",
-      { machine: { files: await withContents(itemsAt(fields, "machineFiles"), "content", talconfig) } },
+      { machine: { files: await withContents(talconfigItemsAt(fields, "machineFiles"), "content", talconfig) } },
     ],
     ["cert-sans", "certSANs", { machine: { certSANs } }],
     ["nameservers", "nameservers disableSearchDomain", resolver(fields, talconfig)],
@@ -133,7 +134,7 @@ async function nodeDrafts(node: TalhelperNode, talconfig: Talconfig): Promise<re
     ["extension-services", "extensionServices", ...each("extensionServices", "ExtensionServiceConfig")],
     ["volumes", "volumes", ...each("volumes", "VolumeConfig")],
     ["user-volumes", "userVolumes", ...each("userVolumes", "UserVolumeConfig")],
-    ["network", "networkInterfaces", ...links(itemsAt(fields, "networkInterfaces"), talconfig)],
+    ["network", "networkInterfaces", ...links(talconfigItemsAt(fields, "networkInterfaces"), talconfig)],
   ];
 }
 
@@ -157,7 +158,7 @@ function rendered(key: string, node: TalhelperNode, talconfig: Talconfig): MapDa
 }
 
 function resolver(fields: ConfigNode, talconfig: Talconfig): MapData {
-  const nameservers = itemsAt(fields, "nameservers");
+  const nameservers = talconfigItemsAt(fields, "nameservers");
   const disableDefault = flagAt(fields, "disableSearchDomain");
   if (nameservers.length === 0 && !disableDefault) return {};
 
@@ -183,7 +184,7 @@ function withContents(items: readonly ConfigNode[], key: string, talconfig: Talc
     const rest = { ...entriesOf(item), skipEnvsubst: undefined };
     if (!entry?.text.startsWith("@")) return rest;
 
-    const path = pathOf(entry, talconfig);
+    const path = patchPathOf(entry, talconfig);
     talconfig.copied.add(path);
     const text = await readRequired(path, talconfig.files);
     if (isEncrypted(text)) throw refusal(entry, "Cannot include an encrypted file", "Move it into an encrypted patch.");

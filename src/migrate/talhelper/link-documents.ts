@@ -2,7 +2,7 @@
 import type { MapData } from "../../config/tree/build-map.ts";
 import { type ConfigNode, nodeAt, scalarAt, withText } from "../../config/tree/config-node.ts";
 import type { Remarks } from "../remarks.ts";
-import { entriesOf, flagAt, itemsAt, plainAt } from "./talconfig.ts";
+import { entriesOf, flagAt, talconfigItemsAt, talconfigPlainAt } from "./talconfig.ts";
 import { hasMark } from "./variables.ts";
 
 interface Link {
@@ -63,7 +63,9 @@ function deviceAlias({ name, device }: Link): readonly MapData[] {
 }
 
 function memberAliases({ name, device }: Link): readonly MapData[] {
-  return itemsAt(device, "bond.deviceSelectors").flatMap((selector, index) => alias(`${name}-m${index}`, selector));
+  return talconfigItemsAt(device, "bond.deviceSelectors").flatMap((selector, index) =>
+    alias(`${name}-m${index}`, selector),
+  );
 }
 
 const bondNames: Readonly<Record<string, string>> = {
@@ -77,11 +79,11 @@ const bondNames: Readonly<Record<string, string>> = {
 function bond(link: Link): readonly MapData[] {
   const { name, device } = link;
   const written = nodeAt(device, "bond");
-  const members = itemsAt(written, "deviceSelectors").map((_, index) => `${name}-m${index}`);
+  const members = talconfigItemsAt(written, "deviceSelectors").map((_, index) => `${name}-m${index}`);
   const options = Object.entries(entriesOf(written))
     .filter(([key]) => !["interfaces", "deviceSelectors", "primary", "adActorSystem"].includes(key))
     .map(([key, node]) => [bondNames[key] ?? key, node.kind === "list" ? node : nonZero(written, key)]);
-  const links = [...itemsAt(written, "interfaces"), ...members];
+  const links = [...talconfigItemsAt(written, "interfaces"), ...members];
   return written ? [{ kind: "BondConfig", name, links, ...Object.fromEntries(options), ...addressing(link) }] : [];
 }
 
@@ -107,7 +109,7 @@ function plainLink(link: Link): readonly MapData[] {
 }
 
 function vlans({ name: parent, device, remarks }: Link): readonly MapData[] {
-  return itemsAt(device, "vlans").flatMap((vlan) => {
+  return talconfigItemsAt(device, "vlans").flatMap((vlan) => {
     const vlanID = nonZero(vlan, "vlanId");
     if (!vlanID) return [];
 
@@ -120,8 +122,8 @@ function wireguard(link: Link): readonly MapData[] {
   const written = nodeAt(link.device, "wireguard");
   if (!written) return [];
 
-  const peers = itemsAt(written, "peers").map((peer) => {
-    const endpoint = plainAt(peer, "endpoint");
+  const peers = talconfigItemsAt(written, "peers").map((peer) => {
+    const endpoint = talconfigPlainAt(peer, "endpoint");
     if (endpoint === undefined || /^([\d.]+|\[.*\]):\d+$/.test(endpoint.text)) return peer;
     link.remarks.warn("key_ignored", endpoint, "talhelper ignores an endpoint with a host name, so it isn't converted");
     return { ...entriesOf(peer), endpoint: undefined };
@@ -137,8 +139,8 @@ function bridge(link: Link): readonly MapData[] {
 }
 
 function addressing({ device, remarks }: Link): MapData {
-  const addresses = itemsAt(device, "addresses").map((node) => ({ address: withLength(node, remarks) }));
-  const routes = itemsAt(device, "routes").map((route) => {
+  const addresses = talconfigItemsAt(device, "addresses").map((node) => ({ address: withLength(node, remarks) }));
+  const routes = talconfigItemsAt(device, "routes").map((route) => {
     const { network, ...rest } = entriesOf(route);
     const isDefault = ["0.0.0.0/0", "::/0", undefined].includes(scalarAt(route, "network")?.text);
     return { destination: isDefault ? undefined : network, ...rest };

@@ -7,7 +7,7 @@ import { type ConfigNode, nodeAt, type ScalarNode, scalarAt, withText } from "..
 import { renderGoTemplate } from "../../templates/go/render-go-template.ts";
 import { Struct } from "../../templates/go/values.ts";
 import { refusal } from "../remarks.ts";
-import { entriesOf, flagAt, plainAt, type Talconfig } from "./talconfig.ts";
+import { entriesOf, flagAt, type Talconfig, talconfigPlainAt } from "./talconfig.ts";
 import { hasMark, mark, replaceMarks } from "./variables.ts";
 
 export interface TalhelperNode {
@@ -33,7 +33,7 @@ export function readNode(declaration: ConfigNode, talconfig: Talconfig): Talhelp
   );
   const fields = { kind: "map", entries: new Map([...Object.entries(entriesOf(section)), ...given]) } as const;
 
-  const url = plainAt(fields, "talosImageURL")?.text;
+  const url = talconfigPlainAt(fields, "talosImageURL")?.text;
   return {
     host: readHost(declaration),
     role: isControlPlane ? "controlplane" : "worker",
@@ -66,14 +66,14 @@ function readHost(declaration: ConfigNode): string {
 
 function factoryImage(fields: ConfigNode, { root, file }: Talconfig): string {
   const values = {
-    RegistryURL: plainAt(root, "imageFactory.registryURL")?.text ?? "factory.talos.dev",
-    Mode: plainAt(fields, "machineSpec.mode")?.text ?? "metal",
+    RegistryURL: talconfigPlainAt(root, "imageFactory.registryURL")?.text ?? "factory.talos.dev",
+    Mode: talconfigPlainAt(fields, "machineSpec.mode")?.text ?? "metal",
     Secureboot: flagAt(fields, "machineSpec.secureboot"),
     ID: mark(".SchematicID"),
     Version: mark(".TalosVersion"),
   };
 
-  const template = plainAt(root, "imageFactory.installerURLTmpl");
+  const template = talconfigPlainAt(root, "imageFactory.installerURLTmpl");
   if (template) return renderGoTemplate(template.text, { file, data: new Struct(values), environment: new Map() }).text;
   return `${values.RegistryURL}/${values.Mode}-installer${values.Secureboot ? "-secureboot" : ""}/${values.ID}:${values.Version}`;
 }
@@ -118,7 +118,7 @@ export function withNodeValues(text: string, { host, schematic }: TalhelperNode,
 
 /** Reads `talosVersion`, with a leading `v`. Refuses 1.14 and later. */
 export function talosVersion({ root }: Talconfig): ScalarNode {
-  const node = requiredAt(root, "talosVersion", plainAt);
+  const node = requiredAt(root, "talosVersion", talconfigPlainAt);
   if (!atLeast(node.text, "1.14")) return withText(node, node.text.replace(/^v?/, "v"));
   throw refusal(
     node,

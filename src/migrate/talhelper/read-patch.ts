@@ -10,16 +10,16 @@ import { refusal } from "../remarks.ts";
 import { checkSource } from "./check-reencoding.ts";
 import { splitComments } from "./comments.ts";
 import { type TalhelperNode, withNodeValues } from "./read-node.ts";
-import { entriesOf, isEncrypted, readText, type Talconfig } from "./talconfig.ts";
+import { entriesOf, isEncrypted, readTalhelperFile, type Talconfig } from "./talconfig.ts";
 import { hasMark } from "./variables.ts";
 
 /** The widest folder of topf that a patch may go to. */
-export type Scope = "all" | "role" | "node";
+export type PatchScope = "all" | "role" | "node";
 
 export interface Patch {
   /** The file's name, without a number and `.yaml`. */
   readonly name: string;
-  readonly scope: Scope;
+  readonly scope: PatchScope;
   /** For the new file. Variables are marks. */
   readonly text: string;
   /** For the proof, with the lines of the old files. */
@@ -28,7 +28,7 @@ export interface Patch {
 
 interface PatchEntry {
   readonly entry: ConfigNode;
-  readonly scope: Scope;
+  readonly scope: PatchScope;
   /** An entry of `extraManifests` is always a path, and its file has no variables. */
   readonly isManifest?: boolean;
 }
@@ -44,9 +44,9 @@ export async function readPatch(
   const { variables, comments } = talconfig;
   // Talos itself reads a path without @, so that file has no variables.
   const isVerbatim = isManifest || /^[\w./-]+$/.test(entry.text);
-  const path = isVerbatim || entry.text.startsWith("@") ? pathOf(entry, talconfig) : undefined;
+  const path = isVerbatim || entry.text.startsWith("@") ? patchPathOf(entry, talconfig) : undefined;
   const name = path && posix.basename(path).replace(/^\d+[-_]|\.(ya?ml|json|tpl)\b/g, "");
-  const source = path ? await readText(path, talconfig.files) : entry.text;
+  const source = path ? await readTalhelperFile(path, talconfig.files) : entry.text;
   if (path && isEncrypted(source))
     return { name: name ?? "", scope, text: source, documents: await readEncrypted(path, source, talconfig) };
 
@@ -72,7 +72,7 @@ export async function readPatch(
 }
 
 /** Resolves an entry such as `@FILE` to a path from the repository root. Refuses a path outside of it. */
-export function pathOf(entry: ScalarNode, { folder, file, variables }: Talconfig): string {
+export function patchPathOf(entry: ScalarNode, { folder, file, variables }: Talconfig): string {
   const written = variables
     .withPlainValues(variables.markText(entry.text, entry.origin ?? { file }))
     .replace(/^@/, "")

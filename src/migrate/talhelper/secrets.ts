@@ -8,7 +8,7 @@ import { parseYaml } from "../../config/tree/parse-yaml.ts";
 import { UserError } from "../../shared/errors.ts";
 import { refusal } from "../remarks.ts";
 import { aescbcVariable } from "./field-patches.ts";
-import { isEncrypted, readText, type Talconfig } from "./talconfig.ts";
+import { isEncrypted, readTalhelperFile, type Talconfig } from "./talconfig.ts";
 import { hasMark, replaceMarks, type Variable, type Variables } from "./variables.ts";
 
 /**
@@ -18,7 +18,7 @@ import { hasMark, replaceMarks, type Variable, type Variables } from "./variable
  */
 export async function convertBundle(talconfig: Talconfig) {
   const { bundleFile: file, variables } = talconfig;
-  const source = await readText(file, talconfig.files);
+  const source = await readTalhelperFile(file, talconfig.files);
   const marked = isEncrypted(source) ? "" : variables.markYaml(source, { file });
   const bundle = hasMark(marked)
     ? parseSecretsBundle(parseYaml(marked, { file })[0], file)

@@ -55,7 +55,7 @@ export async function readTalconfig(
   const comments = new Comments();
   const encrypted = new Map<string, SopsFile>();
 
-  const source = await readText(file, files);
+  const source = await readTalhelperFile(file, files);
   const [written] = parseYaml(source, { file });
   if (written?.kind !== "map" || isEncrypted(source))
     throw refusal({ origin: { file } }, `${file} isn't a plain YAML map`, "Keep secrets in talenv.sops.yaml.");
@@ -65,7 +65,7 @@ export async function readTalconfig(
   const copied = new Set([file]);
   const envPaths = envFiles.length > 0 ? envFiles : await findDefaults(folder, "talenv", files);
   for (const path of envPaths) {
-    const text = await readText(path, files);
+    const text = await readTalhelperFile(path, files);
     if (isEncrypted(text)) {
       const sops = parseSopsFile(text, path);
       encrypted.set(path, sops);
@@ -90,7 +90,7 @@ export async function readTalconfig(
 export const isEncrypted = (text: string): boolean => text.includes("ENC[AES256_GCM,") && /^\s*"?sops["_:]/m.test(text);
 
 /** Reads a file that must exist, with Unix line endings. */
-export async function readText(file: string, files: RepositoryFiles): Promise<string> {
+export async function readTalhelperFile(file: string, files: RepositoryFiles): Promise<string> {
   return (await readRequired(file, files)).replaceAll("\r\n", "\n");
 }
 
@@ -125,7 +125,7 @@ function respell(node: ConfigNode): ConfigNode {
 }
 
 /** Reads a value that decides what is written. Refuses one that needs an encrypted or unset variable. */
-export function plainAt(map: ConfigNode | undefined, key: string): ScalarNode | undefined {
+export function talconfigPlainAt(map: ConfigNode | undefined, key: string): ScalarNode | undefined {
   const node = scalarAt(map, key);
   if (node === undefined || !hasMark(node.text)) return node;
   throw refusal(node, `${key} needs a variable that is encrypted or not set`, "Set the variable in talenv.yaml.");
@@ -133,14 +133,14 @@ export function plainAt(map: ConfigNode | undefined, key: string): ScalarNode | 
 
 /** Reads a boolean, or returns `fallback` if the key is missing. Refuses any other value. */
 export function flagAt(map: ConfigNode | undefined, key: string, fallback = false): boolean {
-  const node = plainAt(map, key);
+  const node = talconfigPlainAt(map, key);
   const value = node === undefined ? fallback : parseBoolean(node.text);
   if (value !== undefined) return value;
   throw refusal(node ?? {}, `${key} isn't a boolean`, "Write true or false.");
 }
 
 /** Reads a list's items, without nulls. A missing key gives none, and any other value is refused. */
-export function itemsAt(map: ConfigNode | undefined, key: string): readonly ConfigNode[] {
+export function talconfigItemsAt(map: ConfigNode | undefined, key: string): readonly ConfigNode[] {
   const list = nodeAt(map, key);
   if (list === undefined) return [];
   if (list.kind !== "list") throw refusal(list, `${key} isn't a list`, "Write one entry per line.");

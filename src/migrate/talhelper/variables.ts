@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import type { SopsFile } from "../../config/sops/sops-file.ts";
 import { childrenOf, type Origin } from "../../config/tree/config-node.ts";
-import { type Place, type Remarks, refusal } from "../remarks.ts";
+import { type RemarkLocation, type Remarks, refusal } from "../remarks.ts";
 import { splitComments } from "./comments.ts";
 
 export interface Variable {
@@ -48,7 +48,7 @@ export class Variables {
     }
   }
 
-  addEncrypted(name: string, file: string, path: string, { origin }: Place): void {
+  addEncrypted(name: string, file: string, path: string, { origin }: RemarkLocation): void {
     this.known.set(name, {
       kind: "encrypted",
       text: `ref+sops://${posix.relative(this.folder, file)}#/${path}+`,
@@ -129,6 +129,6 @@ export class Variables {
   }
 }
 
-function notVariable(place: Place) {
+function notVariable(place: RemarkLocation) {
   return refusal(place, "Cannot read this line as a variable", "Write NAME: value on one line, without backslashes.");
 }

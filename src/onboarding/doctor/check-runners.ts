@@ -1,4 +1,4 @@
-import type { Runner, Runners } from "../../adapters/github/actions-settings.ts";
+import type { RegisteredRunner, Runners } from "../../adapters/github/actions-settings.ts";
 import type { Lookup } from "../../adapters/github/github-error.ts";
 import { type Finding, type Findings, findingsOf } from "./finding.ts";
 
@@ -26,7 +26,7 @@ export function* checkRunners(lookup: Lookup<Runners>, required: readonly (reado
   }
 }
 
-function* checkLifetime({ name, ephemeral }: Runner): Findings {
+function* checkLifetime({ name, ephemeral }: RegisteredRunner): Findings {
   const fix =
     "Use one-job runners (docs/guides/runners.md). Otherwise a branch can leave a program that takes the next job's credentials.";
   if (ephemeral === false) yield error("runner_persistent", `The runner ${name} outlives its jobs`, fix);
@@ -34,7 +34,7 @@ function* checkLifetime({ name, ephemeral }: Runner): Findings {
     yield unknown("lifetime_unknown", `Cannot tell whether the runner ${name} lives for one job`, fix);
 }
 
-function checkLabels(labels: string, runners: readonly Runner[], complete: boolean): Finding {
+function checkLabels(labels: string, runners: readonly RegisteredRunner[], complete: boolean): Finding {
   const matching = runners.filter((runner) => labels.split(", ").every((label) => hasLabel(runner, label)));
   const online = matching.filter((runner) => runner.online);
   if (online.length > 0) {
@@ -58,11 +58,11 @@ function checkLabels(labels: string, runners: readonly Runner[], complete: boole
 }
 
 /** Checks whether the runner has a label, ignoring case. */
-export function hasLabel({ labels }: Runner, required: string): boolean {
+export function hasLabel({ labels }: RegisteredRunner, required: string): boolean {
   return labels.some((label) => label.toLowerCase() === required.toLowerCase());
 }
 
-function isOld({ version = "" }: Runner): boolean {
+function isOld({ version = "" }: RegisteredRunner): boolean {
   return /^\d+\.\d+\.\d+$/.test(version) && version.localeCompare(minimumVersion, "en", { numeric: true }) < 0;
 }
 

@@ -3,7 +3,7 @@
  * or one that their own workflow has pushed to. So .github needs a code owner.
  */
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 
 export interface CodeOwners {
   readonly path: string;
@@ -15,7 +15,7 @@ export interface CodeOwners {
 const preferredPath = ".github/CODEOWNERS";
 
 /** Reads the CODEOWNERS file that GitHub uses. It must cover .github and itself. */
-export async function readCodeOwners(files: RepositoryFiles, options: Waiting): Promise<CodeOwners> {
+export async function readCodeOwners(files: RepositoryFiles, options: Abortable): Promise<CodeOwners> {
   for (const path of [preferredPath, "CODEOWNERS", "docs/CODEOWNERS"]) {
     const text = await files.read(path, options);
     if (text === undefined) continue;
@@ -27,7 +27,7 @@ export async function readCodeOwners(files: RepositoryFiles, options: Waiting): 
 }
 
 /** Returns the file's text with the missing rules. They go last, because the last matching rule wins. */
-export function withOwner({ text, unowned }: CodeOwners, login: string): string {
+export function withCodeOwner({ text, unowned }: CodeOwners, login: string): string {
   if (unowned.length === 0) return text;
 
   const rules = unowned.map((pattern) => `${pattern} @${login}\n`).join("");

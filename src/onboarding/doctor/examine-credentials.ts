@@ -1,12 +1,12 @@
 /** Checks that only workflows of the protected default branch get the cluster's credentials. */
 import { type BranchRules, readBranchRules } from "../../adapters/github/branch-rules.ts";
 import { listEnvironmentSecrets, listSecretNames } from "../../adapters/github/configure-repository.ts";
-import type { CallOptions, GitHub } from "../../adapters/github/connect-github.ts";
+import type { GitHub, GitHubCallOptions } from "../../adapters/github/connect-github.ts";
 import { readEnvironmentRules } from "../../adapters/github/environment.ts";
 import type { Lookup } from "../../adapters/github/github-error.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import { checkBranches } from "./check-environment.ts";
 import { reviewedEnvironment } from "./check-settings.ts";
 import { type CodeOwners, readCodeOwners } from "./code-owners.ts";
@@ -31,7 +31,7 @@ export const writersAreAdmins = {
 };
 
 /** Reads the branch rules, the environments and the names of the secrets. */
-export async function examineCredentials(github: GitHub, subject: Subject, options: Waiting): Promise<Findings> {
+export async function examineCredentials(github: GitHub, subject: Subject, options: Abortable): Promise<Findings> {
   const { clusters, defaultBranch } = subject;
   const rules = await readBranchRules(github, defaultBranch, options);
   if (rules.kind === "unavailable") {
@@ -100,7 +100,7 @@ function checkExposed(listed: Lookup<readonly string[]>, workflows: readonly Wor
   );
 }
 
-async function examineEnvironment(github: GitHub, name: string, subject: Subject, options: CallOptions) {
+async function examineEnvironment(github: GitHub, name: string, subject: Subject, options: GitHubCallOptions) {
   const lookup = await readEnvironmentRules(github, name, options);
   if (lookup.kind === "found") return checkBranches(name, lookup.value, subject);
   if (lookup.kind === "missing")

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import type { InlineValue } from "../../templates/jinja/index.ts";
 import type { Proposal, ProposedNode } from "./proposal.ts";
-import { listAt, readData, textAt } from "./recipes/read-data.ts";
+import { dataListAt, dataTextAt, readData } from "./recipes/read-data.ts";
 import { clusterFolder } from "./recipes/recipe.ts";
 import type { Texts } from "./recipes/trace.ts";
 
@@ -18,7 +18,7 @@ export function proposeGenerated(texts: Texts, takenFolders: readonly string[]):
     const name = literal(data, "clusterName");
     const folder = posix.dirname(file);
     const output = posix.join(folder, "clusterconfig");
-    const nodes = listAt(data, "nodes").map(readNode);
+    const nodes = dataListAt(data, "nodes").map(readNode);
 
     const todo: string[] = [];
     if (nodes.length === 0 || nodes.includes(undefined)) {
@@ -45,13 +45,13 @@ export function proposeGenerated(texts: Texts, takenFolders: readonly string[]):
 }
 
 function substitute(text: string, variables: InlineValue): string {
-  return text.replace(/ENC\[AES256_GCM,.*?\]|\$\{(\w+)\}/g, (_, name) => textAt(variables, name) ?? "(unknown)");
+  return text.replace(/ENC\[AES256_GCM,.*?\]|\$\{(\w+)\}/g, (_, name) => dataTextAt(variables, name) ?? "(unknown)");
 }
 
 function readNode(node: InlineValue): ProposedNode | undefined {
   const name = literal(node, "hostname");
-  const isControlPlane = /^(true|yes)$/i.test(textAt(node, "controlPlane") ?? "");
-  const address = textAt(node, "ipAddress") === undefined ? name : literal(node, "ipAddress");
+  const isControlPlane = /^(true|yes)$/i.test(dataTextAt(node, "controlPlane") ?? "");
+  const address = dataTextAt(node, "ipAddress") === undefined ? name : literal(node, "ipAddress");
   return name === undefined ? undefined : { name, role: isControlPlane ? "controlplane" : "worker", address };
 }
 
@@ -61,5 +61,5 @@ function unnamed(index: number): ProposedNode {
 
 /** Reads a plain name or address. Returns undefined for a variable, an encrypted value or a list of addresses. */
 function literal(data: InlineValue, key: string): string | undefined {
-  return /^[\w.:-]+$/.exec(textAt(data, key) ?? "")?.[0];
+  return /^[\w.:-]+$/.exec(dataTextAt(data, key) ?? "")?.[0];
 }

@@ -5,7 +5,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import type { CommandCall } from "../../terminal/command.ts";
 import { hasBackups } from "../doctor/check-settings.ts";
 import { chooseBackups, chooseBot, chooseOnMerge, currentMode, type Mode } from "./choose.ts";
-import type { Layout } from "./plan-settings.ts";
+import type { SetupLayout } from "./plan-settings.ts";
 import type { SetupState } from "./setup-state.ts";
 import { prepareSnapshotKey, type SnapshotKey } from "./snapshot-key.ts";
 
@@ -26,7 +26,7 @@ interface Editing {
 export async function editSettings(
   call: CommandCall,
   state: SetupState,
-  { text, clusters }: Layout,
+  { text, clusters }: SetupLayout,
   mode: Mode,
 ): Promise<EditedSettings> {
   if (mode === "diff") return { text };

@@ -9,7 +9,7 @@ import type { CommandCall } from "../../terminal/command.ts";
 import { reviewedEnvironment } from "../doctor/check-settings.ts";
 import { secretsEnvironment } from "../doctor/read-workflow.ts";
 import { chooseReviewers } from "./choose.ts";
-import { hasEnvironments, type Remote, type SetupState } from "./setup-state.ts";
+import { hasEnvironments, type RemoteState, type SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 
 type Rules = Pick<EnvironmentRules, "reviewers" | "branches">;
@@ -78,7 +78,7 @@ function refuseOtherBranches(name: string, { reviewers, branches }: Rules, defau
   });
 }
 
-async function planReviewers(call: CommandCall, remote: Remote, name: string) {
+async function planReviewers(call: CommandCall, remote: RemoteState, name: string) {
   const names = await chooseReviewers(call, name, remote.login);
   const reviewers = await Promise.all(names.map((reviewer) => findReviewer(call, remote, reviewer)));
   const preventsSelfReview = names.join().toLowerCase() !== remote.login.toLowerCase();
@@ -96,7 +96,7 @@ async function planReviewers(call: CommandCall, remote: Remote, name: string) {
   };
 }
 
-async function findReviewer(call: CommandCall, { github }: Remote, name: string) {
+async function findReviewer(call: CommandCall, { github }: RemoteState, name: string) {
   if (name.includes("/")) {
     const team = await findTeam(github, name, call);
     if (team.kind === "found") return { type: "Team", id: team.value.id } as const;

@@ -11,7 +11,7 @@ import type { CommandCall } from "../../terminal/command.ts";
 import { clusterOptions, openContext, type Repository } from "../../terminal/open-repository.ts";
 import { probeNodes } from "../doctor/examine-talos.ts";
 import { environmentsOf } from "./plan-environments.ts";
-import type { Layout } from "./plan-settings.ts";
+import type { SetupLayout } from "./plan-settings.ts";
 import { hasEnvironments, type SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 
@@ -34,14 +34,18 @@ interface MissingSecret {
 const access = { roles: ["os:admin"], hours: 365 * 24 } as const;
 
 /** Lists the names of the secrets that the settings need. */
-export function neededSecrets({ clusters, usesSops }: Layout): readonly string[] {
+export function neededSecrets({ clusters, usesSops }: SetupLayout): readonly string[] {
   const names = new Set(["TALOSCONFIG", ...clusters.flatMap(credentialsOf)]);
   if (usesSops) names.add("SOPS_AGE_KEY");
   return [...names];
 }
 
 /** Plans the missing secrets. These steps must follow those that limit the environments to the default branch. */
-export async function planSecrets(call: CommandCall, state: SetupState, layout: Layout): Promise<readonly SetupStep[]> {
+export async function planSecrets(
+  call: CommandCall,
+  state: SetupState,
+  layout: SetupLayout,
+): Promise<readonly SetupStep[]> {
   if (call.options.isOff("secrets")) return [];
 
   const environments = hasEnvironments(state) ? environmentsOf(layout) : [undefined];

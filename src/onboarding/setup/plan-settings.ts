@@ -10,7 +10,7 @@ import type { CommandCall } from "../../terminal/command.ts";
 import { proposeSettings, readProposed } from "../init/propose-settings.ts";
 import type { SetupState } from "./setup-state.ts";
 
-export interface Layout {
+export interface SetupLayout {
   /** Of the settings file. */
   readonly text: string;
   readonly clusters: readonly Cluster[];
@@ -20,7 +20,7 @@ export interface Layout {
 }
 
 /** Uses the settings on GitHub, else the local ones, else new ones. Shows whether each node renders. */
-export async function findLayout(call: CommandCall, { files, local }: SetupState): Promise<Layout> {
+export async function findSetupLayout(call: CommandCall, { files, local }: SetupState): Promise<SetupLayout> {
   const { output, signal } = call;
   const localText = await local.files.read(defaultSettingsPath, call);
   const existing = (await files.read(defaultSettingsPath, call)) ?? localText;

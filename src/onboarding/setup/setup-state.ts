@@ -20,7 +20,7 @@ import { isOurs, readWorkflows, type Workflow } from "../doctor/read-workflow.ts
 export interface SetupState {
   readonly local: Repository;
   readonly clients: GitHubClients;
-  readonly remote: Remote | undefined;
+  readonly remote: RemoteState | undefined;
   readonly defaultBranch: string;
   /** The files that `setup` changes. */
   readonly files: RepositoryFiles;
@@ -28,7 +28,7 @@ export interface SetupState {
   readonly workflows: readonly Workflow[];
 }
 
-export interface Remote {
+export interface RemoteState {
   readonly github: GitHub;
   /** The token's user. */
   readonly login: string;
@@ -72,7 +72,7 @@ function requireUsualPlaces(call: CommandCall, { root }: Repository): void {
   }
 }
 
-async function readRemote(github: GitHub, call: CommandCall): Promise<Remote> {
+async function readRemote(github: GitHub, call: CommandCall): Promise<RemoteState> {
   const branch = await readDefaultBranch(github, call);
   const { login } = await readIdentity(github, call);
   const rules = await readBranchRules(github, branch.name, call);

@@ -1,9 +1,9 @@
 /** Applies the desired config to one node. */
 import type { Node, RebootMode } from "../../cluster/cluster.ts";
 import { atLeast } from "../../config/images/talos-version.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
-import { type ExecutionPorts, factsOf, type NodeTurn, type NodeWork } from "../execution/node-work.ts";
+import { type ExecutionPorts, factsOf, type NodeContext, type NodeTask } from "../execution/node-task.ts";
 import { describeReboot, drainAndReboot } from "../steps/reboot-node.ts";
 import type { ConfigChange } from "../steps/verify-config.ts";
 import { canTry, isUnconfirmed, resumeTry, tryConfig } from "./try-config.ts";
@@ -21,7 +21,7 @@ export interface ApplyOptions {
  *
  * In mode auto, a change that needs a reboot is staged. Then the node is drained and rebooted.
  */
-export function applyConfig(node: Node, change: ConfigChange, options: ApplyOptions): NodeWork {
+export function applyConfig(node: Node, change: ConfigChange, options: ApplyOptions): NodeTask {
   const reboots = options.mode === "auto" && !change.unchanged && change.reboot.kind !== "none";
   return {
     intent: { node, disrupts: reboots, drains: reboots, leavesEtcd: false },
@@ -29,32 +29,32 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
     summary: summarize(change, options, reboots),
     revertible: options.mode !== "staged",
     rebootMode: options.rebootMode,
-    status: async (view, ports, waiting) => {
-      await checkLive(node, change, ports, waiting);
+    status: async (view, ports, abortable) => {
+      await checkLive(node, change, ports, abortable);
       if (isUnconfirmed(view, change)) return "started";
       return change.unchanged ? "done" : "pending";
     },
-    run: async (turn) => {
-      if (isUnconfirmed(turn, change)) return resumeTry(turn, change);
-      if (options.mode === "try") return tryConfig(turn, change, options.revertAfterSeconds);
-      if (options.mode === "staged") return applyWith(turn, change, "staged");
+    run: async (context) => {
+      if (isUnconfirmed(context, change)) return resumeTry(context, change);
+      if (options.mode === "try") return tryConfig(context, change, options.revertAfterSeconds);
+      if (options.mode === "staged") return applyWith(context, change, "staged");
 
-      if (reboots && (await needsReboot(turn, change))) {
-        await drainAndReboot(turn, options.rebootMode, () => applyWith(turn, change, "staged"));
-        return turn.verify({ config: change.config });
+      if (reboots && (await needsReboot(context, change))) {
+        await drainAndReboot(context, options.rebootMode, () => applyWith(context, change, "staged"));
+        return context.verify({ config: change.config });
       }
 
-      if (!reboots && options.mode === "auto") await refuseReboot(turn, change);
-      if (options.mode === "auto" && canTry(turn)) return tryConfig(turn, change);
-      await applyWith(turn, change, "no-reboot");
-      await turn.verify({ config: change.config });
+      if (!reboots && options.mode === "auto") await refuseReboot(context, change);
+      if (options.mode === "auto" && canTry(context)) return tryConfig(context, change);
+      await applyWith(context, change, "no-reboot");
+      await context.verify({ config: change.config });
     },
   };
 }
 
 /** Checks whether the planned reboot is needed. The forecast stands if the node can't be asked. */
-async function needsReboot(turn: NodeTurn, change: ConfigChange): Promise<boolean> {
-  const resolved = (await dryRun(turn, change)) ?? "reboot";
+async function needsReboot(context: NodeContext, change: ConfigChange): Promise<boolean> {
+  const resolved = (await dryRun(context, change)) ?? "reboot";
   return resolved === "reboot" || change.reboot.kind === "manual";
 }
 
@@ -82,7 +82,7 @@ export async function checkLive(
   node: Node,
   { live }: ConfigChange,
   ports: ExecutionPorts,
-  { signal }: Waiting,
+  { signal }: Abortable,
 ): Promise<void> {
   const reading = await ports.liveNodes.read(node, { signal });
   if (reading.kind === "problem") {
@@ -97,11 +97,11 @@ export async function checkLive(
   });
 }
 
-async function refuseReboot(turn: NodeTurn, change: ConfigChange): Promise<void> {
-  if ((await dryRun(turn, change)) !== "reboot") return;
-  throw new UserError(`Cannot apply to ${turn.node.name}: the node needs a reboot that isn't in the approved plan`, {
+async function refuseReboot(context: NodeContext, change: ConfigChange): Promise<void> {
+  if ((await dryRun(context, change)) !== "reboot") return;
+  throw new UserError(`Cannot apply to ${context.node.name}: the node needs a reboot that isn't in the approved plan`, {
     code: "plan_changed",
-    hint: `Run \`apply ${turn.node.name} --mode staged\`, then \`reboot ${turn.node.name}\`.`,
+    hint: `Run \`apply ${context.node.name} --mode staged\`, then \`reboot ${context.node.name}\`.`,
   });
 }
 
@@ -110,12 +110,12 @@ async function refuseReboot(turn: NodeTurn, change: ConfigChange): Promise<void>
  * @returns undefined from Talos 1.14 on, which doesn't report it. Also with another config on disk, because a dry run
  * would cancel the revert of a running try.
  */
-async function dryRun(turn: NodeTurn, { config }: ConfigChange) {
-  const { ports, reading, signal, node } = turn;
+async function dryRun(context: NodeContext, { config }: ConfigChange) {
+  const { ports, reading, signal, node } = context;
   const facts = factsOf(node, reading);
   if (atLeast(facts.version, "1.14") || facts.stagedConfig) return undefined;
 
-  return turn.step("check", async (detail) => {
+  return context.step("check", async (detail) => {
     const { resolved } = await ports.nodeControl.apply(node, { config, mode: "auto", dryRun: true }, { signal });
     detail(resolved === "reboot" ? "the node says that it needs a reboot" : "the node says that no reboot is needed");
     return resolved;
@@ -126,10 +126,14 @@ async function dryRun(turn: NodeTurn, { config }: ConfigChange) {
  * Sends the config to the node, unless its live config has changed since the plan.
  * @throws as `checkLive`
  */
-export async function applyWith(turn: NodeTurn, change: ConfigChange, mode: "no-reboot" | "staged"): Promise<void> {
-  const { ports, signal, node } = turn;
+export async function applyWith(
+  context: NodeContext,
+  change: ConfigChange,
+  mode: "no-reboot" | "staged",
+): Promise<void> {
+  const { ports, signal, node } = context;
   await checkLive(node, change, ports, { signal });
-  await turn.write("apply", async (detail) => {
+  await context.write("apply", async (detail) => {
     const { warnings } = await ports.nodeControl.apply(node, { config: change.config, mode }, { signal });
     if (warnings.length > 0) detail(warnings.join("; "));
   });

@@ -9,7 +9,7 @@ import type { NodeInputs } from "../engine/plan-nodes.ts";
 import { planNodes } from "../engine/plan-nodes.ts";
 import type { ComparedNode } from "../engine/planning/bind-plan.ts";
 import { leftUndoneNote } from "../engine/planning/bind-plan.ts";
-import { chooseDrain, unread } from "../engine/planning/choose-works.ts";
+import { chooseDrain, unread } from "../engine/planning/choose-tasks.ts";
 import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
 import type { ConfigChange } from "../steps/verify-config.ts";
 import { applyConfig } from "./apply-config.ts";
@@ -25,11 +25,11 @@ export const applyOperation: OperationDefinition<OperationCommandOf<"apply">> = 
   // A try waits on purpose, and a staged config isn't applied yet.
   isTimed: ({ mode }) => mode !== "try" && mode !== "staged",
 
-  async plan(spec, inputs, ports, waiting) {
+  async plan(spec, inputs, ports, abortable) {
     const { command, cluster } = spec;
     const { bound, observation } = inputs;
 
-    return planNodes(spec, inputs, ports, waiting, {
+    return planNodes(spec, inputs, ports, abortable, {
       planNode: (node, known) =>
         applyConfig(node, configChange(node, known), {
           mode: command.mode === "powercycle" ? "auto" : command.mode,

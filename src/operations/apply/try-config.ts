@@ -1,6 +1,6 @@
 /** Mode try: the config is active immediately, and the node reverts it unless it is confirmed in time. */
 import { UserError } from "../../shared/errors.ts";
-import { factsOf, type NodeTurn, type NodeView } from "../execution/node-work.ts";
+import { factsOf, type NodeContext, type NodeView } from "../execution/node-task.ts";
 import { poll } from "../execution/poll.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import { hasStarted } from "../state/operation-record.ts";
@@ -14,7 +14,7 @@ const confirmSeconds = 90;
 const answerSeconds = 120;
 
 /** Checks whether a try protects this change. It must not bring back a failed change, or an outage of the API. */
-export function canTry({ node, reading, observation, before, limits }: NodeTurn): boolean {
+export function canTry({ node, reading, observation, before, limits }: NodeContext): boolean {
   const mayGoBack = before?.config !== undefined && observation.kubernetes.kind === "read";
   return limits.autoRevert && mayGoBack && !factsOf(node, reading).stagedConfig;
 }
@@ -23,31 +23,31 @@ export function canTry({ node, reading, observation, before, limits }: NodeTurn)
  * Tries a config, verifies the node, and confirms the config.
  * @param seconds how long the try lasts, apart from the stabilization time. Default: long enough for all restarts.
  */
-export async function tryConfig(turn: NodeTurn, { config }: ConfigChange, seconds?: number): Promise<void> {
-  const { node, reading, before, limits, pace, signal } = turn;
+export async function tryConfig(context: NodeContext, { config }: ConfigChange, seconds?: number): Promise<void> {
+  const { node, reading, before, limits, clock, signal } = context;
   if (factsOf(node, reading).stagedConfig) throw stagedAlready(node.name);
 
   const verifySeconds = seconds === undefined ? restartSeconds(limits) : seconds * shareToVerify;
   const revertAfterSeconds = Math.ceil((seconds ?? verifySeconds + confirmSeconds) + watchSeconds(node, limits));
-  const revertsAt = pace.now() + revertAfterSeconds * 1000;
+  const revertsAt = clock.now() + revertAfterSeconds * 1000;
 
-  turn.note({ revertsAt });
-  await turn.write("apply", async (detail) => {
-    const warnings = await sendTry(turn, config, revertAfterSeconds);
+  context.note({ revertsAt });
+  await context.write("apply", async (detail) => {
+    const warnings = await sendTry(context, config, revertAfterSeconds);
     detail([`reverts after ${revertAfterSeconds} seconds unless confirmed`, ...warnings].join("; "));
   });
 
   // The repair of an unhealthy node may be partial. It stays, as long as the node still answers.
   const isRepair = seconds === undefined && before !== undefined && before.symptoms.length > 0;
   if (isRepair) {
-    await turn.step("wait", () => pace.sleep(limits.stabilizationSeconds * 1000, signal));
-    await confirm(turn, config, revertsAt);
-    return turn.verify({ config });
+    await context.step("wait", () => clock.sleep(limits.stabilizationSeconds * 1000, signal));
+    await confirm(context, config, revertsAt);
+    return context.verify({ config });
   }
 
-  await turn.verify({ config, seconds: verifySeconds });
-  await requireGates(turn);
-  await confirm(turn, config, revertsAt);
+  await context.verify({ config, seconds: verifySeconds });
+  await requireGates(context);
+  await confirm(context, config, revertsAt);
 }
 
 /**
@@ -55,13 +55,17 @@ export async function tryConfig(turn: NodeTurn, { config }: ConfigChange, second
  *
  * A config can drop the connection before the answer, so the verification decides then.
  */
-async function sendTry(turn: NodeTurn, config: Uint8Array, revertAfterSeconds: number): Promise<readonly string[]> {
-  const { node, ports, signal } = turn;
+async function sendTry(
+  context: NodeContext,
+  config: Uint8Array,
+  revertAfterSeconds: number,
+): Promise<readonly string[]> {
+  const { node, ports, signal } = context;
   try {
     return (await ports.nodeControl.apply(node, { config, mode: "try", revertAfterSeconds }, { signal })).warnings;
   } catch (error) {
     const isUnanswered = error instanceof UserError && ["timeout", "unreachable"].includes(error.code);
-    if (!isUnanswered || (await compareActive(turn, config)) === "different") throw error;
+    if (!isUnanswered || (await compareActive(context, config)) === "different") throw error;
     return ["the node didn't answer"];
   }
 }
@@ -79,32 +83,32 @@ export function isUnconfirmed({ reading, started }: NodeView, { unchanged, unsav
 }
 
 /** Finishes an interrupted try: verifies the node, runs the gates and confirms the active config. */
-export async function resumeTry(turn: NodeTurn, { live }: ConfigChange): Promise<void> {
-  await turn.verify({ config: live });
-  await requireGates(turn);
-  await confirm(turn, live);
+export async function resumeTry(context: NodeContext, { live }: ConfigChange): Promise<void> {
+  await context.verify({ config: live });
+  await requireGates(context);
+  await confirm(context, live);
 }
 
 /**
  * Makes the tried config permanent.
- * @param endsAt when the node reverts it, in milliseconds by `pace.now()`
+ * @param endsAt when the node reverts it, in milliseconds by `clock.now()`
  */
-async function confirm(turn: NodeTurn, config: Uint8Array, endsAt = Number.POSITIVE_INFINITY): Promise<void> {
-  const { node, ports, signal } = turn;
-  await turn.write("confirm", async () => {
-    const seconds = Math.min(answerSeconds, (endsAt - turn.pace.now()) / 1000);
-    const active = await poll(() => compareActive(turn, config), turn, seconds);
+async function confirm(context: NodeContext, config: Uint8Array, endsAt = Number.POSITIVE_INFINITY): Promise<void> {
+  const { node, ports, signal } = context;
+  await context.write("confirm", async () => {
+    const seconds = Math.min(answerSeconds, (endsAt - context.clock.now()) / 1000);
+    const active = await poll(() => compareActive(context, config), context, seconds);
     // Confirming a config that the node has reverted would apply it again, permanently.
-    if (turn.pace.now() >= endsAt || active === "different") throw endedEarly(node.name);
-    if (active === undefined) throw configUnknown(turn);
+    if (context.clock.now() >= endsAt || active === "different") throw endedEarly(node.name);
+    if (active === undefined) throw configUnknown(context);
 
     await ports.nodeControl.apply(node, { config, mode: "no-reboot" }, { signal });
   });
-  turn.note({ revertsAt: undefined });
+  context.note({ revertsAt: undefined });
 }
 
 /** Runs the gates before the config is confirmed. A config can harm other nodes while its own stays healthy. */
-async function requireGates({ node, gate }: NodeTurn): Promise<void> {
+async function requireGates({ node, gate }: NodeContext): Promise<void> {
   try {
     await gate();
   } catch (error) {

@@ -1,7 +1,7 @@
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import { waitWhile, watchFor } from "../execution/poll.ts";
-import type { Stage, StageTurn } from "./stage.ts";
+import type { Stage, StageContext } from "./stage.ts";
 
 export interface Condition {
   readonly isMet: boolean;
@@ -20,16 +20,16 @@ export function whyMet(check: Check): Stage["whyDone"] {
 }
 
 /** Observes the cluster until the condition has held for `seconds`, or the stage's deadline. @returns the last text */
-export async function awaitCluster(check: Check, turn: StageTurn, seconds = 0): Promise<string> {
+export async function awaitCluster(check: Check, context: StageContext, seconds = 0): Promise<string> {
   let last = "";
   const whyNotMet = async () => {
-    const { isMet, text } = check(await observeCluster(turn.nodes, turn.ports.probes, turn));
+    const { isMet, text } = check(await observeCluster(context.nodes, context.ports.probes, context));
     last = text;
-    turn.detail(isMet && seconds > 0 ? `${text}; has to stay so for ${seconds} s` : text);
+    context.detail(isMet && seconds > 0 ? `${text}; has to stay so for ${seconds} s` : text);
     return isMet ? undefined : text;
   };
 
-  await waitWhile(() => watchFor(whyNotMet, turn, seconds), turn, Infinity);
+  await waitWhile(() => watchFor(whyNotMet, context, seconds), context, Infinity);
   return last;
 }
 

@@ -22,7 +22,7 @@ export function planEtcd({ cluster }: StageSource, { nodes }: ClusterObservation
       ...stage,
       summary: `wait until all control plane nodes have joined the etcd of ${start.node.name}`,
       findings: gateOutage(nodes),
-      run: (turn) => awaitCluster(haveJoined, turn),
+      run: (context) => awaitCluster(haveJoined, context),
     };
   }
 
@@ -30,11 +30,11 @@ export function planEtcd({ cluster }: StageSource, { nodes }: ClusterObservation
     ...stage,
     summary: `bootstrap a new, empty etcd on ${first.name}`,
     pending: { etcd: "bootstrap" },
-    async run(turn) {
-      await bootstrapEtcd(turn, turn.detail, (node) =>
-        turn.ports.nodeControl.bootstrap(node, { recover: false }, turn),
+    async run(context) {
+      await bootstrapEtcd(context, context.detail, (node) =>
+        context.ports.nodeControl.bootstrap(node, { recover: false }, context),
       );
-      return awaitCluster(haveJoined, turn);
+      return awaitCluster(haveJoined, context);
     },
   };
 }

@@ -17,12 +17,17 @@ export function planKubeconfig({ cluster }: StageSource, file: KubeconfigFile | 
       if (file === undefined) return unsaved;
       return (await file.isCurrent({ signal })) ? `${file.path} is up to date` : undefined;
     },
-    async run(turn) {
+    async run(context) {
       const showAndRetry = ({ message }: UserError) => {
-        turn.detail(message);
+        context.detail(message);
         return true;
       };
-      const kubeconfig = await retry(() => turn.ports.kubernetesControl.kubeconfig(turn), turn, Infinity, showAndRetry);
+      const kubeconfig = await retry(
+        () => context.ports.kubernetesControl.kubeconfig(context),
+        context,
+        Infinity,
+        showAndRetry,
+      );
       return file ? file.save(kubeconfig) : unsaved;
     },
   };

@@ -34,12 +34,12 @@ export function planTalos(
     ],
     timeoutSeconds: operations.installSeconds + operations.rebootSeconds,
     whyDone: whyMet(haveBooted),
-    async run(turn) {
+    async run(context) {
       for (const install of installs) {
-        turn.detail(`sending the config to ${install.node.name}`);
-        await sendFirstConfig(install, turn);
+        context.detail(`sending the config to ${install.node.name}`);
+        await sendFirstConfig(install, context);
       }
-      return awaitCluster(haveBooted, turn);
+      return awaitCluster(haveBooted, context);
     },
   };
 }

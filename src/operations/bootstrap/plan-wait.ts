@@ -16,7 +16,7 @@ export function planWait({ cluster }: StageSource): Stage {
     timeoutSeconds: cluster.operations.rebootSeconds + seconds,
     stabilizes: seconds > 0,
     whyDone: whyMet(areRegistered),
-    run: (turn) => awaitCluster(areRegistered, turn, seconds),
+    run: (context) => awaitCluster(areRegistered, context, seconds),
   };
 }
 

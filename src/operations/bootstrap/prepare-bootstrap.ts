@@ -6,7 +6,7 @@ import type { SecretStore } from "../../config/secrets/secret-store.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { gateIdentity } from "../../health/gates/gate-identity.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import { UserError } from "../../shared/errors.ts";
 import { planInstalls } from "../engine/installs/plan-installs.ts";
@@ -30,7 +30,7 @@ export async function prepareBootstrap(
   spec: BootstrapSpec,
   { traits, revision, nodes, bound, observation }: PlanInputs,
   ports: PreparePorts,
-  { signal }: Waiting,
+  { signal }: Abortable,
 ): Promise<ExecutablePlan> {
   const { command, cluster } = spec;
   const { access } = ports;
@@ -72,7 +72,7 @@ export async function prepareBootstrap(
     ...pending.flatMap(({ stage }) => stage.findings ?? []),
   ];
 
-  const prepared = toPrepared(command, bindParts(bound, stages.flatMap(partsOf)), { observation, works: [], findings });
+  const prepared = toPrepared(command, bindParts(bound, stages.flatMap(partsOf)), { observation, tasks: [], findings });
   const described = stages.map(describeStage);
   const closesJournal =
     pending.length === 0 && observation.kubernetes.kind === "read" && (await wasInterrupted(spec, ports, { signal }));
@@ -80,15 +80,15 @@ export async function prepareBootstrap(
     prepared: { ...prepared, stages: closesJournal ? withClosing(described) : described },
     intent,
     nodes,
-    own: undefined,
+    runnerNode: undefined,
     takesSnapshot: false,
     needsChecks: false,
     changeNodes: (execution) => runStages(stages, execution),
   };
 }
 
-async function wasInterrupted({ command, commandText }: BootstrapSpec, { access }: PreparePorts, waiting: Waiting) {
-  const state = await access.lock.read(waiting);
+async function wasInterrupted({ command, commandText }: BootstrapSpec, { access }: PreparePorts, abortable: Abortable) {
+  const state = await access.lock.read(abortable);
   const recorded = (state.kind !== "person" && state.record?.command) || "";
   return command.stages.length === 0 ? recorded.startsWith(command.name) : recorded === commandText;
 }

@@ -6,7 +6,7 @@ import type { SecretStore } from "../../config/secrets/secret-store.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { ClusterProbes } from "../../health/observe-cluster.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import type { Execution } from "../execution/execution.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import type { HelmVersions } from "../ports/helmfile.ts";
@@ -36,7 +36,7 @@ export interface Stage {
    */
   whyDone(view: StageView): Promise<string | undefined>;
   /** Must be safe to repeat after a kill. @returns the result: `12 namespaces applied` @throws UserError */
-  run(turn: StageTurn): Promise<string>;
+  run(context: StageContext): Promise<string>;
 }
 
 /** What a stage is planned from. */
@@ -48,13 +48,13 @@ export interface StageSource {
   readonly helmVersions: HelmVersions;
 }
 
-export interface StageView extends Waiting {
+export interface StageView extends Abortable {
   readonly observation: ClusterObservation;
   readonly probes: ClusterProbes;
 }
 
 /** `signal` also aborts at the stage's deadline. */
-export interface StageTurn extends Execution {
+export interface StageContext extends Execution {
   /** Shows progress, or what the stage waits for. A timeout quotes the last text. */
   readonly detail: Detail;
 }

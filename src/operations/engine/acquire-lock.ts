@@ -57,9 +57,9 @@ export async function awaitLock(
   ports: OperatePorts,
   { signal }: OperateOptions,
 ): Promise<void> {
-  const { write, pace } = ports;
+  const { write, clock } = ports;
   const uptimes = nodes.flatMap(({ node, reading }) =>
-    node.role === "controlplane" && reading.kind === "read" ? [pace.now() / 1000 - reading.facts.bootTime] : [],
+    node.role === "controlplane" && reading.kind === "read" ? [clock.now() / 1000 - reading.facts.bootTime] : [],
   );
   const bootSecondsLeft = cluster.operations.rebootSeconds - Math.max(0, Math.min(...uptimes));
 
@@ -67,9 +67,9 @@ export async function awaitLock(
     const state = await write.lock.read({ signal }).catch(toRefusal);
     return state.kind === "refused" ? undefined : state;
   };
-  const state = await poll(attempt, { pace, signal }, Math.max(outageSeconds, bootSecondsLeft));
+  const state = await poll(attempt, { clock, signal }, Math.max(outageSeconds, bootSecondsLeft));
   // Its holder couldn't renew it, and gets the first chance to acquire it again.
-  if (state?.kind === "operation") await pace.sleep(outageSeconds * 1000, signal);
+  if (state?.kind === "operation") await clock.sleep(outageSeconds * 1000, signal);
 }
 
 async function tryLock({ write, holder }: OperatePorts, signal: AbortSignal): Promise<LockResult> {
@@ -91,7 +91,7 @@ async function queueForLock(
   ports: OperatePorts,
   options: OperateOptions,
 ): Promise<LockResult | undefined> {
-  const { write, pace } = ports;
+  const { write, clock } = ports;
   const signal = AbortSignal.any([options.signal, options.stop]);
   let reportedHolder: string | undefined;
   let graceEndsAt = 0;
@@ -100,11 +100,11 @@ async function queueForLock(
     const state = await write.lock.read({ signal }).catch(toRefusal);
     if (state.kind === "refused") {
       // A holder that reboots the only control plane node can't renew the lock. It acquires it again afterwards.
-      graceEndsAt = pace.now() + cluster.operations.rebootSeconds * 1000;
+      graceEndsAt = clock.now() + cluster.operations.rebootSeconds * 1000;
       return undefined;
     }
 
-    if (state.kind === "operation" && (!state.expired || pace.now() < graceEndsAt)) {
+    if (state.kind === "operation" && (!state.expired || clock.now() < graceEndsAt)) {
       if (state.holder.name !== reportedHolder) await ports.onQueued?.(state.holder);
       reportedHolder = state.holder.name;
       return undefined;
@@ -116,7 +116,7 @@ async function queueForLock(
     return isOvertaken ? undefined : lock;
   };
 
-  return poll(attempt, { pace, signal }, maxQueueSeconds).catch((cause: unknown) => {
+  return poll(attempt, { clock, signal }, maxQueueSeconds).catch((cause: unknown) => {
     if (!signal.aborted) throw cause;
     throw new UserError("Cancelled while waiting for the cluster lock", { code: "cancelled", cause });
   });

@@ -29,7 +29,7 @@ import { reportLateFailures, verifyCluster, verifyLeftovers } from "./rollout/lo
 
 export interface OperationContext {
   readonly id: string;
-  readonly request: OperationSpec;
+  readonly spec: OperationSpec;
   readonly plan: ExecutablePlan;
   readonly ports: OperatePorts;
   readonly options: OperateOptions;
@@ -56,7 +56,7 @@ export function openOperation(context: Omit<OperationContext, "progress">): Oper
     findings: findings.filter((finding) => !isLeftToOutcome(finding, plan.prepared)),
   };
   const onChange = (progress: OperationProgress) => ports.onOperation(redactor.data(progress));
-  return { ...context, progress: recordProgress(initial, { pace: ports.pace, onChange }) };
+  return { ...context, progress: recordProgress(initial, { clock: ports.clock, onChange }) };
 }
 
 /**
@@ -72,7 +72,7 @@ function isLeftToOutcome({ code, node: name }: GateFinding, { nodes, observation
   return ownCordon !== undefined && nodes.some(({ node }) => node.name === name);
 }
 
-function headerOf({ id, request: spec, startedAt, previous }: Omit<OperationContext, "progress">) {
+function headerOf({ id, spec, startedAt, previous }: Omit<OperationContext, "progress">) {
   const { commandText: command, cluster, files } = spec;
   const requester = previous?.requester ?? spec.requester;
   return { id, command, cluster: cluster.name, revision: files.revision, requester, startedAt };
@@ -109,21 +109,21 @@ export async function executePlan(
 /** Opens the journal, and collects what the steps of the operation share. */
 function createExecution(context: OperationContext, held: HeldLock | undefined): Execution {
   const { plan, ports, progress, previous, id } = context;
-  const { write, access, runner, holder, pace } = ports;
+  const { write, access, runner, holder, clock } = ports;
   const journal = openJournal(withApproval(recordOf(context, held?.previous), context), {
     held,
     lock: write.lock,
     holder,
-    pace,
+    clock,
     previous,
     awaitsLock: held === undefined && repairsApi(plan) && !plan.intent.consents.withoutLock,
-    isApiDown: async (waiting) => isApiDown(await observeCluster(plan.nodes, access, waiting)),
+    isApiDown: async (abortable) => isApiDown(await observeCluster(plan.nodes, access, abortable)),
   });
   if (plan.intent.repairs?.length) journal.beginRepair();
 
   return {
     id,
-    cluster: context.request.cluster,
+    cluster: context.spec.cluster,
     nodes: plan.nodes,
     intent: plan.intent,
     undone: plan.undone,
@@ -140,15 +140,15 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     progress,
     journal,
     lateReverts: new Map(),
-    pace,
-    own: plan.own,
-    ownPod: runner.pod,
+    clock,
+    runnerNode: plan.runnerNode,
+    runnerPod: runner.pod,
     signal: context.options.signal,
     stop: context.options.stop,
     reasonToPause: async ({ disrupts }) => {
       const syncReason = plan.rounds && (await ports.reasonToPause?.());
       if (syncReason) return syncReason;
-      return disrupts ? plan.closedWindow?.(pace.now()) : undefined;
+      return disrupts ? plan.closedWindow?.(clock.now()) : undefined;
     },
   };
 }
@@ -264,7 +264,7 @@ async function changeCluster(
   }
 }
 
-/** Looks for nodes that have failed since their turn, which can turn a success into a failure. */
+/** Looks for nodes that have failed since they were changed, which can turn a success into a failure. */
 async function lookOnceMore(result: ExecutionResult, execution: Execution): Promise<ExecutionResult> {
   try {
     if (result.state === "succeeded") await verifyCluster(execution);

@@ -10,16 +10,16 @@ import { gateOperation } from "../../health/gates/gate-operation.ts";
 import type { NodeIntent } from "../../health/intent.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { factsIn, publicTokens } from "../../health/observe-cluster.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { NodeWork } from "../execution/node-work.ts";
+import type { NodeTask } from "../execution/node-task.ts";
 import type { TalosLimits } from "./gates/gate-plan.ts";
 import { gateRunnerNode, gateTalosLimits, unplannable } from "./gates/gate-plan.ts";
 import { needsSnapshot } from "./gates/gate-snapshots.ts";
 import type { BoundPlan } from "./planning/bind-plan.ts";
 import { bindParts } from "./planning/bind-plan.ts";
-import type { ChosenWork } from "./planning/choose-works.ts";
-import { blockedNode, chooseDrain, chooseRebootMode, extraParts, unread } from "./planning/choose-works.ts";
+import type { ChosenTask } from "./planning/choose-tasks.ts";
+import { blockedNode, chooseDrain, chooseRebootMode, extraParts, unread } from "./planning/choose-tasks.ts";
 import type { ExecutablePlan, PlanInputs } from "./planning/executable-plan.ts";
 import { intentOf, toPrepared } from "./planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
@@ -28,7 +28,7 @@ import { rollNodes } from "./rollout/roll-nodes.ts";
 
 export interface NodePlanner extends TalosLimits {
   /** Plans one node. A UserError becomes a finding that blocks the operation. */
-  planNode(node: Node, known: NodeInputs): NodeWork;
+  planNode(node: Node, known: NodeInputs): NodeTask;
   /** From the operation's own gates. */
   readonly findings?: readonly GateFinding[];
 }
@@ -47,15 +47,15 @@ export async function planNodes(
   spec: OperationSpec,
   inputs: PlanInputs,
   { access }: PreparePorts,
-  waiting: Waiting,
+  abortable: Abortable,
   planner: NodePlanner,
 ): Promise<ExecutablePlan> {
   const { command, cluster } = spec;
   const { traits, bound, observation, place } = inputs;
-  const works = inputs.ordered.map((node) => planOrBlock(node, planner, spec, inputs));
-  const changing = works.filter((work) => !work.unchanged).map((work) => work.intent);
+  const tasks = inputs.ordered.map((node) => planOrBlock(node, planner, spec, inputs));
+  const changing = tasks.filter((task) => !task.unchanged).map((task) => task.intent);
   const intent = withRepairs(
-    intentOf(command, traits, works, chooseDrain(command, cluster)),
+    intentOf(command, traits, tasks, chooseDrain(command, cluster)),
     changing,
     inputs.repairable,
   );
@@ -71,21 +71,21 @@ export async function planNodes(
   const findings = [
     ...gateTalosLimits(spec, others, observation, planner),
     ...gateOperation(observation, intent),
-    ...works.flatMap((work) => (work.blocked ? [unplannable(work.intent.node.name, work.blocked)] : [])),
+    ...tasks.flatMap((task) => (task.blocked ? [unplannable(task.intent.node.name, task.blocked)] : [])),
     ...(planner.findings ?? []),
     ...gateRunnerNode(intent, place),
-    ...(await gateImages({ ...intent, nodes: changing }, access.registry, waiting)),
+    ...(await gateImages({ ...intent, nodes: changing }, access.registry, abortable)),
   ];
 
   const parts = [...extraParts(spec, intent, saving), ...imageParts(changing, bound)];
   return {
-    prepared: toPrepared(command, bindParts(bound, parts), { observation, works, findings }),
+    prepared: toPrepared(command, bindParts(bound, parts), { observation, tasks, findings }),
     intent,
     nodes: inputs.nodes,
-    own: place.name,
+    runnerNode: place.name,
     takesSnapshot: needsSnapshot(cluster, changing),
     needsChecks: intent.nodes.some(({ disrupts }) => disrupts),
-    changeNodes: (execution) => rollNodes(works, execution),
+    changeNodes: (execution) => rollNodes(tasks, execution),
   };
 }
 
@@ -94,7 +94,7 @@ function planOrBlock(
   planner: NodePlanner,
   { command, cluster }: OperationSpec,
   { bound, observation }: PlanInputs,
-): ChosenWork {
+): ChosenTask {
   const diff = bound.diffs.get(node.name);
   if (diff?.kind === "invalid") return blockedNode(node, diff.error);
   if (diff?.kind === "unreachable") return blockedNode(node, unread(node));

@@ -21,8 +21,8 @@ export async function prepareRecovery(
 ): Promise<ExecutablePlan> {
   const { command, previous } = spec;
   const plan = await planRecovery({ revision, access, redactor: bound.redactor, observation, previous });
-  const { works, consequences } = plan;
-  const intent = intentOf(command, traits, works);
+  const { tasks, consequences } = plan;
+  const intent = intentOf(command, traits, tasks);
 
   // A control plane node that the repository calls a worker would keep its etcd data through a restore.
   const involved = observation.nodes.filter(({ node, reading }) => {
@@ -40,10 +40,10 @@ export async function prepareRecovery(
 
   const parts = Object.entries(plan.pending).map(([name, text]) => [`pending/${name}`, text] as const);
   return {
-    prepared: { ...toPrepared(command, bindParts(bound, parts), { observation, works, findings }), consequences },
+    prepared: { ...toPrepared(command, bindParts(bound, parts), { observation, tasks, findings }), consequences },
     intent,
     nodes,
-    own: undefined,
+    runnerNode: undefined,
     takesSnapshot:
       spec.cluster.snapshots.beforeControlPlanes &&
       plan.risksEtcd === true &&

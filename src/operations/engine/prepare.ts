@@ -3,7 +3,7 @@
 import type { OperationCommand } from "../../chatops/command.ts";
 import { selectNodes } from "../../chatops/select-nodes.ts";
 import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import { openRevision } from "../../plan/open-revision.ts";
 import { UserError } from "../../shared/errors.ts";
 import { withCommonGates } from "./gates/common-gates.ts";
@@ -27,15 +27,15 @@ export async function prepare(
   definition: OperationDefinition,
   spec: OperationSpec,
   ports: PreparePorts,
-  options: Waiting & { readonly lock?: LockReading },
+  options: Abortable & { readonly lock?: LockReading },
 ): Promise<ExecutablePlan> {
-  const waiting = { signal: options.signal };
+  const abortable = { signal: options.signal };
   requireClusterName(spec);
 
-  const inputs = await readInputs(definition, spec, ports, waiting);
-  const draft = await definition.plan(spec, inputs, ports, waiting);
+  const inputs = await readInputs(definition, spec, ports, abortable);
+  const draft = await definition.plan(spec, inputs, ports, abortable);
   const plan = { ...draft, isTimed: definition.isTimed?.(spec.command) };
-  const lock = options.lock ?? (await readLock(inputs.observation, ports.access, waiting));
+  const lock = options.lock ?? (await readLock(inputs.observation, ports.access, abortable));
   return withCommonGates(await withNewSchematics(plan, inputs, ports), spec, { ...inputs, lock }, ports);
 }
 
@@ -43,7 +43,7 @@ async function readInputs(
   definition: OperationDefinition,
   spec: OperationSpec,
   ports: PreparePorts,
-  { signal }: Waiting,
+  { signal }: Abortable,
 ): Promise<PlanInputs> {
   const { traits } = definition;
   const { command, cluster } = spec;

@@ -2,7 +2,7 @@
 import type { Node } from "../../cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { Execution } from "../execution/execution.ts";
-import type { PlannedWork } from "../execution/node-work.ts";
+import type { PlannedTask } from "../execution/node-task.ts";
 import type { OperationRecord } from "../state/operation-record.ts";
 import type { InstallSource } from "./installs/plan-installs.ts";
 
@@ -12,7 +12,7 @@ export interface RecoverySource extends InstallSource {
 }
 
 export interface RecoveryPlan {
-  readonly works: readonly PlannedWork[];
+  readonly tasks: readonly PlannedTask[];
   readonly findings: readonly GateFinding[];
   readonly consequences: readonly string[];
   /** The work that the live state calls for, by name. An approval covers it, but resuming accepts that it is gone. */
@@ -27,11 +27,11 @@ export interface RecoveryPlan {
  *
  * @param actions those that are false or undefined are left out of the summary
  */
-export function plannedWork(
+export function plannedTask(
   node: Node,
   actions: readonly (string | false | undefined)[],
   { wipes = false, unchanged = false } = {},
-): PlannedWork {
+): PlannedTask {
   const intent = { node, disrupts: wipes, drains: false, leavesEtcd: false };
   return { intent, summary: actions.filter(Boolean).join(", "), unchanged };
 }

@@ -15,12 +15,12 @@ export function withRedactedLogs(
 ): ComponentProbe {
   return {
     ...nodes,
-    logTail: async (node, source, waiting) => {
-      const lines = (await nodes.logTail(node, source, waiting)).map(withoutWorkloadData);
+    logTail: async (node, source, abortable) => {
+      const lines = (await nodes.logTail(node, source, abortable)).map(withoutWorkloadData);
       if (lines.length === 0) return [];
 
       const { desired, live } = evidence.find(({ name }) => name === node.name) ?? {};
-      const reading: LiveReading = live ? { kind: "read", live } : await liveNodes.read(node, waiting);
+      const reading: LiveReading = live ? { kind: "read", live } : await liveNodes.read(node, abortable);
       if (reading.kind !== "read") return [];
 
       const { config } = parseLiveConfig(node, reading.live);
@@ -34,8 +34,8 @@ export function withRedactedLogs(
 export function withRedactedWarnings(control: NodeControl, { redactor, evidence }: OperationPlan): NodeControl {
   return {
     ...control,
-    apply: async (node, request, waiting) => {
-      const answer = await control.apply(node, request, waiting);
+    apply: async (node, request, abortable) => {
+      const answer = await control.apply(node, request, abortable);
       const { desired, live } = evidence.find(({ name }) => name === node.name) ?? {};
       if (live === undefined || answer.warnings.length === 0) return answer;
 

@@ -10,7 +10,7 @@ export interface WatchOptions extends Timing {
 }
 
 /** Returns the lock's state as soon as its holder has renewed or released it, or it has expired. */
-export async function watchLock(lock: ClusterLock, { pace, signal, say }: WatchOptions): Promise<LockState> {
+export async function watchLock(lock: ClusterLock, { clock, signal, say }: WatchOptions): Promise<LockState> {
   const first = await lock.read({ signal });
   if (first.kind !== "operation") return first;
 
@@ -23,7 +23,7 @@ export async function watchLock(lock: ClusterLock, { pace, signal, say }: WatchO
     }
     shownSeconds = seconds;
 
-    await pace.sleep(Math.min(1000, state.expiresInMs), signal);
+    await clock.sleep(Math.min(1000, state.expiresInMs), signal);
     state = await lock.read({ signal });
   }
   return state;

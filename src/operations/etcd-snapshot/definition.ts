@@ -5,7 +5,7 @@ import type { GateFinding } from "../../health/gate.ts";
 import { gateOperation } from "../../health/gates/gate-operation.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { bindParts } from "../engine/planning/bind-plan.ts";
-import { extraParts } from "../engine/planning/choose-works.ts";
+import { extraParts } from "../engine/planning/choose-tasks.ts";
 import { intentOf, toPrepared } from "../engine/planning/executable-plan.ts";
 import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
 import { takeSnapshot } from "../steps/take-snapshot.ts";
@@ -21,10 +21,10 @@ export const snapshotOperation: OperationDefinition<OperationCommandOf<"etcd sna
     const parts = extraParts(spec, intent, []);
 
     return {
-      prepared: toPrepared(spec.command, bindParts(bound, parts), { observation, works: [], findings }),
+      prepared: toPrepared(spec.command, bindParts(bound, parts), { observation, tasks: [], findings }),
       intent,
       nodes,
-      own: place.name,
+      runnerNode: place.name,
       takesSnapshot: true,
       needsChecks: false,
       async changeNodes(execution) {

@@ -55,7 +55,7 @@ export async function awaitGates(execution: Execution, node: Node, options: Gate
   const attempt = async () => {
     observation ??= await observeCluster(execution.nodes, ports.probes, { signal });
     const checked = observation;
-    refusals = errorsOf(gateTurn(checked, node, intent));
+    refusals = errorsOf(gateCurrentNode(checked, node, intent));
     const mayClear = refusals.length > 0 && refusals.every(({ code }) => transientCodes.has(code));
     if (!mayClear) return checked;
 
@@ -65,13 +65,13 @@ export async function awaitGates(execution: Execution, node: Node, options: Gate
   };
 
   const checked = await poll(attempt, execution, options.waitSeconds);
-  refuse(refusals);
+  throwGateErrors(refusals);
   if (checked === undefined) throw new Error("the gates timed out without an error");
   return checked;
 }
 
 /** Runs a node's gates once. A repair is excused for the damage, and other config changes must not spread it. */
-function gateTurn(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
+function gateCurrentNode(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
   const findings = gateNode(observation, node, intent);
   if (isRepair(observation, node.name, intent)) {
     const unanswered = findings.filter(({ code }) => code === "kubernetes_unreadable" && !isApiDown(observation));
@@ -88,7 +88,7 @@ function gateTurn(observation: ClusterObservation, node: Node, intent: Operation
 }
 
 /** Throws the errors as one UserError `gate_refused`, if there are any. */
-export function refuse(errors: readonly GateFinding[]): void {
+export function throwGateErrors(errors: readonly GateFinding[]): void {
   if (errors.length === 0) return;
   const message = errors.map((error) => error.message).join("; and ");
   throw new UserError(message, { code: "gate_refused", hint: errors[0]?.hint });

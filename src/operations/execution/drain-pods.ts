@@ -40,7 +40,7 @@ export interface PodName {
   readonly name: string;
 }
 
-export interface LeftPod extends PodName {
+export interface RemainingPod extends PodName {
   /** `came-back`: the pod tolerates the cordon and was created again. */
   readonly why: "came-back" | ReasonToStay;
 }

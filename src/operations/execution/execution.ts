@@ -7,7 +7,7 @@ import type { KeptSnapshot } from "../ports/snapshot-store.ts";
 import type { NodeState, OperationState, Reason } from "../state/operation.ts";
 import type { PodName } from "./drain-pods.ts";
 import type { Journal } from "./journal.ts";
-import type { ExecutionPorts } from "./node-work.ts";
+import type { ExecutionPorts } from "./node-task.ts";
 import type { Timing } from "./poll.ts";
 import type { ProgressRecorder } from "./record-progress.ts";
 import { findUnhealthy, type UnhealthyNodeError } from "./unhealthy-node.ts";
@@ -28,8 +28,8 @@ export interface Execution extends Timing {
   /** By node: undoes the last change that this process has verified there. Returns the error to report. */
   readonly lateReverts: Map<string, (failure: UnhealthyNodeError) => Promise<UserError>>;
   /** The runner's node. */
-  readonly own: string | undefined;
-  readonly ownPod: PodName | undefined;
+  readonly runnerNode: string | undefined;
+  readonly runnerPod: PodName | undefined;
   /** Stops after the current node. `signal` stops immediately. */
   readonly stop: AbortSignal;
   /** Asked before each node that changes. */
@@ -75,7 +75,7 @@ export function fail(error: unknown, execution: Execution, node?: Node): Executi
     return { state: "cancelled", reason };
   }
 
-  // A node that was changed earlier can fail during the turn of a later one.
+  // A node that was changed earlier can fail while a later one is processed.
   const failed = findUnhealthy(error)?.node ?? node;
   if (node && node.name !== failed?.name) setState(node, "not-started", execution);
   if (failed) setState(failed, "failed", execution, { ...reason, log: undefined });

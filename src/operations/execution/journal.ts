@@ -1,22 +1,22 @@
 /** The journal records each step in the lock's Lease before the step starts. */
 
 import { isDeepStrictEqual } from "node:util";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
+import type { Clock } from "../ports/clock.ts";
 import type { ClusterLock, HeldLock, LockHolder } from "../ports/cluster-lock.ts";
-import type { Pace } from "../ports/pace.ts";
 import type { Durations } from "../state/durations.ts";
 import type { NodeRecord, OperationRecord, Round } from "../state/operation-record.ts";
 import { retry, retryKubernetes } from "./poll.ts";
 
 export interface Journal {
   /** Stores the initial record. */
-  open(waiting: Waiting): Promise<void>;
+  open(abortable: Abortable): Promise<void>;
   /**
    * For an operation that started without a Kubernetes API. Does nothing if it has the lock.
    * @throws UserError `gate_refused` if it finds an unfinished operation, unless it `takesOver`
    */
-  acquire(options: Waiting & { readonly takesOver?: boolean }): Promise<void>;
+  acquire(options: Abortable & { readonly takesOver?: boolean }): Promise<void>;
   /**
    * Lets the rest of the operation write while the Kubernetes API is down for everyone. Only a repair may do that.
    * Each write tries the lock first, so the lock and the stored journal return with the API.
@@ -33,11 +33,11 @@ export interface Journal {
   /** Forgets the steps of the round that has ended. The next `write` or `close` stores that. */
   startRound(remaining: readonly Round[]): void;
   /** Updates a node's entry and waits until it is stored. Start the step only after that. */
-  write(node: string, change: Omit<NodeRecord, "name">, waiting: Waiting): Promise<void>;
+  write(node: string, change: Omit<NodeRecord, "name">, abortable: Abortable): Promise<void>;
   /** Updates a node's entry in memory. The next `write` or `close` stores it. */
   note(node: string, change: Partial<NodeRecord>): void;
   /** Acquires the lock again if it was lost. @throws UserError `lock_held` */
-  hold(waiting: Waiting): Promise<void>;
+  hold(abortable: Abortable): Promise<void>;
   /** Checks the lock by the clock alone. @throws UserError `lock_held` */
   check(): void;
   abortedBy(): string | undefined;
@@ -54,12 +54,12 @@ export interface JournalOptions {
   /** Undefined if the operation runs without the lock. */
   readonly held: HeldLock | undefined;
   readonly lock: ClusterLock;
-  readonly pace: Pace;
+  readonly clock: Clock;
   readonly holder: LockHolder;
   /** For a repair that starts during an outage. It acquires the lock when the Kubernetes API is back. */
   readonly awaitsLock?: boolean;
   /** Asks the nodes whether no process at all can reach the lock. */
-  readonly isApiDown: (waiting: Waiting) => Promise<boolean>;
+  readonly isApiDown: (abortable: Abortable) => Promise<boolean>;
   /** Set when an operation is resumed. */
   readonly previous?: OperationRecord | undefined;
 }
@@ -76,7 +76,7 @@ const outageValidMs = 20_000;
  */
 export function openJournal(
   initial: OperationRecord,
-  { held: first, lock, holder, pace, previous, awaitsLock = false, isApiDown }: JournalOptions,
+  { held: first, lock, holder, clock, previous, awaitsLock = false, isApiDown }: JournalOptions,
 ): Journal {
   let record = initial;
   let held = first;
@@ -93,45 +93,45 @@ export function openJournal(
   };
 
   /** Retries a call to the Lease. A repair does without it, and gets undefined, if the API is down for everyone. */
-  const callLease = <T>(call: () => Promise<T>, waiting: Waiting) => {
+  const callLease = <T>(call: () => Promise<T>, abortable: Abortable) => {
     const attempt = async () => {
       outageSeenAt = undefined;
       try {
         return await call();
       } catch (error) {
-        const mayDoWithout = isRepair && error instanceof UserError && (await isApiDown(waiting));
+        const mayDoWithout = isRepair && error instanceof UserError && (await isApiDown(abortable));
         if (!mayDoWithout) throw error;
-        outageSeenAt = pace.now();
+        outageSeenAt = clock.now();
         return undefined;
       }
     };
-    return retryKubernetes(attempt, { pace, ...waiting });
+    return retryKubernetes(attempt, { clock, ...abortable });
   };
 
   const check = () => {
-    const isInOutage = outageSeenAt !== undefined && pace.now() - outageSeenAt <= outageValidMs;
+    const isInOutage = outageSeenAt !== undefined && clock.now() - outageSeenAt <= outageValidMs;
     if (isInOutage) return;
     if (held === undefined && awaitsLock) throw lostLock();
     held?.check();
   };
 
   /** The operation that broke the API may have left a Lease that has yet to expire. Its journal is replaced. */
-  const acquireAfterOutage = async (waiting: Waiting) => {
-    const acquire = () => callLease(() => lock.acquire(holder, waiting), waiting);
-    held = await retry(acquire, { pace, ...waiting }, lateLockSeconds);
+  const acquireAfterOutage = async (abortable: Abortable) => {
+    const acquire = () => callLease(() => lock.acquire(holder, abortable), abortable);
+    held = await retry(acquire, { clock, ...abortable }, lateLockSeconds);
     written = [held?.previous];
   };
 
   /** Acquires a lost lock again. It expires while the only control plane node reboots, because the API is down. */
-  const reacquire = async (waiting: Waiting) => {
-    if (held === undefined && awaitsLock) return acquireAfterOutage(waiting);
+  const reacquire = async (abortable: Abortable) => {
+    if (held === undefined && awaitsLock) return acquireAfterOutage(abortable);
     if (held === undefined) return;
 
     const isStillHeld = !held.lost.aborted && outageSeenAt === undefined;
     if (isStillHeld) return;
 
     abortedBy ??= whoAborted(held);
-    const again = await callLease(() => lock.acquire(holder, waiting), waiting);
+    const again = await callLease(() => lock.acquire(holder, abortable), abortable);
     if (again === undefined) return;
 
     // A different record means that another process has held the lock since.
@@ -145,20 +145,20 @@ export function openJournal(
 
   let reacquiring: Promise<void> | undefined;
   /** Concurrent evictions share one attempt, or they would take the lock from each other. */
-  const hold = async (waiting: Waiting) => {
-    reacquiring ??= reacquire(waiting).finally(() => {
+  const hold = async (abortable: Abortable) => {
+    reacquiring ??= reacquire(abortable).finally(() => {
       reacquiring = undefined;
     });
     await reacquiring;
     check();
   };
 
-  const save = async (waiting: Waiting) => {
+  const save = async (abortable: Abortable) => {
     if (held === undefined || outageSeenAt !== undefined) return;
 
     const stored: unknown = JSON.parse(JSON.stringify(record));
     written = [...written, stored];
-    await callLease(async () => held?.save(record, waiting), waiting);
+    await callLease(async () => held?.save(record, abortable), abortable);
     if (outageSeenAt === undefined) written = [stored];
   };
 
@@ -171,24 +171,24 @@ export function openJournal(
       record = { ...record, rounds, nodes: record.nodes.map(forNextRound) };
       interrupted = undefined;
     },
-    open: async (waiting) => {
-      await hold(waiting);
-      await save(waiting);
+    open: async (abortable) => {
+      await hold(abortable);
+      await save(abortable);
     },
     beginRepair: () => {
       isRepair = true;
     },
-    acquire: async ({ takesOver, ...waiting }) => {
+    acquire: async ({ takesOver, ...abortable }) => {
       if (held !== undefined) return;
 
-      const late = await retry(() => lock.acquire(holder, waiting), { pace, ...waiting }, lateLockSeconds);
+      const late = await retry(() => lock.acquire(holder, abortable), { clock, ...abortable }, lateLockSeconds);
       if (late.previous?.nodes.length && !takesOver) {
         await releaseUnused(late);
         throw unfinished(late.previous);
       }
 
       held = late;
-      await save(waiting);
+      await save(abortable);
     },
     release: async () => {
       const releasing = held?.release({});
@@ -197,10 +197,10 @@ export function openJournal(
     },
     note,
     hold,
-    write: async (node, change, waiting) => {
-      await hold(waiting);
+    write: async (node, change, abortable) => {
+      await hold(abortable);
       note(node, change);
-      await save(waiting);
+      await save(abortable);
     },
     check,
     abortedBy: () => abortedBy ?? whoAborted(held),

@@ -1,4 +1,4 @@
-/** Observes the cluster at the start of a node's turn. A missing answer tells nothing, so it waits for one. */
+/** Observes the cluster before a node is processed. A missing answer tells nothing, so it waits for one. */
 
 import type { OperationSettings } from "../../cluster/cluster.ts";
 import { isApiDown } from "../../health/api-outage.ts";
@@ -10,7 +10,7 @@ import { isRepair } from "../../health/repair.ts";
 import { UserError } from "../../shared/errors.ts";
 import { hasStarted, type NodeRecord } from "../state/operation-record.ts";
 import type { Execution } from "./execution.ts";
-import { type NodeView, viewOf } from "./node-work.ts";
+import { type NodeView, viewOf } from "./node-task.ts";
 import { apiSeconds, poll } from "./poll.ts";
 import type { Detail } from "./record-progress.ts";
 
@@ -42,7 +42,7 @@ export async function observeSettled(
     return undefined;
   };
 
-  const seconds = Math.max(apiSeconds, bootSecondsLeft(started, cluster.operations, execution.pace.now()));
+  const seconds = Math.max(apiSeconds, bootSecondsLeft(started, cluster.operations, execution.clock.now()));
   const view = (await poll(attempt, execution, seconds)) ?? (await observe());
   if (lacksKubernetes(view)) throw noKubernetes(name);
   // A node that answers needn't be ready: the operation may be what repairs it.

@@ -1,25 +1,25 @@
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { Pace } from "../ports/pace.ts";
+import type { Clock } from "../ports/clock.ts";
 
-export interface Timing extends Waiting {
-  readonly pace: Pace;
+export interface Timing extends Abortable {
+  readonly clock: Clock;
 }
 
 const shortestMs = 100;
 const longestMs = 5000;
 
 /** Calls `attempt` at growing intervals, at least once, until it returns a value. Undefined after the timeout. */
-export async function poll<T>(attempt: () => Promise<T | undefined>, { pace, signal }: Timing, seconds: number) {
-  const start = pace.now();
+export async function poll<T>(attempt: () => Promise<T | undefined>, { clock, signal }: Timing, seconds: number) {
+  const start = clock.now();
   for (;;) {
     const answer = await attempt();
     if (answer !== undefined) return answer;
 
-    const passedMs = pace.now() - start;
+    const passedMs = clock.now() - start;
     const remainingMs = seconds * 1000 - passedMs;
     if (remainingMs <= 0) return undefined;
-    await pace.sleep(Math.min(remainingMs, longestMs, Math.max(shortestMs, passedMs / 20)), signal);
+    await clock.sleep(Math.min(remainingMs, longestMs, Math.max(shortestMs, passedMs / 20)), signal);
   }
 }
 
@@ -49,15 +49,15 @@ export const sampleMs = 3000;
 /** Returns the first problem that appears within the given time. */
 export async function watchFor(
   findProblem: () => Promise<string | undefined>,
-  { pace, signal }: Timing,
+  { clock, signal }: Timing,
   seconds: number,
 ): Promise<string | undefined> {
-  const end = pace.now() + seconds * 1000;
+  const end = clock.now() + seconds * 1000;
   for (;;) {
     const problem = await findProblem();
-    const remainingMs = end - pace.now();
+    const remainingMs = end - clock.now();
     if (problem !== undefined || remainingMs <= 0) return problem;
-    await pace.sleep(Math.min(sampleMs, remainingMs), signal);
+    await clock.sleep(Math.min(sampleMs, remainingMs), signal);
   }
 }
 
@@ -100,13 +100,13 @@ export async function retry<T>(
  */
 export async function withTimeout<T>(
   what: string,
-  { pace, signal }: Timing,
+  { clock, signal }: Timing,
   seconds: number,
   run: (signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   const overdue = new AbortController();
   const finished = new AbortController();
-  const timer = pace.sleep(seconds * 1000, finished.signal).then(() => {
+  const timer = clock.sleep(seconds * 1000, finished.signal).then(() => {
     const error = new UserError(`${what} took longer than ${seconds} seconds`, { code: "node_timeout" });
     overdue.abort(error);
     throw error;

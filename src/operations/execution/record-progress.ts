@@ -1,6 +1,6 @@
 /** Tracks the steps and nodes of a running operation. */
 
-import type { Pace } from "../ports/pace.ts";
+import type { Clock } from "../ports/clock.ts";
 import type {
   NodeProgress,
   NodeState,
@@ -30,7 +30,7 @@ export interface ProgressRecorder {
  */
 export function recordProgress(
   initial: OperationProgress,
-  { pace, onChange }: { readonly pace: Pace; readonly onChange: (progress: OperationProgress) => void },
+  { clock, onChange }: { readonly clock: Clock; readonly onChange: (progress: OperationProgress) => void },
 ): ProgressRecorder {
   let progress = initial;
   const change = (next: OperationProgress) => {
@@ -45,7 +45,7 @@ export function recordProgress(
   };
 
   const step = async <T>(node: string | undefined, name: StepName, run: (detail: Detail) => Promise<T>): Promise<T> => {
-    let shown: StepProgress = { name, state: "running", startedAt: pace.now() };
+    let shown: StepProgress = { name, state: "running", startedAt: clock.now() };
     changeSteps(node, (steps) => [...steps, shown]);
     const show = (next: StepProgress) => {
       const before = shown;
@@ -57,10 +57,10 @@ export function recordProgress(
       const result = await run((detail) => {
         if (detail !== shown.detail && shown.state === "running") show({ ...shown, detail });
       });
-      show({ ...shown, state: "done", endedAt: pace.now() });
+      show({ ...shown, state: "done", endedAt: clock.now() });
       return result;
     } catch (error) {
-      show({ ...shown, state: "failed", endedAt: pace.now() });
+      show({ ...shown, state: "failed", endedAt: clock.now() });
       throw error;
     }
   };
@@ -70,11 +70,11 @@ export function recordProgress(
     current: () => progress,
     step,
     skip: (node, name, detail) => {
-      const now = pace.now();
+      const now = clock.now();
       changeSteps(node, (steps) => [...steps, { name, state: "skipped", startedAt: now, endedAt: now, detail }]);
     },
     node: (name, state, reason) => changeNode(name, (node) => withReason({ ...node, state }, reason)),
-    end: (state, reason) => change(withReason({ ...progress, state, endedAt: pace.now() }, reason)),
+    end: (state, reason) => change(withReason({ ...progress, state, endedAt: clock.now() }, reason)),
   };
 }
 

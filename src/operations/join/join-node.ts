@@ -2,9 +2,9 @@
 import type { Node } from "../../cluster/cluster.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { type Execution, setState } from "../execution/execution.ts";
-import type { BasicTurn } from "../execution/node-work.ts";
+import type { BasicNodeContext } from "../execution/node-task.ts";
 import { retryKubernetes } from "../execution/poll.ts";
-import { passGate, startTurn, stopIfAsked, waitUntilJoined } from "../steps/recovery-steps.ts";
+import { openNodeContext, passGate, stopIfAsked, waitUntilJoined } from "../steps/recovery-steps.ts";
 import { memberOf, removeMember } from "../steps/remove-member.ts";
 import { type Install, requireSameMachine, sendFirstConfig } from "../steps/send-first-config.ts";
 import { snapshotOnce } from "../steps/take-snapshot.ts";
@@ -24,35 +24,35 @@ export async function joinNode(
   execution: Execution,
 ): Promise<void> {
   stopIfAsked(execution);
-  const turn = startTurn(node, observation, execution);
+  const context = openNodeContext(node, observation, execution);
 
   if (install !== undefined) {
     if (replaces && node.role === "controlplane") await snapshotOnce(observation, execution);
-    const checked = await turn.step("check", async () => {
+    const checked = await context.step("check", async () => {
       // Remove nothing unless the new machine is there.
       await requireSameMachine(install, execution);
       return passGate((now) => gateJoin(now, node, replaces), execution);
     });
-    if (replaces) await removeOldNode({ ...turn, observation: checked });
-    await turn.write("apply", () => sendFirstConfig(install, execution));
+    if (replaces) await removeOldNode({ ...context, observation: checked });
+    await context.write("apply", () => sendFirstConfig(install, execution));
   }
-  await waitUntilJoined(turn);
+  await waitUntilJoined(context);
 
   // The old machine may have died in the middle of an operation.
   const old = oldNodeObject(observation, node);
   if (old?.cordon) {
-    const uncordon = () => turn.ports.kubernetesControl.uncordon(old.name, turn);
-    await turn.write("uncordon", () => retryKubernetes(uncordon, turn));
+    const uncordon = () => context.ports.kubernetesControl.uncordon(old.name, context);
+    await context.write("uncordon", () => retryKubernetes(uncordon, context));
   }
   setState(node, "done", execution);
 }
 
-async function removeOldNode(turn: BasicTurn): Promise<void> {
-  const { node, observation, ports } = turn;
-  if (node.role === "controlplane") await removeMember(turn, memberOf(observation, node));
+async function removeOldNode(context: BasicNodeContext): Promise<void> {
+  const { node, observation, ports } = context;
+  if (node.role === "controlplane") await removeMember(context, memberOf(observation, node));
 
   const name = oldNodeObject(observation, node)?.name;
   if (name === undefined) return;
-  const remove = () => ports.kubernetesControl.removeObject({ group: "", version: "v1", kind: "Node", name }, turn);
-  await turn.write("delete-node", () => retryKubernetes(remove, turn));
+  const remove = () => ports.kubernetesControl.removeObject({ group: "", version: "v1", kind: "Node", name }, context);
+  await context.write("delete-node", () => retryKubernetes(remove, context));
 }

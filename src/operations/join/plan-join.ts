@@ -8,7 +8,7 @@ import type { GateFinding } from "../../health/gate.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
 import { planInstalls } from "../engine/installs/plan-installs.ts";
-import { plannedWork, type RecoveryPlan, type RecoverySource } from "../engine/recovery-plan.ts";
+import { plannedTask, type RecoveryPlan, type RecoverySource } from "../engine/recovery-plan.ts";
 import { hasStarted } from "../state/operation-record.ts";
 import { memberOf } from "../steps/remove-member.ts";
 import type { Install } from "../steps/send-first-config.ts";
@@ -34,7 +34,7 @@ export async function planJoin(command: JoinCommand, source: RecoverySource): Pr
   const removals = replaces && !isRead ? describeRemovals(node, observation) : {};
   const joins = node.role === "controlplane" ? "joins etcd and Kubernetes" : "joins Kubernetes";
   return {
-    works: [plannedWork(node, [install?.summary, joins])],
+    tasks: [plannedTask(node, [install?.summary, joins])],
     findings: [
       ...gateJoin(observation, node, replaces),
       ...missing,
@@ -65,7 +65,7 @@ function planWait(observed: ObservedNode, observation: ClusterObservation): Reco
   const outage = findEtcdOutage(observation.nodes);
 
   return {
-    works: [plannedWork(node, [summary], { unchanged })],
+    tasks: [plannedTask(node, [summary], { unchanged })],
     findings: outage ? [outage] : [],
     consequences: [],
     pending: {},

@@ -1,6 +1,6 @@
 /** The port to the lock. It is a Lease in the cluster, so that bots, laptops and workflows exclude each other. */
 
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import type { Durations } from "../state/durations.ts";
 import type { OperationRecord } from "../state/operation-record.ts";
 
@@ -45,7 +45,7 @@ export interface HeldLock {
   /** The journal of an unfinished operation. */
   readonly previous?: OperationRecord | undefined;
   /** Stores the journal. @throws UserError `lock_held`, `kubernetes_unreachable`, `kubernetes_failed` */
-  save(record: OperationRecord, waiting: Waiting): Promise<void>;
+  save(record: OperationRecord, abortable: Abortable): Promise<void>;
   /** Checks the clock: a suspended process can lose the lock before any timer fires. @throws UserError `lock_held` */
   check(): void;
   /** Pass `keep` to leave a journal for `continue`. Does nothing if another process holds the lock now. */
@@ -54,21 +54,21 @@ export interface HeldLock {
 
 export interface ClusterLock {
   /** @throws UserError `kubernetes_unreachable` */
-  read(waiting: Waiting): Promise<LockState>;
+  read(abortable: Abortable): Promise<LockState>;
   /** What earlier operations passed to `release`. @throws UserError `kubernetes_unreachable` */
-  readDurations(waiting: Waiting): Promise<Durations>;
+  readDurations(abortable: Abortable): Promise<Durations>;
   /**
    * Acquires a lock that is free, expired or held by the same identity. Renews it until it is released.
    * @throws UserError `lock_held`, `kubernetes_unreachable`
    */
-  acquire(holder: LockHolder, waiting: Waiting): Promise<HeldLock>;
+  acquire(holder: LockHolder, abortable: Abortable): Promise<HeldLock>;
   /** `/talos lock`. @throws UserError `lock_held` */
-  lockFor(holder: LockHolder, reason: string | undefined, waiting: Waiting): Promise<void>;
+  lockFor(holder: LockHolder, reason: string | undefined, abortable: Abortable): Promise<void>;
   /** `/talos unlock`: releases a person's lock or an expired one. @throws UserError `lock_held` */
-  unlock(waiting: Waiting): Promise<void>;
+  unlock(abortable: Abortable): Promise<void>;
   /**
    * `/talos abort`: asks the holder to stop after the current node, and cancels a journal that waits.
    * @returns false if no operation is running
    */
-  requestAbort(by: string, waiting: Waiting): Promise<boolean>;
+  requestAbort(by: string, abortable: Abortable): Promise<boolean>;
 }

@@ -1,8 +1,8 @@
 /** The ports for helmfile. It executes templates and hooks, so a plan gets only `HelmVersions`. */
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 
 /** Returns a version such as `1.5.2`, or undefined if the program doesn't start or prints none. */
-export type HelmVersions = (program: "helm" | "helmfile", waiting: Waiting) => Promise<string | undefined>;
+export type HelmVersions = (program: "helm" | "helmfile", abortable: Abortable) => Promise<string | undefined>;
 
 export interface HelmRelease {
   readonly name: string;
@@ -10,7 +10,7 @@ export interface HelmRelease {
   readonly namespace: string;
 }
 
-export interface HelmfileCall extends Waiting {
+export interface HelmfileCall extends Abortable {
   readonly file: string;
   /** Text by path. helmfile runs in a folder that has only these files. */
   readonly inputs: ReadonlyMap<string, string>;

@@ -1,6 +1,6 @@
 /** The port that writes to Kubernetes. Search for `kubernetesControl` to find its callers. */
 import type { CordonMark, KubernetesPod } from "../../health/observation.ts";
-import type { ManifestObject, ObjectName, ObjectProbe, Waiting } from "../../health/probes.ts";
+import type { Abortable, ManifestObject, ObjectName, ObjectProbe } from "../../health/probes.ts";
 
 export type Eviction =
   | { readonly kind: "evicted" }
@@ -20,25 +20,25 @@ export interface ManifestControl extends ObjectProbe {
   /** Forced server-side apply. The default field manager is `talos`, the one that Talos uses. */
   applyObject(
     object: ManifestObject,
-    options: Waiting & { readonly manager?: string },
+    options: Abortable & { readonly manager?: string },
   ): Promise<"changed" | "unchanged" | "unknown-kind">;
   /** Creates or replaces the object. */
-  putObject(object: ManifestObject, waiting: Waiting): Promise<"changed" | "unchanged" | "unknown-kind">;
+  putObject(object: ManifestObject, abortable: Abortable): Promise<"changed" | "unchanged" | "unknown-kind">;
   /** Succeeds if the object is already gone. */
-  removeObject(name: ObjectName, waiting: Waiting): Promise<void>;
+  removeObject(name: ObjectName, abortable: Abortable): Promise<void>;
 }
 
 /** All methods throw a UserError `kubernetes_failed` or `kubernetes_unreachable`. */
 export interface KubernetesControl extends ManifestControl {
   /** An admin's kubeconfig. Its server is the cluster's endpoint if that answers, and else a control plane node. */
-  kubeconfig(waiting: Waiting): Promise<AdminKubeconfig>;
+  kubeconfig(abortable: Abortable): Promise<AdminKubeconfig>;
   /** Cordons the node and adds our mark. An existing cordon without our mark isn't changed. */
-  cordon(nodeName: string, mark: CordonMark, waiting: Waiting): Promise<"cordoned" | "cordoned-by-other">;
+  cordon(nodeName: string, mark: CordonMark, abortable: Abortable): Promise<"cordoned" | "cordoned-by-other">;
   /** Does nothing without our mark. */
-  uncordon(nodeName: string, waiting: Waiting): Promise<void>;
-  podsOn(nodeName: string, waiting: Waiting): Promise<readonly KubernetesPod[]>;
+  uncordon(nodeName: string, abortable: Abortable): Promise<void>;
+  podsOn(nodeName: string, abortable: Abortable): Promise<readonly KubernetesPod[]>;
   /** The volumes in the Node's status. `inUse` are those that the kubelet hasn't unmounted. */
-  volumesOn(nodeName: string, waiting: Waiting): Promise<Readonly<Record<"attached" | "inUse", readonly string[]>>>;
+  volumesOn(nodeName: string, abortable: Abortable): Promise<Readonly<Record<"attached" | "inUse", readonly string[]>>>;
   /** Doesn't evict a newer pod with the same name. */
-  evict(pod: Pick<KubernetesPod, "namespace" | "name" | "uid">, waiting: Waiting): Promise<Eviction>;
+  evict(pod: Pick<KubernetesPod, "namespace" | "name" | "uid">, abortable: Abortable): Promise<Eviction>;
 }

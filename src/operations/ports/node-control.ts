@@ -2,7 +2,7 @@
 
 import type { Node, RebootMode } from "../../cluster/cluster.ts";
 import type { InstallRecord } from "../../diff/install-record.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 
 export interface ApplyRequest {
   readonly config: Uint8Array;
@@ -31,7 +31,7 @@ export interface ResetRequest {
   readonly reboot: boolean;
 }
 
-export interface PullOptions extends Waiting {
+export interface PullOptions extends Abortable {
   /** `system` (default) for installers and the kubelet, `cri` for pods. */
   readonly store?: "cri" | "system";
   onProgress?(percent: number): void;
@@ -43,40 +43,40 @@ export interface PullOptions extends Waiting {
  */
 export interface NodeControl {
   /** A dry run cancels the revert of a running try. */
-  apply(node: Node, request: ApplyRequest, waiting: Waiting): Promise<ApplyAnswer>;
+  apply(node: Node, request: ApplyRequest, abortable: Abortable): Promise<ApplyAnswer>;
   /** For a machine in maintenance mode, which then installs Talos. @throws UserError `plan_changed` for another key */
-  applyFirstConfig(node: Node, request: FirstConfig, waiting: Waiting): Promise<void>;
+  applyFirstConfig(node: Node, request: FirstConfig, abortable: Abortable): Promise<void>;
   /**
    * Starts a new etcd cluster, even if another one runs. Repeat it only after `node_busy`.
    * After `unreachable` or `timeout`, the node may have received it.
    */
-  bootstrap(node: Node, options: { readonly recover: boolean }, waiting: Waiting): Promise<void>;
+  bootstrap(node: Node, options: { readonly recover: boolean }, abortable: Abortable): Promise<void>;
   /** Stores the snapshot for a bootstrap with `recover`. Verify it first, because Talos accepts a broken one. */
-  uploadSnapshot(node: Node, read: () => AsyncIterable<Uint8Array>, waiting: Waiting): Promise<void>;
+  uploadSnapshot(node: Node, read: () => AsyncIterable<Uint8Array>, abortable: Abortable): Promise<void>;
   /** Resolves when an event or a closed connection shows that the sequence has started. */
-  reboot(node: Node, mode: RebootMode, waiting: Waiting): Promise<void>;
-  shutdown(node: Node, options: { readonly force: boolean }, waiting: Waiting): Promise<void>;
-  reset(node: Node, request: ResetRequest, waiting: Waiting): Promise<void>;
+  reboot(node: Node, mode: RebootMode, abortable: Abortable): Promise<void>;
+  shutdown(node: Node, options: { readonly force: boolean }, abortable: Abortable): Promise<void>;
+  reset(node: Node, request: ResetRequest, abortable: Abortable): Promise<void>;
   /** Makes the entry that isn't the default one the default, and reboots. It sets no fallback. */
-  rollback(node: Node, waiting: Waiting): Promise<void>;
+  rollback(node: Node, abortable: Abortable): Promise<void>;
   /** Stores the record in META. That erases the fallback of an installer in this boot, unless `setFallback` came first. */
-  recordInstall(node: Node, record: InstallRecord, waiting: Waiting): Promise<void>;
+  recordInstall(node: Node, record: InstallRecord, abortable: Abortable): Promise<void>;
   /** Decides whether Talos switches to the other boot entry if the next boot fails. */
-  setFallback(node: Node, isOn: boolean, waiting: Waiting): Promise<void>;
+  setFallback(node: Node, isOn: boolean, abortable: Abortable): Promise<void>;
   /** @returns the image reference, pinned by digest if the node reports one */
   pullImage(node: Node, image: string, options: PullOptions): Promise<string>;
   /** Talos 1.13 and later: adds a default boot entry while the node runs. Only the previous default stays. */
-  installImage(node: Node, image: string, options: Waiting & { onMessage?(line: string): void }): Promise<void>;
+  installImage(node: Node, image: string, options: Abortable & { onMessage?(line: string): void }): Promise<void>;
   /** Before Talos 1.13: installs and reboots in one call. */
   upgradeAtOnce(
     node: Node,
     image: string,
-    options: Waiting & { readonly stage: boolean; readonly mode: RebootMode },
+    options: Abortable & { readonly stage: boolean; readonly mode: RebootMode },
   ): Promise<void>;
   /** Does nothing when the node does not lead. */
-  forfeitLeadership(node: Node, waiting: Waiting): Promise<void>;
+  forfeitLeadership(node: Node, abortable: Abortable): Promise<void>;
   /** Asks `via` to remove another member. */
-  removeMember(via: Node, memberId: string, waiting: Waiting): Promise<void>;
+  removeMember(via: Node, memberId: string, abortable: Abortable): Promise<void>;
   /** The stream can end early without an error. Verify its length and hash. */
-  snapshot(node: Node, waiting: Waiting): AsyncIterable<Uint8Array>;
+  snapshot(node: Node, abortable: Abortable): AsyncIterable<Uint8Array>;
 }

@@ -1,6 +1,6 @@
 /** The ports that store etcd snapshots and read them back. */
 
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import type { UserError } from "../../shared/errors.ts";
 
 export interface SnapshotRequest {
@@ -32,7 +32,7 @@ export interface KeptSnapshot {
 
 export interface SnapshotStore {
   /** Stores nothing if the snapshot is truncated or damaged. @throws UserError `snapshot_invalid` */
-  keep(request: SnapshotRequest, waiting: Waiting): Promise<KeptSnapshot>;
+  keep(request: SnapshotRequest, abortable: Abortable): Promise<KeptSnapshot>;
   /** Deletes a temporary snapshot. */
   discard(snapshot: KeptSnapshot): Promise<void>;
 }
@@ -58,23 +58,23 @@ export interface HashedSnapshot extends StoredSnapshot {
 export interface VerifiedSnapshot extends HashedSnapshot {
   readonly sha256: string;
   /** Reads the plaintext again. Throws instead of ending if it is no longer the verified one. */
-  chunks(waiting: Waiting): AsyncIterable<Uint8Array>;
+  chunks(abortable: Abortable): AsyncIterable<Uint8Array>;
 }
 
 /** `name` is from the list, or `latest`. In the CLI, it can also be a path. */
 export interface SnapshotSource {
   /** This cluster's snapshots, newest first. */
-  list(waiting: Waiting): Promise<readonly StoredSnapshot[]>;
+  list(abortable: Abortable): Promise<readonly StoredSnapshot[]>;
   /** Reads the whole file, but needs no private key. @throws UserError `snapshot_unknown` */
-  find(name: string, waiting: Waiting): Promise<HashedSnapshot>;
+  find(name: string, abortable: Abortable): Promise<HashedSnapshot>;
   /** Decrypts the snapshot and verifies its hash. @throws UserError `snapshot_unknown`, `snapshot_key_invalid`, `snapshot_invalid` */
-  fetch(name: string, waiting: Waiting): Promise<VerifiedSnapshot>;
+  fetch(name: string, abortable: Abortable): Promise<VerifiedSnapshot>;
 }
 
 /** Lets a plan find what would stop the operation later. */
 export interface SnapshotChecks {
   whyNotSaved(): Promise<SnapshotProblem | undefined>;
-  whyNotRestored(snapshot: StoredSnapshot, waiting: Waiting): Promise<SnapshotProblem | undefined>;
+  whyNotRestored(snapshot: StoredSnapshot, abortable: Abortable): Promise<SnapshotProblem | undefined>;
 }
 
 export interface SnapshotProblem {
@@ -87,15 +87,15 @@ export interface SnapshotProblem {
 export interface Destination {
   /** For messages. */
   readonly location: string;
-  list(waiting: Waiting): Promise<readonly StoredFile[]>;
+  list(abortable: Abortable): Promise<readonly StoredFile[]>;
   /** Stores a local file under its own name, and returns its URL. A folder doesn't need it. */
-  upload?(path: string, waiting: Waiting): Promise<string>;
+  upload?(path: string, abortable: Abortable): Promise<string>;
 }
 
 export interface StoredFile {
   readonly name: string;
   readonly location: string;
   readonly bytes: number;
-  read(waiting: Waiting): AsyncIterable<Uint8Array>;
-  remove(waiting: Waiting): Promise<void>;
+  read(abortable: Abortable): AsyncIterable<Uint8Array>;
+  remove(abortable: Abortable): Promise<void>;
 }

@@ -8,8 +8,8 @@ export const rebootOperation: OperationDefinition<OperationCommandOf<"reboot">> 
   traits: { lock: "optional", otherRoles: ["os:operator"] },
   isTimed: () => true,
 
-  plan: (spec, inputs, ports, waiting) =>
-    planNodes(spec, inputs, ports, waiting, {
+  plan: (spec, inputs, ports, abortable) =>
+    planNodes(spec, inputs, ports, abortable, {
       planNode: (node, { rebootMode }) => rebootNode(node, rebootMode),
     }),
 };

@@ -9,7 +9,7 @@ import type { ClusterObservation } from "../../health/observation.ts";
 import { plural, shortList } from "../../report/text/plain-text.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type PlannedWipe, planWipe } from "../engine/planning/plan-wipe.ts";
-import { plannedWork, type RecoveryPlan, type RecoverySource } from "../engine/recovery-plan.ts";
+import { plannedTask, type RecoveryPlan, type RecoverySource } from "../engine/recovery-plan.ts";
 import { resetCluster } from "./reset-cluster.ts";
 
 /**
@@ -42,11 +42,11 @@ export async function planResetCluster(source: RecoverySource): Promise<Recovery
   const unread = nodesOf("configured", "unreachable");
 
   return {
-    works: [
+    tasks: [
       ...wipes.map(({ node, partitions }) =>
-        plannedWork(node, [`wipes ${partitions.join(" and ")}, reboots into maintenance mode`], { wipes: true }),
+        plannedTask(node, [`wipes ${partitions.join(" and ")}, reboots into maintenance mode`], { wipes: true }),
       ),
-      ...nodesOf("maintenance").map((node) => plannedWork(node, ["is in maintenance mode"], { unchanged: true })),
+      ...nodesOf("maintenance").map((node) => plannedTask(node, ["is in maintenance mode"], { unchanged: true })),
     ],
     findings: [
       ...wipes.flatMap(({ findings }) => findings),

@@ -4,9 +4,9 @@ import { etcdSources } from "../../health/etcd-members.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type Execution, setState } from "../execution/execution.ts";
-import type { BasicTurn } from "../execution/node-work.ts";
+import type { BasicNodeContext } from "../execution/node-task.ts";
 import { retry } from "../execution/poll.ts";
-import { startTurn, stopIfAsked, type Wipe, wipe } from "../steps/recovery-steps.ts";
+import { openNodeContext, stopIfAsked, type Wipe, wipe } from "../steps/recovery-steps.ts";
 import { snapshotOnce } from "../steps/take-snapshot.ts";
 import { verifyWiped } from "../steps/verify-wiped.ts";
 
@@ -19,24 +19,24 @@ export async function resetCluster(
   if (etcdSources(observation.nodes).length > 0) await snapshotOnce(observation, execution);
 
   const { worker: workers = [], controlplane: controlPlanes = [] } = Object.groupBy(wipes, ({ node }) => node.role);
-  const turnOf = ({ node }: Wipe) => startTurn(node, observation, execution);
+  const contextFor = ({ node }: Wipe) => openNodeContext(node, observation, execution);
   for (const worker of workers) {
     stopIfAsked(execution);
-    const turn = turnOf(worker);
-    await turn.write("reset", () => startWipe(turn, worker));
+    const context = contextFor(worker);
+    await context.write("reset", () => startWipe(context, worker));
   }
-  await waitUntilWiped(workers.map(turnOf), execution);
+  await waitUntilWiped(workers.map(contextFor), execution);
 
   stopIfAsked(execution);
   await execution.journal.hold(execution);
   // The lock is held until it goes down with etcd, so the journal can't record these steps.
   for (const controlPlane of controlPlanes) {
-    const turn = turnOf(controlPlane);
-    await turn.step("reset", () => startWipe(turn, controlPlane));
+    const context = contextFor(controlPlane);
+    await context.step("reset", () => startWipe(context, controlPlane));
   }
 
-  const turns = controlPlanes.map(turnOf);
-  await Promise.all([execution.journal.release().catch(ignoreUserError), waitUntilWiped(turns, execution)]);
+  const contexts = controlPlanes.map(contextFor);
+  await Promise.all([execution.journal.release().catch(ignoreUserError), waitUntilWiped(contexts, execution)]);
 }
 
 const retrySeconds = 120;
@@ -47,19 +47,19 @@ const retrySeconds = 120;
  * The endpoint that forwards the call may be going down itself, if the talosconfig has it by another name. Then any
  * error, and even "maintenance mode", can be about the endpoint.
  */
-function startWipe(turn: BasicTurn, { partitions }: Wipe): Promise<void> {
+function startWipe(context: BasicNodeContext, { partitions }: Wipe): Promise<void> {
   const attempt = async () => {
-    if (!(await hasWipeStarted(turn))) await wipe(turn, partitions);
+    if (!(await hasWipeStarted(context))) await wipe(context, partitions);
   };
-  return retry(attempt, turn, retrySeconds);
+  return retry(attempt, context, retrySeconds);
 }
 
-async function hasWipeStarted(turn: BasicTurn): Promise<boolean> {
-  const { node, ports } = turn;
-  const reading = await ports.probes.nodes.observe(node, turn);
+async function hasWipeStarted(context: BasicNodeContext): Promise<boolean> {
+  const { node, ports } = context;
+  const reading = await ports.probes.nodes.observe(node, context);
   if (reading.kind === "read") return reading.facts.stage === "resetting";
 
-  const machine = await ports.machines.inspect(node, turn);
+  const machine = await ports.machines.inspect(node, context);
   return machine.kind === "maintenance";
 }
 
@@ -67,13 +67,13 @@ function ignoreUserError(error: unknown): void {
   if (!(error instanceof UserError)) throw error;
 }
 
-async function waitUntilWiped(turns: readonly BasicTurn[], execution: Execution): Promise<void> {
-  const wait = async (turn: BasicTurn) => {
-    await verifyWiped(turn, "Then run the command again.");
-    setState(turn.node, "done", execution);
+async function waitUntilWiped(contexts: readonly BasicNodeContext[], execution: Execution): Promise<void> {
+  const wait = async (context: BasicNodeContext) => {
+    await verifyWiped(context, "Then run the command again.");
+    setState(context.node, "done", execution);
   };
 
-  const results = await Promise.allSettled(turns.map(wait));
+  const results = await Promise.allSettled(contexts.map(wait));
   const failure = results.find((result) => result.status === "rejected");
   if (failure) throw failure.reason;
 }

@@ -8,13 +8,13 @@ import { resetNode } from "./reset-node.ts";
 export const resetOperation: OperationDefinition<OperationCommandOf<"reset">> = {
   traits: { lock: "optional", removesNode: true, nodesMayStayDown: true },
 
-  async plan(spec, inputs, ports, waiting) {
+  async plan(spec, inputs, ports, abortable) {
     const [selected] = inputs.ordered;
-    const wipe = selected && (await planWipe(selected, spec.command.partitions, ports.access.machines, waiting));
+    const wipe = selected && (await planWipe(selected, spec.command.partitions, ports.access.machines, abortable));
     // The plan names the partitions that are really wiped, which depend on the node.
     const command = { ...spec.command, partitions: wipe?.partitions ?? spec.command.partitions };
 
-    return planNodes({ ...spec, command }, inputs, ports, waiting, {
+    return planNodes({ ...spec, command }, inputs, ports, abortable, {
       planNode: (node) => resetNode(node, command),
       findings: wipe?.findings ?? [],
       ignoresRebootMode: command.reboot,

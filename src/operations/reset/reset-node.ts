@@ -5,21 +5,21 @@ import { etcdMembers } from "../../health/etcd-members.ts";
 import { UserError } from "../../shared/errors.ts";
 import {
   factsOf,
-  type NodeTurn,
+  type NodeContext,
+  type NodeTask,
   type NodeView,
-  type NodeWork,
   rebootedSince,
-  type WorkStatus,
-} from "../execution/node-work.ts";
+  type TaskStatus,
+} from "../execution/node-task.ts";
 import type { ResetRequest } from "../ports/node-control.ts";
 import { hasStarted } from "../state/operation-record.ts";
-import { disruptNode, uncordon } from "../steps/disrupt-node.ts";
+import { disruptNode, uncordonCurrentNode } from "../steps/disrupt-node.ts";
 import { memberOf, removeMember } from "../steps/remove-member.ts";
 import { verifyWiped } from "../steps/verify-wiped.ts";
 import { waitUntilBack, waitUntilGone } from "../steps/wait-for-node.ts";
 
 /** Plans the work that drains and wipes one node. It comes back only if it reboots and keeps its STATE partition. */
-export function resetNode(node: Node, request: ResetRequest): NodeWork {
+export function resetNode(node: Node, request: ResetRequest): NodeTask {
   const comesBack = request.reboot && !request.partitions.includes("STATE");
   return {
     intent: {
@@ -33,11 +33,13 @@ export function resetNode(node: Node, request: ResetRequest): NodeWork {
     unchanged: false,
     summary: summarize(node, request, comesBack),
     status: async (view) => status(view, comesBack),
-    run: async (turn) => {
-      await reset(turn, request, comesBack);
+    run: async (context) => {
+      await reset(context, request, comesBack);
       if (comesBack) return;
-      if (request.reboot) return verifyWiped(turn, "Then run `continue`.");
-      await turn.step("verify", async (detail) => detail("the wipe can't be confirmed: wait until it has powered off"));
+      if (request.reboot) return verifyWiped(context, "Then run `continue`.");
+      await context.step("verify", async (detail) =>
+        detail("the wipe can't be confirmed: wait until it has powered off"),
+      );
     },
   };
 }
@@ -54,7 +56,7 @@ function summarize({ role }: Node, { partitions, graceful, reboot }: ResetReques
 }
 
 /** Tells how far the reset has come. Relies on the journal, because a node that is off shows nothing. */
-function status(view: NodeView, comesBack: boolean): WorkStatus {
+function status(view: NodeView, comesBack: boolean): TaskStatus {
   const { reading, started } = view;
   if (!hasStarted(started, "reset")) return "pending";
   // Includes a node that was switched on or set up again since: it must not be wiped twice.
@@ -62,36 +64,36 @@ function status(view: NodeView, comesBack: boolean): WorkStatus {
   return comesBack || reading.kind === "read" ? "pending" : "started";
 }
 
-async function reset(turn: NodeTurn, request: ResetRequest, comesBack: boolean): Promise<void> {
-  const { node, reading, observation, ports, signal } = turn;
+async function reset(context: NodeContext, request: ResetRequest, comesBack: boolean): Promise<void> {
+  const { node, reading, observation, ports, signal } = context;
   const isMember = node.role === "controlplane";
 
-  if (status(turn, comesBack) === "started") {
+  if (status(context, comesBack) === "started") {
     // The node is wiped. Only etcd and Kubernetes still need cleaning up.
-    await waitUntilGone(turn);
+    await waitUntilGone(context);
     if (isMember && etcdMembers(observation.nodes).length === 0) throw membersUnknown(node);
-    if (isMember) await removeMember(turn, memberOf(observation, node));
-    return uncordon(turn);
+    if (isMember) await removeMember(context, memberOf(observation, node));
+    return uncordonCurrentNode(context);
   }
 
   const facts = factsOf(node, reading);
   checkRequest(node, request);
   const member = memberOf(observation, node);
 
-  await disruptNode(turn, {
+  await disruptNode(context, {
     act: async () => {
       // A node with an empty database can't join while its old member is listed.
       if (isMember && !request.graceful && comesBack) {
-        await removeMember(turn, member);
-        await turn.gate();
+        await removeMember(context, member);
+        await context.gate();
       }
-      await turn.write("reset", () => ports.nodeControl.reset(node, request, { signal }));
+      await context.write("reset", () => ports.nodeControl.reset(node, request, { signal }));
     },
     wait: async () => {
       if (comesBack)
-        return turn.step("wait", (detail) => waitUntilBack(turn, { bootTimeBefore: facts.bootTime, detail }));
-      await waitUntilGone(turn);
-      return isMember && removeMember(turn, member);
+        return context.step("wait", (detail) => waitUntilBack(context, { bootTimeBefore: facts.bootTime, detail }));
+      await waitUntilGone(context);
+      return isMember && removeMember(context, member);
     },
   });
 }

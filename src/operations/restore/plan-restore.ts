@@ -3,12 +3,12 @@
 import type { Node } from "../../cluster/cluster.ts";
 import { etcdSources } from "../../health/etcd-members.ts";
 import type { GateFinding } from "../../health/gate.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import { gateSnapshot, gateUnsigned } from "../engine/gates/gate-snapshots.ts";
 import { planInstalls } from "../engine/installs/plan-installs.ts";
 import { type PlannedWipe, planWipe } from "../engine/planning/plan-wipe.ts";
-import { plannedWork, type RecoveryPlan, type RecoverySource } from "../engine/recovery-plan.ts";
+import { plannedTask, type RecoveryPlan, type RecoverySource } from "../engine/recovery-plan.ts";
 import type { HashedSnapshot, SnapshotSource, StoredSnapshot } from "../ports/snapshot-store.ts";
 import { hasStarted, type OperationRecord } from "../state/operation-record.ts";
 import { findEtcdStart, firstControlPlane } from "../steps/bootstrap-etcd.ts";
@@ -20,7 +20,7 @@ export async function planRestore(name: string, source: RecoverySource): Promise
   if (previous?.nodes.some((node) => hasStarted(node, "restore"))) return planRest(previous, source);
 
   const refusals = gateRestore(observation);
-  if (refusals.length > 0) return { works: [], findings: refusals, consequences: [], pending: {}, run: refused };
+  if (refusals.length > 0) return { tasks: [], findings: refusals, consequences: [], pending: {}, run: refused };
 
   const snapshot = await access.storedSnapshots.find(name, revision.context);
   redactor.allow(snapshot.name);
@@ -32,16 +32,16 @@ export async function planRestore(name: string, source: RecoverySource): Promise
   ]);
   const controlPlanes = observation.nodes.map(({ node }) => node).filter(({ role }) => role === "controlplane");
   const first = firstControlPlane(controlPlanes);
-  const works = [...new Set([first, ...controlPlanes, ...installs.map(({ node }) => node)])].map((node) => {
+  const tasks = [...new Set([first, ...controlPlanes, ...installs.map(({ node }) => node)])].map((node) => {
     const wipe = survivors.find((survivor) => survivor.node === node);
     const install = installs.find((candidate) => candidate.node.name === node.name);
     const wipeStep = wipe && `wipes ${wipe.partitions.join()}`;
     const lastStep = node === first ? "restores the snapshot" : "joins";
-    return plannedWork(node, [install?.summary, wipeStep, lastStep], { wipes: wipe !== undefined });
+    return plannedTask(node, [install?.summary, wipeStep, lastStep], { wipes: wipe !== undefined });
   });
 
   return {
-    works,
+    tasks,
     findings: [
       ...missing.map((finding) => explainMissing(finding, controlPlanes)),
       ...gateSnapshot(unusable),
@@ -66,8 +66,8 @@ export async function planRestore(name: string, source: RecoverySource): Promise
   };
 }
 
-async function fetchPlanned({ name, fileHash }: HashedSnapshot, snapshots: SnapshotSource, waiting: Waiting) {
-  const verified = await snapshots.fetch(name, waiting);
+async function fetchPlanned({ name, fileHash }: HashedSnapshot, snapshots: SnapshotSource, abortable: Abortable) {
+  const verified = await snapshots.fetch(name, abortable);
   if (verified.fileHash === fileHash) return verified;
 
   const hint = "Find out who replaced it before you restore it.";
@@ -81,9 +81,9 @@ async function refused(): Promise<never> {
 /** Plans the rest of an interrupted restore. The journal is stored in the restored etcd, so only waiting is left. */
 function planRest({ nodes }: OperationRecord, { observation }: RecoverySource): RecoveryPlan {
   const planned = observation.nodes.filter(({ node }) => nodes.some(({ name }) => name === node.name));
-  const works = planned.map(({ node }) => plannedWork(node, ["joins"]));
+  const tasks = planned.map(({ node }) => plannedTask(node, ["joins"]));
   return {
-    works,
+    tasks,
     findings: [],
     consequences: [],
     pending: {},

@@ -10,15 +10,15 @@ import type { ClusterObservation, ObservedNode } from "../../health/observation.
 import { factsIn } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type Execution, setState } from "../execution/execution.ts";
-import type { BasicTurn } from "../execution/node-work.ts";
+import type { BasicNodeContext } from "../execution/node-task.ts";
 import { retry, waitWhile } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import type { VerifiedSnapshot } from "../ports/snapshot-store.ts";
 import { bootstrapEtcd, findEtcdStart, firstControlPlane } from "../steps/bootstrap-etcd.ts";
 import {
+  openNodeContext,
   passGate,
   setupSeconds,
-  startTurn,
   stopIfAsked,
   type Wipe,
   waitUntilJoined,
@@ -45,7 +45,7 @@ export async function restoreEtcd(plan: RestorePlan, execution: Execution): Prom
   await setUpMachines(plan, execution);
   await wipeSurvivors(plan, execution);
 
-  const first = startTurn(firstControlPlane(execution.nodes), observation, execution);
+  const first = openNodeContext(firstControlPlane(execution.nodes), observation, execution);
   await recover(first, snapshot, execution);
   await waitForApi(first);
 
@@ -72,15 +72,15 @@ function seesQuorum(observed: ObservedNode): boolean {
 }
 
 async function setUpMachines({ installs, observation }: RestorePlan, execution: Execution): Promise<void> {
-  const turns: BasicTurn[] = [];
+  const contexts: BasicNodeContext[] = [];
   for (const install of installs) {
     stopIfAsked(execution);
-    const turn = startTurn(install.node, observation, execution);
-    await turn.write("apply", () => sendFirstConfig(install, execution));
-    if (install.node.role === "controlplane") turns.push(turn);
+    const context = openNodeContext(install.node, observation, execution);
+    await context.write("apply", () => sendFirstConfig(install, execution));
+    if (install.node.role === "controlplane") contexts.push(context);
   }
 
-  for (const turn of turns) await waitUntilEmpty(turn, "install");
+  for (const context of contexts) await waitUntilEmpty(context, "install");
 }
 
 /** After a power cut, or right after an earlier restore, etcd may need this long to show a leader. */
@@ -88,28 +88,28 @@ const electionSeconds = 60;
 
 /** Wipes the old etcd data node by node. Before each wipe, it checks again that etcd has no quorum. */
 async function wipeSurvivors({ survivors, observation }: RestorePlan, execution: Execution): Promise<void> {
-  const { nodes, progress, pace, signal } = execution;
+  const { nodes, progress, clock, signal } = execution;
   const quorum = quorumOf(nodes.filter(({ role }) => role === "controlplane").length);
   const mayRecover = survivors.length >= quorum || survivors.some(({ node }) => !factsIn(observation, node.name)?.etcd);
   if (mayRecover) {
     await progress.step(undefined, "check", (detail) => {
       detail(`giving etcd ${electionSeconds} seconds to recover by itself`);
-      return pace.sleep(electionSeconds * 1000, signal);
+      return clock.sleep(electionSeconds * 1000, signal);
     });
   }
 
   for (const { node, partitions } of survivors) {
     stopIfAsked(execution);
-    const turn = startTurn(node, observation, execution);
-    const checked = await turn.step("check", () =>
+    const context = openNodeContext(node, observation, execution);
+    const checked = await context.step("check", () =>
       passGate((now) => [...gateRestore(now), ...gateSilent(now)], execution),
     );
 
     const facts = factsIn(checked, node.name);
     // After a reboot, its data may be that of another restore.
-    const needsWipe = facts && facts.stage !== "resetting" && isSameBoot(turn, facts.bootTime);
-    if (needsWipe) await turn.write("reset", () => wipe(turn, partitions));
-    await waitUntilEmpty(turn, "reboot");
+    const needsWipe = facts && facts.stage !== "resetting" && isSameBoot(context, facts.bootTime);
+    if (needsWipe) await context.write("reset", () => wipe(context, partitions));
+    await waitUntilEmpty(context, "reboot");
   }
 }
 
@@ -126,22 +126,22 @@ function gateSilent({ nodes }: ClusterObservation): readonly GateFinding[] {
     }));
 }
 
-function isSameBoot({ node, observation }: BasicTurn, bootTime: number): boolean {
+function isSameBoot({ node, observation }: BasicNodeContext, bootTime: number): boolean {
   const planned = factsIn(observation, node.name);
   return planned !== undefined && !hasRebooted(planned.bootTime, bootTime);
 }
 
 const runAgain = "Check the node's console, then run the command again.";
 
-async function waitUntilEmpty(turn: BasicTurn, step: "install" | "reboot"): Promise<void> {
-  const { node, ports } = turn;
-  await waitFor(turn, step, async (observed) => {
+async function waitUntilEmpty(context: BasicNodeContext, step: "install" | "reboot"): Promise<void> {
+  const { node, ports } = context;
+  await waitFor(context, step, async (observed) => {
     const { reading } = observed;
     if (reading.kind === "maintenance") return "it is in maintenance mode";
     if (reading.kind !== "read") return "it does not answer";
-    if (isSameBoot(turn, reading.facts.bootTime)) return "it is shutting down";
+    if (isSameBoot(context, reading.facts.bootTime)) return "it is shutting down";
 
-    const start = await findEtcdStart([observed], ports.machines, turn);
+    const start = await findEtcdStart([observed], ports.machines, context);
     if (start.kind === "unknown") return start.why;
     if (start.kind !== "started") return undefined;
     throw new UserError(`${node.name} has etcd data that isn't in the plan`, {
@@ -154,16 +154,18 @@ async function waitUntilEmpty(turn: BasicTurn, step: "install" | "reboot"): Prom
 const uploadRetrySeconds = 60;
 
 /** Uploads the snapshot to the node, and bootstraps etcd from it. */
-function recover(turn: BasicTurn, snapshot: VerifiedSnapshot, execution: Execution): Promise<void> {
-  const { node } = turn;
-  const { nodeControl } = turn.ports;
+function recover(context: BasicNodeContext, snapshot: VerifiedSnapshot, execution: Execution): Promise<void> {
+  const { node } = context;
+  const { nodeControl } = context.ports;
 
-  return turn.write("restore", async (detail) => {
+  return context.write("restore", async (detail) => {
     detail(`uploading ${snapshot.name}`);
-    const upload = () => nodeControl.uploadSnapshot(node, () => snapshot.chunks(turn), turn);
-    await retry(upload, turn, uploadRetrySeconds, ({ code }) => code === "unreachable" || code === "node_busy");
+    const upload = () => nodeControl.uploadSnapshot(node, () => snapshot.chunks(context), context);
+    await retry(upload, context, uploadRetrySeconds, ({ code }) => code === "unreachable" || code === "node_busy");
 
-    const isSent = await bootstrapEtcd(execution, detail, () => nodeControl.bootstrap(node, { recover: true }, turn));
+    const isSent = await bootstrapEtcd(execution, detail, () =>
+      nodeControl.bootstrap(node, { recover: true }, context),
+    );
     if (isSent) return detail(snapshot.name);
 
     const hint = "Run `etcd status`, and find out who else works on the cluster.";
@@ -175,33 +177,33 @@ function recover(turn: BasicTurn, snapshot: VerifiedSnapshot, execution: Executi
 }
 
 /** Waits until etcd and Kubernetes answer. Talos has only accepted the snapshot so far. */
-function waitForApi(turn: BasicTurn): Promise<void> {
-  return waitFor(turn, "verify", async (observed) => {
+function waitForApi(context: BasicNodeContext): Promise<void> {
+  return waitFor(context, "verify", async (observed) => {
     if (etcdService(observed)?.state === "Failed") {
       const hint = "Run `talosctl service etcd` to see why. Then restore again, with another snapshot if needed.";
-      throw new UserError(`etcd on ${turn.node.name} could not restore the snapshot`, { code: "node_failed", hint });
+      throw new UserError(`etcd on ${context.node.name} could not restore the snapshot`, { code: "node_failed", hint });
     }
 
     const problem = whyUnhealthy(observed);
     if (problem !== undefined) return problem;
 
-    const { kind } = await turn.ports.probes.kubernetes.observe(turn);
+    const { kind } = await context.ports.probes.kubernetes.observe(context);
     return kind === "read" ? undefined : "etcd is restored, but the Kubernetes API does not answer";
   });
 }
 
 function waitFor(
-  turn: BasicTurn,
+  context: BasicNodeContext,
   step: "install" | "reboot" | "verify",
   findProblem: (observed: ObservedNode) => Promise<string | undefined>,
 ): Promise<void> {
-  const { node, ports } = turn;
-  const check = async () => findProblem({ node, reading: await ports.probes.nodes.observe(node, turn) });
+  const { node, ports } = context;
+  const check = async () => findProblem({ node, reading: await ports.probes.nodes.observe(node, context) });
 
-  return turn.step(step, async (detail) => {
-    const problem = await waitWhile(check, turn, setupSeconds(turn), detail);
+  return context.step(step, async (detail) => {
+    const problem = await waitWhile(check, context, setupSeconds(context), detail);
     if (problem === undefined) return detail(step === "verify" ? "etcd and Kubernetes answer" : "waits for etcd");
-    throw new UserError(`${node.name} isn't ready after ${setupSeconds(turn)} seconds: ${problem}`, {
+    throw new UserError(`${node.name} isn't ready after ${setupSeconds(context)} seconds: ${problem}`, {
       code: "node_timeout",
       hint: runAgain,
     });
@@ -224,7 +226,7 @@ async function takeLock({ journal, signal }: Execution, detail: Detail): Promise
 /** Waits until all planned nodes have joined, which they do by themselves. */
 export async function waitForNodes(observation: ClusterObservation, execution: Execution): Promise<void> {
   for (const { node } of execution.intent.nodes) {
-    await waitUntilJoined(startTurn(node, observation, execution));
+    await waitUntilJoined(openNodeContext(node, observation, execution));
     setState(node, "done", execution);
   }
 }

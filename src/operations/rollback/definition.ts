@@ -8,10 +8,10 @@ import { gateRollbacks } from "./gate-rollbacks.ts";
 export const rollbackOperation: OperationDefinition<OperationCommandOf<"rollback">> = {
   traits: { lock: "optional", choosesBootEntry: true },
 
-  plan: async (spec, inputs, ports, waiting) =>
-    planNodes(spec, inputs, ports, waiting, {
+  plan: async (spec, inputs, ports, abortable) =>
+    planNodes(spec, inputs, ports, abortable, {
       planNode: (node, { facts }) => rollbackNode(node, facts),
-      findings: await gateRollbacks(inputs, ports.access.liveNodes, waiting),
+      findings: await gateRollbacks(inputs, ports.access.liveNodes, abortable),
       ignoresRebootMode: true,
     }),
 };

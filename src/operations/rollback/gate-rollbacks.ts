@@ -4,9 +4,9 @@ import { parseLiveConfig } from "../../diff/compare-node.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { factsIn } from "../../health/observe-cluster.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import { unplannable } from "../engine/gates/gate-plan.ts";
-import { unread } from "../engine/planning/choose-works.ts";
+import { unread } from "../engine/planning/choose-tasks.ts";
 import type { PlanInputs } from "../engine/planning/executable-plan.ts";
 import { gateRollback } from "../steps/gate-rollback.ts";
 
@@ -14,11 +14,11 @@ import { gateRollback } from "../steps/gate-rollback.ts";
 export async function gateRollbacks(
   { ordered, observation, bound }: Pick<PlanInputs, "ordered" | "observation" | "bound">,
   liveNodes: LiveNodes,
-  waiting: Waiting,
+  abortable: Abortable,
 ): Promise<readonly GateFinding[]> {
   const gate = async (node: Node) => {
     const facts = factsIn(observation, node.name);
-    const reading = facts && (await liveNodes.read(node, waiting));
+    const reading = facts && (await liveNodes.read(node, abortable));
     if (facts === undefined || reading?.kind !== "read") return [unplannable(node.name, unread(node))];
 
     const { config, persistent } = parseLiveConfig(node, reading.live);

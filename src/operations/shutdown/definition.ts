@@ -2,8 +2,8 @@ import type { OperationCommandOf } from "../../chatops/command.ts";
 import type { Node } from "../../cluster/cluster.ts";
 import { planNodes } from "../engine/plan-nodes.ts";
 import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
-import type { NodeWork } from "../execution/node-work.ts";
-import { factsOf, rebootedSince } from "../execution/node-work.ts";
+import type { NodeTask } from "../execution/node-task.ts";
+import { factsOf, rebootedSince } from "../execution/node-task.ts";
 import { hasStarted } from "../state/operation-record.ts";
 import { disruptNode } from "../steps/disrupt-node.ts";
 import { waitUntilGone } from "../steps/wait-for-node.ts";
@@ -12,13 +12,13 @@ import { waitUntilGone } from "../steps/wait-for-node.ts";
 export const shutdownOperation: OperationDefinition<OperationCommandOf<"shutdown">> = {
   traits: { lock: "optional", otherRoles: ["os:operator"], nodesMayStayDown: true },
 
-  plan: (spec, inputs, ports, waiting) =>
-    planNodes(spec, inputs, ports, waiting, {
+  plan: (spec, inputs, ports, abortable) =>
+    planNodes(spec, inputs, ports, abortable, {
       planNode: (node) => shutdownNode(node, spec.command),
     }),
 };
 
-function shutdownNode(node: Node, { force }: { readonly force: boolean }): NodeWork {
+function shutdownNode(node: Node, { force }: { readonly force: boolean }): NodeTask {
   return {
     intent: { node, disrupts: true, drains: !force, leavesEtcd: false, staysAway: true },
     unchanged: false,
@@ -28,13 +28,15 @@ function shutdownNode(node: Node, { force }: { readonly force: boolean }): NodeW
       const isDone = view.reading.kind === "problem" || rebootedSince(view);
       return hasStarted(view.started, "shutdown") && isDone ? "done" : "pending";
     },
-    run: async (turn) => {
+    run: async (context) => {
       // Throws if the node couldn't be read.
-      factsOf(node, turn.reading);
-      await disruptNode(turn, {
+      factsOf(node, context.reading);
+      await disruptNode(context, {
         act: () =>
-          turn.write("shutdown", () => turn.ports.nodeControl.shutdown(node, { force }, { signal: turn.signal })),
-        wait: () => waitUntilGone(turn),
+          context.write("shutdown", () =>
+            context.ports.nodeControl.shutdown(node, { force }, { signal: context.signal }),
+          ),
+        wait: () => waitUntilGone(context),
       });
     },
   };

@@ -24,7 +24,7 @@ export interface OperationRecord {
   readonly rounds?: readonly Round[];
   /** The code of the reason, while the state is `paused`. */
   readonly pausedFor?: string | undefined;
-  readonly approval?: StoredApproval | undefined;
+  readonly approval?: JournalApproval | undefined;
 }
 
 /** A keyed hash of what a plan asks for. Unlike a digest, it doesn't depend on the commit. */
@@ -34,7 +34,7 @@ export interface PlanState {
 }
 
 /** Lets the sync workflow resume a sync without a new approval. */
-export interface StoredApproval extends PlanState {
+export interface JournalApproval extends PlanState {
   /** `review`: the merge wasn't an approval, and a reviewer gave one. */
   readonly kind: "merge" | "review" | "command";
   /** When it was given, in Unix milliseconds. It expires, and a later `abort` ends it. */

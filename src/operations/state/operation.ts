@@ -92,7 +92,7 @@ export interface OperationProgress {
   /** Unix milliseconds. */
   readonly startedAt: number;
   readonly endedAt?: number;
-  /** For `bootstrap`: all selected stages. Each becomes one of `steps` when its turn comes. */
+  /** For `bootstrap`: all selected stages. Each becomes one of `steps` when it starts. */
   readonly stages?: readonly StageName[] | undefined;
   /** Steps that belong to no single node. */
   readonly steps: readonly StepProgress[];

@@ -4,7 +4,7 @@ import { hashImage, type InstallRecord, pendingInstall } from "../../diff/instal
 import type { NodeTarget } from "../../health/intent.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
-import { factsOf, type NodeTurn } from "../execution/node-work.ts";
+import { factsOf, type NodeContext } from "../execution/node-task.ts";
 import { apiSeconds, retry, withTimeout } from "../execution/poll.ts";
 
 export interface UpgradeTarget extends NodeTarget {
@@ -16,33 +16,33 @@ export interface UpgradeTarget extends NodeTarget {
 const installerMs = 60_000;
 
 /** Runs the installer, at most once per boot, and records its start and its result on the node. */
-export async function installOnce(turn: NodeTurn, before: NodeFacts, target: UpgradeTarget, pinned: string) {
-  const { node, ports, limits, signal } = turn;
-  await turn.write("install", async () => {
-    const facts = await readSameBoot(turn, before);
-    if (pendingInstall(facts) !== undefined) throw bootChanged(turn);
+export async function installOnce(context: NodeContext, before: NodeFacts, target: UpgradeTarget, pinned: string) {
+  const { node, ports, limits, signal } = context;
+  await context.write("install", async () => {
+    const facts = await readSameBoot(context, before);
+    if (pendingInstall(facts) !== undefined) throw bootChanged(context);
 
-    await turn.holdLock();
-    const record = await recordStart(turn, facts, target, "started");
-    await withTimeout(`Installing on ${node.name}`, turn, limits.installSeconds, (signal) =>
+    await context.holdLock();
+    const record = await recordStart(context, facts, target, "started");
+    await withTimeout(`Installing on ${node.name}`, context, limits.installSeconds, (signal) =>
       ports.nodeControl.installImage(node, pinned, { signal }),
     );
 
     // The order matters: machined doesn't know the installer's fallback, and would erase it with the record.
-    await setFallback(turn, true);
+    await setFallback(context, true);
     await ports.nodeControl.recordInstall(node, { ...record, state: "installed" }, { signal });
   });
 }
 
 /** Records an install before it starts. */
 export async function recordStart(
-  turn: NodeTurn,
+  context: NodeContext,
   { version, schematicId, entry, bootId }: NodeFacts,
   target: UpgradeTarget,
   state: "started" | "at-once",
 ): Promise<InstallRecord> {
-  const { node, ports, pace, signal } = turn;
-  if (bootId === undefined) throw bootChanged(turn);
+  const { node, ports, clock, signal } = context;
+  if (bootId === undefined) throw bootChanged(context);
 
   const record = {
     version: target.version,
@@ -50,28 +50,28 @@ export async function recordStart(
     imageHash: hashImage(target.image),
     previous: { version, schematicId, entry },
     bootId,
-    startedAt: pace.now(),
+    startedAt: clock.now(),
     state,
   };
   await ports.nodeControl.recordInstall(node, record, { signal });
-  await turn.holdLock();
+  await context.holdLock();
   return record;
 }
 
 /** Takes the place of an install after an earlier one in this boot, which may still run. */
-export async function awaitInstaller(turn: NodeTurn, before: NodeFacts, pending: InstallRecord): Promise<void> {
-  const { node, ports, pace, signal } = turn;
+export async function awaitInstaller(context: NodeContext, before: NodeFacts, pending: InstallRecord): Promise<void> {
+  const { node, ports, clock, signal } = context;
   const isInstalled = pending.state === "installed";
-  await turn.write("install", async (detail) => {
+  await context.write("install", async (detail) => {
     detail(isInstalled ? `${pending.version} is installed already` : "an earlier install has an unknown result");
-    const remainingMs = Math.min(installerMs, pending.startedAt + installerMs - pace.now());
-    if (!isInstalled && remainingMs > 0) await pace.sleep(remainingMs, signal);
+    const remainingMs = Math.min(installerMs, pending.startedAt + installerMs - clock.now());
+    if (!isInstalled && remainingMs > 0) await clock.sleep(remainingMs, signal);
 
-    await readSameBoot(turn, before);
+    await readSameBoot(context, before);
     if (!pending.isDamaged) return;
 
     // A damaged record would count in the next boot too.
-    await turn.holdLock();
+    await context.holdLock();
     await ports.nodeControl.recordInstall(node, pending, { signal });
   });
 }
@@ -80,33 +80,33 @@ export async function awaitInstaller(turn: NodeTurn, before: NodeFacts, pending:
  * Reboots into the default entry, with a fallback. An installer can fail before it sets one,
  * and Talos drops it if the current boot gets ready only after the install.
  */
-export async function startInstalled(turn: NodeTurn, mode: RebootMode): Promise<void> {
-  const { node, ports, signal } = turn;
-  await turn.write("reboot", async () => {
-    await setFallback(turn, true);
+export async function startInstalled(context: NodeContext, mode: RebootMode): Promise<void> {
+  const { node, ports, signal } = context;
+  await context.write("reboot", async () => {
+    await setFallback(context, true);
     await ports.nodeControl.reboot(node, mode, { signal });
   });
 }
 
 /** Reboots into the entry that isn't the default. Talos' own rollback has no fallback, so a broken entry would loop. */
-export async function switchEntry(turn: NodeTurn, { fallbackPending }: NodeFacts): Promise<void> {
-  const { node, ports, signal } = turn;
-  await turn.write("rollback", async () => {
-    await setFallback(turn, true);
+export async function switchEntry(context: NodeContext, { fallbackPending }: NodeFacts): Promise<void> {
+  const { node, ports, signal } = context;
+  await context.write("rollback", async () => {
+    await setFallback(context, true);
     try {
       await ports.nodeControl.rollback(node, { signal });
     } catch (error) {
       const isRefused = error instanceof UserError && error.code === "operation_refused";
-      if (isRefused && !fallbackPending) await setFallback(turn, false);
+      if (isRefused && !fallbackPending) await setFallback(context, false);
       throw error;
     }
   });
 }
 
-async function setFallback(turn: NodeTurn, isOn: boolean): Promise<void> {
-  await turn.holdLock();
-  await turn.ports.nodeControl.setFallback(turn.node, isOn, { signal: turn.signal });
-  await turn.holdLock();
+async function setFallback(context: NodeContext, isOn: boolean): Promise<void> {
+  await context.holdLock();
+  await context.ports.nodeControl.setFallback(context.node, isOn, { signal: context.signal });
+  await context.holdLock();
 }
 
 /**
@@ -114,15 +114,15 @@ async function setFallback(turn: NodeTurn, isOn: boolean): Promise<void> {
  *
  * @throws UserError `node_busy`
  */
-export async function readSameBoot(turn: NodeTurn, before: NodeFacts): Promise<NodeFacts> {
-  const { node, ports, signal } = turn;
+export async function readSameBoot(context: NodeContext, before: NodeFacts): Promise<NodeFacts> {
+  const { node, ports, signal } = context;
   const read = async () => factsOf(node, await ports.probes.nodes.observe(node, { signal }));
-  const facts = await retry(read, turn, apiSeconds);
-  if (facts.bootId !== before.bootId) throw bootChanged(turn);
+  const facts = await retry(read, context, apiSeconds);
+  if (facts.bootId !== before.bootId) throw bootChanged(context);
   return facts;
 }
 
-function bootChanged({ node }: NodeTurn): UserError {
+function bootChanged({ node }: NodeContext): UserError {
   return new UserError(`Cannot change the boot entries of ${node.name}: it rebooted or ran an installer just now`, {
     code: "node_busy",
     hint: "Run `continue` when it is ready.",

@@ -6,7 +6,7 @@ import type { Node } from "../../cluster/cluster.ts";
 import type { MachineProbe } from "../../health/bare-machine.ts";
 import { etcdService, whyUnhealthy } from "../../health/etcd-members.ts";
 import type { ObservedNode } from "../../health/observation.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Execution } from "../execution/execution.ts";
 import { poll, waitWhile } from "../execution/poll.ts";
@@ -105,12 +105,12 @@ async function observeStart({ nodes, ports, signal }: Execution): Promise<EtcdSt
 export async function findEtcdStart(
   nodes: readonly ObservedNode[],
   machines: MachineProbe,
-  waiting: Waiting,
+  abortable: Abortable,
 ): Promise<EtcdStart> {
   const candidates = nodes.filter(
     (observed) => observed.node.role === "controlplane" || etcdService(observed) !== undefined,
   );
-  const starts = await Promise.all(candidates.map((observed) => startOf(observed, machines, waiting)));
+  const starts = await Promise.all(candidates.map((observed) => startOf(observed, machines, abortable)));
 
   const find = (kind: EtcdStart["kind"]) => starts.find((start) => start.kind === kind);
   return find("started") ?? find("unknown") ?? { kind: "waiting" };
@@ -121,7 +121,7 @@ export async function findEtcdStart(
  *
  * A member that has just rebooted is `Preparing` too. So is a bootstrapped node while it pulls etcd's image.
  */
-async function startOf(observed: ObservedNode, machines: MachineProbe, waiting: Waiting): Promise<EtcdStart> {
+async function startOf(observed: ObservedNode, machines: MachineProbe, abortable: Abortable): Promise<EtcdStart> {
   const { node, reading } = observed;
   const state = etcdService(observed)?.state;
   if (state === "Running") return { kind: "started", node };
@@ -131,7 +131,7 @@ async function startOf(observed: ObservedNode, machines: MachineProbe, waiting: 
   if (state === undefined) return unknown;
 
   try {
-    if (await machines.hasEtcdData(node, waiting)) return { kind: "started", node };
+    if (await machines.hasEtcdData(node, abortable)) return { kind: "started", node };
     return state === "Preparing" ? { kind: "waiting" } : unknown;
   } catch (error) {
     if (error instanceof UserError) return { kind: "unknown", why: error.message };

@@ -5,7 +5,7 @@ import { etcdOf, etcdService, hasLeader } from "../../health/etcd-members.ts";
 import { findSymptoms } from "../../health/node-symptoms.ts";
 import type { EtcdFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
-import { type NodeTurn, unplanned } from "../execution/node-work.ts";
+import { type NodeContext, unplanned } from "../execution/node-task.ts";
 import { poll, retryKubernetes, waitWhile } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { drainNode } from "./drain-node.ts";
@@ -28,77 +28,77 @@ export interface Disruption {
  * An etcd snapshot comes first if one is due. After a failure, only a healthy node is uncordoned.
  * @throws UserError that includes the node's state
  */
-export async function disruptNode(turn: NodeTurn, { prepare, act, wait }: Disruption): Promise<void> {
-  refuseUnplanned(turn);
-  await turn.snapshot();
+export async function disruptNode(context: NodeContext, { prepare, act, wait }: Disruption): Promise<void> {
+  refuseUnplanned(context);
+  await context.snapshot();
 
   try {
-    await cordonAndDrain(turn);
+    await cordonAndDrain(context);
     await prepare?.();
-    await takeDown(turn, act);
+    await takeDown(context, act);
     await wait();
-    await uncordon(turn);
+    await uncordonCurrentNode(context);
   } catch (error) {
-    throw await afterFailure(turn, error);
+    throw await afterFailure(context, error);
   }
 }
 
 /** Takes a drained node down. A drain can take minutes, and another node may have failed since. */
-export async function takeDown(turn: NodeTurn, act: Disruption["act"]): Promise<void> {
-  await turn.gate();
-  await moveLeader(turn);
+export async function takeDown(context: NodeContext, act: Disruption["act"]): Promise<void> {
+  await context.gate();
+  await moveLeader(context);
   await act();
 }
 
 /** Throws unless the plan takes the node down. Otherwise neither the approver nor the gates have agreed to it. */
-function refuseUnplanned({ node, work }: NodeTurn): void {
-  if (!work.intent.disrupts) throw unplanned(node, "reboot");
+function refuseUnplanned({ node, task }: NodeContext): void {
+  if (!task.intent.disrupts) throw unplanned(node, "reboot");
 }
 
-async function cordonAndDrain(turn: NodeTurn): Promise<void> {
-  const { work, kubernetesName, ports, operation, signal } = turn;
-  if (kubernetesName === undefined) return turn.skip("drain", "Kubernetes is unreachable or doesn't know the node");
+async function cordonAndDrain(context: NodeContext): Promise<void> {
+  const { task, kubernetesName, ports, operation, signal } = context;
+  if (kubernetesName === undefined) return context.skip("drain", "Kubernetes is unreachable or doesn't know the node");
 
-  const at = new Date(turn.pace.now()).toISOString();
-  await turn.write("cordon", async (detail) => {
+  const at = new Date(context.clock.now()).toISOString();
+  await context.write("cordon", async (detail) => {
     const cordon = () => ports.kubernetesControl.cordon(kubernetesName, { operation, at }, { signal });
-    const done = await retryKubernetes(() => turn.holdLock().then(cordon), turn);
+    const done = await retryKubernetes(() => context.holdLock().then(cordon), context);
     if (done === "cordoned-by-other") detail("already cordoned, and stays cordoned");
   });
 
-  if (!work.intent.drains) return;
-  if (turn.drain?.skip) return turn.skip("drain", "turned off");
-  await turn.write("drain", (detail) => drain(kubernetesName, turn, detail));
+  if (!task.intent.drains) return;
+  if (context.drain?.skip) return context.skip("drain", "turned off");
+  await context.write("drain", (detail) => drain(kubernetesName, context, detail));
 }
 
-async function drain(nodeName: string, turn: NodeTurn, onDetail: Detail): Promise<void> {
-  const { ports, limits, observation, signal } = turn;
+async function drain(nodeName: string, context: NodeContext, onDetail: Detail): Promise<void> {
+  const { ports, limits, observation, signal } = context;
   const budgets = observation.kubernetes.kind === "read" ? observation.kubernetes.facts.budgets : [];
-  const options = { control: ports.kubernetesControl, seconds: limits.drainSeconds, exclude: turn.drain?.exclude };
+  const options = { control: ports.kubernetesControl, seconds: limits.drainSeconds, exclude: context.drain?.exclude };
 
-  const { evicted } = await drainNode(nodeName, { ...turn, ...options, budgets, onDetail }, { signal });
-  const volumes = await waitForVolumes(nodeName, turn, onDetail);
+  const { evicted } = await drainNode(nodeName, { ...context, ...options, budgets, onDetail }, { signal });
+  const volumes = await waitForVolumes(nodeName, context, onDetail);
 
   const pods = evicted.length === 1 ? "1 pod evicted" : `${evicted.length} pods evicted`;
   onDetail(volumes === undefined ? pods : `${pods}; ${volumes}`);
 }
 
 /** Uncordons the node, if the cordon is ours. */
-export async function uncordon(turn: NodeTurn): Promise<void> {
-  const { kubernetesName, ports, signal } = turn;
+export async function uncordonCurrentNode(context: NodeContext): Promise<void> {
+  const { kubernetesName, ports, signal } = context;
   if (kubernetesName === undefined) return;
 
   const removeCordon = () => ports.kubernetesControl.uncordon(kubernetesName, { signal });
-  await turn.write("uncordon", () => retryKubernetes(() => turn.holdLock().then(removeCordon), turn));
+  await context.write("uncordon", () => retryKubernetes(() => context.holdLock().then(removeCordon), context));
 }
 
 /** Uncordons the node if it is healthy, and adds a pending install to the error. */
-export async function afterFailure(turn: NodeTurn, error: unknown): Promise<unknown> {
-  if (turn.kubernetesName === undefined) return error;
-  await recoverNode(turn);
+export async function afterFailure(context: NodeContext, error: unknown): Promise<unknown> {
+  if (context.kubernetesName === undefined) return error;
+  await recoverNode(context);
   if (!(error instanceof UserError)) return error;
 
-  const message = [error.message, ...(await describeInstall(turn))].join(". ");
+  const message = [error.message, ...(await describeInstall(context))].join(". ");
   return new UserError(message, { code: error.code, hint: error.hint, cause: error });
 }
 
@@ -107,8 +107,8 @@ export async function afterFailure(turn: NodeTurn, error: unknown): Promise<unkn
  *
  * An install that the failure left behind starts with any later reboot.
  */
-async function describeInstall({ node, work, ports, signal }: NodeTurn): Promise<readonly string[]> {
-  if (signal.aborted || work.image === undefined) return [];
+async function describeInstall({ node, task, ports, signal }: NodeContext): Promise<readonly string[]> {
+  if (signal.aborted || task.image === undefined) return [];
 
   const reading = await ports.probes.nodes.observe(node, { signal });
   const pending = reading.kind === "read" ? pendingInstall(reading.facts) : undefined;
@@ -116,19 +116,19 @@ async function describeInstall({ node, work, ports, signal }: NodeTurn): Promise
 }
 
 /** Uncordons the node if it becomes healthy soon. Never rejects. */
-async function recoverNode(turn: NodeTurn): Promise<void> {
-  if (turn.signal.aborted) return;
+async function recoverNode(context: NodeContext): Promise<void> {
+  if (context.signal.aborted) return;
 
   try {
-    const seconds = Math.min(recoverySeconds, turn.limits.rebootSeconds);
-    const problem = await waitWhile(() => whyOutOfService(turn), turn, seconds);
-    if (problem === undefined) await uncordon(turn);
+    const seconds = Math.min(recoverySeconds, context.limits.rebootSeconds);
+    const problem = await waitWhile(() => whyOutOfService(context), context, seconds);
+    if (problem === undefined) await uncordonCurrentNode(context);
   } catch {
     // This must not hide the first error. The outcome names each cordon that is left.
   }
 }
 
-async function whyOutOfService({ node, ports, signal }: NodeTurn): Promise<string | undefined> {
+async function whyOutOfService({ node, ports, signal }: NodeContext): Promise<string | undefined> {
   const [reading, kubernetes] = await Promise.all([
     ports.probes.nodes.observe(node, { signal }),
     ports.probes.kubernetes.observe({ signal }),
@@ -143,19 +143,19 @@ async function whyOutOfService({ node, ports, signal }: NodeTurn): Promise<strin
 const electionSeconds = 30;
 
 /** Moves etcd's leadership away before the node goes down, so that the cluster needs no election. */
-async function moveLeader(turn: NodeTurn): Promise<void> {
-  const { node, signal } = turn;
+async function moveLeader(context: NodeContext): Promise<void> {
+  const { node, signal } = context;
   if (node.role !== "controlplane") return;
 
-  const etcd = await requireEtcdStatus(turn);
+  const etcd = await requireEtcdStatus(context);
   if (etcd === undefined || etcd.memberId !== etcd.leaderId) return;
 
   const voters = etcd.members?.filter(({ isLearner }) => !isLearner);
   if (voters?.length === 1) return;
 
-  await turn.write("move-leader", async (detail) => {
-    await turn.ports.nodeControl.forfeitLeadership(node, { signal });
-    await waitForLeader(turn, detail);
+  await context.write("move-leader", async (detail) => {
+    await context.ports.nodeControl.forfeitLeadership(node, { signal });
+    await waitForLeader(context, detail);
   });
 }
 
@@ -164,8 +164,8 @@ async function moveLeader(turn: NodeTurn): Promise<void> {
  *
  * Undefined only if Talos confirms that the node's etcd is down. A failed read doesn't show who leads.
  */
-async function requireEtcdStatus(turn: NodeTurn): Promise<EtcdFacts | undefined> {
-  const { node, ports, signal } = turn;
+async function requireEtcdStatus(context: NodeContext): Promise<EtcdFacts | undefined> {
+  const { node, ports, signal } = context;
   const read = async () => {
     const reading = await ports.probes.nodes.observe(node, { signal });
     if (reading.kind !== "read") return undefined;
@@ -173,9 +173,9 @@ async function requireEtcdStatus(turn: NodeTurn): Promise<EtcdFacts | undefined>
     return isConclusive ? reading.facts : undefined;
   };
   const readAgain = async () => {
-    await poll(read, turn, electionSeconds);
+    await poll(read, context, electionSeconds);
     // Another node may have failed during the wait.
-    await turn.gate();
+    await context.gate();
     return read();
   };
 
@@ -187,15 +187,15 @@ async function requireEtcdStatus(turn: NodeTurn): Promise<EtcdFacts | undefined>
   });
 }
 
-async function waitForLeader(turn: NodeTurn, detail: Detail): Promise<void> {
-  const { node, ports, signal } = turn;
+async function waitForLeader(context: NodeContext, detail: Detail): Promise<void> {
+  const { node, ports, signal } = context;
   const read = async () => {
     const etcd = etcdOf({ node, reading: await ports.probes.nodes.observe(node, { signal }) });
     const hasMoved = etcd !== undefined && etcd.leaderId !== etcd.memberId && hasLeader(etcd);
     return hasMoved ? etcd : undefined;
   };
 
-  const moved = await poll(read, turn, electionSeconds);
+  const moved = await poll(read, context, electionSeconds);
   if (moved === undefined) {
     const message = `${node.name} still leads etcd after ${electionSeconds} seconds`;
     throw new UserError(message, { code: "node_timeout", hint: "Run `etcd status` to check the other members." });

@@ -1,23 +1,23 @@
 /** Drains a cordoned node. It evicts pods and never deletes them. */
 
 import pMap from "p-map";
-import { covers, type DrainExceptions, whyLeft } from "../../health/drained-pods.ts";
+import { covers, type DrainExceptions, whyRemaining } from "../../health/drained-pods.ts";
 import type { DisruptionBudget, KubernetesPod } from "../../health/observation.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import {
   describeDrain,
   describeLeaving,
   type LeavingPod,
-  type LeftPod,
   type PodName,
+  type RemainingPod,
 } from "../execution/drain-pods.ts";
+import type { Clock } from "../ports/clock.ts";
 import type { Eviction, KubernetesControl } from "../ports/kubernetes-control.ts";
-import type { Pace } from "../ports/pace.ts";
 
 export interface DrainPorts extends DrainExceptions {
   readonly control: Pick<KubernetesControl, "podsOn" | "evict">;
-  readonly pace: Pace;
+  readonly clock: Clock;
   /** Called right before each eviction. @throws UserError `lock_held` */
   readonly holdLock: () => Promise<void>;
   /** Timeout for the whole drain. */
@@ -31,7 +31,7 @@ export interface DrainPorts extends DrainExceptions {
 export interface Drained {
   readonly evicted: readonly PodName[];
   /** Pods that may stay on the node. */
-  readonly left: readonly LeftPod[];
+  readonly remaining: readonly RemainingPod[];
 }
 
 const concurrency = 8;
@@ -49,9 +49,9 @@ const grantedMs = 10_000;
  * Retries blocked evictions and unanswered calls until the timeout.
  * @throws UserError `node_timeout`, `kubernetes_failed`, `kubernetes_unreachable`
  */
-export async function drainNode(nodeName: string, ports: DrainPorts, { signal }: Waiting): Promise<Drained> {
+export async function drainNode(nodeName: string, ports: DrainPorts, { signal }: Abortable): Promise<Drained> {
   const ended = new AbortController();
-  const deadline = ports.pace.now() + ports.seconds * 1000;
+  const deadline = ports.clock.now() + ports.seconds * 1000;
   const drain = { ...ports, nodeName, deadline, signal: AbortSignal.any([signal, ended.signal]) };
 
   try {
@@ -62,7 +62,7 @@ export async function drainNode(nodeName: string, ports: DrainPorts, { signal }:
   }
 }
 
-interface Drain extends DrainPorts, Waiting {
+interface Drain extends DrainPorts, Abortable {
   readonly nodeName: string;
   readonly deadline: number;
   /** By uid: a pod with the same name but another uid is a new pod. */
@@ -73,36 +73,36 @@ interface Drain extends DrainPorts, Waiting {
 }
 
 async function evictAll(drain: Drain): Promise<Drained> {
-  const { leaving, evicted, pace, control, signal } = drain;
+  const { leaving, evicted, clock, control, signal } = drain;
   const evict = async (entry: LeavingPod) => {
     const answer = await retry(() => drain.holdLock().then(() => control.evict(entry.pod, { signal })), drain);
-    leaving.set(entry.pod.uid, afterEviction(entry, answer, pace.now()));
+    leaving.set(entry.pod.uid, afterEviction(entry, answer, clock.now()));
   };
 
   for (let round = 0; ; round++) {
     const pods = await retry(() => control.podsOn(drain.nodeName, { signal }), drain);
     updateLeaving(pods, drain);
     const staying = addNewPods(pods, drain);
-    if (leaving.size === 0) return { evicted, left: staying };
+    if (leaving.size === 0) return { evicted, remaining: staying };
 
-    const due = nextToLeave(drain).filter(({ pod, nextAt }) => !pod.deleting && nextAt <= pace.now());
+    const due = nextToLeave(drain).filter(({ pod, nextAt }) => !pod.deleting && nextAt <= clock.now());
     if (due.length > 0) round = 0;
     await pMap(due, evict, { concurrency });
 
     report(describeDrain([...leaving.values()]), drain);
-    if (pace.now() >= drain.deadline) throw timedOut(drain);
+    if (clock.now() >= drain.deadline) throw timedOut(drain);
     await sleep(delay(round, listing), drain);
   }
 }
 
 /** Refreshes the pods that have to leave, and counts those that are gone as evicted. */
-function updateLeaving(pods: readonly KubernetesPod[], { leaving, evicted, ownPod, exclude }: Drain): void {
+function updateLeaving(pods: readonly KubernetesPod[], { leaving, evicted, runnerPod, exclude }: Drain): void {
   for (const [uid, entry] of leaving) {
     const pod = pods.find((candidate) => candidate.uid === uid);
     if (pod === undefined) evicted.push(nameOf(entry.pod));
 
     // A terminating pod holds its volumes until it is gone, even after it has finished.
-    const isLeaving = pod !== undefined && (pod.deleting || whyLeft(pod, { ownPod, exclude }) === undefined);
+    const isLeaving = pod !== undefined && (pod.deleting || whyRemaining(pod, { runnerPod, exclude }) === undefined);
     if (isLeaving) leaving.set(uid, { ...entry, pod });
     else leaving.delete(uid);
   }
@@ -113,17 +113,17 @@ function updateLeaving(pods: readonly KubernetesPod[], { leaving, evicted, ownPo
  *
  * @returns the pods that stay
  */
-function addNewPods(pods: readonly KubernetesPod[], drain: Drain): readonly LeftPod[] {
+function addNewPods(pods: readonly KubernetesPod[], drain: Drain): readonly RemainingPod[] {
   if (drain.leaving.size > 0) return [];
 
   const isLastScan = drain.scans >= maxScans;
   drain.scans++;
 
-  const staying: LeftPod[] = [];
+  const staying: RemainingPod[] = [];
   for (const pod of pods) {
     // A pod that returns to a cordoned node tolerates the cordon. Evicting it again would never end.
     const isBack = drain.evicted.some(({ namespace, name }) => namespace === pod.namespace && name === pod.name);
-    const why = whyLeft(pod, drain) ?? (isLastScan || isBack ? "came-back" : undefined);
+    const why = whyRemaining(pod, drain) ?? (isLastScan || isBack ? "came-back" : undefined);
     if (why !== undefined) staying.push({ ...nameOf(pod), why });
     else drain.leaving.set(pod.uid, { pod, state: "untouched", tries: 0, nextAt: 0 });
   }
@@ -155,7 +155,7 @@ async function retry<Value>(call: () => Promise<Value>, drain: Drain): Promise<V
     } catch (error) {
       drain.signal.throwIfAborted();
       const isOutage = error instanceof UserError && error.code === "kubernetes_unreachable";
-      if (!isOutage || drain.pace.now() >= drain.deadline) throw error;
+      if (!isOutage || drain.clock.now() >= drain.deadline) throw error;
     }
 
     report("Kubernetes does not answer", drain);
@@ -173,8 +173,8 @@ function timedOut(drain: Drain): UserError {
   return new UserError(message, { code: "node_timeout", hint });
 }
 
-function sleep(ms: number, { pace, deadline, signal }: Drain): Promise<void> {
-  return pace.sleep(Math.max(0, Math.min(ms, deadline - pace.now())), signal);
+function sleep(ms: number, { clock, deadline, signal }: Drain): Promise<void> {
+  return clock.sleep(Math.max(0, Math.min(ms, deadline - clock.now())), signal);
 }
 
 function report(detail: string, drain: Drain): void {

@@ -1,17 +1,17 @@
 /** Reboots one node. */
 import type { Node, RebootMode } from "../../cluster/cluster.ts";
-import { factsOf, type NodeTurn, type NodeWork, rebootedSince } from "../execution/node-work.ts";
+import { factsOf, type NodeContext, type NodeTask, rebootedSince } from "../execution/node-task.ts";
 import { disruptNode } from "./disrupt-node.ts";
 import { waitUntilBack } from "./wait-for-node.ts";
 
 /** Plans the work that drains and reboots a node. */
-export function rebootNode(node: Node, mode: RebootMode): NodeWork {
+export function rebootNode(node: Node, mode: RebootMode): NodeTask {
   return {
     intent: { node, disrupts: true, drains: true, leavesEtcd: false },
     unchanged: false,
     summary: describeReboot(mode),
     status: async (view) => (rebootedSince(view) ? "done" : "pending"),
-    run: (turn) => drainAndReboot(turn, mode),
+    run: (context) => drainAndReboot(context, mode),
   };
 }
 
@@ -25,15 +25,19 @@ export function describeReboot(mode: RebootMode): string {
  *
  * @param prepare runs after the drain
  */
-export async function drainAndReboot(turn: NodeTurn, mode: RebootMode, prepare?: () => Promise<void>): Promise<void> {
-  const { node, ports, signal } = turn;
-  const { bootTime: bootTimeBefore } = factsOf(node, turn.reading);
-  await disruptNode(turn, {
+export async function drainAndReboot(
+  context: NodeContext,
+  mode: RebootMode,
+  prepare?: () => Promise<void>,
+): Promise<void> {
+  const { node, ports, signal } = context;
+  const { bootTime: bootTimeBefore } = factsOf(node, context.reading);
+  await disruptNode(context, {
     prepare,
-    act: () => turn.write("reboot", () => ports.nodeControl.reboot(node, mode, { signal })),
+    act: () => context.write("reboot", () => ports.nodeControl.reboot(node, mode, { signal })),
     wait: () =>
-      turn.step("wait", async (detail) => {
-        await waitUntilBack(turn, { bootTimeBefore, detail });
+      context.step("wait", async (detail) => {
+        await waitUntilBack(context, { bootTimeBefore, detail });
         detail("up again");
       }),
   });

@@ -7,7 +7,7 @@ import { observeCluster } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { checkStop, type Execution, type ExecutionResult, fail, setState } from "../execution/execution.ts";
 import { guardedWrite } from "../execution/guarded-write.ts";
-import type { BasicTurn } from "../execution/node-work.ts";
+import type { BasicNodeContext } from "../execution/node-task.ts";
 import { retry } from "../execution/poll.ts";
 import { waitUntilStable } from "./verify-node.ts";
 import { waitUntilBack } from "./wait-for-node.ts";
@@ -37,8 +37,8 @@ export function stopIfAsked(execution: Execution): void {
 }
 
 /** Marks a node as running, and gives it steps and guarded writes that need no healthy cluster. */
-export function startTurn(node: Node, observation: ClusterObservation, execution: Execution): BasicTurn {
-  const { cluster, ports, progress, journal, pace, signal } = execution;
+export function openNodeContext(node: Node, observation: ClusterObservation, execution: Execution): BasicNodeContext {
+  const { cluster, ports, progress, journal, clock, signal } = execution;
   const { name } = node;
   progress.node(name, "running");
 
@@ -46,7 +46,7 @@ export function startTurn(node: Node, observation: ClusterObservation, execution
     node,
     observation,
     ports,
-    pace,
+    clock,
     signal,
     limits: cluster.operations,
     kubernetesName: name,
@@ -75,13 +75,13 @@ export function passGate(gate: (observation: ClusterObservation) => readonly Gat
 }
 
 /** Returns the time that a machine gets to install Talos and boot. */
-export const setupSeconds = ({ limits }: BasicTurn): number => limits.installSeconds + limits.rebootSeconds;
+export const setupSeconds = ({ limits }: BasicNodeContext): number => limits.installSeconds + limits.rebootSeconds;
 
 /** Waits until the node is Ready and, on the control plane, a voting etcd member. It has to stay so. */
-export function waitUntilJoined(turn: BasicTurn): Promise<void> {
-  return turn.step("wait", async (detail) => {
-    const facts = await waitUntilBack(turn, { seconds: setupSeconds(turn), detail });
-    await waitUntilStable(turn, detail);
+export function waitUntilJoined(context: BasicNodeContext): Promise<void> {
+  return context.step("wait", async (detail) => {
+    const facts = await waitUntilBack(context, { seconds: setupSeconds(context), detail });
+    await waitUntilStable(context, detail);
     detail(`Ready with ${facts.version}`);
   });
 }
@@ -96,6 +96,6 @@ export interface Wipe {
  *
  * It neither drains the node nor leaves etcd, because both need a quorum.
  */
-export function wipe({ node, ports, signal }: BasicTurn, partitions: readonly string[]): Promise<void> {
+export function wipe({ node, ports, signal }: BasicNodeContext, partitions: readonly string[]): Promise<void> {
   return ports.nodeControl.reset(node, { partitions, graceful: false, reboot: true }, { signal });
 }

@@ -4,7 +4,7 @@ import { firstLabel } from "../../health/gates/gate-identity.ts";
 import type { ClusterObservation, EtcdMember } from "../../health/observation.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { BasicTurn } from "../execution/node-work.ts";
+import type { BasicNodeContext } from "../execution/node-task.ts";
 import { poll } from "../execution/poll.ts";
 
 const removalSeconds = 60;
@@ -14,30 +14,30 @@ const removalSeconds = 60;
  *
  * @throws UserError `operation_refused`, `gate_refused`, `node_timeout`
  */
-export async function removeMember(turn: BasicTurn, member: EtcdMember | undefined): Promise<void> {
+export async function removeMember(context: BasicNodeContext, member: EtcdMember | undefined): Promise<void> {
   if (member === undefined) {
     // It has left only if a member answered with a list that lacks it.
-    if (turn.observation.nodes.some(etcdOf)) return;
-    throw noPeer(turn.node);
+    if (context.observation.nodes.some(etcdOf)) return;
+    throw noPeer(context.node);
   }
 
-  const { ports, signal } = turn;
+  const { ports, signal } = context;
   const isListed = (members: readonly EtcdMember[]) => members.some(({ id }) => id === member.id);
-  const before = await readMembers(turn);
-  if (before === undefined) throw noPeer(turn.node);
-  if (!isListed(before)) return turn.skip("leave-etcd", `it left; ${before.length} members remain`);
+  const before = await readMembers(context);
+  if (before === undefined) throw noPeer(context.node);
+  if (!isListed(before)) return context.skip("leave-etcd", `it left; ${before.length} members remain`);
 
-  await turn.write("leave-etcd", async (detail) => {
-    const via = await waitForQuorumWithout(turn, member);
-    await turn.holdLock();
+  await context.write("leave-etcd", async (detail) => {
+    const via = await waitForQuorumWithout(context, member);
+    await context.holdLock();
     await ports.nodeControl.removeMember(via, member.id, { signal });
 
     const countRemaining = async () => {
-      const members = await readMembers(turn);
+      const members = await readMembers(context);
       return members === undefined || isListed(members) ? undefined : members.length;
     };
-    const remaining = await poll(countRemaining, turn, removalSeconds);
-    if (remaining === undefined) throw stillThere(turn.node);
+    const remaining = await poll(countRemaining, context, removalSeconds);
+    if (remaining === undefined) throw stillThere(context.node);
     detail(`${remaining} members remain`);
   });
 }
@@ -48,32 +48,32 @@ export async function removeMember(turn: BasicTurn, member: EtcdMember | undefin
  * Another member may have failed since the gates were checked.
  * @returns the node of a healthy member
  */
-async function waitForQuorumWithout(turn: BasicTurn, { id }: EtcdMember): Promise<Node> {
+async function waitForQuorumWithout(context: BasicNodeContext, { id }: EtcdMember): Promise<Node> {
   const findHealthy = async () => {
-    const voters = etcdMembers((await observePeers(turn)).nodes).filter(
+    const voters = etcdMembers((await observePeers(context)).nodes).filter(
       (member) => member.id !== id && !member.isLearner,
     );
     const healthy = voters.filter(({ problem }) => problem === undefined);
     return healthy.length >= quorumOf(voters.length) ? healthy[0]?.node : undefined;
   };
 
-  const node = await poll(findHealthy, turn, removalSeconds);
+  const node = await poll(findHealthy, context, removalSeconds);
   if (node !== undefined) return node;
-  throw new UserError(`Cannot remove ${turn.node.name} from etcd: the other members have no quorum without it`, {
+  throw new UserError(`Cannot remove ${context.node.name} from etcd: the other members have no quorum without it`, {
     code: "gate_refused",
     hint: "Find the unhealthy members with `etcd status`. Fix them, then run `continue`.",
   });
 }
 
-function observePeers({ node: { name }, observation, ports, signal }: BasicTurn) {
+function observePeers({ node: { name }, observation, ports, signal }: BasicNodeContext) {
   const others = observation.nodes.flatMap(({ node }) =>
     node.role === "controlplane" && node.name !== name ? [node] : [],
   );
   return observeCluster(others, ports.probes, { signal });
 }
 
-async function readMembers(turn: BasicTurn): Promise<readonly EtcdMember[] | undefined> {
-  return etcdSources((await observePeers(turn)).nodes).find(({ facts }) => facts.members)?.facts.members;
+async function readMembers(context: BasicNodeContext): Promise<readonly EtcdMember[] | undefined> {
+  return etcdSources((await observePeers(context)).nodes).find(({ facts }) => facts.members)?.facts.members;
 }
 
 function noPeer({ name }: Node): UserError {

@@ -7,12 +7,12 @@ import { UserError } from "../../shared/errors.ts";
 import {
   bootedSystem,
   factsOf,
-  type NodeTurn,
+  type NodeContext,
+  type NodeTask,
   type NodeView,
-  type NodeWork,
   rebootedSince,
-  type WorkStatus,
-} from "../execution/node-work.ts";
+  type TaskStatus,
+} from "../execution/node-task.ts";
 import { apiSeconds, retry } from "../execution/poll.ts";
 import { hasStarted } from "../state/operation-record.ts";
 import { readSameBoot, switchEntry } from "./boot-entries.ts";
@@ -25,17 +25,17 @@ import { waitUntilBack } from "./wait-for-node.ts";
  *
  * @param facts undefined if the node couldn't be read for the plan
  */
-export function rollbackNode(node: Node, facts: NodeFacts | undefined): NodeWork {
+export function rollbackNode(node: Node, facts: NodeFacts | undefined): NodeTask {
   return {
     intent: { node, disrupts: true, drains: true, leavesEtcd: false },
     unchanged: false,
     summary: summarize(facts),
     status: async (view) => status(view),
-    run: async (turn) => {
-      const before = factsOf(node, turn.reading);
-      if (status(turn) === "started") throw await afterFailure(turn, sameVersionAgain(node, before));
-      await requireSafe(turn, before);
-      await rollBack(turn, before);
+    run: async (context) => {
+      const before = factsOf(node, context.reading);
+      if (status(context) === "started") throw await afterFailure(context, sameVersionAgain(node, before));
+      await requireSafe(context, before);
+      await rollBack(context, before);
     },
   };
 }
@@ -50,7 +50,7 @@ function summarize(facts: NodeFacts | undefined): string {
   return previous ? `${facts.version} → ${previous.version}, reboots` : "reboots into its other boot entry";
 }
 
-function status(view: NodeView): WorkStatus {
+function status(view: NodeView): TaskStatus {
   const { reading, started } = view;
   if (reading.kind !== "read" || started === undefined || !rebootedSince(view)) return "pending";
   if (started.ran !== bootedSystem(reading.facts)) return "done";
@@ -64,29 +64,29 @@ function status(view: NodeView): WorkStatus {
 }
 
 /** Throws unless the other boot entry is safe to start with the config on the node's disk. */
-async function requireSafe(turn: NodeTurn, facts: NodeFacts): Promise<void> {
-  const { node, ports, signal } = turn;
+async function requireSafe(context: NodeContext, facts: NodeFacts): Promise<void> {
+  const { node, ports, signal } = context;
   const readConfig = async () => {
     const reading = await ports.liveNodes.read(node, { signal });
     if (reading.kind === "read") return reading.live.persistentConfig ?? reading.live.config;
     throw new UserError(`Cannot roll back ${node.name}: ${reading.problem.message}`, { code: "unreachable" });
   };
 
-  const [refusal] = await gateRollback(node, facts, await retry(readConfig, turn, apiSeconds), turn.before);
+  const [refusal] = await gateRollback(node, facts, await retry(readConfig, context, apiSeconds), context.before);
   if (refusal !== undefined) throw new UserError(refusal.message, { code: "gate_refused", hint: refusal.hint });
 }
 
-async function rollBack(turn: NodeTurn, before: NodeFacts): Promise<void> {
-  const { node } = turn;
+async function rollBack(context: NodeContext, before: NodeFacts): Promise<void> {
+  const { node } = context;
   const target = pendingInstall(before)?.previous;
-  await disruptNode(turn, {
+  await disruptNode(context, {
     prepare: async () => {
-      await readSameBoot(turn, before);
+      await readSameBoot(context, before);
     },
-    act: () => switchEntry(turn, before),
+    act: () => switchEntry(context, before),
     wait: () =>
-      turn.step("wait", async (detail) => {
-        const back = await waitUntilBack(turn, { bootTimeBefore: before.bootTime, target: target ?? {}, detail });
+      context.step("wait", async (detail) => {
+        const back = await waitUntilBack(context, { bootTimeBefore: before.bootTime, target: target ?? {}, detail });
         if (target === undefined && bootedSystem(back) === bootedSystem(before)) throw sameVersionAgain(node, before);
         detail(back.version);
       }),

@@ -71,11 +71,11 @@ export async function requireSameMachine({ node, machine }: Install, execution: 
 
 /** Watches whether the machine leaves maintenance mode, after a call that got no answer. */
 async function hasReceived(node: Node, execution: Execution): Promise<boolean> {
-  const { ports, cluster, pace } = execution;
-  const settlesAt = pace.now() + 10_000;
+  const { ports, cluster, clock } = execution;
+  const settlesAt = clock.now() + 10_000;
   const check = async () => {
     const { kind } = await ports.machines.inspect(node, execution);
-    if (kind === "maintenance") return pace.now() < settlesAt ? undefined : false;
+    if (kind === "maintenance") return clock.now() < settlesAt ? undefined : false;
     if (kind === "configured") return true;
 
     const reading = await ports.probes.nodes.observe(node, execution);

@@ -25,7 +25,7 @@ export async function takeSnapshot(observation: ClusterObservation, execution: E
 /** Tries the nodes in order, until one of them gives a snapshot. */
 async function saveFromFirst(
   nodes: readonly Node[],
-  { cluster, intent, ports, pace, signal }: Execution,
+  { cluster, intent, ports, clock, signal }: Execution,
   detail: Detail,
 ) {
   let failure = new UserError("Cannot take a snapshot: no etcd member answers", {
@@ -34,7 +34,7 @@ async function saveFromFirst(
   });
 
   for (const node of nodes) {
-    const name = `${cluster.name}-${compactTime(pace.now())}${intent.traits.snapshotSuffix ?? ""}`;
+    const name = `${cluster.name}-${compactTime(clock.now())}${intent.traits.snapshotSuffix ?? ""}`;
     detail(`from ${node.name}`);
     try {
       const chunks = ports.nodeControl.snapshot(node, { signal });

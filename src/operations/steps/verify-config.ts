@@ -1,6 +1,6 @@
 import type { RebootForecast } from "../../diff/node-diff.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { NodeTurn, Verification } from "../execution/node-work.ts";
+import type { NodeContext, Verification } from "../execution/node-task.ts";
 import { poll } from "../execution/poll.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import { restartSeconds, waitUntilStable } from "./verify-node.ts";
@@ -26,19 +26,22 @@ type ActiveConfig = "same" | "different" | "unknown";
  *
  * @throws UserError `node_failed`, UnhealthyNodeError
  */
-export function verifyNode(turn: NodeTurn, { config, seconds = restartSeconds(turn.limits) }: Verification = {}) {
-  return turn.step("verify", async (detail) => {
-    const startedAt = turn.pace.now();
-    if (config !== undefined) await requireActive(turn, config, seconds);
-    await waitUntilStable(turn, detail, seconds - (turn.pace.now() - startedAt) / 1000);
+export function verifyNode(
+  context: NodeContext,
+  { config, seconds = restartSeconds(context.limits) }: Verification = {},
+) {
+  return context.step("verify", async (detail) => {
+    const startedAt = context.clock.now();
+    if (config !== undefined) await requireActive(context, config, seconds);
+    await waitUntilStable(context, detail, seconds - (context.clock.now() - startedAt) / 1000);
   });
 }
 
-async function requireActive(turn: NodeTurn, config: Uint8Array, seconds: number): Promise<void> {
-  const active = await waitForConfig(turn, config, seconds);
+async function requireActive(context: NodeContext, config: Uint8Array, seconds: number): Promise<void> {
+  const active = await waitForConfig(context, config, seconds);
   if (active === "same") return;
-  if (active === "unknown") throw configUnknown(turn);
-  throw new UserError(`${turn.node.name} accepted the config, but runs a different one`, {
+  if (active === "unknown") throw configUnknown(context);
+  throw new UserError(`${context.node.name} accepted the config, but runs a different one`, {
     code: "node_failed",
     hint: "Run `diff` to compare them.",
   });
@@ -49,13 +52,13 @@ async function requireActive(turn: NodeTurn, config: Uint8Array, seconds: number
  *
  * @returns the last comparison if the time runs out
  */
-async function waitForConfig(turn: NodeTurn, config: Uint8Array, seconds: number): Promise<ActiveConfig> {
+async function waitForConfig(context: NodeContext, config: Uint8Array, seconds: number): Promise<ActiveConfig> {
   let last: ActiveConfig = "unknown";
   const attempt = async () => {
-    last = (await compareActive(turn, config)) ?? "unknown";
+    last = (await compareActive(context, config)) ?? "unknown";
     return last === "same" ? last : undefined;
   };
-  return (await poll(attempt, turn, seconds)) ?? last;
+  return (await poll(attempt, context, seconds)) ?? last;
 }
 
 /**
@@ -63,14 +66,14 @@ async function waitForConfig(turn: NodeTurn, config: Uint8Array, seconds: number
  *
  * Nodes keep a config byte for byte as it was sent. Undefined if the node doesn't answer.
  */
-export async function compareActive({ node, ports, signal }: NodeTurn, config: Uint8Array) {
+export async function compareActive({ node, ports, signal }: NodeContext, config: Uint8Array) {
   const reading = await ports.liveNodes.read(node, { signal });
   if (reading.kind !== "read") return undefined;
   return Buffer.compare(reading.live.config, config) === 0 ? "same" : "different";
 }
 
 /** Creates the error for a node that doesn't answer when its config is verified. */
-export function configUnknown({ node }: NodeTurn): UserError {
+export function configUnknown({ node }: NodeContext): UserError {
   return new UnhealthyNodeError(`Cannot verify the config of ${node.name}: the node doesn't answer`, {
     node,
     symptoms: [{ kind: "silent", text: "it does not answer" }],

@@ -6,14 +6,17 @@ import { hasRebooted } from "../../health/node-state.ts";
 import { findSymptoms, isMissingAnswer, kubernetesSilent, type Symptom } from "../../health/node-symptoms.ts";
 import type { NodeFacts, NodeReading } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { BasicTurn } from "../execution/node-work.ts";
+import type { BasicNodeContext } from "../execution/node-task.ts";
 import { poll, sampleMs } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import type { Baseline } from "../state/operation-record.ts";
 
-export type NodeWatch = Pick<BasicTurn, "node" | "ports" | "limits" | "kubernetesName" | "before" | "pace" | "signal"> &
-  Partial<Pick<BasicTurn, "holdLock">>;
+export type NodeWatch = Pick<
+  BasicNodeContext,
+  "node" | "ports" | "limits" | "kubernetesName" | "before" | "clock" | "signal"
+> &
+  Partial<Pick<BasicNodeContext, "holdLock">>;
 
 /** How often Talos asks the kubelet about the static pods. */
 const podStatusSeconds = 15;
@@ -35,15 +38,15 @@ export function watchSeconds({ role }: Pick<Node, "role">, { stabilizationSecond
  * @param seconds until then, a symptom only starts that time again
  * @throws UnhealthyNodeError `node_timeout`
  */
-export async function waitUntilStable(turn: NodeWatch, detail: Detail, seconds = restartSeconds(turn.limits)) {
-  const { node, limits } = turn;
+export async function waitUntilStable(context: NodeWatch, detail: Detail, seconds = restartSeconds(context.limits)) {
+  const { node, limits } = context;
   let symptoms: readonly Symptom[] = [];
   const attempt = async () => {
-    symptoms = await watchNode(turn, detail);
+    symptoms = await watchNode(context, detail);
     detail(symptoms[0]?.text ?? `healthy for ${watchSeconds(node, limits)} s`);
     return symptoms.length === 0 ? true : undefined;
   };
-  if (await poll(attempt, turn, seconds)) return;
+  if (await poll(attempt, context, seconds)) return;
 
   const message = `${node.name} is unhealthy: ${symptoms[0]?.text}`;
   throw new UnhealthyNodeError(message, { code: "node_timeout", hint: unhealthyHint, node, symptoms });
@@ -53,37 +56,37 @@ export const unhealthyHint =
   "If a commit has caused this, revert it and run `sync`. Otherwise fix the node and run `continue`.";
 
 /** Returns the first symptoms that appear within the stabilization time. */
-async function watchNode(turn: NodeWatch, detail: Detail): Promise<readonly Symptom[]> {
-  const { node, limits, ports, pace, signal } = turn;
+async function watchNode(context: NodeWatch, detail: Detail): Promise<readonly Symptom[]> {
+  const { node, limits, ports, clock, signal } = context;
   const seconds = watchSeconds(node, limits);
   let first: { readonly facts: NodeFacts; readonly at: number } | undefined;
   let lostAnswers = 0;
 
   for (;;) {
     const reading = await ports.probes.nodes.observe(node, { signal });
-    const symptoms = await readSymptoms(turn, reading);
+    const symptoms = await readSymptoms(context, reading);
 
     // One lost answer is asked for again. A restart in between would still show.
     lostAnswers = symptoms.some(isMissingAnswer) ? lostAnswers + 1 : 0;
     if (first !== undefined && lostAnswers === 1) continue;
     if (symptoms.length > 0 || reading.kind !== "read") return symptoms;
 
-    // The turn began without the Kubernetes API, and this node may have brought it back.
-    if (turn.kubernetesName === undefined) await turn.holdLock?.();
+    // The task began without the Kubernetes API, and this node may have brought it back.
+    if (context.kubernetesName === undefined) await context.holdLock?.();
 
-    first ??= { facts: reading.facts, at: pace.now() };
+    first ??= { facts: reading.facts, at: clock.now() };
     const restarts = findRestarts(first.facts, reading.facts);
-    const remainingMs = first.at + seconds * 1000 - pace.now();
+    const remainingMs = first.at + seconds * 1000 - clock.now();
     if (restarts.length > 0 || remainingMs <= 0) return restarts;
 
     detail(`has to stay healthy for ${seconds} s`);
-    await pace.sleep(Math.min(sampleMs, remainingMs), signal);
+    await clock.sleep(Math.min(sampleMs, remainingMs), signal);
   }
 }
 
 /** Lists what is wrong with the node. It asks Kubernetes only if Talos reports no cause. */
-export async function readSymptoms(turn: NodeWatch, reading: NodeReading): Promise<readonly Symptom[]> {
-  const { node, before, ports, signal } = turn;
+export async function readSymptoms(context: NodeWatch, reading: NodeReading): Promise<readonly Symptom[]> {
+  const { node, before, ports, signal } = context;
   const observed = { node, reading };
   const fromTalos = [
     ...findNewIdentity(node, before, reading),
@@ -93,11 +96,11 @@ export async function readSymptoms(turn: NodeWatch, reading: NodeReading): Promi
   if (fromTalos.length > 0) return fromTalos;
 
   const kubernetes = await ports.probes.kubernetes.observe({ signal });
-  const isInKubernetes = turn.kubernetesName !== undefined || findKubernetesNode(observed, kubernetes) !== undefined;
+  const isInKubernetes = context.kubernetesName !== undefined || findKubernetesNode(observed, kubernetes) !== undefined;
   if (!isInKubernetes) return [];
 
   const symptoms = findSymptoms(observed, kubernetes);
-  return symptoms.length > 0 ? symptoms : findUnusableApi(turn);
+  return symptoms.length > 0 ? symptoms : findUnusableApi(context);
 }
 
 /**
@@ -151,8 +154,8 @@ function findRestarts(first: NodeFacts, now: NodeFacts): readonly Symptom[] {
 }
 
 /** Reads the last log lines of what failed. Undefined if there are none, or the node doesn't give them. */
-export async function readFailureLog(turn: NodeWatch, symptoms: readonly Symptom[]): Promise<string | undefined> {
-  const { node, kubernetesName = node.name, ports, signal } = turn;
+export async function readFailureLog(context: NodeWatch, symptoms: readonly Symptom[]): Promise<string | undefined> {
+  const { node, kubernetesName = node.name, ports, signal } = context;
   const failed = symptoms.find(({ name, kind }) => name !== undefined || kind === "node");
   if (failed === undefined) return undefined;
 

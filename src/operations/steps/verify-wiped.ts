@@ -1,5 +1,5 @@
 import { UserError } from "../../shared/errors.ts";
-import type { BasicTurn } from "../execution/node-work.ts";
+import type { BasicNodeContext } from "../execution/node-task.ts";
 import { waitWhile } from "../execution/poll.ts";
 
 /**
@@ -7,11 +7,11 @@ import { waitWhile } from "../execution/poll.ts";
  * @param next the last sentence of the hint
  * @throws UserError `node_timeout`
  */
-export async function verifyWiped(turn: BasicTurn, next: string): Promise<void> {
-  const { node, ports, limits } = turn;
-  await turn.step("verify", async (detail) => {
+export async function verifyWiped(context: BasicNodeContext, next: string): Promise<void> {
+  const { node, ports, limits } = context;
+  await context.step("verify", async (detail) => {
     const findProblem = async () => {
-      const { kind } = await ports.machines.inspect(node, turn);
+      const { kind } = await ports.machines.inspect(node, context);
       if (kind === "maintenance") {
         detail("in maintenance mode");
         return undefined;
@@ -19,7 +19,7 @@ export async function verifyWiped(turn: BasicTurn, next: string): Promise<void> 
       return kind === "configured" ? "it still has its config" : "it does not answer";
     };
 
-    const problem = await waitWhile(findProblem, turn, limits.rebootSeconds, detail);
+    const problem = await waitWhile(findProblem, context, limits.rebootSeconds, detail);
     if (problem === undefined) return;
 
     throw new UserError(`Cannot confirm that ${node.name} was wiped: ${problem}`, {

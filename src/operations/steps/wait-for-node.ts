@@ -6,7 +6,7 @@ import { hasRebooted, runsTarget } from "../../health/node-state.ts";
 import { isMissingAnswer, type Symptom } from "../../health/node-symptoms.ts";
 import type { NodeFacts, NodeReading } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { BasicTurn } from "../execution/node-work.ts";
+import type { BasicNodeContext } from "../execution/node-task.ts";
 import { poll } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
@@ -26,18 +26,18 @@ export interface BackOptions {
  *
  * @throws UserError `node_rolled_back` if the node doesn't run the target, `node_timeout`
  */
-export async function waitUntilBack(turn: BasicTurn, options: BackOptions): Promise<NodeFacts> {
-  const { node, ports, signal } = turn;
-  const seconds = options.seconds ?? turn.limits.rebootSeconds;
+export async function waitUntilBack(context: BasicNodeContext, options: BackOptions): Promise<NodeFacts> {
+  const { node, ports, signal } = context;
+  const seconds = options.seconds ?? context.limits.rebootSeconds;
   let symptoms: readonly Symptom[] = [];
   const attempt = async () => {
     const reading = await ports.probes.nodes.observe(node, { signal });
-    symptoms = await whyNotBack(turn, reading, options);
+    symptoms = await whyNotBack(context, reading, options);
     if (symptoms[0] !== undefined) options.detail(symptoms[0].text);
     return symptoms.length === 0 && reading.kind === "read" ? reading.facts : undefined;
   };
 
-  const back = await poll(attempt, turn, seconds);
+  const back = await poll(attempt, context, seconds);
   if (back !== undefined) return back;
 
   throw new UnhealthyNodeError(`${node.name} is not back after ${seconds} seconds: ${symptoms[0]?.text}`, {
@@ -50,15 +50,19 @@ export async function waitUntilBack(turn: BasicTurn, options: BackOptions): Prom
   });
 }
 
-async function whyNotBack(turn: BasicTurn, reading: NodeReading, options: BackOptions): Promise<readonly Symptom[]> {
-  if (reading.kind !== "read") return readSymptoms(turn, reading);
+async function whyNotBack(
+  context: BasicNodeContext,
+  reading: NodeReading,
+  options: BackOptions,
+): Promise<readonly Symptom[]> {
+  if (reading.kind !== "read") return readSymptoms(context, reading);
 
   const { facts } = reading;
   const isOldBoot = options.bootTimeBefore !== undefined && !hasRebooted(options.bootTimeBefore, facts.bootTime);
   if (isOldBoot) return [{ kind: "silent", text: "it is shutting down" }];
 
-  if (facts.stage === "running" && facts.ready) checkTarget(turn.node, facts, options);
-  return readSymptoms(turn, reading);
+  if (facts.stage === "running" && facts.ready) checkTarget(context.node, facts, options);
+  return readSymptoms(context, reading);
 }
 
 /**
@@ -88,28 +92,28 @@ const minFailedReads = 3;
  *
  * Also waits until Kubernetes has noticed. After that, no pod is scheduled there, even without a cordon.
  */
-export async function waitUntilGone(turn: BasicTurn): Promise<void> {
-  const { node, ports, limits, signal } = turn;
+export async function waitUntilGone(context: BasicNodeContext): Promise<void> {
+  const { node, ports, limits, signal } = context;
   let failedReads = 0;
-  await turn.step("wait", async (detail) => {
+  await context.step("wait", async (detail) => {
     const isGone = async () => {
       const reading = await ports.probes.nodes.observe(node, { signal });
       failedReads = reading.kind === "read" ? 0 : failedReads + 1;
       if (reading.kind !== "maintenance" && failedReads < minFailedReads) return undefined;
 
       detail(reading.kind === "maintenance" ? "in maintenance mode" : "no longer answers");
-      return (await isSeenGone(turn, reading)) ? true : undefined;
+      return (await isSeenGone(context, reading)) ? true : undefined;
     };
 
-    if (await poll(isGone, turn, limits.rebootSeconds)) return;
+    if (await poll(isGone, context, limits.rebootSeconds)) return;
     const message = `Cannot confirm that ${node.name} is off after ${limits.rebootSeconds} seconds`;
     throw new UserError(message, { code: "node_timeout", hint: "Check the node's console." });
   });
 }
 
 /** Checks whether Kubernetes agrees that the node is gone. */
-async function isSeenGone(turn: BasicTurn, reading: NodeReading): Promise<boolean> {
-  const { node, ports, observation, kubernetesName, signal } = turn;
+async function isSeenGone(context: BasicNodeContext, reading: NodeReading): Promise<boolean> {
+  const { node, ports, observation, kubernetesName, signal } = context;
   if (kubernetesName === undefined) return true;
 
   const kubernetes = await ports.probes.kubernetes.observe({ signal });

@@ -1,5 +1,5 @@
 import { UserError } from "../../shared/errors.ts";
-import type { NodeTurn } from "../execution/node-work.ts";
+import type { NodeContext } from "../execution/node-task.ts";
 import { retryKubernetes, waitWhile } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 
@@ -13,11 +13,15 @@ const detachSeconds = 120;
  * @returns a note if volumes are still attached
  * @throws UserError `node_timeout` if one is still mounted
  */
-export async function waitForVolumes(nodeName: string, turn: NodeTurn, detail: Detail): Promise<string | undefined> {
-  const seconds = Math.min(detachSeconds, turn.limits.drainSeconds);
+export async function waitForVolumes(
+  nodeName: string,
+  context: NodeContext,
+  detail: Detail,
+): Promise<string | undefined> {
+  const seconds = Math.min(detachSeconds, context.limits.drainSeconds);
   let mounted: readonly string[] = [];
   const findProblem = async () => {
-    const remaining = await retryKubernetes(() => readRemainingVolumes(nodeName, turn), turn);
+    const remaining = await retryKubernetes(() => readRemainingVolumes(nodeName, context), context);
     mounted = remaining.mounted;
     if (mounted.length > 0) return `still mounted: ${mounted.join(", ")}`;
     return remaining.unmounted.length > 0
@@ -25,7 +29,7 @@ export async function waitForVolumes(nodeName: string, turn: NodeTurn, detail: D
       : undefined;
   };
 
-  const problem = await waitWhile(findProblem, turn, seconds, detail);
+  const problem = await waitWhile(findProblem, context, seconds, detail);
   if (mounted.length === 0) return problem;
   throw new UserError(`Cannot drain ${nodeName}: after ${seconds} s, volumes are ${problem}`, {
     code: "node_timeout",
@@ -38,7 +42,7 @@ export async function waitForVolumes(nodeName: string, turn: NodeTurn, detail: D
  *
  * The pods that stay keep their volumes. A Node doesn't say which pod uses a volume, so this compares their numbers.
  */
-async function readRemainingVolumes(nodeName: string, { ports: { kubernetesControl }, signal }: NodeTurn) {
+async function readRemainingVolumes(nodeName: string, { ports: { kubernetesControl }, signal }: NodeContext) {
   const { attached, inUse } = await kubernetesControl.volumesOn(nodeName, { signal });
   const pods = inUse.length === 0 ? [] : await kubernetesControl.podsOn(nodeName, { signal });
 

@@ -1,4 +1,4 @@
-/** The last step of a sync: a new diff, because a node can change after its turn. */
+/** The last step of a sync: a new diff, because a node can change after it was processed. */
 import { compareConfigs } from "../../diff/compare-configs.ts";
 import { describePending, pendingInstall } from "../../diff/install-record.ts";
 import { runsTarget } from "../../health/node-state.ts";

@@ -14,8 +14,8 @@ export function gateInactiveSync(forecasts: readonly Forecast[]): readonly GateF
   if (apply === undefined) return [];
 
   const planned: Trigger[] = [];
-  if ([apply, ...later].some(({ work }) => work?.intent.disrupts)) planned.push("restart");
-  if (later.some(({ work }) => work?.intent.target !== undefined)) planned.push("upgrade");
+  if ([apply, ...later].some(({ task }) => task?.intent.disrupts)) planned.push("restart");
+  if (later.some(({ task }) => task?.intent.target !== undefined)) planned.push("upgrade");
   if (later.some(({ round }) => round.kind === "kubernetes")) planned.push("manifests");
 
   const { documents, desired, facts } = apply.gap;

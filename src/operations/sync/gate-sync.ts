@@ -9,7 +9,7 @@ import { gateOperation } from "../../health/gates/gate-operation.ts";
 import { gateKubernetesVersion, gateTalosPath } from "../../health/gates/gate-versions.ts";
 import type { Consents, OperationIntent } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import type { ReadAccess } from "../engine/planning/operation-spec.ts";
 import { checkRemoved, gateUpgrade } from "../upgrade-kubernetes/gate-upgrade.ts";
 import { lowestVersion } from "../upgrade-kubernetes/plan-kubernetes.ts";
@@ -22,8 +22,8 @@ export function gateTalosRounds(
   intent: OperationIntent,
   { nodes }: ClusterObservation,
 ): readonly GateFinding[] {
-  return forecasts.flatMap(({ gap: { desired, facts }, work }) =>
-    gateTalosPath(desired.node.name, facts, work?.intent.target?.version ?? facts.version, intent, nodes),
+  return forecasts.flatMap(({ gap: { desired, facts }, task }) =>
+    gateTalosPath(desired.node.name, facts, task?.intent.target?.version ?? facts.version, intent, nodes),
   );
 }
 
@@ -31,7 +31,7 @@ export function gateTalosRounds(
 export async function gateKubernetesRounds(
   forecasts: readonly Forecast[],
   observation: ClusterObservation,
-  { access, consents, signal }: Waiting & { readonly access: ReadAccess; readonly consents: Consents },
+  { access, consents, signal }: Abortable & { readonly access: ReadAccess; readonly consents: Consents },
 ): Promise<readonly GateFinding[]> {
   const steps = forecasts.flatMap(({ round, gap }) =>
     round.kind === "kubernetes" ? [{ to: round.version, gap }] : [],
@@ -72,20 +72,20 @@ export function gateCanary(name: string, forecasts: readonly Forecast[], runnerN
   const refuse = (why: string, hint: string): readonly GateFinding[] => [
     { code: "canary_unusable", severity: "error", message: `${name} can't be the canary: ${why}`, evidence: [], hint },
   ];
-  const untilLastWork = forecasts.slice(0, forecasts.findLastIndex(({ work }) => work) + 1);
+  const untilLastTask = forecasts.slice(0, forecasts.findLastIndex(({ task }) => task) + 1);
 
   if (forecasts.length === 0) return refuse("it isn't one of the planned nodes", "Add it to the nodes of the command.");
   if (name === runnerNode) return refuse("the runner is on it", "Choose another node.");
   if (forecasts[0]?.gap.facts.stagedConfig)
     return refuse("it has a staged config or a running try", "Choose another node.");
-  if (forecasts.every(({ work }) => work?.unchanged ?? true)) {
+  if (forecasts.every(({ task }) => task?.unchanged ?? true)) {
     return refuse("its Talos version and config don't change", "Choose a node that changes, or remove --canary.");
   }
 
-  if (untilLastWork.some(({ round }) => round.kind === "talos")) {
+  if (untilLastTask.some(({ round }) => round.kind === "talos")) {
     return refuse("Talos can undo only one upgrade", "Sync one minor version at a time, or remove --canary.");
   }
-  if (!untilLastWork.some(({ round }) => round.kind === "kubernetes")) return [];
+  if (!untilLastTask.some(({ round }) => round.kind === "kubernetes")) return [];
   return refuse("Kubernetes has to be upgraded first, which can't be undone", "Run `upgrade-k8s` first.");
 }
 

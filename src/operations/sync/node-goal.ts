@@ -18,7 +18,7 @@ import { findKubernetesNode, runningComponents } from "../../health/kubernetes-o
 import { runsTarget } from "../../health/node-state.ts";
 import type { ClusterObservation, NodeFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
-import { factsOf, viewOf } from "../execution/node-work.ts";
+import { factsOf, viewOf } from "../execution/node-task.ts";
 import type { ConfigChange } from "../steps/verify-config.ts";
 import type { UpgradeTarget } from "../upgrade/upgrade-node.ts";
 import { withImage } from "../upgrade-kubernetes/patch-image.ts";

@@ -4,9 +4,9 @@ import { parseTalosVersion } from "../../config/images/talos-version.ts";
 import { kubernetesRange } from "../../config/validation/kubernetes-matrix.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { supports } from "../../health/gates/gate-versions.ts";
-import type { NodeWork } from "../execution/node-work.ts";
+import type { NodeTask } from "../execution/node-task.ts";
 import type { Round } from "../state/operation-record.ts";
-import { chooseWork } from "./choose-work.ts";
+import { chooseSyncTask } from "./choose-task.ts";
 import { type NodeGap, timeConfig } from "./node-goal.ts";
 
 export interface KubernetesGap {
@@ -173,11 +173,11 @@ export interface Forecast {
   /** The node as the earlier rounds leave it. */
   readonly gap: NodeGap;
   /** Undefined in a Kubernetes round. */
-  readonly work?: NodeWork;
+  readonly task?: NodeTask;
 }
 
 /** Predicts a node's work in each of its rounds. */
-export async function forecastWorks(rounds: readonly Round[], start: NodeGap): Promise<readonly Forecast[]> {
+export async function forecastTasks(rounds: readonly Round[], start: NodeGap): Promise<readonly Forecast[]> {
   const forecasts: Forecast[] = [];
   let gap = start;
   for (const round of rounds.filter(({ nodes }) => nodes.includes(nameOf(start)))) {
@@ -186,11 +186,11 @@ export async function forecastWorks(rounds: readonly Round[], start: NodeGap): P
       continue;
     }
 
-    const work = await chooseWork(round, gap);
-    forecasts.push({ round, gap, work });
+    const task = await chooseSyncTask(round, gap);
+    forecasts.push({ round, gap, task });
 
     const isApplied = round.kind === "config" || (round.kind === "nodes" && (await timeConfig(gap)) !== "after");
-    const install = work.intent.disrupts ? undefined : gap.facts.install;
+    const install = task.intent.disrupts ? undefined : gap.facts.install;
     const facts = { ...withVersionAfter(round, gap).facts, stagedConfig: false, install };
     gap = { ...gap, facts, documents: isApplied ? [] : gap.documents };
   }

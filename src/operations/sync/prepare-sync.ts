@@ -10,7 +10,7 @@ import { gateImages } from "../../health/gates/gate-images.ts";
 import { gateOperation } from "../../health/gates/gate-operation.ts";
 import { runningComponents } from "../../health/kubernetes-objects.ts";
 import { publicTokens } from "../../health/observe-cluster.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import { gateConfigs } from "../engine/gates/gate-configs.ts";
 import { gateRunnerNode, gateTalosLimits, unplannable } from "../engine/gates/gate-plan.ts";
@@ -18,18 +18,18 @@ import { needsSnapshot } from "../engine/gates/gate-snapshots.ts";
 import { bindParts } from "../engine/planning/bind-plan.ts";
 import {
   blockedNode,
-  type ChosenWork,
+  type ChosenTask,
   chooseDrain,
   chooseRebootMode,
   extraParts,
   unread,
-} from "../engine/planning/choose-works.ts";
+} from "../engine/planning/choose-tasks.ts";
 import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "../engine/planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../engine/planning/operation-spec.ts";
 import { orderNodes } from "../engine/planning/order-nodes.ts";
 import { withRepairs } from "../engine/planning/plan-repair.ts";
-import type { PlannedWork } from "../execution/node-work.ts";
-import type { WorkKind } from "../state/durations.ts";
+import type { PlannedTask } from "../execution/node-task.ts";
+import type { TaskKind } from "../state/durations.ts";
 import { desiredUpgrade } from "../upgrade/upgrade-target.ts";
 import { desiredKubernetesVersion } from "../upgrade-kubernetes/desired-version.ts";
 import { editedNames, listObjects } from "../upgrade-kubernetes/list-objects.ts";
@@ -38,7 +38,7 @@ import { planKubernetesRound } from "../upgrade-kubernetes/prepare-kubernetes.ts
 import { gateInactiveSync } from "./gate-inactive.ts";
 import { gateCanary, gateKubernetesRounds, gateTalosRounds, gateWindow } from "./gate-sync.ts";
 import { findGap, imageIn, type NodeGap, type NodeGoal } from "./node-goal.ts";
-import { type Forecast, forecastWorks, nodesFirst, planRounds } from "./plan-rounds.ts";
+import { type Forecast, forecastTasks, nodesFirst, planRounds } from "./plan-rounds.ts";
 import { runRounds, type SyncPlan } from "./run-rounds.ts";
 import { sourceOfSync } from "./source-of-sync.ts";
 
@@ -53,8 +53,8 @@ type SyncSpec = OperationSpec<OperationCommandOf<"sync">>;
 export async function prepareSync(
   spec: SyncSpec,
   inputs: PlanInputs,
-  { access, pace }: PreparePorts,
-  { signal }: Waiting,
+  { access, clock }: PreparePorts,
+  { signal }: Abortable,
 ): Promise<ExecutablePlan> {
   const { command, cluster } = spec;
   const { bound, observation, place, nodes } = inputs;
@@ -65,27 +65,27 @@ export async function prepareSync(
   const { goals, gaps, blocked } = findGaps(spec, ordered, inputs);
   const kubernetes = findKubernetesGap(gaps, inputs);
   const route = await planRounds(gaps, kubernetes);
-  const forecasts = (await Promise.all(gaps.map((gap) => forecastWorks(route.rounds, gap)))).flat();
+  const forecasts = (await Promise.all(gaps.map((gap) => forecastTasks(route.rounds, gap)))).flat();
   const forecastsOf = (name: string) => forecasts.filter(({ gap }) => gap.desired.node.name === name);
 
   const planned = gaps.map(({ desired: { node } }) =>
     combine(node, forecastsOf(node.name), kubernetes.running[0], canary),
   );
-  const works = [...planned, ...blocked];
-  const steps = forecasts.flatMap(({ work }) => (work?.unchanged === false ? [work.intent] : []));
+  const tasks = [...planned, ...blocked];
+  const steps = forecasts.flatMap(({ task }) => (task?.unchanged === false ? [task.intent] : []));
   const accepted = cluster.acceptDowntime ? { ...command, acceptDowntime: true } : command;
-  const baseIntent = intentOf(accepted, inputs.traits, works, chooseDrain(command, cluster));
+  const baseIntent = intentOf(accepted, inputs.traits, tasks, chooseDrain(command, cluster));
   const intent = withRepairs(baseIntent, steps, inputs.repairable);
 
   const targets = steps.flatMap(({ target }) => target ?? []);
   for (const token of publicTokens(observation, targets)) bound.redactor.allow(token);
 
   const isDisruptive = kubernetes.target !== undefined || steps.some(({ disrupts }) => disrupts);
-  const closedWindow = isDisruptive && !command.now && pace && gateWindow(cluster, pace.now());
+  const closedWindow = isDisruptive && !command.now && clock && gateWindow(cluster, clock.now());
   bound.redactor.addVisible(editedNames(sourceOfSync(forecasts)));
   const listed = await listObjects(sourceOfSync(forecasts), spec, { access, observation, signal });
   const findings: readonly GateFinding[] = [
-    ...blocked.flatMap((work) => (work.blocked ? [unplannable(work.intent.node.name, work.blocked)] : [])),
+    ...blocked.flatMap((task) => (task.blocked ? [unplannable(task.intent.node.name, task.blocked)] : [])),
     ...kubernetes.findings,
     ...route.findings,
     ...listed.findings,
@@ -111,20 +111,20 @@ export async function prepareSync(
     goals,
     repairs: intent.repairs,
     order: (roundNodes, observed) => orderNodes(roundNodes, observed, place, intent.repairs),
-    stayUp: planned.filter((work) => !work.intent.disrupts).map((work) => work.intent.node.name),
+    stayUp: planned.filter((task) => !task.intent.disrupts).map((task) => task.intent.node.name),
     planKubernetes: (version, execution) =>
       planKubernetesRound({ version, desiredImage: imagesOf(goals) }, { access, place }, execution),
   };
 
   return {
     prepared: {
-      ...toPrepared(command, bindParts(bound, [...parts, ...listed.parts]), { observation, works, findings }),
+      ...toPrepared(command, bindParts(bound, [...parts, ...listed.parts]), { observation, tasks, findings }),
       works: forecasts.flatMap(kindOf),
       objects: listed.objects,
     },
     intent,
     nodes,
-    own: place.name,
+    runnerNode: place.name,
     takesSnapshot:
       kubernetes.target === undefined ? needsSnapshot(cluster, steps) : cluster.snapshots.beforeControlPlanes,
     needsChecks: isDisruptive || canary !== undefined,
@@ -146,7 +146,7 @@ function findGaps(
 ) {
   const goals: NodeGoal[] = [];
   const gaps: NodeGap[] = [];
-  const blocked: ChosenWork[] = [];
+  const blocked: ChosenTask[] = [];
 
   for (const node of nodes) {
     const diff = bound.diffs.get(node.name);
@@ -224,19 +224,19 @@ const kubernetesKept: GateFinding = {
 };
 
 /** Combines all rounds of a node into one summary and one intent. */
-function combine(node: Node, forecasts: readonly Forecast[], kubernetes = "?", canary?: string): PlannedWork {
-  const works = forecasts.flatMap(({ work }) => (work?.unchanged === false ? [work] : []));
+function combine(node: Node, forecasts: readonly Forecast[], kubernetes = "?", canary?: string): PlannedTask {
+  const tasks = forecasts.flatMap(({ task }) => (task?.unchanged === false ? [task] : []));
   let from = kubernetes;
-  const lines = forecasts.flatMap(({ round, work }) => {
-    if (round.kind !== "kubernetes") return work?.unchanged === false ? [work.summary] : [];
+  const lines = forecasts.flatMap(({ round, task }) => {
+    if (round.kind !== "kubernetes") return task?.unchanged === false ? [task.summary] : [];
     const line = `Kubernetes ${from} → ${round.version}`;
     from = round.version;
     return [line];
   });
 
-  const disrupts = works.some(({ intent }) => intent.disrupts);
+  const disrupts = tasks.some(({ intent }) => intent.disrupts);
   // The gates would take the version for a single step.
-  const { version, ...target } = works.findLast(({ intent }) => intent.target)?.intent.target ?? {};
+  const { version, ...target } = tasks.findLast(({ intent }) => intent.target)?.intent.target ?? {};
   const intent = { node, disrupts, drains: disrupts, leavesEtcd: false };
   return {
     intent: version === undefined ? intent : { ...intent, target },
@@ -246,11 +246,11 @@ function combine(node: Node, forecasts: readonly Forecast[], kubernetes = "?", c
   };
 }
 
-function kindOf({ round, work }: Forecast): readonly WorkKind[] {
+function kindOf({ round, task }: Forecast): readonly TaskKind[] {
   if (round.kind === "kubernetes") return ["kubernetes"];
-  if (work?.unchanged !== false) return [];
-  if (!work.intent.disrupts) return ["config"];
-  return [work.intent.target?.image ? "upgrade" : "reboot"];
+  if (task?.unchanged !== false) return [];
+  if (!task.intent.disrupts) return ["config"];
+  return [task.intent.target?.image ? "upgrade" : "reboot"];
 }
 
 function imagesOf(goals: readonly NodeGoal[]): DesiredImage {

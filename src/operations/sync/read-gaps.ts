@@ -70,10 +70,10 @@ export function recordConfigs(execution: Execution): NodeControl {
   const { ports } = execution;
   return {
     ...ports.nodeControl,
-    apply: async (node, request, waiting) => {
+    apply: async (node, request, abortable) => {
       const sent = [...new Set([...sentTo(node.name, execution), sha256(request.config)])];
       const entry = request.dryRun ? undefined : { name: node.name, sent };
-      return guardedWrite(execution, entry, () => ports.nodeControl.apply(node, request, waiting));
+      return guardedWrite(execution, entry, () => ports.nodeControl.apply(node, request, abortable));
     },
   };
 }

@@ -5,13 +5,13 @@ import type { OperationIntent, OperationTraits } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { rollNodes } from "../engine/rollout/roll-nodes.ts";
 import { type Execution, type ExecutionResult, fail } from "../execution/execution.ts";
-import { type NodeWork, unplanned } from "../execution/node-work.ts";
+import { type NodeTask, unplanned } from "../execution/node-task.ts";
 import type { ProgressRecorder } from "../execution/record-progress.ts";
 import type { NodeState } from "../state/operation.ts";
 import type { Round } from "../state/operation-record.ts";
 import type { KubernetesRound } from "../upgrade-kubernetes/plan-kubernetes.ts";
 import { upgradeKubernetes } from "../upgrade-kubernetes/upgrade-kubernetes.ts";
-import { chooseWork } from "./choose-work.ts";
+import { chooseSyncTask } from "./choose-task.ts";
 import { compareAgain } from "./compare-again.ts";
 import type { NodeGoal } from "./node-goal.ts";
 import { readGaps, recordConfigs, requireKnownConfig } from "./read-gaps.ts";
@@ -71,31 +71,31 @@ async function runRound(round: Round, sync: SyncPlan, execution: Execution): Pro
     return upgradeKubernetes(plan, observation, execution);
   }
 
-  const works = await planWorks(round, sync, execution);
+  const tasks = await planTasks(round, sync, execution);
   execution.intent = {
     traits: sync.traits,
     consents: execution.intent.consents,
     repairs: sync.repairs,
-    nodes: works.map(({ intent }) => intent),
+    nodes: tasks.map(({ intent }) => intent),
   };
-  return rollNodes(works, execution);
+  return rollNodes(tasks, execution);
 }
 
 /** Plans a round's work from fresh readings, in the order of its execution. */
-async function planWorks(round: Round, sync: SyncPlan, execution: Execution): Promise<readonly NodeWork[]> {
+async function planTasks(round: Round, sync: SyncPlan, execution: Execution): Promise<readonly NodeTask[]> {
   const goals = sync.goals.filter(({ desired }) => round.nodes.includes(desired.node.name));
   if (goals.length < round.nodes.length) throw new Error("a node of the round has no desired config");
 
   const { observation, gaps } = await readGaps(goals, execution);
-  const works = await Promise.all(gaps.map((gap) => chooseWork(round, gap)));
+  const tasks = await Promise.all(gaps.map((gap) => chooseSyncTask(round, gap)));
   const order = sync.order(
-    works.map(({ intent }) => intent.node),
+    tasks.map(({ intent }) => intent.node),
     observation,
   );
 
-  const unplannedReboot = works.find(({ intent }) => intent.disrupts && sync.stayUp.includes(intent.node.name));
+  const unplannedReboot = tasks.find(({ intent }) => intent.disrupts && sync.stayUp.includes(intent.node.name));
   if (unplannedReboot && round.kind === "nodes") throw unplanned(unplannedReboot.intent.node, "reboot");
-  return works.sort((a, b) => order.indexOf(a.intent.node) - order.indexOf(b.intent.node));
+  return tasks.sort((a, b) => order.indexOf(a.intent.node) - order.indexOf(b.intent.node));
 }
 
 /** Wraps the progress so that it shows a node's state over all rounds. A round reports only its own part. */

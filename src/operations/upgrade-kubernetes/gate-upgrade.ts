@@ -6,7 +6,7 @@ import { findUnlistedNodes } from "../../health/gates/gate-node-health.ts";
 import { minorsBetween } from "../../health/gates/gate-versions.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import type { ComponentFacts, KubernetesProbe, Waiting } from "../../health/probes.ts";
+import type { Abortable, ComponentFacts, KubernetesProbe } from "../../health/probes.ts";
 import type { KubernetesPlan } from "./plan-kubernetes.ts";
 import { type RemovedFeatures, removedFeatures } from "./removed-features.ts";
 
@@ -83,7 +83,7 @@ export async function checkRemoved(
   to: string,
   nodes: readonly KnownComponents[],
   probe: Pick<KubernetesProbe, "resources">,
-  waiting: Waiting,
+  abortable: Abortable,
 ): Promise<readonly GateFinding[]> {
   const old = parseTalosVersion(from);
   const desired = parseTalosVersion(to);
@@ -99,7 +99,7 @@ export async function checkRemoved(
   const settings = nodes.flatMap((node) => removedSettings(node, removed));
   const objects = await Promise.all(
     (removed.apis ?? []).map(async (api) => {
-      const { length } = await probe.resources(api, waiting);
+      const { length } = await probe.resources(api, abortable);
       return length === 0 ? [] : [`${length} of ${api.kind} (${api.apiVersion})`];
     }),
   );

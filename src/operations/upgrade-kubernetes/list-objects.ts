@@ -4,7 +4,7 @@ import type { Node } from "../../cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { runningComponents } from "../../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import type { Waiting } from "../../health/probes.ts";
+import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { OperationSpec, ReadAccess } from "../engine/planning/operation-spec.ts";
 import { isWritten, type ObjectChange, objectTitle, partName } from "../state/object-change.ts";
@@ -29,7 +29,7 @@ export interface ObjectList {
   readonly parts: readonly (readonly [string, string])[];
 }
 
-type Options = Waiting & { readonly access: ReadAccess; readonly observation: ClusterObservation };
+type Options = Abortable & { readonly access: ReadAccess; readonly observation: ClusterObservation };
 
 /** Describes where the manifests of `upgrade-k8s` come from. Returns undefined without a control plane node. */
 export function sourceOfUpgrade(

@@ -15,7 +15,7 @@ import type { OperationIntent } from "../../health/intent.ts";
 import { componentOf, runningComponents } from "../../health/kubernetes-objects.ts";
 import type { ClusterObservation, KubernetesFacts, KubernetesNode } from "../../health/observation.ts";
 import type { ComponentFacts } from "../../health/probes.ts";
-import type { PlannedWork } from "../execution/node-work.ts";
+import type { PlannedTask } from "../execution/node-task.ts";
 import { patchImage } from "./patch-image.ts";
 
 export interface LiveKubernetesNode {
@@ -41,7 +41,7 @@ export interface ComponentTarget {
   readonly image: string;
 }
 
-export interface KubernetesNodePlan extends PlannedWork {
+export interface KubernetesNodePlan extends PlannedTask {
   readonly kubernetesName: string;
   readonly targets: readonly ComponentTarget[];
   /** The live config at planning time. Any outside change stops the upgrade. */

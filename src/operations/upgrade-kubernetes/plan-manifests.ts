@@ -2,13 +2,13 @@
 import pMap from "p-map";
 import type { PlanDigest } from "../../diff/plan.ts";
 import type { Consents } from "../../health/intent.ts";
-import type { ManifestObject, ObjectName, ObjectProbe, Waiting } from "../../health/probes.ts";
+import type { Abortable, ManifestObject, ObjectName, ObjectProbe } from "../../health/probes.ts";
 import { isApproved, isWritten, type ObjectChange } from "../state/object-change.ts";
 import { changedFields, hasOtherInventory, otherManagers } from "./compare-objects.ts";
 import { type ExpectedManifest, isGenerated } from "./forecast-manifests.ts";
 import { inventoryName, objectName, parseObjectKey, readInventory, sameObject, withOwner } from "./inventory.ts";
 
-export interface ManifestOptions extends Waiting {
+export interface ManifestOptions extends Abortable {
   /** Talos 1.13 and later use server-side apply and prune by an inventory. Older ones only create or replace. */
   readonly applies: boolean;
   readonly allow: Consents["allow"];

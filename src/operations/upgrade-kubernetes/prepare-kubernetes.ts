@@ -19,7 +19,7 @@ import { bindParts } from "../engine/planning/bind-plan.ts";
 import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "../engine/planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts, ReadAccess } from "../engine/planning/operation-spec.ts";
 import { orderNodes, type RunnerNode } from "../engine/planning/order-nodes.ts";
-import { refuse, transientCodes } from "../execution/await-gates.ts";
+import { throwGateErrors, transientCodes } from "../execution/await-gates.ts";
 import type { Execution } from "../execution/execution.ts";
 import { poll } from "../execution/poll.ts";
 import { isWritten } from "../state/object-change.ts";
@@ -35,7 +35,7 @@ import {
   lowestVersion,
   planNode,
 } from "./plan-kubernetes.ts";
-import { outdatedImages, type Repository, suggestChange } from "./suggest-change.ts";
+import { outdatedImages, type RepositorySources, suggestChange } from "./suggest-change.ts";
 import { kubernetesTraits } from "./traits.ts";
 import { upgradeKubernetes } from "./upgrade-kubernetes.ts";
 
@@ -62,8 +62,8 @@ export async function prepareKubernetes(
 
   const listed = await listObjects(sourceOfUpgrade(plan, observation), spec, { access, observation, signal });
   const writesObjects = listed.objects.some(isWritten);
-  const works = writesObjects ? withManifests(plan.nodes, "applies the bootstrap manifests") : plan.nodes;
-  const hasWork = works.some(({ unchanged }) => !unchanged);
+  const tasks = writesObjects ? withManifests(plan.nodes, "applies the bootstrap manifests") : plan.nodes;
+  const hasWork = tasks.some(({ unchanged }) => !unchanged);
   const findings = [...gates, ...listed.findings, ...notes];
 
   const images = plan.nodes.map(({ intent: { node }, targets }): [string, string] => [
@@ -71,17 +71,17 @@ export async function prepareKubernetes(
     JSON.stringify(targets.map(({ component, current }) => [component, current])),
   ]);
   const bound = bindParts(inputs.bound, [...images, ["version", version], ...listed.parts]);
-  const changesImages = works.some(({ targets }) => targets.some(({ current, image }) => current !== image));
+  const changesImages = tasks.some(({ targets }) => targets.some(({ current, image }) => current !== image));
 
   return {
-    prepared: { ...toPrepared(command, bound, { observation, works, findings }), objects: listed.objects },
+    prepared: { ...toPrepared(command, bound, { observation, tasks, findings }), objects: listed.objects },
     intent,
     nodes,
-    own: place.name,
+    runnerNode: place.name,
     takesSnapshot: spec.cluster.snapshots.beforeControlPlanes && changesImages,
     needsChecks: hasWork,
     suggestedChange: suggestion,
-    changeNodes: (execution) => upgradeKubernetes({ ...plan, nodes: works }, observation, execution, repositoryNote),
+    changeNodes: (execution) => upgradeKubernetes({ ...plan, nodes: tasks }, observation, execution, repositoryNote),
   };
 }
 
@@ -115,7 +115,7 @@ export async function planKubernetesRound(
     return errorsOf(planned.gates).some(mayClear) ? undefined : planned;
   };
   const round = (await poll(attempt, execution, cluster.operations.rebootSeconds)) ?? (await planNow());
-  refuse(errorsOf(round.gates));
+  throwGateErrors(errorsOf(round.gates));
 
   const skipped = nodes.find(({ name }) => !round.intent.nodes.some(({ node }) => node.name === name));
   if (skipped === undefined) return round;
@@ -134,7 +134,7 @@ async function planAndGate(
   }: { readonly access: ReadAccess; readonly consents: Consents; readonly signal: AbortSignal },
 ) {
   const { plan, failed, known } = await planCluster(target, ordered, observation, access, signal);
-  const nodes = plan.nodes.map((work) => work.intent);
+  const nodes = plan.nodes.map((task) => task.intent);
   const intent = { traits: kubernetesTraits, nodes, consents, kubernetesVersion: target.version } as const;
 
   const components = known.map(({ node, facts }) => ({ node: node.name, facts }));
@@ -240,7 +240,7 @@ async function compareWithRepository(
   { access: _, runner: _runner, ...ports }: PreparePorts,
   signal: AbortSignal,
 ) {
-  const render: Repository["render"] = async (...edited) => desire(await openRevision(...edited, ports, signal));
+  const render: RepositorySources["render"] = async (...edited) => desire(await openRevision(...edited, ports, signal));
   const suggestion = await suggestChange(plan, { cluster, files, desired, render });
   if (suggestion === undefined) return { suggestion, notes: [], repositoryNote: "the repository is up to date" };
 

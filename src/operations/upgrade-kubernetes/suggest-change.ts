@@ -10,7 +10,7 @@ import type { MachineConfig } from "../../config/tree/machine-config.ts";
 import type { SuggestedChange } from "../state/operation.ts";
 import type { KubernetesPlan } from "./plan-kubernetes.ts";
 
-export interface Repository {
+export interface RepositorySources {
   readonly cluster: Cluster;
   readonly files: RepositoryFiles;
   readonly desired: readonly Desired[];
@@ -52,7 +52,7 @@ export function outdatedImages({ to, nodes }: KubernetesPlan, desired: readonly 
  */
 export async function suggestChange(
   plan: KubernetesPlan,
-  repository: Repository,
+  repository: RepositorySources,
 ): Promise<SuggestedChange | undefined> {
   const outdated = outdatedImages(plan, repository.desired);
   if (outdated.length === 0) return undefined;
@@ -69,7 +69,7 @@ type Change = SuggestedChange["changes"][number];
 async function findChanges(
   to: string,
   outdated: readonly OutdatedImage[],
-  { cluster, files, desired }: Repository,
+  { cluster, files, desired }: RepositorySources,
 ): Promise<readonly Change[]> {
   const texts = new Map<string, readonly string[]>();
   const linesOf = async (file: string) => {
@@ -147,7 +147,7 @@ async function tryChanges(
   to: string,
   changes: readonly Change[],
   outdated: readonly OutdatedImage[],
-  { cluster, files, render }: Repository,
+  { cluster, files, render }: RepositorySources,
 ): Promise<readonly Desired[]> {
   const changed: RepositoryFiles = {
     revision: files.revision,

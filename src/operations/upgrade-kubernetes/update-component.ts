@@ -8,10 +8,10 @@ import type { Symptom } from "../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import { changeNode, resumeRevert } from "../engine/rollout/change-node.ts";
-import { awaitTurn } from "../engine/rollout/look-again.ts";
+import { awaitNodeGates } from "../engine/rollout/look-again.ts";
 import type { Execution } from "../execution/execution.ts";
 import { guardedWrite } from "../execution/guarded-write.ts";
-import { type NodeTurn, type NodeWork, viewOf } from "../execution/node-work.ts";
+import { type NodeContext, type NodeTask, viewOf } from "../execution/node-task.ts";
 import { waitWhile, withTimeout } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
@@ -47,7 +47,7 @@ export async function updateComponent(plan: KubernetesNodePlan, target: Componen
   const observation = isConfigured ? update.observation : await checkGates(plan, update);
   if (!isConfigured) await snapshotOnce(update.observation, execution);
 
-  const run = (turn: NodeTurn) =>
+  const run = (context: NodeContext) =>
     writeStep(node, steps[target.component], update, async (detail) => {
       const title = `${target.component} ${versionOf(target.image) ?? ""}`;
       detail(title);
@@ -55,14 +55,14 @@ export async function updateComponent(plan: KubernetesNodePlan, target: Componen
 
       const report = (problem: string) => detail(`${title}: ${problem}`);
       const problem = await waitWhile(() => whyNotRunning(plan, target, execution), execution, runningSeconds, report);
-      if (problem !== undefined) throw await notRunning(turn, target, problem);
+      if (problem !== undefined) throw await notRunning(context, target, problem);
       detail(title);
     });
 
   // The image of kube-proxy takes effect later, with the manifests.
-  const work = { ...workOn(plan), run, revertible: target.component !== "kube-proxy" };
+  const task = { ...taskFor(plan), run, revertible: target.component !== "kube-proxy" };
   const view = viewOf(node.name, observation, undefined);
-  await changeNode({ work, view, status: isConfigured ? "started" : "pending" }, execution);
+  await changeNode({ task, view, status: isConfigured ? "started" : "pending" }, execution);
 }
 
 /** Verifies or reverts a node whose update was interrupted. @throws as `updateComponent` */
@@ -70,12 +70,12 @@ export async function resumeUpdate(plan: KubernetesNodePlan, { execution, observ
   const { name } = plan.intent.node;
   if (execution.journal.previous(name)?.before === undefined) return;
 
-  const work = workOn(plan);
-  await resumeRevert(work, execution);
-  await changeNode({ work, view: viewOf(name, observation, undefined), status: "done" }, execution);
+  const task = taskFor(plan);
+  await resumeRevert(task, execution);
+  await changeNode({ task, view: viewOf(name, observation, undefined), status: "done" }, execution);
 }
 
-function workOn(plan: KubernetesNodePlan): NodeWork {
+function taskFor(plan: KubernetesNodePlan): NodeTask {
   const intent = { ...plan.intent, disrupts: false };
   return { ...plan, intent, revertible: true, status: async () => "done", run: async () => undefined };
 }
@@ -140,13 +140,17 @@ async function configuredImage(node: Node, component: Component, config: Uint8Ar
 function checkGates({ intent }: KubernetesNodePlan, { execution, started }: ComponentUpdate) {
   const waitSeconds = started.size > 0 ? execution.cluster.operations.rebootSeconds : 0;
   return execution.progress.step(intent.node.name, "check", (detail) =>
-    awaitTurn(intent, execution, { waitSeconds, detail }),
+    awaitNodeGates(intent, execution, { waitSeconds, detail }),
   );
 }
 
-async function notRunning(turn: NodeTurn, { component, image }: ComponentTarget, problem: string): Promise<UserError> {
-  const { node, ports, signal } = turn;
-  const found = await readSymptoms(turn, await ports.probes.nodes.observe(node, { signal }));
+async function notRunning(
+  context: NodeContext,
+  { component, image }: ComponentTarget,
+  problem: string,
+): Promise<UserError> {
+  const { node, ports, signal } = context;
+  const found = await readSymptoms(context, await ports.probes.nodes.observe(node, { signal }));
   const fallback: Symptom = {
     kind: component === "kubelet" ? "service" : "static-pod",
     name: component,

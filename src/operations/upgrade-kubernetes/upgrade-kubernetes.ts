@@ -107,7 +107,7 @@ async function updateOn(node: KubernetesNodePlan, component: Component, upgrade:
 }
 
 async function applyManifests(first: KubernetesNodePlan, upgrade: Upgrade): Promise<void> {
-  const { progress, journal, ports, pace, signal } = upgrade.execution;
+  const { progress, journal, ports, clock, signal } = upgrade.execution;
   const { node } = first.intent;
   upgrade.current = node;
   await journal.write(node.name, { state: "running", step: "manifests" }, { signal });
@@ -125,7 +125,7 @@ async function applyManifests(first: KubernetesNodePlan, upgrade: Upgrade): Prom
       approved: journal.current().digestParts,
     };
     const holdLock = () => journal.hold({ signal });
-    await syncManifests(manifests, ports.kubernetesControl, { pace, signal, detail, holdLock, applies, ...limits });
+    await syncManifests(manifests, ports.kubernetesControl, { clock, signal, detail, holdLock, applies, ...limits });
   });
 }
 

@@ -4,7 +4,7 @@ import type { SafeNodeDiff } from "../../redaction/redacted.ts";
 import { planNodes } from "../engine/plan-nodes.ts";
 import type { ComparedNode } from "../engine/planning/bind-plan.ts";
 import { leftUndoneNote } from "../engine/planning/bind-plan.ts";
-import { unread } from "../engine/planning/choose-works.ts";
+import { unread } from "../engine/planning/choose-tasks.ts";
 import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
 import { upgradeNode } from "./upgrade-node.ts";
 import { upgradeTarget } from "./upgrade-target.ts";
@@ -16,8 +16,8 @@ export const upgradeOperation: OperationDefinition<OperationCommandOf<"upgrade">
   limitDiff: withoutConfig,
   isTimed: () => true,
 
-  plan: (spec, inputs, ports, waiting) =>
-    planNodes(spec, inputs, ports, waiting, {
+  plan: (spec, inputs, ports, abortable) =>
+    planNodes(spec, inputs, ports, abortable, {
       planNode(node, { facts, evidence, rebootMode }) {
         if (facts === undefined) throw unread(node);
 

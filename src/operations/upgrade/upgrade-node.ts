@@ -6,7 +6,7 @@ import { type InstallRecord, isInstallOf, isSameSystem, isStaged, pendingInstall
 import type { NodeTarget } from "../../health/intent.ts";
 import { hasRebooted, runsTarget } from "../../health/node-state.ts";
 import type { NodeFacts } from "../../health/observation.ts";
-import { factsOf, type NodeTurn, type NodeWork } from "../execution/node-work.ts";
+import { factsOf, type NodeContext, type NodeTask } from "../execution/node-task.ts";
 import { withTimeout } from "../execution/poll.ts";
 import { hasStarted, type NodeRecord } from "../state/operation-record.ts";
 import {
@@ -18,7 +18,7 @@ import {
   switchEntry,
   type UpgradeTarget,
 } from "../steps/boot-entries.ts";
-import { afterFailure, disruptNode, takeDown, uncordon } from "../steps/disrupt-node.ts";
+import { afterFailure, disruptNode, takeDown, uncordonCurrentNode } from "../steps/disrupt-node.ts";
 import { describeReboot } from "../steps/reboot-node.ts";
 import { waitUntilBack } from "../steps/wait-for-node.ts";
 
@@ -31,7 +31,7 @@ export interface UpgradeOptions {
   /** Undefined if the node couldn't be read for the plan. */
   readonly facts: NodeFacts | undefined;
   /** Runs on the drained node. */
-  readonly beforeReboot?: ((turn: NodeTurn) => Promise<void>) | undefined;
+  readonly beforeReboot?: ((context: NodeContext) => Promise<void>) | undefined;
 }
 
 /**
@@ -39,7 +39,7 @@ export interface UpgradeOptions {
  *
  * From Talos 1.13 on, pull, install and reboot are separate steps. Older versions do all of them in one call.
  */
-export function upgradeNode(node: Node, target: UpgradeTarget, options: UpgradeOptions): NodeWork {
+export function upgradeNode(node: Node, target: UpgradeTarget, options: UpgradeOptions): NodeTask {
   const { stage, mode, facts } = options;
   // Before Talos 1.13, even a staged upgrade reboots.
   const staysUp = stage && facts !== undefined && hasInstallApi(facts);
@@ -62,15 +62,15 @@ export function upgradeNode(node: Node, target: UpgradeTarget, options: UpgradeO
       if (isDone(reading.facts)) return "done";
       return wasRolledBack(reading.facts, started, target) ? "started" : "pending";
     },
-    run: async (turn) => {
-      const running = factsOf(node, turn.reading);
-      if (wasRolledBack(running, turn.started, target)) return reportRollback(turn, target);
-      if (!hasInstallApi(running)) return upgradeAtOnce(turn, running, target, options);
-      if (stage) return installOnly(turn, running, target);
+    run: async (context) => {
+      const running = factsOf(node, context.reading);
+      if (wasRolledBack(running, context.started, target)) return reportRollback(context, target);
+      if (!hasInstallApi(running)) return upgradeAtOnce(context, running, target, options);
+      if (stage) return installOnly(context, running, target);
 
       const obstacle = isStaged(running, target) ? undefined : pendingInstall(running);
-      if (obstacle !== undefined) return rebootFirst(turn, obstacle, target, options);
-      return installAndReboot(turn, running, target, options);
+      if (obstacle !== undefined) return rebootFirst(context, obstacle, target, options);
+      return installAndReboot(context, running, target, options);
     },
   };
 }
@@ -119,32 +119,32 @@ function wasRolledBack(running: NodeFacts, started: NodeRecord | undefined, targ
   return hasStarted(started, "reboot", "upgrade") && hasRebooted(started.bootTime, running.bootTime);
 }
 
-async function reportRollback(turn: NodeTurn, target: UpgradeTarget): Promise<void> {
+async function reportRollback(context: NodeContext, target: UpgradeTarget): Promise<void> {
   try {
-    await turn.step("wait", (detail) => waitUntilBack(turn, { target, detail }));
-    await uncordon(turn);
+    await context.step("wait", (detail) => waitUntilBack(context, { target, detail }));
+    await uncordonCurrentNode(context);
   } catch (error) {
-    throw await afterFailure(turn, error);
+    throw await afterFailure(context, error);
   }
 }
 
 async function installAndReboot(
-  turn: NodeTurn,
+  context: NodeContext,
   running: NodeFacts,
   target: UpgradeTarget,
   { mode, beforeReboot }: UpgradeOptions,
 ) {
   const staged = pendingInstall(running);
-  const pinned = staged ? target.image : await pull(turn, target.image);
+  const pinned = staged ? target.image : await pull(context, target.image);
 
-  await disruptNode(turn, {
+  await disruptNode(context, {
     prepare: async () => {
-      if (staged) await awaitInstaller(turn, running, staged);
-      else await installOnce(turn, running, target, pinned);
-      await beforeReboot?.(turn);
+      if (staged) await awaitInstaller(context, running, staged);
+      else await installOnce(context, running, target, pinned);
+      await beforeReboot?.(context);
     },
-    act: () => startInstalled(turn, mode),
-    wait: () => wait(turn, running, target),
+    act: () => startInstalled(context, mode),
+    wait: () => wait(context, running, target),
   });
 }
 
@@ -153,49 +153,54 @@ async function installAndReboot(
  *
  * After a finished install, a rollback selects the running system again. Otherwise only a reboot shows the default entry.
  */
-async function rebootFirst(turn: NodeTurn, pending: InstallRecord, target: UpgradeTarget, options: UpgradeOptions) {
+async function rebootFirst(
+  context: NodeContext,
+  pending: InstallRecord,
+  target: UpgradeTarget,
+  options: UpgradeOptions,
+) {
   const { mode, beforeReboot } = options;
-  const before = factsOf(turn.node, turn.reading);
-  const pinned = runsTarget(before, target) ? target.image : await pull(turn, target.image);
+  const before = factsOf(context.node, context.reading);
+  const pinned = runsTarget(before, target) ? target.image : await pull(context, target.image);
   const isInstalled = pending.state === "installed";
 
-  await disruptNode(turn, {
+  await disruptNode(context, {
     prepare: async () => {
-      if (isInstalled) await readSameBoot(turn, before);
-      else await awaitInstaller(turn, before, pending);
-      await beforeReboot?.(turn);
+      if (isInstalled) await readSameBoot(context, before);
+      else await awaitInstaller(context, before, pending);
+      await beforeReboot?.(context);
     },
-    act: () => (isInstalled ? switchEntry(turn, before) : startInstalled(turn, mode)),
+    act: () => (isInstalled ? switchEntry(context, before) : startInstalled(context, mode)),
     wait: async () => {
-      const settled = await leaveUnwanted(turn, await wait(turn, before), before, target);
+      const settled = await leaveUnwanted(context, await wait(context, before), before, target);
       if (runsTarget(settled, target)) return;
 
-      await turn.gate();
-      await installOnce(turn, settled, target, pinned);
-      await takeDown(turn, () => startInstalled(turn, mode));
-      await wait(turn, settled, target);
+      await context.gate();
+      await installOnce(context, settled, target, pinned);
+      await takeDown(context, () => startInstalled(context, mode));
+      await wait(context, settled, target);
     },
   });
 }
 
 /** Goes back if the node has started an image that is no longer the target. The gates checked the step from `before`. */
-async function leaveUnwanted(turn: NodeTurn, now: NodeFacts, before: NodeFacts, target: UpgradeTarget) {
+async function leaveUnwanted(context: NodeContext, now: NodeFacts, before: NodeFacts, target: UpgradeTarget) {
   if (runsTarget(now, target) || isSameSystem(now, before)) return now;
 
-  await takeDown(turn, () => switchEntry(turn, now));
-  return wait(turn, now, { version: before.version, schematicId: before.schematicId });
+  await takeDown(context, () => switchEntry(context, now));
+  return wait(context, now, { version: before.version, schematicId: before.schematicId });
 }
 
-async function installOnly(turn: NodeTurn, running: NodeFacts, target: UpgradeTarget): Promise<void> {
-  await installOnce(turn, running, target, await pull(turn, target.image));
-  await turn.write("verify", async (detail) => detail(`${target.version} starts at the next reboot`));
+async function installOnly(context: NodeContext, running: NodeFacts, target: UpgradeTarget): Promise<void> {
+  await installOnce(context, running, target, await pull(context, target.image));
+  await context.write("verify", async (detail) => detail(`${target.version} starts at the next reboot`));
 }
 
-async function pull(turn: NodeTurn, image: string): Promise<string> {
-  const { node, ports, limits } = turn;
-  await turn.snapshot();
-  return turn.write("pull", (detail) =>
-    withTimeout(`Pulling the image on ${node.name}`, turn, limits.installSeconds, (signal) =>
+async function pull(context: NodeContext, image: string): Promise<string> {
+  const { node, ports, limits } = context;
+  await context.snapshot();
+  return context.write("pull", (detail) =>
+    withTimeout(`Pulling the image on ${node.name}`, context, limits.installSeconds, (signal) =>
       ports.nodeControl.pullImage(node, image, { signal, onProgress: (percent) => detail(`${Math.floor(percent)} %`) }),
     ),
   );
@@ -203,29 +208,29 @@ async function pull(turn: NodeTurn, image: string): Promise<string> {
 
 /** Upgrades a node before Talos 1.13, where one call installs and reboots. */
 async function upgradeAtOnce(
-  turn: NodeTurn,
+  context: NodeContext,
   running: NodeFacts,
   target: UpgradeTarget,
   { stage, mode, beforeReboot }: UpgradeOptions,
 ): Promise<void> {
-  const { node, ports, limits, signal } = turn;
+  const { node, ports, limits, signal } = context;
   // Talos drains the node itself, and gives up if it can't. Only a staged upgrade skips that.
-  const isStaging = stage || !turn.work.intent.drains || turn.observation.kubernetes.kind !== "read";
+  const isStaging = stage || !context.task.intent.drains || context.observation.kubernetes.kind !== "read";
 
-  await disruptNode(turn, {
-    prepare: async () => beforeReboot?.(turn),
+  await disruptNode(context, {
+    prepare: async () => beforeReboot?.(context),
     act: () =>
-      turn.write("upgrade", async () => {
-        await recordStart(turn, running, target, "at-once");
+      context.write("upgrade", async () => {
+        await recordStart(context, running, target, "at-once");
         await ports.nodeControl.upgradeAtOnce(node, target.image, { stage: isStaging, mode, signal });
       }),
-    wait: () => wait(turn, running, target, limits.installSeconds + limits.rebootSeconds),
+    wait: () => wait(context, running, target, limits.installSeconds + limits.rebootSeconds),
   });
 }
 
-function wait(turn: NodeTurn, before: NodeFacts, target: NodeTarget = {}, seconds?: number): Promise<NodeFacts> {
-  return turn.step("wait", async (detail) => {
-    const back = await waitUntilBack(turn, { bootTimeBefore: before.bootTime, target, detail, seconds });
+function wait(context: NodeContext, before: NodeFacts, target: NodeTarget = {}, seconds?: number): Promise<NodeFacts> {
+  return context.step("wait", async (detail) => {
+    const back = await waitUntilBack(context, { bootTimeBefore: before.bootTime, target, detail, seconds });
     detail(back.version);
     return back;
   });

@@ -1,14 +1,14 @@
 import {
   asString,
+  GoTemplateError,
+  type GoValue,
   holdsSecret,
   Placeholder,
   print,
   printedAs,
   sortedEntries,
-  TemplateError,
-  unsupported,
-  type Value,
-  wrongType,
+  unsupportedGoFeature,
+  wrongGoType,
 } from "./values.ts";
 
 /**
@@ -16,32 +16,32 @@ import {
  *
  * Where Go would print a complaint such as `%!d(string=a)`, this fails.
  */
-export function printf(format: string, values: readonly Value[]): string {
+export function printf(format: string, values: readonly GoValue[]): string {
   const rest = values.values();
   const text = format.replace(/%([-0]?)(\d{0,2})(.?)/gs, (all, flag: string, width: string, verb: string) => {
     if (all === "%%") return "%";
 
     const { value } = rest.next();
-    if (value === undefined) throw new TemplateError(`there is no value for ${all}`);
+    if (value === undefined) throw new GoTemplateError(`there is no value for ${all}`);
     const printed = formatValue(printedAs(value), verb);
     if (width !== "" && (holdsSecret(value) || /^-|\P{ASCII}/u.test(printed)))
-      throw unsupported(`${all} for this value`);
+      throw unsupportedGoFeature(`${all} for this value`);
     return flag === "-" ? printed.padEnd(Number(width)) : printed.padStart(Number(width), flag || " ");
   });
 
-  if (!rest.next().done) throw new TemplateError("there are more values than the format uses");
+  if (!rest.next().done) throw new GoTemplateError("there are more values than the format uses");
   return text;
 }
 
-function formatValue(value: Value, verb: string): string {
+function formatValue(value: GoValue, verb: string): string {
   const secret = value instanceof Placeholder ? value.type : undefined;
   if (verb === "v" || (verb === "t" && typeof value === "boolean")) return print(value);
   if (verb === "s") return print(secret === "string" ? value : asString(value));
   if (verb === "q") return quote(secret === "string" ? value : asString(value));
 
-  if (verb !== "d" && verb !== "x") throw unsupported(`the format %${verb}`);
+  if (verb !== "d" && verb !== "x") throw unsupportedGoFeature(`the format %${verb}`);
   if (verb === "d" && secret === "number") return print(value);
-  if (typeof value !== "bigint") throw wrongType(value, "an integer");
+  if (typeof value !== "bigint") throw wrongGoType(value, "an integer");
   return value.toString(verb === "d" ? 10 : 16);
 }
 
@@ -49,23 +49,23 @@ function formatValue(value: Value, verb: string): string {
 const quoteMark = "\\u007cquote&";
 
 /** Prints a value in double quotes. A secret in it gets a mark, so that it can be escaped when it is resolved. */
-export function quote(value: Value): string {
+export function quote(value: GoValue): string {
   const text = print(value);
-  if (/(?![ \t\r\n])[\p{C}\p{Z}]/u.test(text)) throw unsupported("quoting an invisible character");
+  if (/(?![ \t\r\n])[\p{C}\p{Z}]/u.test(text)) throw unsupportedGoFeature("quoting an invisible character");
   if (!holdsSecret(value)) return JSON.stringify(text);
 
-  if (text.includes(quoteMark)) throw unsupported("quoting a secret twice");
+  if (text.includes(quoteMark)) throw unsupportedGoFeature("quoting a secret twice");
   return JSON.stringify(text).replace(/ref\+\w+:\/\/[^+]*\+/g, `$&${quoteMark}`);
 }
 
 /** Writes a value as compact JSON with sorted keys. */
-export function toJson(source: Value): string {
+export function toGoJson(source: GoValue): string {
   const value = printedAs(source);
   if (value instanceof Map) {
-    const members = sortedEntries(value).map(([key, item]) => `${quote(key)}:${toJson(item)}`);
+    const members = sortedEntries(value).map(([key, item]) => `${quote(key)}:${toGoJson(item)}`);
     return `{${members.join(",")}}`;
   }
-  if (Array.isArray(value)) return `[${value.map(toJson).join(",")}]`;
+  if (Array.isArray(value)) return `[${value.map(toGoJson).join(",")}]`;
   if (value instanceof Placeholder && value.type === "number") return value.text;
   return typeof value === "string" || value instanceof Placeholder ? quote(value) : String(value);
 }

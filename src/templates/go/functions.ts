@@ -1,44 +1,44 @@
 /** Go's built-in functions, and those of https://masterminds.github.io/sprig/ that topf repositories use. */
-import { printf, quote, toJson } from "./format.ts";
+import { printf, quote, toGoJson } from "./format.ts";
 import { semverCompare } from "./semver-compare.ts";
 import {
+  asGoList,
+  asGoMap,
   asInteger,
-  asList,
-  asMap,
   asString,
   checkSize,
   compareBytes,
+  GoTemplateError,
+  type GoValue,
   holdsSecret,
-  isTrue,
+  isTrueInGo,
   Placeholder,
   print,
-  TemplateError,
-  unsupported,
-  type Value,
-  wrongType,
+  unsupportedGoFeature,
+  wrongGoType,
 } from "./values.ts";
 
 /** Its `length` is the number of arguments that it needs. With 0, it takes any number. */
-export type TemplateFunction = (...values: Value[]) => Value;
+export type TemplateFunction = (...values: GoValue[]) => GoValue;
 type Table = Readonly<Record<string, TemplateFunction>>;
 
 const logic: Table = {
-  not: (value) => !isTrue(value),
-  empty: (value) => !isTrue(value),
+  not: (value) => !isTrueInGo(value),
+  empty: (value) => !isTrueInGo(value),
   eq: (a = null, b = wrongCount(), ...more) => [b, ...more].some((other) => isEqual(a, other)),
   ne: (a, b) => !isEqual(a, b),
   lt: (a, b) => compare(a, b) < 0,
   le: (a, b) => compare(a, b) <= 0,
   gt: (a, b) => compare(a, b) > 0,
   ge: (a, b) => compare(a, b) >= 0,
-  default: (fallback, value) => (isTrue(value) ? value : fallback),
-  coalesce: (...values) => values.find(isTrue) ?? null,
+  default: (fallback, value) => (isTrueInGo(value) ? value : fallback),
+  coalesce: (...values) => values.find(isTrueInGo) ?? null,
   ternary: (yes, no, condition) => {
-    if (typeof condition !== "boolean") throw wrongType(condition, "a boolean");
+    if (typeof condition !== "boolean") throw wrongGoType(condition, "a boolean");
     return condition ? yes : no;
   },
   fail: (message) => {
-    throw new TemplateError(print(message));
+    throw new GoTemplateError(print(message));
   },
 };
 
@@ -47,37 +47,38 @@ const collections: Table = {
   len: (value) => {
     if (typeof value === "string") return BigInt(Buffer.byteLength(value));
     if (value instanceof Map) return BigInt(value.size);
-    return BigInt(asList(value).length);
+    return BigInt(asGoList(value).length);
   },
   list: (...items) => items,
-  first: (list) => asList(list)[0] ?? null,
-  last: (list) => asList(list).at(-1) ?? null,
-  initial: (list) => asList(list).slice(0, -1),
-  rest: (list) => asList(list).slice(1),
-  prepend: (list, item) => [item, ...asList(list)],
-  append: (list, item) => [...asList(list), item],
-  concat: (...lists) => lists.flatMap(asList),
+  first: (list) => asGoList(list)[0] ?? null,
+  last: (list) => asGoList(list).at(-1) ?? null,
+  initial: (list) => asGoList(list).slice(0, -1),
+  rest: (list) => asGoList(list).slice(1),
+  prepend: (list, item) => [item, ...asGoList(list)],
+  append: (list, item) => [...asGoList(list), item],
+  concat: (...lists) => lists.flatMap(asGoList),
   has: (item, list) =>
-    asList(list ?? [])
+    asGoList(list ?? [])
       .map(comparable)
       .includes(comparable(item)),
-  uniq: (list) => [...new Set(asList(list).map(comparable))],
-  sortAlpha: (list) => present(asList(list)).map(comparable).map(print).sort(compareBytes),
+  uniq: (list) => [...new Set(asGoList(list).map(comparable))],
+  sortAlpha: (list) => present(asGoList(list)).map(comparable).map(print).sort(compareBytes),
   until: (count) => {
     const length = Math.abs(asInteger(count));
     checkSize(length, 100_000);
     return Array.from({ length }, (_, step) => BigInt(step * Math.sign(asInteger(count))));
   },
   dict: (...items) => {
-    const map = new Map<string, Value>();
+    const map = new Map<string, GoValue>();
     for (let at = 0; at < items.length; at += 2) map.set(asString(items[at]), orElse(items[at + 1], ""));
     return map;
   },
-  hasKey: (map, key) => asMap(map).has(asString(key)),
-  get: (map, key) => orElse(asMap(map).get(asString(key)), ""),
-  keys: (...maps) => maps.flatMap((map) => [...asMap(map).keys()]),
+  hasKey: (map, key) => asGoMap(map).has(asString(key)),
+  get: (map, key) => orElse(asGoMap(map).get(asString(key)), ""),
+  keys: (...maps) => maps.flatMap((map) => [...asGoMap(map).keys()]),
   dig: (...values) => {
-    const step = (map: Value | undefined, key: Value) => (map === undefined ? map : asMap(map).get(asString(key)));
+    const step = (map: GoValue | undefined, key: GoValue) =>
+      map === undefined ? map : asGoMap(map).get(asString(key));
     return orElse(values.slice(0, -2).reduce(step, values.at(-1)), values.at(-2) ?? null);
   },
 };
@@ -103,7 +104,7 @@ const numbers: Table = {
 };
 
 /** All their arguments are strings. */
-const strings: Readonly<Record<string, (...texts: string[]) => Value>> = {
+const strings: Readonly<Record<string, (...texts: string[]) => GoValue>> = {
   lower: (text) => ascii(text).toLowerCase(),
   upper: (text) => ascii(text).toUpperCase(),
   trim: (text) => text.trim(),
@@ -124,14 +125,14 @@ const strings: Readonly<Record<string, (...texts: string[]) => Value>> = {
   b64dec: (base64) => {
     const text = Buffer.from(base64, "base64").toString();
     if (Buffer.from(text).toString("base64") === base64.replace(/[\r\n]/g, "")) return text;
-    throw new TemplateError("expected text in base64");
+    throw new GoTemplateError("expected text in base64");
   },
   semverCompare,
   urlParse,
 };
 
 /** They copy their arguments into the result, so they work for secrets too. */
-const printers: Readonly<Record<string, (...values: Value[]) => string>> = {
+const printers: Readonly<Record<string, (...values: GoValue[]) => string>> = {
   printf: (format = wrongCount(), ...values) => printf(asString(format), values),
   print: (...values) => {
     const parts = values.map((value, at) => {
@@ -148,8 +149,8 @@ const printers: Readonly<Record<string, (...values: Value[]) => string>> = {
       .map((value) => `'${print(value)}'`)
       .join(" "),
   join: (separator, list) => join(present(Array.isArray(list) ? list : [list]).map(print), asString(separator)),
-  toJson: (value) => toJson(value).replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`),
-  toRawJson: toJson,
+  toJson: (value) => toGoJson(value).replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`),
+  toRawJson: toGoJson,
 };
 
 export const functions: ReadonlyMap<string, TemplateFunction> = new Map([
@@ -159,11 +160,11 @@ export const functions: ReadonlyMap<string, TemplateFunction> = new Map([
   ...Object.entries(printers).map(([name, compute]) => [name, keepingSecrets(compute)] as const),
 ]);
 
-function onStrings(compute: (...texts: string[]) => Value): TemplateFunction {
+function onStrings(compute: (...texts: string[]) => GoValue): TemplateFunction {
   return (...values) => callFunction(compute, values.map(asString));
 }
 
-function keepingSecrets(compute: (...values: Value[]) => string): TemplateFunction {
+function keepingSecrets(compute: (...values: GoValue[]) => string): TemplateFunction {
   return (...values) => {
     const text = callFunction(compute, values);
     return holdsSecret(values) ? new Placeholder(text) : text;
@@ -179,36 +180,36 @@ export function callFunction<Argument, Result>(
 }
 
 function wrongCount(): never {
-  throw new TemplateError("wrong number of arguments");
+  throw new GoTemplateError("wrong number of arguments");
 }
 
-const present = (values: readonly Value[]) => values.filter((value) => value !== null);
-const orElse = (value: Value | undefined, fallback: Value) => (value === undefined ? fallback : value);
-const isText = (value: Value) => (value instanceof Placeholder ? value.type : typeof value) === "string";
+const present = (values: readonly GoValue[]) => values.filter((value) => value !== null);
+const orElse = (value: GoValue | undefined, fallback: GoValue) => (value === undefined ? fallback : value);
+const isText = (value: GoValue) => (value instanceof Placeholder ? value.type : typeof value) === "string";
 
-function comparable(value: Value): Value {
-  if (typeof value === "object" && value !== null) throw wrongType(value, "a string, a number or a boolean");
+function comparable(value: GoValue): GoValue {
+  if (typeof value === "object" && value !== null) throw wrongGoType(value, "a string, a number or a boolean");
   return value;
 }
 
-function isEqual(a: Value, b: Value): boolean {
+function isEqual(a: GoValue, b: GoValue): boolean {
   if (a === null || b === null) return a === b;
   // A secret is never empty.
   if ([a, b].includes("") && isText(a) && isText(b)) return a === b;
   if (typeof comparable(a) === typeof comparable(b)) return a === b;
-  throw new TemplateError("the values have different types");
+  throw new GoTemplateError("the values have different types");
 }
 
-function compare(a: Value, b: Value): number {
+function compare(a: GoValue, b: GoValue): number {
   if (isEqual(a, b)) return 0;
   if (typeof a === "bigint" || typeof a === "number") return Number(a) - Number(b);
   return compareBytes(asString(a), asString(b));
 }
 
-function index(owner: Value, key: Value): Value {
+function index(owner: GoValue, key: GoValue): GoValue {
   if (owner instanceof Map) return owner.get(asString(key)) ?? null;
-  const item = asList(owner)[asInteger(key)];
-  if (item === undefined) throw new TemplateError("the list has no item at that position");
+  const item = asGoList(owner)[asInteger(key)];
+  if (item === undefined) throw new GoTemplateError("the list has no item at that position");
   return item;
 }
 
@@ -216,27 +217,27 @@ function index(owner: Value, key: Value): Value {
  * Converts a value to an integer. Text must be decimal: sprig takes other text as octal or as 0, which is rarely
  * intended.
  */
-function toInteger(value: Value): bigint {
+function toInteger(value: GoValue): bigint {
   if (typeof value === "number") return BigInt(Math.trunc(value));
   if (value === null || typeof value === "bigint" || typeof value === "boolean") return BigInt(value ?? 0);
   if (/^([-+]?[1-9]\d{0,17}|0?)$/.test(asString(value))) return BigInt(asString(value));
-  throw new TemplateError("expected a decimal integer");
+  throw new GoTemplateError("expected a decimal integer");
 }
 
-function divisor(value: Value): bigint {
-  if (toInteger(value) === 0n) throw new TemplateError("division by zero");
+function divisor(value: GoValue): bigint {
+  if (toInteger(value) === 0n) throw new GoTemplateError("division by zero");
   return toInteger(value);
 }
 
-function toDecimal(value: Value) {
+function toDecimal(value: GoValue) {
   const [, whole, fraction = "", exponent = "0"] =
     /^(-?\d{1,20})(?:\.(\d{1,20}))?(?:e([-+]\d\d))?$/.exec(print(value)) ?? [];
-  if (whole === undefined) throw wrongType(value, "a number");
+  if (whole === undefined) throw wrongGoType(value, "a number");
   return { digits: BigInt(whole + fraction), exponent: Number(exponent) - fraction.length };
 }
 
 function ascii(text: string): string {
-  if (/\P{ASCII}/u.test(text)) throw unsupported("text outside ASCII");
+  if (/\P{ASCII}/u.test(text)) throw unsupportedGoFeature("text outside ASCII");
   return text;
 }
 
@@ -250,22 +251,22 @@ function join(parts: readonly string[], separator: string): string {
   return parts.join(separator);
 }
 
-function indent(width: Value, text: Value): string {
+function indent(width: GoValue, text: GoValue): string {
   checkSize(asInteger(width));
   const spaces = " ".repeat(asInteger(width));
   return spaces + join(asString(text).split("\n"), `\n${spaces}`);
 }
 
-function trunc(count: Value, text: Value): string {
+function trunc(count: GoValue, text: GoValue): string {
   const length = asInteger(count);
   const whole = ascii(asString(text));
   return length < 0 ? whole.slice(length) : whole.slice(0, length);
 }
 
-function urlParse(text: string): Value {
+function urlParse(text: string): GoValue {
   const pattern = /^([a-z]+):\/\/(([\w.-]+|\[[\da-fA-F:.]+\])(?::\d+)?)(\/[\w./~-]*)?(?:\?([^#\s]*))?$/;
   const [, scheme, host = "", name = "", path = "", query = ""] = pattern.exec(text) ?? [];
-  if (scheme === undefined) throw unsupported("this form of URL");
+  if (scheme === undefined) throw unsupportedGoFeature("this form of URL");
 
   const hostname = name.replace(/[[\]]/g, "");
   return new Map(Object.entries({ scheme, host, hostname, path, query, opaque: "", fragment: "", userinfo: "" }));

@@ -1,7 +1,7 @@
 /** The syntax of https://pkg.go.dev/text/template, without `define`, `template` and `block`. */
-import { checkSize, TemplateError, unsupported, type Value } from "./values.ts";
+import { checkSize, GoTemplateError, type GoValue, unsupportedGoFeature } from "./values.ts";
 
-export type Statement = { readonly line: number } & (
+export type GoStatement = { readonly line: number } & (
   | { readonly kind: "text"; readonly text: string }
   | { readonly kind: "action"; readonly pipeline: Pipeline }
   | { readonly kind: "break" | "continue" }
@@ -11,8 +11,8 @@ export type Statement = { readonly line: number } & (
 export interface Block {
   readonly kind: "if" | "with" | "range";
   readonly pipeline: Pipeline;
-  readonly body: readonly Statement[];
-  readonly otherwise: readonly Statement[];
+  readonly body: readonly GoStatement[];
+  readonly otherwise: readonly GoStatement[];
 }
 
 export interface Pipeline {
@@ -23,7 +23,7 @@ export interface Pipeline {
 }
 
 export type Operand =
-  | { readonly kind: "literal"; readonly value: Value }
+  | { readonly kind: "literal"; readonly value: GoValue }
   | { readonly kind: "function"; readonly name: string }
   /** `from` is a variable, `.`, or a pipeline in parentheses. */
   | { readonly kind: "path"; readonly from: string | Pipeline; readonly fields: readonly string[] };
@@ -46,9 +46,13 @@ interface Parser {
 }
 
 /** Parses a Go template. It updates `cursor.line`, so that the caller can locate a TemplateError. */
-export function parseTemplate(source: string, cursor: Cursor, isFunction: Parser["isFunction"]): readonly Statement[] {
+export function parseGoTemplate(
+  source: string,
+  cursor: Cursor,
+  isFunction: Parser["isFunction"],
+): readonly GoStatement[] {
   const { body, closing } = parseBody({ parts: split(source, cursor), cursor, isFunction });
-  if (closing !== undefined) throw new TemplateError(`unexpected ${closing[0]}`);
+  if (closing !== undefined) throw new GoTemplateError(`unexpected ${closing[0]}`);
   return body;
 }
 
@@ -83,15 +87,15 @@ function* split(source: string, cursor: Cursor): Generator<Part, undefined> {
     }
     if (match === null) {
       const hint = 'Close it with }}. For a key with a dash, write index .Data "my-key".';
-      throw new TemplateError("an action has an unexpected character or no end", hint);
+      throw new GoTemplateError("an action has an unexpected character or no end", hint);
     }
     yield { line: cursor.line, content: tokens };
   }
 }
 
 /** Reads up to the next `else` or `end`, and returns its tokens too. */
-function parseBody(parser: Parser): { body: readonly Statement[]; closing?: string[] } {
-  const body: Statement[] = [];
+function parseBody(parser: Parser): { body: readonly GoStatement[]; closing?: string[] } {
+  const body: GoStatement[] = [];
   for (let part = parser.parts.next().value; part !== undefined; part = parser.parts.next().value) {
     const { line, content } = part;
     if (typeof content === "string") body.push({ kind: "text", text: content, line });
@@ -101,16 +105,16 @@ function parseBody(parser: Parser): { body: readonly Statement[]; closing?: stri
   return { body };
 }
 
-function parseAction(tokens: string[], parser: Parser): Statement {
+function parseAction(tokens: string[], parser: Parser): GoStatement {
   const { line } = parser.cursor;
   const [kind, ...rest] = tokens;
-  if (kind === "define" || kind === "template" || kind === "block") throw unsupported(`the action ${kind}`);
+  if (kind === "define" || kind === "template" || kind === "block") throw unsupportedGoFeature(`the action ${kind}`);
   if (kind === "break" || kind === "continue") return { kind, line };
 
   const isBlock = kind === "if" || kind === "with" || kind === "range";
   const operands = isBlock ? rest : tokens;
   const pipeline = parsePipeline(operands, parser);
-  if (operands.length > 0) throw new TemplateError(`unexpected ${operands[0]}`);
+  if (operands.length > 0) throw new GoTemplateError(`unexpected ${operands[0]}`);
   if (!isBlock) return { kind: "action", pipeline, line };
 
   const { body, closing = [] } = parseBody(parser);
@@ -121,7 +125,7 @@ function parseAction(tokens: string[], parser: Parser): Statement {
   if (last.closing?.join() === "end") return { kind, pipeline, body, otherwise: last.body, line };
 
   parser.cursor.line = line;
-  throw new TemplateError(`this ${kind} has no matching end`);
+  throw new GoTemplateError(`this ${kind} has no matching end`);
 }
 
 /** Parses a pipeline with its variables, and removes the tokens that it reads. */
@@ -141,11 +145,11 @@ function parsePipeline(tokens: string[], parser: Parser): Pipeline {
 
 function parseOperand(tokens: string[], parser: Parser): Operand {
   const text = tokens.shift();
-  if (text === undefined) throw new TemplateError("a value is missing");
+  if (text === undefined) throw new GoTemplateError("a value is missing");
   if (text === "(") {
     const from = parsePipeline(tokens, parser);
     const [closing, ...fields] = tokens.shift()?.split(".") ?? [];
-    if (closing !== ")") throw new TemplateError("a parenthesis isn't closed");
+    if (closing !== ")") throw new GoTemplateError("a parenthesis isn't closed");
     return { kind: "path", from, fields };
   }
 
@@ -157,10 +161,10 @@ function parseOperand(tokens: string[], parser: Parser): Operand {
   }
 
   if (parser.isFunction(text)) return { kind: "function", name: text };
-  throw /^\p{L}/u.test(text) ? unsupported(`the function ${text}`) : new TemplateError(`unexpected ${text}`);
+  throw /^\p{L}/u.test(text) ? unsupportedGoFeature(`the function ${text}`) : new GoTemplateError(`unexpected ${text}`);
 }
 
-function parseLiteral(text: string): Value | undefined {
+function parseLiteral(text: string): GoValue | undefined {
   if (text === "nil") return null;
   if (text === "true" || text === "false") return text === "true";
   if (/^([-+]?[1-9]\d{0,17}|0[0-7]{0,20}|0x[\da-f]{1,15})$/i.test(text)) return BigInt(text.replace(/^0(?=\d)/, "0o"));
@@ -169,6 +173,6 @@ function parseLiteral(text: string): Value | undefined {
   try {
     return text.startsWith('"') ? String(JSON.parse(text.replaceAll("\t", "\\t"))) : undefined;
   } catch {
-    throw unsupported(`an escape in ${text}`);
+    throw unsupportedGoFeature(`an escape in ${text}`);
   }
 }

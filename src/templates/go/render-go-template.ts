@@ -4,30 +4,30 @@ import { callFunction, functions, type TemplateFunction } from "./functions.ts";
 import {
   type Block,
   type Cursor,
+  type GoStatement,
   type Operand,
   type Pipeline,
-  parseTemplate,
-  type Statement,
+  parseGoTemplate,
 } from "./parse-template.ts";
 import {
-  asList,
+  asGoList,
   asString,
   checkSize,
-  isTrue,
+  GoTemplateError,
+  type GoValue,
+  isTrueInGo,
   print,
   Struct,
   sizeOf,
   sortedEntries,
-  TemplateError,
-  type Value,
-  wrongType,
+  wrongGoType,
 } from "./values.ts";
 
 export interface GoTemplateOptions {
   readonly file: string;
-  readonly data: Value;
+  readonly data: GoValue;
   /** All that the function `env` can read. */
-  readonly environment: ReadonlyMap<string, Value>;
+  readonly environment: ReadonlyMap<string, GoValue>;
   /** Templates that share it also share the limit on work. */
   readonly spent?: { work: number };
 }
@@ -38,20 +38,20 @@ export function renderGoTemplate(source: string, { file, data, environment, spen
   const evaluation = new Evaluation(file, known, spent);
 
   try {
-    const body = parseTemplate(source, evaluation, (name) => known.has(name) || name === "and" || name === "or");
+    const body = parseGoTemplate(source, evaluation, (name) => known.has(name) || name === "and" || name === "or");
     const globals = new Map([
       ["$", data],
       [".", data],
     ]);
     const jump = evaluation.execute(body, [globals]);
-    if (jump !== undefined) throw new TemplateError(`${jump} is outside a range`);
+    if (jump !== undefined) throw new GoTemplateError(`${jump} is outside a range`);
     return { text: evaluation.text, origins: evaluation.origins };
   } catch (cause) {
     let error = cause;
     if (cause instanceof RangeError) {
-      error = new TemplateError("it is too large or nested too deep", undefined, "template_limit");
+      error = new GoTemplateError("it is too large or nested too deep", undefined, "template_limit");
     }
-    if (!(error instanceof TemplateError)) throw error;
+    if (!(error instanceof GoTemplateError)) throw error;
     throw new UserError(`Cannot render ${file}: ${error.message}`, {
       ...error,
       location: { file, line: evaluation.line },
@@ -59,15 +59,15 @@ export function renderGoTemplate(source: string, { file, data, environment, spen
   }
 }
 
-function readVariable(name: string, environment: GoTemplateOptions["environment"]): Value {
+function readVariable(name: string, environment: GoTemplateOptions["environment"]): GoValue {
   const value = environment.get(name);
   if (value !== undefined) return value;
   const hint = "Set it under config.variables. If it is a secret, list it under secrets.environment.";
-  throw new TemplateError(`the settings don't have the variable ${name}`, hint);
+  throw new GoTemplateError(`the settings don't have the variable ${name}`, hint);
 }
 
 /** Variables, and `.`, from the innermost block to the outermost. */
-type Scopes = readonly [Map<string, Value>, ...Map<string, Value>[]];
+type Scopes = readonly [Map<string, GoValue>, ...Map<string, GoValue>[]];
 type Jump = "break" | "continue" | undefined;
 
 class Evaluation implements Cursor {
@@ -84,7 +84,7 @@ class Evaluation implements Cursor {
     this.functions = known;
   }
 
-  execute(body: readonly Statement[], scopes: Scopes): Jump {
+  execute(body: readonly GoStatement[], scopes: Scopes): Jump {
     for (const statement of body) {
       this.line = statement.line;
       this.spent.work += scopes.length;
@@ -94,7 +94,7 @@ class Evaluation implements Cursor {
     return undefined;
   }
 
-  private executeOne(statement: Statement, scopes: Scopes): Jump {
+  private executeOne(statement: GoStatement, scopes: Scopes): Jump {
     if ("body" in statement) return this.executeBlock(statement, [new Map(), ...scopes]);
 
     switch (statement.kind) {
@@ -114,8 +114,8 @@ class Evaluation implements Cursor {
   private executeBlock({ kind, pipeline, body, otherwise }: Block, scopes: Scopes): Jump {
     const value = this.evaluate(pipeline, scopes);
     if (kind !== "range") {
-      if (kind === "with" && isTrue(value)) scopes[0].set(".", value);
-      return this.execute(isTrue(value) ? body : otherwise, scopes);
+      if (kind === "with" && isTrueInGo(value)) scopes[0].set(".", value);
+      return this.execute(isTrueInGo(value) ? body : otherwise, scopes);
     }
 
     const entries = this.entriesOf(value);
@@ -126,9 +126,9 @@ class Evaluation implements Cursor {
     return entries.length === 0 ? this.execute(otherwise, scopes) : undefined;
   }
 
-  private entriesOf(value: Value): readonly (readonly [Value, Value])[] {
+  private entriesOf(value: GoValue): readonly (readonly [GoValue, GoValue])[] {
     const items = this.charge(typeof value === "bigint" ? this.call("until", [value]) : (value ?? []));
-    return items instanceof Map ? sortedEntries(items) : asList(items).map((item, index) => [BigInt(index), item]);
+    return items instanceof Map ? sortedEntries(items) : asGoList(items).map((item, index) => [BigInt(index), item]);
   }
 
   /** Appends text to the output. A line's origin is where its first visible character comes from. */
@@ -142,25 +142,25 @@ class Evaluation implements Cursor {
     this.text += text;
   }
 
-  private evaluate(pipeline: Pipeline, scopes: Scopes): Value {
-    let piped: Value[] = [];
+  private evaluate(pipeline: Pipeline, scopes: Scopes): GoValue {
+    let piped: GoValue[] = [];
     for (const [first, ...operands] of pipeline.commands) {
       if (first.kind === "function") piped = [this.apply(first.name, operands, piped, scopes)];
       else if (operands.length + piped.length === 0) piped = [this.read(first, scopes)];
-      else throw new TemplateError("only a function can take arguments");
+      else throw new GoTemplateError("only a function can take arguments");
     }
 
     assign(pipeline, piped, scopes);
     return piped[0] ?? null;
   }
 
-  private apply(name: string, operands: readonly Operand[], piped: readonly Value[], scopes: Scopes): Value {
-    const values: Value[] = [];
+  private apply(name: string, operands: readonly Operand[], piped: readonly GoValue[], scopes: Scopes): GoValue {
+    const values: GoValue[] = [];
     const isLogic = name === "and" || name === "or";
     for (const operand of operands) {
       const value = this.charge(this.read(operand, scopes));
-      if (name === "or" && isTrue(value)) return value;
-      if (name === "and" && !isTrue(value)) return value;
+      if (name === "or" && isTrueInGo(value)) return value;
+      if (name === "and" && !isTrueInGo(value)) return value;
       values.push(value);
     }
 
@@ -168,16 +168,16 @@ class Evaluation implements Cursor {
     return isLogic ? (values.at(-1) ?? null) : this.call(name, values);
   }
 
-  private call(name: string, values: readonly Value[]): Value {
+  private call(name: string, values: readonly GoValue[]): GoValue {
     try {
       return this.charge(callFunction(this.functions.get(name), values));
     } catch (error) {
-      if (error instanceof TemplateError) error.message = `${name}: ${error.message}`;
+      if (error instanceof GoTemplateError) error.message = `${name}: ${error.message}`;
       throw error;
     }
   }
 
-  private read(operand: Operand, scopes: Scopes): Value {
+  private read(operand: Operand, scopes: Scopes): GoValue {
     if (operand.kind === "literal") return this.charge(operand.value);
     if (operand.kind === "function") return this.call(operand.name, []);
 
@@ -188,33 +188,33 @@ class Evaluation implements Cursor {
   }
 
   /** Counts work instead of time, so that a runaway template stops at the same place on every machine. */
-  private charge<Charged extends Value>(value: Charged): Charged {
+  private charge<Charged extends GoValue>(value: Charged): Charged {
     this.spent.work += sizeOf(value);
     checkSize(this.spent.work, 8_000_000);
     return value;
   }
 }
 
-function assign({ variables, declares }: Pipeline, values: readonly Value[], scopes: Scopes): void {
+function assign({ variables, declares }: Pipeline, values: readonly GoValue[], scopes: Scopes): void {
   for (const [index, name] of variables.entries()) {
     const scope = declares ? scopes[0] : scopeOf(name, scopes);
     scope.set(name, values[index] ?? null);
   }
 }
 
-function scopeOf(name: string, scopes: Scopes): Map<string, Value> {
+function scopeOf(name: string, scopes: Scopes): Map<string, GoValue> {
   const scope = scopes.find((candidate) => candidate.has(name));
-  if (scope === undefined) throw new TemplateError(`unknown variable ${name}`);
+  if (scope === undefined) throw new GoTemplateError(`unknown variable ${name}`);
   return scope;
 }
 
-function readField(owner: Value, name: string): Value {
-  if (!(owner instanceof Struct || owner instanceof Map)) throw wrongType(owner, `a map before .${name}`);
+function readField(owner: GoValue, name: string): GoValue {
+  if (!(owner instanceof Struct || owner instanceof Map)) throw wrongGoType(owner, `a map before .${name}`);
   const value = (owner instanceof Struct ? owner.fields : owner).get(name);
   if (value !== undefined) return value;
 
   if (owner instanceof Map)
-    throw new TemplateError(`there is no key ${name}`, `Add it, or use index or hasKey if it is optional.`);
+    throw new GoTemplateError(`there is no key ${name}`, `Add it, or use index or hasKey if it is optional.`);
   const names = [...owner.fields.keys()].join(", ");
-  throw new TemplateError(`unknown field ${name}`, names ? `Use one of ${names}.` : "Set the value before it.");
+  throw new GoTemplateError(`unknown field ${name}`, names ? `Use one of ${names}.` : "Set the value before it.");
 }

@@ -1,5 +1,5 @@
 /** https://github.com/Masterminds/semver#checking-version-constraints, without hyphen ranges. */
-import { checkSize, TemplateError, unsupported } from "./values.ts";
+import { checkSize, GoTemplateError, unsupportedGoFeature } from "./values.ts";
 
 interface Version {
   /** Fewer than three for `1.14` and `1.14.x`. */
@@ -11,7 +11,7 @@ interface Version {
 export function semverCompare(constraints: string, text: string): boolean {
   checkSize(constraints.length + text.length, 1000);
   const version = parseVersion(text);
-  if (version === undefined) throw new TemplateError(`"${text}" isn't a version`);
+  if (version === undefined) throw new GoTemplateError(`"${text}" isn't a version`);
 
   const groups = constraints.split("||").map((group) =>
     group
@@ -37,7 +37,7 @@ function satisfies(version: Version, constraint: string): boolean {
   const bound = parseVersion(text);
   const isPartial = bound?.numbers.length !== 3;
   if (bound === undefined || (operator === "!=" && isPartial) || (bound.numbers[0] === 0 && !/[<>]/.test(operator)))
-    throw unsupported(`the constraint "${constraint}"`);
+    throw unsupportedGoFeature(`the constraint "${constraint}"`);
 
   /** Compares the first `count` numbers of the version and the bound. */
   const upTo = (count: number) =>

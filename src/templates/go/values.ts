@@ -2,7 +2,16 @@
 import type { ErrorCode } from "../../shared/errors.ts";
 
 /** Integers are `bigint`, and floats are `number`. */
-export type Value = null | boolean | bigint | number | string | Placeholder | Struct | Value[] | Map<string, Value>;
+export type GoValue =
+  | null
+  | boolean
+  | bigint
+  | number
+  | string
+  | Placeholder
+  | Struct
+  | GoValue[]
+  | Map<string, GoValue>;
 
 /** Stands for a secret. A template can print it, but can't compute with it. */
 export class Placeholder {
@@ -17,15 +26,15 @@ export class Placeholder {
 
 /** A Go value with fields or methods. Its `String` is what it prints as. Without any field, it is a nil pointer. */
 export class Struct {
-  readonly fields: ReadonlyMap<string, Value>;
+  readonly fields: ReadonlyMap<string, GoValue>;
 
-  constructor(fields: Readonly<Record<string, Value>>) {
+  constructor(fields: Readonly<Record<string, GoValue>>) {
     this.fields = new Map(Object.entries(fields));
   }
 }
 
 /** Reports a problem in a Go template. It may quote the template, which holds no secrets. */
-export class TemplateError extends Error {
+export class GoTemplateError extends Error {
   readonly code: ErrorCode;
   readonly hint: string | undefined;
 
@@ -37,14 +46,17 @@ export class TemplateError extends Error {
 }
 
 /** Builds the error for a feature of Go templates that this engine lacks. */
-export function unsupported(feature: string, hint = "See docs/guides/topf.md for what you can use."): TemplateError {
-  return new TemplateError(`${feature} is not supported`, hint, "template_unsupported");
+export function unsupportedGoFeature(
+  feature: string,
+  hint = "See docs/guides/topf.md for what you can use.",
+): GoTemplateError {
+  return new GoTemplateError(`${feature} is not supported`, hint, "template_unsupported");
 }
 
 /** Builds the error for a value of the wrong type. For a secret, it says that templates can't compute with one. */
-export function wrongType(value: Value | undefined, expected: string): TemplateError {
-  if (!(value instanceof Placeholder)) return new TemplateError(`expected ${expected}`);
-  return unsupported(
+export function wrongGoType(value: GoValue | undefined, expected: string): GoTemplateError {
+  if (!(value instanceof Placeholder)) return new GoTemplateError(`expected ${expected}`);
+  return unsupportedGoFeature(
     "computing with a secret",
     "Store the secret in its final form, and print it unchanged or with quote.",
   );
@@ -54,51 +66,51 @@ export function wrongType(value: Value | undefined, expected: string): TemplateE
 export function checkSize(size: number, limit = 4_000_000): void {
   if (size <= limit) return;
   const hint = "Look for a runaway loop or a value that keeps growing.";
-  throw new TemplateError("the template needs too much time or memory", hint, "template_limit");
+  throw new GoTemplateError("the template needs too much time or memory", hint, "template_limit");
 }
 
 /** Tests a value like Go's `if`. Throws for a secret number, which might be zero. */
-export function isTrue(value: Value | undefined): boolean {
-  if (value instanceof Placeholder && value.type === "number") throw wrongType(value, "a plain number");
+export function isTrueInGo(value: GoValue | undefined): boolean {
+  if (value instanceof Placeholder && value.type === "number") throw wrongGoType(value, "a plain number");
   if (value instanceof Struct) return value.fields.size > 0;
   if (value instanceof Map) return value.size > 0;
   return Array.isArray(value) ? value.length > 0 : Boolean(value);
 }
 
 /** Returns the value if it is a string, or throws. */
-export function asString(value: Value | undefined): string {
+export function asString(value: GoValue | undefined): string {
   if (typeof value === "string") return value;
-  throw wrongType(value, "a string");
+  throw wrongGoType(value, "a string");
 }
 
 /** Returns an integer as a JavaScript number, or throws. */
-export function asInteger(value: Value | undefined): number {
+export function asInteger(value: GoValue | undefined): number {
   if (typeof value === "bigint") return Number(value);
-  throw wrongType(value, "an integer");
+  throw wrongGoType(value, "an integer");
 }
 
 /** Returns the value if it is a list, or throws. */
-export function asList(value: Value | undefined): Value[] {
+export function asGoList(value: GoValue | undefined): GoValue[] {
   if (Array.isArray(value)) return value;
-  throw wrongType(value, "a list");
+  throw wrongGoType(value, "a list");
 }
 
 /** Returns the value if it is a map, or throws. nil counts as an empty map. */
-export function asMap(value: Value | undefined): Map<string, Value> {
+export function asGoMap(value: GoValue | undefined): Map<string, GoValue> {
   if (value instanceof Map || value === null) return value ?? new Map();
-  throw wrongType(value, "a map");
+  throw wrongGoType(value, "a map");
 }
 
 /** Compares strings by their UTF-8 bytes, as Go does. */
 export const compareBytes = (a: string, b: string): number => Buffer.compare(Buffer.from(a), Buffer.from(b));
 
 /** Lists a map's entries sorted by key, as Go prints them. */
-export function sortedEntries(map: ReadonlyMap<string, Value>): [string, Value][] {
+export function sortedEntries(map: ReadonlyMap<string, GoValue>): [string, GoValue][] {
   return [...map].sort(([a], [b]) => compareBytes(a, b));
 }
 
 /** Prints a value like Go's `%v`. */
-export function print(value: Value): string {
+export function print(value: GoValue): string {
   if (value instanceof Placeholder) return value.text;
   if (value instanceof Struct) return print(printedAs(value));
   if (value instanceof Map) return `map${print(sortedEntries(value).map(([key, item]) => `${key}:${print(item)}`))}`;
@@ -107,9 +119,9 @@ export function print(value: Value): string {
 }
 
 /** Replaces a struct by its `String`, or by nil if it is empty. Throws for any other struct. */
-export function printedAs(value: Value): Value {
+export function printedAs(value: GoValue): GoValue {
   if (!(value instanceof Struct)) return value;
-  if (value.fields.size > 0 && !value.fields.has("String")) throw unsupported("printing a whole struct");
+  if (value.fields.size > 0 && !value.fields.has("String")) throw unsupportedGoFeature("printing a whole struct");
   return value.fields.get("String") ?? null;
 }
 
@@ -119,14 +131,14 @@ function printFloat(value: number): string {
 }
 
 /** Checks whether printing a value would print a secret's placeholder. */
-export function holdsSecret(value: Value): boolean {
+export function holdsSecret(value: GoValue): boolean {
   if (value instanceof Struct) return holdsSecret(value.fields.get("String") ?? null);
   if (value instanceof Map || Array.isArray(value)) return [...value.values()].some(holdsSecret);
   return value instanceof Placeholder;
 }
 
 /** Estimates the length of the printed value. */
-export function sizeOf(value: Value): number {
+export function sizeOf(value: GoValue): number {
   if (value instanceof Map) return sizeOf([...value].flat());
   if (Array.isArray(value)) return value.reduce<number>((sum, item) => sum + sizeOf(item), 8);
   if (value instanceof Struct) return sizeOf(value.fields.get("String") ?? null);

@@ -4,25 +4,25 @@ import { Arguments, type Filter } from "./arguments.ts";
 import { comparisons } from "./compare.ts";
 import { followPath, listFilters } from "./list-filters.ts";
 import type { Comparison } from "./nodes.ts";
-import { calculate, isNumeric, lookUp } from "./operators.ts";
+import { calculate, isNumeric, lookUpMember } from "./operators.ts";
 import { scalarFilters } from "./scalar-filters.ts";
 import { limitExceeded, TemplateError, unsupported } from "./template-error.ts";
 import {
   asIndex,
   asMap,
   asText,
-  entriesOf,
-  identityOf,
   integerOf,
   isAbsent,
   isNumber,
   isTrue,
   isUndefined,
   iterator,
+  keyIdentity,
   kindOf,
+  MarkupText,
+  mapEntries,
   Namespace,
   Opaque,
-  SafeText,
   textOf,
   type Value,
 } from "./values.ts";
@@ -55,7 +55,7 @@ const tests: Readonly<Record<string, Filter>> = {
   none: (value) => value === null,
   number: isNumber,
   odd: (value) => (integerOf(value) ?? 0n) % 2n !== 0n,
-  safe: (value) => value instanceof SafeText,
+  safe: (value) => value instanceof MarkupText,
   sameas: isSame,
   sequence: (value) => kindOf(value) === "list",
   startingwith: (value, args) => args.text(value).startsWith(args.text(args.required())),
@@ -123,7 +123,7 @@ function map(value: Value, args: Arguments): Value {
   const onMissing = fallback === undefined ? undefined : () => fallback;
   return args.items(value).map((item) => {
     const found =
-      path === undefined ? lookUp(item, attribute, args.meter) : followPath(item, path, args.meter, onMissing);
+      path === undefined ? lookUpMember(item, attribute, args.meter) : followPath(item, path, args.meter, onMissing);
     return isUndefined(found) ? fallback : found;
   });
 }
@@ -163,11 +163,11 @@ function isIterable(value: Value): boolean {
 
 function isSame(value: Value, args: Arguments): boolean {
   const other = args.required();
-  return isNumber(value) || isNumber(other) ? value === other : identityOf(value) === identityOf(other);
+  return isNumber(value) || isNumber(other) ? value === other : keyIdentity(value) === keyIdentity(other);
 }
 
 function entriesFrom(args: Arguments): [Value, Value][] {
-  const entries = [...entriesOf(args.optional(asMap) ?? new Map()), ...args.remainingKeywords()];
+  const entries = [...mapEntries(args.optional(asMap) ?? new Map()), ...args.remainingKeywords()];
   args.meter.allocateItems(entries.length);
   return entries;
 }

@@ -7,17 +7,17 @@ import { unsupported } from "./template-error.ts";
 import { compareText } from "./text.ts";
 import {
   asText,
-  entriesOf,
-  identityOf,
   integerOf,
   isAbsent,
   isList,
   isMap,
   isNumber,
   isUndefined,
+  keyIdentity,
   kindOf,
   kinds,
   type List,
+  mapEntries,
   textOf,
   type Value,
   wrongType,
@@ -57,7 +57,7 @@ export function compare(left: Value, right: Value, meter: Meter): number {
   if (Number.isNaN(left) || Number.isNaN(right)) throw unsupported("comparing a float that is NaN");
   if (isNumber(left) && isNumber(right)) return left < right ? -1 : Number(left > right);
   if (isList(left) && isList(right)) return compareLists(left, right, meter);
-  if (isMap(left) && isMap(right)) return compareLists(entriesOf(left), entriesOf(right), meter);
+  if (isMap(left) && isMap(right)) return compareLists(mapEntries(left), mapEntries(right), meter);
   return typeof left === "boolean" ? Number(left) - Number(right) : compareText(asText(left), asText(right));
 }
 
@@ -71,7 +71,7 @@ function compareLists(left: List, right: List, meter: Meter): number {
 
 function isIn(item: Value, container: Value, meter: Meter): boolean {
   if (isUndefined(container)) return false;
-  if (isMap(container)) return container.has(identityOf(item));
+  if (isMap(container)) return container.has(keyIdentity(item));
   if (isList(container)) return container.some((candidate) => equals(candidate, item, meter));
 
   const text = textOf(container) ?? wrongType("a list, map or string", container);

@@ -4,8 +4,8 @@ import { Arguments, type CallContext, undefinedHint } from "./arguments.ts";
 import { type BuiltinKind, findBuiltin, globals } from "./builtins.ts";
 import { comparisons } from "./compare.ts";
 import type { Meter } from "./limits.ts";
-import type { Call, Expression, Node } from "./nodes.ts";
-import { calculate, lookUp, negate, slice } from "./operators.ts";
+import type { Call, Expression, SyntaxNode } from "./nodes.ts";
+import { calculate, lookUpMember, negate, slice } from "./operators.ts";
 import { TemplateError, unsupported } from "./template-error.ts";
 import { isTrue, isUndefined, type List, Omitted, Opaque, type Value } from "./values.ts";
 
@@ -97,10 +97,10 @@ function asKey(key: Value): Value {
   throw unsupported("a map key that isn't a plain string, integer or boolean", "Convert the key with `~ ''`.");
 }
 
-function evaluateLookup({ target, key }: Node<"Lookup">, context: Evaluation): Value {
+function evaluateLookup({ target, key }: SyntaxNode<"Lookup">, context: Evaluation): Value {
   const container = evaluate(target, context);
   if (isUndefined(container)) throw undefinedError(target);
-  return lookUp(container, evaluate(key, context), context.meter);
+  return lookUpMember(container, evaluate(key, context), context.meter);
 }
 
 function callFunction(call: Call, context: Evaluation): Value {
@@ -109,7 +109,7 @@ function callFunction(call: Call, context: Evaluation): Value {
   throw new TemplateError(`"${call.name}" isn't a function`);
 }
 
-function evaluateBinary({ operator, left, right }: Node<"Binary">, context: Evaluation): Value {
+function evaluateBinary({ operator, left, right }: SyntaxNode<"Binary">, context: Evaluation): Value {
   const first = evaluateDefined(left, context);
   if (operator === "or") return isTrue(first) ? first : evaluate(right, context);
   if (operator !== "and") return calculate(operator, first, evaluateDefined(right, context), context.meter);
@@ -145,7 +145,7 @@ function isFoldable(expression: Expression, meter: Meter): boolean {
   return folds(expression.first) && expression.rest.every(([, operand]) => folds(operand));
 }
 
-function evaluateComparison({ first, rest }: Node<"Compare">, context: Evaluation): boolean {
+function evaluateComparison({ first, rest }: SyntaxNode<"Compare">, context: Evaluation): boolean {
   let left = evaluateDefined(first, context);
   for (const [operator, operand] of rest) {
     const right = evaluateDefined(operand, context);

@@ -3,8 +3,8 @@
 import { iterate } from "./arguments.ts";
 import { callBuiltin, type Evaluation, evaluate, evaluateDefined, holds } from "./evaluate.ts";
 import { type Limits, Meter } from "./limits.ts";
-import type { Body, Expression, Node, Statement, Target } from "./nodes.ts";
-import { CapturedOrigins, Output, type RenderedText } from "./output.ts";
+import type { AssignmentTarget, Body, Expression, JinjaStatement, SyntaxNode } from "./nodes.ts";
+import { CapturedOrigins, type RenderedText, TemplateOutput } from "./output.ts";
 import { parseTemplate } from "./parse-template.ts";
 import { type AutoEscape, escapeValue } from "./print.ts";
 import { limitExceeded, TemplateError } from "./template-error.ts";
@@ -16,9 +16,9 @@ import {
   isMap,
   itemsOf,
   type List,
+  MarkupText,
   Namespace,
   Opaque,
-  SafeText,
   textOf,
   type Value,
   wrongType,
@@ -39,7 +39,7 @@ interface ExecuteOptions extends WhitespaceRules {
 }
 
 interface Execution extends Template, ExecuteOptions, Evaluation {
-  readonly output: Output;
+  readonly output: TemplateOutput;
   readonly includeDepth: number;
 }
 
@@ -51,7 +51,7 @@ export function executeTemplate(
   variables: Map<string, Value>,
   options: ExecuteOptions,
 ): RenderedText {
-  const output = new Output(options.limits.outputLength);
+  const output = new TemplateOutput(options.limits.outputLength);
   const meter = new Meter(options.limits);
   const captured = new CapturedOrigins();
 
@@ -85,7 +85,7 @@ function execute(body: Body, context: Execution): Jump {
   return undefined;
 }
 
-function executeStatement(statement: Statement, context: Execution): Jump {
+function executeStatement(statement: JinjaStatement, context: Execution): Jump {
   switch (statement.typename) {
     case "Output":
       return writeOutput(statement, context);
@@ -108,7 +108,7 @@ function executeStatement(statement: Statement, context: Execution): Jump {
   }
 }
 
-function writeOutput({ children: [child], lineno }: Node<"Output">, context: Execution): undefined {
+function writeOutput({ children: [child], lineno }: SyntaxNode<"Output">, context: Execution): undefined {
   if (child.typename !== "TemplateData") return writeValue(evaluateDefined(child, context), lineno, context);
   context.meter.allocate(child.value.length);
   context.output.write(child.value, (line) => ({ file: context.path, line: lineno + line + 1 }));
@@ -126,7 +126,7 @@ function withNewScope(context: Execution): Execution {
   return { ...context, scope: { variables: new Map(), parent: context.scope } };
 }
 
-function executeFor({ target, items, condition, body, otherwise }: Node<"For">, outer: Execution): Jump {
+function executeFor({ target, items, condition, body, otherwise }: SyntaxNode<"For">, outer: Execution): Jump {
   const value = evaluateDefined(items, outer);
   const context = withNewScope(outer);
   const selected = iterate(value, context.meter).filter((item) => {
@@ -166,7 +166,7 @@ function loopAttribute(name: Value, items: List, index: number, hasLength: boole
   return name === "length" ? BigInt(items.length) : undefined;
 }
 
-function assign(target: Target, value: Value, context: Execution): undefined {
+function assign(target: AssignmentTarget, value: Value, context: Execution): undefined {
   if (Array.isArray(target)) {
     const items = isMap(value) ? itemsOf(value) : asList(value);
     if (items.length !== target.length)
@@ -181,12 +181,12 @@ function assign(target: Target, value: Value, context: Execution): undefined {
   }
 }
 
-function capture({ target, filters, body, lineno }: Node<"Capture">, context: Execution): undefined {
-  const output = new Output(context.limits.outputLength);
+function capture({ target, filters, body, lineno }: SyntaxNode<"Capture">, context: Execution): undefined {
+  const output = new TemplateOutput(context.limits.outputLength);
   execute(body, { ...context, output });
   context.captured.remember(output.text, output.origins);
 
-  let value: Value = context.autoescape === "none" ? output.text : new SafeText(output.text);
+  let value: Value = context.autoescape === "none" ? output.text : new MarkupText(output.text);
   for (const filter of filters) value = callBuiltin("filter", filter, value, context);
   return target === undefined ? writeValue(value, lineno, context) : assign(target, value, context);
 }
@@ -196,7 +196,7 @@ function capture({ target, filters, body, lineno }: Node<"Capture">, context: Ex
  *
  * An included file shares the current scope, so the variables that it sets stay set.
  */
-function include({ name, ignoreMissing }: Node<"Include">, context: Execution): undefined {
+function include({ name, ignoreMissing }: SyntaxNode<"Include">, context: Execution): undefined {
   if (context.includeDepth >= context.limits.includeDepth) throw limitExceeded("includes are nested too deeply");
 
   const value = evaluate(name, context);

@@ -1,7 +1,7 @@
 /** minijinja's expression grammar, from the lowest precedence to the highest. It differs from that of nunjucks. */
 import lexer, { type Token } from "nunjucks/src/lexer.js";
 import nunjucks from "nunjucks/src/parser.js";
-import { type Call, type Comparison, type Expression, type Node, node } from "./nodes.ts";
+import { type Call, type Comparison, type Expression, node, type SyntaxNode } from "./nodes.ts";
 import { limitExceeded, TemplateError, unsupported } from "./template-error.ts";
 
 const maxNesting = 150;
@@ -31,7 +31,7 @@ export class ExpressionParser extends nunjucks.Parser {
     return this.#binary(["or"], parseAnd);
   }
 
-  #binary(operators: readonly Node<"Binary">["operator"][], operand: () => Expression): Expression {
+  #binary(operators: readonly SyntaxNode<"Binary">["operator"][], operand: () => Expression): Expression {
     let left = operand();
     for (let operator = this.accept(...operators); operator; operator = this.accept(...operators)) {
       left = node("Binary", left, { operator, left, right: operand() });
@@ -96,7 +96,7 @@ export class ExpressionParser extends nunjucks.Parser {
     return this.#postfix(node("Function", target, { call: this.parseCall(target) }));
   }
 
-  protected parseAttribute(target: Expression): Node<"Lookup"> {
+  protected parseAttribute(target: Expression): SyntaxNode<"Lookup"> {
     if (this.peekToken()?.type === lexer.TOKEN_INT) return node("Lookup", target, { target, key: this.#primary() });
 
     const attribute = this.parseName();
@@ -116,7 +116,7 @@ export class ExpressionParser extends nunjucks.Parser {
     return bounds.length === 1 ? node("Lookup", target, { target, key }) : node("Slice", target, { target, bounds });
   }
 
-  protected parseCall(name: Node<"Name">): Call {
+  protected parseCall(name: SyntaxNode<"Name">): Call {
     const positional: Expression[] = [];
     const keywords = new Map<string, Expression>();
     const parseArgument = () => {
@@ -173,7 +173,7 @@ export class ExpressionParser extends nunjucks.Parser {
     return items;
   }
 
-  protected parseName(expected = "a name"): Node<"Name"> {
+  protected parseName(expected = "a name"): SyntaxNode<"Name"> {
     const token = this.peek(expected);
     if (!this.skip(lexer.TOKEN_SYMBOL)) throw this.#unexpected(expected);
     return node("Name", token, { name: token.value });

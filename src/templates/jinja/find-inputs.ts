@@ -1,7 +1,7 @@
 /** A template in, the names and files that it reads out. Nothing is rendered. */
 import { posix } from "node:path";
 import { globals } from "./builtins.ts";
-import type { Call, Expression, Statement, Target } from "./nodes.ts";
+import type { AssignmentTarget, Call, Expression, JinjaStatement } from "./nodes.ts";
 import { parseTemplate } from "./parse-template.ts";
 import { TemplateError } from "./template-error.ts";
 
@@ -41,7 +41,7 @@ function visitFile(scope: Scope): readonly TemplateInput[] {
 
 function visit(value: unknown, scope: Scope): readonly TemplateInput[] {
   if (typeof value !== "object" || value === null) return [];
-  const node = value as Expression | Statement | Call; // or a list of them, which matches no case
+  const node = value as Expression | JinjaStatement | Call; // or a list of them, which matches no case
   if ("positional" in node) return visit([node.positional, ...node.keywords.values()], scope);
 
   const input = inputOf(node, scope);
@@ -60,8 +60,9 @@ function visit(value: unknown, scope: Scope): readonly TemplateInput[] {
   return inputs;
 }
 
-function inputOf(node: Expression | Statement, { file, bound }: Scope): TemplateInput | undefined {
-  const isEnv = (operand: Expression | Statement | undefined) => operand?.typename === "Name" && operand.name === "ENV";
+function inputOf(node: Expression | JinjaStatement, { file, bound }: Scope): TemplateInput | undefined {
+  const isEnv = (operand: Expression | JinjaStatement | undefined) =>
+    operand?.typename === "Name" && operand.name === "ENV";
   if (node.typename === "Lookup" && isEnv(node.target) && node.key.typename === "Literal")
     return { kind: "variable", name: String(node.key.value), file };
   if (node.typename === "Compare" && isEnv(node.rest[0]?.[1]) && node.first.typename === "Literal")
@@ -72,7 +73,7 @@ function inputOf(node: Expression | Statement, { file, bound }: Scope): Template
   return node.typename === "Name" && !bound.has(node.name) ? { kind: "definition", name: node.name, file } : undefined;
 }
 
-function namesOf(target: Target = []): readonly string[] {
+function namesOf(target: AssignmentTarget = []): readonly string[] {
   if (Array.isArray(target)) return target.flatMap(namesOf);
   return target.typename === "Name" ? [target.name] : [];
 }

@@ -2,7 +2,7 @@ import { type Context, createContext, runInContext } from "node:vm";
 import { limitExceeded } from "./template-error.ts";
 
 /** Lengths are in UTF-16 units. */
-export const defaultLimits = {
+export const defaultTemplateLimits = {
   /** Statements, expressions, loop iterations and comparisons. */
   steps: 2_000_000,
   outputLength: 4_000_000,
@@ -16,7 +16,7 @@ export const defaultLimits = {
   tookMs: 5_000,
 };
 
-export type Limits = Readonly<typeof defaultLimits>;
+export type Limits = Readonly<typeof defaultTemplateLimits>;
 
 const unitsPerItem = 8;
 const unitsPerStep = 8;

@@ -3,14 +3,13 @@
 import type { Arguments, Filter } from "./arguments.ts";
 import { compare } from "./compare.ts";
 import type { Meter } from "./limits.ts";
-import { calculate, lookUp } from "./operators.ts";
+import { calculate, lookUpMember } from "./operators.ts";
 import { unsupported } from "./template-error.ts";
 import {
   asList,
   asMap,
   asNumber,
   asText,
-  entriesOf,
   isAbsent,
   isList,
   isMap,
@@ -19,16 +18,17 @@ import {
   iterator,
   keepSafety,
   type List,
+  mapEntries,
   textOf,
   type Value,
 } from "./values.ts";
 
 export const listFilters: Readonly<Record<string, Filter>> = {
-  attr: (value, args) => lookUp(value, args.required(), args.meter),
+  attr: (value, args) => lookUpMember(value, args.required(), args.meter),
   count: length,
   dictsort,
   first: (value) => presentItems(value)[0],
-  items: (value, args) => iterator(args.items(entriesOf(asMap(value)))),
+  items: (value, args) => iterator(args.items(mapEntries(asMap(value)))),
   last,
   length,
   list: (value, args) => [...args.items(value)],
@@ -46,7 +46,7 @@ export function followPath(value: Value, path: string, meter: Meter, onMissing?:
   let current = value;
   for (const key of path.split(".")) {
     if (onMissing && isUndefined(current)) return onMissing();
-    current = lookUp(current, /^\+?\d+$/.test(key) ? BigInt(key) : key, meter);
+    current = lookUpMember(current, /^\+?\d+$/.test(key) ? BigInt(key) : key, meter);
   }
   return current;
 }
@@ -74,7 +74,7 @@ function reverse(value: Value, args: Arguments): Value {
 
 function dictsort(value: Value, args: Arguments): Value {
   const column = asText(args.keyword("by") ?? "key") === "value" ? 1 : 0;
-  return sortWithOptions(entriesOf(asMap(value)), (entry) => asList(entry)[column], args);
+  return sortWithOptions(mapEntries(asMap(value)), (entry) => asList(entry)[column], args);
 }
 
 function sort(value: Value, args: Arguments): Value {

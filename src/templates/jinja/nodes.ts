@@ -28,28 +28,28 @@ interface Expressions {
 }
 
 interface Statements {
-  Output: { children: readonly [Expression | Node<"TemplateData">] };
+  Output: { children: readonly [Expression | SyntaxNode<"TemplateData">] };
   If: { condition: Expression; body: Body; otherwise: Body };
-  For: { target: Target; items: Expression; condition: Expression | undefined; body: Body; otherwise: Body };
+  For: { target: AssignmentTarget; items: Expression; condition: Expression | undefined; body: Body; otherwise: Body };
   Jump: { to: "break" | "continue" };
-  Set: { target: Target; value: Expression };
+  Set: { target: AssignmentTarget; value: Expression };
   With: { body: Body };
   /** A `set` block, or a `filter` block if there is no target. */
-  Capture: { target: Target | undefined; filters: readonly Call[]; body: Body };
+  Capture: { target: AssignmentTarget | undefined; filters: readonly Call[]; body: Body };
   Include: { name: Expression; ignoreMissing: boolean };
 }
 
 type Fields = Expressions & Statements & { TemplateData: { value: string } };
 
-export type Node<Name extends keyof Fields> = Position & { readonly typename: Name } & Fields[Name];
-export type Expression = { [Name in keyof Expressions]: Node<Name> }[keyof Expressions];
-export type Statement = { [Name in keyof Statements]: Node<Name> }[keyof Statements];
-export type Body = readonly Statement[];
+export type SyntaxNode<Name extends keyof Fields> = Position & { readonly typename: Name } & Fields[Name];
+export type Expression = { [Name in keyof Expressions]: SyntaxNode<Name> }[keyof Expressions];
+export type JinjaStatement = { [Name in keyof Statements]: SyntaxNode<Name> }[keyof Statements];
+export type Body = readonly JinjaStatement[];
 
 /** The left side of an assignment: `a`, `ns.a` or `a, b`. */
-export type Target = Node<"Name"> | Node<"Lookup"> | Target[];
+export type AssignmentTarget = SyntaxNode<"Name"> | SyntaxNode<"Lookup"> | AssignmentTarget[];
 
 /** Builds a syntax node at the position of a token or of another node. */
-export function node<Name extends keyof Fields>(typename: Name, at: Position, fields: Fields[Name]): Node<Name> {
+export function node<Name extends keyof Fields>(typename: Name, at: Position, fields: Fields[Name]): SyntaxNode<Name> {
   return Object.assign({ typename, lineno: at.lineno, colno: at.colno }, fields);
 }

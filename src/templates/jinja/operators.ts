@@ -10,7 +10,6 @@ import {
   asList,
   asNumber,
   asText,
-  identityOf,
   integerOf,
   isAbsent,
   isList,
@@ -19,6 +18,7 @@ import {
   isUndefined,
   itemsOf,
   iterator,
+  keyIdentity,
   kindOf,
   type List,
   Opaque,
@@ -98,9 +98,9 @@ export function negate(value: Value): Value {
 /**
  * Reads `value[key]` or `value.key`. The sandbox depends on this: a key is never used as a JavaScript property name.
  */
-export function lookUp(value: Value, key: Value, meter: Meter): Value {
+export function lookUpMember(value: Value, key: Value, meter: Meter): Value {
   if (isUndefined(value)) throw new TemplateError("cannot read an attribute of an undefined value");
-  if (isMap(value) || value instanceof Opaque) return value.get(identityOf(key));
+  if (isMap(value) || value instanceof Opaque) return value.get(keyIdentity(key));
 
   meter.scan(textOf(value));
   const index = integerOf(key);

@@ -10,7 +10,7 @@ export interface RenderedText {
 }
 
 /** Collects text. A line's origin is the template line that wrote its first visible character. */
-export class Output implements RenderedText {
+export class TemplateOutput implements RenderedText {
   text = "";
   readonly origins: Origin[] = [undefined];
   readonly #maxLength: number;

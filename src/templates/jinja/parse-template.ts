@@ -1,6 +1,6 @@
 /** Source in, syntax tree out. nunjucks drives the parse and calls back for each statement and expression. */
 import { constants, ExpressionParser } from "./expression-parser.ts";
-import { type Body, type Call, type Node, node, type Statement, type Target } from "./nodes.ts";
+import { type AssignmentTarget, type Body, type Call, type JinjaStatement, node, type SyntaxNode } from "./nodes.ts";
 import { type Position, TemplateError, unsupported } from "./template-error.ts";
 import { TemplateTokenizer, type WhitespaceRules } from "./tokenizer.ts";
 
@@ -54,7 +54,7 @@ class StatementParser extends ExpressionParser {
   }
 
   /** Parses the next statement. Returns null at the end of the current body. */
-  override parseStatement(): Statement | null {
+  override parseStatement(): JinjaStatement | null {
     if (this.isNext(...this.breakOnBlocks)) return null;
 
     const keyword = this.parseName("a statement");
@@ -68,7 +68,7 @@ class StatementParser extends ExpressionParser {
     }
   }
 
-  #statement({ name, ...at }: Node<"Name">): Statement {
+  #statement({ name, ...at }: SyntaxNode<"Name">): JinjaStatement {
     if (name === "if") return this.#if(at);
     if (name === "for") return this.#for(at);
     if (name === "break" || name === "continue") return this.#jump(name, at);
@@ -85,7 +85,7 @@ class StatementParser extends ExpressionParser {
     ).at(at);
   }
 
-  #if(at: Position): Statement {
+  #if(at: Position): JinjaStatement {
     const condition = this.parseCondition();
     this.require("%}");
 
@@ -94,7 +94,7 @@ class StatementParser extends ExpressionParser {
     return node("If", at, { condition, body, otherwise });
   }
 
-  #for(at: Position): Statement {
+  #for(at: Position): JinjaStatement {
     const target = this.#targets(false);
     this.require("in");
     const items = this.parseCondition();
@@ -120,27 +120,27 @@ class StatementParser extends ExpressionParser {
     return body;
   }
 
-  #jump(to: "break" | "continue", at: Position): Statement {
+  #jump(to: "break" | "continue", at: Position): JinjaStatement {
     if (this.#jumps === "invalid") throw new TemplateError(`"${to}" must be inside a loop`).at(at);
     if (this.#jumps === "unsupported") throw unsupported(`"${to}" in this block`, "Use {% if %} instead.").at(at);
     this.require("%}");
     return node("Jump", at, { to });
   }
 
-  #set(at: Position): Statement {
+  #set(at: Position): JinjaStatement {
     const target = this.#targets(true);
     if (this.isNext("%}", "|")) return this.#capture(at, target, []);
     this.require("=");
     return node("Set", at, { target, value: this.parseTuple("%}") });
   }
 
-  #capture(at: Position, target: Target | undefined, filters: Call[]): Statement {
+  #capture(at: Position, target: AssignmentTarget | undefined, filters: Call[]): JinjaStatement {
     while (this.require("%}", "|") === "|") filters.push(this.parseCall(this.parseName()));
     return node("Capture", at, { target, filters, body: this.#block(target ? "endset" : "endfilter") });
   }
 
-  #with(at: Position): Statement {
-    const assignments: Statement[] = [];
+  #with(at: Position): JinjaStatement {
+    const assignments: JinjaStatement[] = [];
     while (!this.accept("%}")) {
       if (assignments.length > 0) this.require(",");
       const target = this.#target(false);
@@ -150,7 +150,7 @@ class StatementParser extends ExpressionParser {
     return node("With", at, { body: [...assignments, ...this.#block("endwith")] });
   }
 
-  #include(at: Position): Statement {
+  #include(at: Position): JinjaStatement {
     const name = this.parseExpression();
     // minijinja accepts `with context` and `without context`, but ignores them.
     const skipContext = () => this.accept("with", "without") && this.require("context");
@@ -161,7 +161,7 @@ class StatementParser extends ExpressionParser {
     return node("Include", at, { name, ignoreMissing });
   }
 
-  #targets(allowAttributes: boolean): Target {
+  #targets(allowAttributes: boolean): AssignmentTarget {
     const first = this.#target(allowAttributes);
     if (!this.isNext(",")) return first;
     const targets = [first];
@@ -169,14 +169,14 @@ class StatementParser extends ExpressionParser {
     return targets;
   }
 
-  #target(allowAttributes: boolean): Target {
+  #target(allowAttributes: boolean): AssignmentTarget {
     if (this.accept("(")) {
       const targets = this.nested(() => this.#targets(allowAttributes));
       this.require(")");
       return targets;
     }
 
-    let target: Node<"Name"> | Node<"Lookup"> = this.parseName();
+    let target: SyntaxNode<"Name"> | SyntaxNode<"Lookup"> = this.parseName();
     if (constants.has(target.name) || ["loop", "self", "in"].includes(target.name)) {
       throw new TemplateError(`cannot assign to the reserved name "${target.name}"`).at(target);
     }

@@ -4,13 +4,13 @@ import type { Meter } from "./limits.ts";
 import { unsupported } from "./template-error.ts";
 import {
   asText,
-  entriesOf,
   isAbsent,
   isList,
   isMap,
   isNumber,
   isUndefined,
-  SafeText,
+  MarkupText,
+  mapEntries,
   textOf,
   type Value,
 } from "./values.ts";
@@ -19,7 +19,7 @@ export type AutoEscape = "none" | "html" | "json";
 
 /** Returns the text that `{{ value }}` writes in an autoescape mode. */
 export function escapeValue(value: Value, mode: AutoEscape, meter: Meter): string {
-  if (mode === "none" || value instanceof SafeText) return display(value, meter);
+  if (mode === "none" || value instanceof MarkupText) return display(value, meter);
   if (mode === "json") return toJson(value, meter);
   throw unsupported("HTML escaping", 'Set autoescape = "none" in .minijinja.toml.');
 }
@@ -34,7 +34,7 @@ function inspect(value: Value, meter: Meter): string {
   const print = (item: Value) => inspect(item, meter);
   if (isList(value)) return `[${joinTexts(value.map(print), ", ", meter)}]`;
   if (isMap(value)) {
-    const entries = entriesOf(value).map((entry) => entry.map(print).join(": "));
+    const entries = mapEntries(value).map((entry) => entry.map(print).join(": "));
     return `{${joinTexts(entries, ", ", meter)}}`;
   }
   if (isAbsent(value)) return value === null ? "None" : "undefined";
@@ -72,7 +72,7 @@ export function toJson(value: Value, meter: Meter, indent?: number, level = 0): 
   const colon = indent === undefined ? ":" : ": ";
   const parts = isList(value)
     ? value.map(print)
-    : entriesOf(value).map(([key, item]) => print(String(key)) + colon + print(item));
+    : mapEntries(value).map(([key, item]) => print(String(key)) + colon + print(item));
 
   meter.allocate((indent ?? 0) * (level + 1));
   const newline = (depth: number) =>

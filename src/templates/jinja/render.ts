@@ -1,7 +1,7 @@
 /** A template and its variables in; the text and the origin of each line out. */
 import { posix } from "node:path";
 import { executeTemplate, type Template } from "./execute.ts";
-import { createTimeLimit, defaultLimits, type Limits } from "./limits.ts";
+import { createTimeLimit, defaultTemplateLimits, type Limits } from "./limits.ts";
 import type { RenderedText } from "./output.ts";
 import { autoescapeFor, type TemplateFiles, type TemplateSettings } from "./settings.ts";
 import { limitExceeded, TemplateError, unsupported } from "./template-error.ts";
@@ -28,7 +28,7 @@ export interface RenderOptions {
  */
 export async function renderTemplate(path: string, options: RenderOptions): Promise<RenderedText> {
   const { files, settings, signal } = options;
-  const limits = { ...defaultLimits, ...options.limits };
+  const limits = { ...defaultTemplateLimits, ...options.limits };
   const withTimeLimit = createTimeLimit(limits.tookMs);
   const templates: Templates = new Map();
 
@@ -102,7 +102,7 @@ const inlineOptions = {
   newline: false,
   trimBlocks: false,
   lstripBlocks: false,
-  limits: { ...defaultLimits, steps: 50_000, outputLength: 100_000, allocated: 1_000_000 },
+  limits: { ...defaultTemplateLimits, steps: 50_000, outputLength: 100_000, allocated: 1_000_000 },
   load: () => undefined,
 };
 

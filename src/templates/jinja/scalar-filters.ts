@@ -13,7 +13,6 @@ import {
   asIndex,
   asNumber,
   asText,
-  entriesOf,
   isAbsent,
   isMap,
   isTrue,
@@ -21,7 +20,8 @@ import {
   itemsOf,
   keepSafety,
   type List,
-  SafeText,
+  MarkupText,
+  mapEntries,
   textOf,
   type Value,
 } from "./values.ts";
@@ -41,7 +41,7 @@ export const scalarFilters: Readonly<Record<string, Filter>> = {
   lower: textFilter((text) => text.toLowerCase()),
   replace,
   round,
-  safe: (value, args) => new SafeText(args.text(value)),
+  safe: (value, args) => new MarkupText(args.text(value)),
   split: splitFilter(split),
   string: stringify,
   title,
@@ -101,7 +101,7 @@ function toInteger(value: Value): bigint {
 
 /** Implements enough of printf for names such as `node-%02d`. */
 function format(value: Value, args: Arguments): Value {
-  if (value instanceof SafeText) throw unsupported('"format" on a safe string');
+  if (value instanceof MarkupText) throw unsupported('"format" on a safe string');
   const text = asText(value).replace(/%(?:%|s|(0\d+)?([dx]))?/g, (field, width = "0", type?: string) => {
     if (field === "%%") return "%";
 
@@ -162,9 +162,9 @@ function combine(
   { context, meter }: Arguments,
   build: (print: (value: Value) => string) => string,
 ): Value {
-  const mode = inputs.some((input) => input instanceof SafeText) ? context.autoescape : "none";
+  const mode = inputs.some((input) => input instanceof MarkupText) ? context.autoescape : "none";
   const text = build((value) => escapeValue(value, mode, meter));
-  return mode === "none" ? text : new SafeText(text);
+  return mode === "none" ? text : new MarkupText(text);
 }
 
 function lines(text: string): string[] {
@@ -206,7 +206,7 @@ function title(value: Value, args: Arguments): Value {
 function tojson(value: Value, args: Arguments): Value {
   const width = args.optional((given) => given) ?? args.keyword("indent") ?? false;
   const json = toJson(value, args.meter, jsonIndent(width));
-  return new SafeText(json.replace(/[<>&']/g, (character) => `\\u00${character.charCodeAt(0).toString(16)}`));
+  return new MarkupText(json.replace(/[<>&']/g, (character) => `\\u00${character.charCodeAt(0).toString(16)}`));
 }
 
 function jsonIndent(width: Value): number | undefined {
@@ -232,6 +232,6 @@ function urlencode(value: Value, args: Arguments): Value {
   };
 
   if (!isMap(value)) return isAbsent(value) ? "" : encode(value);
-  const entries = entriesOf(value).filter(([, item]) => !isAbsent(item));
+  const entries = mapEntries(value).filter(([, item]) => !isAbsent(item));
   return entries.map((entry) => entry.map(encode).join("=")).join("&");
 }

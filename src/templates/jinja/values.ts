@@ -13,7 +13,7 @@ export type Value =
   | bigint
   | number
   | string
-  | SafeText
+  | MarkupText
   | List
   | ValueMap
   | Opaque;
@@ -26,7 +26,7 @@ export class Omitted {
 }
 
 /** A string that autoescaping leaves alone. */
-export class SafeText {
+export class MarkupText {
   readonly text: string;
 
   constructor(text: string) {
@@ -89,13 +89,13 @@ export function isTrue(value: Value): boolean {
 
 /** Returns the text of a plain or safe string, and undefined for other values. */
 export function textOf(value: Value): string | undefined {
-  if (value instanceof SafeText) return value.text;
+  if (value instanceof MarkupText) return value.text;
   return typeof value === "string" ? value : undefined;
 }
 
 /** Marks a text as safe if the value that it was made from is safe. */
 export function keepSafety(original: Value, text: string): Value {
-  return original instanceof SafeText ? new SafeText(text) : text;
+  return original instanceof MarkupText ? new MarkupText(text) : text;
 }
 
 /** Converts a value to an integer, or returns undefined. Booleans and whole floats count as integers. */
@@ -105,20 +105,20 @@ export function integerOf(value: Value): bigint | undefined {
 }
 
 /** Normalizes a map key, so that values such as `1` and `1.0` find the same entry. */
-export function identityOf(key: Value): Value {
+export function keyIdentity(key: Value): Value {
   if (key instanceof Omitted) return undefined;
   return (typeof key === "number" ? integerOf(key) : textOf(key)) ?? key;
 }
 
 /** Lists a map's entries in insertion order. Those of a namespace are sorted by key. */
-export function entriesOf(map: ValueMap): [Value, Value][] {
+export function mapEntries(map: ValueMap): [Value, Value][] {
   return map instanceof Namespace ? [...map].sort(([a], [b]) => compareText(asText(a), asText(b))) : [...map];
 }
 
 /** Lists what a loop goes over: list items, map keys or characters. */
 export function itemsOf(value: Value): List {
   if (isList(value)) return value;
-  if (isMap(value)) return entriesOf(value).map(([key]) => key);
+  if (isMap(value)) return mapEntries(value).map(([key]) => key);
   if (isAbsent(value)) return [];
 
   const text = textOf(value) ?? wrongType("a list, map or string", value);

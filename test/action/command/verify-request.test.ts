@@ -1,21 +1,21 @@
 import { describe, expect, it } from "vitest";
 import type { RequestTask } from "../../../src/action/command/command-event.ts";
-import type { Verification } from "../../../src/action/command/verify-request.ts";
+import type { RequestVerification } from "../../../src/action/command/verify-request.ts";
 import { verifyRequest } from "../../../src/action/command/verify-request.ts";
 import type { ErrorCode } from "../../../src/shared/errors.ts";
 import { installBot } from "../../support/install-bot.ts";
 import {
   clusterSettings,
-  quickPace,
+  quickClock,
   type RequestScene,
   runId,
   startRequestScene,
 } from "../../support/request-scene.ts";
 
 const taskOf = (requestId: number): RequestTask => ({ kind: "request", requestId, startedByBot: true });
-const codeOf = (result: Verification) => (result.kind === "refused" ? result.error.code : result.kind);
+const codeOf = (result: RequestVerification) => (result.kind === "refused" ? result.error.code : result.kind);
 const open = (scene: RequestScene, requestId = scene.request.id) =>
-  verifyRequest(taskOf(requestId), scene.run().repository, quickPace());
+  verifyRequest(taskOf(requestId), scene.run().repository, quickClock());
 
 describe("verifyRequest()", () => {
   it("returns the recorded command, requester and commit", async () => {
@@ -41,20 +41,20 @@ describe("verifyRequest()", () => {
     const scene = await startRequestScene();
     const { bot, issue, world } = scene;
     const unbound = await bot.record(issue, world.comment(issue, { author: "alice", body: "/talos reboot talos-m01" }));
-    const pace = quickPace(async () => bot.bind(unbound, runId));
-    expect(codeOf(await verifyRequest(taskOf(unbound.id), scene.run().repository, pace))).toBe("verified");
-    expect(pace.slept()).toBeGreaterThan(0);
+    const clock = quickClock(async () => bot.bind(unbound, runId));
+    expect(codeOf(await verifyRequest(taskOf(unbound.id), scene.run().repository, clock))).toBe("verified");
+    expect(clock.slept()).toBeGreaterThan(0);
   });
 
   it("gives up after a minute without a run id, and doesn't own the request", async () => {
     const scene = await startRequestScene();
     const { bot, issue, world } = scene;
     const unbound = await bot.record(issue, world.comment(issue, { author: "alice", body: "/talos reboot talos-m01" }));
-    const pace = quickPace();
-    const result = await verifyRequest(taskOf(unbound.id), scene.run().repository, pace);
+    const clock = quickClock();
+    const result = await verifyRequest(taskOf(unbound.id), scene.run().repository, clock);
     expect(codeOf(result)).toBe("request_unknown");
     expect(result).not.toHaveProperty("stored");
-    expect(pace.slept()).toBe(60_000);
+    expect(clock.slept()).toBe(60_000);
   });
 
   it("trusts the record of a label", async () => {
@@ -76,12 +76,12 @@ describe("verifyRequest()", () => {
         handOver: { operation: "x" },
       },
     };
-    const result = await verifyRequest(task, scene.run({ GITHUB_RUN_ID: "99" }).repository, quickPace());
+    const result = await verifyRequest(task, scene.run({ GITHUB_RUN_ID: "99" }).repository, quickClock());
     expect(result).toMatchObject({
       kind: "verified",
       event: { ...task.handedOver, request: { stored: { id: scene.request.id } } },
     });
-    const unknown = await verifyRequest({ ...task, requestId: 1 }, scene.run().repository, quickPace());
+    const unknown = await verifyRequest({ ...task, requestId: 1 }, scene.run().repository, quickClock());
     expect(codeOf(unknown)).toBe("request_unknown");
   });
 
@@ -146,14 +146,14 @@ describe("verifyRequest()", () => {
     },
   ])("refuses $name", async ({ code, environment }) => {
     const scene = await startRequestScene();
-    const result = await verifyRequest(taskOf(scene.request.id), scene.run(environment).repository, quickPace());
+    const result = await verifyRequest(taskOf(scene.request.id), scene.run(environment).repository, quickClock());
     expect(codeOf(result)).toBe(code);
   });
 
   it("refuses a manual run, even with the recorded run id", async () => {
     const scene = await startRequestScene();
     const task = { ...taskOf(scene.request.id), startedByBot: false };
-    expect(codeOf(await verifyRequest(task, scene.run().repository, quickPace()))).toBe("request_unknown");
+    expect(codeOf(await verifyRequest(task, scene.run().repository, quickClock()))).toBe("request_unknown");
   });
 
   it("refuses a person who borrows another person's request for a command of their own", async () => {
@@ -163,7 +163,7 @@ describe("verifyRequest()", () => {
       startedByBot: false,
       handedOver: { author: scene.world.addUser("bob"), lines: ["reboot talos-m02"] },
     };
-    expect(codeOf(await verifyRequest(task, scene.run().repository, quickPace()))).toBe("request_unknown");
+    expect(codeOf(await verifyRequest(task, scene.run().repository, quickClock()))).toBe("request_unknown");
   });
 
   it("refuses a missing request and another App's request", async () => {

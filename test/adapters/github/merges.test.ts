@@ -43,7 +43,7 @@ it("awaitMergeLink() waits for the pull request of a merge, but not of a direct 
 
   let pauses = 0;
   const sleep = async () => void (++pauses === 2 && repository.issues.set(issue.number, issue));
-  const timing = { ...calm, pace: { now: Date.now, sleep } };
+  const timing = { ...calm, clock: { now: Date.now, sleep } };
   const wait = () => awaitMergeLink(connect(), { name: "main", sha: repository.branches.get("main") ?? "" }, timing);
   expect([await wait(), pauses]).toEqual([true, 2]);
 

@@ -12,7 +12,7 @@ import {
   status,
 } from "./scripted-api.ts";
 
-const waiting = { signal: new AbortController().signal };
+const abortable = { signal: new AbortController().signal };
 const ok = (body: unknown): ScriptedResponse => ({ status: 200, body });
 const empty = ok({ items: [] });
 
@@ -37,7 +37,7 @@ describe("connectKubernetes()", () => {
     let asked = 0;
     const connection = connect({ kubeconfig: async () => `${++asked}` });
     expect(asked).toBe(0);
-    expect(await connection.probe.observe(waiting)).toMatchObject({ kind: "problem" });
+    expect(await connection.probe.observe(abortable)).toMatchObject({ kind: "problem" });
     expect(asked).toBe(1);
   });
 
@@ -50,8 +50,8 @@ describe("connectKubernetes()", () => {
         return kubeconfig({ server: api.url });
       },
     });
-    await Promise.all([connection.probe.observe(waiting), connection.probe.observe(waiting)]);
-    await connection.control.podsOn("talos-m01", waiting);
+    await Promise.all([connection.probe.observe(abortable), connection.probe.observe(abortable)]);
+    await connection.control.podsOn("talos-m01", abortable);
     expect(asked).toBe(1);
     expect(new Set(api.requests.map(({ groups }) => groups.join()))).toEqual(new Set(["system:masters"]));
   });
@@ -62,8 +62,11 @@ describe("connectKubernetes()", () => {
     const connection = connect({
       kubeconfig: async () => (asked++ === 0 ? "no kubeconfig" : kubeconfig({ server: api.url })),
     });
-    expect(await connection.probe.observe(waiting)).toMatchObject({ kind: "problem", problem: { kind: "credential" } });
-    expect(await connection.probe.observe(waiting)).toMatchObject({ kind: "read" });
+    expect(await connection.probe.observe(abortable)).toMatchObject({
+      kind: "problem",
+      problem: { kind: "credential" },
+    });
+    expect(await connection.probe.observe(abortable)).toMatchObject({ kind: "read" });
   });
 
   test("fails over to the control plane nodes, and remembers which one responded", async () => {
@@ -72,8 +75,8 @@ describe("connectKubernetes()", () => {
       kubeconfig: async () => kubeconfig({ server: nothingThere }),
       servers: ["127.0.0.1:2", api.url],
     });
-    expect(await connection.probe.observe(waiting)).toMatchObject({ kind: "read" });
-    expect(await connection.control.podsOn("talos-m01", waiting)).toEqual([]);
+    expect(await connection.probe.observe(abortable)).toMatchObject({ kind: "read" });
+    expect(await connection.control.podsOn("talos-m01", abortable)).toEqual([]);
   });
 
   test.each([
@@ -91,7 +94,7 @@ describe("connectKubernetes()", () => {
       servers: [good.url],
       limits,
     });
-    expect(await connection.probe.observe(waiting)).toMatchObject({ kind: "read", facts: { version: "v1.34.1" } });
+    expect(await connection.probe.observe(abortable)).toMatchObject({ kind: "read", facts: { version: "v1.34.1" } });
     expect(bad.requests.length).toBeGreaterThan(0);
   });
 
@@ -106,7 +109,7 @@ describe("connectKubernetes()", () => {
     const good = await startApi({ answer: quiet });
     const connection = connect({ kubeconfig: async () => kubeconfig({ server: bad.url }), servers: [good.url] });
     await expect(connection.control.podsOn("talos-m01", first)).rejects.toThrow();
-    expect(await connection.control.podsOn("talos-m01", waiting)).toEqual([]);
+    expect(await connection.control.podsOn("talos-m01", abortable)).toEqual([]);
     expect(bad.requests).toHaveLength(1);
   });
 
@@ -114,19 +117,19 @@ describe("connectKubernetes()", () => {
     const first = await startApi({ answer: quiet });
     const second = await startApi({ answer: quiet });
     const connection = connect({ kubeconfig: async () => kubeconfig({ server: first.url }), servers: [second.url] });
-    await connection.control.podsOn("talos-m01", waiting);
+    await connection.control.podsOn("talos-m01", abortable);
     await first.stop();
-    await connection.control.podsOn("talos-m01", waiting);
+    await connection.control.podsOn("talos-m01", abortable);
     expect(second.requests).toHaveLength(1);
   });
 
   test("recovers from a dead pooled connection", async () => {
     const api = await startApi({ answer: quiet });
     const connection = connect({ kubeconfig: async () => kubeconfig({ server: api.url }) });
-    await connection.control.podsOn("talos-m01", waiting);
+    await connection.control.podsOn("talos-m01", abortable);
     await api.stop();
     await api.start();
-    expect(await connection.control.podsOn("talos-m01", waiting)).toEqual([]);
+    expect(await connection.control.podsOn("talos-m01", abortable)).toEqual([]);
   });
 
   test("retries after a 429 with Retry-After", async () => {
@@ -136,7 +139,7 @@ describe("connectKubernetes()", () => {
         asked++ === 0 ? status(429, "TooManyRequests", {}, { "retry-after": "1" }) : quiet(request),
     });
     const connection = connect({ kubeconfig: async () => kubeconfig({ server: api.url }) });
-    expect(await connection.control.podsOn("talos-m01", waiting)).toEqual([]);
+    expect(await connection.control.podsOn("talos-m01", abortable)).toEqual([]);
     expect(api.requests).toHaveLength(2);
   });
 
@@ -148,14 +151,14 @@ describe("connectKubernetes()", () => {
     const connection = connect({
       kubeconfig: async () => kubeconfig({ server: api.url, group: asked++ === 0 ? "old" : "renewed" }),
     });
-    expect(await connection.probe.observe(waiting)).toMatchObject({ kind: "read" });
+    expect(await connection.probe.observe(abortable)).toMatchObject({ kind: "read" });
     expect(asked).toBe(2);
   });
 
   test("uses the kubeconfig's token", async () => {
     const api = await startApi({ answer: quiet });
     const connection = connect({ kubeconfig: async () => kubeconfig({ server: api.url, token: "secret-token" }) });
-    await connection.control.podsOn("talos-m01", waiting);
+    await connection.control.podsOn("talos-m01", abortable);
     expect(api.requests).toMatchObject([{ authorization: "Bearer secret-token", groups: [] }]);
   });
 
@@ -204,7 +207,7 @@ describe("connectKubernetes()", () => {
   ] as const)("observes a problem of kind $kind when $title", async ({ kind, prepare }) => {
     const text = await prepare();
     const limits = { callMs: 2_000 };
-    const reading = await connect({ kubeconfig: async () => text, limits }).probe.observe(waiting);
+    const reading = await connect({ kubeconfig: async () => text, limits }).probe.observe(abortable);
     expect(reading).toMatchObject({ kind: "problem", problem: { kind } });
   });
 
@@ -219,7 +222,7 @@ describe("connectKubernetes()", () => {
       servers: [await url()],
       limits: { callMs: 500 },
     });
-    await expect(control.podsOn("talos-m01", waiting)).rejects.toMatchObject({ code: "kubernetes_unreachable" });
+    await expect(control.podsOn("talos-m01", abortable)).rejects.toMatchObject({ code: "kubernetes_unreachable" });
   });
 
   const patchFailed = "failed to create typed patch object (/a; /v1, Kind=Secret): .stringData";
@@ -249,7 +252,7 @@ describe("connectKubernetes()", () => {
     const api = await startApi({ answer: ({ path }) => (path === "/api/v1" ? kinds : refusal) });
     const { control } = connect({ kubeconfig: async () => kubeconfig({ server: api.url }) });
     await expect(
-      control.applyObject({ apiVersion: "v1", kind: "Secret", metadata: { name: "a" } }, waiting),
+      control.applyObject({ apiVersion: "v1", kind: "Secret", metadata: { name: "a" } }, abortable),
     ).rejects.toMatchObject({
       code: "kubernetes_failed",
       message: `Cannot apply Secret a: Kubernetes answered ${code} Reason: ${shown}`,
@@ -280,7 +283,7 @@ describe("connectKubernetes()", () => {
   ])("observes a problem when Kubernetes answers with $what", async ({ answers }) => {
     const api = await startApi({ answer: (request) => answers[request.path] ?? quiet(request) });
     const { probe } = connect({ kubeconfig: async () => kubeconfig({ server: api.url }) });
-    expect(await probe.observe(waiting)).toMatchObject({ kind: "problem", problem: { kind: "refused" } });
+    expect(await probe.observe(abortable)).toMatchObject({ kind: "problem", problem: { kind: "refused" } });
   });
 
   test("keeps unknown fields, and keeps dates as text", async () => {
@@ -289,14 +292,14 @@ describe("connectKubernetes()", () => {
     const api = await startApi({ answer: ({ path }) => (path === "/api/v1" ? kinds : ok({ items: [node] })) });
     const { probe } = connect({ kubeconfig: async () => kubeconfig({ server: api.url }) });
     const query = { apiVersion: "v1", kind: "Node" };
-    expect(await probe.resources(query, waiting)).toEqual([{ ...query, ...node }]);
+    expect(await probe.resources(query, abortable)).toEqual([{ ...query, ...node }]);
   });
 
   test("fails at its deadline", async () => {
     const api = await startApi({ answer: () => "hang" });
     const limits = { callMs: 60_000, totalMs: 300 };
     const connection = connect({ kubeconfig: async () => kubeconfig({ server: api.url }), limits });
-    await expect(connection.control.podsOn("talos-m01", waiting)).rejects.toMatchObject({
+    await expect(connection.control.podsOn("talos-m01", abortable)).rejects.toMatchObject({
       code: "kubernetes_unreachable",
     });
   });
@@ -312,7 +315,7 @@ describe("connectKubernetes()", () => {
     const limits = { connectMs: 2_000, callMs: 60_000 };
     const kubeconfigText = kubeconfig({ server: `https://127.0.0.1:${port}` });
     const connection = connect({ kubeconfig: async () => kubeconfigText, servers: [good.url], limits });
-    expect(await connection.probe.observe(waiting)).toMatchObject({ kind: "read" });
+    expect(await connection.probe.observe(abortable)).toMatchObject({ kind: "read" });
   });
 
   test("handles more concurrent calls than it has connections", async () => {
@@ -324,7 +327,7 @@ describe("connectKubernetes()", () => {
     onTestFinished(() => {
       process.off("warning", warn);
     });
-    const pods = Array.from({ length: 200 }, () => connection.control.podsOn("talos-m01", waiting));
+    const pods = Array.from({ length: 200 }, () => connection.control.podsOn("talos-m01", abortable));
     expect((await Promise.all(pods)).flat()).toEqual([]);
     expect(api.requests).toHaveLength(200);
     // For example, about too many listeners on a shared socket.
@@ -337,7 +340,7 @@ describe("connectKubernetes()", () => {
       kubeconfig: async () => kubeconfig({ server: api.url }),
       limits: { responseBytes: 50_000 },
     });
-    expect(await connection.probe.observe(waiting)).toMatchObject({ kind: "problem", problem: { kind: "refused" } });
+    expect(await connection.probe.observe(abortable)).toMatchObject({ kind: "problem", problem: { kind: "refused" } });
   });
 
   test("throws the signal's reason as soon as it aborts", async () => {
@@ -367,7 +370,7 @@ describe("connectKubernetes()", () => {
     const foreign = await startApi({ answer: quiet, authority: createAuthority() });
     const good = await startApi({ answer: quiet, authority });
     const connection = connect({ kubeconfig: async () => kubeconfig({ server: foreign.url }), servers: [good.url] });
-    expect(await connection.probe.observe(waiting)).toMatchObject({ kind: "read" });
+    expect(await connection.probe.observe(abortable)).toMatchObject({ kind: "read" });
     expect(foreign.requests).toEqual([]);
   });
 });

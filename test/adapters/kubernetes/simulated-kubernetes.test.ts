@@ -10,7 +10,7 @@ import { ManualClock } from "../../support/manual-clock.ts";
 import { signer } from "../../support/signer.ts";
 import { startKubernetes } from "../../support/start-kubernetes.ts";
 
-const waiting = { signal: new AbortController().signal };
+const abortable = { signal: new AbortController().signal };
 const holdLock = async () => undefined;
 const mark = { operation: "20261123-084026-upgrade-1f3c", at: "2026-01-02T03:04:05.000Z" };
 const holder = { name: "octocat via run 123", identity: "run-123-1" };
@@ -18,8 +18,8 @@ const holder = { name: "octocat via run 123", identity: "run-123-1" };
 type Manifest = Parameters<Awaited<ReturnType<typeof startKubernetes>>["kubernetes"]["apply"]>[0];
 
 async function scene(manifests: readonly Manifest[] = [], options: Partial<KubernetesOptions> = {}) {
-  const clock = new ManualClock();
-  const { kubernetes, machine } = await startKubernetes({ clock });
+  const manualClock = new ManualClock();
+  const { kubernetes, machine } = await startKubernetes({ clock: manualClock });
   for (const manifest of manifests) kubernetes.apply(manifest);
   kubernetes.settle();
   /** Acts as a separate process. */
@@ -29,8 +29,8 @@ async function scene(manifests: readonly Manifest[] = [], options: Partial<Kuber
       servers: kubernetes.servers,
       lockNamespace: "kube-system",
       signer,
-      now: () => clock.now(),
-      timers: { elapsedMs: () => clock.now().getTime(), after: (ms, action) => clock.after(ms, action) },
+      now: () => manualClock.now(),
+      timers: { elapsedMs: () => manualClock.now().getTime(), after: (ms, action) => manualClock.after(ms, action) },
       limits: { connectMs: 5_000, callMs: 10_000, totalMs: 15_000 },
       ...options,
     });
@@ -47,16 +47,16 @@ async function scene(manifests: readonly Manifest[] = [], options: Partial<Kuber
       node: found?.spec?.nodeName ?? "",
     };
   };
-  const pace = { now: () => clock.now().getTime(), sleep: async (ms: number) => clock.advance(ms) };
-  return { clock, pace, kubernetes, machine, connect, podOf, ...connect() };
+  const clock = { now: () => manualClock.now().getTime(), sleep: async (ms: number) => manualClock.advance(ms) };
+  return { manualClock, clock, kubernetes, machine, connect, podOf, ...connect() };
 }
 
 describe("KubernetesProbe.observe()", () => {
   test("sees what the official client sees", async () => {
     const manifests = [deployment("web", 3), budget("web", "web", { minAvailable: 2 })];
     const { probe, kubernetes, control } = await scene(manifests);
-    await control.cordon("talos-w02", mark, waiting);
-    const reading = await probe.observe(waiting);
+    await control.cordon("talos-w02", mark, abortable);
+    const reading = await probe.observe(abortable);
     const facts = reading.kind === "read" ? reading.facts : undefined;
     const client = connectClient(kubernetes);
     const [nodes, pods, { gitVersion }] = await Promise.all([
@@ -122,7 +122,7 @@ describe("KubernetesProbe.resources()", () => {
     for (const manifest of [ceph("one", "default"), ceph("two", "default"), ceph("one", "kube-system")]) {
       kubernetes.apply(manifest);
     }
-    const found = await probe.resources(query, waiting);
+    const found = await probe.resources(query, abortable);
     expect(found.map((object) => (object as { metadata: { name: string } }).metadata.name)).toEqual(names);
     expect(found.every((object) => (object as { kind: string }).kind === query.kind)).toBe(true);
   });
@@ -135,7 +135,7 @@ describe("KubernetesProbe.resources()", () => {
       parts.kubernetes.log.onRequest(({ resource }) => {
         if (resource === "cephclusters.ceph.rook.io" && ++pages === 2) onSecondPage(parts);
       });
-      const found = await parts.probe.resources(cephQuery, waiting);
+      const found = await parts.probe.resources(cephQuery, abortable);
       const names = found.map((object) => (object as { metadata: { name: string } }).metadata.name);
       return { ...parts, pages, names };
     }
@@ -168,17 +168,17 @@ describe("KubernetesProbe.resources()", () => {
   test("returns the status that checks need", async () => {
     const { probe, kubernetes } = await scene([definition]);
     kubernetes.apply(ceph("one", "default"));
-    expect(await probe.resources(cephQuery, waiting)).toMatchObject([{ status: { ceph: { health: "HEALTH_OK" } } }]);
+    expect(await probe.resources(cephQuery, abortable)).toMatchObject([{ status: { ceph: { health: "HEALTH_OK" } } }]);
   });
 
   test("throws kubernetes_unreachable and kubernetes_failed", async () => {
     const { probe, kubernetes } = await scene();
     kubernetes.addFault({ kind: "error", code: 403, reason: "Forbidden", resources: ["nodes"] });
-    await expect(probe.resources({ apiVersion: "v1", kind: "Node" }, waiting)).rejects.toMatchObject({
+    await expect(probe.resources({ apiVersion: "v1", kind: "Node" }, abortable)).rejects.toMatchObject({
       code: "kubernetes_failed",
     });
     await kubernetes.stop();
-    await expect(probe.resources({ apiVersion: "v1", kind: "Node" }, waiting)).rejects.toMatchObject({
+    await expect(probe.resources({ apiVersion: "v1", kind: "Node" }, abortable)).rejects.toMatchObject({
       code: "kubernetes_unreachable",
     });
   });
@@ -188,12 +188,12 @@ describe("KubernetesControl.cordon()", () => {
   test("cordons and annotates a node, and uncordon() reverts both", async () => {
     const { control, kubernetes } = await scene();
     const before = kubernetes.get("nodes", "talos-w01");
-    expect(await control.cordon("talos-w01", mark, waiting)).toBe("cordoned");
+    expect(await control.cordon("talos-w01", mark, abortable)).toBe("cordoned");
     expect(kubernetes.get("nodes", "talos-w01")).toMatchObject({
       metadata: { annotations: { "talos-chatops/cordon": JSON.stringify(mark) } },
       spec: { unschedulable: true },
     });
-    await control.uncordon("talos-w01", waiting);
+    await control.uncordon("talos-w01", abortable);
     const after = kubernetes.get("nodes", "talos-w01");
     expect(after?.["spec"]).toEqual(before?.["spec"]);
     expect(after?.metadata.annotations).toEqual(before?.metadata.annotations);
@@ -203,19 +203,19 @@ describe("KubernetesControl.cordon()", () => {
     const { control, kubernetes } = await scene();
     kubernetes.cordon("talos-w01");
     const { writes } = kubernetes.log;
-    expect(await control.cordon("talos-w01", mark, waiting)).toBe("cordoned-by-other");
-    await control.uncordon("talos-w01", waiting);
+    expect(await control.cordon("talos-w01", mark, abortable)).toBe("cordoned-by-other");
+    await control.uncordon("talos-w01", abortable);
     expect(kubernetes.log.writes).toEqual(writes);
     expect(kubernetes.get("nodes", "talos-w01")).toMatchObject({ spec: { unschedulable: true } });
   });
 
   test("can be repeated, also by another operation", async () => {
     const { control, kubernetes } = await scene();
-    await control.cordon("talos-w01", mark, waiting);
-    expect(await control.cordon("talos-w01", { ...mark, operation: "next" }, waiting)).toBe("cordoned");
+    await control.cordon("talos-w01", mark, abortable);
+    expect(await control.cordon("talos-w01", { ...mark, operation: "next" }, abortable)).toBe("cordoned");
     expect(kubernetes.get("nodes", "talos-w01")?.metadata.annotations?.["talos-chatops/cordon"]).toContain("next");
-    await control.uncordon("talos-w01", waiting);
-    await control.uncordon("talos-w01", waiting);
+    await control.uncordon("talos-w01", abortable);
+    await control.uncordon("talos-w01", abortable);
     expect(kubernetes.get("nodes", "talos-w01")).not.toHaveProperty("spec.unschedulable", true);
   });
 
@@ -226,7 +226,7 @@ describe("KubernetesControl.cordon()", () => {
       stop();
       kubernetes.cordon("talos-w01");
     });
-    expect(await control.cordon("talos-w01", mark, waiting)).toBe("cordoned-by-other");
+    expect(await control.cordon("talos-w01", mark, abortable)).toBe("cordoned-by-other");
     expect(kubernetes.get("nodes", "talos-w01")?.metadata.annotations).not.toHaveProperty("talos-chatops/cordon");
   });
 
@@ -239,41 +239,41 @@ describe("KubernetesControl.cordon()", () => {
   ] as const)("succeeds despite $fault", async ({ fault }) => {
     const { control, kubernetes } = await scene();
     kubernetes.addFault(fault);
-    expect(await control.cordon("talos-w01", mark, waiting)).toBe("cordoned");
+    expect(await control.cordon("talos-w01", mark, abortable)).toBe("cordoned");
     expect(kubernetes.get("nodes", "talos-w01")).toMatchObject({ spec: { unschedulable: true } });
     kubernetes.addFault(fault);
-    await control.uncordon("talos-w01", waiting);
+    await control.uncordon("talos-w01", abortable);
     expect(kubernetes.get("nodes", "talos-w01")).not.toHaveProperty("spec.unschedulable", true);
   });
 
   test("fails over when a control plane node hangs", async () => {
     const { control, kubernetes } = await scene([], { limits: { callMs: 2_000 } });
     kubernetes.addFault({ kind: "hang", servers: ["talos-m01"] });
-    expect(await control.cordon("talos-w01", mark, waiting)).toBe("cordoned");
-    await control.uncordon("talos-w01", waiting);
+    expect(await control.cordon("talos-w01", mark, abortable)).toBe("cordoned");
+    await control.uncordon("talos-w01", abortable);
     expect(new Set(kubernetes.log.all.map(({ server }) => server))).toEqual(new Set(["talos-m02"]));
   });
 
   test("fails for a node that does not exist; uncordon() has nothing to do then", async () => {
     const { control } = await scene();
-    await expect(control.cordon("nobody", mark, waiting)).rejects.toMatchObject({ code: "kubernetes_failed" });
-    await control.uncordon("nobody", waiting);
+    await expect(control.cordon("nobody", mark, abortable)).rejects.toMatchObject({ code: "kubernetes_failed" });
+    await control.uncordon("nobody", abortable);
   });
 });
 
 describe("KubernetesControl.evict()", () => {
   test("evicts a pod, then reports it as gone", async () => {
-    const { control, podOf, clock } = await scene([deployment("web", 1)]);
+    const { control, podOf, manualClock } = await scene([deployment("web", 1)]);
     const pod = await podOf("web");
-    expect(await control.evict(pod, waiting)).toEqual({ kind: "evicted" });
-    clock.advance(10_000);
-    expect(await control.evict(pod, waiting)).toEqual({ kind: "gone" });
+    expect(await control.evict(pod, abortable)).toEqual({ kind: "evicted" });
+    manualClock.advance(10_000);
+    expect(await control.evict(pod, abortable)).toEqual({ kind: "gone" });
   });
 
   test("never evicts another pod of the same name", async () => {
     const { control, podOf, kubernetes } = await scene([deployment("web", 1)]);
     const pod = await podOf("web");
-    expect(await control.evict({ ...pod, uid: "another" }, waiting)).toEqual({ kind: "gone" });
+    expect(await control.evict({ ...pod, uid: "another" }, abortable)).toEqual({ kind: "gone" });
     expect(kubernetes.get("pods", pod.name, "default")?.metadata.deletionTimestamp).toBeUndefined();
   });
 
@@ -283,7 +283,7 @@ describe("KubernetesControl.evict()", () => {
       budget("keep", "web", { minAvailable: 1 }),
     ]);
     const pod = await podOf("web");
-    expect(await control.evict(pod, waiting)).toMatchObject({ kind: "blocked", budget: "keep" });
+    expect(await control.evict(pod, abortable)).toMatchObject({ kind: "blocked", budget: "keep" });
     expect(kubernetes.log.writes.filter(({ resource }) => resource === "pods/eviction")).toHaveLength(1);
   });
 
@@ -297,14 +297,14 @@ describe("KubernetesControl.evict()", () => {
       resources: ["pods/eviction"],
       times: 2,
     });
-    expect(await control.evict(pod, waiting)).toEqual({ kind: "evicted" });
+    expect(await control.evict(pod, abortable)).toEqual({ kind: "evicted" });
   });
 
   test("names a pod that matches two budgets", async () => {
     const budgets = [budget("one", "web", { minAvailable: 0 }), budget("two", "web", { minAvailable: 0 })];
     const { control, podOf } = await scene([deployment("web", 1), ...budgets]);
     const pod = await podOf("web");
-    const error = await control.evict(pod, waiting).catch((reason: unknown) => reason);
+    const error = await control.evict(pod, abortable).catch((reason: unknown) => reason);
     expect(error).toMatchObject({ code: "kubernetes_failed" });
     expect(String(error)).toContain(pod.name);
   });
@@ -313,65 +313,69 @@ describe("KubernetesControl.evict()", () => {
     const { control, podOf, kubernetes } = await scene([deployment("web", 1)]);
     const pod = await podOf("web");
     kubernetes.addFault({ kind: "lost-answer", resources: ["pods/eviction"], times: 1 });
-    expect(await control.evict(pod, waiting)).toEqual({ kind: "evicted" });
+    expect(await control.evict(pod, abortable)).toEqual({ kind: "evicted" });
   });
 });
 
 describe("drainNode()", () => {
   test("drains a node, respects budgets and leaves node-bound pods", async () => {
-    const { control, podOf, clock, kubernetes } = await scene([
+    const { control, podOf, manualClock, kubernetes } = await scene([
       ...[deployment("web", 4), budget("web", "web", { maxUnavailable: 1 }), deployment("single", 1)],
     ]);
     const { node } = await podOf("web");
-    await control.cordon(node, mark, waiting);
+    await control.cordon(node, mark, abortable);
     let least = 4;
-    const pace = {
-      now: () => clock.now().getTime(),
+    const clock = {
+      now: () => manualClock.now().getTime(),
       sleep: async (ms: number) => {
-        clock.advance(ms);
+        manualClock.advance(ms);
         const healthy = kubernetes.get("poddisruptionbudgets", "web", "default")?.["status"];
         least = Math.min(least, (healthy as { currentHealthy: number }).currentHealthy);
       },
     };
     const details: string[] = [];
     const onDetail = (detail: string) => details.push(detail);
-    const { evicted, left } = await drainNode(node, { control, pace, holdLock, seconds: 300, onDetail }, waiting);
+    const { evicted, remaining } = await drainNode(
+      node,
+      { control, clock, holdLock, seconds: 300, onDetail },
+      abortable,
+    );
     expect(evicted.length).toBeGreaterThan(0);
     expect(least).toBeGreaterThanOrEqual(3);
-    expect(new Set(left.map(({ why }) => why))).toEqual(new Set(["daemon-set"]));
-    const remaining = await control.podsOn(node, waiting);
-    expect(remaining.every(({ owner }) => owner === "DaemonSet")).toBe(true);
+    expect(new Set(remaining.map(({ why }) => why))).toEqual(new Set(["daemon-set"]));
+    const podsOnNode = await control.podsOn(node, abortable);
+    expect(podsOnNode.every(({ owner }) => owner === "DaemonSet")).toBe(true);
   });
 
   test("fails over when a control plane node goes down", async () => {
-    const { control, podOf, pace, machine, kubernetes } = await scene([deployment("web", 6)]);
+    const { control, podOf, clock, machine, kubernetes } = await scene([deployment("web", 6)]);
     const { node } = await podOf("web");
-    await control.cordon(node, mark, waiting);
+    await control.cordon(node, mark, abortable);
     const stop = kubernetes.log.onRequest(({ resource }) => {
       if (resource !== "pods/eviction") return;
       stop();
       machine("talos-m01").become({ power: "off", kubeletRunning: false });
     });
-    const { evicted } = await drainNode(node, { control, pace, holdLock, seconds: 300 }, waiting);
+    const { evicted } = await drainNode(node, { control, clock, holdLock, seconds: 300 }, abortable);
     expect(evicted.length).toBeGreaterThan(0);
   });
 
   test("waits out an etcd outage on every server", async () => {
-    const { control, podOf, pace, kubernetes } = await scene([deployment("web", 1)]);
+    const { control, podOf, clock, kubernetes } = await scene([deployment("web", 1)]);
     const { node, namespace, name } = await podOf("web");
-    await control.cordon(node, mark, waiting);
+    await control.cordon(node, mark, abortable);
     const message = "etcdserver: request timed out";
     const repair = kubernetes.addFault({ kind: "error", code: 500, message, resources: ["pods/eviction"] });
-    const { evicted } = await drainNode(node, { control, pace, holdLock, seconds: 300, onDetail: repair }, waiting);
+    const { evicted } = await drainNode(node, { control, clock, holdLock, seconds: 300, onDetail: repair }, abortable);
     expect(evicted).toContainEqual({ namespace, name });
   });
 
   test("times out on a pod that doesn't terminate, and deletes nothing", async () => {
-    const { control, podOf, pace, kubernetes } = await scene([deployment("web", 1)]);
+    const { control, podOf, clock, kubernetes } = await scene([deployment("web", 1)]);
     const pod = await podOf("web");
     kubernetes.holdPod("default", pod.name);
-    await control.cordon(pod.node, mark, waiting);
-    await expect(drainNode(pod.node, { control, pace, holdLock, seconds: 60 }, waiting)).rejects.toMatchObject({
+    await control.cordon(pod.node, mark, abortable);
+    await expect(drainNode(pod.node, { control, clock, holdLock, seconds: 60 }, abortable)).rejects.toMatchObject({
       code: "node_timeout",
     });
     expect(kubernetes.log.writes.filter(({ verb }) => verb.startsWith("delete"))).toEqual([]);
@@ -383,7 +387,7 @@ describe("ClusterLock", () => {
 
   test("is a Lease that the official client reads", async () => {
     const { lock, kubernetes } = await scene();
-    await lock.acquire(holder, waiting);
+    await lock.acquire(holder, abortable);
     const { coordination } = connectClient(kubernetes);
     const lease = await coordination.readNamespacedLease({ namespace: "kube-system", name: "talos-chatops" });
     expect(lease.spec).toMatchObject({ holderIdentity: "run-123-1", leaseDurationSeconds: 60, leaseTransitions: 0 });
@@ -393,7 +397,7 @@ describe("ClusterLock", () => {
   test("is granted to one of many concurrent callers", async () => {
     const { connect } = await scene();
     const asked = Array.from({ length: 12 }, (_, index) =>
-      connect().lock.acquire({ name: `run ${index}`, identity: `run-${index}` }, waiting),
+      connect().lock.acquire({ name: `run ${index}`, identity: `run-${index}` }, abortable),
     );
     const outcomes = await Promise.allSettled(asked);
     expect(outcomes.filter(({ status }) => status === "fulfilled")).toHaveLength(1);
@@ -407,65 +411,65 @@ describe("ClusterLock", () => {
     { fault: { kind: "reset", times: 2, verbs: ["create", "patch"] } },
     { fault: { kind: "error", code: 500, reason: "InternalError", times: 2 } },
   ] as const)("is acquired, renewed and released despite $fault", async ({ fault }) => {
-    const { lock, connect, clock, kubernetes } = await scene();
+    const { lock, connect, manualClock, kubernetes } = await scene();
     const remove = kubernetes.addFault(fault);
-    const held = await lock.acquire(holder, waiting);
+    const held = await lock.acquire(holder, abortable);
     remove();
     kubernetes.addFault(fault);
     const beat = new Promise<void>((resolve) => {
       kubernetes.log.onRequest(({ verb }) => verb === "patch" && resolve());
     });
-    clock.advance(10_000);
+    manualClock.advance(10_000);
     await beat;
     kubernetes.repair();
-    expect(await connect().lock.read(waiting)).toMatchObject({ kind: "operation", expired: false });
+    expect(await connect().lock.read(abortable)).toMatchObject({ kind: "operation", expired: false });
     kubernetes.addFault(fault);
     await held.release({});
     expect(held.lost.aborted).toBe(false);
-    expect(await connect().lock.read(waiting)).toEqual({ kind: "free" });
+    expect(await connect().lock.read(abortable)).toEqual({ kind: "free" });
   });
 
   test("is lost when another program takes it, and is then left alone", async () => {
-    const { lock, connect, clock, kubernetes } = await scene();
-    const held = await lock.acquire(holder, waiting);
+    const { lock, connect, manualClock, kubernetes } = await scene();
+    const held = await lock.acquire(holder, abortable);
     kubernetes.stealLease("kube-system", "talos-chatops", "thief");
     const lost = new Promise((resolve) => held.lost.addEventListener("abort", resolve));
-    clock.advance(10_000);
+    manualClock.advance(10_000);
     await lost;
     expect(held.lost.reason).toMatchObject({ code: "lock_held" });
     await held.release({});
-    expect(await connect().lock.read(waiting)).toMatchObject({ kind: "operation", holder: { identity: "thief" } });
-    await expect(connect().lock.acquire(laptop, waiting)).rejects.toMatchObject({ code: "lock_held" });
-    clock.advance(91_000);
-    await connect().lock.acquire(laptop, waiting);
+    expect(await connect().lock.read(abortable)).toMatchObject({ kind: "operation", holder: { identity: "thief" } });
+    await expect(connect().lock.acquire(laptop, abortable)).rejects.toMatchObject({ code: "lock_held" });
+    manualClock.advance(91_000);
+    await connect().lock.acquire(laptop, abortable);
   });
 
   test("survives the loss of the control plane node that granted it", async () => {
-    const { lock, connect, clock, machine, kubernetes } = await scene();
-    const held = await lock.acquire(holder, waiting);
+    const { lock, connect, manualClock, machine, kubernetes } = await scene();
+    const held = await lock.acquire(holder, abortable);
     machine("talos-m01").become({ power: "off", kubeletRunning: false });
     const beat = new Promise<void>((resolve) => {
       kubernetes.log.onRequest(({ verb, resource }) => verb === "patch" && resource.startsWith("leases") && resolve());
     });
-    clock.advance(10_000);
+    manualClock.advance(10_000);
     await beat;
     expect(held.lost.aborted).toBe(false);
-    expect(await connect().lock.read(waiting)).toMatchObject({ kind: "operation", expired: false });
+    expect(await connect().lock.read(abortable)).toMatchObject({ kind: "operation", expired: false });
   });
 
   test("creates its namespace, but not for a read", async () => {
     const { lock, kubernetes } = await scene([], { lockNamespace: "new" });
-    expect(await lock.read(waiting)).toEqual({ kind: "free" });
+    expect(await lock.read(abortable)).toEqual({ kind: "free" });
     expect(kubernetes.get("namespaces", "new")).toBeUndefined();
 
-    await (await lock.acquire(holder, waiting)).release({});
+    await (await lock.acquire(holder, abortable)).release({});
     expect(kubernetes.get("leases", "talos-chatops", "new")).toBeDefined();
   });
 
   test("cannot be acquired without Kubernetes", async () => {
     const { lock, kubernetes } = await scene();
     await kubernetes.stop();
-    await expect(lock.acquire(holder, waiting)).rejects.toMatchObject({ code: "kubernetes_unreachable" });
+    await expect(lock.acquire(holder, abortable)).rejects.toMatchObject({ code: "kubernetes_unreachable" });
   });
 });
 
@@ -487,11 +491,11 @@ describe("ManifestControl", () => {
     "%s() creates an object, skips it if unchanged, and updates it",
     async (method) => {
       const { control } = await scene();
-      expect(await control.readObject(roleName, waiting)).toBeUndefined();
-      expect(await control[method](role(["get"]), waiting)).toBe("changed");
-      expect(await control[method](role(["get"]), waiting)).toBe("unchanged");
-      expect(await control[method](role(["get", "watch"]), waiting)).toBe("changed");
-      expect(await control.readObject(roleName, waiting)).toMatchObject(role(["get", "watch"]));
+      expect(await control.readObject(roleName, abortable)).toBeUndefined();
+      expect(await control[method](role(["get"]), abortable)).toBe("changed");
+      expect(await control[method](role(["get"]), abortable)).toBe("unchanged");
+      expect(await control[method](role(["get", "watch"]), abortable)).toBe("changed");
+      expect(await control.readObject(roleName, abortable)).toMatchObject(role(["get", "watch"]));
     },
   );
 
@@ -512,7 +516,7 @@ describe("ManifestControl", () => {
         },
       };
       // The server doesn't know the field either: it refuses the apply, and drops the field otherwise.
-      await Promise.allSettled([control[method](object, waiting)]);
+      await Promise.allSettled([control[method](object, abortable)]);
       expect(kubernetes.log.writes.at(-1)?.body).toEqual(object);
     },
   );
@@ -520,34 +524,34 @@ describe("ManifestControl", () => {
   test.each(["applyObject", "putObject"] as const)("%s() does nothing for an unknown kind", async (method) => {
     const { control } = await scene();
     const object = { apiVersion: "example.org/v1", kind: "Thing", metadata: { name: "one" } };
-    expect(await control[method](object, waiting)).toBe("unknown-kind");
-    expect(await control.readObject({ group: "example.org", kind: "Thing", name: "one" }, waiting)).toBeUndefined();
+    expect(await control[method](object, abortable)).toBe("unknown-kind");
+    expect(await control.readObject({ group: "example.org", kind: "Thing", name: "one" }, abortable)).toBeUndefined();
   });
 
   test("putObject() retries after a conflict", async () => {
     const { control, kubernetes } = await scene();
-    await control.putObject(settings({ a: "1" }), waiting);
+    await control.putObject(settings({ a: "1" }), abortable);
     kubernetes.addFault({ kind: "error", code: 409, reason: "Conflict", verbs: ["update"], times: 1 });
-    expect(await control.putObject(settings({ a: "2" }), waiting)).toBe("changed");
-    expect(await control.readObject(settingsName, waiting)).toMatchObject({ data: { a: "2" } });
+    expect(await control.putObject(settings({ a: "2" }), abortable)).toBe("changed");
+    expect(await control.readObject(settingsName, abortable)).toMatchObject({ data: { a: "2" } });
   });
 
   test("putObject() keeps annotations and finalizers of controllers, and removes its own annotations", async () => {
     const { control, kubernetes } = await scene();
     const withMetadata = (fields: object) => ({ ...settings({}), metadata: { ...settings({}).metadata, ...fields } });
-    await control.putObject(withMetadata({ annotations: { ours: "1" } }), waiting);
+    await control.putObject(withMetadata({ annotations: { ours: "1" } }), abortable);
     const theirs = { annotations: { theirs: "1" }, finalizers: ["example.org/cleanup"] };
     kubernetes.apply(withMetadata(theirs), "operator");
-    await control.putObject(settings({}), waiting);
-    expect((await control.readObject(settingsName, waiting))?.metadata).toEqual(expect.objectContaining(theirs));
+    await control.putObject(settings({}), abortable);
+    expect((await control.readObject(settingsName, abortable))?.metadata).toEqual(expect.objectContaining(theirs));
   });
 
   test("removeObject() deletes an object, and succeeds if it is already gone", async () => {
     const { control } = await scene();
-    await control.applyObject(settings({ a: "1" }), waiting);
-    await control.removeObject(settingsName, waiting);
-    expect(await control.readObject(settingsName, waiting)).toBeUndefined();
-    await control.removeObject(settingsName, waiting);
+    await control.applyObject(settings({ a: "1" }), abortable);
+    await control.removeObject(settingsName, abortable);
+    expect(await control.readObject(settingsName, abortable)).toBeUndefined();
+    await control.removeObject(settingsName, abortable);
   });
 });
 
@@ -555,24 +559,24 @@ describe("syncManifests()", () => {
   const web = deployment("web", 2);
 
   async function syncScene(manifests: readonly Manifest[] = []) {
-    const { control, pace, kubernetes } = await scene(manifests);
+    const { control, clock, kubernetes } = await scene(manifests);
     const details: string[] = [];
     const options = {
-      ...waiting,
+      ...abortable,
       holdLock,
       stabilizationSeconds: 0,
       detail: (text: string) => void details.push(text),
     };
     // Longer pauses mean fewer requests.
-    const sleep = (ms: number) => pace.sleep(Math.max(1000, ms * 20));
+    const sleep = (ms: number) => clock.sleep(Math.max(1000, ms * 20));
     const wanted = [{ id: "99-web", objects: [web] }];
     const plan = async (applies: boolean) => {
-      const { objects } = await planManifests(wanted, control, { ...waiting, applies, allow: [] });
+      const { objects } = await planManifests(wanted, control, { ...abortable, applies, allow: [] });
       return objects.map(({ change }) => change);
     };
     const sync = async (applies: boolean) => {
       const approved = Object.fromEntries((await plan(applies)).map((change) => [partName(change), ""]));
-      await syncManifests(wanted, control, { ...options, pace: { ...pace, sleep }, applies, allow: [], approved });
+      await syncManifests(wanted, control, { ...options, clock: { ...clock, sleep }, applies, allow: [], approved });
     };
     return { kubernetes, details, plan, sync };
   }

@@ -8,7 +8,7 @@ import { minimalConfig } from "../../../simulators/talos/state/minimal-config.ts
 import { createFolderStore } from "../../../src/adapters/snapshots/folder-store.ts";
 import type { TalosConnection } from "../../../src/adapters/talos/connect-talos.ts";
 import { pendingInstall } from "../../../src/diff/install-record.ts";
-import { factsOf } from "../../../src/operations/execution/node-work.ts";
+import { factsOf } from "../../../src/operations/execution/node-task.ts";
 import type { ApplyRequest } from "../../../src/operations/ports/node-control.ts";
 import { connectNodes, nodeOf } from "../../support/connect-nodes.ts";
 import { ManualClock } from "../../support/manual-clock.ts";

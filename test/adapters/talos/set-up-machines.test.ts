@@ -6,7 +6,7 @@ import { wipeEtcd } from "../../support/etcd-scenarios.ts";
 import { ManualClock } from "../../support/manual-clock.ts";
 import { startFreeCluster } from "../../support/start-cluster.ts";
 
-const waiting = { signal: new AbortController().signal };
+const abortable = { signal: new AbortController().signal };
 const config = Buffer.from(minimalConfig("controlplane"));
 
 async function start(version = "v1.13.8") {
@@ -21,10 +21,10 @@ async function start(version = "v1.13.8") {
     clock.advance(ms);
     return cluster.node("m1").settled();
   };
-  const inspect = () => machines.inspect(node, waiting);
+  const inspect = () => machines.inspect(node, abortable);
   const reading = await inspect();
   if (reading.kind !== "maintenance") throw new Error(JSON.stringify(reading));
-  const apply = () => control.applyFirstConfig(node, { config, fingerprint: reading.machine.fingerprint }, waiting);
+  const apply = () => control.applyFirstConfig(node, { config, fingerprint: reading.machine.fingerprint }, abortable);
   return { cluster, clock, machines, control, node, pass, inspect, apply, machine: reading.machine };
 }
 
@@ -38,16 +38,16 @@ test.each(["v1.11.5", "v1.13.8"])("an empty machine with Talos %s becomes a clus
   await pass(100);
   expect((await inspect()).kind).toBe("unreachable");
   await pass(60_000);
-  expect([(await inspect()).kind, await machines.hasEtcdData(node, waiting)]).toEqual(["configured", false]);
+  expect([(await inspect()).kind, await machines.hasEtcdData(node, abortable)]).toEqual(["configured", false]);
 
-  const bootstrap = () => control.bootstrap(node, { recover: false }, waiting);
+  const bootstrap = () => control.bootstrap(node, { recover: false }, abortable);
   await cluster.node("m1").setFault({ kind: "time-not-synced" });
   await expect(bootstrap()).rejects.toMatchObject({ code: "node_busy" });
   cluster.node("m1").repair("time-not-synced");
   await bootstrap();
   await pass(60_000);
   await expect(bootstrap()).rejects.toMatchObject({ code: "operation_refused" });
-  expect([cluster.node("m1").machine.isUp, await machines.hasEtcdData(node, waiting)]).toEqual([true, true]);
+  expect([cluster.node("m1").machine.isUp, await machines.hasEtcdData(node, abortable)]).toEqual([true, true]);
   expect(cluster.kubernetes.get("deployments", "coredns", "kube-system")).toBeDefined();
 });
 
@@ -72,16 +72,16 @@ test("a restore brings back the Kubernetes objects of the snapshot", async () =>
   const { cluster, clock, control, node, pass, apply } = await start();
   await apply();
   await pass(60_000);
-  await control.bootstrap(node, { recover: false }, waiting);
+  await control.bootstrap(node, { recover: false }, abortable);
   await pass(60_000);
   const create = (name: string) =>
     cluster.kubernetes.apply({ apiVersion: "v1", kind: "Namespace", metadata: { name } });
   create("before");
-  const snapshot = await Readable.from(control.snapshot(node, waiting)).toArray();
+  const snapshot = await Readable.from(control.snapshot(node, abortable)).toArray();
   create("after");
   await wipeEtcd({ cluster, clock }, "m1");
-  await control.uploadSnapshot(node, () => Readable.from(snapshot), waiting);
-  await control.bootstrap(node, { recover: true }, waiting);
+  await control.uploadSnapshot(node, () => Readable.from(snapshot), abortable);
+  await control.bootstrap(node, { recover: true }, abortable);
   await pass(60_000);
   expect(["before", "after"].filter((name) => cluster.kubernetes.get("namespaces", name))).toEqual(["before"]);
 });

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { openRevision } from "../../../src/adapters/workspace/git.ts";
+import { openGitRevision } from "../../../src/adapters/workspace/git.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
 async function repository() {
@@ -22,7 +22,7 @@ async function repository() {
 describe("openRevision()", () => {
   test("reads the commit, not the working tree", async () => {
     const { folder, sha } = await repository();
-    const files = await openRevision(folder, "main");
+    const files = await openGitRevision(folder, "main");
     expect(files?.revision).toBe(sha);
     expect(await files?.read("a.yaml")).toBe("old\n");
     expect(await files?.read("nowhere.yaml")).toBeUndefined();
@@ -31,7 +31,7 @@ describe("openRevision()", () => {
 
   test("lists one folder or all files", async () => {
     const { folder } = await repository();
-    const files = await openRevision(folder, "HEAD");
+    const files = await openGitRevision(folder, "HEAD");
     expect(await files?.list("")).toEqual(["a.yaml", "talos/nodes/m 1.yaml", "talos/ä.yaml"]);
     expect(await files?.list("talos/nodes")).toEqual(["talos/nodes/m 1.yaml"]);
     expect(await files?.list("nowhere")).toEqual([]);
@@ -40,7 +40,7 @@ describe("openRevision()", () => {
   test("resolves paths relative to a subfolder", async () => {
     const { folder } = await repository();
     mkdirSync(join(folder, "talos"));
-    const files = await openRevision(join(folder, "talos"), "HEAD");
+    const files = await openGitRevision(join(folder, "talos"), "HEAD");
     expect(await files?.list("")).toEqual(["nodes/m 1.yaml", "ä.yaml"]);
     expect(await files?.read("nodes/m 1.yaml")).toBe("node\n");
     expect(await files?.read("../a.yaml")).toBeUndefined();
@@ -48,10 +48,10 @@ describe("openRevision()", () => {
 
   test.each(["nowhere", "--help", "main:a.yaml", ""])("returns undefined for the revision %j", async (revision) => {
     const { folder } = await repository();
-    expect(await openRevision(folder, revision)).toBeUndefined();
+    expect(await openGitRevision(folder, revision)).toBeUndefined();
   });
 
   test("says when there is no Git repository", async () => {
-    await expect(openRevision(await temporaryFolder(), "HEAD")).rejects.toMatchObject({ code: "input_invalid" });
+    await expect(openGitRevision(await temporaryFolder(), "HEAD")).rejects.toMatchObject({ code: "input_invalid" });
   });
 });

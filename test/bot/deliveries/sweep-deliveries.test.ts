@@ -3,8 +3,8 @@ import type { AppClient } from "../../../src/adapters/github/webhook-deliveries.
 import type { HandlerTable } from "../../../src/bot/create-handlers.ts";
 import { sweepDeliveries } from "../../../src/bot/deliveries/sweep-deliveries.ts";
 import { createLog } from "../../../src/bot/telemetry/create-log.ts";
-import type { Pace } from "../../../src/operations/ports/pace.ts";
-import { eventually, realPace, type StartedBot, startTestBot } from "../../support/start-bot.ts";
+import type { Clock } from "../../../src/operations/ports/clock.ts";
+import { eventually, realClock, type StartedBot, startTestBot } from "../../support/start-bot.ts";
 
 /** Comments that reach the handler, by their text. */
 function createHandler(failures = 0) {
@@ -23,13 +23,13 @@ function createHandler(failures = 0) {
 }
 
 /** The pauses between two sweeps take as long as the test says; the clock is ahead of the world's. */
-function createPace(aheadMs: number): Pace & { readonly sweepAgain: () => void } {
+function createClock(aheadMs: number): Clock & { readonly sweepAgain: () => void } {
   let wake: () => void = () => undefined;
   return {
     now: () => Date.now() + aheadMs,
     sleep: (ms, signal) =>
       new Promise((resolve, reject) => {
-        if (ms !== 180_000) return realPace.sleep(ms, signal).then(resolve, reject);
+        if (ms !== 180_000) return realClock.sleep(ms, signal).then(resolve, reject);
         if (signal.aborted) return reject(signal.reason);
         wake = resolve;
         signal.addEventListener("abort", () => reject(signal.reason));
@@ -53,7 +53,7 @@ describe("sweepDeliveries()", () => {
     const { heard, handlers } = createHandler();
     const bot = await startTestBot({
       handlers,
-      runtime: { pace: createPace(aheadMs) },
+      runtime: { clock: createClock(aheadMs) },
       before: (scene) => {
         // Nothing listens on this port yet.
         scene.app.webhookUrl = "http://127.0.0.1:9/";
@@ -66,26 +66,26 @@ describe("sweepDeliveries()", () => {
 
   it("recovers deliveries that failed after the start", async () => {
     const { heard, handlers } = createHandler();
-    const pace = createPace(aheadMs);
-    const bot = await startTestBot({ handlers, runtime: { pace } });
+    const clock = createClock(aheadMs);
+    const bot = await startTestBot({ handlers, runtime: { clock } });
     await eventually(() => sweeps(bot)).toBe(1);
     bot.server.webhooks.faults.add({ event: "issue_comment", fault: { kind: "drop" } });
     say(bot, "comment 1", "comment 2");
     await bot.server.webhooks.settled();
     await eventually(() => heard).toEqual(["comment 2"]);
-    pace.sweepAgain();
+    clock.sweepAgain();
     await eventually(() => heard).toEqual(["comment 2", "comment 1"]);
   });
 
   it("retries a delivery whose handler failed", async () => {
     const { heard, handlers } = createHandler(1);
-    const pace = createPace(aheadMs);
-    const bot = await startTestBot({ handlers, runtime: { pace } });
+    const clock = createClock(aheadMs);
+    const bot = await startTestBot({ handlers, runtime: { clock } });
     await eventually(() => sweeps(bot)).toBe(1);
     say(bot, "comment 1");
     await bot.server.webhooks.settled();
     await eventually(() => bot.metric('talos_chatops_handler_failures_total{code="bug"}')).toBe(1);
-    pace.sweepAgain();
+    clock.sweepAgain();
     await eventually(() => heard).toEqual(["comment 1"]);
     await eventually(() => bot.metric('talos_chatops_redeliveries_total{reason="failed"}')).toBe(1);
   });
@@ -118,7 +118,7 @@ describe("sweepDeliveries()", () => {
     };
     const stop = new AbortController();
     let sweep = 0;
-    const pace: Pace = {
+    const clock: Clock = {
       now: () => diedAt + 3_600_000,
       sleep: async () => {
         sweep += 1;
@@ -133,7 +133,7 @@ describe("sweepDeliveries()", () => {
         isWanted: () => true,
         metrics: { gaveUp: nothing, redelivered: nothing, swept: nothing },
         log: createLog({ level: "error", secrets: [], write: nothing }),
-        pace,
+        clock,
       },
       stop.signal,
     );
@@ -144,10 +144,10 @@ describe("sweepDeliveries()", () => {
 
   it("handles a delivery once if two processes sweep at once", async () => {
     const { heard, handlers } = createHandler();
-    const pace = createPace(aheadMs);
+    const clock = createClock(aheadMs);
     const bot = await startTestBot({
       handlers,
-      runtime: { pace },
+      runtime: { clock },
       before: (scene) => {
         scene.app.webhookUrl = "http://127.0.0.1:9/";
         say(scene, "comment 1");
@@ -155,10 +155,10 @@ describe("sweepDeliveries()", () => {
     });
     const { app, options } = bot;
     const other = { appId: app.id, apiUrl: options.apiUrl, privateKey: app.privateKey };
-    await startTestBot({ handlers, options: other, runtime: { pace: createPace(aheadMs) } });
+    await startTestBot({ handlers, options: other, runtime: { clock: createClock(aheadMs) } });
     await eventually(() => heard).toEqual(["comment 1"]);
     await eventually(() => sweeps(bot)).toBe(1);
-    pace.sweepAgain();
+    clock.sweepAgain();
     await eventually(() => sweeps(bot)).toBe(2);
     await bot.server.webhooks.settled();
     expect(heard).toEqual(["comment 1"]);
@@ -166,10 +166,10 @@ describe("sweepDeliveries()", () => {
 
   it("keeps sweeping after a GitHub error", async () => {
     const { heard, handlers } = createHandler();
-    const pace = createPace(aheadMs);
+    const clock = createClock(aheadMs);
     const bot = await startTestBot({
       handlers,
-      runtime: { pace },
+      runtime: { clock },
       before: (scene) => {
         scene.server.faults.add({ path: /^\/app\/hook\/deliveries/, fault: { kind: "status", status: 403 } });
         scene.app.webhookUrl = "http://127.0.0.1:9/";
@@ -177,7 +177,7 @@ describe("sweepDeliveries()", () => {
       },
     });
     await eventually(() => bot.metric('talos_chatops_sweeps_total{outcome="failed"}')).toBe(1);
-    pace.sweepAgain();
+    clock.sweepAgain();
     await eventually(() => heard).toEqual(["comment 1"]);
   });
 });

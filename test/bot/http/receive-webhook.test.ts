@@ -2,12 +2,12 @@ import { request } from "node:http";
 import { describe, expect, it, onTestFinished } from "vitest";
 import type { HandlerTable } from "../../../src/bot/create-handlers.ts";
 import type { Delivery } from "../../../src/bot/deliveries/delivery.ts";
-import type { Repository } from "../../../src/bot/github/repository.ts";
+import type { BotRepository } from "../../../src/bot/github/repository.ts";
 import { commentPayload, type SentDelivery, startTestBot } from "../../support/start-bot.ts";
 
 /** A comment handler that records its arguments. If held, it waits for `release()`. */
 function createHandler({ held = false } = {}) {
-  const events: (Pick<Delivery, "id" | "name" | "payload"> & Repository)[] = [];
+  const events: (Pick<Delivery, "id" | "name" | "payload"> & BotRepository)[] = [];
   const { promise, resolve } = Promise.withResolvers<void>();
   const handlers: HandlerTable = [
     [

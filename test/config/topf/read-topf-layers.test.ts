@@ -4,7 +4,7 @@ import { symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
-import { openRevision } from "../../../src/adapters/workspace/git.ts";
+import { openGitRevision } from "../../../src/adapters/workspace/git.ts";
 import { openWorkspace } from "../../../src/adapters/workspace/open-workspace.ts";
 import { parseMachineConfig } from "../../../src/config/tree/machine-config.ts";
 import { compareConfigs } from "../../../src/diff/compare-configs.ts";
@@ -232,7 +232,7 @@ describe("config.topf", () => {
       ["-c", "git init -q && git add . && git -c user.name=a -c user.email=a@example.com commit -qm a"],
       { cwd: root },
     );
-    for (const files of [await openWorkspace(root), await openRevision(root, "HEAD")])
+    for (const files of [await openWorkspace(root), await openGitRevision(root, "HEAD")])
       await expect(files && renderFirstNode(files, { config })).rejects.toMatchObject({ location: { file } });
   });
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { Runner } from "../../../src/adapters/github/actions-settings.ts";
+import type { RegisteredRunner } from "../../../src/adapters/github/actions-settings.ts";
 import type { App, Deliveries, Installation, Webhook } from "../../../src/adapters/github/app-state.ts";
 import type { EnvironmentRules } from "../../../src/adapters/github/environment.ts";
 import { readSettings } from "../../../src/cluster/read-settings.ts";
@@ -132,7 +132,7 @@ describe("checkEnvironment()", () => {
   });
 });
 
-const runner: Runner = {
+const runner: RegisteredRunner = {
   name: "pi",
   online: true,
   labels: ["self-hosted", "Linux", "talos-plan"],
@@ -142,7 +142,7 @@ const runner: Runner = {
 
 describe("checkRunners()", () => {
   const wanted = [["talos-plan"]];
-  test.each<{ runners: readonly Partial<Runner>[]; gives: string[] }>([
+  test.each<{ runners: readonly Partial<RegisteredRunner>[]; gives: string[] }>([
     { runners: [{}], gives: ["ok runner_online"] },
     { runners: [], gives: ["warning runner_missing"] },
     { runners: [{ labels: ["self-hosted"] }], gives: ["warning runner_missing"] },

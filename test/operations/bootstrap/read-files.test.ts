@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { openWorkspace } from "../../../src/adapters/workspace/open-workspace.ts";
 import { chooseCluster } from "../../../src/cluster/choose-cluster.ts";
 import { readSettings } from "../../../src/cluster/read-settings.ts";
-import { findLayout } from "../../../src/operations/bootstrap/apps/find-layout.ts";
+import { findAppsLayout } from "../../../src/operations/bootstrap/apps/find-layout.ts";
 import { readNamespaces } from "../../../src/operations/bootstrap/apps/read-namespaces.ts";
 import { readReleases } from "../../../src/operations/bootstrap/apps/read-releases.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
@@ -10,13 +10,13 @@ import { memoryFiles } from "../../support/memory-files.ts";
 test.each(["talos-v1.11", "talos-v1.13"])("findLayout() needs no settings for the example %s", async (example) => {
   const files = await openWorkspace(`examples/${example}`);
   const cluster = chooseCluster(await readSettings(files), {});
-  const { apps, appsDirectory, crds, resources } = await findLayout(cluster, files);
+  const { apps, appsDirectory, crds, resources } = await findAppsLayout(cluster, files);
   expect((await readReleases(apps, files)).map(({ name }) => name).join(" ")).toBe(
     "cilium coredns spegel cert-manager external-secrets flux-operator flux-instance",
   );
   expect(await readNamespaces(appsDirectory, files)).toMatchObject({ namespaces: { length: 3 }, problems: [] });
   expect([crds.length, resources.length]).toEqual([1, 1]);
-  await expect(findLayout({ ...cluster, bootstrap: { directory: "typo" } }, files)).rejects.toMatchObject({
+  await expect(findAppsLayout({ ...cluster, bootstrap: { directory: "typo" } }, files)).rejects.toMatchObject({
     code: "file_missing",
   });
 });

@@ -67,7 +67,7 @@ describe("the plan of bootstrap", () => {
   it("refuses two nodes that are the same machine", async () => {
     const { world, access, findings } = await newCluster();
     const { inspect } = access.machines;
-    access.machines.inspect = (node, waiting) => inspect(node.name === "m2" ? world.at("m1").node : node, waiting);
+    access.machines.inspect = (node, abortable) => inspect(node.name === "m2" ? world.at("m1").node : node, abortable);
     expect(await findings()).toContainEqual(expect.objectContaining({ code: "node_identity", severity: "error" }));
   });
 
@@ -124,8 +124,8 @@ it("a control plane node that stays an etcd learner isn't back", async () => {
   const { world, request } = await operateScene();
   const ports = portsOf(world, world.process("laptop"), {});
   const { observe } = ports.access.nodes;
-  ports.access.nodes.observe = async (node, waiting) => {
-    const reading = await observe(node, waiting);
+  ports.access.nodes.observe = async (node, abortable) => {
+    const reading = await observe(node, abortable);
     if (reading.kind !== "read" || !reading.facts.etcd || !world.log.includes(`reboot ${node.name}`)) return reading;
     return { ...reading, facts: { ...reading.facts, etcd: { ...reading.facts.etcd, isLearner: true } } };
   };

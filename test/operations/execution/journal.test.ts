@@ -20,7 +20,7 @@ const record: OperationRecord = {
     { name: "m2", state: "waiting" },
   ],
 };
-const waiting = { signal: new AbortController().signal };
+const abortable = { signal: new AbortController().signal };
 const code = (error: unknown) => (error instanceof UserError ? error.code : error);
 
 /** A lock that can be lost and acquired again. */
@@ -49,12 +49,12 @@ function scene() {
       return { ...hold(), abortRequested: new AbortController().signal };
     },
   };
-  const pace = { now: () => 0, sleep: async () => undefined };
+  const clock = { now: () => 0, sleep: async () => undefined };
   const holder = { name: "laptop", identity: "laptop-1" };
   const journal = openJournal(record, {
     held: hold(),
     lock: lock as ClusterLock,
-    pace,
+    clock,
     holder,
     isApiDown: async () => false,
   });
@@ -64,29 +64,29 @@ function scene() {
 describe("openJournal() after the lock was lost", () => {
   it("acquires it again if no other process has held it", async () => {
     const { cluster, journal } = scene();
-    await journal.write("m1", { state: "running", step: "reboot" }, waiting);
+    await journal.write("m1", { state: "running", step: "reboot" }, abortable);
     cluster.lost.abort();
-    await journal.write("m1", { state: "running", step: "uncordon" }, waiting);
+    await journal.write("m1", { state: "running", step: "uncordon" }, abortable);
     expect(cluster.record?.nodes[0]).toMatchObject({ step: "uncordon" });
   });
 
   it("stops and keeps the record if another run has resumed the operation", async () => {
     const { cluster, journal } = scene();
-    await journal.write("m1", { state: "running", step: "drain" }, waiting);
+    await journal.write("m1", { state: "running", step: "drain" }, abortable);
     cluster.lost.abort();
     const left: OperationRecord = { ...record, state: "failed", nodes: [{ name: "m1", state: "done" }] };
     cluster.record = left;
-    const going = journal.write("m1", { state: "running", step: "reboot" }, waiting);
+    const going = journal.write("m1", { state: "running", step: "reboot" }, abortable);
     await expect(going.catch(code)).resolves.toBe("lock_held");
     expect(cluster.record).toEqual(left);
   });
 
   it("remembers an abort", async () => {
     const { cluster, abort, journal } = scene();
-    await journal.write("m1", { state: "running", step: "reboot" }, waiting);
+    await journal.write("m1", { state: "running", step: "reboot" }, abortable);
     abort.abort("mona");
     cluster.lost.abort();
-    await journal.write("m1", { state: "running", step: "uncordon" }, waiting);
+    await journal.write("m1", { state: "running", step: "uncordon" }, abortable);
     expect(journal.abortedBy()).toBe("mona");
   });
 });

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { gateBootEntries } from "../../../src/health/gates/gate-boot-entries.ts";
-import { factsOf, viewOf } from "../../../src/operations/execution/node-work.ts";
+import { factsOf, viewOf } from "../../../src/operations/execution/node-task.ts";
 import { upgradeOperation } from "../../../src/operations/upgrade/definition.ts";
 import { nextImage, operateScene, type Scene } from "../../support/world/operate-scene.ts";
 import { needsReboot, since112, syncing, versionedConfig } from "../../support/world/sync-configs.ts";

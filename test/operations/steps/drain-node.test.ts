@@ -3,28 +3,28 @@ import { describe, expect, test } from "vitest";
 import type { KubernetesPod } from "../../../src/health/observation.ts";
 import { type DrainPorts, drainNode } from "../../../src/operations/steps/drain-node.ts";
 import { UserError } from "../../../src/shared/errors.ts";
-import { type Answers, FakePace, type FakePods, fakePods, pod } from "../../support/fake-kubernetes.ts";
+import { type Answers, FakeClock, type FakePods, fakePods, pod } from "../../support/fake-kubernetes.ts";
 
 const signal = new AbortController().signal;
 
 function scene(pods: readonly KubernetesPod[], options: { answers?: Answers; graceMs?: number } = {}) {
-  const pace = new FakePace();
-  const fake = fakePods(pods, { pace, ...options });
+  const clock = new FakeClock();
+  const fake = fakePods(pods, { clock, ...options });
   const details: string[] = [];
-  const drain = (ports: Partial<DrainPorts> = {}, waiting = { signal }) =>
+  const drain = (ports: Partial<DrainPorts> = {}, abortable = { signal }) =>
     drainNode(
       "talos-w01",
       {
         control: fake.control,
-        pace,
+        clock,
         holdLock: async () => undefined,
         seconds: 300,
         onDetail: (text) => details.push(text),
         ...ports,
       },
-      waiting,
+      abortable,
     );
-  return { pace, fake, details, drain };
+  return { clock, fake, details, drain };
 }
 
 const blocked = { kind: "blocked" } as const;
@@ -33,17 +33,17 @@ const names = (pods: readonly { readonly name: string }[]) => pods.map(({ name }
 
 describe("drainNode()", () => {
   test("evicts movable pods and waits until they are gone", async () => {
-    const { drain, fake, pace } = scene([pod("jellyfin"), pod("sonarr")], { graceMs: 30_000 });
-    const { evicted, left } = await drain();
+    const { drain, fake, clock } = scene([pod("jellyfin"), pod("sonarr")], { graceMs: 30_000 });
+    const { evicted, remaining } = await drain();
     expect(names(evicted)).toEqual(["jellyfin", "sonarr"]);
-    expect(left).toEqual([]);
+    expect(remaining).toEqual([]);
     expect(fake.evictions).toEqual(["jellyfin", "sonarr"]);
-    expect(pace.now()).toBeGreaterThanOrEqual(30_000);
+    expect(clock.now()).toBeGreaterThanOrEqual(30_000);
   });
 
   test("has nothing to do on an empty node", async () => {
     const { drain, details } = scene([]);
-    expect(await drain()).toEqual({ evicted: [], left: [] });
+    expect(await drain()).toEqual({ evicted: [], remaining: [] });
     expect(details).toEqual([]);
   });
 
@@ -55,32 +55,32 @@ describe("drainNode()", () => {
     { why: "own", changes: { namespace: "runners", name: "own" } },
   ] as const)("leaves a pod that is $why: $changes", async ({ why, changes }) => {
     const { drain, fake } = scene([pod("stays", changes), pod("goes")]);
-    const { left } = await drain({ ownPod: { namespace: "runners", name: "own" } });
-    expect(left.map((one) => one.why)).toEqual([why]);
+    const { remaining } = await drain({ runnerPod: { namespace: "runners", name: "own" } });
+    expect(remaining.map((one) => one.why)).toEqual([why]);
     expect(fake.evictions).toEqual(["goes"]);
   });
 
   test("waits for a terminating pod without evicting it", async () => {
-    const { drain, fake, pace } = scene([pod("ending", { deleting: true })]);
-    pace.at(40_000, () => fake.remove("ending"));
+    const { drain, fake, clock } = scene([pod("ending", { deleting: true })]);
+    clock.at(40_000, () => fake.remove("ending"));
     const { evicted } = await drain();
     expect(names(evicted)).toEqual(["ending"]);
     expect(fake.evictions).toEqual([]);
   });
 
   test("waits for a pod that finishes while it terminates", async () => {
-    const { drain, fake, pace } = scene([pod("pg-0")], { graceMs: 60_000 });
-    pace.at(5_000, () => fake.change("pg-0", { phase: "Succeeded" }));
+    const { drain, fake, clock } = scene([pod("pg-0")], { graceMs: 60_000 });
+    clock.at(5_000, () => fake.change("pg-0", { phase: "Succeeded" }));
     await drain();
-    expect(pace.now()).toBeGreaterThanOrEqual(60_000);
+    expect(clock.now()).toBeGreaterThanOrEqual(60_000);
   });
 
   test("leaves a pod that finishes by itself while it is blocked", async () => {
-    const { drain, fake, pace } = scene([pod("job")], { answers: { job: () => blocked } });
-    pace.at(9_000, () => fake.change("job", { phase: "Succeeded" }));
-    const { evicted, left } = await drain();
+    const { drain, fake, clock } = scene([pod("job")], { answers: { job: () => blocked } });
+    clock.at(9_000, () => fake.change("job", { phase: "Succeeded" }));
+    const { evicted, remaining } = await drain();
     expect(evicted).toEqual([]);
-    expect(left).toEqual([{ namespace: "media", name: "job", why: "finished" }]);
+    expect(remaining).toEqual([{ namespace: "media", name: "job", why: "finished" }]);
   });
 
   test("retries a blocked eviction with growing pauses", async () => {
@@ -93,13 +93,13 @@ describe("drainNode()", () => {
   });
 
   test("respects Retry-After", async () => {
-    const { drain, fake, pace } = scene([pod("jellyfin")], {
+    const { drain, fake, clock } = scene([pod("jellyfin")], {
       answers: { jellyfin: (tries) => (tries < 2 ? { ...blocked, retryAfterSeconds: 40 } : { kind: "gone" }) },
     });
-    pace.at(41_000, () => fake.remove("jellyfin"));
+    clock.at(41_000, () => fake.remove("jellyfin"));
     await drain();
     expect(fake.evictions).toHaveLength(2);
-    expect(pace.now()).toBeGreaterThanOrEqual(40_000);
+    expect(clock.now()).toBeGreaterThanOrEqual(40_000);
   });
 
   test("reports blocked pods only when they change", async () => {
@@ -118,7 +118,7 @@ describe("drainNode()", () => {
   });
 
   test("lists the remaining pods after the timeout", async () => {
-    const { drain, pace } = scene([pod("jellyfin"), pod("stuck", { deleting: true }), pod("goes")], {
+    const { drain, clock } = scene([pod("jellyfin"), pod("stuck", { deleting: true }), pod("goes")], {
       answers: { jellyfin: () => blocked },
     });
     const error = await drain({ seconds: 60 }).catch((reason: unknown) => reason);
@@ -127,34 +127,34 @@ describe("drainNode()", () => {
       message:
         "Cannot drain talos-w01 within 60 s: media/jellyfin is blocked by its disruption budget; media/stuck is still terminating",
     });
-    expect(pace.now()).toBe(60_000);
+    expect(clock.now()).toBe(60_000);
   });
 
   test("counts a pod of the same name with another uid as gone, and leaves the new one", async () => {
-    const { drain, fake, pace } = scene([pod("tolerant")]);
-    pace.at(400, () => fake.add(pod("tolerant", { uid: "uid-new" })));
-    const { evicted, left } = await drain();
+    const { drain, fake, clock } = scene([pod("tolerant")]);
+    clock.at(400, () => fake.add(pod("tolerant", { uid: "uid-new" })));
+    const { evicted, remaining } = await drain();
     expect(names(evicted)).toEqual(["tolerant"]);
-    expect(left).toEqual([{ namespace: "media", name: "tolerant", why: "came-back" }]);
+    expect(remaining).toEqual([{ namespace: "media", name: "tolerant", why: "came-back" }]);
     expect(fake.evictions).toEqual(["tolerant"]);
   });
 
   test("evicts a pod that was bound just before the node was cordoned", async () => {
-    const { drain, fake, pace } = scene([pod("first")]);
-    pace.at(300, () => fake.add(pod("late")));
+    const { drain, fake, clock } = scene([pod("first")]);
+    clock.at(300, () => fake.add(pod("late")));
     const { evicted } = await drain();
     expect(names(evicted)).toEqual(["first", "late"]);
   });
 
   test("stops evicting pods that keep returning under new names", async () => {
-    const { drain, fake, pace } = scene([pod("echo-0")]);
+    const { drain, fake, clock } = scene([pod("echo-0")]);
     const again = (count: number) => {
       fake.add(pod(`echo-${count}`));
-      pace.at(pace.now() + 250, () => again(count + 1));
+      clock.at(clock.now() + 250, () => again(count + 1));
     };
     again(1);
-    const { left } = await drain();
-    expect(new Set(left.map(({ why }) => why))).toEqual(new Set(["came-back"]));
+    const { remaining } = await drain();
+    expect(new Set(remaining.map(({ why }) => why))).toEqual(new Set(["came-back"]));
   });
 
   test("evicts no more than eight at a time", async () => {
@@ -164,8 +164,8 @@ describe("drainNode()", () => {
   });
 
   test("repeats an accepted eviction if the pod stays", async () => {
-    const { drain, fake, pace } = scene([pod("odd")], { answers: { odd: () => ({ kind: "gone" }) } });
-    pace.at(25_000, () => fake.remove("odd"));
+    const { drain, fake, clock } = scene([pod("odd")], { answers: { odd: () => ({ kind: "gone" }) } });
+    clock.at(25_000, () => fake.remove("odd"));
     await drain();
     expect(fake.evictions.length).toBeGreaterThan(1);
   });
@@ -180,16 +180,16 @@ describe("drainNode()", () => {
   });
 
   test("fails at its deadline when Kubernetes does not answer", async () => {
-    const { drain, pace } = scene([pod("jellyfin")], { answers: { jellyfin: () => unreachable } });
+    const { drain, clock } = scene([pod("jellyfin")], { answers: { jellyfin: () => unreachable } });
     await expect(drain({ seconds: 30 })).rejects.toBe(unreachable);
-    expect(pace.now()).toBe(30_000);
+    expect(clock.now()).toBe(30_000);
   });
 
   test("fails at once when a pod cannot be evicted at all", async () => {
     const failure = new UserError("Cannot evict media/two", { code: "kubernetes_failed" });
-    const { drain, pace } = scene([pod("two")], { answers: { two: () => failure } });
+    const { drain, clock } = scene([pod("two")], { answers: { two: () => failure } });
     await expect(drain()).rejects.toBe(failure);
-    expect(pace.now()).toBe(0);
+    expect(clock.now()).toBe(0);
   });
 
   test("stops retrying other evictions once it has failed", async () => {
@@ -204,10 +204,10 @@ describe("drainNode()", () => {
 
   test("ends with the signal's reason while it waits", async () => {
     const controller = new AbortController();
-    const { drain, pace } = scene([pod("jellyfin")], { answers: { jellyfin: () => blocked } });
-    pace.at(5_000, () => controller.abort("cancelled"));
+    const { drain, clock } = scene([pod("jellyfin")], { answers: { jellyfin: () => blocked } });
+    clock.at(5_000, () => controller.abort("cancelled"));
     await expect(drain({}, { signal: controller.signal })).rejects.toBe("cancelled");
-    expect(pace.now()).toBeLessThan(10_000);
+    expect(clock.now()).toBeLessThan(10_000);
   });
 
   test("makes no call if the signal has aborted", async () => {
@@ -233,9 +233,9 @@ describe("drainNode()", () => {
             (tries) => (tries <= blockedTimes ? blocked : { kind: "evicted" }),
           ]),
         );
-        const { drain, fake, pace } = scene(pods, { answers });
-        pace.at(1_000, () => removeEnding(pods, fake));
-        const { evicted, left } = await drain();
+        const { drain, fake, clock } = scene(pods, { answers });
+        clock.at(1_000, () => removeEnding(pods, fake));
+        const { evicted, remaining: left } = await drain();
         const remaining = await fake.control.podsOn("talos-w01", { signal });
         expect(new Set(names(left))).toEqual(new Set(names(remaining)));
         expect(evicted.length + left.length).toBe(pods.length);

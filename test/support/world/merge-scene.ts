@@ -4,9 +4,9 @@ import type { Cluster } from "../../../src/cluster/cluster.ts";
 import type { ApprovedSync } from "../../../src/on-merge/decide-sync.ts";
 import type {
   Merge,
-  MergeContext,
   MergeHistory,
   MergeOutcome,
+  OnMergeContext,
   PlanComment,
 } from "../../../src/on-merge/merge-ports.ts";
 import { concludeSync, followMerges, syncPorts } from "../../../src/on-merge/on-merge.ts";
@@ -193,7 +193,7 @@ export class MergeScene {
     return progress;
   }
 
-  contextOf(process: Process): MergeContext {
+  contextOf(process: Process): OnMergeContext {
     const ports = portsOf(this.world, process, {});
     return {
       cluster: this.cluster,

@@ -11,10 +11,10 @@ import type { MachineProbe } from "../../../src/health/bare-machine.ts";
 import { covers } from "../../../src/health/drained-pods.ts";
 import type { KubernetesPod, KubernetesReading, NodeFacts, NodeReading } from "../../../src/health/observation.ts";
 import type { ComponentProbe, KubernetesProbe, NodeProbe, ObjectProbe } from "../../../src/health/probes.ts";
+import type { Clock } from "../../../src/operations/ports/clock.ts";
 import type { ClusterLock, HeldLock } from "../../../src/operations/ports/cluster-lock.ts";
 import type { KubernetesControl } from "../../../src/operations/ports/kubernetes-control.ts";
 import type { NodeControl } from "../../../src/operations/ports/node-control.ts";
-import type { Pace } from "../../../src/operations/ports/pace.ts";
 import type { SnapshotStore } from "../../../src/operations/ports/snapshot-store.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { makeSnapshot } from "../snapshot.ts";
@@ -42,7 +42,7 @@ export interface WorldPorts {
   readonly kubernetesControl: KubernetesControl;
   readonly lock: ClusterLock;
   readonly snapshots: SnapshotStore;
-  readonly pace: Pace;
+  readonly clock: Clock;
 }
 
 const never = new Promise<never>(() => undefined);
@@ -123,7 +123,7 @@ export function openPorts(world: World, process: Process): WorldPorts {
         });
       },
     },
-    pace: {
+    clock: {
       now: () => world.time.now(),
       sleep: async (ms, signal) => {
         if (process.dead) return never;

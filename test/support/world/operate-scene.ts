@@ -120,7 +120,7 @@ function signalsOf({ signal, stop }: RunOptions) {
 }
 
 export function portsOf(world: World, process: Process, options: RunOptions): OperatePorts {
-  const { nodes, machines, kubernetes, liveNodes, control, kubernetesControl, lock, snapshots, pace } = openPorts(
+  const { nodes, machines, kubernetes, liveNodes, control, kubernetesControl, lock, snapshots, clock } = openPorts(
     world,
     process,
   );
@@ -146,7 +146,7 @@ export function portsOf(world: World, process: Process, options: RunOptions): Op
     },
     holder: process.holder,
     runner: options.runner ?? { inCluster: false },
-    pace,
+    clock,
     onOperation: (progress) => options.onOperation?.(progress),
     ...(options.reasonToPause && { reasonToPause: options.reasonToPause }),
     ...(options.kubeconfigFile && { kubeconfigFile: options.kubeconfigFile }),

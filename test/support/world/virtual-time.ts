@@ -1,4 +1,4 @@
-import type { Pace } from "../../../src/operations/ports/pace.ts";
+import type { Clock } from "../../../src/operations/ports/clock.ts";
 
 interface Timer {
   readonly at: number;
@@ -6,7 +6,7 @@ interface Timer {
 }
 
 /** A clock that jumps to the next timer when nothing else can run. */
-export class VirtualTime implements Pace {
+export class VirtualTime implements Clock {
   #now = Date.UTC(2026, 10, 23, 8, 40, 26);
   #timers: Timer[] = [];
 

@@ -38,7 +38,7 @@ export async function attempt<Value>(action: string, run: () => Promise<Value>):
 }
 
 /** Reports an error response (`kind: Status`). */
-export class Refusal extends ApiFailure {
+export class ApiRefusal extends ApiFailure {
   readonly status: number;
   readonly retryAfterSeconds: number | undefined;
   readonly causes: readonly V1StatusCause[];
@@ -73,9 +73,9 @@ export function isTemporary({ status, text }: ApiResponse): boolean {
 }
 
 /** Returns a `catch` handler that replaces these error statuses with a value. */
-export function onRefusal<Value>(statuses: readonly number[], instead: (refusal: Refusal) => Value) {
+export function onRefusal<Value>(statuses: readonly number[], instead: (refusal: ApiRefusal) => Value) {
   return (error: unknown): Value => {
-    if (error instanceof Refusal && statuses.includes(error.status)) return instead(error);
+    if (error instanceof ApiRefusal && statuses.includes(error.status)) return instead(error);
     throw error;
   };
 }

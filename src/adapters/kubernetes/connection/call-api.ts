@@ -10,7 +10,7 @@ import {
   isRefusedCredential,
 } from "./classify-failure.ts";
 import type { Access, Credentials, Server } from "./credentials.ts";
-import { type ApiRequest, type ApiResponse, type CallLimits, sendRequest } from "./send-request.ts";
+import { type ApiRequest, type ApiResponse, type RequestLimits, sendRequest } from "./send-request.ts";
 
 export interface CallOptions {
   readonly signal: AbortSignal;
@@ -34,7 +34,7 @@ const maxPauseMs = 5_000;
  * Creates the function that calls the Kubernetes API, with failover between the servers.
  * It retries temporary errors, and fetches a new kubeconfig once per call if the credential is rejected.
  */
-export function createCallApi(credentials: Credentials, limits: CallLimits): CallApi {
+export function createCallApi(credentials: Credentials, limits: RequestLimits): CallApi {
   let preferred = "";
 
   return async (request, { signal, isFinal = () => false, withinMs = limits.totalMs }) => {
@@ -112,14 +112,14 @@ export function createCallApi(credentials: Credentials, limits: CallLimits): Cal
 
 interface ApiCall {
   readonly request: ApiRequest;
-  readonly limits: CallLimits;
+  readonly limits: RequestLimits;
   readonly signal: AbortSignal;
   readonly isSettled: (response: ApiResponse) => boolean;
 }
 
 type Outcome =
   | { readonly response: ApiResponse }
-  | { readonly tries: readonly FailedAttempt[]; readonly limits: CallLimits };
+  | { readonly tries: readonly FailedAttempt[]; readonly limits: RequestLimits };
 
 async function tryServer(
   { request, ...options }: ApiCall,

@@ -5,7 +5,7 @@ import { systemErrorCode, UserError } from "../../../shared/errors.ts";
 import { isRejectedCertificate, isUnknownAuthority } from "../../../shared/network.ts";
 import { ApiFailure } from "./api-failure.ts";
 import type { Server } from "./credentials.ts";
-import { type CallLimits, callTimeoutCode, connectTimeoutCode, responseTooLargeCode } from "./send-request.ts";
+import { callTimeoutCode, connectTimeoutCode, type RequestLimits, responseTooLargeCode } from "./send-request.ts";
 
 export interface FailedAttempt {
   readonly server: Server;
@@ -25,7 +25,7 @@ const hints: Readonly<Record<Kind, string>> = {
 };
 
 /** Combines the failed attempts at all servers into one failure that names each server. */
-export function classifyAttempts(tries: readonly FailedAttempt[], limits: CallLimits): ApiFailure {
+export function classifyAttempts(tries: readonly FailedAttempt[], limits: RequestLimits): ApiFailure {
   const described = tries.map(({ server, error }) => ({ server, error, ...describe(error, limits) }));
   const kind = order.find((candidate) => described.some((tried) => tried.kind === candidate)) ?? "unreachable";
 
@@ -48,7 +48,7 @@ export function classifyCredentialFailure(error: unknown): unknown {
   return new ApiFailure({ kind, message, hint }, error);
 }
 
-function describe(error: unknown, limits: CallLimits): { readonly kind: Kind; readonly text: string } {
+function describe(error: unknown, limits: RequestLimits): { readonly kind: Kind; readonly text: string } {
   if (isRefusedCredential(error)) return { kind: "credential", text: "rejected the client certificate" };
 
   const code = systemErrorCode(error);

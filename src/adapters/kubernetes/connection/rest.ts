@@ -1,6 +1,6 @@
 /** The REST conventions of Kubernetes: JSON objects, paged lists and discovery. */
 import type { V1APIResourceList } from "@kubernetes/client-node";
-import { expectPresent, ignoreNotFound, onRefusal, Refusal, refused, unexpectedResponse } from "./api-failure.ts";
+import { ApiRefusal, expectPresent, ignoreNotFound, onRefusal, refused, unexpectedResponse } from "./api-failure.ts";
 import type { CallApi, CallOptions } from "./call-api.ts";
 import type { ApiRequest, ApiResponse } from "./send-request.ts";
 
@@ -33,7 +33,7 @@ export async function requestJson<Body>(call: CallApi, request: ApiRequest, opti
  * @throws Refusal for an error status, ApiFailure if the body isn't JSON
  */
 export function readJson<Body>(response: ApiResponse, { path }: ApiRequest): Body {
-  if (response.status < 200 || response.status >= 300) throw new Refusal(response, path.includes("/secrets"));
+  if (response.status < 200 || response.status >= 300) throw new ApiRefusal(response, path.includes("/secrets"));
   return decode(() => expectPresent(JSON.parse(response.text) ?? undefined));
 }
 

@@ -4,7 +4,7 @@ import { request } from "node:https";
 import type { Socket } from "node:net";
 import type { Server } from "./credentials.ts";
 
-export interface CallLimits {
+export interface RequestLimits {
   /** To connect to one server, including the TLS handshake. */
   readonly connectMs: number;
   /** For one attempt at one server. */
@@ -15,7 +15,7 @@ export interface CallLimits {
   readonly responseBytes: number;
 }
 
-export const defaultLimits: CallLimits = {
+export const defaultRequestLimits: RequestLimits = {
   connectMs: 3_000,
   callMs: 15_000,
   totalMs: 40_000,
@@ -52,7 +52,7 @@ const codedError = (code: string): Error => Object.assign(new Error(code), { cod
 export async function sendRequest(
   server: Server,
   apiRequest: ApiRequest,
-  { limits, signal }: { readonly limits: CallLimits; readonly signal: AbortSignal },
+  { limits, signal }: { readonly limits: RequestLimits; readonly signal: AbortSignal },
 ): Promise<ApiResponse> {
   signal.throwIfAborted();
   const outgoing = openRequest(server, apiRequest);

@@ -1,7 +1,7 @@
 /** Everything that changes Kubernetes, except the lock. */
 import type { V1Node } from "@kubernetes/client-node";
 import type { CordonMark } from "../../../health/observation.ts";
-import type { Waiting } from "../../../health/probes.ts";
+import type { Abortable } from "../../../health/probes.ts";
 import type { KubernetesControl } from "../../../operations/ports/kubernetes-control.ts";
 import { attempt, expectPresent, ignoreNotFound, onRefusal, refused } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
@@ -13,21 +13,21 @@ import { createManifestControl } from "./manifests.ts";
 /** Creates the calls that cordon nodes, evict pods and write manifests. */
 export function createControl(call: CallApi): Omit<KubernetesControl, "kubeconfig"> {
   return {
-    cordon: (node, mark, waiting) => attempt(`cordon ${node}`, () => cordon(call, node, mark, waiting)),
-    uncordon: (node, waiting) => attempt(`uncordon ${node}`, () => uncordon(call, node, waiting)),
-    podsOn: (node, waiting) =>
+    cordon: (node, mark, abortable) => attempt(`cordon ${node}`, () => cordon(call, node, mark, abortable)),
+    uncordon: (node, abortable) => attempt(`uncordon ${node}`, () => uncordon(call, node, abortable)),
+    podsOn: (node, abortable) =>
       attempt(`list the pods on ${node}`, () => {
         const query = { fieldSelector: `spec.nodeName=${node}` };
-        return listAll(call, { path: "/api/v1/pods", query }, readPod, waiting);
+        return listAll(call, { path: "/api/v1/pods", query }, readPod, abortable);
       }),
-    volumesOn: (node, waiting) =>
+    volumesOn: (node, abortable) =>
       attempt(`read the volumes of ${node}`, async () => {
         const path = `/api/v1/nodes/${encodeURIComponent(node)}`;
-        const { status } = await requestJson<V1Node>(call, { path }, waiting);
+        const { status } = await requestJson<V1Node>(call, { path }, abortable);
         return { attached: status?.volumesAttached?.map(({ name }) => name) ?? [], inUse: status?.volumesInUse ?? [] };
       }),
     ...createManifestControl(call),
-    evict: (pod, waiting) => attempt(`evict ${pod.namespace}/${pod.name}`, () => evict(call, pod, waiting)),
+    evict: (pod, abortable) => attempt(`evict ${pod.namespace}/${pod.name}`, () => evict(call, pod, abortable)),
   };
 }
 
@@ -39,9 +39,9 @@ export async function cordon(
   call: CallApi,
   nodeName: string,
   mark: CordonMark,
-  waiting: Waiting,
+  abortable: Abortable,
 ): Promise<"cordoned" | "cordoned-by-other"> {
-  return changeNode(call, nodeName, waiting, (node) => {
+  return changeNode(call, nodeName, abortable, (node) => {
     if (node === undefined)
       throw refused("Kubernetes has no node of that name", "Compare the names: kubectl get nodes.");
 
@@ -52,8 +52,8 @@ export async function cordon(
 }
 
 /** Makes the node schedulable again. Only removes a cordon that has our annotation. */
-export async function uncordon(call: CallApi, nodeName: string, waiting: Waiting): Promise<void> {
-  return changeNode(call, nodeName, waiting, (node) => {
+export async function uncordon(call: CallApi, nodeName: string, abortable: Abortable): Promise<void> {
+  return changeNode(call, nodeName, abortable, (node) => {
     const isMarked = node?.metadata?.annotations?.[cordonAnnotation] !== undefined;
     if (!isMarked) return { result: undefined };
     return { result: undefined, change: { mark: null, unschedulable: null } };
@@ -70,19 +70,19 @@ interface Decision<Result> {
 async function changeNode<Result>(
   call: CallApi,
   nodeName: string,
-  waiting: Waiting,
+  abortable: Abortable,
   decide: (node: V1Node | undefined) => Decision<Result>,
 ): Promise<Result> {
   const path = `/api/v1/nodes/${encodeURIComponent(nodeName)}`;
   for (let tries = 0; tries < maxTries; tries++) {
-    const node = await requestJson<V1Node>(call, { path }, waiting).catch(ignoreNotFound);
+    const node = await requestJson<V1Node>(call, { path }, abortable).catch(ignoreNotFound);
     const { result, change } = decide(node);
     if (change === undefined || node === undefined) return result;
 
     const resourceVersion = expectPresent(node.metadata?.resourceVersion);
     const metadata = { resourceVersion, annotations: { [cordonAnnotation]: change.mark } };
     const patch = mergePatch(path, { metadata, spec: { unschedulable: change.unschedulable } });
-    const patched = await requestJson<V1Node>(call, patch, waiting).catch(onRefusal([409], () => undefined));
+    const patched = await requestJson<V1Node>(call, patch, abortable).catch(onRefusal([409], () => undefined));
     if (patched !== undefined) return result;
   }
 

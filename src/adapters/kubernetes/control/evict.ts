@@ -1,9 +1,9 @@
 /** Evicts one pod through the Eviction API, which respects PodDisruptionBudgets. */
 import type { V1Eviction } from "@kubernetes/client-node";
 import type { KubernetesPod } from "../../../health/observation.ts";
-import type { Waiting } from "../../../health/probes.ts";
+import type { Abortable } from "../../../health/probes.ts";
 import type { Eviction } from "../../../operations/ports/kubernetes-control.ts";
-import { Refusal } from "../connection/api-failure.ts";
+import { ApiRefusal } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { fieldManager, requestJson } from "../connection/rest.ts";
 import type { ApiResponse } from "../connection/send-request.ts";
@@ -15,7 +15,7 @@ const budgetCause = "DisruptionBudget";
 const terminatingCause = "NamespaceTerminating";
 
 /** Asks Kubernetes to evict a pod, without waiting until it is gone. A blocking budget is a result, not an error. */
-export async function evict(call: CallApi, pod: PodId, { signal }: Waiting): Promise<Eviction> {
+export async function evict(call: CallApi, pod: PodId, { signal }: Abortable): Promise<Eviction> {
   const body: V1Eviction = {
     apiVersion: "policy/v1",
     kind: "Eviction",
@@ -23,18 +23,18 @@ export async function evict(call: CallApi, pod: PodId, { signal }: Waiting): Pro
     deleteOptions: { preconditions: { uid: pod.uid } },
   };
   const path = `/api/v1/namespaces/${encodeURIComponent(pod.namespace)}/pods/${encodeURIComponent(pod.name)}/eviction`;
-  const isFinal = (response: ApiResponse) => response.status === 429 && isFromBudget(new Refusal(response));
+  const isFinal = (response: ApiResponse) => response.status === 429 && isFromBudget(new ApiRefusal(response));
 
   try {
     await requestJson(call, { method: "POST", path, query: { fieldManager }, body }, { signal, isFinal });
     return { kind: "evicted" };
   } catch (error) {
-    if (error instanceof Refusal) return readRefusal(error);
+    if (error instanceof ApiRefusal) return readRefusal(error);
     throw error;
   }
 }
 
-function readRefusal(refusal: Refusal): Eviction {
+function readRefusal(refusal: ApiRefusal): Eviction {
   const { status } = refusal;
   // 409: a new pod has the same name, so the old one is gone.
   if (status === 404 || status === 409) return { kind: "gone" };
@@ -44,11 +44,11 @@ function readRefusal(refusal: Refusal): Eviction {
   throw refusal;
 }
 
-const isFromBudget = (refusal: Refusal): boolean => hasCause(refusal, budgetCause);
+const isFromBudget = (refusal: ApiRefusal): boolean => hasCause(refusal, budgetCause);
 
-const hasCause = ({ causes }: Refusal, reason: string): boolean => causes.some((cause) => cause.reason === reason);
+const hasCause = ({ causes }: ApiRefusal, reason: string): boolean => causes.some((cause) => cause.reason === reason);
 
-function blockedBy({ causes, retryAfterSeconds }: Refusal): Eviction {
+function blockedBy({ causes, retryAfterSeconds }: ApiRefusal): Eviction {
   const message = causes.find(({ reason }) => reason === budgetCause)?.message ?? "";
   // "The disruption budget web needs 1 healthy pods and has 1 currently". Accept only a valid DNS name.
   const budget = /disruption budget ([a-z0-9][a-z0-9.-]{0,252}) /.exec(message)?.[1];

@@ -1,6 +1,6 @@
 /** Reads and writes objects of any kind. */
 import type { KubernetesObject, V1APIGroupList, V1ObjectMeta } from "@kubernetes/client-node";
-import type { ManifestObject, ObjectName, Waiting } from "../../../health/probes.ts";
+import type { Abortable, ManifestObject, ObjectName } from "../../../health/probes.ts";
 import type { ManifestControl } from "../../../operations/ports/kubernetes-control.ts";
 import { attempt, expectPresent, ignoreNotFound, onRefusal, refused } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
@@ -14,14 +14,14 @@ const maxTries = 10;
 
 /** Creates the calls that read, preview, write and remove objects of any kind. */
 export function createManifestControl(call: CallApi): ManifestControl {
-  const withObject = <Result>(verb: string, name: ObjectName, work: Work<Result>, waiting: Waiting) =>
+  const withObject = <Result>(verb: string, name: ObjectName, work: Work<Result>, abortable: Abortable) =>
     attempt(`${verb} ${titleOf(name)}`, async () => {
-      const api = await findObjectApi(call, name, waiting);
+      const api = await findObjectApi(call, name, abortable);
       return api && work(api);
     });
 
   return {
-    readObject: (name, waiting) => withObject("read", name, readObject, waiting),
+    readObject: (name, abortable) => withObject("read", name, readObject, abortable),
     async previewObject(object, { applies, signal }) {
       const preview = (api: ObjectApi) => previewObject(api, object, applies);
       return (await withObject("compare", nameOf(object), preview, { signal })) ?? "rejected";
@@ -30,11 +30,11 @@ export function createManifestControl(call: CallApi): ManifestControl {
       const apply = (api: ObjectApi) => applyObject(api, object, manager).then(describeChange);
       return (await withObject("apply", nameOf(object), apply, { signal })) ?? "unknown-kind";
     },
-    async putObject(object, waiting) {
+    async putObject(object, abortable) {
       const put = (api: ObjectApi) => putObject(api, object).then(describeChange);
-      return (await withObject("put", nameOf(object), put, waiting)) ?? "unknown-kind";
+      return (await withObject("put", nameOf(object), put, abortable)) ?? "unknown-kind";
     },
-    removeObject: (name, waiting) => withObject("remove", name, removeObject, waiting),
+    removeObject: (name, abortable) => withObject("remove", name, removeObject, abortable),
   };
 }
 
@@ -63,21 +63,21 @@ interface ObjectApi {
 type Work<Result> = (api: ObjectApi) => Promise<Result>;
 
 /** Discovers where the API serves this object. Returns undefined for an unknown kind. */
-async function findObjectApi(call: CallApi, object: ObjectName, waiting: Waiting): Promise<ObjectApi | undefined> {
+async function findObjectApi(call: CallApi, object: ObjectName, abortable: Abortable): Promise<ObjectApi | undefined> {
   const { group, kind, name, namespace = "default" } = object;
-  const version = object.version ?? (group === "" ? "v1" : await preferredVersion(call, group, waiting));
+  const version = object.version ?? (group === "" ? "v1" : await preferredVersion(call, group, abortable));
   if (version === undefined) return undefined;
 
   const apiVersion = group === "" ? version : `${group}/${version}`;
-  const collection = await findCollection(call, { apiVersion, kind, namespace }, waiting);
+  const collection = await findCollection(call, { apiVersion, kind, namespace }, abortable);
   if (collection === undefined) return undefined;
 
   const path = `${collection}/${encodeURIComponent(name)}`;
-  return { apiVersion, kind, collection, send: (request) => requestJson(call, { path, ...request }, waiting) };
+  return { apiVersion, kind, collection, send: (request) => requestJson(call, { path, ...request }, abortable) };
 }
 
-async function preferredVersion(call: CallApi, group: string, waiting: Waiting): Promise<string | undefined> {
-  const { groups } = await requestJson<V1APIGroupList>(call, { path: "/apis" }, waiting);
+async function preferredVersion(call: CallApi, group: string, abortable: Abortable): Promise<string | undefined> {
+  const { groups } = await requestJson<V1APIGroupList>(call, { path: "/apis" }, abortable);
   return expectPresent(groups).find(({ name }) => name === group)?.preferredVersion?.version;
 }
 

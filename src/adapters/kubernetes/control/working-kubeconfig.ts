@@ -1,17 +1,17 @@
-import type { Waiting } from "../../../health/probes.ts";
+import type { Abortable } from "../../../health/probes.ts";
 import type { AdminKubeconfig } from "../../../operations/ports/kubernetes-control.ts";
-import { attempt, Refusal } from "../connection/api-failure.ts";
+import { ApiRefusal, attempt } from "../connection/api-failure.ts";
 import { classifyAttempts, classifyCredentialFailure, type FailedAttempt } from "../connection/classify-failure.ts";
 import type { Credentials } from "../connection/credentials.ts";
 import { parseKubeconfig, withServer } from "../connection/parse-kubeconfig.ts";
-import { type CallLimits, sendRequest } from "../connection/send-request.ts";
+import { type RequestLimits, sendRequest } from "../connection/send-request.ts";
 import { probeRequest } from "../reading/is-serving.ts";
 
 /** Returns a kubeconfig for the first server that accepts it. A virtual IP may exist only after the CNI is installed. */
 export function workingKubeconfig(
   credentials: Credentials,
-  limits: CallLimits,
-  { signal }: Waiting,
+  limits: RequestLimits,
+  { signal }: Abortable,
 ): Promise<AdminKubeconfig> {
   return attempt("get a working kubeconfig", async () => {
     const { kubeconfig, servers } = await credentials.access().catch((error: unknown) => {
@@ -20,7 +20,7 @@ export function workingKubeconfig(
     const parsed = parseKubeconfig(kubeconfig);
 
     const tries: FailedAttempt[] = [];
-    let refusal: Refusal | undefined;
+    let refusal: ApiRefusal | undefined;
     for (const server of servers) {
       const response = await sendRequest(server, probeRequest, { limits, signal }).catch((error: unknown) => {
         signal.throwIfAborted();
@@ -29,7 +29,7 @@ export function workingKubeconfig(
 
       const url = server === servers[0] ? parsed.server : server.url.origin;
       if (response?.status === 200) return { text: withServer(kubeconfig, url), server: url, endpoint: parsed.server };
-      if (response) refusal = new Refusal(response);
+      if (response) refusal = new ApiRefusal(response);
     }
 
     throw refusal ?? classifyAttempts(tries, limits);

@@ -1,7 +1,7 @@
 /** The cluster lock is one Lease. An operation holds it with a heartbeat, a person without one. */
 
 import { randomUUID } from "node:crypto";
-import type { Waiting } from "../../../health/probes.ts";
+import type { Abortable } from "../../../health/probes.ts";
 import type { ClusterLock, HeldLock, LockHolder, LockState } from "../../../operations/ports/cluster-lock.ts";
 import type { ClusterSigner } from "../../../operations/ports/cluster-signer.ts";
 import type { Durations } from "../../../operations/state/durations.ts";
@@ -28,12 +28,12 @@ export interface LockOptions {
 export function createClusterLock(call: CallApi, options: LockOptions): ClusterLock {
   const lock = new LeaseLock(call, options);
   return {
-    read: (waiting) => attempt("read the cluster lock", () => lock.read(waiting)),
-    readDurations: (waiting) => attempt("read the cluster lock", () => lock.readDurations(waiting)),
-    acquire: (holder, waiting) => attempt("acquire the cluster lock", () => lock.acquire(holder, waiting)),
-    lockFor: (holder, reason, waiting) => attempt("lock the cluster", () => lock.lockFor(holder, reason, waiting)),
-    unlock: (waiting) => attempt("unlock the cluster", () => lock.unlock(waiting)),
-    requestAbort: (by, waiting) => attempt("ask the operation to stop", () => lock.requestAbort(by, waiting)),
+    read: (abortable) => attempt("read the cluster lock", () => lock.read(abortable)),
+    readDurations: (abortable) => attempt("read the cluster lock", () => lock.readDurations(abortable)),
+    acquire: (holder, abortable) => attempt("acquire the cluster lock", () => lock.acquire(holder, abortable)),
+    lockFor: (holder, reason, abortable) => attempt("lock the cluster", () => lock.lockFor(holder, reason, abortable)),
+    unlock: (abortable) => attempt("unlock the cluster", () => lock.unlock(abortable)),
+    requestAbort: (by, abortable) => attempt("ask the operation to stop", () => lock.requestAbort(by, abortable)),
   };
 }
 
@@ -60,26 +60,26 @@ class LeaseLock {
     this.#timers = timers;
   }
 
-  async read(waiting: Waiting): Promise<LockState> {
-    const state = await this.#readState(waiting);
+  async read(abortable: Abortable): Promise<LockState> {
+    const state = await this.#readState(abortable);
     // A holder may have saved its journal between our reads of the Lease and the checkpoint.
     const shouldReadAgain = state.kind !== "person" && state.hasInvalidJournal;
-    if (shouldReadAgain) return this.#readState(waiting);
+    if (shouldReadAgain) return this.#readState(abortable);
     return state;
   }
 
-  async readDurations(waiting: Waiting): Promise<Durations> {
-    return (await this.#readLease(waiting))?.durations ?? {};
+  async readDurations(abortable: Abortable): Promise<Durations> {
+    return (await this.#readLease(abortable))?.durations ?? {};
   }
 
-  async acquire(holder: LockHolder, waiting: Waiting): Promise<HeldLock> {
+  async acquire(holder: LockHolder, abortable: Abortable): Promise<HeldLock> {
     const acquisition = randomUUID();
     let acquiredAt = momentOf({ timers: this.#timers, now: this.#now });
     let found: FoundJournal = { previous: undefined, knownAbort: undefined };
 
-    const lease = await this.#update<Lease>(waiting, async (current) => {
+    const lease = await this.#update<Lease>(abortable, async (current) => {
       this.#refuseWhenHeld(current, holder, "operation");
-      found = await this.#findJournal(current, holder, waiting);
+      found = await this.#findJournal(current, holder, abortable);
       acquiredAt = momentOf({ timers: this.#timers, now: this.#now });
       return { change: acquired(current, { holder, acquisition, at: this.#clock.stamp() }) };
     });
@@ -98,26 +98,26 @@ class LeaseLock {
     });
   }
 
-  async lockFor(holder: LockHolder, reason: string | undefined, waiting: Waiting): Promise<void> {
-    await this.#update(waiting, (lease) => {
+  async lockFor(holder: LockHolder, reason: string | undefined, abortable: Abortable): Promise<void> {
+    await this.#update(abortable, (lease) => {
       this.#refuseWhenHeld(lease, holder, "person");
       return { change: heldByPerson(lease, { holder, reason, at: this.#clock.stamp() }) };
     });
   }
 
-  async unlock(waiting: Waiting): Promise<void> {
-    await this.#update<Lease | undefined>(waiting, (lease) => {
+  async unlock(abortable: Abortable): Promise<void> {
+    await this.#update<Lease | undefined>(abortable, (lease) => {
       if (lease?.holder === undefined) return { result: lease };
       if (this.#isRunning(lease)) throw this.#heldError(lease, lease.holder);
       return { change: released() };
     });
   }
 
-  async requestAbort(by: string, waiting: Waiting): Promise<boolean> {
-    await this.#checkpoints.update({ abortedAt: this.#now().toISOString(), abortedBy: by }, waiting);
+  async requestAbort(by: string, abortable: Abortable): Promise<boolean> {
+    await this.#checkpoints.update({ abortedAt: this.#now().toISOString(), abortedBy: by }, abortable);
 
     let isRequested = false;
-    await this.#update<Lease | undefined>(waiting, (lease) => {
+    await this.#update<Lease | undefined>(abortable, (lease) => {
       isRequested = this.#isRunning(lease);
       if (!isRequested || lease?.abortedBy !== undefined) return { result: lease };
       return { change: abortRequested(by, this.#now()) };
@@ -127,28 +127,28 @@ class LeaseLock {
 
   /** Writes only if the Lease hasn't changed since the decision. Otherwise decides again. */
   async #update<Result>(
-    waiting: Waiting,
+    abortable: Abortable,
     decide: (lease: Lease | undefined) => Decision<Result> | Promise<Decision<Result>>,
   ): Promise<Result | Lease> {
     for (let tries = 0; tries < maxTries; tries++) {
-      const lease = await this.#readLease(waiting);
+      const lease = await this.#readLease(abortable);
       const decision = await decide(lease);
       if ("result" in decision) return decision.result;
 
-      const written = await this.#store.change(lease, decision.change, waiting);
+      const written = await this.#store.change(lease, decision.change, abortable);
       if (written !== "conflict") return written;
     }
     throw refused(`another client changed the lock during all ${maxTries} attempts`, "Check who holds it now.");
   }
 
-  async #readLease(waiting: Waiting): Promise<Lease | undefined> {
-    const { lease, date } = await this.#store.read(waiting);
+  async #readLease(abortable: Abortable): Promise<Lease | undefined> {
+    const { lease, date } = await this.#store.read(abortable);
     this.#clock.learn(date);
     return lease;
   }
 
-  async #findJournal(lease: Lease | undefined, { identity }: LockHolder, waiting: Waiting): Promise<FoundJournal> {
-    const checkpoint = await this.#checkpoints.read(waiting);
+  async #findJournal(lease: Lease | undefined, { identity }: LockHolder, abortable: Abortable): Promise<FoundJournal> {
+    const checkpoint = await this.#checkpoints.read(abortable);
     const journal = verifyJournal(lease?.journal, checkpoint, this.#signer);
 
     // A holder that returns after an outage finishes its node first. It receives an abort when it saves.
@@ -157,9 +157,9 @@ class LeaseLock {
     return { previous: withAbort(journal, checkpoint), knownAbort: checkpoint.abortedAt };
   }
 
-  async #readState(waiting: Waiting): Promise<LockState> {
-    const lease = await this.#readLease(waiting);
-    const checkpoint = await this.#checkpoints.read(waiting);
+  async #readState(abortable: Abortable): Promise<LockState> {
+    const lease = await this.#readLease(abortable);
+    const checkpoint = await this.#checkpoints.read(abortable);
 
     const record = withAbort(verifyJournal(lease?.journal, checkpoint, this.#signer), checkpoint);
     const hasInvalidJournal = lease?.journal && record === undefined ? true : undefined;

@@ -15,7 +15,7 @@ import type {
   KubernetesPod,
   KubernetesReading,
 } from "../../../health/observation.ts";
-import type { KubernetesProbe, Waiting } from "../../../health/probes.ts";
+import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
 import { ApiFailure, attempt, expectPresent, unexpectedResponse } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { findCollection, listAll, requestJson } from "../connection/rest.ts";
@@ -23,11 +23,11 @@ import { findCollection, listAll, requestJson } from "../connection/rest.ts";
 /** Creates the read-only calls that observe the cluster and list objects for checks. */
 export function createProbe(call: CallApi): Omit<KubernetesProbe, "isServing"> {
   return {
-    observe: (waiting) => observe(call, waiting),
-    resources: (selection, waiting) =>
+    observe: (abortable) => observe(call, abortable),
+    resources: (selection, abortable) =>
       attempt(`list ${selection.kind} (${selection.apiVersion})`, async () => {
         const { apiVersion, kind, name, labels } = selection;
-        const path = await findCollection(call, selection, waiting);
+        const path = await findCollection(call, selection, abortable);
         if (path === undefined) return [];
 
         const query: Record<string, string> = {};
@@ -35,12 +35,12 @@ export function createProbe(call: CallApi): Omit<KubernetesProbe, "isServing"> {
         if (labels) query["labelSelector"] = labels;
 
         // List items have no apiVersion or kind.
-        return listAll(call, { path, query }, (item: object) => ({ apiVersion, kind, ...item }), waiting);
+        return listAll(call, { path, query }, (item: object) => ({ apiVersion, kind, ...item }), abortable);
       }),
   };
 }
 
-async function observe(call: CallApi, { signal }: Waiting): Promise<KubernetesReading> {
+async function observe(call: CallApi, { signal }: Abortable): Promise<KubernetesReading> {
   // If one request fails, cancel the others.
   const stop = new AbortController();
   const options = { signal: AbortSignal.any([signal, stop.signal]) };

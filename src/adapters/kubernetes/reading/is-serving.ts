@@ -1,14 +1,19 @@
-import type { Waiting } from "../../../health/probes.ts";
+import type { Abortable } from "../../../health/probes.ts";
 import { ApiFailure } from "../connection/api-failure.ts";
 import { createCallApi } from "../connection/call-api.ts";
 import { type Credentials, serverUrl } from "../connection/credentials.ts";
-import type { CallLimits } from "../connection/send-request.ts";
+import type { RequestLimits } from "../connection/send-request.ts";
 
 /** Unlike `/version`, this needs a valid certificate and etcd. */
 export const probeRequest = { path: "/api/v1/nodes", query: { limit: "1" } };
 
 /** Checks that one API server answers. No other server stands in for it. */
-export async function isServing(address: string, credentials: Credentials, limits: CallLimits, { signal }: Waiting) {
+export async function isServing(
+  address: string,
+  credentials: Credentials,
+  limits: RequestLimits,
+  { signal }: Abortable,
+) {
   const { hostname } = new URL(serverUrl(address));
   const access = async () => {
     const { kubeconfig, servers } = await credentials.access();

@@ -8,7 +8,7 @@ import { MachineService } from "../proto/machine/machine_pb.ts";
 import { bootTimeCall, describeImage, extensionsCall, hostnameCall, securityCall, versionCall } from "./node-calls.ts";
 import {
   type ApiCall,
-  type CallApi,
+  type CallTalosApi,
   getResource,
   ifPresent,
   listResources,
@@ -38,7 +38,7 @@ export async function observeNode(node: Node, { roles, ...options }: ObserveOpti
   return result.problem.kind === "maintenance" ? { kind: "maintenance" } : result;
 }
 
-async function readFacts(node: Node, callApi: CallApi, mayReadConfig: boolean): Promise<NodeFacts> {
+async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boolean): Promise<NodeFacts> {
   const isControlPlane = node.role === "controlplane";
   const readingServices = callApi(servicesCall);
   const [
@@ -102,7 +102,7 @@ async function readFacts(node: Node, callApi: CallApi, mayReadConfig: boolean): 
 }
 
 /** Reads the booted entry in lower case, because its case differs between kexec and the firmware. */
-export async function readEntry(callApi: CallApi): Promise<string | undefined> {
+export async function readEntry(callApi: CallTalosApi): Promise<string | undefined> {
   return (await ifPresent(callApi(entryCall)))?.bootedEntry?.toLowerCase() || undefined;
 }
 

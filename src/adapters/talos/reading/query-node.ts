@@ -11,7 +11,7 @@ import type { Resource } from "../proto/cosi/resource/resource_pb.ts";
 import { State } from "../proto/cosi/resource/state_pb.ts";
 
 export type ApiCall<Value> = Omit<NodeCall<Value>, "neededRole">;
-export type CallApi = <Value>(apiCall: ApiCall<Value>) => Promise<Value>;
+export type CallTalosApi = <Value>(apiCall: ApiCall<Value>) => Promise<Value>;
 
 export type QueryResult<Value> =
   | { readonly kind: "read"; readonly value: Value }
@@ -30,7 +30,7 @@ export interface QueryOptions {
  */
 export async function queryNode<Value>(
   node: Node,
-  read: (callApi: CallApi) => Promise<Value>,
+  read: (callApi: CallTalosApi) => Promise<Value>,
   { call, neededRole, nodeMs, signal }: QueryOptions,
 ): Promise<QueryResult<Value>> {
   const limit = AbortSignal.timeout(nodeMs);

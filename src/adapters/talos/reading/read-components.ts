@@ -11,7 +11,7 @@ import { ContainerDriver } from "../proto/common/common_pb.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import {
   type ApiCall,
-  type CallApi,
+  type CallTalosApi,
   ifPresent,
   listResources,
   parseSpec,
@@ -47,7 +47,7 @@ export function readVolumes(node: Node, options: Options): Promise<readonly Node
 
 async function queryOrThrow<Value>(
   node: Node,
-  read: (callApi: CallApi) => Promise<Value>,
+  read: (callApi: CallTalosApi) => Promise<Value>,
   options: Options,
 ): Promise<Value> {
   const result = await queryNode(node, read, { ...options, neededRole });
@@ -65,7 +65,7 @@ export const podSources: readonly (readonly [StaticPod, string])[] = [
   ["kube-scheduler", "SchedulerConfigs.kubernetes.talos.dev"],
 ];
 
-async function readAll(callApi: CallApi): Promise<ComponentFacts> {
+async function readAll(callApi: CallTalosApi): Promise<ComponentFacts> {
   const [kubelet, ...found] = await Promise.all([
     ifPresent(callApi(kubeletCall)),
     ...podSources.map(async ([pod, type]) => ({

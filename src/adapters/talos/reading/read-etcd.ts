@@ -4,7 +4,7 @@ import type { EtcdAlarm, EtcdFacts, EtcdMember, ServiceFacts } from "../../../he
 import { NodeCallError } from "../connection/call-node.ts";
 import { EtcdMemberAlarm_AlarmType as AlarmType, type EtcdMemberStatus } from "../proto/machine/etcd_pb.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
-import type { ApiCall, CallApi } from "./query-node.ts";
+import type { ApiCall, CallTalosApi } from "./query-node.ts";
 
 /** A member that can give its status does so in milliseconds. One that started without a quorum never does. */
 const unhealthyLimits = { limitMs: 2000, once: true };
@@ -15,7 +15,10 @@ const unhealthyLimits = { limitMs: 2000, once: true };
  * Talos leaves a call hanging if etcd can't answer it, so each answer decides which calls follow.
  * Undefined if etcd gives no status. Throws if the node itself is unreachable.
  */
-export async function readEtcd(callApi: CallApi, services: readonly ServiceFacts[]): Promise<EtcdFacts | undefined> {
+export async function readEtcd(
+  callApi: CallTalosApi,
+  services: readonly ServiceFacts[],
+): Promise<EtcdFacts | undefined> {
   const service = services.find(({ id }) => id === "etcd");
   if (service?.state !== "Running") return undefined;
 

@@ -7,7 +7,7 @@ import type { LiveNode, LiveReading } from "../../../diff/live-nodes.ts";
 import { MachineConfigSpecSchema } from "../proto/resource/config/config_pb.ts";
 import { bootTimeCall, describeImage, extensionsCall, hostnameCall, securityCall, versionCall } from "./node-calls.ts";
 import { readEntry, statusCall } from "./observe-node.ts";
-import { type ApiCall, type CallApi, getResource, ifPresent, type QueryOptions, queryNode } from "./query-node.ts";
+import { type ApiCall, type CallTalosApi, getResource, ifPresent, type QueryOptions, queryNode } from "./query-node.ts";
 import { type Meta, metaCall, unknownInstall } from "./read-meta.ts";
 
 /** Only admins can read the machine config. */
@@ -19,7 +19,7 @@ export async function readLiveNode(node: Node, options: Omit<QueryOptions, "need
   return result.kind === "read" ? { kind: "read", live: result.value } : result;
 }
 
-async function readAll(callApi: CallApi): Promise<LiveNode> {
+async function readAll(callApi: CallTalosApi): Promise<LiveNode> {
   const [system, hostname, config, persistentConfig, image, security, bootTime, { install, ...boot }] =
     await Promise.all([
       callApi(versionCall),
@@ -46,7 +46,7 @@ async function readAll(callApi: CallApi): Promise<LiveNode> {
   return { ...live, install: install === "damaged" ? unknownInstall(live) : install };
 }
 
-async function readBoot(callApi: CallApi): Promise<Omit<BootFacts, "install"> & Pick<Meta, "install">> {
+async function readBoot(callApi: CallTalosApi): Promise<Omit<BootFacts, "install"> & Pick<Meta, "install">> {
   const install = (await ifPresent(callApi(metaCall)))?.install;
   if (install === undefined) return { install };
 

@@ -4,10 +4,10 @@ import * as z from "zod/mini";
 import type { DiskVolume } from "../../../health/bare-machine.ts";
 import { versionCall } from "./node-calls.ts";
 import { statusCall } from "./observe-node.ts";
-import { type ApiCall, type CallApi, ifPresent, listResources, parseSpec } from "./query-node.ts";
+import { type ApiCall, type CallTalosApi, ifPresent, listResources, parseSpec } from "./query-node.ts";
 
 /** Reads the version and disks of a machine in maintenance mode. Returns undefined in any other stage. */
-export async function readMachine(callApi: CallApi) {
+export async function readMachine(callApi: CallTalosApi) {
   if ((await callApi(statusCall)).stage !== "maintenance") return undefined;
 
   const [version, disks, volumes, devices, [system]] = await Promise.all([

@@ -61,7 +61,7 @@ const recordSchema = z.object({
 });
 
 /** Returns the value for META. Throws for a record that couldn't be read again. */
-export function formatRecord(record: InstallRecord): string {
+export function formatInstallRecord(record: InstallRecord): string {
   return recordPrefix + JSON.stringify(recordSchema.parse(record));
 }
 

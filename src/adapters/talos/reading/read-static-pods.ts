@@ -2,11 +2,11 @@
 import * as z from "zod/mini";
 import type { StaticPod } from "../../../config/images/kubernetes-images.ts";
 import type { StaticPodFacts } from "../../../health/observation.ts";
-import { type ApiCall, type CallApi, ifPresent, listResources, parseSpec } from "./query-node.ts";
+import { type ApiCall, type CallTalosApi, ifPresent, listResources, parseSpec } from "./query-node.ts";
 import { configCall, podSources } from "./read-components.ts";
 
 /** Returns the enabled pods. The role os:reader is enough. */
-export async function readStaticPods(callApi: CallApi): Promise<readonly StaticPodFacts[]> {
+export async function readStaticPods(callApi: CallTalosApi): Promise<readonly StaticPodFacts[]> {
   const [statuses, manifests] = await Promise.all([
     ifPresent(callApi(statusesCall)),
     ifPresent(callApi(manifestsCall)),

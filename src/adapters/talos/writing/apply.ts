@@ -1,10 +1,10 @@
 /** Applies a machine config to a node. */
 import { Code, createClient } from "@connectrpc/connect";
 import type { Node } from "../../../cluster/cluster.ts";
-import type { Waiting } from "../../../health/probes.ts";
+import type { Abortable } from "../../../health/probes.ts";
 import type { ApplyAnswer, ApplyRequest } from "../../../operations/ports/node-control.ts";
 import { MachineService, ApplyConfigurationRequest_Mode as Mode } from "../proto/machine/machine_pb.ts";
-import type { ControlCall, Execute, Refusal } from "./execute.ts";
+import type { ControlCall, Execute, TalosRefusal } from "./execute.ts";
 
 /**
  * Sends a config to the node. Returns the mode that Talos used, and its warnings.
@@ -15,7 +15,7 @@ import type { ControlCall, Execute, Refusal } from "./execute.ts";
 export function apply(
   node: Node,
   request: ApplyRequest,
-  { execute, signal }: Waiting & { readonly execute: Execute },
+  { execute, signal }: Abortable & { readonly execute: Execute },
 ): Promise<ApplyAnswer> {
   const { config: data, mode, dryRun = false, revertAfterSeconds } = request;
   const timeout = revertAfterSeconds === undefined ? {} : { tryModeTimeout: { seconds: BigInt(revertAfterSeconds) } };
@@ -57,7 +57,7 @@ const resolvedModes: Readonly<Partial<Record<Mode, ApplyAnswer["resolved"]>>> = 
   [Mode.TRY]: "try",
 };
 
-const refusals: readonly Refusal[] = [
+const refusals: readonly TalosRefusal[] = [
   {
     code: Code.InvalidArgument,
     text: /immediate mode/i,

@@ -2,7 +2,7 @@
 
 import { Code, ConnectError, createClient } from "@connectrpc/connect";
 import type { Node } from "../../../cluster/cluster.ts";
-import type { Waiting } from "../../../health/probes.ts";
+import type { Abortable } from "../../../health/probes.ts";
 import type { NodeControl } from "../../../operations/ports/node-control.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { streamData } from "../connection/stream-data.ts";
@@ -15,12 +15,12 @@ type Etcd = Pick<NodeControl, "forfeitLeadership" | "removeMember" | "bootstrap"
 /** Creates the calls that change etcd. All calls but `bootstrap` are idempotent, so they are safe to retry. */
 export function createEtcd(execute: Execute, workMs: number): Etcd {
   return {
-    forfeitLeadership: async (node, waiting) => {
-      if (node.role === "controlplane") await execute(node, forfeit, waiting);
+    forfeitLeadership: async (node, abortable) => {
+      if (node.role === "controlplane") await execute(node, forfeit, abortable);
     },
-    removeMember: (via, memberId, waiting) => execute(via, remove(via, memberId), waiting),
-    bootstrap: (node, { recover }, waiting) => execute(node, bootstrap(recover), waiting),
-    uploadSnapshot: (node, read, waiting) => execute(node, { ...upload(read), limitMs: workMs }, waiting),
+    removeMember: (via, memberId, abortable) => execute(via, remove(via, memberId), abortable),
+    bootstrap: (node, { recover }, abortable) => execute(node, bootstrap(recover), abortable),
+    uploadSnapshot: (node, read, abortable) => execute(node, { ...upload(read), limitMs: workMs }, abortable),
   };
 }
 
@@ -127,7 +127,7 @@ function parseId({ name }: Node, id: string): bigint {
   });
 }
 
-export interface SnapshotOptions extends Waiting {
+export interface EtcdSnapshotOptions extends Abortable {
   readonly execute: Execute;
   readonly limitMs: number;
 }
@@ -138,13 +138,13 @@ export interface SnapshotOptions extends Waiting {
  */
 export async function* streamSnapshot(
   node: Node,
-  { execute, limitMs, signal }: SnapshotOptions,
+  { execute, limitMs, signal }: EtcdSnapshotOptions,
 ): AsyncGenerator<Uint8Array> {
   const stop = new AbortController();
-  const waiting = { signal: AbortSignal.any([signal, stop.signal]) };
+  const abortable = { signal: AbortSignal.any([signal, stop.signal]) };
 
   try {
-    const { first, rest } = await execute(node, { ...firstChunk, limitMs }, waiting);
+    const { first, rest } = await execute(node, { ...firstChunk, limitMs }, abortable);
     if (first.done === true) return;
     yield first.value;
 

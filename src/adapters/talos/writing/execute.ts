@@ -3,7 +3,7 @@
 import { Code, ConnectError } from "@connectrpc/connect";
 import type { Node } from "../../../cluster/cluster.ts";
 import type { NodeProblem } from "../../../diff/live-nodes.ts";
-import type { Waiting } from "../../../health/probes.ts";
+import type { Abortable } from "../../../health/probes.ts";
 import { type ErrorCode, UserError } from "../../../shared/errors.ts";
 import { missingRole, readNodeLog } from "../connection/call-failure.ts";
 import { type CallNode, type NodeCall, NodeCallError } from "../connection/call-node.ts";
@@ -12,7 +12,7 @@ export interface ControlCall<Value> extends Omit<NodeCall<Value>, "neededRole"> 
   /** Any of these roles is enough, and so is os:admin. Messages suggest the first. */
   readonly roles: readonly string[];
   /** Explains the node's errors. The first match wins. */
-  readonly refusals?: readonly Refusal[];
+  readonly refusals?: readonly TalosRefusal[];
 }
 
 /** Reports that the node may have received the call, but no response arrived. */
@@ -20,7 +20,7 @@ export class UnansweredError extends UserError {}
 
 export interface Execute {
   /** @throws UserError, or the signal's reason when it is aborted */
-  <Value>(node: Node, controlCall: ControlCall<Value>, waiting: Waiting): Promise<Value>;
+  <Value>(node: Node, controlCall: ControlCall<Value>, abortable: Abortable): Promise<Value>;
   /** Checks the role early, before any preparing calls. Throws `credential_invalid`. */
   requireRole(node: Node, controlCall: Pick<ControlCall<unknown>, "action" | "roles">): void;
 }
@@ -29,13 +29,13 @@ export interface Execute {
 export function createExecute(call: CallNode, roles: () => readonly string[]): Execute {
   const requireRole: Execute["requireRole"] = (node, controlCall) => checkRole(node, controlCall, roles());
 
-  const execute = async <Value>(node: Node, controlCall: ControlCall<Value>, waiting: Waiting): Promise<Value> => {
+  const execute = async <Value>(node: Node, controlCall: ControlCall<Value>, abortable: Abortable): Promise<Value> => {
     requireRole(node, controlCall);
 
     const [neededRole = admin] = controlCall.roles;
     const run: NodeCall<Settled<Value>>["run"] = (...connection) => settle(node, controlCall, connection);
     try {
-      const settled = await call(node, { ...controlCall, neededRole, run }, waiting);
+      const settled = await call(node, { ...controlCall, neededRole, run }, abortable);
       if (settled.kind === "refused") throw settled.error;
       return settled.value;
     } catch (error) {
@@ -103,7 +103,7 @@ function failureOf(
 }
 
 /** Explains one gRPC status. Its text may contain secrets, so it is matched but never shown. */
-export interface Refusal {
+export interface TalosRefusal {
   readonly code: Code;
   /** Default: any text. */
   readonly text?: RegExp;
@@ -113,7 +113,7 @@ export interface Refusal {
   readonly hint?: string;
 }
 
-export const notInstalled: Refusal = {
+export const notInstalled: TalosRefusal = {
   code: Code.FailedPrecondition,
   as: "operation_refused",
   message: "runs in a container, or Talos isn't installed on it",
@@ -122,7 +122,7 @@ export const notInstalled: Refusal = {
 interface FailedCall {
   readonly node: Node;
   readonly action: string;
-  readonly refusals: readonly Refusal[];
+  readonly refusals: readonly TalosRefusal[];
 }
 
 /** Explains an error status from the node. Returns undefined for connection and permission failures. */
@@ -143,10 +143,10 @@ const connectionCodes: ReadonlySet<Code> = new Set([
   Code.Unavailable,
 ]);
 
-const matches = ({ code, text }: Refusal, error: ConnectError): boolean =>
+const matches = ({ code, text }: TalosRefusal, error: ConnectError): boolean =>
   code === error.code && (text === undefined || text.test(error.rawMessage));
 
-function generalRefusal(code: Code): Refusal {
+function generalRefusal(code: Code): TalosRefusal {
   if (code === Code.Unimplemented) {
     const hint = "Check its Talos version and its role.";
     return { code, as: "operation_unsupported", message: "doesn't support this call", hint };

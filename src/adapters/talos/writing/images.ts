@@ -10,7 +10,7 @@ import { LifecycleService } from "../proto/machine/lifecycle_pb.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import { versionCall } from "../reading/node-calls.ts";
 import type { ControlCall, Execute } from "./execute.ts";
-import { notInstalled, type Refusal } from "./execute.ts";
+import { notInstalled, type TalosRefusal } from "./execute.ts";
 import { createLineSplitter, createPullMeter } from "./image-progress.ts";
 
 type Images = Pick<NodeControl, "pullImage" | "installImage">;
@@ -70,7 +70,7 @@ const needsLaterTalos = ({ name }: Node): UserError =>
     code: "operation_unsupported",
   });
 
-const pullRefusals: readonly Refusal[] = [
+const pullRefusals: readonly TalosRefusal[] = [
   {
     code: Code.NotFound,
     as: "operation_refused",
@@ -78,7 +78,7 @@ const pullRefusals: readonly Refusal[] = [
     hint: "Check the image name. An extension may not exist for that version.",
   },
   ...[Code.Unknown, Code.Internal].map(
-    (code): Refusal => ({
+    (code): TalosRefusal => ({
       code,
       as: "operation_refused",
       message: "failed to download it",
@@ -118,7 +118,7 @@ const legacyPull = (image: string, store: Store): ControlCall<string> => ({
   },
 });
 
-const installRefusals: readonly Refusal[] = [
+const installRefusals: readonly TalosRefusal[] = [
   {
     code: Code.FailedPrecondition,
     text: /in progress/i,

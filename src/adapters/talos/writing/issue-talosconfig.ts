@@ -3,7 +3,7 @@ import { X509Certificate } from "node:crypto";
 import { createClient } from "@connectrpc/connect";
 import { stringify } from "yaml";
 import type { Node } from "../../../cluster/cluster.ts";
-import type { Waiting } from "../../../health/probes.ts";
+import type { Abortable } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import type { Execute } from "./execute.ts";
@@ -27,10 +27,10 @@ export interface ContextRequest extends TalosconfigRequest {
 }
 
 /** Has the node issue a client certificate with these roles, and returns a talosconfig with it. */
-export async function issueTalosconfig(
+export async function requestTalosconfig(
   node: Node,
   { roles, hours, context, endpoints }: ContextRequest,
-  { execute, signal }: Waiting & { readonly execute: Execute },
+  { execute, signal }: Abortable & { readonly execute: Execute },
 ): Promise<IssuedTalosconfig> {
   const request = { roles: [...roles], crtTtl: { seconds: BigInt(hours * 3600) } };
   const { messages } = await execute(

@@ -3,7 +3,7 @@ import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
 import { createClient } from "@connectrpc/connect";
 import type { Node } from "../../../cluster/cluster.ts";
-import type { Waiting } from "../../../health/probes.ts";
+import type { Abortable } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import type { Execute } from "./execute.ts";
@@ -15,7 +15,7 @@ const unpack = promisify(gunzip);
 /** Downloads the admin kubeconfig from a control plane node. The text contains a private key. */
 export function fetchKubeconfig(
   node: Node,
-  { execute, signal }: Waiting & { readonly execute: Execute },
+  { execute, signal }: Abortable & { readonly execute: Execute },
 ): Promise<string> {
   return execute(
     node,

@@ -4,21 +4,21 @@ import type { Node } from "../../../cluster/cluster.ts";
 import type { NodeControl } from "../../../operations/ports/node-control.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
-import { fallbackKey, formatRecord, metaCall } from "../reading/read-meta.ts";
+import { fallbackKey, formatInstallRecord, metaCall } from "../reading/read-meta.ts";
 import { type ControlCall, type Execute, notInstalled } from "./execute.ts";
 
 /** Creates the calls that write the install record and the boot fallback to the node's META partition. */
 export function createMeta(execute: Execute): Pick<NodeControl, "recordInstall" | "setFallback"> {
   return {
-    recordInstall: async (node, record, waiting) => {
-      const { recordKey } = await execute(node, { ...metaCall, roles: ["os:admin"] }, waiting);
+    recordInstall: async (node, record, abortable) => {
+      const { recordKey } = await execute(node, { ...metaCall, roles: ["os:admin"] }, abortable);
       if (recordKey === undefined) throw noFreeKey(node);
 
-      await execute(node, writeKey("record the install", recordKey, formatRecord(record)), waiting);
+      await execute(node, writeKey("record the install", recordKey, formatInstallRecord(record)), abortable);
     },
     // Talos only logs the value. It switches to the other entry for any that isn't empty (machined's revert.go).
-    setFallback: (node, isOn, waiting) =>
-      execute(node, writeKey("set the boot fallback", fallbackKey, isOn ? "previous" : ""), waiting),
+    setFallback: (node, isOn, abortable) =>
+      execute(node, writeKey("set the boot fallback", fallbackKey, isOn ? "previous" : ""), abortable),
   };
 }
 

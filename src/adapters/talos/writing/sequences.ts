@@ -24,13 +24,13 @@ export function createSequences(options: Omit<StartOptions, "signal">): Sequence
   const { workMs } = options;
 
   return {
-    reboot: (node, mode, waiting) => start(node, rebootRequest(mode), waiting),
-    shutdown: (node, { force }, waiting) => start(node, shutdownRequest(force), waiting),
-    reset: async (node, request, waiting) => {
+    reboot: (node, mode, abortable) => start(node, rebootRequest(mode), abortable),
+    shutdown: (node, { force }, abortable) => start(node, shutdownRequest(force), abortable),
+    reset: async (node, request, abortable) => {
       refuseWholeDisk(node, request);
-      return start(node, resetRequest(request), waiting);
+      return start(node, resetRequest(request), abortable);
     },
-    rollback: (node, waiting) => start(node, rollbackRequest, waiting),
+    rollback: (node, abortable) => start(node, rollbackRequest, abortable),
     upgradeAtOnce: (node, image, { stage, mode, signal }) =>
       start(node, { ...upgradeRequest(image, stage, mode), limitMs: workMs }, { signal }),
   };

@@ -1,7 +1,7 @@
 /** Starts a sequence that takes a node down. An OK response only confirms the request; events show whether it starts. */
 import { setTimeout as pause } from "node:timers/promises";
 import type { Node } from "../../../cluster/cluster.ts";
-import type { Waiting } from "../../../health/probes.ts";
+import type { Abortable } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { readNodeLog } from "../connection/call-failure.ts";
 import type { CallLimits } from "../connection/call-limits.ts";
@@ -16,7 +16,7 @@ export interface SequenceRequest extends Omit<ControlCall<string>, "once"> {
   readonly run: ControlCall<string>["run"];
 }
 
-export interface StartOptions extends Waiting, Pick<CallLimits, "readyMs" | "startMs" | "workMs"> {
+export interface StartOptions extends Abortable, Pick<CallLimits, "readyMs" | "startMs" | "workMs"> {
   readonly execute: Execute;
 }
 

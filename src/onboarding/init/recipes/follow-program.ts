@@ -3,11 +3,11 @@ import { posix } from "node:path";
 import { parseArgs, parseEnv } from "node:util";
 import { matchGlob } from "../../../chatops/select-nodes.ts";
 import {
-  environmentOf,
+  exportedVariables,
   exportVariable,
   followShell,
-  type Result,
   type Shell,
+  type ShellResult,
   subshell,
   success,
   write,
@@ -15,10 +15,10 @@ import {
 import { followYq } from "./follow-yq.ts";
 import { root } from "./trace.ts";
 
-type Program = (args: readonly string[], input: string, shell: Shell) => Result | undefined;
+type Program = (args: readonly string[], input: string, shell: Shell) => ShellResult | undefined;
 
 /** Predicts a program's result: by the table below, else as a shell script of the repository, else as unknown. */
-export function followProgram(words: readonly string[], input: string, shell: Shell): Result {
+export function followProgram(words: readonly string[], input: string, shell: Shell): ShellResult {
   const [path = "", ...args] = words;
   const name = posix.basename(path).replace(/\.exe$/, "");
   const program = programs.find(([pattern]) => pattern.test([name, ...args, ""].join(" ")))?.[1];
@@ -62,17 +62,17 @@ const programs: readonly (readonly [RegExp, Program])[] = [
   [/^mktemp /, (_, __, { trace }) => success(trace.temporary(""))],
 ];
 
-function script(words: readonly string[], input: string, shell: Shell): Result | undefined {
+function script(words: readonly string[], input: string, shell: Shell): ShellResult | undefined {
   const text = shell.trace.texts.get(shell.trace.path(shell.folder, words[0] ?? ""));
   if (text === undefined) return undefined;
   const isShellScript = /^#!.*\b(ba)?sh\b/.test(text) || words[0]?.endsWith(".sh");
   if (!isShellScript) return undefined;
 
-  return followShell(text, subshell(shell, { args: words, variables: environmentOf(shell) }), input);
+  return followShell(text, subshell(shell, { args: words, variables: exportedVariables(shell) }), input);
 }
 
 /** Marks a program's output as unknown. It may change any config that passes through it, also in place. */
-function unknownProgram(words: readonly string[], input: string, { trace, folder }: Shell): Result {
+function unknownProgram(words: readonly string[], input: string, { trace, folder }: Shell): ShellResult {
   const command = words.join(" ");
   const isAfterUnknown = trace.marks(input).some(({ kind }) => kind === "unknown");
   const unknown = trace.unknown(isAfterUnknown ? `${input} | ${command}` : command);
@@ -117,7 +117,7 @@ function read(file: string | undefined, input: string, { trace, folder }: Shell)
 }
 
 /** Records how minijinja-cli would render one file. */
-function minijinja(args: readonly string[], input: string, shell: Shell): Result | undefined {
+function minijinja(args: readonly string[], input: string, shell: Shell): ShellResult | undefined {
   const { trace, folder } = shell;
   const { positionals, options, values } = readOptions(
     args,
@@ -127,7 +127,7 @@ function minijinja(args: readonly string[], input: string, shell: Shell): Result
   const [layer, second] = trace.layers(text);
   if (layer === undefined || layer.template || second) return undefined;
 
-  const variables = environmentOf(shell);
+  const variables = exportedVariables(shell);
   const configFile = values("config-file")[0] ?? variables.get("MINIJINJA_CONFIG_FILE");
   const definitions = values("define").map((given) => {
     const [name = "", ...value] = (given.includes("=") ? given : `${given}:=true`).split("=");
@@ -151,7 +151,7 @@ function minijinja(args: readonly string[], input: string, shell: Shell): Result
 }
 
 /** Joins the layers that talosctl would patch together. For an apply, it records them in the trace. */
-function patchConfig(args: readonly string[], input: string, shell: Shell): Result {
+function patchConfig(args: readonly string[], input: string, shell: Shell): ShellResult {
   const { trace } = shell;
   const { positionals, values } = readOptions(
     args,
@@ -186,13 +186,13 @@ function patchConfig(args: readonly string[], input: string, shell: Shell): Resu
  *
  * Secret references stay in the config. talos-chatops resolves them after merging.
  */
-function injectSecrets(args: readonly string[], input: string, shell: Shell): Result {
+function injectSecrets(args: readonly string[], input: string, shell: Shell): ShellResult {
   const { values } = readOptions(args, args[0] === "eval" ? "in-file:f" : "in-file:i out-file:o");
   return write(values("out-file")[0], read(values("in-file")[0], input, shell), shell);
 }
 
 /** Follows the command inside a wrapper such as `env A=b …` or `op run -- …`. */
-function wrapped(args: readonly string[], input: string, shell: Shell): Result | undefined {
+function wrapped(args: readonly string[], input: string, shell: Shell): ShellResult | undefined {
   const start = args.includes("--") ? args.indexOf("--") + 1 : args.findIndex((arg) => !/^-|=/.test(arg));
   const child = subshell(shell);
   for (const [name = "", ...value] of args.slice(0, start).map((arg) => arg.split("=")))
@@ -200,7 +200,7 @@ function wrapped(args: readonly string[], input: string, shell: Shell): Result |
   return start < 0 ? undefined : shell.program(args.slice(start), input, child);
 }
 
-function source([name = ""]: readonly string[], _: string, shell: Shell): Result | undefined {
+function source([name = ""]: readonly string[], _: string, shell: Shell): ShellResult | undefined {
   const text = shell.trace.texts.get(shell.trace.path(shell.folder, name));
   if (!name.endsWith(".env")) return text === undefined ? undefined : followShell(text, shell);
   loadDotenv(name, shell);
@@ -219,7 +219,7 @@ export function loadDotenv(name: string, shell: Shell): void {
   }
 }
 
-function postSchematic(args: readonly string[], input: string, shell: Shell): Result | undefined {
+function postSchematic(args: readonly string[], input: string, shell: Shell): ShellResult | undefined {
   const body = read(args.find((arg) => arg.startsWith("@"))?.slice(1), input, shell);
   const [layer, second] = shell.trace.layers(body);
   if (!layer || second || shell.trace.describe(body)) return undefined;
@@ -227,14 +227,18 @@ function postSchematic(args: readonly string[], input: string, shell: Shell): Re
 }
 
 /** Decides only what needs no regular expression: plain text, or a pattern whose first word is missing. */
-function grep([flags = "", pattern = "", file = ""]: readonly string[], _: string, { trace, folder }: Shell): Result {
+function grep(
+  [flags = "", pattern = "", file = ""]: readonly string[],
+  _: string,
+  { trace, folder }: Shell,
+): ShellResult {
   const text = /^-[qEFs]+$/.test(flags) ? trace.texts.get(trace.path(folder, file)) : undefined;
   const start = /^(?!.*\|)\^?([\w :/-]+)(?![*?{\\])/.exec(pattern)?.[1] ?? "";
   const found = text?.includes(start);
   return { output: "", ok: found && start !== pattern ? undefined : found };
 }
 
-function find(args: readonly string[], _: string, { trace, folder }: Shell): Result | undefined {
+function find(args: readonly string[], _: string, { trace, folder }: Shell): ShellResult | undefined {
   if (trace.known(args.join()) === undefined) return undefined;
 
   const start = posix.join(root, trace.path(folder, args[0] ?? ""), "/");

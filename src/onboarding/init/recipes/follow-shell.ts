@@ -16,7 +16,7 @@ import { root, type Trace } from "./trace.ts";
 
 export interface Shell {
   readonly trace: Trace;
-  readonly program: (words: readonly string[], input: string, shell: Shell) => Result;
+  readonly program: (words: readonly string[], input: string, shell: Shell) => ShellResult;
   readonly variables: Map<string, string>;
   readonly exported: Set<string>;
   readonly functions: Map<string, SyntaxNode>;
@@ -31,15 +31,15 @@ export interface Shell {
   jump?: string | undefined;
 }
 
-export interface Result {
+export interface ShellResult {
   readonly output: string;
   /** Undefined if only a real run could tell. */
   readonly ok: boolean | undefined;
 }
 
 /** Creates the result of a command that succeeded. */
-export const success = (output = ""): Result => ({ output, ok: true });
-const status = (ok: boolean | undefined): Result => ({ output: "", ok });
+export const success = (output = ""): ShellResult => ({ output, ok: true });
+const status = (ok: boolean | undefined): ShellResult => ({ output: "", ok });
 const not = (ok: boolean | undefined) => (ok === undefined ? undefined : !ok);
 
 /** Separates the items of an array, and the words of an expansion. */
@@ -48,7 +48,7 @@ const separator = "\uE002";
 /**
  * Predicts a script's result, and updates `shell` as the script would. After a syntax error, the output is unknown.
  */
-export function followShell(script: string, shell: Shell, input = ""): Result {
+export function followShell(script: string, shell: Shell, input = ""): ShellResult {
   const syntax = parse(script);
   return syntax.errors?.length ? success(shell.trace.unknown(script)) : follow(syntax, shell, input);
 }
@@ -60,7 +60,7 @@ export function subshell(shell: Shell, changes: Partial<Shell> = {}): Shell {
 }
 
 /** Returns the exported variables, which a child process would get. */
-export function environmentOf({ variables, exported }: Shell): Map<string, string> {
+export function exportedVariables({ variables, exported }: Shell): Map<string, string> {
   return new Map([...variables].filter(([name]) => exported.has(name)));
 }
 
@@ -70,7 +70,7 @@ export function exportVariable(shell: Shell, name: string, value: string): void 
   shell.exported.add(name);
 }
 
-function follow(node: SyntaxNode | undefined, shell: Shell, input = ""): Result {
+function follow(node: SyntaxNode | undefined, shell: Shell, input = ""): ShellResult {
   const next = (child: SyntaxNode | undefined) => follow(child, shell, input);
   switch (node?.type) {
     case undefined:
@@ -105,7 +105,7 @@ function follow(node: SyntaxNode | undefined, shell: Shell, input = ""): Result 
     }
     case "Case": {
       const matches = (pattern: Word) => testCondition([expand(node.word, shell), "==", expand(pattern, shell)], shell);
-      const any = (results: readonly Result["ok"][]) =>
+      const any = (results: readonly ShellResult["ok"][]) =>
         results.includes(undefined) ? undefined : results.includes(true);
       const branches = node.items.map((item): Branch => [() => any(item.pattern.map(matches)), item.body]);
       return branch(branches, shell, next);
@@ -131,15 +131,15 @@ function follow(node: SyntaxNode | undefined, shell: Shell, input = ""): Result 
   }
 }
 
-type Next = (node: SyntaxNode | undefined) => Result;
-type Branch = readonly [condition: () => Result["ok"], body: SyntaxNode | undefined];
+type Next = (node: SyntaxNode | undefined) => ShellResult;
+type Branch = readonly [condition: () => ShellResult["ok"], body: SyntaxNode | undefined];
 
-function join(first: Result, second: Result): Result {
+function join(first: ShellResult, second: ShellResult): ShellResult {
   return { output: first.output + second.output, ok: second.ok };
 }
 
 /** Follows a step that may or may not run. What it prints, writes or assigns is marked as unknown. */
-function maybe(shell: Shell, step: () => Result): Result {
+function maybe(shell: Shell, step: () => ShellResult): ShellResult {
   const { uncertain = false } = shell;
   shell.uncertain = true;
   const { output, ok } = step();
@@ -151,7 +151,7 @@ function maybe(shell: Shell, step: () => Result): Result {
 }
 
 /** Follows commands that are joined by `&&` and `||`. */
-function chain(nodes: readonly SyntaxNode[], isOr: (index: number) => boolean, shell: Shell, next: Next): Result {
+function chain(nodes: readonly SyntaxNode[], isOr: (index: number) => boolean, shell: Shell, next: Next): ShellResult {
   const [first, ...rest] = nodes;
   let result = next(first);
   for (const [index, node] of rest.entries()) {
@@ -165,7 +165,7 @@ function chain(nodes: readonly SyntaxNode[], isOr: (index: number) => boolean, s
 }
 
 /** Follows the first branch whose condition holds. If a condition is unknown, it follows both ways. */
-function branch([first, ...rest]: readonly Branch[], shell: Shell, next: Next): Result {
+function branch([first, ...rest]: readonly Branch[], shell: Shell, next: Next): ShellResult {
   if (first === undefined) return success();
   const [condition, body] = first;
   const taken = () => next(body);
@@ -176,7 +176,7 @@ function branch([first, ...rest]: readonly Branch[], shell: Shell, next: Next): 
   return ok ? taken() : others();
 }
 
-function loop({ name, wordlist, body }: For, shell: Shell): Result {
+function loop({ name, wordlist, body }: For, shell: Shell): ShellResult {
   let result = success();
   for (const item of wordlist?.flatMap((word) => fields(word, shell)) ?? shell.args.slice(1)) {
     shell.variables.set(name.value, item);
@@ -189,7 +189,7 @@ function loop({ name, wordlist, body }: For, shell: Shell): Result {
 }
 
 /** Evaluates the arguments of `test`. Returns undefined if it can't tell. */
-function testCondition(words: readonly string[], shell: Shell): Result["ok"] {
+function testCondition(words: readonly string[], shell: Shell): ShellResult["ok"] {
   const { trace } = shell;
   const [first = "", second = "", third = ""] = words.map((word) => trace.known(word) ?? word);
   if (first === "!") return not(testCondition(words.slice(1), shell));
@@ -210,8 +210,8 @@ function redirect(
   redirects: readonly Redirection[],
   shell: Shell,
   input: string,
-  step: (input: string) => Result,
-): Result {
+  step: (input: string) => ShellResult,
+): ShellResult {
   const [first, ...rest] = redirects.filter(
     ({ descriptor }) => descriptor?.type !== "FileDescriptor" || descriptor.value < 2,
   );
@@ -231,14 +231,14 @@ function redirect(
 }
 
 /** Records output as a file in the trace, or returns it if it goes to stdout. */
-export function write(file: string | undefined, output: string, { trace, folder, uncertain }: Shell): Result {
+export function write(file: string | undefined, output: string, { trace, folder, uncertain }: Shell): ShellResult {
   if (file === undefined || file === "-" || file === "/dev/stdout") return success(output);
   trace.written.set(trace.path(folder, file), output + (uncertain ? trace.unknown("(under a condition)") : ""));
   return success();
 }
 
 /** Follows one simple command: assignments, a function, a builtin or a program. */
-function command(node: Command, shell: Shell, input: string): Result {
+function command(node: Command, shell: Shell, input: string): ShellResult {
   if (shell.trace.commandsLeft-- <= 0) return { output: shell.trace.unknown("too many commands"), ok: undefined };
 
   const assignments = node.prefix.filter((part) => part.type === "Assignment");
@@ -278,7 +278,7 @@ function assign({ name, value, append, index, text }: Assignment, shell: Shell):
   return result;
 }
 
-function builtin([name = "", ...args]: readonly string[], shell: Shell): Result | undefined {
+function builtin([name = "", ...args]: readonly string[], shell: Shell): ShellResult | undefined {
   if (name === "[" || name === "test") return status(testCondition(name === "[" ? args.slice(0, -1) : args, shell));
   if (/^(exit|return|break|continue)$/.test(name)) {
     shell.jump = name;

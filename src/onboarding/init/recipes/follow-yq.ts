@@ -1,12 +1,12 @@
-import { type Result, type Shell, success } from "./follow-shell.ts";
-import { listAt, readData, textAt, valueAt } from "./read-data.ts";
+import { type Shell, type ShellResult, success } from "./follow-shell.ts";
+import { dataListAt, dataTextAt, readData, valueAt } from "./read-data.ts";
 import { type Trace, writtenRole } from "./trace.ts";
 
 const query =
   /^(?:select\([^()]*\) *\| *)?\(?(?<path>(?:\.[\w-]+|\.?\["[^"]+"\]|\."[^"]+")+)(?: *== *"(?<equals>[^"]*)")?\)?(?: *\/\/ *"(?<otherwise>[^"]*)")?(?: *\| *select\(\.\))?$/;
 
 /** Follows the queries that read one value of one file: `select(…) | (.a.b == "c") // "d"`, or a part of that. */
-export function followYq(args: readonly string[], input: string, { trace, folder }: Shell): Result | undefined {
+export function followYq(args: readonly string[], input: string, { trace, folder }: Shell): ShellResult | undefined {
   const [expression = "", name, more] = args.filter(
     (arg) => !/^(e|eval|-[erN]*|--exit-status|--raw-output)$/.test(arg),
   );
@@ -29,11 +29,11 @@ export function followYq(args: readonly string[], input: string, { trace, folder
 function lookUp(file: string, path: string, trace: Trace): string | undefined {
   const data = /\{%/.test(trace.texts.get(file) ?? "") ? undefined : readData(trace.texts, file);
   const keys = [...path.matchAll(/"([^"]+)"|[\w-]+/g)].map(([bare, quoted]) => quoted ?? bare);
-  const found = listAt(data).filter((document) => valueAt(document, ...keys) !== undefined);
+  const found = dataListAt(data).filter((document) => valueAt(document, ...keys) !== undefined);
   if (data === undefined || found.length > 1) return undefined;
   if (found.length === 0) return "null";
 
-  const value = textAt(found[0], ...keys);
+  const value = dataTextAt(found[0], ...keys);
   if (value === undefined || value.includes("{{")) return undefined;
   return trace.lookup(file, Array.isArray(data) ? [data.indexOf(found[0]), ...keys] : keys, value);
 }

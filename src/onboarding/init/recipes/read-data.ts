@@ -1,4 +1,4 @@
-import { isMap, parseDataFile } from "../../../config/parse-data-file.ts";
+import { isInlineMap, parseDataFile } from "../../../config/parse-data-file.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { InlineValue } from "../../../templates/jinja/index.ts";
 import type { Texts } from "./trace.ts";
@@ -19,14 +19,14 @@ export function readData(texts: Texts, file: string): InlineValue {
 export function valueAt(data: InlineValue, ...keys: readonly string[]): InlineValue {
   let value = data;
   for (const key of keys) {
-    if (!isMap(value) || !Object.hasOwn(value, key)) return undefined;
+    if (!isInlineMap(value) || !Object.hasOwn(value, key)) return undefined;
     value = value[key];
   }
   return value;
 }
 
 /** Returns the value at a path of keys, if it is a string. */
-export function textAt(data: InlineValue, ...keys: readonly string[]): string | undefined {
+export function dataTextAt(data: InlineValue, ...keys: readonly string[]): string | undefined {
   const value = valueAt(data, ...keys);
   return typeof value === "string" ? value : undefined;
 }
@@ -34,11 +34,11 @@ export function textAt(data: InlineValue, ...keys: readonly string[]): string | 
 /** Returns the entries of the map at a path of keys. Any other value has none. */
 export function entriesAt(data: InlineValue, ...keys: readonly string[]): readonly [string, InlineValue][] {
   const value = valueAt(data, ...keys);
-  return isMap(value) ? Object.entries(value) : [];
+  return isInlineMap(value) ? Object.entries(value) : [];
 }
 
 /** Returns the list at a path of keys. A single value counts as a list of one. */
-export function listAt(data: InlineValue, ...keys: readonly string[]): readonly InlineValue[] {
+export function dataListAt(data: InlineValue, ...keys: readonly string[]): readonly InlineValue[] {
   const value = valueAt(data, ...keys) ?? [];
   return Array.isArray(value) ? value : [value];
 }

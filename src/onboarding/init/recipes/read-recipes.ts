@@ -1,8 +1,8 @@
 /** Finds the repository's recipes and follows one of them for a node. Nothing is executed. */
 import { posix } from "node:path";
 import { followProgram, loadDotenv } from "./follow-program.ts";
-import { environmentOf, exportVariable, followShell, type Shell, subshell } from "./follow-shell.ts";
-import { entriesAt, listAt, readData, textAt } from "./read-data.ts";
+import { exportedVariables, exportVariable, followShell, type Shell, subshell } from "./follow-shell.ts";
+import { dataListAt, dataTextAt, entriesAt, readData } from "./read-data.ts";
 import { followLines, readJust } from "./read-just.ts";
 import { readTaskfile } from "./read-taskfile.ts";
 import { type Recipe, typedArguments } from "./recipe.ts";
@@ -39,7 +39,7 @@ export function followRecipe(recipe: Recipe, recipes: readonly Recipe[], trace: 
     const call = findCall(words, nearestFirst);
     if (call === undefined || trace.commandsLeft-- <= 0) return followProgram(words, input, shell);
 
-    const result = call.recipe.follow(subshell(shell, { variables: environmentOf(shell) }), input, call.args);
+    const result = call.recipe.follow(subshell(shell, { variables: exportedVariables(shell) }), input, call.args);
     const isUnknownFilter =
       trace.layers(input).length > 0 && trace.layers(result.output).length === 0 && result.output !== "";
     return isUnknownFilter ? followProgram(words, input, shell) : result;
@@ -117,9 +117,9 @@ function readMakefile(texts: Texts, file: string): readonly Recipe[] {
 
 function readMise(texts: Texts, file: string): readonly Recipe[] {
   return entriesAt(readData(texts, file), "tasks").map(([name, task]) => {
-    const text = textAt(task) ?? listAt(task, "run").join("\n");
+    const text = dataTextAt(task) ?? dataListAt(task, "run").join("\n");
     const follow: Recipe["follow"] = (shell, input, args) => {
-      shell.folder = shell.trace.path("", fillMise(textAt(task, "dir") ?? "", shell.trace));
+      shell.folder = shell.trace.path("", fillMise(dataTextAt(task, "dir") ?? "", shell.trace));
       loadMiseEnvironment(file, ["tasks", name, "env"], shell);
       return followScript(fillMise(text, shell.trace), [name, ...(args ?? [shell.trace.node.name])], shell, input);
     };
@@ -130,7 +130,7 @@ function readMise(texts: Texts, file: string): readonly Recipe[] {
 function loadMiseEnvironment(file: string, keys: readonly string[], shell: Shell): void {
   const { trace } = shell;
   for (const [name, value] of entriesAt(readData(trace.texts, file), ...keys)) {
-    for (const dotenv of listAt(value, "file")) loadDotenv(fillMise(String(dotenv), trace), shell);
+    for (const dotenv of dataListAt(value, "file")) loadDotenv(fillMise(String(dotenv), trace), shell);
     if (typeof value !== "string") continue;
 
     const marked = value.includes("{{") ? fillMise(value, trace) : trace.lookup(file, [...keys, name], value);

@@ -1,9 +1,9 @@
 import { posix } from "node:path";
-import { isMap } from "../../../config/parse-data-file.ts";
+import { isInlineMap } from "../../../config/parse-data-file.ts";
 import type { InlineValue } from "../../../templates/jinja/index.ts";
 import { loadDotenv } from "./follow-program.ts";
 import { exportVariable, followShell, type Shell, subshell, success } from "./follow-shell.ts";
-import { entriesAt, listAt, readData, textAt, valueAt } from "./read-data.ts";
+import { dataListAt, dataTextAt, entriesAt, readData, valueAt } from "./read-data.ts";
 import { type Recipe, typedArguments } from "./recipe.ts";
 import { root, type Texts } from "./trace.ts";
 
@@ -35,10 +35,14 @@ export function readTaskfile(texts: Texts, file: string): readonly Recipe[] {
       for (const level of levels) enter(level, values, shell);
       for (const [key, value] of given) values.set(key, value);
 
-      shell.folder = shell.trace.path(shell.folder, fill(textAt(task, "dir") ?? "", values, shell));
+      shell.folder = shell.trace.path(shell.folder, fill(dataTextAt(task, "dir") ?? "", values, shell));
       enter({ file, keys: ["tasks", name], data: task }, values, shell);
 
-      const commands = [...listAt(task, "deps").filter(isMap), ...listAt(task, "cmd"), ...listAt(task, "cmds")];
+      const commands = [
+        ...dataListAt(task, "deps").filter(isInlineMap),
+        ...dataListAt(task, "cmd"),
+        ...dataListAt(task, "cmds"),
+      ];
       return success(commands.map((command) => followCommand(command, values, subshell(shell), input).output).join(""));
     };
     return { tool: "task", file, name, text, follow };
@@ -48,7 +52,7 @@ export function readTaskfile(texts: Texts, file: string): readonly Recipe[] {
 /** Loads a level's `vars`, `dotenv` and `env`, in that order. */
 function enter({ file, keys, data }: Level, values: Values, shell: Shell): void {
   const evaluate = (section: string, name: string, value: InlineValue) => {
-    const command = textAt(value, "sh");
+    const command = dataTextAt(value, "sh");
     if (command !== undefined) {
       const script = fill(command, values, shell);
       const child = subshell(shell, { variables: new Map([...shell.variables, ...values]) });
@@ -62,18 +66,18 @@ function enter({ file, keys, data }: Level, values: Values, shell: Shell): void 
   };
 
   for (const [name, value] of entriesAt(data, "vars")) values.set(name, evaluate("vars", name, value));
-  for (const name of listAt(data, "dotenv").toReversed()) loadDotenv(fill(String(name), values, shell), shell);
+  for (const name of dataListAt(data, "dotenv").toReversed()) loadDotenv(fill(String(name), values, shell), shell);
   for (const [name, value] of entriesAt(data, "env")) exportVariable(shell, name, evaluate("env", name, value));
 }
 
 function followCommand(command: InlineValue, values: Values, shell: Shell, input: string) {
-  const task = textAt(command, "task");
+  const task = dataTextAt(command, "task");
   if (task === undefined)
-    return followShell(fill(textAt(command) ?? textAt(command, "cmd") ?? "", values, shell), shell, input);
+    return followShell(fill(dataTextAt(command) ?? dataTextAt(command, "cmd") ?? "", values, shell), shell, input);
 
   const passed = entriesAt(command, "vars").map(([name, value]) => [
     name,
-    fill(textAt(value) ?? shell.trace.unknown(name), values, shell),
+    fill(dataTextAt(value) ?? shell.trace.unknown(name), values, shell),
   ]);
   const args = [...typedArguments([...values.keys()], shell.trace), ...passed].map((entry) => entry.join("="));
   return shell.program(["task", task, ...args], input, shell);

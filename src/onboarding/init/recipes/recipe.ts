@@ -1,4 +1,4 @@
-import type { Result, Shell } from "./follow-shell.ts";
+import type { Shell, ShellResult } from "./follow-shell.ts";
 import type { Trace } from "./trace.ts";
 
 /** A recipe of just, a task of Task or mise, a Make target or a script. */
@@ -8,7 +8,7 @@ export interface Recipe {
   readonly name: string;
   readonly text: string;
   /** Without `args`, the recipe is called for the trace's node. */
-  follow(shell: Shell, input: string, args?: readonly string[]): Result;
+  follow(shell: Shell, input: string, args?: readonly string[]): ShellResult;
 }
 
 const nodeParameters = [/^(node|host|machine)_?(name)?$/i, /^(node_?)?(ip|name|address|target|n)$/i];

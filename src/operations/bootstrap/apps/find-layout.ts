@@ -4,7 +4,7 @@ import type { Cluster } from "../../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
 import { UserError } from "../../../shared/errors.ts";
 
-export interface Layout {
+export interface AppsLayout {
   readonly directory: string;
   readonly appsDirectory: string;
   readonly resources: readonly string[];
@@ -16,7 +16,7 @@ export interface Layout {
  * Finds the bootstrap folders, resources and helmfiles: from the settings, or else by their usual names.
  * @throws UserError `file_missing` if a folder from the settings has no files
  */
-export async function findLayout({ bootstrap = {}, config }: Cluster, files: RepositoryFiles): Promise<Layout> {
+export async function findAppsLayout({ bootstrap = {}, config }: Cluster, files: RepositoryFiles): Promise<AppsLayout> {
   const findFolder = async (setting: string | undefined, names: readonly [string, ...string[]]) => {
     const near = parentsOf(config.base).flatMap((parent) => names.map((name) => posix.join(parent, name)));
     const candidates = setting ? [setting] : near;

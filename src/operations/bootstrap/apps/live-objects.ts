@@ -3,7 +3,7 @@ import * as z from "zod/mini";
 import type { KubernetesProbe, ManifestObject } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { poll, retryKubernetes } from "../../execution/poll.ts";
-import type { StageTurn, StageView } from "../stage.ts";
+import type { StageContext, StageView } from "../stage.ts";
 
 const texts = z.record(z.string(), z.string());
 const condition = z.object({ type: z.string(), status: z.string(), message: z.optional(z.string()) });
@@ -13,7 +13,7 @@ const liveSchema = z.looseObject({
 });
 
 export type LiveObject = z.infer<typeof liveSchema>;
-export type Reader = StageView | StageTurn;
+export type Reader = StageView | StageContext;
 
 /**
  * Lists the objects in the cluster that match the query.
@@ -28,7 +28,7 @@ export async function listLive(query: Parameters<KubernetesProbe["resources"]>[0
 }
 
 /** Reads the cluster's version of an object. Returns undefined if it doesn't exist. */
-export async function readLive({ apiVersion, kind, metadata }: ManifestObject, reader: Reader) {
+export async function readLiveObject({ apiVersion, kind, metadata }: ManifestObject, reader: Reader) {
   const [live] = await listLive(
     { apiVersion, kind, name: metadata.name, namespace: metadata.namespace ?? "default" },
     reader,
@@ -46,7 +46,7 @@ export const conditionOf = (live: LiveObject | undefined, name: string) =>
  * Once Flux manages an object, the bootstrap files may be out of date.
  */
 export async function needsApply(object: ManifestObject, reader: Reader): Promise<boolean> {
-  const live = await readLive(object, reader);
+  const live = await readLiveObject(object, reader);
   if (live === undefined) return true;
 
   const isManaged = ["kustomize", "helm"].some((owner) => `${owner}.toolkit.fluxcd.io/name` in live.metadata.labels);
@@ -72,13 +72,13 @@ function contains(live: unknown, desired: unknown): boolean {
 const kindSeconds = 30;
 
 /** Applies the objects that need it, Namespaces and CRDs first. Returns how many it applied. */
-export async function applyObjects(objects: readonly ManifestObject[], turn: StageTurn): Promise<number> {
+export async function applyObjects(objects: readonly ManifestObject[], context: StageContext): Promise<number> {
   const isFirst = ({ kind }: ManifestObject) => Number(kind === "Namespace" || kind === "CustomResourceDefinition");
   let applied = 0;
   for (const object of objects.toSorted((a, b) => isFirst(b) - isFirst(a))) {
-    if (!(await needsApply(object, turn))) continue;
-    turn.detail(`${object.kind} ${object.metadata.name}`);
-    await applyObject(object, turn);
+    if (!(await needsApply(object, context))) continue;
+    context.detail(`${object.kind} ${object.metadata.name}`);
+    await applyObject(object, context);
     applied += 1;
   }
   return applied;
@@ -88,15 +88,15 @@ export async function applyObjects(objects: readonly ManifestObject[], turn: Sta
  * Applies one object, and retries while the API server doesn't know its kind.
  * @throws UserError `kubernetes_failed`
  */
-export async function applyObject(object: ManifestObject, turn: StageTurn): Promise<void> {
+export async function applyObject(object: ManifestObject, context: StageContext): Promise<void> {
   const send = () =>
-    turn.ports.kubernetesControl.applyObject(object, { manager: "talos-chatops", signal: turn.signal });
+    context.ports.kubernetesControl.applyObject(object, { manager: "talos-chatops", signal: context.signal });
   const attempt = async () => {
-    const outcome = await underLock(send, turn);
+    const outcome = await underLock(send, context);
     return outcome === "unknown-kind" ? undefined : true;
   };
 
-  if (await poll(attempt, turn, kindSeconds)) return;
+  if (await poll(attempt, context, kindSeconds)) return;
   throw new UserError(`Cannot apply ${object.metadata.name}: unknown kind ${object.kind} in ${object.apiVersion}`, {
     code: "kubernetes_failed",
     hint: "Check apiVersion and kind. For a custom resource, run `bootstrap crds` first.",
@@ -104,8 +104,8 @@ export async function applyObject(object: ManifestObject, turn: StageTurn): Prom
 }
 
 /** Calls Kubernetes with retries, and checks the lock before each attempt. */
-export const underLock = <Result>(send: () => Promise<Result>, turn: StageTurn) =>
-  retryKubernetes(() => turn.journal.hold(turn).then(send), turn);
+export const underLock = <Result>(send: () => Promise<Result>, context: StageContext) =>
+  retryKubernetes(() => context.journal.hold(context).then(send), context);
 
 /** Formats the length of a list with a noun: `1 release`, `2 releases`. */
 export const countOf = ({ length }: readonly unknown[], noun: string) => `${length} ${noun}${length === 1 ? "" : "s"}`;

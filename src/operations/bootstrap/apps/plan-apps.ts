@@ -1,7 +1,7 @@
 /** The stage `apps`: installs the missing releases with `helmfile sync`, one at a time. It upgrades nothing. */
 import type { Cluster } from "../../../cluster/cluster.ts";
 import { UserError } from "../../../shared/errors.ts";
-import type { Stage, StageSource, StageTurn } from "../stage.ts";
+import type { Stage, StageContext, StageSource } from "../stage.ts";
 import { countOf, listLive, type Reader, underLock } from "./live-objects.ts";
 import { type HelmfilePlan, planHelmfiles, timeoutOf } from "./plan-helmfiles.ts";
 import { type Release, releaseId } from "./read-releases.ts";
@@ -30,10 +30,10 @@ export async function planApps(source: StageSource): Promise<Stage> {
       }
       return releases.length === 0 ? `no helmfile for apps in ${directory}` : `${all} already installed`;
     },
-    async run(turn) {
+    async run(context) {
       let installed = 0;
-      for (const release of await listEnabled(plan, turn)) {
-        if (await install(release, plan, turn)) installed += 1;
+      for (const release of await listEnabled(plan, context)) {
+        if (await install(release, plan, context)) installed += 1;
       }
       return `${installed} of ${all} installed`;
     },
@@ -45,10 +45,10 @@ export async function planApps(source: StageSource): Promise<Stage> {
  *
  * Templates and conditions can disable a release. They must not add one that the approver didn't see.
  */
-async function listEnabled({ helmfiles, releases, callFor }: HelmfilePlan, turn: StageTurn) {
-  const helmfile = await turn.ports.openHelmfile();
+async function listEnabled({ helmfiles, releases, callFor }: HelmfilePlan, context: StageContext) {
+  const helmfile = await context.ports.openHelmfile();
   const enabled: string[] = [];
-  for (const file of helmfiles) enabled.push(...(await helmfile.list(await callFor(file, turn))).map(releaseId));
+  for (const file of helmfiles) enabled.push(...(await helmfile.list(await callFor(file, context))).map(releaseId));
 
   const unplanned = enabled.find((id) => !releases.some((release) => release.id === id));
   if (unplanned === undefined) return releases.filter(({ id }) => enabled.includes(id));
@@ -59,20 +59,20 @@ async function listEnabled({ helmfiles, releases, callFor }: HelmfilePlan, turn:
 }
 
 /** Installs one release. Returns false if there was nothing to do. */
-async function install(release: Release, { callFor }: HelmfilePlan, turn: StageTurn): Promise<boolean> {
-  const onLine = (line: string) => turn.detail(`${release.name}: ${line}`);
-  const { isDone, isInterrupted, pending } = await observe(release, turn.cluster, turn);
+async function install(release: Release, { callFor }: HelmfilePlan, context: StageContext): Promise<boolean> {
+  const onLine = (line: string) => context.detail(`${release.name}: ${line}`);
+  const { isDone, isInterrupted, pending } = await observe(release, context.cluster, context);
   onLine(isDone ? "already installed" : "installing");
   if (isDone) return false;
 
   if (pending && !isInterrupted) throw busy(release);
   // A killed helm leaves its revision pending, which blocks every retry. Without it, helm adopts the objects.
-  if (pending) await underLock(() => turn.ports.kubernetesControl.removeObject(pending, turn), turn);
+  if (pending) await underLock(() => context.ports.kubernetesControl.removeObject(pending, context), context);
 
-  await writeNotes({ [noteKey(release)]: "started" }, turn);
-  const helmfile = await turn.ports.openHelmfile();
-  await helmfile.sync(release, { ...(await callFor(release.file, turn)), onLine });
-  await writeNotes({ [noteKey(release)]: "finished" }, turn);
+  await writeNotes({ [noteKey(release)]: "started" }, context);
+  const helmfile = await context.ports.openHelmfile();
+  await helmfile.sync(release, { ...(await callFor(release.file, context)), onLine });
+  await writeNotes({ [noteKey(release)]: "finished" }, context);
   return true;
 }
 

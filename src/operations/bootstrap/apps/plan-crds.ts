@@ -29,18 +29,18 @@ export async function planCrds(source: StageSource): Promise<Stage> {
       if (await findProblem(names, view)) return undefined;
       return `${countOf(names, "CRD")} already applied`;
     },
-    async run(turn) {
-      const helmfile = await turn.ports.openHelmfile();
+    async run(context) {
+      const helmfile = await context.ports.openHelmfile();
       const crds: ManifestObject[] = [];
       for (const file of helmfiles) {
-        const manifests = await helmfile.template(await callFor(file, turn));
+        const manifests = await helmfile.template(await callFor(file, context));
         crds.push(...parseCrds(manifests, file));
       }
 
-      const applied = await applyObjects(crds, turn);
+      const applied = await applyObjects(crds, context);
       const names = crds.map(({ metadata }) => metadata.name);
-      await waitWhile(() => findProblem(names, turn), turn, Infinity, turn.detail);
-      await writeNotes({ crdsDigest: digestText, crds: names.join("\n") }, turn);
+      await waitWhile(() => findProblem(names, context), context, Infinity, context.detail);
+      await writeNotes({ crdsDigest: digestText, crds: names.join("\n") }, context);
       return `${applied} of ${countOf(crds, "CRD")} applied`;
     },
   };

@@ -1,7 +1,7 @@
 /** The stage `flux`: waits until Flux has applied the repository. It changes nothing. */
 import { waitWhile } from "../../execution/poll.ts";
 import type { Stage, StageSource } from "../stage.ts";
-import { findLayout } from "./find-layout.ts";
+import { findAppsLayout } from "./find-layout.ts";
 import { conditionOf, type LiveObject, listLive, type Reader } from "./live-objects.ts";
 import { timeoutOf } from "./plan-helmfiles.ts";
 import { readReleases } from "./read-releases.ts";
@@ -10,7 +10,7 @@ const done = "Flux has applied the repository";
 
 /** Plans the stage `flux`. It is done when the root Kustomizations are ready, or if the cluster doesn't use Flux. */
 export async function planFlux({ cluster, context: { files } }: StageSource): Promise<Stage> {
-  const releases = await readReleases((await findLayout(cluster, files)).apps, files);
+  const releases = await readReleases((await findAppsLayout(cluster, files)).apps, files);
   const installsFlux = releases.some(({ name }) => /\bflux(2|cd)?\b/.test(name));
 
   return {
@@ -22,8 +22,8 @@ export async function planFlux({ cluster, context: { files } }: StageSource): Pr
         return "Flux isn't installed, and no release installs it";
       return (await findProblem(view)) === undefined ? done : undefined;
     },
-    async run(turn) {
-      await waitWhile(() => findProblem(turn), turn, Infinity, turn.detail);
+    async run(context) {
+      await waitWhile(() => findProblem(context), context, Infinity, context.detail);
       return done;
     },
   };

@@ -5,9 +5,9 @@ import { durationSeconds } from "../../../cluster/operation-settings.ts";
 import type { ConfigNode } from "../../../config/tree/config-node.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { HelmfileCall } from "../../ports/helmfile.ts";
-import type { StageSource, StageTurn } from "../stage.ts";
+import type { StageContext, StageSource } from "../stage.ts";
 import { collectInputs } from "./collect-inputs.ts";
-import { findLayout } from "./find-layout.ts";
+import { findAppsLayout } from "./find-layout.ts";
 import { underLock } from "./live-objects.ts";
 import { type Release, readReleases } from "./read-releases.ts";
 import { resolveDocuments } from "./resolve-documents.ts";
@@ -19,14 +19,14 @@ export interface HelmfilePlan {
   readonly releases: readonly Release[];
   readonly digestText: string;
   readonly findings: readonly GateFinding[];
-  callFor(file: string, turn: StageTurn): Promise<HelmfileCall>;
+  callFor(file: string, context: StageContext): Promise<HelmfileCall>;
 }
 
 /** Reads a stage's releases, files and variables, and checks the installed helm and helmfile. */
 export async function planHelmfiles(stage: "crds" | "apps", source: StageSource): Promise<HelmfilePlan> {
   const { files } = source.context;
   const { include = [], variables: unresolved = {} } = source.cluster.bootstrap ?? {};
-  const { directory, appsDirectory, [stage]: paths } = await findLayout(source.cluster, files);
+  const { directory, appsDirectory, [stage]: paths } = await findAppsLayout(source.cluster, files);
 
   const releases = await readReleases(paths, files);
   const helmfiles = [...new Set(releases.map(({ file }) => file))];
@@ -41,9 +41,9 @@ export async function planHelmfiles(stage: "crds" | "apps", source: StageSource)
       .update(JSON.stringify([helmfiles, [...inputs], unresolved]))
       .digest("hex"),
     findings: releases.length === 0 ? [] : await gatePrograms(source),
-    async callFor(file, turn) {
-      const { text } = await underLock(() => turn.ports.kubernetesControl.kubeconfig(turn), turn);
-      return { file, inputs, variables, kubeconfig: text, onLine: turn.detail, signal: turn.signal };
+    async callFor(file, context) {
+      const { text } = await underLock(() => context.ports.kubernetesControl.kubeconfig(context), context);
+      return { file, inputs, variables, kubeconfig: text, onLine: context.detail, signal: context.signal };
     },
   };
 }

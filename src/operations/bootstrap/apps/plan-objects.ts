@@ -8,7 +8,7 @@ import type { GateFinding } from "../../../health/gate.ts";
 import type { ManifestObject } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Stage, StageSource } from "../stage.ts";
-import { findLayout } from "./find-layout.ts";
+import { findAppsLayout } from "./find-layout.ts";
 import { applyObjects, countOf, needsApply } from "./live-objects.ts";
 import { readNamespaces } from "./read-namespaces.ts";
 import { resolveDocuments } from "./resolve-documents.ts";
@@ -16,7 +16,7 @@ import { textAt, toObject, toPlain, unwrapList } from "./to-object.ts";
 
 /** Plans the stage `namespaces`, which applies the Namespace objects of the app folders. */
 export async function planNamespaces({ cluster, context: { files } }: StageSource): Promise<Stage> {
-  const { appsDirectory } = await findLayout(cluster, files);
+  const { appsDirectory } = await findAppsLayout(cluster, files);
   const { namespaces, problems } = await readNamespaces(appsDirectory, files);
 
   const warning: GateFinding = {
@@ -36,7 +36,7 @@ export async function planNamespaces({ cluster, context: { files } }: StageSourc
 /** Plans the stage `resources`: renders its files and resolves their secrets. The digest has no secret values. */
 export async function planResources(source: StageSource): Promise<Stage> {
   const { cluster, context } = source;
-  const { directory, resources } = await findLayout(cluster, context.files);
+  const { directory, resources } = await findAppsLayout(cluster, context.files);
   const render = async (file: string) => {
     if (/\.sops\.ya?ml$/.test(file))
       return withReferences(parseSopsFile(await readRequired(file, context.files), file)).flatMap(unwrapList);
@@ -86,6 +86,6 @@ function applyStage(objects: readonly ManifestObject[], noun: string, place: str
       for (const object of objects) if (await needsApply(object, view)) return undefined;
       return objects.length === 0 ? `no ${noun}s in ${place}` : `${all} already applied`;
     },
-    run: async (turn) => `${await applyObjects(objects, turn)} of ${all} applied`,
+    run: async (context) => `${await applyObjects(objects, context)} of ${all} applied`,
   };
 }

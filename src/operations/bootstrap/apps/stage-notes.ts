@@ -1,7 +1,7 @@
 /** A ConfigMap for what Helm doesn't record: which CRDs a helmfile gave, and whether a release's hooks have finished. */
 import type { Cluster } from "../../../cluster/cluster.ts";
-import type { StageTurn } from "../stage.ts";
-import { applyObject, type Reader, readLive } from "./live-objects.ts";
+import type { StageContext } from "../stage.ts";
+import { applyObject, type Reader, readLiveObject } from "./live-objects.ts";
 
 type Notes = Readonly<Record<string, string | undefined>>;
 
@@ -13,11 +13,11 @@ const configMap = ({ operations }: Cluster) => ({
 
 /** Reads the notes that earlier stages have left in the cluster. They are empty if the ConfigMap doesn't exist. */
 export async function readNotes(cluster: Cluster, reader: Reader): Promise<Notes> {
-  return Object((await readLive(configMap(cluster), reader))?.["data"]);
+  return Object((await readLiveObject(configMap(cluster), reader))?.["data"]);
 }
 
 /** Adds or replaces these notes, and keeps all others. */
-export async function writeNotes(notes: Notes, turn: StageTurn): Promise<void> {
-  const previous = await readNotes(turn.cluster, turn);
-  await applyObject({ ...configMap(turn.cluster), data: { ...previous, ...notes } }, turn);
+export async function writeNotes(notes: Notes, context: StageContext): Promise<void> {
+  const previous = await readNotes(context.cluster, context);
+  await applyObject({ ...configMap(context.cluster), data: { ...previous, ...notes } }, context);
 }

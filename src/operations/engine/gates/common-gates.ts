@@ -45,7 +45,7 @@ export async function withCommonGates(
  *
  * The operation would be handed over, but no other node could run it.
  */
-function gateOnlyNode({ nodes, own: runnerNode, intent }: ExecutablePlan): readonly GateFinding[] {
+function gateOnlyNode({ nodes, runnerNode, intent }: ExecutablePlan): readonly GateFinding[] {
   if (runnerNode === undefined || nodes.length > 1 || !intent.nodes.some(({ disrupts }) => disrupts)) return [];
 
   const message = `The runner is on ${runnerNode}, the only node, so the operation stops before that node goes down`;

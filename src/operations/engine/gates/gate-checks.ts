@@ -3,7 +3,7 @@ import type { Cluster } from "../../../cluster/cluster.ts";
 import { unlessEtcdIsDown } from "../../../health/etcd-outage.ts";
 import { asWarning, type GateFinding } from "../../../health/gate.ts";
 import { runChecks, skippedChecks } from "../../../health/gates/run-checks.ts";
-import type { KubernetesProbe, Waiting } from "../../../health/probes.ts";
+import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
 import { changedNodes } from "../planning/compare-digests.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
@@ -35,7 +35,7 @@ export async function gateChecks(
   lock: LockReading,
   { checks }: Cluster,
   probe: KubernetesProbe,
-  waiting: Waiting,
+  abortable: Abortable,
 ): Promise<readonly GateFinding[]> {
   const { intent, prepared, undone = [] } = plan;
   const { observation } = prepared;
@@ -43,8 +43,8 @@ export async function gateChecks(
   const appliesConfigs = intent.repairs !== undefined && changing.length > 0;
   if (!plan.needsChecks && !appliesConfigs) return [];
 
-  const run = (limited: Waiting) => runChecks(checks, probe, limited);
-  const failed = (await unlessEtcdIsDown(Promise.resolve(observation), run, waiting)) ?? skippedChecks(checks);
+  const run = (limited: Abortable) => runChecks(checks, probe, limited);
+  const failed = (await unlessEtcdIsDown(Promise.resolve(observation), run, abortable)) ?? skippedChecks(checks);
 
   const onlyUndoes = appliesConfigs && changing.every((name) => undone.includes(name));
   const uncordons = intent.nodes.some(({ node }) => isDrained(node, observation));

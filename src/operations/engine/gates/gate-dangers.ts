@@ -13,7 +13,7 @@ import { runningComponents } from "../../../health/kubernetes-objects.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
 import { concurrencyOf } from "../../../plan/open-revision.ts";
 import { memoize } from "../../../shared/memoize.ts";
-import { unread } from "../planning/choose-works.ts";
+import { unread } from "../planning/choose-tasks.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 import type { PreparePorts } from "../planning/operation-spec.ts";
 import { unplannable } from "./gate-plan.ts";

@@ -3,7 +3,7 @@
 import type { GateFinding } from "../../../health/gate.ts";
 import type { OperationTraits } from "../../../health/intent.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
-import type { Waiting } from "../../../health/probes.ts";
+import type { Abortable } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { LockState } from "../../ports/cluster-lock.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
@@ -17,12 +17,12 @@ export type LockReading = LockState | { readonly kind: "unreadable"; readonly ca
 export async function readLock(
   { kubernetes }: ClusterObservation,
   { lock }: ReadAccess,
-  waiting: Waiting,
+  abortable: Abortable,
 ): Promise<LockReading> {
   if (kubernetes.kind === "problem") return { kind: "unreadable", cause: kubernetes.problem.message };
 
   try {
-    return await lock.read(waiting);
+    return await lock.read(abortable);
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     return { kind: "unreadable", cause: error.message };

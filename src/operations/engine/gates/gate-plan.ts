@@ -8,7 +8,7 @@ import type { NodeIntent, OperationIntent } from "../../../health/intent.ts";
 import type { ClusterObservation, NodeFacts } from "../../../health/observation.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
 import type { UserError } from "../../../shared/errors.ts";
-import { chooseRebootMode } from "../planning/choose-works.ts";
+import { chooseRebootMode } from "../planning/choose-tasks.ts";
 import type { OperationSpec } from "../planning/operation-spec.ts";
 import type { RunnerNode } from "../planning/order-nodes.ts";
 

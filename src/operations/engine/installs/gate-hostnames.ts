@@ -4,7 +4,7 @@ import type { GateFinding } from "../../../health/gate.ts";
 import { matchesName } from "../../../health/gates/gate-identity.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
-import { textAt } from "./match-install-disks.ts";
+import { revealTextAt } from "./match-install-disks.ts";
 
 /**
  * Refuses a first config that has the hostname of another node.
@@ -33,5 +33,7 @@ export function gateHostnames(
 
 function hostnameOf({ config }: DesiredNode): string | undefined {
   const document = config.documents.find(({ id }) => id.kind === "HostnameConfig");
-  return textAt(document?.root, "hostname") ?? textAt(rootDocument(config)?.root, "machine.network.hostname");
+  return (
+    revealTextAt(document?.root, "hostname") ?? revealTextAt(rootDocument(config)?.root, "machine.network.hostname")
+  );
 }

@@ -17,10 +17,10 @@ import { UserError } from "../../../shared/errors.ts";
  */
 export function matchInstallDisks(config: MachineConfig, disks: readonly MachineDisk[]): readonly MachineDisk[] {
   const unattended = config.documents.find(({ id }) => id.kind === "UnattendedInstallConfig")?.root;
-  const expression = textAt(unattended, "provisioning.diskSelector.match");
+  const expression = revealTextAt(unattended, "provisioning.diskSelector.match");
   const install = nodeAt(rootDocument(config)?.root, "machine.install");
   const selector = nodeAt(install, "diskSelector");
-  const path = textAt(install, "disk");
+  const path = revealTextAt(install, "disk");
 
   return disks.filter(({ spec }) => {
     if (expression !== undefined) return matchesExpression(expression, spec);
@@ -30,7 +30,7 @@ export function matchInstallDisks(config: MachineConfig, disks: readonly Machine
 }
 
 /** Reads the text at a path. It reveals a secret, so never show the result. */
-export function textAt(root: ConfigNode | undefined, path: string): string | undefined {
+export function revealTextAt(root: ConfigNode | undefined, path: string): string | undefined {
   const scalar = scalarAt(root, path);
   return scalar?.value instanceof Secret ? scalar.value.reveal() : scalar?.text;
 }
@@ -45,11 +45,11 @@ function matchesSelector(selector: ConfigNode, disk: DiskSpec): boolean {
     hdd: rotational,
     ssd: !rotational,
   };
-  const type = textAt(selector, "type");
-  const size = textAt(selector, "size");
+  const type = revealTextAt(selector, "type");
+  const size = revealTextAt(selector, "size");
 
   for (const [key, value] of Object.entries({ model, serial, modalias, uuid, wwid, busPath })) {
-    if (!glob(textAt(selector, key) ?? "*", value)) return false;
+    if (!glob(revealTextAt(selector, key) ?? "*", value)) return false;
   }
   if (type !== undefined && types[type] !== true) return false;
   return size === undefined || matchesSize(size, disk.size);

@@ -8,7 +8,7 @@ import type { DrainPolicy, OperationIntent, OperationTraits } from "../../../hea
 import type { ClusterObservation } from "../../../health/observation.ts";
 import type { Revision } from "../../../plan/open-revision.ts";
 import type { Execution, ExecutionResult } from "../../execution/execution.ts";
-import type { PlannedWork } from "../../execution/node-work.ts";
+import type { PlannedTask } from "../../execution/node-task.ts";
 import type { Reason, SuggestedChange } from "../../state/operation.ts";
 import type { Round } from "../../state/operation-record.ts";
 import type { BoundPlan } from "./bind-plan.ts";
@@ -21,7 +21,7 @@ export interface ExecutablePlan {
   /** All nodes of the cluster. */
   readonly nodes: readonly Node[];
   /** The runner's node. */
-  readonly own: string | undefined;
+  readonly runnerNode: string | undefined;
   /** Whether the user's checks have to pass first. */
   readonly needsChecks: boolean;
   /** The nodes on which it replaces the change of a failed operation. */
@@ -61,20 +61,20 @@ export function isNode(node: IdentifiedNode): node is Node {
 export function intentOf(
   command: OperationCommand,
   traits: OperationTraits,
-  works: readonly PlannedWork[],
+  tasks: readonly PlannedTask[],
   drain?: DrainPolicy,
 ): OperationIntent {
   const { acceptDowntime, allow = [], allowExtensionChange, withoutLock } = command;
   return {
     traits,
-    nodes: works.map(({ intent }) => intent),
+    nodes: tasks.map(({ intent }) => intent),
     consents: { acceptDowntime, allow: allowExtensionChange ? [...allow, "extensions"] : allow, withoutLock, drain },
   };
 }
 
 interface PlanContent {
   readonly observation: ClusterObservation;
-  readonly works: readonly PlannedWork[];
+  readonly tasks: readonly PlannedTask[];
   readonly findings: readonly GateFinding[];
 }
 
@@ -82,16 +82,16 @@ interface PlanContent {
 export function toPrepared(
   command: OperationCommand,
   { safe, digest, evidence, redactor }: BoundPlan,
-  { observation, works, findings }: PlanContent,
+  { observation, tasks, findings }: PlanContent,
 ): OperationPlan {
-  const nodes = works.map(({ intent: { node, disrupts }, summary, unchanged }) => ({
+  const nodes = tasks.map(({ intent: { node, disrupts }, summary, unchanged }) => ({
     node,
     summary,
     disruptive: disrupts,
     unchanged,
   }));
 
-  const changing = works
+  const changing = tasks
     .filter(({ revertible, unchanged }) => revertible && !unchanged)
     .map(({ intent }) => intent.node);
   const canaries = changing.filter((node) => node === changing.find(({ role }) => role === node.role));

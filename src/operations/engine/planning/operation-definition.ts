@@ -1,6 +1,6 @@
 import type { OperationCommand } from "../../../chatops/command.ts";
 import type { OperationTraits } from "../../../health/intent.ts";
-import type { Waiting } from "../../../health/probes.ts";
+import type { Abortable } from "../../../health/probes.ts";
 import type { Redactor } from "../../../redaction/create-redactor.ts";
 import type { SafeNodeDiff } from "../../../redaction/redacted.ts";
 import type { ComparedNode } from "./bind-plan.ts";
@@ -15,7 +15,7 @@ export interface OperationDefinition<Command extends OperationCommand = Operatio
     spec: OperationSpec<Command>,
     inputs: PlanInputs,
     ports: PreparePorts,
-    waiting: Waiting,
+    abortable: Abortable,
   ): Promise<ExecutablePlan>;
   /** Checks whether the plan needs the diff between the repository and the nodes. The approval is then bound to it. */
   usesDiff?(command: Command): boolean;

@@ -16,17 +16,17 @@ import type { PlanProgress, PlanResult } from "../../../plan/plan-changes.ts";
 import type { Redactor } from "../../../redaction/create-redactor.ts";
 import type { Safe } from "../../../redaction/redact-data.ts";
 import type { SafePlan } from "../../../redaction/redacted.ts";
+import type { Clock } from "../../ports/clock.ts";
 import type { ClusterLock, LockHolder } from "../../ports/cluster-lock.ts";
 import type { Helmfile, HelmVersions } from "../../ports/helmfile.ts";
 import type { KubeconfigFile } from "../../ports/kubeconfig-file.ts";
 import type { KubernetesControl } from "../../ports/kubernetes-control.ts";
 import type { NodeControl } from "../../ports/node-control.ts";
-import type { Pace } from "../../ports/pace.ts";
 import type { KeptSnapshot, SnapshotChecks, SnapshotSource, SnapshotStore } from "../../ports/snapshot-store.ts";
-import type { WorkKind } from "../../state/durations.ts";
+import type { TaskKind } from "../../state/durations.ts";
 import type { ObjectChange } from "../../state/object-change.ts";
 import type { OperationProgress, Reason, SuggestedChange } from "../../state/operation.ts";
-import type { OperationRecord, StoredApproval } from "../../state/operation-record.ts";
+import type { JournalApproval, OperationRecord } from "../../state/operation-record.ts";
 import type { PlannedStage } from "../../state/planned-stage.ts";
 
 export type { SuggestedChange } from "../../state/operation.ts";
@@ -73,7 +73,7 @@ export interface PreparePorts {
   readonly access: ReadAccess;
   readonly runner?: RunnerPlace;
   /** With a clock, the plan of a sync names the next maintenance window. */
-  readonly pace?: Pick<Pace, "now">;
+  readonly clock?: Pick<Clock, "now">;
   /** Where `bootstrap` saves the kubeconfig. A workflow run saves none. */
   readonly kubeconfigFile?: KubeconfigFile;
   readonly factory?: ImageFactory;
@@ -99,7 +99,7 @@ export interface OperationPlan {
   /** In execution order, including nodes with nothing to do. */
   readonly nodes: readonly PreparedNode[];
   /** For `sync`: one entry for each node in each round. */
-  readonly works?: readonly WorkKind[];
+  readonly works?: readonly TaskKind[];
   /** `bootstrap` has these instead of nodes. */
   readonly stages?: readonly PlannedStage[];
   /** The objects of the bootstrap manifests that differ from the cluster. */
@@ -137,7 +137,7 @@ export interface OperatePorts extends PreparePorts {
   readonly write: WriteAccess;
   readonly holder: LockHolder;
   readonly runner: RunnerPlace;
-  readonly pace: Pace;
+  readonly clock: Clock;
   /** Called with the whole state after every change; must not throw. */
   readonly onOperation: (progress: Safe<OperationProgress>) => void;
   /** Called once for each operation that this one has to wait for. */
@@ -149,7 +149,7 @@ export interface OperatePorts extends PreparePorts {
   /** Asked before each node that a sync changes. With a reason, the operation ends as `paused`. */
   readonly reasonToPause?: () => Promise<Reason | undefined>;
   /** The result is stored in the journal of a new operation. */
-  readonly signApproval?: (record: OperationRecord, plan: OperationPlan) => StoredApproval | undefined;
+  readonly signApproval?: (record: OperationRecord, plan: OperationPlan) => JournalApproval | undefined;
   /** Starts another run that resumes the operation, if that is possible. */
   readonly handOver?: (operationId: string) => Promise<void>;
 }

@@ -41,7 +41,7 @@ export function repairsApi({ intent, prepared: { observation } }: ExecutablePlan
 /**
  * Adapts a plan's findings to the damage in the cluster.
  *
- * A plan with repairs starts in spite of it. Each healthy node still has to pass all gates when its turn comes.
+ * A plan with repairs starts in spite of it. Each healthy node still has to pass all gates before it changes.
  */
 export function gateDamage(plan: ExecutablePlan, findings: readonly GateFinding[]): readonly GateFinding[] {
   const { intent, prepared } = plan;

@@ -2,7 +2,7 @@
 import type { Node } from "../../../cluster/cluster.ts";
 import type { MachineProbe, NodeVolume } from "../../../health/bare-machine.ts";
 import type { GateFinding } from "../../../health/gate.ts";
-import type { Waiting } from "../../../health/probes.ts";
+import type { Abortable } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Wipe } from "../../steps/recovery-steps.ts";
 
@@ -22,10 +22,10 @@ export async function planWipe(
   node: Node,
   wanted: readonly string[] | "etcd",
   machines: MachineProbe,
-  waiting: Waiting,
+  abortable: Abortable,
 ): Promise<PlannedWipe> {
   try {
-    const volumes = await machines.volumes(node, waiting);
+    const volumes = await machines.volumes(node, abortable);
     const present = volumes.filter(({ hasDevice }) => hasDevice).map(({ label }) => label);
     const etcd = hasPartition(volumes, "ETCD") ? "ETCD" : "EPHEMERAL";
 

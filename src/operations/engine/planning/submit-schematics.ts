@@ -5,7 +5,7 @@ import { parseImageReference } from "../../../config/images/image-reference.ts";
 import type { ImageFactory } from "../../../config/schematic/image-factory.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
-import type { Waiting } from "../../../health/probes.ts";
+import type { Abortable } from "../../../health/probes.ts";
 import { concurrencyOf } from "../../../plan/open-revision.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { type ExecutablePlan, type PlanInputs, withFindings } from "./executable-plan.ts";
@@ -72,7 +72,7 @@ function describeSubmission({ image, schematic }: Submission, host: string): Gat
   };
 }
 
-async function submit({ image, schematic }: Submission, factory: ImageFactory, { signal }: Waiting): Promise<void> {
+async function submit({ image, schematic }: Submission, factory: ImageFactory, { signal }: Abortable): Promise<void> {
   const id = await factory.submit(schematic.text, { signal });
   if (id !== schematic.id) {
     throw new UserError(`Cannot use ${schematic.file}: the Image Factory gives it another id`, {

@@ -6,7 +6,7 @@ import { isCustomUpgrade } from "../../../health/gates/gate-images.ts";
 import { findSymptoms, type Symptom } from "../../../health/node-symptoms.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
-import { bootedSystem, factsOf, type NodeTurn, type NodeView, type NodeWork } from "../../execution/node-work.ts";
+import { bootedSystem, factsOf, type NodeContext, type NodeTask, type NodeView } from "../../execution/node-task.ts";
 import { apiSeconds, retry } from "../../execution/poll.ts";
 import type { Baseline } from "../../state/operation-record.ts";
 import { findFailedChecks, isDrained } from "./look-again.ts";
@@ -17,13 +17,13 @@ import { findFailedChecks, isDrained } from "./look-again.ts";
  * @returns the active config, if the work can be reverted. It has secrets, so the journal gets only its hash.
  */
 export async function noteBaseline(
-  work: NodeWork,
+  task: NodeTask,
   view: NodeView,
   execution: Execution,
 ): Promise<Uint8Array | undefined> {
-  const { node, leavesEtcd } = work.intent;
+  const { node, leavesEtcd } = task.intent;
   const facts = factsOf(node, view.reading);
-  const live = work.revertible ? await readLive({ ...execution, node }) : undefined;
+  const live = task.revertible ? await readLive({ ...execution, node }) : undefined;
   const config = live && sha256(live.config);
   const system = bootedSystem(facts);
 
@@ -31,13 +31,13 @@ export async function noteBaseline(
   const symptoms = findSymptoms({ node, reading: view.reading }, view.observation.kubernetes).map(keyOf);
   const wasDrained = isDrained(node, view.observation);
   const passedChecks = wasDrained ? earlier?.passedChecks === true : await passesChecks(view, execution);
-  const servesApi = await hasToServeApi(work, view, execution);
+  const servesApi = await hasToServeApi(task, view, execution);
 
   // What an interrupted or failed change has left is something to go back to only if it works.
   const isAsBefore = earlier === undefined || (earlier.config === config && earlier.system === system);
   const isWorking = symptoms.length === 0 && passedChecks && !wasDrained && (servesApi || !earlier?.servedApi);
   const keepsExtensions =
-    isCustomUpgrade(facts, work.intent) && !execution.intent.consents.allow?.includes("extensions");
+    isCustomUpgrade(facts, task.intent) && !execution.intent.consents.allow?.includes("extensions");
   const before: Baseline = {
     config: isAsBefore || isWorking ? config : undefined,
     system,
@@ -58,7 +58,7 @@ export async function noteBaseline(
  *
  * The runner may have no direct route to the API server. With consent, a change may also close that route.
  */
-async function hasToServeApi({ intent: { node } }: NodeWork, { observation }: NodeView, execution: Execution) {
+async function hasToServeApi({ intent: { node } }: NodeTask, { observation }: NodeView, execution: Execution) {
   if (node.role !== "controlplane" || observation.kubernetes.kind !== "read") return false;
   if (execution.intent.consents.allow?.includes("control-plane")) return false;
   return execution.ports.probes.kubernetes.isServing(node, execution);
@@ -78,11 +78,11 @@ export function keyOf({ kind, name }: Symptom): string {
  *
  * @throws UserError `unreachable`
  */
-export function readLive(turn: Pick<NodeTurn, "node" | "ports" | "pace" | "signal">): Promise<LiveNode> {
+export function readLive(context: Pick<NodeContext, "node" | "ports" | "clock" | "signal">): Promise<LiveNode> {
   const read = async () => {
-    const reading = await turn.ports.liveNodes.read(turn.node, { signal: turn.signal });
+    const reading = await context.ports.liveNodes.read(context.node, { signal: context.signal });
     if (reading.kind === "read") return reading.live;
     throw new UserError(reading.problem.message, { code: "unreachable", hint: reading.problem.hint });
   };
-  return retry(read, turn, apiSeconds);
+  return retry(read, context, apiSeconds);
 }

@@ -1,39 +1,39 @@
 /** The frame around every change of a node: note its baseline, change it, verify it, and revert it if it fails. */
 
 import type { Execution } from "../../execution/execution.ts";
-import type { NodeTurn, NodeView, NodeWork, WorkStatus } from "../../execution/node-work.ts";
+import type { NodeContext, NodeTask, NodeView, TaskStatus } from "../../execution/node-task.ts";
 import { noteBaseline } from "./baseline.ts";
-import { createTurn, startOf } from "./create-turn.ts";
+import { createNodeContext, startOf } from "./create-node-context.ts";
 import { keepLateRevert } from "./late-revert.ts";
 import { verifyChecks } from "./look-again.ts";
 import { handleFailure, revertNode } from "./revert-node.ts";
 
 export interface NodeChange {
-  readonly work: NodeWork;
+  readonly task: NodeTask;
   readonly view: NodeView;
-  readonly status: WorkStatus;
+  readonly status: TaskStatus;
   /** Runs between the work and its verification. */
-  readonly finish?: (turn: NodeTurn) => Promise<void>;
+  readonly finish?: (context: NodeContext) => Promise<void>;
 }
 
 /**
  * Does what is left of a node's work, and returns when the node is verified.
  * @throws UserError that includes the node's state: `canary_failed` if it was reverted
  */
-export async function changeNode({ work, view, status, finish }: NodeChange, execution: Execution): Promise<void> {
-  const isNewChange = status === "pending" && takesEffect(work);
-  const previous = isNewChange ? await noteBaseline(work, view, execution) : undefined;
-  const turn = createTurn(work, view, startOf(work, view, status), execution);
+export async function changeNode({ task, view, status, finish }: NodeChange, execution: Execution): Promise<void> {
+  const isNewChange = status === "pending" && takesEffect(task);
+  const previous = isNewChange ? await noteBaseline(task, view, execution) : undefined;
+  const context = createNodeContext(task, view, startOf(task, view, status), execution);
 
   try {
-    if (status !== "done") await work.run(turn);
-    await finish?.(turn);
-    await verifyChange(turn, execution);
+    if (status !== "done") await task.run(context);
+    await finish?.(context);
+    await verifyChange(context, execution);
   } catch (error) {
-    throw await handleFailure(error, turn, previous, execution);
+    throw await handleFailure(error, context, previous, execution);
   }
 
-  if (previous !== undefined) await keepLateRevert(turn, previous, execution);
+  if (previous !== undefined) await keepLateRevert(context, previous, execution);
 }
 
 /**
@@ -41,9 +41,9 @@ export async function changeNode({ work, view, status, finish }: NodeChange, exe
  *
  * @throws UserError `canary_failed` or `canary_not_reverted` if there is one
  */
-export async function resumeRevert(work: NodeWork, execution: Execution): Promise<void> {
-  const failure = execution.journal.previous(work.intent.node.name)?.failure;
-  if (failure !== undefined) throw await revertNode({ work, failure }, execution);
+export async function resumeRevert(task: NodeTask, execution: Execution): Promise<void> {
+  const failure = execution.journal.previous(task.intent.node.name)?.failure;
+  if (failure !== undefined) throw await revertNode({ task, failure }, execution);
 }
 
 /**
@@ -51,15 +51,15 @@ export async function resumeRevert(work: NodeWork, execution: Execution): Promis
  *
  * A staged change isn't active yet, and a node that stays off can't be healthy.
  */
-function takesEffect({ intent, revertible }: NodeWork): boolean {
+function takesEffect({ intent, revertible }: NodeTask): boolean {
   return revertible === true || (intent.disrupts && !intent.staysAway);
 }
 
 /** Verifies the node and the checks that passed before, then drops its baseline from the journal. */
-async function verifyChange({ node, work, before, verify }: NodeTurn, execution: Execution): Promise<void> {
+async function verifyChange({ node, task, before, verify }: NodeContext, execution: Execution): Promise<void> {
   if (before === undefined) return;
 
-  const verified = takesEffect(work);
+  const verified = takesEffect(task);
   if (verified) await verify();
   if (verified && before.passedChecks) await verifyChecks(node, execution);
   execution.journal.note(node.name, { before: undefined, revertsAt: undefined, verified });

@@ -8,7 +8,7 @@ import { minorsBetween } from "../../../health/gates/gate-versions.ts";
 import type { ConsentName } from "../../../shared/consents.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
-import { factsOf, type NodeTurn } from "../../execution/node-work.ts";
+import { factsOf, type NodeContext } from "../../execution/node-task.ts";
 import { revertNode, shouldRevert } from "./revert-node.ts";
 
 /** Once such a change is in use, undoing it on one node is as dangerous as making it. */
@@ -26,29 +26,29 @@ const lastingRisks: readonly ConsentName[] = [
  *
  * @param previous the config before it
  */
-export async function keepLateRevert(turn: NodeTurn, previous: Uint8Array, execution: Execution): Promise<void> {
-  const { node, work, before } = turn;
+export async function keepLateRevert(context: NodeContext, previous: Uint8Array, execution: Execution): Promise<void> {
+  const { node, task, before } = context;
   const { journal, intent, lateReverts } = execution;
-  const afterChange = await readOnce(turn);
+  const afterChange = await readOnce(context);
   if (afterChange === undefined || intent.consents.allow?.some((name) => lastingRisks.includes(name))) return;
 
-  const { version } = factsOf(node, turn.reading);
+  const { version } = factsOf(node, context.reading);
   const { steps = [] } = journal.entry(node.name) ?? {};
 
   lateReverts.set(node.name, async (failure) => {
     if (mayUpgradeEtcd(node, { ...afterChange, version, config: previous }, afterChange)) return failure;
-    if (!isUntouched(afterChange, await readOnce(turn))) return failure;
-    if (!(await shouldRevert(turn, failure.symptoms, execution))) return failure;
+    if (!isUntouched(afterChange, await readOnce(context))) return failure;
+    if (!(await shouldRevert(context, failure.symptoms, execution))) return failure;
 
     // The journal has dropped the baseline, and after a round also the steps.
     journal.note(node.name, { before, steps, verified: false });
-    const revert = { work, failure: failure.message, previous, log: failure.log };
+    const revert = { task, failure: failure.message, previous, log: failure.log };
     const { message, code, hint, log } = await revertNode(revert, execution);
     return new UserError(message, { code, hint, log, cause: failure });
   });
 }
 
-async function readOnce({ node, ports, signal }: NodeTurn): Promise<LiveNode | undefined> {
+async function readOnce({ node, ports, signal }: NodeContext): Promise<LiveNode | undefined> {
   const reading = await ports.liveNodes.read(node, { signal });
   return reading.kind === "read" ? reading.live : undefined;
 }

@@ -22,7 +22,7 @@ import { readFailureLog, unhealthyHint, waitUntilStable } from "../../steps/veri
  * @returns the observation with which it passed
  * @throws UserError `gate_refused`, or UnhealthyNodeError for an earlier node
  */
-export async function awaitTurn({ node, disrupts }: NodeIntent, execution: Execution, options: GateOptions) {
+export async function awaitNodeGates({ node, disrupts }: NodeIntent, execution: Execution, options: GateOptions) {
   const first = options.first ?? (await observeCluster(execution.nodes, execution.ports.probes, execution));
   if (isRepair(first, node.name, execution.intent)) return awaitGates(execution, node, { ...options, first });
 
@@ -64,7 +64,7 @@ function isExemptFromChecks({ name }: Node, { undone = [], intent }: Execution):
 /**
  * Looks at the changed nodes and the checks once more, after the last node.
  *
- * @throws as `awaitTurn`
+ * @throws as `awaitNodeGates`
  */
 export async function verifyCluster(execution: Execution): Promise<void> {
   const { nodes, ports, progress } = execution;
@@ -164,10 +164,10 @@ export async function verifyChecks(node: Node, execution: Execution): Promise<vo
 
 /** Runs the checks from the settings. With `waits`, each gets its timeout to pass. */
 export async function findFailedChecks(
-  { cluster, ports, pace, signal }: Execution,
+  { cluster, ports, clock, signal }: Execution,
   { waits }: { readonly waits: boolean },
 ): Promise<readonly GateFinding[]> {
-  const options = waits ? { signal, pace } : { signal };
+  const options = waits ? { signal, clock } : { signal };
   return errorsOf(await runChecks(cluster.checks, ports.probes.kubernetes, options));
 }
 

@@ -10,23 +10,23 @@ import { isMissingAnswer, type Symptom } from "../../../health/node-symptoms.ts"
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { observeCluster } from "../../../health/observe-cluster.ts";
 import { UserError } from "../../../shared/errors.ts";
-import { refuse } from "../../execution/await-gates.ts";
+import { throwGateErrors } from "../../execution/await-gates.ts";
 import type { Execution } from "../../execution/execution.ts";
-import { bootedSystem, factsOf, type NodeTurn, type NodeWork, viewOf } from "../../execution/node-work.ts";
+import { bootedSystem, factsOf, type NodeContext, type NodeTask, viewOf } from "../../execution/node-task.ts";
 import { apiSeconds, poll, retry } from "../../execution/poll.ts";
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import { hasStarted, type NodeRecord } from "../../state/operation-record.ts";
-import { uncordon } from "../../steps/disrupt-node.ts";
+import { uncordonCurrentNode } from "../../steps/disrupt-node.ts";
 import { gateRollback } from "../../steps/gate-rollback.ts";
 import { drainAndReboot } from "../../steps/reboot-node.ts";
 import { rollbackNode } from "../../steps/rollback-node.ts";
 import { readFailureLog } from "../../steps/verify-node.ts";
 import { keyOf, readLive } from "./baseline.ts";
-import { createTurn } from "./create-turn.ts";
+import { createNodeContext } from "./create-node-context.ts";
 import { isDrained } from "./look-again.ts";
 
 export interface Revert {
-  readonly work: NodeWork;
+  readonly task: NodeTask;
   /** Why the node goes back. */
   readonly failure: string;
   /** The config before the change. Undefined if another process made the change. */
@@ -40,19 +40,19 @@ const graceSeconds = 30;
 /** Reverts the node if its change has caused the error. Returns the error to report, with the log of what failed. */
 export async function handleFailure(
   error: unknown,
-  turn: NodeTurn,
+  context: NodeContext,
   previous: Uint8Array | undefined,
   execution: Execution,
 ) {
   const unhealthy = findUnhealthy(error);
-  if (unhealthy === undefined || !(error instanceof UserError) || turn.signal.aborted) return error;
+  if (unhealthy === undefined || !(error instanceof UserError) || context.signal.aborted) return error;
 
-  const log = await readFailureLog(turn, unhealthy.symptoms);
-  if (await shouldRevert(turn, unhealthy.symptoms, execution)) {
-    return revertNode({ work: turn.work, failure: unhealthy.message, previous, log }, execution);
+  const log = await readFailureLog(context, unhealthy.symptoms);
+  if (await shouldRevert(context, unhealthy.symptoms, execution)) {
+    return revertNode({ task: context.task, failure: unhealthy.message, previous, log }, execution);
   }
 
-  const hint = isStillDamaged(turn, unhealthy.symptoms, execution) ? stillDamagedHint : error.hint;
+  const hint = isStillDamaged(context, unhealthy.symptoms, execution) ? stillDamagedHint : error.hint;
   return new UserError(error.message, { code: error.code, hint, log, cause: error });
 }
 
@@ -61,7 +61,7 @@ const stillDamagedHint =
   "To go on without it, add `--allow unhealthy-nodes`.";
 
 /** Checks whether a node under repair has only the symptoms that it had before. */
-function isStillDamaged({ node, before }: NodeTurn, symptoms: readonly Symptom[], { intent }: Execution): boolean {
+function isStillDamaged({ node, before }: NodeContext, symptoms: readonly Symptom[], { intent }: Execution): boolean {
   return (
     intent.repairs?.includes(node.name) === true &&
     symptoms.every((symptom) => before?.symptoms.includes(keyOf(symptom)))
@@ -70,15 +70,15 @@ function isStillDamaged({ node, before }: NodeTurn, symptoms: readonly Symptom[]
 
 /** Decides whether the change has caused the symptoms, and the settings and the plan allow its revert. */
 export async function shouldRevert(
-  turn: NodeTurn,
+  context: NodeContext,
   symptoms: readonly Symptom[],
   execution: Execution,
 ): Promise<boolean> {
-  const { node, work, before, limits } = turn;
+  const { node, task, before, limits } = context;
   const record = execution.journal.entry(node.name);
   // Without a step, the change came from another operation, and this one's plan doesn't cover the node.
-  const isPlanned = record?.step !== undefined || !work.unchanged;
-  if (before?.config === undefined || !work.revertible || !isPlanned) return false;
+  const isPlanned = record?.step !== undefined || !task.unchanged;
+  if (before?.config === undefined || !task.revertible || !isPlanned) return false;
   if (isTrying(record)) return true;
   if (!limits.autoRevert) return false;
 
@@ -101,13 +101,13 @@ function isCanary({ role }: Node, { nodes, journal }: Execution): boolean {
 
 /** Reverts a node, or finishes an interrupted revert. Returns the error that ends the operation. */
 export async function revertNode(revert: Revert, execution: Execution): Promise<UserError> {
-  const { work, failure, log } = revert;
-  const { name } = work.intent.node;
+  const { task, failure, log } = revert;
+  const { name } = task.intent.node;
   execution.journal.beginRepair();
 
   try {
     await goBack(revert, execution);
-    const state = await verifyRevert(work, execution);
+    const state = await verifyRevert(task, execution);
     const hint = "Fix or revert the change before you try again.";
     return new UserError(`${failure}. ${state}. No further node was changed`, { code: "canary_failed", hint, log });
   } catch (error) {
@@ -139,7 +139,7 @@ function describeFailedRevert(name: string, error: UserError) {
  * Talos ends a try by itself, so that works even if we can't write to the node.
  */
 async function goBack(revert: Revert, execution: Execution): Promise<void> {
-  const { node } = revert.work.intent;
+  const { node } = revert.task.intent;
   try {
     await restore(revert, execution);
   } catch (error) {
@@ -148,40 +148,40 @@ async function goBack(revert: Revert, execution: Execution): Promise<void> {
 }
 
 /** Sends the previous config, then rolls back or reboots the node if that is needed. */
-async function restore({ work, failure, previous }: Revert, execution: Execution): Promise<void> {
-  const turn = await startTurn(work, execution);
-  const { node, before, ports, signal } = turn;
-  const facts = factsOf(node, turn.reading);
-  const live = await readLive(turn);
+async function restore({ task, failure, previous }: Revert, execution: Execution): Promise<void> {
+  const context = await openNodeContext(task, execution);
+  const { node, before, ports, signal } = context;
+  const facts = factsOf(node, context.reading);
+  const live = await readLive(context);
 
   const candidates = [previous, live.persistentConfig, live.config];
   const found = candidates.find((bytes) => bytes && sha256(bytes) === before?.config);
   const config = found ?? live.config;
 
   // A node that runs its old Talos must not be rolled back: that would start the broken one again.
-  const mayReboot = turn.work.intent.disrupts;
+  const mayReboot = context.task.intent.disrupts;
   const rollsBack = mayReboot && bootedSystem(facts) !== before?.system;
   if (found === undefined && !rollsBack) throw configLost();
-  if (rollsBack) refuse(errorsOf(await gateRollback(node, facts, config, before)));
+  if (rollsBack) throwGateErrors(errorsOf(await gateRollback(node, facts, config, before)));
 
   const reboots = rollsBack || (mayReboot && needsReboot(node, live, config));
   const isInPlace = Buffer.compare(config, live.config) === 0 && !facts.stagedConfig;
 
   execution.journal.note(node.name, { failure });
   // Saved before the drain: from here on, an interruption can't lose the config.
-  await turn.write("revert", async (detail) => {
+  await context.write("revert", async (detail) => {
     detail(rollsBack ? "to its previous Talos" : "to its previous config");
     const mode = reboots ? "staged" : "no-reboot";
     if (!isInPlace) await ports.nodeControl.apply(node, { config, mode }, { signal });
   });
 
-  if (rollsBack) await rollbackNode(node, facts).run(turn);
-  else if (reboots) await drainAndReboot(turn, work.rebootMode ?? turn.limits.rebootMode);
+  if (rollsBack) await rollbackNode(node, facts).run(context);
+  else if (reboots) await drainAndReboot(context, task.rebootMode ?? context.limits.rebootMode);
 }
 
-/** Starts a turn whose gates excuse the damage. It may reboot the node only if the change has done so. */
-async function startTurn(work: NodeWork, execution: Execution): Promise<NodeTurn> {
-  const { node } = work.intent;
+/** Creates a context whose gates excuse the damage. It may reboot the node only if the change has done so. */
+async function openNodeContext(task: NodeTask, execution: Execution): Promise<NodeContext> {
+  const { node } = task.intent;
   const observe = async () => {
     const view = viewOf(node.name, await observeWithKubernetes(execution), undefined);
     const { stage } = factsOf(node, view.reading);
@@ -194,7 +194,7 @@ async function startTurn(work: NodeWork, execution: Execution): Promise<NodeTurn
   const intent = { node, disrupts, drains: disrupts, leavesEtcd: false, repairs: true };
   const repair = { ...execution, intent: { ...execution.intent, nodes: [intent] } };
   // The change has taken its snapshot. A new one would only hold the damage.
-  return { ...createTurn({ ...work, intent }, view, {}, repair), snapshot: async () => undefined };
+  return { ...createNodeContext({ ...task, intent }, view, {}, repair), snapshot: async () => undefined };
 }
 
 /**
@@ -230,7 +230,7 @@ function configLost(): UserError {
  * @returns whether the node has ended a try, and runs its previous config
  */
 async function waitForTry(node: Node, execution: Execution): Promise<boolean> {
-  const { journal, progress, ports, pace, signal } = execution;
+  const { journal, progress, ports, clock, signal } = execution;
   const { revertsAt, before } = journal.entry(node.name) ?? {};
   if (revertsAt === undefined) return false;
 
@@ -240,7 +240,7 @@ async function waitForTry(node: Node, execution: Execution): Promise<boolean> {
   };
   return progress.step(node.name, "wait", async (detail) => {
     detail("for Talos to end the try");
-    const seconds = (revertsAt - pace.now()) / 1000 + graceSeconds;
+    const seconds = (revertsAt - clock.now()) / 1000 + graceSeconds;
     return (await poll(isBack, execution, seconds)) ?? false;
   });
 }
@@ -250,19 +250,19 @@ async function waitForTry(node: Node, execution: Execution): Promise<boolean> {
  *
  * @returns a sentence about the node's state
  */
-async function verifyRevert(work: NodeWork, execution: Execution): Promise<string> {
-  const verifyingTurn = await startTurn(work, execution);
-  await verifyingTurn.verify();
+async function verifyRevert(task: NodeTask, execution: Execution): Promise<string> {
+  const verifyingContext = await openNodeContext(task, execution);
+  await verifyingContext.verify();
 
   // The Kubernetes API may be back only now, and with it the node's cordon.
-  const turn = await startTurn(work, execution);
-  const { node, observation, before } = turn;
-  if (isDrained(node, observation)) await uncordon(turn);
+  const context = await openNodeContext(task, execution);
+  const { node, observation, before } = context;
+  if (isDrained(node, observation)) await uncordonCurrentNode(context);
 
-  const { version, config } = await readLive(turn);
+  const { version, config } = await readLive(context);
   if (sha256(config) !== before?.config) {
     return `${node.name} runs ${version}, but still has the new config: the previous one was lost in the interruption`;
   }
-  const target = turn.work.intent.disrupts ? `${version} and its previous config` : "its previous config";
+  const target = context.task.intent.disrupts ? `${version} and its previous config` : "its previous config";
   return `${node.name} went back to ${target}, and is healthy`;
 }

@@ -4,18 +4,18 @@ import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { checkStop, type Execution, type ExecutionResult, fail, setState } from "../../execution/execution.ts";
 import { guardedWrite } from "../../execution/guarded-write.ts";
-import type { NodeWork } from "../../execution/node-work.ts";
+import type { NodeTask } from "../../execution/node-task.ts";
 import { observeSettled } from "../../execution/observe-settled.ts";
 import type { NodeState } from "../../state/operation.ts";
 import { hasStarted } from "../../state/operation-record.ts";
-import { takeTurn } from "./take-turn.ts";
+import { processNode } from "./process-node.ts";
 
 /** Changes the nodes that aren't done yet, one at a time. Never rejects. A failure is part of the result. */
-export async function rollNodes(works: readonly NodeWork[], execution: Execution): Promise<ExecutionResult> {
-  const isDone = ({ intent }: NodeWork) => execution.journal.previous(intent.node.name)?.state === "done";
-  for (const { intent } of works.filter(isDone)) execution.progress.node(intent.node.name, "done");
+export async function rollNodes(tasks: readonly NodeTask[], execution: Execution): Promise<ExecutionResult> {
+  const isDone = ({ intent }: NodeTask) => execution.journal.previous(intent.node.name)?.state === "done";
+  for (const { intent } of tasks.filter(isDone)) execution.progress.node(intent.node.name, "done");
 
-  const remaining = works.filter((work) => !isDone(work));
+  const remaining = tasks.filter((task) => !isDone(task));
   return rollOn(startedFirst(remaining, execution), execution);
 }
 
@@ -24,41 +24,41 @@ export async function rollNodes(works: readonly NodeWork[], execution: Execution
  *
  * The order follows the etcd leader, which may have moved. A drained node must be back before the next drain.
  */
-function startedFirst(works: readonly NodeWork[], execution: Execution): readonly NodeWork[] {
+function startedFirst(tasks: readonly NodeTask[], execution: Execution): readonly NodeTask[] {
   const { journal } = execution;
-  const isStarted = (work: NodeWork) => {
-    const { name } = work.intent.node;
+  const isStarted = (task: NodeTask) => {
+    const { name } = task.intent.node;
     const isUnfinished = journal.previous(name)?.step !== undefined || journal.entry(name)?.before !== undefined;
-    return isUnfinished && !takesRunnerDown(work, execution);
+    return isUnfinished && !takesRunnerDown(task, execution);
   };
-  return [...works.filter(isStarted), ...works.filter((work) => !isStarted(work))];
+  return [...tasks.filter(isStarted), ...tasks.filter((task) => !isStarted(task))];
 }
 
-/** Gives each node its turn, until the operation is stopped, pauses, is handed over or fails. */
-async function rollOn(works: readonly NodeWork[], execution: Execution): Promise<ExecutionResult> {
+/** Processes each node, until the operation is stopped, pauses, is handed over or fails. */
+async function rollOn(tasks: readonly NodeTask[], execution: Execution): Promise<ExecutionResult> {
   const endFrom = (from: number, state: NodeState, result: ExecutionResult) => {
-    for (const { intent } of works.slice(from)) setState(intent.node, state, execution);
+    for (const { intent } of tasks.slice(from)) setState(intent.node, state, execution);
     return result;
   };
 
-  for (const [index, work] of works.entries()) {
+  for (const [index, task] of tasks.entries()) {
     const stopped = checkStop(execution);
     if (stopped !== undefined) return endFrom(index, "not-started", stopped);
 
     try {
-      const checkPause = () => reasonToPause(work, execution);
+      const checkPause = () => reasonToPause(task, execution);
       const reason = await checkPause();
       if (reason !== undefined) return endFrom(index, "not-started", { state: "paused", reason });
 
-      if (takesRunnerDown(work, execution)) {
-        await prepareHandover(work, execution);
+      if (takesRunnerDown(task, execution)) {
+        await prepareHandover(task, execution);
         return endFrom(index, "handed-over", { state: "handed-over" });
       }
 
-      const lateReason = await takeTurn(work, execution, checkPause);
+      const lateReason = await processNode(task, execution, checkPause);
       if (lateReason !== undefined) return endFrom(index, "not-started", { state: "paused", reason: lateReason });
     } catch (error) {
-      return endFrom(index + 1, "not-started", fail(error, execution, work.intent.node));
+      return endFrom(index + 1, "not-started", fail(error, execution, task.intent.node));
     }
   }
   return { state: "succeeded" };
@@ -69,7 +69,7 @@ async function rollOn(works: readonly NodeWork[], execution: Execution): Promise
  *
  * A node that was interrupted while it was cordoned is finished first.
  */
-async function reasonToPause({ intent, unchanged }: NodeWork, execution: Execution) {
+async function reasonToPause({ intent, unchanged }: NodeTask, execution: Execution) {
   const previous = execution.journal.previous(intent.node.name);
   const needsWindow = intent.disrupts && !execution.intent.repairs?.includes(intent.node.name);
   if (unchanged) return undefined;
@@ -84,12 +84,12 @@ async function reasonToPause({ intent, unchanged }: NodeWork, execution: Executi
   return isInService && !hasStarted(previous, "drain") ? reason : undefined;
 }
 
-function takesRunnerDown({ intent, unchanged }: NodeWork, { own }: Execution): boolean {
-  return intent.node.name === own && intent.disrupts && !unchanged;
+function takesRunnerDown({ intent, unchanged }: NodeTask, { runnerNode }: Execution): boolean {
+  return intent.node.name === runnerNode && intent.disrupts && !unchanged;
 }
 
 /** If a handed over run lands on the same node again, cordons the node so that the next run can't. */
-async function prepareHandover({ intent }: NodeWork, execution: Execution): Promise<void> {
+async function prepareHandover({ intent }: NodeTask, execution: Execution): Promise<void> {
   const { journal, ports, progress, id, signal } = execution;
   const { name } = intent.node;
   const previous = journal.previous(name);
@@ -105,7 +105,7 @@ async function prepareHandover({ intent }: NodeWork, execution: Execution): Prom
     throw stuck(name);
   }
 
-  const at = new Date(execution.pace.now()).toISOString();
+  const at = new Date(execution.clock.now()).toISOString();
   await guardedWrite(execution, { name, state: "handed-over", step: "cordon" }, () =>
     ports.kubernetesControl.cordon(kubernetesName, { operation: id, at }, { signal }),
   );

@@ -7,7 +7,7 @@ import { ManualClock } from "../../../support/manual-clock.ts";
 import { signer } from "../../../support/signer.ts";
 import { type Fate, leaseApi } from "../lease-api.ts";
 
-const waiting = { signal: new AbortController().signal };
+const abortable = { signal: new AbortController().signal };
 const octocat: LockHolder = {
   name: "octocat via run 123",
   identity: "run-123-1",
@@ -56,7 +56,7 @@ const never = () => undefined;
 describe("ClusterLock.acquire()", () => {
   test("acquires a new lock", async () => {
     const { lock, api } = scene();
-    const held = await lock().acquire(octocat, waiting);
+    const held = await lock().acquire(octocat, abortable);
     expect(held.previous).toBeUndefined();
     expect(held.lost.aborted).toBe(false);
     expect(api.lease()?.spec).toMatchObject({
@@ -67,28 +67,28 @@ describe("ClusterLock.acquire()", () => {
 
   test("is refused while the lock is held, and names the holder", async () => {
     const { lock } = scene();
-    await lock().acquire(octocat, waiting);
+    await lock().acquire(octocat, abortable);
     const error = await lock()
-      .acquire(laptop, waiting)
+      .acquire(laptop, abortable)
       .catch((reason: unknown) => reason);
     expect(error).toMatchObject({ code: "lock_held" });
     expect(String(error)).toContain("octocat via run 123");
-    expect(await lock().read(waiting)).toMatchObject({ kind: "operation", holder: octocat, expired: false });
+    expect(await lock().read(abortable)).toMatchObject({ kind: "operation", holder: octocat, expired: false });
   });
 
   test("acquires a released lock, and counts the transition", async () => {
     const { lock, api } = scene();
-    const held = await lock().acquire(octocat, waiting);
+    const held = await lock().acquire(octocat, abortable);
     await held.release({});
-    expect(await lock().read(waiting)).toEqual({ kind: "free" });
-    await lock().acquire(laptop, waiting);
+    expect(await lock().read(abortable)).toEqual({ kind: "free" });
+    await lock().acquire(laptop, abortable);
     expect(api.lease()?.spec).toMatchObject({ holderIdentity: "laptop-4711", leaseTransitions: 1 });
   });
 
   test("takes over from an earlier step of the same run", async () => {
     const { lock, pass } = scene();
-    const first = await lock().acquire(octocat, waiting);
-    const second = await lock().acquire(octocat, waiting);
+    const first = await lock().acquire(octocat, abortable);
+    const second = await lock().acquire(octocat, abortable);
     await pass(11);
     expect(first.lost.aborted).toBe(true);
     expect(second.lost.aborted).toBe(false);
@@ -96,25 +96,25 @@ describe("ClusterLock.acquire()", () => {
 
   test("returns the journal of an interrupted operation", async () => {
     const { lock } = scene();
-    const held = await lock().acquire(octocat, waiting);
-    await held.save(journal, waiting);
+    const held = await lock().acquire(octocat, abortable);
+    await held.save(journal, abortable);
     await held.release({ keep: { ...journal, state: "failed" } });
-    expect(await lock().read(waiting)).toEqual({ kind: "free", record: { ...journal, state: "failed" } });
-    expect((await lock().acquire(laptop, waiting)).previous).toEqual({ ...journal, state: "failed" });
+    expect(await lock().read(abortable)).toEqual({ kind: "free", record: { ...journal, state: "failed" } });
+    expect((await lock().acquire(laptop, abortable)).previous).toEqual({ ...journal, state: "failed" });
   });
 
   test("never takes over a person's lock", async () => {
     const { lock, pass } = scene();
-    await lock().lockFor(laptop, "holidays", waiting);
+    await lock().lockFor(laptop, "holidays", abortable);
     await pass(3600);
-    await expect(lock().acquire(octocat, waiting)).rejects.toMatchObject({ code: "lock_held" });
-    await expect(lock().acquire(laptop, waiting)).rejects.toMatchObject({ code: "lock_held" });
+    await expect(lock().acquire(octocat, abortable)).rejects.toMatchObject({ code: "lock_held" });
+    await expect(lock().acquire(laptop, abortable)).rejects.toMatchObject({ code: "lock_held" });
   });
 
   test("acquires the lock although the first response was lost", async () => {
     const fates: Fate[] = ["answer", "sent twice"];
     const { lock, pass } = scene({ fate: () => fates.shift() ?? "answer" });
-    const held = await lock().acquire(octocat, waiting);
+    const held = await lock().acquire(octocat, abortable);
     await pass(60);
     expect(held.lost.aborted).toBe(false);
   });
@@ -126,36 +126,36 @@ describe("ClusterLock.acquire()", () => {
 
   test("reports that Kubernetes cannot be reached", async () => {
     const { lock } = scene({ fate: () => "lost on the way" });
-    await expect(lock().acquire(octocat, waiting)).rejects.toMatchObject({ code: "kubernetes_unreachable" });
-    await expect(lock().read(waiting)).rejects.toMatchObject({ code: "kubernetes_unreachable" });
+    await expect(lock().acquire(octocat, abortable)).rejects.toMatchObject({ code: "kubernetes_unreachable" });
+    await expect(lock().read(abortable)).rejects.toMatchObject({ code: "kubernetes_unreachable" });
   });
 });
 
 describe("an operation's lock", () => {
   test("is renewed as long as it is held", async () => {
     const { lock, api, pass } = scene();
-    const held = await lock().acquire(octocat, waiting);
+    const held = await lock().acquire(octocat, abortable);
     await pass(600);
     expect(held.lost.aborted).toBe(false);
     expect(api.lease()?.spec?.["renewTime"]).toBe("2026-01-02T03:14:05.000000Z");
-    await expect(lock().acquire(laptop, waiting)).rejects.toMatchObject({ code: "lock_held" });
+    await expect(lock().acquire(laptop, abortable)).rejects.toMatchObject({ code: "lock_held" });
   });
 
   test("isn't renewed after its release", async () => {
     const { lock, api, pass } = scene();
-    const held = await lock().acquire(octocat, waiting);
+    const held = await lock().acquire(octocat, abortable);
     await held.release({});
     const version = api.lease()?.metadata.resourceVersion;
     await pass(120);
     expect(api.lease()?.metadata.resourceVersion).toBe(version);
     expect(held.lost.aborted).toBe(false);
-    await expect(held.save(journal, waiting)).rejects.toMatchObject({ code: "lock_held" });
+    await expect(held.save(journal, abortable)).rejects.toMatchObject({ code: "lock_held" });
   });
 
   test("survives 30 seconds of lost responses", async () => {
     let isDown = false;
     const { lock, pass } = scene({ fate: () => (isDown ? "lost on the way" : "answer") });
-    const held = await lock().acquire(octocat, waiting);
+    const held = await lock().acquire(octocat, abortable);
     await pass(12);
     isDown = true;
     await pass(30);
@@ -169,13 +169,13 @@ describe("an operation's lock", () => {
     async ({ fate }) => {
       let isDown = false;
       const { lock, pass } = scene({ fate: (method) => (isDown && method === "PATCH" ? fate : "answer") });
-      const held = await lock().acquire(octocat, waiting);
+      const held = await lock().acquire(octocat, abortable);
       isDown = true;
       await pass(41);
       expect(held.lost.aborted).toBe(true);
       expect(held.lost.reason).toMatchObject({ code: "lock_held" });
-      expect(await lock().read(waiting)).toMatchObject({ kind: "operation", expired: false });
-      await expect(held.save(journal, waiting)).rejects.toMatchObject({ code: "lock_held" });
+      expect(await lock().read(abortable)).toMatchObject({ kind: "operation", expired: false });
+      await expect(held.save(journal, abortable)).rejects.toMatchObject({ code: "lock_held" });
     },
   );
 
@@ -191,7 +191,7 @@ describe("an operation's lock", () => {
     },
   ])("is lost when it is suddenly $title", async ({ change }) => {
     const { lock, api, pass } = scene();
-    const held = await lock().acquire(octocat, waiting);
+    const held = await lock().acquire(octocat, abortable);
     api.patch(change);
     const version = api.lease()?.metadata.resourceVersion;
     await pass(11);
@@ -202,7 +202,7 @@ describe("an operation's lock", () => {
 
   test("is lost when its Lease is deleted", async () => {
     const { lock, api, pass } = scene();
-    const held = await lock().acquire(octocat, waiting);
+    const held = await lock().acquire(octocat, abortable);
     api.remove();
     await pass(11);
     expect(held.lost.aborted).toBe(true);
@@ -216,18 +216,18 @@ describe("an operation's lock", () => {
       ...{ namespace: "kube-system", now: () => new Date(clock.now().getTime() + aheadMs) },
       timers: { elapsedMs: () => 0, after: () => never },
     });
-    const held = await sleeper.acquire(octocat, waiting);
+    const held = await sleeper.acquire(octocat, abortable);
     held.check();
     aheadMs = 3_600_000;
     expect(() => held.check()).toThrow(expect.objectContaining({ code: "lock_held" }));
-    await expect(held.save(journal, waiting)).rejects.toMatchObject({ code: "lock_held" });
-    expect(await lock().read(waiting)).toHaveProperty("record", undefined);
+    await expect(held.save(journal, abortable)).rejects.toMatchObject({ code: "lock_held" });
+    expect(await lock().read(abortable)).toHaveProperty("record", undefined);
   });
 
   test("expires when its holder is gone, and its journal stays", async () => {
     const { lock, api, clock } = scene();
-    const held = await lock().acquire(octocat, waiting);
-    await held.save(journal, waiting);
+    const held = await lock().acquire(octocat, abortable);
+    await held.save(journal, abortable);
     const version = api.lease()?.metadata.resourceVersion;
     const dead = clock.now();
     // Nobody runs the dead holder's timers: a new process sees only the lease.
@@ -237,7 +237,7 @@ describe("an operation's lock", () => {
         ...{ namespace: "kube-system", now: () => new Date(dead.getTime() + seconds * 1000) },
         timers: { elapsedMs: () => dead.getTime(), after: () => never },
       });
-    expect(await later(89).read(waiting)).toMatchObject({ kind: "operation", expired: false });
+    expect(await later(89).read(abortable)).toMatchObject({ kind: "operation", expired: false });
     expect(api.lease()?.metadata.resourceVersion).toBe(version);
   });
 });
@@ -251,8 +251,8 @@ describe("an operation's lock whose holder died", () => {
       ...{ namespace: "kube-system", now: () => new Date(clock.now().getTime() + aheadMs) },
       timers: { elapsedMs: () => clock.now().getTime(), after: () => never },
     });
-    const held = await dead.acquire(octocat, waiting);
-    await held.save(journal, waiting);
+    const held = await dead.acquire(octocat, abortable);
+    await held.save(journal, abortable);
     /** A new process each time, with its own monotonic clock. */
     const fresh = (ahead = 0) =>
       createClusterLock(api.call, {
@@ -266,110 +266,110 @@ describe("an operation's lock whose holder died", () => {
   test("expires when its heartbeat is older than its duration plus the skew", async () => {
     const { clock, fresh } = await died();
     clock.advance(89_000);
-    await expect(fresh().acquire(laptop, waiting)).rejects.toMatchObject({ code: "lock_held" });
+    await expect(fresh().acquire(laptop, abortable)).rejects.toMatchObject({ code: "lock_held" });
     clock.advance(2_000);
-    expect(await fresh().read(waiting)).toMatchObject({ kind: "operation", expired: true, record: journal });
-    expect((await fresh().acquire(laptop, waiting)).previous).toEqual(journal);
+    expect(await fresh().read(abortable)).toMatchObject({ kind: "operation", expired: true, record: journal });
+    expect((await fresh().acquire(laptop, abortable)).previous).toEqual(journal);
   });
 
   test("expires after staying unchanged for its duration, whatever the clocks say", async () => {
     const { clock, fresh } = await died({ aheadMs: 86_400_000 });
     const watcher = fresh();
-    await expect(watcher.acquire(laptop, waiting)).rejects.toMatchObject({ code: "lock_held" });
+    await expect(watcher.acquire(laptop, abortable)).rejects.toMatchObject({ code: "lock_held" });
     clock.advance(59_000);
-    await expect(watcher.acquire(laptop, waiting)).rejects.toMatchObject({ code: "lock_held" });
+    await expect(watcher.acquire(laptop, abortable)).rejects.toMatchObject({ code: "lock_held" });
     clock.advance(1_000);
-    expect((await watcher.acquire(laptop, waiting)).previous).toEqual(journal);
+    expect((await watcher.acquire(laptop, abortable)).previous).toEqual(journal);
   });
 
   test("doesn't expire early for a clock that is ahead", async () => {
     const { clock, fresh } = await died();
     clock.advance(20_000);
-    await expect(fresh(86_400_000).acquire(laptop, waiting)).rejects.toMatchObject({ code: "lock_held" });
+    await expect(fresh(86_400_000).acquire(laptop, abortable)).rejects.toMatchObject({ code: "lock_held" });
   });
 
   test("doesn't expire early if its holder's clock was behind", async () => {
     const { clock, fresh } = await died({ aheadMs: -86_400_000 });
     clock.advance(20_000);
-    await expect(fresh().acquire(laptop, waiting)).rejects.toMatchObject({ code: "lock_held" });
+    await expect(fresh().acquire(laptop, abortable)).rejects.toMatchObject({ code: "lock_held" });
   });
 
   test("can be unlocked, and keeps its journal", async () => {
     const { clock, fresh } = await died();
-    await expect(fresh().unlock(waiting)).rejects.toMatchObject({ code: "lock_held" });
+    await expect(fresh().unlock(abortable)).rejects.toMatchObject({ code: "lock_held" });
     clock.advance(91_000);
-    await fresh().unlock(waiting);
-    expect(await fresh().read(waiting)).toEqual({ kind: "free", record: journal });
+    await fresh().unlock(abortable);
+    expect(await fresh().read(abortable)).toEqual({ kind: "free", record: journal });
   });
 
   test("rejects writes from a holder that wakes up", async () => {
     const { clock, fresh, held } = await died();
     clock.advance(91_000);
-    const next = await fresh().acquire(laptop, waiting);
-    await expect(held.save({ ...journal, state: "failed" }, waiting)).rejects.toMatchObject({ code: "lock_held" });
+    const next = await fresh().acquire(laptop, abortable);
+    await expect(held.save({ ...journal, state: "failed" }, abortable)).rejects.toMatchObject({ code: "lock_held" });
     await held.release({});
-    await next.save({ ...journal, requester: "mona" }, waiting);
-    expect(await fresh().read(waiting)).toMatchObject({ holder: laptop, record: { requester: "mona" } });
+    await next.save({ ...journal, requester: "mona" }, abortable);
+    expect(await fresh().read(abortable)).toMatchObject({ holder: laptop, record: { requester: "mona" } });
   });
 
   test("cannot be aborted", async () => {
     const { clock, fresh } = await died();
-    expect(await fresh().requestAbort("mona", waiting)).toBe(true);
+    expect(await fresh().requestAbort("mona", abortable)).toBe(true);
     clock.advance(91_000);
-    expect(await fresh().requestAbort("mona", waiting)).toBe(false);
+    expect(await fresh().requestAbort("mona", abortable)).toBe(false);
   });
 });
 
 describe("HeldLock.save()", () => {
   test("resolves once the journal is stored", async () => {
     const { lock } = scene();
-    const held = await lock().acquire(octocat, waiting);
-    await held.save(journal, waiting);
-    expect(await lock().read(waiting)).toMatchObject({ record: journal });
+    const held = await lock().acquire(octocat, abortable);
+    await held.save(journal, abortable);
+    expect(await lock().read(abortable)).toMatchObject({ record: journal });
   });
 
   test("writes in call order", async () => {
     const { lock } = scene();
-    const held = await lock().acquire(octocat, waiting);
+    const held = await lock().acquire(octocat, abortable);
     const pages = Array.from({ length: 20 }, (_, index) => ({ ...journal, startedAt: index }));
-    await Promise.all(pages.map((page) => held.save(page, waiting)));
-    expect(await lock().read(waiting)).toMatchObject({ record: { startedAt: 19 } });
+    await Promise.all(pages.map((page) => held.save(page, abortable)));
+    expect(await lock().read(abortable)).toMatchObject({ record: { startedAt: 19 } });
   });
 
   test("writes although a request to abort came in between", async () => {
     const { lock } = scene();
-    const held = await lock().acquire(octocat, waiting);
-    expect(await lock().requestAbort("mona", waiting)).toBe(true);
-    await held.save(journal, waiting);
+    const held = await lock().acquire(octocat, abortable);
+    expect(await lock().requestAbort("mona", abortable)).toBe(true);
+    await held.save(journal, abortable);
     expect(held.abortRequested.reason).toBe("mona");
-    expect(await lock().read(waiting)).toMatchObject({ record: { ...journal, state: "cancelled" } });
+    expect(await lock().read(abortable)).toMatchObject({ record: { ...journal, state: "cancelled" } });
   });
 
   test("refuses a journal that is too long for a Lease", async () => {
     const { lock } = scene();
-    const held = await lock().acquire(octocat, waiting);
+    const held = await lock().acquire(octocat, abortable);
     const long = { ...journal, digest: "x".repeat(201 * 1024) };
-    await expect(held.save(long, waiting)).rejects.toMatchObject({ code: "kubernetes_failed" });
-    await held.save({ ...journal, digest: "x".repeat(190 * 1024) }, waiting);
+    await expect(held.save(long, abortable)).rejects.toMatchObject({ code: "kubernetes_failed" });
+    await held.save({ ...journal, digest: "x".repeat(190 * 1024) }, abortable);
   });
 
   test("rejects when Kubernetes does not answer, and the lock stays", async () => {
     let isDown = false;
     const { lock } = scene({ fate: () => (isDown ? "lost on the way" : "answer") });
-    const held = await lock().acquire(octocat, waiting);
+    const held = await lock().acquire(octocat, abortable);
     isDown = true;
-    await expect(held.save(journal, waiting)).rejects.toMatchObject({ code: "kubernetes_unreachable" });
+    await expect(held.save(journal, abortable)).rejects.toMatchObject({ code: "kubernetes_unreachable" });
     isDown = false;
-    await held.save(journal, waiting);
+    await held.save(journal, abortable);
   });
 
   test("tolerates duplicate writes", async () => {
     let fate: Fate = "answer";
     const { lock, api, pass } = scene({ fate: (method) => (method === "PATCH" ? fate : "answer") });
-    const held = await lock().acquire(octocat, waiting);
+    const held = await lock().acquire(octocat, abortable);
     fate = "sent twice";
-    await held.save(journal, waiting);
-    expect(await lock().read(waiting)).toMatchObject({ record: journal });
+    await held.save(journal, abortable);
+    expect(await lock().read(abortable)).toMatchObject({ record: journal });
     expect(api.lease()?.metadata.resourceVersion).toBe("2");
     await pass(120);
     expect(held.lost.aborted).toBe(false);
@@ -385,9 +385,9 @@ describe("ClusterLock.read()", () => {
     { lacks: "a version that it knows", change: { version: 2 } },
   ])("ignores a journal without $lacks", async ({ change }) => {
     const { lock } = scene();
-    const held = await lock().acquire(octocat, waiting);
+    const held = await lock().acquire(octocat, abortable);
     await held.release({ keep: Object.assign({ ...journal }, change) });
-    expect(await lock().read(waiting)).toEqual({ kind: "free", hasInvalidJournal: true });
+    expect(await lock().read(abortable)).toEqual({ kind: "free", hasInvalidJournal: true });
   });
 });
 
@@ -395,10 +395,10 @@ describe("ClusterLock.read() and ClusterLock.requestAbort()", () => {
   test("return names that are safe to show", async () => {
     const { lock, pass } = scene();
     const evil = `\u001b[2J${"x".repeat(500)} @everyone <b>`;
-    const held = await lock().acquire({ name: evil, identity: "evil" }, waiting);
-    const { holder } = Object.assign({ holder: laptop }, await lock().read(waiting));
+    const held = await lock().acquire({ name: evil, identity: "evil" }, abortable);
+    const { holder } = Object.assign({ holder: laptop }, await lock().read(abortable));
     expect(holder.name).toMatch(/^2Jx{78}$/);
-    await lock().requestAbort(evil, waiting);
+    await lock().requestAbort(evil, abortable);
     await pass(11);
     expect(held.abortRequested.reason).toMatch(/^2Jx{78}$/);
   });
@@ -407,27 +407,27 @@ describe("ClusterLock.read() and ClusterLock.requestAbort()", () => {
 describe("HeldLock.release()", () => {
   test("does nothing the second time", async () => {
     const { lock } = scene();
-    const held = await lock().acquire(octocat, waiting);
+    const held = await lock().acquire(octocat, abortable);
     await held.release({});
-    await lock().acquire(laptop, waiting);
+    await lock().acquire(laptop, abortable);
     await held.release({ keep: journal });
-    expect(await lock().read(waiting)).toMatchObject({ kind: "operation", holder: laptop });
+    expect(await lock().read(abortable)).toMatchObject({ kind: "operation", holder: laptop });
   });
 
   test("tolerates a duplicate request", async () => {
     let fate: Fate = "answer";
     const { lock } = scene({ fate: () => fate });
-    const held = await lock().acquire(octocat, waiting);
+    const held = await lock().acquire(octocat, abortable);
     fate = "sent twice";
     await held.release({ keep: journal });
     expect(held.lost.aborted).toBe(false);
-    expect(await lock().read(waiting)).toEqual({ kind: "free", record: journal });
+    expect(await lock().read(abortable)).toEqual({ kind: "free", record: journal });
   });
 
   test("reports that Kubernetes is unreachable, and lets the lock expire", async () => {
     let isDown = false;
     const { lock } = scene({ fate: () => (isDown ? "lost on the way" : "answer") });
-    const held = await lock().acquire(octocat, waiting);
+    const held = await lock().acquire(octocat, abortable);
     isDown = true;
     await expect(held.release({})).rejects.toMatchObject({ code: "kubernetes_unreachable" });
   });
@@ -436,8 +436,8 @@ describe("HeldLock.release()", () => {
 describe("ClusterLock.requestAbort()", () => {
   test("is noticed by the next heartbeat, and names the requester", async () => {
     const { lock, pass } = scene();
-    const held = await lock().acquire(octocat, waiting);
-    expect(await lock().requestAbort("mona", waiting)).toBe(true);
+    const held = await lock().acquire(octocat, abortable);
+    expect(await lock().requestAbort("mona", abortable)).toBe(true);
     expect(held.abortRequested.aborted).toBe(false);
     await pass(11);
     expect(held.abortRequested.reason).toBe("mona");
@@ -446,29 +446,29 @@ describe("ClusterLock.requestAbort()", () => {
 
   test("still applies when the same holder acquires the lock again", async () => {
     const { lock, pass } = scene();
-    await lock().acquire(octocat, waiting);
-    await lock().requestAbort("mona", waiting);
-    const again = await lock().acquire(octocat, waiting);
+    await lock().acquire(octocat, abortable);
+    await lock().requestAbort("mona", abortable);
+    const again = await lock().acquire(octocat, abortable);
     expect(again.abortRequested.reason).toBe("mona");
     await again.release({});
-    const next = await lock().acquire(octocat, waiting);
+    const next = await lock().acquire(octocat, abortable);
     await pass(11);
     expect(next.abortRequested.aborted).toBe(false);
   });
 
   test("reports that nothing runs", async () => {
     const { lock } = scene();
-    expect(await lock().requestAbort("mona", waiting)).toBe(false);
-    await lock().lockFor(laptop, undefined, waiting);
-    expect(await lock().requestAbort("mona", waiting)).toBe(false);
+    expect(await lock().requestAbort("mona", abortable)).toBe(false);
+    await lock().lockFor(laptop, undefined, abortable);
+    expect(await lock().requestAbort("mona", abortable)).toBe(false);
   });
 
   test("doesn't apply to the next operation", async () => {
     const { lock, pass } = scene();
-    const first = await lock().acquire(octocat, waiting);
-    await lock().requestAbort("mona", waiting);
+    const first = await lock().acquire(octocat, abortable);
+    await lock().requestAbort("mona", abortable);
     await first.release({});
-    const second = await lock().acquire(laptop, waiting);
+    const second = await lock().acquire(laptop, abortable);
     await pass(30);
     expect(second.abortRequested.aborted).toBe(false);
   });
@@ -477,27 +477,27 @@ describe("ClusterLock.requestAbort()", () => {
 describe("ClusterLock.lockFor()", () => {
   test("locks the cluster with a reason that can be updated", async () => {
     const { lock } = scene();
-    await lock().lockFor(laptop, "moving house", waiting);
-    expect(await lock().read(waiting)).toMatchObject({ kind: "person", holder: laptop, reason: "moving house" });
-    await lock().lockFor(laptop, undefined, waiting);
-    expect(await lock().read(waiting)).not.toHaveProperty("reason");
-    await expect(lock().lockFor(octocat, "mine", waiting)).rejects.toMatchObject({ code: "lock_held" });
-    await lock().unlock(waiting);
-    expect(await lock().read(waiting)).toEqual({ kind: "free" });
+    await lock().lockFor(laptop, "moving house", abortable);
+    expect(await lock().read(abortable)).toMatchObject({ kind: "person", holder: laptop, reason: "moving house" });
+    await lock().lockFor(laptop, undefined, abortable);
+    expect(await lock().read(abortable)).not.toHaveProperty("reason");
+    await expect(lock().lockFor(octocat, "mine", abortable)).rejects.toMatchObject({ code: "lock_held" });
+    await lock().unlock(abortable);
+    expect(await lock().read(abortable)).toEqual({ kind: "free" });
   });
 
   test("is refused while an operation runs", async () => {
     const { lock } = scene();
-    await lock().acquire(octocat, waiting);
-    await expect(lock().lockFor(laptop, undefined, waiting)).rejects.toMatchObject({ code: "lock_held" });
-    await expect(lock().lockFor(octocat, undefined, waiting)).rejects.toMatchObject({ code: "lock_held" });
+    await lock().acquire(octocat, abortable);
+    await expect(lock().lockFor(laptop, undefined, abortable)).rejects.toMatchObject({ code: "lock_held" });
+    await expect(lock().lockFor(octocat, undefined, abortable)).rejects.toMatchObject({ code: "lock_held" });
   });
 
   test("locks when it is sent twice", async () => {
     const fates: Fate[] = ["answer", "sent twice"];
     const { lock } = scene({ fate: () => fates.shift() ?? "answer" });
-    await lock().lockFor(laptop, "x", waiting);
-    expect(await lock().read(waiting)).toMatchObject({ kind: "person" });
+    await lock().lockFor(laptop, "x", abortable);
+    expect(await lock().read(abortable)).toMatchObject({ kind: "person" });
   });
 });
 
@@ -509,7 +509,7 @@ describe("ClusterLock.read()", () => {
   ])("ignores invalid data: $title", async ({ annotations }) => {
     const { lock, api } = scene();
     api.patch({ metadata: { annotations }, spec: { holderIdentity: "someone" } });
-    expect(await lock().read(waiting)).toEqual({
+    expect(await lock().read(abortable)).toEqual({
       hasInvalidJournal: true,
       ...{ kind: "operation", since: "", expired: false, expiresInMs: 60_000 },
       holder: { name: "someone", identity: "someone" },

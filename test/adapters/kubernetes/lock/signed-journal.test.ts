@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { createAuthority } from "../../../../simulators/certificates/authority.ts";
-import { realPace } from "../../../../src/adapters/clock/real-pace.ts";
+import { realClock } from "../../../../src/adapters/clock/real-clock.ts";
 import type { CallApi } from "../../../../src/adapters/kubernetes/connection/call-api.ts";
 import { createClusterLock } from "../../../../src/adapters/kubernetes/lock/create-cluster-lock.ts";
 import { abortOperation } from "../../../../src/operations/engine/watch-lock.ts";
@@ -8,7 +8,7 @@ import type { OperationRecord } from "../../../../src/operations/state/operation
 import { signerFor } from "../../../support/signer.ts";
 import { leaseApi } from "../lease-api.ts";
 
-const waiting = { signal: new AbortController().signal };
+const abortable = { signal: new AbortController().signal };
 const holder = { name: "octocat", identity: "run-1" };
 const ignored = { kind: "free", hasInvalidJournal: true };
 const paused: OperationRecord = {
@@ -24,11 +24,11 @@ function scene() {
   const lock = (signer = signerFor(), call = api.call) =>
     createClusterLock(call, { namespace: "lock", signer, now, timers });
   const leave = async (keep: OperationRecord | undefined, signer = signerFor()) => {
-    await (await lock(signer).acquire(holder, waiting)).release(keep ? { keep } : {});
+    await (await lock(signer).acquire(holder, abortable)).release(keep ? { keep } : {});
     return { ...api.lease()?.metadata.annotations };
   };
   const annotate = (annotations: object) => api.patch({ metadata: { annotations } });
-  return { api, lock, leave, annotate, read: () => lock().read(waiting) };
+  return { api, lock, leave, annotate, read: () => lock().read(abortable) };
 }
 
 describe("the journal", () => {
@@ -52,7 +52,7 @@ describe("the journal", () => {
     await leave(paused);
     annotate({ "talos-chatops/record": JSON.stringify({ ...paused, ...edit }) });
     expect(await read()).toEqual(ignored);
-    expect((await lock().acquire(holder, waiting)).previous).toBeUndefined();
+    expect((await lock().acquire(holder, abortable)).previous).toBeUndefined();
   });
 
   test.each([
@@ -97,8 +97,8 @@ describe("the journal", () => {
       if (api.lease()?.metadata.annotations?.["talos-chatops/record"]) throw new Error("killed");
       return api.call(request, options);
     };
-    const held = await lock(signerFor(), dying).acquire(holder, waiting);
-    await expect(held.save(paused, waiting)).rejects.toThrow();
+    const held = await lock(signerFor(), dying).acquire(holder, abortable);
+    await expect(held.save(paused, abortable)).rejects.toThrow();
     expect(await read()).toMatchObject({ record: paused });
   });
 });
@@ -108,7 +108,7 @@ describe("an abort", () => {
     const { api, leave, annotate, read, lock } = scene();
     const copy = await leave(paused);
     api.remove();
-    const aborting = abortOperation(lock(), "mona", { ...waiting, pace: realPace, say: () => undefined });
+    const aborting = abortOperation(lock(), "mona", { ...abortable, clock: realClock, say: () => undefined });
     await expect(aborting).rejects.toMatchObject({ code: "nothing_to_continue" });
     annotate(copy);
     expect(await read()).toMatchObject({ record: { state: "cancelled" }, abortedAt: 1_000_000 });
@@ -119,10 +119,10 @@ describe("an abort", () => {
 
   test("reaches the holder after it was removed from the Lease", async () => {
     const { annotate, lock } = scene();
-    const held = await lock().acquire(holder, waiting);
-    await lock().requestAbort("mona", waiting);
+    const held = await lock().acquire(holder, abortable);
+    await lock().requestAbort("mona", abortable);
     annotate({ "talos-chatops/abort": null });
-    await held.save(paused, waiting);
+    await held.save(paused, abortable);
     expect(held.abortRequested.reason).toBe("mona");
   });
 });

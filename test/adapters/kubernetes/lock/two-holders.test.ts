@@ -10,7 +10,7 @@ import type { OperationRecord } from "../../../../src/operations/state/operation
 import { signer } from "../../../support/signer.ts";
 import { type Fate, leaseApi } from "../lease-api.ts";
 
-const waiting = { signal: new AbortController().signal };
+const abortable = { signal: new AbortController().signal };
 
 /** Shared monotonic time. A sleeping process runs no timers, and a restart discards them. */
 class World {
@@ -168,7 +168,7 @@ describe("ClusterLock", () => {
       const waitingFor = processes.filter(({ held }) => held === undefined);
       const outcomes = await Promise.allSettled(
         waitingFor.map(async (process) => {
-          process.held = await process.lock.acquire({ name: process.name, identity: process.name }, waiting);
+          process.held = await process.lock.acquire({ name: process.name, identity: process.name }, abortable);
           return process.held;
         }),
       );
@@ -209,24 +209,24 @@ async function perform(kind: Kind, process: Process, count: () => number): Promi
   if (kind === "wake" && process.state === "asleep") {
     process.state = "awake";
     // Every step starts by saving the journal.
-    await held?.save(page(name, count()), waiting).catch(() => {
+    await held?.save(page(name, count()), abortable).catch(() => {
       delete process.held;
     });
   }
   if (kind === "cut off" || kind === "reconnect") process.isCutOff = kind === "cut off";
   if (process.state !== "awake") return 0;
   if (kind === "acquire" && held === undefined) {
-    const taken = await lock.acquire({ name, identity: name }, waiting).catch(() => undefined);
+    const taken = await lock.acquire({ name, identity: name }, abortable).catch(() => undefined);
     if (taken !== undefined) process.held = taken;
     return taken === undefined ? 0 : 1;
   }
-  if (kind === "act") await held?.save(page(name, count()), waiting).catch(() => undefined);
+  if (kind === "act") await held?.save(page(name, count()), abortable).catch(() => undefined);
   if (kind === "release") {
     delete process.held;
     await held?.release({}).catch(() => undefined);
   }
-  if (kind === "abort") await lock.requestAbort(name, waiting).catch(() => undefined);
-  if (kind === "unlock") await lock.unlock(waiting).catch(() => undefined);
+  if (kind === "abort") await lock.requestAbort(name, abortable).catch(() => undefined);
+  if (kind === "unlock") await lock.unlock(abortable).catch(() => undefined);
   if (kind === "sleep") process.state = "asleep";
   if (kind === "kill") {
     process.life += 1;

@@ -7,12 +7,12 @@ import type { Execution } from "../../execution/execution.ts";
 import { guardedWrite } from "../../execution/guarded-write.ts";
 import {
   bootedSystem,
-  type NodeTurn,
+  type NodeContext,
+  type NodeTask,
   type NodeView,
-  type NodeWork,
   rebootedSince,
-  type WorkStatus,
-} from "../../execution/node-work.ts";
+  type TaskStatus,
+} from "../../execution/node-task.ts";
 import type { StepName } from "../../state/operation.ts";
 import type { NodeRecord } from "../../state/operation-record.ts";
 import { snapshotOnce } from "../../steps/take-snapshot.ts";
@@ -29,7 +29,7 @@ type Start = Omit<NodeRecord, "name" | "state">;
  *
  * The recorded start is the only proof that a node has rebooted. It stays, unless the reboot didn't do the work.
  */
-export function startOf({ image, intent: { node } }: NodeWork, view: NodeView, status: WorkStatus): Start {
+export function startOf({ image, intent: { node } }: NodeTask, view: NodeView, status: TaskStatus): Start {
   const isNewAttempt = view.started?.bootTime === undefined || (status === "pending" && rebootedSince(view));
   if (!isNewAttempt || view.reading.kind !== "read") return {};
 
@@ -45,10 +45,10 @@ export function startOf({ image, intent: { node } }: NodeWork, view: NodeView, s
   return image ? { ...start, image } : start;
 }
 
-/** Creates the turn. `start` is stored with its first write. */
-export function createTurn(work: NodeWork, view: NodeView, start: Start, execution: Execution): NodeTurn {
-  const { id, cluster, ports, progress, journal, ownPod, pace, signal } = execution;
-  const { node } = work.intent;
+/** Creates the node context. `start` is stored with its first write. */
+export function createNodeContext(task: NodeTask, view: NodeView, start: Start, execution: Execution): NodeContext {
+  const { id, cluster, ports, progress, journal, runnerPod, clock, signal } = execution;
+  const { node } = task.intent;
   const { name } = node;
   const { observation, reading } = view;
   const repairs = isRepair(observation, name, execution.intent);
@@ -56,22 +56,22 @@ export function createTurn(work: NodeWork, view: NodeView, start: Start, executi
   let unwritten = start;
   let verifying: Promise<void> | undefined;
 
-  const turn: NodeTurn = {
+  const context: NodeContext = {
     ...view,
     node,
-    work: skipsDrain ? { ...work, intent: { ...work.intent, drains: false } } : work,
-    pace,
+    task: skipsDrain ? { ...task, intent: { ...task.intent, drains: false } } : task,
+    clock,
     ports,
     limits: cluster.operations,
     operation: id,
     kubernetesName: findKubernetesNode({ node, reading }, observation.kubernetes)?.name,
-    ownPod,
+    runnerPod,
     drain: execution.intent.consents.drain,
     signal,
     step: (step, run) => progress.step(name, step, run),
     write: (step, run) => {
       const entry = { ...unwritten };
-      if (disruptive.has(step)) entry.disruptedAt = pace.now();
+      if (disruptive.has(step)) entry.disruptedAt = clock.now();
 
       return guardedWrite(execution, { ...entry, name, step }, (detail) => {
         unwritten = {};
@@ -81,7 +81,7 @@ export function createTurn(work: NodeWork, view: NodeView, start: Start, executi
     before: journal.entry(name)?.before,
     note: (change) => journal.note(name, change),
     verify: (options) => {
-      verifying ??= verifyNode(turn, options);
+      verifying ??= verifyNode(context, options);
       return verifying;
     },
     holdLock: () => journal.hold({ signal }),
@@ -93,5 +93,5 @@ export function createTurn(work: NodeWork, view: NodeView, start: Start, executi
       if (node.role === "controlplane") await snapshotOnce(observation, execution);
     },
   };
-  return turn;
+  return context;
 }

@@ -4,10 +4,10 @@ import type { OperationCommand } from "../../../chatops/command.ts";
 import type { Cluster, Node, RebootMode } from "../../../cluster/cluster.ts";
 import type { DrainPolicy, OperationIntent } from "../../../health/intent.ts";
 import { UserError } from "../../../shared/errors.ts";
-import type { NodeWork } from "../../execution/node-work.ts";
+import type { NodeTask } from "../../execution/node-task.ts";
 import type { OperationSpec } from "./operation-spec.ts";
 
-export interface ChosenWork extends NodeWork {
+export interface ChosenTask extends NodeTask {
   /** Why nothing can be planned for the node. */
   readonly blocked?: UserError;
 }
@@ -35,7 +35,7 @@ export function chooseDrain(
 }
 
 /** Stands in for a node that can't be planned. Its finding refuses the operation. */
-export function blockedNode(node: Node, error: UserError): ChosenWork {
+export function blockedNode(node: Node, error: UserError): ChosenTask {
   const fail = async () => {
     throw new UserError(error.message, { code: "gate_refused" });
   };

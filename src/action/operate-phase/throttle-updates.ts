@@ -1,5 +1,5 @@
 /** Limits how often a text is written. The newest text wins, and the last one is never lost. */
-import type { Pace } from "../../operations/ports/pace.ts";
+import type { Clock } from "../../operations/ports/clock.ts";
 
 export interface PacedUpdates {
   /** The text is rendered when it is written. */
@@ -9,7 +9,7 @@ export interface PacedUpdates {
 }
 
 export interface PacingOptions {
-  readonly pace: Pace;
+  readonly clock: Clock;
   /** The minimum time between writes. */
   readonly intervalMs: number;
   /** Without updates, the text is still written this often, because it shows durations. */
@@ -21,8 +21,8 @@ export interface PacingOptions {
  *
  * @param write Must not reject.
  */
-export function paceUpdates(write: (text: string) => Promise<unknown>, options: PacingOptions): PacedUpdates {
-  const { pace, intervalMs, refreshMs } = options;
+export function throttleUpdates(write: (text: string) => Promise<unknown>, options: PacingOptions): PacedUpdates {
+  const { clock, intervalMs, refreshMs } = options;
   const finished = new AbortController();
   let current: (() => string) | undefined;
   let isNew = false;
@@ -31,12 +31,12 @@ export function paceUpdates(write: (text: string) => Promise<unknown>, options: 
   const keepWriting = async () => {
     let writtenAt = Number.NEGATIVE_INFINITY;
     while (!finished.signal.aborted && current !== undefined) {
-      if (isNew || pace.now() - writtenAt >= refreshMs) {
+      if (isNew || clock.now() - writtenAt >= refreshMs) {
         isNew = false;
-        writtenAt = pace.now();
+        writtenAt = clock.now();
         await write(current());
       }
-      await pace.sleep(intervalMs, finished.signal).catch(() => undefined);
+      await clock.sleep(intervalMs, finished.signal).catch(() => undefined);
     }
   };
 

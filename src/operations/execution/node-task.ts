@@ -1,4 +1,4 @@
-/** What an operation does to one node, and what that work can use during the node's turn. */
+/** What an operation does to one node, and the context that this task can use. */
 
 import type { Node, OperationSettings, RebootMode } from "../../cluster/cluster.ts";
 import type { TalosSystem } from "../../diff/install-record.ts";
@@ -8,7 +8,7 @@ import type { DrainPolicy, NodeIntent } from "../../health/intent.ts";
 import { hasRebooted } from "../../health/node-state.ts";
 import type { ClusterObservation, NodeFacts, NodeReading } from "../../health/observation.ts";
 import type { ClusterProbes } from "../../health/observe-cluster.ts";
-import type { ComponentProbe, Waiting } from "../../health/probes.ts";
+import type { Abortable, ComponentProbe } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Helmfile } from "../ports/helmfile.ts";
 import type { KubernetesControl } from "../ports/kubernetes-control.ts";
@@ -31,7 +31,7 @@ export interface ExecutionPorts {
   readonly snapshots: SnapshotStore;
 }
 
-export interface PlannedWork {
+export interface PlannedTask {
   readonly intent: NodeIntent;
   /** One line for the approver. */
   readonly summary: string;
@@ -41,18 +41,18 @@ export interface PlannedWork {
   readonly revertible?: boolean;
 }
 
-export interface NodeWork extends PlannedWork {
+export interface NodeTask extends PlannedTask {
   /** The target image, for the journal. */
   readonly image?: string;
   /** For the reboot of a revert. */
   readonly rebootMode?: RebootMode;
-  status(view: NodeView, ports: ExecutionPorts, waiting: Waiting): Promise<WorkStatus>;
+  status(view: NodeView, ports: ExecutionPorts, abortable: Abortable): Promise<TaskStatus>;
   /** @throws UserError that includes the node's state */
-  run(turn: NodeTurn): Promise<void>;
+  run(context: NodeContext): Promise<void>;
 }
 
 /** `started`: an interrupted operation has changed the node. Finishing that work skips the first gate. */
-export type WorkStatus = "started" | "done" | "pending";
+export type TaskStatus = "started" | "done" | "pending";
 
 export interface NodeView {
   readonly reading: NodeReading;
@@ -68,9 +68,9 @@ export function viewOf(name: string, observation: ClusterObservation, started: N
   return { observation, reading: found.reading, started };
 }
 
-export interface NodeTurn extends NodeView, Timing {
+export interface NodeContext extends NodeView, Timing {
   readonly node: Node;
-  readonly work: NodeWork;
+  readonly task: NodeTask;
   readonly ports: ExecutionPorts;
   readonly limits: OperationSettings;
   /** Id of the operation. */
@@ -78,7 +78,7 @@ export interface NodeTurn extends NodeView, Timing {
   /** Undefined if Kubernetes is unreachable or doesn't know the node. */
   readonly kubernetesName: string | undefined;
   /** The runner's pod is never evicted. */
-  readonly ownPod: PodName | undefined;
+  readonly runnerPod: PodName | undefined;
   /** How the node was before the change. */
   readonly before?: Baseline | undefined;
   /** Adds to the node's entry in the journal. The next write stores it. */
@@ -107,9 +107,9 @@ export interface Verification {
 }
 
 /** What also works for a node that has no config yet. */
-export type BasicTurn = Omit<
-  NodeTurn,
-  "reading" | "started" | "work" | "operation" | "ownPod" | "gate" | "note" | "verify" | "snapshot"
+export type BasicNodeContext = Omit<
+  NodeContext,
+  "reading" | "started" | "task" | "operation" | "runnerPod" | "gate" | "note" | "verify" | "snapshot"
 >;
 
 /**

@@ -1,8 +1,8 @@
 import { setTimeout } from "node:timers/promises";
-import type { Pace } from "../../operations/ports/pace.ts";
+import type { Clock } from "../../operations/ports/clock.ts";
 
 /** The real clock. */
-export const realPace: Pace = {
+export const realClock: Clock = {
   now: () => Date.now(),
   sleep: async (ms, signal) => {
     try {

@@ -1,5 +1,5 @@
 /** The clock. Tests pass a virtual one. */
-export interface Pace {
+export interface Clock {
   /** Unix milliseconds. */
   now(): number;
   /** Rejects with the signal's reason when it aborts. */

@@ -4,14 +4,14 @@ import { parseImageReference } from "../../config/images/image-reference.ts";
 import { pendingInstall } from "../../diff/install-record.ts";
 import { runsTarget } from "../../health/node-state.ts";
 import { applyConfig, applyWith, checkLive } from "../apply/apply-config.ts";
-import { factsOf, type NodeTurn, type NodeWork } from "../execution/node-work.ts";
+import { factsOf, type NodeContext, type NodeTask } from "../execution/node-task.ts";
 import type { Round } from "../state/operation-record.ts";
 import type { ConfigChange } from "../steps/verify-config.ts";
 import { type UpgradeTarget, upgradeNode } from "../upgrade/upgrade-node.ts";
 import { configChangeOf, type NodeGap, timeConfig } from "./node-goal.ts";
 
 /** Chooses a node's work in a round: a Talos upgrade, a config change, or both with one reboot. */
-export async function chooseWork(round: Round, gap: NodeGap): Promise<NodeWork> {
+export async function chooseSyncTask(round: Round, gap: NodeGap): Promise<NodeTask> {
   const { desired, target, facts, rebootMode } = gap;
   const change = configChangeOf(gap);
   const noChange = { ...change, config: change.live, unchanged: true, unsaved: facts.stagedConfig };
@@ -37,10 +37,10 @@ export async function chooseWork(round: Round, gap: NodeGap): Promise<NodeWork> 
 }
 
 /** Reboots for a config, but into the running Talos. Nothing is installed, so there is no image to check. */
-function discardWith(gap: NodeGap, change: ConfigChange): NodeWork {
+function discardWith(gap: NodeGap, change: ConfigChange): NodeTask {
   const running = { version: gap.facts.version, schematicId: gap.facts.schematicId };
-  const work = upgradeWith(gap, { ...running, image: "" }, change);
-  return { ...work, intent: { ...work.intent, target: running } };
+  const task = upgradeWith(gap, { ...running, image: "" }, change);
+  return { ...task, intent: { ...task.intent, target: running } };
 }
 
 function atVersion(target: UpgradeTarget, version: string): UpgradeTarget {
@@ -52,10 +52,10 @@ function atVersion(target: UpgradeTarget, version: string): UpgradeTarget {
  *
  * Stages the config after the drain, so that one reboot activates it together with the image.
  */
-function upgradeWith({ desired, facts, rebootMode }: NodeGap, target: UpgradeTarget, change: ConfigChange): NodeWork {
+function upgradeWith({ desired, facts, rebootMode }: NodeGap, target: UpgradeTarget, change: ConfigChange): NodeTask {
   const { node } = desired;
   const stagesConfig = !change.unchanged || change.unsaved;
-  const beforeReboot = stagesConfig ? (turn: NodeTurn) => applyWith(turn, change, "staged") : undefined;
+  const beforeReboot = stagesConfig ? (context: NodeContext) => applyWith(context, change, "staged") : undefined;
   const upgrade = upgradeNode(node, target, { stage: false, mode: rebootMode, facts, beforeReboot });
 
   const changes = change.changes === 1 ? "1 change" : `${change.changes} changes`;
@@ -63,11 +63,11 @@ function upgradeWith({ desired, facts, rebootMode }: NodeGap, target: UpgradeTar
   return {
     ...upgrade,
     summary: `${stagesConfig ? prefix : ""}Talos ${upgrade.summary}`,
-    run: async (turn) => {
-      await checkLive(node, change, turn.ports, turn);
-      if (stagesConfig) await checkAccepted(turn, change);
-      await upgrade.run(turn);
-      if (stagesConfig) await turn.verify({ config: change.config });
+    run: async (context) => {
+      await checkLive(node, change, context.ports, context);
+      if (stagesConfig) await checkAccepted(context, change);
+      await upgrade.run(context);
+      if (stagesConfig) await context.verify({ config: change.config });
     },
   };
 }
@@ -77,10 +77,12 @@ function upgradeWith({ desired, facts, rebootMode }: NodeGap, target: UpgradeTar
  *
  * It skips a node with another config on disk, because a dry run would cancel the revert of a try.
  */
-async function checkAccepted(turn: NodeTurn, { config }: ConfigChange): Promise<void> {
-  const { node, reading, ports, signal } = turn;
+async function checkAccepted(context: NodeContext, { config }: ConfigChange): Promise<void> {
+  const { node, reading, ports, signal } = context;
   if (factsOf(node, reading).stagedConfig) return;
 
-  await turn.holdLock();
-  await turn.step("check", () => ports.nodeControl.apply(node, { config, mode: "staged", dryRun: true }, { signal }));
+  await context.holdLock();
+  await context.step("check", () =>
+    ports.nodeControl.apply(node, { config, mode: "staged", dryRun: true }, { signal }),
+  );
 }

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { paceUpdates } from "../../../src/action/operate-phase/pace-updates.ts";
-import type { Pace } from "../../../src/operations/ports/pace.ts";
+import { throttleUpdates } from "../../../src/action/operate-phase/throttle-updates.ts";
+import type { Clock } from "../../../src/operations/ports/clock.ts";
 
 /** A clock that the test advances. */
-function manualPace() {
+function manualClock() {
   let now = 0;
   let sleepers: { readonly until: number; readonly wake: () => void }[] = [];
-  const pace: Pace = {
+  const clock: Clock = {
     now: () => now,
     sleep: (ms, signal) =>
       new Promise((resolve, reject) => {
@@ -22,19 +22,19 @@ function manualPace() {
     for (const { wake } of due) wake();
     await settle();
   };
-  return { pace, pass };
+  return { clock, pass };
 }
 
 const settle = () => new Promise<void>((resolve) => setImmediate(resolve));
 
 function start() {
   const written: string[] = [];
-  const { pace, pass } = manualPace();
+  const { clock, pass } = manualClock();
   const write = async (text: string) => void written.push(text);
-  return { written, pass, updates: paceUpdates(write, { pace, intervalMs: 5_000, refreshMs: 30_000 }) };
+  return { written, pass, updates: throttleUpdates(write, { clock, intervalMs: 5_000, refreshMs: 30_000 }) };
 }
 
-describe("paceUpdates()", () => {
+describe("throttleUpdates()", () => {
   it("writes the first update at once, then only the newest", async () => {
     const { written, pass, updates } = start();
     updates.update(() => "one");
@@ -76,7 +76,7 @@ describe("paceUpdates()", () => {
           resolve();
         };
       });
-    const updates = paceUpdates(write, { pace: manualPace().pace, intervalMs: 1, refreshMs: 1 });
+    const updates = throttleUpdates(write, { clock: manualClock().clock, intervalMs: 1, refreshMs: 1 });
     updates.update(() => "one");
     await settle();
     const ended = updates.finish("end");
