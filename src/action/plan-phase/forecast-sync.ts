@@ -66,11 +66,11 @@ async function planSync(spec: OperationSpec, { connector, repository }: Job): Pr
 }
 
 function describePlan(
-  { nodes, works = [], objects, findings, redactor }: OperationPlan,
+  { nodes, taskKinds = [], objects, findings, redactor }: OperationPlan,
   lock: LockState | undefined,
   durations: Durations,
 ) {
-  const minutes = estimateMinutes(works, durations);
+  const minutes = estimateMinutes(taskKinds, durations);
   const waits = ["outside_window", "budget_blocks_drain"].flatMap((code) =>
     findings.filter((finding) => finding.code === code),
   );
@@ -81,7 +81,7 @@ function describePlan(
   return redactor.data({
     work: {
       nodes: nodes.filter(({ unchanged }) => !unchanged).map(({ node }) => node.name),
-      reboots: works.filter((kind) => kind === "reboot" || kind === "upgrade").length,
+      reboots: taskKinds.filter((kind) => kind === "reboot" || kind === "upgrade").length,
       minutes: minutes || undefined,
     },
     objects,

@@ -119,7 +119,7 @@ export async function prepareSync(
   return {
     prepared: {
       ...toPrepared(command, bindParts(bound, [...parts, ...listed.parts]), { observation, tasks, findings }),
-      works: forecasts.flatMap(kindOf),
+      taskKinds: forecasts.flatMap(kindOf),
       objects: listed.objects,
     },
     intent,

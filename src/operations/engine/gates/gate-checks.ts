@@ -17,7 +17,8 @@ import type { LockReading } from "./gate-lock.ts";
  */
 export function findUndone({ intent, prepared }: ExecutablePlan, lock: LockReading): readonly string[] {
   const record = "record" in lock ? lock.record : undefined;
-  if (intent.repairs === undefined || record?.state !== "failed" || prepared.works?.includes("kubernetes")) return [];
+  if (intent.repairs === undefined || record?.state !== "failed" || prepared.taskKinds?.includes("kubernetes"))
+    return [];
 
   const changed = changedNodes(record.nodes);
   const isCause = (name: string) => record.nodes.some((node) => node.name === name && node.before?.passedChecks);

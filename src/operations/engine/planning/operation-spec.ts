@@ -99,7 +99,7 @@ export interface OperationPlan {
   /** In execution order, including nodes with nothing to do. */
   readonly nodes: readonly PreparedNode[];
   /** For `sync`: one entry for each node in each round. */
-  readonly works?: readonly TaskKind[];
+  readonly taskKinds?: readonly TaskKind[];
   /** `bootstrap` has these instead of nodes. */
   readonly stages?: readonly PlannedStage[];
   /** The objects of the bootstrap manifests that differ from the cluster. */
