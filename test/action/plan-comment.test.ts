@@ -55,7 +55,7 @@ describe.concurrent("the plan comment", () => {
     scene.world.push(scene.repository, "main", { "README.md": "Newer" });
     const { forecast, own, pending } = await plan(scene, issue);
     expect(forecast).toMatch(/^Merging changes no node.*no reboot.*about \d+ minute.*Blocked now.*alice has locked/);
-    expect(own).toMatch(shows("mtu", 1400, 1300));
+    expect(own).toMatch(/^-mtu: <not in Git>\n\+mtu: 1300$/m);
     expect(own).not.toContain("behind the default branch");
     expect(pending).toBeUndefined();
   });

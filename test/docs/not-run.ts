@@ -10,7 +10,7 @@ export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   [/^(while sleep 5; do|done)$/, "the loop registers runners with the real GitHub"],
   [/^age(-keygen)? /, "npm ci doesn't install age"],
   [/ rescued\b/, "they need talosctl and the files of a real etcd"],
-  [/^npm (run|exec -- node script\.ts)$/, "they describe npm, and name no real script"],
+  [/^npm (run|sbom|exec -- node script\.ts)$/, "they describe npm, and name no real script"],
   [/,u-local /, "the simulated nodes have no user volumes"],
   [/^\/talos (upgrde all|approve)$/, "a deliberate typo, and a command's name in a sentence"],
 ];

@@ -83,7 +83,7 @@ describe("a machine fault:", () => {
   });
 
   test("not-ready keeps a condition unmet", async () => {
-    const cluster = await startFreeCluster({ nodes });
+    const cluster = await startFreeCluster();
     const node = cluster.node("talos-w01");
     await node.setFault({ kind: "not-ready", condition: "time", reason: "time is not synced" });
     expect([node.machine.isUp, node.machine.unmet]).toEqual([false, [{ name: "time", reason: "time is not synced" }]]);
