@@ -15,7 +15,7 @@ cluster:
     image: registry.k8s.io/kube-proxy:${version}
 `;
 const live = configOf("v1.34.1");
-const unpinned = "machine: {}\n";
+const unpinned = "machine: {}\ncluster: {}\n";
 const newer = (component: string) => live.replace(`${component}:v1.34.1`, `${component}:v1.35.0`);
 
 describe("operate() apply and Kubernetes versions", () => {
