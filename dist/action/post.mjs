@@ -2,6 +2,6 @@ import { createRequire as __createRequire } from "node:module"; const require = 
 
 // src/action/post.ts
 if (process.env["STATE_note"] || process.env["STATE_held"]) {
-  const { cleanUp } = await import("./chunks/clean-up-YBVWQVUM.mjs");
-  await cleanUp(process.env);
+  const { runPostStep } = await import("./main.mjs");
+  await runPostStep();
 }
