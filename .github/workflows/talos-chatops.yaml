@@ -262,6 +262,7 @@ jobs:
   # Tells the pull request that a reviewer has rejected the operation. The bot does that for its own requests.
   close:
     needs: [plan, operate]
+    name: close ${{ matrix.operation.command }}
     if: ${{ !cancelled() && needs.operate.result == 'failure' && !github.event.inputs.request-id }}
     strategy:
       matrix:

@@ -35,7 +35,9 @@ export function watchJobs(): Jobs {
         if (step === undefined) return;
         if (current?.run !== run) steps = [];
         current = { run, kill };
-        const index = steps.findIndex(({ node, name }) => node === step.node && name === step.name);
+        const index = steps.findIndex(
+          ({ node, name, state }) => node === step.node && name === step.name && state !== "failed",
+        );
         steps[index < 0 ? steps.length : index] = step;
       });
       child.on("close", () => {

@@ -27,6 +27,11 @@ export class RunnerPool {
     isOver: () => boolean,
     { signal }: { readonly signal: AbortSignal },
   ): Promise<Runner | undefined> {
+    // GitHub starts a new machine for each hosted job.
+    if (labels.includes("ubuntu-24.04")) {
+      return { id: 1e9, name: "GitHub Actions", labels, version: runnerVersion, isOnline: true, isBusy: true };
+    }
+
     let taken: Runner | undefined;
     const isTaken = () => {
       if (isOver()) return true;

@@ -154,12 +154,12 @@ function columnsOf(rows: readonly { readonly steps: readonly Step[] }[]): readon
 
 const stepStates = { running: "🔄", done: "✅", failed: "❌", skipped: "–" } as const;
 
-/** A step that ran twice has one cell. */
+/** Shows all runs of a step in one cell. The verification of a revert must not hide the one that failed. */
 function stepsText(steps: readonly Step[], now: number): string {
-  const last = steps.at(-1);
-  if (last === undefined) return "";
-  if (last.state === "skipped") return stepStates.skipped;
-  return `${stepStates[last.state]}\u00a0${narrow(durationText(totalMs(steps, now)))}`;
+  const shown = steps.find(({ state }) => state === "failed") ?? steps.at(-1);
+  if (shown === undefined) return "";
+  if (shown.state === "skipped") return stepStates.skipped;
+  return `${stepStates[shown.state]}\u00a0${narrow(durationText(totalMs(steps, now)))}`;
 }
 
 /** `1min 36s`, to keep the table narrow. */

@@ -50,7 +50,9 @@ describe.concurrent("the demo's accidents", () => {
 
     const changed = [...new Set(cluster.writes().map(({ node }) => node))];
     expect(suggestNext(scene).title).toBe(`${changed.join()} has its previous config again`);
-    expect(issue.comments.map(({ body }) => body).join()).toContain("unknown flag: --no-such-flag");
+    const report = issue.comments.find(({ body }) => body.includes("canary_failed"))?.body;
+    expect(report).toContain("unknown flag: --no-such-flag");
+    expect(report).toMatch(/\| ❌ failed \|.*\| ❌\s\d/);
     expect(cluster.nodes.map(({ config }) => Buffer.from(config ?? []).toString())).toEqual(configs);
     expect(cluster.nodes.map(({ machine }) => machine.broken.size)).toEqual([0, 0, 0]);
   });
