@@ -14,7 +14,8 @@ const limitMs = 300_000;
 /** Without earlier results, Vitest starts small files last. Journeys are small, but take longest. */
 class JourneysFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]) {
-    const rank = ({ moduleId }: TestSpecification) => (/\/test\/(journeys|main-path)/.test(moduleId) ? 0 : 1);
+    const rank = ({ moduleId }: TestSpecification) =>
+      /\/test\/(docs|journeys|main-path|playground)/.test(moduleId) ? 0 : 1;
     return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b));
   }
 }

@@ -16,6 +16,7 @@ export function readerFiles(factory: string): Readonly<Record<string, string>> {
       variables:
         IS_CONTROLLER: "{{ 'true' if node.role == 'controlplane' else '' }}"
         SCHEMATIC: "{{ node.schematic }}"
+    operations: { stabilization: 0s }
     snapshots: { directory: snapshots }
 `,
     ".minijinja.toml": 'autoescape = "none"\n',

@@ -37,7 +37,7 @@ export const situations: readonly Situation[] = [
   { when: /dmesg \| talos-chatops/, given: bashrc("talosctl() { echo 'a log line'; }") },
   { when: /\| gh secret set/, given: (reader) => bashrc("gh() { grep crt:; }")(reader) && reader.startCluster() },
   { when: /^template /, given: ({ terminal }) => Object.assign(terminal.environment, { SCHEMATIC: "0" }) },
-  { when: /^(export|render|validate|schematic|patch|redact|download-image|etcd snapshots)\b/ },
+  { when: /^(export|render|validate|schematic|patch|redact|download-image)\b/ },
   { when: /^init\b/, given: ({ path }) => rm(path(settingsPath)), exitCode: 0 },
   { when: /^setup\b/, given: (reader) => onGitHub(reader).then(() => reader.startCluster()), exitCode: 0 },
   { when: /^migrate\b/, given: withTalhelper },
