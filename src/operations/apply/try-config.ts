@@ -123,7 +123,7 @@ async function requireGates({ node, gate }: NodeContext): Promise<void> {
 function endedEarly(name: string): UserError {
   return new UserError(`The try on ${name} ended before it could be confirmed: the node reverts by itself`, {
     code: "node_failed",
-    hint: "Check the node, then run the command again. With `--mode try`, raise `--for`.",
+    hint: "Check the node, then run the command again. If you have set the time of the try, raise it.",
   });
 }
 

@@ -1,5 +1,6 @@
 /** A change is done when the node is the same as before, is healthy, and has stayed so for the stabilization time. */
 import type { Node, OperationSettings } from "../../cluster/cluster.ts";
+import { lacksApiServer } from "../../health/api-outage.ts";
 import { matchesName } from "../../health/gates/gate-identity.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { hasRebooted } from "../../health/node-state.ts";
@@ -20,6 +21,12 @@ export type NodeWatch = Pick<
 
 /** How often Talos asks the kubelet about the static pods. */
 const podStatusSeconds = 15;
+
+const unusableApi: Symptom = {
+  kind: "static-pod",
+  name: "kube-apiserver",
+  text: "kube-apiserver runs, but no longer answers requests",
+};
 
 /** Returns the time that services and static pods get to restart with a new config. */
 export function restartSeconds({ rebootSeconds }: OperationSettings): number {
@@ -97,7 +104,11 @@ export async function readSymptoms(context: NodeWatch, reading: NodeReading): Pr
 
   const kubernetes = await ports.probes.kubernetes.observe({ signal });
   const isInKubernetes = context.kubernetesName !== undefined || findKubernetesNode(observed, kubernetes) !== undefined;
-  if (!isInKubernetes) return [];
+  if (!isInKubernetes) {
+    // A repair that began during an outage isn't done while Talos still confirms that outage.
+    const isStillDown = kubernetes.kind === "problem" && node.role === "controlplane" && lacksApiServer(observed);
+    return isStillDown ? [unusableApi] : [];
+  }
 
   const symptoms = findSymptoms(observed, kubernetes);
   return symptoms.length > 0 ? symptoms : findUnusableApi(context);
@@ -113,7 +124,7 @@ async function findUnusableApi({ node, before, ports, signal }: NodeWatch): Prom
 
   // This runner may just have lost its connection.
   if ((await ports.probes.kubernetes.observe({ signal })).kind !== "read") return [kubernetesSilent];
-  return [{ kind: "static-pod", name: "kube-apiserver", text: "kube-apiserver runs, but no longer answers requests" }];
+  return [unusableApi];
 }
 
 /**
