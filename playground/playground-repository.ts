@@ -104,8 +104,8 @@ function openPullRequest(world: World, repository: Repository, { branch, title, 
   return world.openPullRequest({ base: repository, branch, author: "alice", title, body });
 }
 
-/** A comment must be newer than the commit that it refers to. */
-function letTimePass({ activity }: Repository): void {
+/** Dates all pushes back by a minute. A comment must be at least a second newer than the commit that it refers to. */
+export function letTimePass({ activity }: Repository): void {
   const earlier = new Date(Date.now() - 60_000).toISOString();
   activity.splice(0, activity.length, ...activity.map((entry) => ({ ...entry, timestamp: earlier })));
 }

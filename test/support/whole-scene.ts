@@ -5,6 +5,7 @@
 import { readFileSync } from "node:fs";
 import { setTimeout } from "node:timers/promises";
 import { expect } from "vitest";
+import { letTimePass } from "../../playground/playground-repository.ts";
 import {
   type Playground,
   type PlaygroundOptions,
@@ -116,6 +117,7 @@ function createActions(playground: Playground): Actions {
     say: (body, { author = "alice", on = issue } = {}) => world.comment(on, { author, body }),
     openPull(branch, files, { head = repository } = {}) {
       world.push(head, branch, files, { author: "alice" });
+      letTimePass(head);
       return world.openPullRequest({ base: repository, head, branch, author: "alice" });
     },
     settle(edit) {
