@@ -19,7 +19,7 @@ inputs:
     required: false
     default: auto
   phase:
-    description: "`plan` answers commands and posts plans. `operate` executes one planned operation. `watch` reports a job that gets no runner. `admit` checks a comment's author. `close` reports a rejected operation."
+    description: "`plan` answers commands and posts plans. `operate` executes one planned operation. `watch` reports a job that gets no runner. `admit` checks who wrote a comment or started a diff. `close` reports a rejected operation."
     required: false
     default: plan
   operation:
@@ -83,7 +83,7 @@ outputs:
   operations:
     description: "Plan phase: the operations to execute, as escaped JSON for a matrix. Empty if there are none."
   author:
-    description: "Admit phase: `admitted` if the comment has a command and its author isn't a stranger."
+    description: "Admit phase: `admitted` for a command or a live diff, unless a stranger started it."
   outcome:
     description: "Operate phase: `succeeded`, `failed`, `refused`, `cancelled`, `paused` or `handed-over`."
 

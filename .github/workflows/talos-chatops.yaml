@@ -61,9 +61,13 @@ on:
 permissions: {}
 
 jobs:
-  # Keeps strangers' comments off your runner. `author_association` can't: it hides private members of an organization.
+  # Keeps strangers' comments and pull requests off your runner.
+  # `author_association` can't: it hides private members of an organization.
   admit:
-    if: github.event.issue.pull_request && contains(github.event.comment.body, '/talos')
+    if: >-
+      (github.event.issue.pull_request && contains(github.event.comment.body, '/talos')) ||
+      (github.event.workflow_run.event == 'pull_request' &&
+      github.event.workflow_run.head_repository.id == github.event.repository.id)
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     permissions:
@@ -92,9 +96,7 @@ jobs:
     if: >-
       !cancelled() && inputs.mode != 'snapshot' &&
       (needs.admit.outputs.author == 'admitted' ||
-      github.event_name == 'push' || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' ||
-      (github.event.workflow_run.event == 'pull_request' &&
-      github.event.workflow_run.head_repository.id == github.event.repository.id))
+      github.event_name == 'push' || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch')
     # An older diff of a branch must not finish last.
     concurrency: talos-plan-${{ inputs.cluster }}-${{ github.event.workflow_run.head_branch || github.run_id }}
     environment:
@@ -147,11 +149,7 @@ jobs:
   # Tells the pull request if no runner takes the plan job within two minutes.
   watch:
     needs: admit
-    if: >-
-      !cancelled() &&
-      (needs.admit.outputs.author == 'admitted' ||
-      (github.event.workflow_run.event == 'pull_request' &&
-      github.event.workflow_run.head_repository.id == github.event.repository.id))
+    if: needs.admit.outputs.author == 'admitted'
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     continue-on-error: true

@@ -138,7 +138,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
     "Ask a repository admin. Access for people is set under [`permissions`](settings.md#permissions).",
   ],
   plan_unseen: [
-    "The plan can't be shown in full, or its comment was edited or deleted.",
+    "The plan can't be shown in full, or its comment was edited, hidden or deleted.",
     "Comment the command again. For a long plan, select fewer nodes.",
   ],
   plan_changed: [

@@ -1,5 +1,6 @@
 /** The event payloads that workflow runs receive. */
 import { commentFields, commonFields, issueFields, pushFields } from "./event-fields.ts";
+import { presentUser } from "./present.ts";
 import type { Comment, Issue, Repository, User } from "./state.ts";
 
 export interface EventPayload {
@@ -70,6 +71,7 @@ export function workflowRunEvent(origin: Origin, { number, pull }: Issue): Event
 
   const run = {
     event: "pull_request",
+    actor: presentUser(origin.sender, origin.apiUrl),
     head_branch: pull.headRef,
     head_sha: pull.headSha,
     head_repository: pull.headRepository && { id: pull.headRepository.id },

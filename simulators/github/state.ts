@@ -147,6 +147,8 @@ export interface Comment {
   readonly app?: App;
   readonly createdAt: string;
   updatedAt: string;
+  /** Hidden by someone with write access. */
+  isMinimized?: boolean;
   readonly reactions: Reaction[];
 }
 

@@ -1,4 +1,4 @@
-/** The admit phase runs on a hosted runner without secrets. It decides whether a comment gets a self-hosted job. */
+/** The admit phase runs on a hosted runner without secrets. It decides whether a comment or a live diff gets a self-hosted job. */
 import { readDefaultBranch } from "../adapters/github/commits.ts";
 import { readRole } from "../adapters/github/people.ts";
 import type { Identity } from "../chatops/permission.ts";
@@ -9,10 +9,17 @@ import type { JobRepository } from "./job/repository.ts";
 
 /** Sets the output `author`. It grants nothing: the plan phase checks the permission for each command. */
 export async function admitAuthor(task: Task, { repository, publisher }: Job): Promise<void> {
-  const isAdmitted = task.kind === "command" && (await isKnown(task.event.author, repository));
-
-  if (isAdmitted) writeOutputs({ author: "admitted" });
+  if (await isAdmitted(task, repository)) writeOutputs({ author: "admitted" });
   else publisher.log.info("No reply: the requester has no access");
+}
+
+async function isAdmitted(task: Task, repository: JobRepository): Promise<boolean> {
+  if (task.kind === "command") return isKnown(task.event.author, repository);
+  if (task.kind !== "branch") return false;
+
+  // In a public repository, anyone can open a pull request from one of its branches.
+  // An App has no role, but it can push or open a pull request only where it is installed.
+  return task.startedByBot || isKnown(task.actor, repository);
 }
 
 async function isKnown(author: Identity, { github, settingsAt, signal }: JobRepository): Promise<boolean> {

@@ -14,10 +14,13 @@ export type Task =
   | RequestTask
   | BranchTask;
 
-/** The offline diff of a branch has ended. Its name is all that is taken from that run, which the branch controls. */
+/** The offline diff of a branch has ended. The branch controls that run, so only GitHub's own record of it is read. */
 export interface BranchTask {
   readonly kind: "branch";
   readonly branch: string;
+  /** Who pushed, or opened the pull request. */
+  readonly actor: Identity;
+  readonly startedByBot: boolean;
 }
 
 /** Decides from an event's payload what the run has to do. It makes no API call and checks no permission. */
@@ -77,10 +80,13 @@ function choosePullRequest(payload: Fields): Task {
 }
 
 function chooseBranch(payload: Fields): Task {
-  const { event, head_branch: branch } = fieldsOf(payload["workflow_run"]);
+  const { event, head_branch: branch, actor: user } = fieldsOf(payload["workflow_run"]);
   if (event !== "pull_request" || typeof branch !== "string") return ignored("no pull request started the other run");
 
-  return { kind: "branch", branch };
+  const actor = readAuthor(user);
+  if (!actor) return ignored("the event is incomplete");
+
+  return { kind: "branch", branch, actor, startedByBot: isBot(user) };
 }
 
 async function chooseComment(payload: Fields): Promise<Task> {

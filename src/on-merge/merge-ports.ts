@@ -37,10 +37,13 @@ export interface MergeHistory {
   list(sha: string): AsyncIterable<Merge>;
   /** False if it was merged before `onMerge` was turned on. */
   expectsSync(merge: Merge): Promise<boolean>;
+  /** True only for an outcome that `saveOutcome` has recorded. */
   hasOutcome(merge: Merge): Promise<boolean>;
   /** Ends the approval by editing the plan comment, which nobody can undo. */
   saveOutcome(merge: Merge, outcome: MergeOutcome): Promise<void>;
   readPlanComment(merge: Pick<Merge, "number">): Promise<PlanComment | undefined>;
+  /** True if a part of the plan comment is collapsed on the pull request. */
+  isPlanHidden(merge: Merge): Promise<boolean>;
   /** The current head of this pull request if it isn't merged, otherwise of the default branch. Undefined if it was closed. */
   readHead(pullRequest?: number): Promise<string | undefined>;
   filesAt(sha: string): RepositoryFiles;

@@ -167,7 +167,7 @@ async function mayStillApprove(merge: Merge, latest: Merge, branch: Branch): Pro
 /**
  * Checks that a merge has an outcome, and no unedited plan comment.
  *
- * An outcome alone proves nothing: a branch's workflow can create that check run, and rename it later.
+ * An outcome alone isn't enough: a superseded merge has one, and still approves its changes.
  */
 async function isClosed(merge: Merge, { history }: Branch): Promise<boolean> {
   if (!(await history.hasOutcome(merge))) return false;

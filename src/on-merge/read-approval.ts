@@ -41,6 +41,7 @@ export async function readApproval(merge: Merge, signer: Signer, context: SyncCo
   const shown = verifyComment(comment.parts, subject, signer);
   if (shown === "unsigned") return "The plan was incomplete, or was posted before `onMerge: sync` was set";
   if (shown === "edited") return "The plan comment was edited, or is for an earlier commit";
+  if (await history.isPlanHidden(merge)) return "The plan comment was hidden";
 
   // Otherwise a merge could grant its own permission, or remove the windows.
   const [before, now] = await Promise.all([history.readSettings(shown.base), history.readSettings(sha)]);

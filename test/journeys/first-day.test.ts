@@ -125,7 +125,7 @@ test("the live diff replaces the offline one, a merge syncs it, and the night br
   await setUp(day, "--mode solo --on-merge sync");
 
   const issue = openPull(day);
-  expect(await day.check(issue)).toEqual(["diff done", "plan done talos-chatops", "watch done"]);
+  expect(await day.check(issue)).toEqual(["diff done", "admit done", "plan done talos-chatops", "watch done"]);
   expect(issue.comments).toHaveLength(1);
   expect(textOf(issue)).toMatch(shows("mtu", 9000, 1400));
   expect(textOf(issue)).not.toContain("Compared offline");
@@ -151,4 +151,17 @@ test("forks, strangers and mentions of Talos start no job on the self-hosted run
   // The action doesn't rely on the workflow's condition.
   expect((await day.run(workflowRunEvent(day.from, issue))).log).toContain("no open pull request");
   expect(calls(day)).toBe(before);
+});
+
+test("a stranger's pull request from our own branch gets no live diff, but an App's does", async () => {
+  const day = await startFirstDay();
+  const { world, from } = day;
+  await setUp(day, "--mode solo");
+  const issue = openPull(day);
+
+  const byStranger = workflowRunEvent({ ...from, sender: world.addUser("mallory") }, issue);
+  expect(await day.trigger(byStranger)).toEqual(["admit done"]);
+
+  const byApp = workflowRunEvent({ ...from, sender: world.addUser("renovate[bot]", { type: "Bot" }) }, issue);
+  expect(await day.trigger(byApp)).toContain("plan done talos-chatops");
 });

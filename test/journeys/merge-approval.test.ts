@@ -2,8 +2,11 @@
 import { describe, expect, it } from "vitest";
 import { commentEvent, pushEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import type { Issue } from "../../simulators/github/state.ts";
+import { recordCheckRun } from "../../src/adapters/github/check-run.ts";
+import { connectGitHub } from "../../src/adapters/github/connect-github.ts";
 import { type AnswerOptions, startChatops } from "../support/chatops-scene.ts";
 import { settings } from "../support/drive-action.ts";
+import { calm } from "../support/github.ts";
 
 const template = "talos/machineconfig.yaml.j2";
 const rules = "    onMerge: sync\n    permissions: [{ commands: [sync], users: [bob] }, { role: write }]\n";
@@ -96,6 +99,48 @@ describe("a merge", () => {
     for (const _ of newPlans) await plan(pull);
     await merge(pull, "bob");
     expect(last(pull)).toContain(text);
+  });
+
+  it("doesn't approve a plan that is hidden behind a lookalike", async () => {
+    const { open, label, merge, world, cluster } = await start();
+    const pull = await open(label());
+    for (const comment of pull.comments) comment.isMinimized = true;
+    world.comment(pull, { author: "github-actions[bot]", body: "No changes" });
+
+    await merge(pull, "bob");
+    expect([last(pull), cluster.writes()]).toEqual([expect.stringContaining("The plan comment was hidden"), []]);
+  });
+
+  it("is synced although a branch's workflow has copied the outcome of another merge", async () => {
+    const { open, label, merge, world, repository, server } = await start();
+    await merge(await open({ "talos/README.md": "A typo less.\n" }), "bob");
+    const name = "talos sync / main";
+    const summary = [...repository.checkRuns.values()].find((check) => check.name === name)?.output.summary;
+
+    const pull = await open(label());
+    const token = world.addWorkflowToken(repository, { checks: "write" }).value;
+    const github = connectGitHub({ apiUrl: server.url, repository: "acme/home-ops", token, log: console });
+    const forged = {
+      name,
+      sha: pull.pull?.headSha ?? "",
+      title: "Done",
+      summary: summary ?? expect.fail("no outcome"),
+    };
+    await recordCheckRun(github, { ...forged, conclusion: "success" }, calm);
+
+    await merge(pull, "bob");
+    expect(last(pull)).toContain("done, 3 of 3 nodes");
+  });
+
+  it("asks if a writer has marked its plan as closed", async () => {
+    const { open, label, merge, world, cluster } = await start();
+    const pull = await open(label());
+    for (const comment of pull.comments) {
+      world.editComment(comment, `${comment.body}\n<!-- talos-chatops closed 1 AA.AA -->`, { person: "carol" });
+    }
+
+    await merge(pull, "bob");
+    expect([last(pull), cluster.writes()]).toEqual([expect.stringContaining("needs approval"), []]);
   });
 
   it("doesn't approve a plan that was cut off", async () => {

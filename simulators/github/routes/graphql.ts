@@ -1,16 +1,34 @@
+import { nodeId } from "../present.ts";
 import { type Answer, type Call, type Route, textOf } from "../route.ts";
 
-/** Supports only the `viewer` query. */
+/** Supports only the queries below. */
 export const graphqlRoutes: readonly Route[] = [{ method: "POST", path: "/graphql", needs: [], handle: query }];
+
+const queries = new Map([
+  ["{ viewer { login databaseId } }", readViewer],
+  ["query ($ids: [ID!]!) { nodes(ids: $ids) { ... on IssueComment { isMinimized } } }", readMinimized],
+]);
 
 function query(call: Call): Answer {
   const asked = (textOf(call, "query") ?? "").replace(/\s+/g, " ").trim();
-  if (asked !== "{ viewer { login databaseId } }") {
-    return {
-      status: 200,
-      body: { errors: [{ type: "NOT_SUPPORTED", message: "The simulated GitHub knows only viewer." }] },
-    };
-  }
-  const { login, id } = call.token.actor;
-  return { status: 200, body: { data: { viewer: { login, databaseId: id } } } };
+  const unknown = { errors: [{ type: "NOT_SUPPORTED", message: "The simulated GitHub doesn't know this query." }] };
+  return { status: 200, body: queries.get(asked)?.(call) ?? unknown };
+}
+
+function readViewer({ token: { actor } }: Call): object {
+  return { data: { viewer: { login: actor.login, databaseId: actor.id } } };
+}
+
+function readMinimized({ body, state, token }: Call): object {
+  const ids: readonly string[] = Object(body["variables"]).ids;
+  const comments = state.repositories
+    .filter(({ id, isPrivate }) => !isPrivate || token.repositories.has(id))
+    .flatMap(({ issues }) => [...issues.values()].flatMap((issue) => issue.comments));
+
+  const nodes = ids.map((wanted) => {
+    const comment = comments.find(({ id }) => nodeId("IssueComment", id) === wanted);
+    return comment ? { isMinimized: comment.isMinimized === true } : null;
+  });
+  if (!nodes.includes(null)) return { data: { nodes } };
+  return { data: { nodes }, errors: [{ type: "NOT_FOUND", message: "Could not resolve to a node." }] };
 }

@@ -1,9 +1,9 @@
 /** Connects the on-merge journey to GitHub. */
 
-import { hasCheckRun, recordCheckRun } from "../../adapters/github/check-run.ts";
+import { listCheckSummaries, recordCheckRun } from "../../adapters/github/check-run.ts";
 import { readBranchHead, readDefaultBranch } from "../../adapters/github/commits.ts";
 import { listMerges } from "../../adapters/github/merges.ts";
-import { listOwnComments } from "../../adapters/github/own-comments.ts";
+import { hasHiddenComment, listOwnComments } from "../../adapters/github/own-comments.ts";
 import { connectPeople } from "../../adapters/github/people.ts";
 import { readPullRequest } from "../../adapters/github/pull-request.ts";
 import { appendToComment } from "../../adapters/github/sticky-comment.ts";
@@ -18,6 +18,7 @@ import type { Connector } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
 import type { JobRepository } from "../job/repository.ts";
 import { postMergeNotice } from "./post-merge-notice.ts";
+import { hasSignedOutcome, outcomeLine, signOutcome } from "./signed-outcome.ts";
 import { verifyRun } from "./verify-command.ts";
 
 /**
@@ -52,19 +53,17 @@ const checks = {
   superseded: { conclusion: "neutral", title: "Part of a later merge" },
 } as const satisfies Record<MergeOutcome, unknown>;
 
-/** GitHub deletes old check runs, but not comments. */
-const closedMarker = "\n<!-- talos-chatops closed -->";
-
 /**
  * Gives access to the merges that affect a cluster, with their plan comments and outcomes.
  *
- * The run must be on the default branch. An outcome is a check run, and a marker in the plan comment.
+ * The run must be on the default branch. An outcome is a signed line in a check run.
+ * The plan comment gets it too, because GitHub deletes old check runs.
  */
 export function openMergeHistory(
   cluster: Cluster,
   repository: JobRepository,
   publisher: Publisher,
-  signer?: ClusterSigner,
+  signer: ClusterSigner,
 ): MergeHistory {
   const { github, teams, filesAt, run, signal } = repository;
   const checkOf = ({ headSha }: Merge) => ({ name: `talos sync / ${cluster.name}`, sha: headSha });
@@ -76,15 +75,17 @@ export function openMergeHistory(
     list: (sha) => listFrom(sha)(),
     expectsSync: (merge) => expectsSync(merge, cluster, repository),
     async hasOutcome(merge) {
-      if (await hasCheckRun(github, checkOf(merge), { signal })) return true;
-      const [plan] = await listOwnComments(github, planOf(merge), { signal });
-      return plan?.body.endsWith(closedMarker) === true;
+      const isSigned = (text: string) => hasSignedOutcome(text, { ...merge, cluster: cluster.name }, signer);
+      if ((await listCheckSummaries(github, checkOf(merge), { signal })).some(isSigned)) return true;
+      return (await listOwnComments(github, planOf(merge), { signal })).some(({ body }) => isSigned(body));
     },
     async saveOutcome(merge, outcome) {
       const abortable = { signal: publisher.finalSignal() };
-      if (outcome !== "superseded") await appendToComment(github, planOf(merge), closedMarker, abortable);
-      const check = { ...checkOf(merge), ...checks[outcome], summary: `See the comments on #${merge.number}.` };
-      await recordCheckRun(github, check, abortable);
+      const line = signOutcome({ ...merge, cluster: cluster.name }, signer);
+      if (outcome !== "superseded") await appendToComment(github, planOf(merge), line, abortable);
+
+      const summary = `See the comments on #${merge.number}.${line}`;
+      await recordCheckRun(github, { ...checkOf(merge), ...checks[outcome], summary }, abortable);
     },
     async readPlanComment(merge) {
       const comments = await listOwnComments(github, planOf(merge), { signal });
@@ -93,10 +94,11 @@ export function openMergeHistory(
       return {
         parts: comments.toSorted((a, b) => a.part - b.part).map(({ body }) => body.slice(body.indexOf("-->") + 3)),
         postedAt: Math.max(...comments.map(({ createdAt }) => Date.parse(createdAt))),
-        isEdited: comments.some(
-          ({ body, createdAt, updatedAt }) => createdAt !== updatedAt || body.endsWith(closedMarker),
-        ),
+        isEdited: comments.some(({ body, createdAt, updatedAt }) => createdAt !== updatedAt || outcomeLine.test(body)),
       };
+    },
+    async isPlanHidden(merge) {
+      return hasHiddenComment(github, await listOwnComments(github, planOf(merge), { signal }), { signal });
     },
     readSettings: (sha) => filesAt(sha).read(repository.settingsPath, { signal }),
     async readHead(number) {

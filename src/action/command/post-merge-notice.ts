@@ -20,8 +20,7 @@ interface Post {
   readonly pull: Pick<Merge, "number" | "by">;
   readonly notice: MergeNotice;
   readonly plan: OperationPlan | undefined;
-  /** Without it, no reviewer can approve the plan. */
-  readonly signer?: ClusterSigner | undefined;
+  readonly signer: ClusterSigner;
 }
 
 /**
@@ -54,7 +53,7 @@ export async function postMergeNotice(post: Post, repository: JobRepository, pub
   } else {
     const next = { kind: "notice", ...describeNotice(notice, context) } as const;
     const view = describePreparation(plan, { commandText: "sync", requester: pull.by.login, risk: "change", next });
-    if (environment && signer) {
+    if (environment) {
       const { summary } = await offerPlan(view, { place, redactor, signer }, repository, publisher);
       await writeSummary(summary);
     } else {

@@ -2,7 +2,7 @@
  * An approval counts only while its plan is on the pull request, as it was posted.
  * Every writer can edit our comments, or post in our name from a workflow. So the talosconfig signs them.
  */
-import { listOwnComments } from "../../adapters/github/own-comments.ts";
+import { hasHiddenComment, listOwnComments } from "../../adapters/github/own-comments.ts";
 import { publishStickyComment, removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import { retryHint } from "../../chatops/refusals.ts";
 import type { ClusterSigner, Statement } from "../../operations/ports/cluster-signer.ts";
@@ -42,7 +42,7 @@ export async function postSignedPlan(
 }
 
 /**
- * Checks that the plan is still there, complete and never edited.
+ * Checks that the plan is still there, complete, visible and never edited.
  *
  * @param lastId a comment with a higher id is a copy that was posted later
  * @throws UserError `plan_unseen`
@@ -64,6 +64,7 @@ export async function requireSignedPlan(
   const statement = statementOf([first.replace(signatureLine, ""), ...rest], subject, Number(at));
   const isOriginal = lastId === undefined || comments.every(({ id }) => id <= lastId);
   if (!isOriginal || !signer.verify(statement, signature)) throw planUnseen("is incomplete or was replaced");
+  if (await hasHiddenComment(github, comments, { signal })) throw planUnseen("was hidden");
 }
 
 /** Builds the statement to sign. It ignores line endings and surrounding white space, which GitHub may change. */

@@ -125,7 +125,7 @@ export async function executeCommand(
       onReplace: (record) => showDiscarded(record, `A newer operation${place} has replaced this one.`, publisher),
       ...handOverPort(verified, log),
       ...queuePorts(verified, publisher),
-      ...(verified.ports ?? (await commandPorts(verified, publisher))),
+      ...(verified.ports ?? (await commandPorts(verified, connector, publisher))),
     };
 
     const ended = new AbortController();
@@ -196,9 +196,9 @@ function queuePorts(verified: VerifiedOperation, publisher: Publisher) {
 }
 
 /** Builds the ports of an operation that a command started. The sync workflow brings its own. */
-async function commandPorts(verified: VerifiedOperation, publisher: Publisher) {
+async function commandPorts(verified: VerifiedOperation, connector: Connector, publisher: Publisher) {
   const signing = await signingPort(verified);
-  const newerMerge = await newerMergePort(verified, publisher);
+  const newerMerge = await newerMergePort(verified, connector, publisher);
   return { ...signing, ...newerMerge };
 }
 
@@ -226,6 +226,7 @@ async function signingPort({
 /** Lets a sync of the default branch pause for a newer merge. */
 async function newerMergePort(
   { cluster, command, context }: VerifiedOperation,
+  connector: Connector,
   publisher: Publisher,
 ): Promise<Pick<OperatePorts, "reasonToPause">> {
   const { sha, settingsSha } = await context.target();
@@ -234,7 +235,7 @@ async function newerMergePort(
 
   const { openMergeHistory } = await import("../command/merge-history.ts");
   const { reasonToYield } = await import("../../on-merge/on-merge.ts");
-  const history = openMergeHistory(cluster, context.repository, publisher);
+  const history = openMergeHistory(cluster, context.repository, publisher, await connector.signerFor(cluster));
   return { reasonToPause: () => reasonToYield({ cluster, history, sha }) };
 }
 

@@ -26,7 +26,8 @@ export async function syncMerges(job: Job, cancel: Cancel): Promise<void> {
   const planned = parseOperation(inputs.operation);
   const { sha, settings } = await readBranch(repository);
   const cluster = chooseCluster(settings, { name: planned.cluster });
-  const branch = { cluster, sha, history: openMergeHistory(cluster, repository, publisher), signal: repository.signal };
+  const history = openMergeHistory(cluster, repository, publisher, await connector.signerFor(cluster));
+  const branch = { cluster, sha, history, signal: repository.signal };
   const isReviewed = planned.environment !== "";
   let sync: ApprovedSync | undefined;
   if (isReviewed) sync = await verifyReview(planned, branch, repository);

@@ -47,7 +47,7 @@ export async function answerLockCommand(
     if (command.name === "abort") {
       const onCancel = (record: OperationRecord) => showDiscarded(record, "It was aborted while it waited.", publisher);
       const [abort] = await Promise.allSettled([abortOperation(lock, login, { ...watching, onCancel })]);
-      const cancelled = cluster.onMerge !== "plan" && (await cancelMerge(cluster, context, publisher));
+      const cancelled = cluster.onMerge !== "plan" && (await cancelMerge(cluster, context, connector, publisher));
       if (abort.status === "fulfilled") return answer(`${abort.value}.`);
       if (!cancelled || abort.reason?.code !== "nothing_to_continue") throw abort.reason;
       return answer(`The sync for #${cancelled} won't start.`);
@@ -99,11 +99,11 @@ async function proposeUnlock(
 }
 
 /** Ends the approval of a merge whose sync hasn't started, and returns its pull request. */
-async function cancelMerge(cluster: Cluster, context: CommandContext, publisher: Publisher) {
+async function cancelMerge(cluster: Cluster, context: CommandContext, connector: Connector, publisher: Publisher) {
   const { settingsSha: sha } = await context.target();
   const { openMergeHistory } = await import("../command/merge-history.ts");
   const { cancelOpenMerge } = await import("../../on-merge/on-merge.ts");
-  const history = openMergeHistory(cluster, context.repository, publisher);
+  const history = openMergeHistory(cluster, context.repository, publisher, await connector.signerFor(cluster));
   return cancelOpenMerge(context.event.author.login, { cluster, sha, history });
 }
 

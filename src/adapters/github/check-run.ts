@@ -86,15 +86,15 @@ export async function recordCheckRun(
   );
 }
 
-/** Tells whether the commit has a check run with this name, from any App. */
-export async function hasCheckRun(
+/** Lists the summaries of all the commit's check runs with this name, from any App. */
+export async function listCheckSummaries(
   github: GitHub,
   { name, sha }: CheckPlace,
   options: GitHubCallOptions,
-): Promise<boolean> {
-  const { rest, repo } = await openApi(github, options);
-  const call = rest.checks.listForRef({ ...repo, ref: sha, check_name: name, per_page: 1 });
-  return (await awaitApi(call, "read the check runs", "checks: read")).data.total_count > 0;
+): Promise<readonly string[]> {
+  const { rest, repo, paginate } = await openApi(github, options);
+  const call = paginate(rest.checks.listForRef, { ...repo, ref: sha, check_name: name, filter: "all", per_page: 100 });
+  return (await awaitApi(call, "read the check runs", "checks: read")).map(({ output }) => output.summary ?? "");
 }
 
 function toApi(annotation: CheckAnnotation) {

@@ -37,6 +37,7 @@ async function openPlan(words = 15_000) {
   const subject = { place: { number: issue.number, key: "request 1 1" }, signer, digest: view.plan.digest };
   return {
     world,
+    server,
     job,
     comments: issue.comments,
     offer: () => offerPlan(view, { ...subject, redactor }, job.repository, job.publisher),
@@ -70,11 +71,25 @@ describe("offerPlan()", () => {
   });
 });
 
+it("requireSignedPlan() doesn't take a plan for visible if GitHub won't say so", async () => {
+  const { offer, verify, server } = await openPlan(1);
+  const { lastComment } = await offer();
+
+  server.faults.add({ path: /graphql/, fault: { kind: "status", status: 403 }, times: 9 });
+  await expect(verify(lastComment)).rejects.toMatchObject({ code: "github_failed" });
+});
+
 type Tamper = (comment: Comment, scene: Awaited<ReturnType<typeof openPlan>>) => unknown;
 
 it.each<[string, Tamper]>([
   ["an edit that was undone", (comment, { world }) => world.editComment(comment, comment.body)],
   ["an edit in the first second", (comment) => Object.assign(comment, { body: comment.body.replace("last-", "") })],
+  ["a hidden part", (comment) => Object.assign(comment, { isMinimized: true })],
+  [
+    "a lookalike in our name",
+    (comment, { comments }) =>
+      comments.push({ ...comment, id: comment.id + 1, body: comment.body.replace("last-", "") }),
+  ],
   ["a deleted part", (_, { comments }) => comments.pop()],
   ["a deleted plan", (_, { comments }) => comments.splice(0)],
   ["a later copy", (comment) => Object.assign(comment, { id: comment.id + 1 })],

@@ -225,6 +225,7 @@ export class MergeScene {
       },
       readSettings: async (sha) => this.#commits[Number(sha)]?.settings,
       readPlanComment: async ({ number }) => pulls[number - 1]?.comment,
+      isPlanHidden: async () => false,
       readHead: async () => this.head,
       filesAt: (sha) => memoryFiles({ "talos/base.yaml": this.configAt(sha) }, sha),
       mayRun: async ({ login }) => this.permitted.has(login),
