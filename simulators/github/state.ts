@@ -38,6 +38,8 @@ export interface Repository {
   plan: "free" | "team" | "enterprise";
   /** All are active, and apply to the default branch. */
   readonly rulesets: Ruleset[];
+  /** The classic protection of the default branch. */
+  protection?: BranchProtection;
   workflowsApprovePulls: boolean;
   /** Whose workflows from forks need approval. */
   forkApproval: string;
@@ -45,6 +47,17 @@ export interface Repository {
   readonly disabledWorkflows: Set<string>;
   /** Pushes, newest first. */
   readonly activity: Activity[];
+}
+
+export interface BranchProtection {
+  readonly reviews?: {
+    readonly required_approving_review_count: number;
+    readonly require_code_owner_reviews: boolean;
+    readonly require_last_push_approval: boolean;
+  };
+  readonly allowsForcePushes?: boolean;
+  /** They need no pull request. */
+  readonly exempt?: readonly User[];
 }
 
 export interface Ruleset {

@@ -1,15 +1,21 @@
-import { fullName } from "../present.ts";
+import { fullName, presentUser } from "../present.ts";
 import { type Answer, type Call, Refusal, type Route, repositoryOf } from "../route.ts";
 import type { Ruleset } from "../state.ts";
 
 const base = "/repos/:owner/:repo";
 const roleIds: Readonly<Record<string, number>> = { maintain: 2, write: 4, admin: 5 };
 
-/** Rulesets for the default branch. */
+/** Rulesets and classic protection for the default branch. */
 export const rulesetRoutes: readonly Route[] = [
   { method: "GET", path: `${base}/rules/branches/:branch`, needs: ["metadata=read"], handle: listRules },
   { method: "GET", path: `${base}/rulesets/:id`, needs: ["metadata=read"], handle: readRuleset },
   { method: "POST", path: `${base}/rulesets`, needs: ["administration=write"], handle: createRuleset },
+  {
+    method: "GET",
+    path: `${base}/branches/:branch/protection`,
+    needs: ["administration=read"],
+    handle: readProtection,
+  },
 ];
 
 /** Refuses a push to a branch that takes only pull requests, unless the pusher's role may bypass that. */
@@ -47,6 +53,17 @@ function createRuleset(call: Call): Answer {
 
   rulesetsOf(call).push(ruleset);
   return { status: 201, body: presentRuleset(call, ruleset) };
+}
+
+function readProtection(call: Call): Answer {
+  const { protection, defaultBranch } = repositoryOf(call);
+  if (!protection || call.parameters["branch"] !== defaultBranch) throw new Refusal(404, "Branch not protected");
+
+  const { reviews, allowsForcePushes = false, exempt } = protection;
+  const bypass = exempt && { users: exempt.map((user) => presentUser(user, call.apiUrl)), teams: [], apps: [] };
+  const required = reviews && { ...reviews, dismiss_stale_reviews: false, bypass_pull_request_allowances: bypass };
+  const body = { required_pull_request_reviews: required, allow_force_pushes: { enabled: allowsForcePushes } };
+  return { status: 200, body: JSON.parse(JSON.stringify(body)) };
 }
 
 /** Only those who can change a ruleset see who may bypass it. */

@@ -1,13 +1,17 @@
-/** The rulesets that keep a writer from changing the default branch alone. */
+/** The rulesets and the classic branch protection that keep a writer from changing the default branch alone. */
+import type { RestEndpointMethodTypes } from "@octokit/rest";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, failureStatus, lookUp } from "./github-error.ts";
 
 export type BranchRules =
   /** `exempt` lists who can bypass the review, besides admins. It is undefined if the token can't see that. */
   | { readonly kind: "reviewed"; readonly exempt: readonly string[] | undefined }
-  | { readonly kind: "open" }
+  /** `classic` lists what the classic protection lacks, if the branch has one. It is `unknown` if the token can't tell. */
+  | { readonly kind: "open"; readonly classic?: readonly string[] | "unknown" }
   /** A private repository on GitHub Free, which has no environments either. */
   | { readonly kind: "unavailable" };
+
+type Protection = RestEndpointMethodTypes["repos"]["getBranchProtection"]["response"]["data"] | undefined;
 
 const roleIds = { write: 4, admin: 5 };
 
@@ -30,7 +34,43 @@ export async function readBranchRules(
     const found = await readExemptions(github, rule.ruleset_id ?? 0, options);
     if (found.kind === "reviewed") return found;
   }
-  return { kind: "open" };
+  return readClassicProtection(github, branch, options);
+}
+
+async function readClassicProtection(github: GitHub, branch: string, options: GitHubCallOptions): Promise<BranchRules> {
+  const { rest, repo } = await openApi(github, options);
+  const call = rest.repos.getBranchProtection({ ...repo, branch }).catch(emptyIfUnprotected);
+  const found = await lookUp<Protection, Protection>(
+    call,
+    `read the protection of ${branch}`,
+    (protection) => protection,
+  );
+  if (found.kind !== "found") return { kind: "open", classic: "unknown" };
+  if (found.value === undefined) return { kind: "open" };
+
+  const { required_pull_request_reviews: review, allow_force_pushes: forcePushes } = found.value;
+  const guarantees = {
+    "a required approval": Boolean(review?.required_approving_review_count),
+    "approval of the most recent push": review?.require_last_push_approval,
+    "review by code owners": review?.require_code_owner_reviews,
+    "a ban on force pushes": !forcePushes?.enabled,
+  };
+  const lacking = Object.entries(guarantees).flatMap(([name, isGiven]) => (isGiven ? [] : [name]));
+  if (lacking.length > 0) return { kind: "open", classic: lacking };
+
+  const { users = [], teams = [], apps = [] } = review?.bypass_pull_request_allowances ?? {};
+  const exempt = [
+    ...users.map(({ login }) => login),
+    ...teams.map(({ slug }) => `team ${slug}`),
+    ...apps.map((app) => `App ${app?.slug}`),
+  ];
+  return { kind: "reviewed", exempt };
+}
+
+/** Only its text tells the 404 for a branch without protection from the one for a person who isn't an admin. */
+function emptyIfUnprotected(error: unknown) {
+  if (failureStatus(error) !== 404 || !String(error).includes("Branch not protected")) throw error;
+  return { data: undefined };
 }
 
 /**

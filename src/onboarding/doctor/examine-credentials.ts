@@ -58,12 +58,10 @@ export async function examineCredentials(github: GitHub, subject: Subject, optio
   return [...findings, ...checkOidc(subject)];
 }
 
-function checkRules(rules: BranchRules, branch: string): Finding {
-  const page = "Check the bypass list in Settings, Rules, Rulesets.";
-  if (rules.kind !== "reviewed") {
-    const message = `No ruleset requires a review of the last push and by code owners, so writers can add a workflow to ${branch} that reads the credentials`;
-    return error("branch_unprotected", message, runSetup);
-  }
+function checkRules(rules: Exclude<BranchRules, { kind: "unavailable" }>, branch: string): Finding {
+  if (rules.kind === "open") return explainOpenBranch(rules, branch);
+
+  const page = "Check the bypass list in Settings, Rules, Rulesets, or in Settings, Branches.";
   if (rules.exempt === undefined)
     return unknown("exempt_unknown", `The token can't see who may bypass the review of ${branch}`, page);
   if (rules.exempt.length > 0) {
@@ -75,6 +73,18 @@ function checkRules(rules: BranchRules, branch: string): Finding {
   }
 
   return ok("branch_protected", `Only admins can change ${branch} without a review`);
+}
+
+function explainOpenBranch({ classic }: Extract<BranchRules, { kind: "open" }>, branch: string): Finding {
+  const risk = `so writers can add a workflow to ${branch} that reads the credentials`;
+  if (classic !== undefined && classic !== "unknown") {
+    const message = `The branch protection lacks ${classic.join(", ")}, ${risk}`;
+    return error("branch_unprotected", message, `${runSetup} Or add that in Settings, Branches.`);
+  }
+
+  const message = `No ruleset requires a review of the last push and by code owners, ${risk}`;
+  const unread = `${runSetup} If you rely on classic branch protection, use an admin's token: this one can't read it.`;
+  return error("branch_unprotected", message, classic === "unknown" ? unread : runSetup);
 }
 
 function* checkOwners({ path, unowned }: CodeOwners): Findings {

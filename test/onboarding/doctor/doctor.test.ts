@@ -138,6 +138,29 @@ describe("talos-chatops doctor", () => {
     }
   });
 
+  const reviews = {
+    required_approving_review_count: 1,
+    require_code_owner_reviews: true,
+    require_last_push_approval: true,
+  };
+
+  test.each([
+    { protection: { reviews }, finding: /^ok Only admins/ },
+    { protection: { reviews, exempt: [{ id: 9, login: "carol", type: "User" }] }, finding: /^warning .*admins: carol/ },
+    { protection: { reviews, allowsForcePushes: true }, finding: /^error .*lacks a ban on force pushes, so/ },
+    { protection: {}, finding: /^error .*lacks a required approval, .*recent push, review by code owners, so/ },
+    { protection: undefined, finding: /^error No ruleset.*setup\.$/ },
+    { protection: { reviews }, scopes: {}, finding: /^error No ruleset.*can't read it/ },
+  ])("judges classic branch protection: $finding", async ({ protection, scopes, finding }) => {
+    const { world, repository, base, doctor } = await startSetUp();
+    Object.assign(repository, { protection, rulesets: [] });
+    const token = world.addWorkflowToken(repository, { contents: "read", ...(scopes ?? { administration: "read" }) });
+
+    const { result } = await doctor({ ...base, GITHUB_TOKEN: token.value });
+    const { severity, message, hint } = result.findings.find(({ code }: { code: string }) => /^branch_/.test(code));
+    expect(`${severity} ${message} ${hint}`).toMatch(finding);
+  });
+
   test("skips GitHub without a token", async () => {
     const { base, doctor } = await startSetUp();
     const { codes } = await doctor(base);
