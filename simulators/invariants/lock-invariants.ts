@@ -22,6 +22,7 @@ export interface LockOptions {
 }
 
 const leaseName = "talos-chatops";
+const lockNames = [leaseName, "talos-chatops-permit"];
 const lockNamespace = "talos-chatops";
 const personNote = "talos-chatops/person";
 const recordNote = "talos-chatops/record";
@@ -31,9 +32,9 @@ const cordonNote = "talos-chatops/cordon";
 const freeMethods = ["EtcdSnapshot", "Bootstrap", "EtcdRecover"];
 const freeResources = ["leases.coordination.k8s.io", "events"];
 
-/** Checks for a write that is neither informational, nor to the lock's Lease, ConfigMap or namespace. */
+/** Checks for a write that is neither informational, nor to the lock's Lease, ConfigMaps or namespace. */
 export function changesCluster(request: RecordedRequest): boolean {
-  const belongsToLock = ["configmaps", "namespaces"].includes(request.resource) && request.name === leaseName;
+  const belongsToLock = ["configmaps", "namespaces"].includes(request.resource) && lockNames.includes(request.name);
   return isWrite(request) && !freeResources.includes(request.resource) && !belongsToLock;
 }
 

@@ -1,4 +1,4 @@
-/** An in-memory Lease API with resource versions, merge patches and connection faults. The ConfigMap always answers. */
+/** An in-memory Lease API with resource versions, merge patches and connection faults. ConfigMaps always answer. */
 import { ApiFailure } from "../../../src/adapters/kubernetes/connection/api-failure.ts";
 import type { CallApi } from "../../../src/adapters/kubernetes/connection/call-api.ts";
 import type { ApiResponse } from "../../../src/adapters/kubernetes/connection/send-request.ts";
@@ -29,7 +29,8 @@ export interface LeaseApiOptions {
 export function leaseApi({ now, fate = () => "answer" }: LeaseApiOptions): LeaseApi {
   let lease: LeaseObject | undefined;
   let version = 0;
-  let checkpoint: object = {};
+  const configMaps = new Map<string, object>();
+  let uid = 0;
   const say = (status: number, body: object): ApiResponse => ({
     status,
     headers: { "content-type": "application/json", date: now().toISOString() },
@@ -48,6 +49,20 @@ export function leaseApi({ now, fate = () => "answer" }: LeaseApiOptions): Lease
     const asked = (body as LeaseObject).metadata.resourceVersion; // the only other method is PATCH
     return asked === lease.metadata.resourceVersion ? store(merge(lease, body)) : no(409);
   };
+  const answerConfigMap = (method: string, path: string, body: unknown): ApiResponse => {
+    const { metadata, preconditions } = Object(body);
+    const name = method === "POST" ? metadata.name : path.split("/").at(-1);
+    const current = configMaps.get(name);
+    if (method === "POST") {
+      if (current) return no(409);
+      configMaps.set(name, Object(merge(body, { metadata: { uid: `uid-${++uid}` } })));
+    } else if (current === undefined) return no(404);
+
+    if (preconditions?.uid && preconditions.uid !== Object(current).metadata.uid) return no(409);
+    if (method === "DELETE") configMaps.delete(name);
+    if (method === "PATCH") configMaps.set(name, Object(merge(current, body)));
+    return say(200, configMaps.get(name) ?? {});
+  };
   return {
     lease: () => lease,
     patch: (change) => store(merge(lease, change)),
@@ -57,10 +72,7 @@ export function leaseApi({ now, fate = () => "answer" }: LeaseApiOptions): Lease
     async call(request, { signal }) {
       signal.throwIfAborted();
       const { method = "GET", body } = request;
-      if (request.path.includes("/configmaps")) {
-        checkpoint = Object(merge(checkpoint, body ?? {}));
-        return say(200, checkpoint);
-      }
+      if (request.path.includes("/configmaps")) return answerConfigMap(method, request.path, body);
       const outcome = fate(method);
       if (outcome === "lost on the way") throw unreachable();
       const first = answer(method, body);

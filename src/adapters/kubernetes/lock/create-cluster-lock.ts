@@ -15,7 +15,8 @@ import { describeHolder, readTime } from "./lease.ts";
 import { abortRequested, acquired, heldByPerson, type LeaseChange, released } from "./lease-change.ts";
 import { LeaseClock, type Timers } from "./lease-clock.ts";
 import { createLeaseStore, type LeaseStore } from "./lease-store.ts";
-import { verifyJournal, withAbort } from "./signed-journal.ts";
+import { createPermitStore, type PermitStore } from "./permit-store.ts";
+import { hasEnded, verifyJournal, withPermit } from "./signed-journal.ts";
 
 export interface LockOptions {
   readonly namespace: string;
@@ -39,13 +40,14 @@ export function createClusterLock(call: CallApi, options: LockOptions): ClusterL
 
 type Decision<Result> = { readonly result: Result } | { readonly change: LeaseChange };
 
-type FoundJournal = Pick<HeldLockOptions, "previous" | "knownAbort">;
+type FoundJournal = Pick<HeldLockOptions, "previous" | "permit">;
 
 const maxTries = 20;
 
 class LeaseLock {
   readonly #store: LeaseStore;
   readonly #checkpoints: CheckpointStore;
+  readonly #permits: PermitStore;
   readonly #signer: ClusterSigner;
   readonly #clock: LeaseClock;
   readonly #now: () => Date;
@@ -54,6 +56,7 @@ class LeaseLock {
   constructor(call: CallApi, { namespace, signer, now, timers }: LockOptions) {
     this.#store = createLeaseStore(call, namespace);
     this.#checkpoints = createCheckpointStore(call, namespace);
+    this.#permits = createPermitStore(call, namespace);
     this.#signer = signer;
     this.#clock = new LeaseClock(now, timers);
     this.#now = now;
@@ -75,7 +78,7 @@ class LeaseLock {
   async acquire(holder: LockHolder, abortable: Abortable): Promise<HeldLock> {
     const acquisition = randomUUID();
     let acquiredAt = momentOf({ timers: this.#timers, now: this.#now });
-    let found: FoundJournal = { previous: undefined, knownAbort: undefined };
+    let found: FoundJournal = { previous: undefined, permit: "" };
 
     const lease = await this.#update<Lease>(abortable, async (current) => {
       this.#refuseWhenHeld(current, holder, "operation");
@@ -90,7 +93,8 @@ class LeaseLock {
       timers: this.#timers,
       now: this.#now,
       previous: found.previous,
-      knownAbort: found.knownAbort,
+      permit: found.permit,
+      permits: this.#permits,
       checkpoints: this.#checkpoints,
       signer: this.#signer,
       lease,
@@ -115,6 +119,7 @@ class LeaseLock {
 
   async requestAbort(by: string, abortable: Abortable): Promise<boolean> {
     await this.#checkpoints.update({ abortedAt: this.#now().toISOString(), abortedBy: by }, abortable);
+    await this.#permits.revokeAny(abortable);
 
     let isRequested = false;
     await this.#update<Lease | undefined>(abortable, (lease) => {
@@ -152,16 +157,19 @@ class LeaseLock {
     const journal = verifyJournal(lease?.journal, checkpoint, this.#signer);
 
     // A holder that returns after an outage finishes its node first. It receives an abort when it saves.
-    const isReturning = journal !== undefined && lease?.holder?.identity === identity;
-    if (isReturning) return { previous: journal.record, knownAbort: journal.knownAbort };
-    return { previous: withAbort(journal, checkpoint), knownAbort: checkpoint.abortedAt };
+    const isReturning = journal !== undefined && !hasEnded(journal.record) && lease?.holder?.identity === identity;
+    if (isReturning) return { previous: journal.record, permit: journal.permit };
+
+    const permit = await this.#permits.obtain(abortable);
+    return { previous: withPermit(journal, permit), permit };
   }
 
   async #readState(abortable: Abortable): Promise<LockState> {
     const lease = await this.#readLease(abortable);
     const checkpoint = await this.#checkpoints.read(abortable);
 
-    const record = withAbort(verifyJournal(lease?.journal, checkpoint, this.#signer), checkpoint);
+    const journal = verifyJournal(lease?.journal, checkpoint, this.#signer);
+    const record = journal && withPermit(journal, await this.#permits.read(abortable));
     const hasInvalidJournal = lease?.journal && record === undefined ? true : undefined;
     const journalState = { record, hasInvalidJournal, abortedAt: readTime(checkpoint.abortedAt)?.getTime() };
 

@@ -14,11 +14,13 @@ import { describeHolder } from "./lease.ts";
 import { type LeaseChange, released, renewed, saved } from "./lease-change.ts";
 import { heartbeatMs, heartbeatTimeoutMs, type LeaseClock, loseAfterMs, retryMs, type Timers } from "./lease-clock.ts";
 import type { LeaseStore } from "./lease-store.ts";
-import { signJournal } from "./signed-journal.ts";
+import type { PermitStore } from "./permit-store.ts";
+import { hasEnded, signJournal } from "./signed-journal.ts";
 
 export interface HeldLockOptions {
   readonly store: LeaseStore;
   readonly checkpoints: CheckpointStore;
+  readonly permits: PermitStore;
   readonly signer: ClusterSigner;
   readonly clock: LeaseClock;
   readonly timers: Timers;
@@ -28,8 +30,8 @@ export interface HeldLockOptions {
   /** When that write was sent. */
   readonly acquiredAt: Moment;
   readonly previous: OperationRecord | undefined;
-  /** Any other abort in the checkpoint is meant for this holder. */
-  readonly knownAbort: string | undefined;
+  /** If it is revoked, this holder has to stop. */
+  readonly permit: string;
 }
 
 export interface Moment {
@@ -69,6 +71,11 @@ class Heartbeat {
   /** Serializes writes. */
   #queue: Promise<unknown> = Promise.resolve();
   #stampMs: number;
+  #permit: string;
+  /** The id of the operation that the permit is for. */
+  #permitted: string | undefined;
+  /** Stays set if the replacement fails halfway, so that a retry doesn't take our own revocation for an abort. */
+  #isReplacing = false;
   #isOver = false;
 
   constructor(options: HeldLockOptions) {
@@ -76,6 +83,8 @@ class Heartbeat {
     this.#lease = options.lease;
     this.#confirmedAt = options.acquiredAt;
     this.#stampMs = options.lease.renewedAt ?? 0;
+    this.#permit = options.permit;
+    this.#permitted = options.previous?.id;
   }
 
   get lost(): AbortSignal {
@@ -108,6 +117,7 @@ class Heartbeat {
     const options = { signal: this.lost, withinMs: releaseTimeoutMs };
     const saveAndRelease = async () => {
       await this.#save(keep, options);
+      if (hasEnded(keep)) await this.#options.permits.revoke(this.#permit, options);
       await this.#write(() => released(durations && { ...this.#lease.durations, ...durations }), options, true);
     };
 
@@ -151,19 +161,31 @@ class Heartbeat {
 
   /** Replaces or removes the journal. Then moves the checkpoint, which makes every earlier version invalid. */
   async #save(record: OperationRecord | undefined, given: CallOptions): Promise<void> {
-    const { checkpoints, signer, knownAbort } = this.#options;
+    const { checkpoints, permits, signer } = this.#options;
     const options = { ...given, signal: AbortSignal.any([given.signal, this.lost]) };
     this.#requireHeld();
 
+    const isRevoked = !this.#isReplacing && (await permits.read(options)) !== this.#permit;
     const checkpoint = await checkpoints.read(options);
-    if (checkpoint.abortedAt !== knownAbort) this.#abort.abort(describeHolder({ name: checkpoint.abortedBy ?? "" }));
+    if (isRevoked) this.#abort.abort(describeHolder({ name: checkpoint.abortedBy ?? "" }));
+    else if (record && record.id !== this.#permitted) await this.#replacePermit(record.id, options);
 
-    const position = { version: randomUUID(), replaces: checkpoint.version ?? randomUUID(), knownAbort };
+    const position = { version: randomUUID(), replaces: checkpoint.version ?? randomUUID(), permit: this.#permit };
     if (checkpoint.version === undefined) await checkpoints.update({ version: position.replaces }, options);
     await this.#write((at) => saved(at, record && signJournal(record, position, signer)), options);
 
     this.#requireHeld();
     await checkpoints.update({ version: position.version }, options);
+  }
+
+  /** Gives a new operation its own permit, so that the journal that it replaces can't come back. */
+  async #replacePermit(operation: string, options: CallOptions): Promise<void> {
+    const { permits } = this.#options;
+    this.#isReplacing = true;
+    await permits.revoke(this.#permit, options);
+    this.#permit = await permits.obtain(options);
+    this.#isReplacing = false;
+    this.#permitted = operation;
   }
 
   /** Writes a change to the Lease. After a conflict, it tries again only if the lock is still ours. */

@@ -10,8 +10,8 @@ interface Position {
   readonly version: string;
   /** The checkpoint's version before this write. */
   readonly replaces: string;
-  /** The checkpoint's `abortedAt` when the operation started or was resumed. */
-  readonly knownAbort?: string | undefined;
+  /** The operation may go on while this permit is the current one. */
+  readonly permit: string;
 }
 
 export interface VerifiedJournal extends Position {
@@ -21,7 +21,7 @@ export interface VerifiedJournal extends Position {
 const signatureSchema = z.object({
   version: z.string(),
   replaces: z.string(),
-  knownAbort: z.optional(z.string()),
+  permit: z.string(),
   value: z.string(),
 });
 
@@ -53,21 +53,25 @@ export function verifyJournal(
   return isCurrent && isAuthentic ? { ...position, record } : undefined;
 }
 
-/** Returns the record. It is cancelled if `abort` has run since, even if no process received that. */
-export function withAbort(
+/** Returns the record. It is cancelled if its permit was revoked, even if no process noticed that. */
+export function withPermit(
   journal: VerifiedJournal | undefined,
-  { abortedAt }: Checkpoint,
+  permit: string | undefined,
 ): OperationRecord | undefined {
   if (journal === undefined) return undefined;
 
-  const hasNewAbort = journal.knownAbort !== abortedAt;
-  if (!hasNewAbort || journal.record.state === "failed") return journal.record;
+  if (journal.permit === permit || hasEnded(journal.record)) return journal.record;
   return { ...journal.record, state: "cancelled" };
 }
 
+/** Tells whether an operation has finished or stopped. Only a new approval can resume it then. */
+export function hasEnded(record: OperationRecord | undefined): boolean {
+  return record === undefined || record.state === "failed" || record.state === "cancelled";
+}
+
 function statementOf(text: string, { startedAt, approval }: OperationRecord, position: Position): Statement {
-  const { version, replaces, knownAbort = "" } = position;
+  const { version, replaces, permit } = position;
   // An expired certificate could backdate the start. A backdated approval expires.
   const at = Math.max(startedAt, approval?.at ?? 0);
-  return { purpose: "journal", at, fields: [version, replaces, knownAbort, text] };
+  return { purpose: "journal", at, fields: [version, replaces, permit, text] };
 }

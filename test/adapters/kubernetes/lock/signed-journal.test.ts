@@ -127,6 +127,73 @@ describe("an abort", () => {
   });
 });
 
+describe("someone who can write the Lease and the ConfigMaps", () => {
+  const collection = "/api/v1/namespaces/lock/configmaps";
+  type Scene = ReturnType<typeof scene>;
+
+  /** Copies all objects of the lock. Returns a function that writes them back. */
+  async function copyAll({ api, annotate }: Scene) {
+    const notes = { "talos-chatops/abort": null, ...api.lease()?.metadata.annotations };
+    const paths = [`${collection}/talos-chatops`, `${collection}/talos-chatops-permit`];
+    const copies = await Promise.all(paths.map(async (path) => JSON.parse((await api.call({ path }, abortable)).text)));
+    return async () => {
+      annotate(notes);
+      await api.call({ method: "DELETE", path: `${collection}/talos-chatops` }, abortable);
+      for (const body of copies) await api.call({ method: "POST", path: collection, body }, abortable);
+    };
+  }
+
+  test.each([
+    { end: "was aborted", act: ({ lock }: Scene) => lock().requestAbort("mona", abortable) },
+    { end: "has succeeded", act: ({ leave }: Scene) => leave(undefined) },
+    { end: "has failed", act: ({ leave }: Scene) => leave({ ...paused, state: "failed" }) },
+    { end: "was cancelled", act: ({ leave }: Scene) => leave({ ...paused, state: "cancelled" }) },
+    { end: "was replaced", act: ({ leave }: Scene) => leave({ ...paused, id: "2" }) },
+  ])("can't revive an operation that $end", async ({ act }) => {
+    const given = scene();
+    await given.leave(paused);
+    const putBack = await copyAll(given);
+    await act(given);
+    await putBack();
+
+    const cancelled = { ...paused, state: "cancelled" };
+    expect(await given.read()).toMatchObject({ record: cancelled });
+    expect((await given.lock().acquire(holder, abortable)).previous).toEqual(cancelled);
+  });
+
+  test("can't hide an abort from the holder", async () => {
+    const given = scene();
+    const held = await given.lock().acquire(holder, abortable);
+    await held.save(paused, abortable);
+    const putBack = await copyAll(given);
+    await given.lock().requestAbort("mona", abortable);
+    await putBack();
+
+    await held.save(paused, abortable);
+    expect(held.abortRequested.aborted).toBe(true);
+  });
+
+  test("can't keep a permit with a finalizer", async () => {
+    const { api, leave, read } = scene();
+    await leave(paused);
+    const body = { metadata: { deletionTimestamp: "2026-01-01T00:00:00Z" } };
+    await api.call({ method: "PATCH", path: `${collection}/talos-chatops-permit`, body }, abortable);
+    expect(await read()).toMatchObject({ record: { state: "cancelled" } });
+  });
+});
+
+test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])("a resumed operation survives a kill after %i requests", async (count) => {
+  const { api, leave, lock, read } = scene();
+  await leave(paused);
+  let left = count;
+  const dying: CallApi = (request, options) =>
+    left-- > 0 ? api.call(request, options) : Promise.reject(new Error("killed"));
+
+  const resuming = lock(signerFor(), dying).acquire(holder, abortable);
+  await expect(resuming.then((held) => held.release({ keep: paused }))).rejects.toThrow();
+  expect(await read()).toMatchObject({ record: paused });
+});
+
 test("a forged lock expires within ten minutes", async () => {
   const { api, read } = scene();
   api.patch({ spec: { holderIdentity: "mallory", leaseDurationSeconds: 2 ** 30 } });

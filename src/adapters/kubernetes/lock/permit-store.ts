@@ -1,0 +1,58 @@
+/**
+ * A permit lets one unfinished operation go on. It is the uid of an empty ConfigMap, and the journal signs it.
+ * The API server assigns each uid once, so nobody can bring back a permit that was revoked.
+ */
+import type { V1ConfigMap } from "@kubernetes/client-node";
+import { ignoreNotFound, onRefusal, refused } from "../connection/api-failure.ts";
+import type { CallApi, CallOptions } from "../connection/call-api.ts";
+import { fieldManager, readJson, requestJson } from "../connection/rest.ts";
+import type { ApiRequest } from "../connection/send-request.ts";
+import { createInNamespace } from "./create-in-namespace.ts";
+
+const name = "talos-chatops-permit";
+
+export interface PermitStore {
+  read(options: CallOptions): Promise<string | undefined>;
+  /** Returns the current permit, or a new one if there is none. */
+  obtain(options: CallOptions): Promise<string>;
+  /** Does nothing if another permit is the current one. */
+  revoke(permit: string, options: CallOptions): Promise<void>;
+  revokeAny(options: CallOptions): Promise<void>;
+}
+
+/** Creates the store that issues and revokes permits. */
+export function createPermitStore(call: CallApi, namespace: string): PermitStore {
+  const collection = `/api/v1/namespaces/${encodeURIComponent(namespace)}/configmaps`;
+  const path = `${collection}/${name}`;
+
+  const read = async (options: CallOptions) =>
+    permitOf(await requestJson<V1ConfigMap>(call, { path }, options).catch(ignoreNotFound));
+
+  const create = async (options: CallOptions) => {
+    const body = { apiVersion: "v1", kind: "ConfigMap", metadata: { name } };
+    const request: ApiRequest = { method: "POST", path: collection, query: { fieldManager }, body };
+    const response = await createInNamespace(call, namespace, request, options);
+    return response.status === 409 ? read(options) : permitOf(readJson(response, request));
+  };
+
+  const remove = async (preconditions: { readonly uid?: string }, options: CallOptions) => {
+    const body = { apiVersion: "v1", kind: "DeleteOptions", preconditions };
+    await requestJson(call, { method: "DELETE", path, body }, options).catch(onRefusal([404, 409], () => undefined));
+  };
+
+  return {
+    read,
+    async obtain(options) {
+      const permit = await create(options);
+      if (permit !== undefined) return permit;
+      throw refused(`the ConfigMap ${namespace}/${name} is being deleted`, "If it stays, remove its finalizers.");
+    },
+    revoke: (uid, options) => remove({ uid }, options),
+    revokeAny: (options) => remove({}, options),
+  };
+}
+
+/** A finalizer can keep a deleted object, but nobody can remove its `deletionTimestamp`. */
+function permitOf(found: V1ConfigMap | undefined): string | undefined {
+  return found?.metadata?.deletionTimestamp ? undefined : found?.metadata?.uid;
+}
