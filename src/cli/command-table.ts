@@ -55,8 +55,7 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
       },
       {
         flags: "--backups <place>",
-        description: "artifact or none (default: artifact at the first setup)",
-        choices: ["artifact", "none"],
+        description: "a bucket's URL, artifact or none (default: artifact at the first setup)",
       },
       { flags: "--bot <id>", description: "the bot's App ID, or none (default: the current one)" },
       { flags: "--action <owner/name@ref>", description: "the talos-chatops that workflows use (default: this one)" },

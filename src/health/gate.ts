@@ -78,6 +78,7 @@ export type GateCode =
   | "services_unhealthy"
   | "snapshot_refused"
   | "snapshot_unsigned"
+  | "snapshot_outdated"
   | "staged_config"
   | "staged_upgrade"
   | "rollback_unsafe"

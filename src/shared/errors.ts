@@ -104,6 +104,13 @@ export class UserError extends Error {
   }
 }
 
+/** A store has answered, but refuses one file or no longer has it. Its other files may be readable. */
+export class UnreadableFileError extends UserError {
+  constructor({ message, code, hint }: UserError) {
+    super(message, { code, hint });
+  }
+}
+
 /** Formats a location as `file:line:column`, as editors and compilers write it. */
 export function formatLocation(location: SourceLocation): string {
   return [location.file, location.line, location.column].filter((part) => part !== undefined).join(":");

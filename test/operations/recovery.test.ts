@@ -127,6 +127,18 @@ describe("restore", () => {
     expect(result?.progress.state).toBe("succeeded");
   });
 
+  test.each([
+    { taken: "20200101T030000Z", asked: "latest", warns: true },
+    { taken: "20200101T030000Z", asked: "main-20200101T030000Z", warns: false },
+    { taken: "20800101T030000Z", asked: "latest", warns: false },
+  ])("warns that newer backups than $taken may be missing for $asked: $warns", async ({ taken, asked, warns }) => {
+    const { world, prepare } = await recoveryScene({ lost: ["m2", "m3"] });
+    world.snapshotFiles.clear();
+    world.snapshotFiles.set(`main-${taken}.db`, makeSnapshot(4));
+    const { findings } = await prepare(restore.replace("latest", asked));
+    expect(findings.some(({ code }) => code === "snapshot_outdated")).toBe(warns);
+  });
+
   test("changes nothing if the snapshot is damaged", async () => {
     const { world, operate } = await recoveryScene({ lost: ["m2", "m3"] });
     world.snapshotFiles.set(`${snapshotName}.db`, makeSnapshot(4).fill(1, 100, 101));

@@ -3,7 +3,7 @@ import { addAbortListener } from "node:events";
 import { basename, dirname } from "node:path";
 import type { Abortable } from "../../health/probes.ts";
 import type { Destination, StoredFile } from "../../operations/ports/snapshot-store.ts";
-import { UserError } from "../../shared/errors.ts";
+import { UnreadableFileError, UserError } from "../../shared/errors.ts";
 import { describeFailure, fetchRetrying, transferTimeoutMs } from "../../shared/network.ts";
 import { readDefaultBranch } from "./commits.ts";
 import { type GitHub, openApi } from "./connect-github.ts";
@@ -50,9 +50,10 @@ async function* download(github: GitHub, id: number, abortable: Abortable): Asyn
   // Octokit would hold the file in memory. The format is always `zip`, but the file arrives as it was uploaded.
   const request = { ...repo.request, redirect: "manual" } as const;
   const call = rest.actions.downloadArtifact({ ...repo, request, artifact_id: id, archive_format: "zip" });
-  const { headers } = await awaitApi(call, "download the artifact", "actions: read");
+  const found = await awaitApi(call.catch(ignoreStatus(404, 410)), "download the artifact", "actions: read");
+  if (found === undefined) throw gone();
 
-  const { body } = await fetchContent(headers.location ?? "", abortable);
+  const { body } = await fetchContent(found.headers.location ?? "", abortable);
   try {
     yield* body ?? [];
   } catch (error) {
@@ -109,9 +110,12 @@ async function fetchContent(url: string, { signal }: Abortable): Promise<Respons
     signal.throwIfAborted();
     throw failed("download", describeFailure(error, transferTimeoutMs));
   });
+  if (response.status === 404) throw gone();
   if (!response.ok) throw failed("download", `GitHub responded with ${response.status}`);
   return response;
 }
+
+const gone = () => new UnreadableFileError(failed("download", "it has expired or was deleted"));
 
 function failed(action: string, reason: string): UserError {
   return new UserError(`Cannot ${action} the snapshot's artifact: ${reason}`, {

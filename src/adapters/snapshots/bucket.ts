@@ -5,7 +5,7 @@ import { S3mini, S3ServiceError } from "s3mini";
 import type { BucketSettings } from "../../cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { Destination, StoredFile } from "../../operations/ports/snapshot-store.ts";
-import { systemErrorCode, UserError } from "../../shared/errors.ts";
+import { systemErrorCode, UnreadableFileError, UserError } from "../../shared/errors.ts";
 import { describeFailure, type Fetch, fetchRetrying, transferTimeoutMs, untilAborted } from "../../shared/network.ts";
 import type { Environment } from "./decrypt-age.ts";
 
@@ -64,14 +64,30 @@ async function upload(bucket: Bucket, path: string, abortable: Abortable): Promi
 
 async function* read(bucket: Bucket, key: string, abortable: Abortable): AsyncGenerator<Uint8Array> {
   const action = "download the snapshot from";
-  const response = await call(bucket, action, (s3) => s3.getObjectResponse(key), abortable);
-  if (!response?.body) throw failed(bucket, action, "it was deleted");
+  const unreadable = (reason: string) => new UnreadableFileError(failed(bucket, action, reason));
+  const download = (s3: S3mini) =>
+    s3.getObjectResponse(key).catch((error: unknown) => {
+      throw isRefusal(error) ? unreadable(explain(error)) : error;
+    });
+
+  const response = await call(bucket, action, download, abortable);
+  if (!response?.body) throw unreadable("it was deleted");
 
   try {
     yield* response.body;
   } catch (error) {
-    throw failed(bucket, action, explain(error));
+    throw isUndecodable(error) ? unreadable("its encoding is invalid") : failed(bucket, action, explain(error));
   }
+}
+
+/** S3 refuses an object that has another owner or key, or is archived. It also answers 400 when it has waited too long. */
+function isRefusal(error: unknown): boolean {
+  return error instanceof S3ServiceError && [400, 403].includes(error.status) && error.code !== "RequestTimeout";
+}
+
+/** The uploader chooses an object's Content-Encoding. These are the codes of zlib, Brotli and Zstandard. */
+function isUndecodable(error: unknown): boolean {
+  return error instanceof Error && /^(Z_|ERR__ERROR_|ZSTD_)/.test(systemErrorCode(error.cause));
 }
 
 async function call<T>(bucket: Bucket, action: string, send: (s3: S3mini) => Promise<T>, { signal }: Abortable) {

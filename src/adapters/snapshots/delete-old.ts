@@ -40,6 +40,8 @@ async function findExpired(
   // By name, so that copies of an artifact count once.
   const signedByName = new Map<string, SnapshotFile>();
   for await (const stored of listSnapshots(place, abortable)) {
+    // If we can't read what we just wrote, we can't read the older signatures either.
+    if (stored.snapshot.name === saved && stored.unreadable) throw stored.unreadable;
     if (stored.snapshot.signed && stored.snapshot.name <= saved) signedByName.set(stored.snapshot.name, stored);
   }
 

@@ -1,19 +1,25 @@
-import { createReadStream } from "node:fs";
+import { createReadStream, type Dirent } from "node:fs";
 import { readdir, rm, stat } from "node:fs/promises";
 import { basename, join } from "node:path";
 import type { Destination, StoredFile } from "../../operations/ports/snapshot-store.ts";
-import { systemErrorCode, UserError } from "../../shared/errors.ts";
+import { systemErrorCode, UnreadableFileError, UserError } from "../../shared/errors.ts";
 
 /** Opens a local folder as a destination for snapshots. A missing folder counts as empty. */
 export function openFolder(directory: string): Destination {
   return {
     location: directory,
     async list() {
-      const names = (await readdir(directory).catch(unlessMissing(directory))) ?? [];
-      const files = await Promise.all(names.map((name) => findFile(join(directory, name))));
+      const entries = (await readdir(directory, { withFileTypes: true }).catch(unlessMissing(directory))) ?? [];
+      const files = await Promise.all(entries.map((entry) => findEntry(directory, entry)));
       return files.filter((file) => file !== undefined);
     },
   };
+}
+
+/** Anyone who can add a file can add a link that leads nowhere, to itself or into a closed folder. */
+function findEntry(directory: string, entry: Dirent): Promise<StoredFile | undefined> {
+  const finding = findFile(join(directory, entry.name));
+  return entry.isSymbolicLink() ? finding.catch(() => undefined) : finding;
 }
 
 /** Returns the file at this path, or undefined if there is no regular file. */
@@ -30,11 +36,17 @@ export async function findFile(path: string): Promise<StoredFile | undefined> {
         yield* createReadStream(path, { signal });
       } catch (error) {
         signal.throwIfAborted();
-        throw diskError(`read ${path}`, error);
+        throw readError(path, error);
       }
     },
     remove: () => rm(path, { force: true }).catch((error) => Promise.reject(diskError(`delete ${path}`, error))),
   };
+}
+
+function readError(path: string, cause: unknown): unknown {
+  const error = diskError(`read ${path}`, cause);
+  const isAboutFile = ["EACCES", "EPERM", "ENOENT"].includes(systemErrorCode(cause));
+  return isAboutFile && error instanceof UserError ? new UnreadableFileError(error) : error;
 }
 
 const unlessMissing =

@@ -2,7 +2,7 @@ import type { Abortable } from "../../health/probes.ts";
 import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import type { Destination, StoredFile, StoredSnapshot } from "../../operations/ports/snapshot-store.ts";
 import { parseFileName } from "./parse-file-name.ts";
-import { readSignedHash, signatureSuffix } from "./snapshot-signature.ts";
+import { checkSignatures, type SignatureCheck, signatureSuffix } from "./snapshot-signature.ts";
 
 export interface SnapshotPlace {
   readonly cluster: string;
@@ -10,12 +10,11 @@ export interface SnapshotPlace {
   readonly signer: ClusterSigner;
 }
 
-export interface SnapshotFile {
+export interface SnapshotFile extends SignatureCheck {
   readonly snapshot: StoredSnapshot;
   readonly file: StoredFile;
   /** Several artifacts can have the same name. */
   readonly signatures: readonly StoredFile[];
-  readonly signedHash: string | undefined;
 }
 
 /** Yields the files that are named like this cluster's snapshots, newest first. Each costs one small download. */
@@ -35,7 +34,7 @@ export async function examineFile(
   abortable: Abortable,
 ): Promise<SnapshotFile> {
   const signatures = neighbors.filter(({ name }) => name === file.name + signatureSuffix);
-  const signedHash = await readSignedHash(file, signatures, signer, abortable);
+  const { signedHash, unreadable } = await checkSignatures(file, signatures, signer, abortable);
 
   const { name = file.name, takenAt } = parseFileName(file.name) ?? {};
   const { location, bytes } = file;
@@ -47,5 +46,5 @@ export async function examineFile(
     encrypted: file.name.endsWith(".age"),
     signed: signedHash !== undefined,
   };
-  return { snapshot, file, signatures, signedHash };
+  return { snapshot, file, signatures, signedHash, unreadable };
 }

@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import type { Abortable } from "../../health/probes.ts";
 import type { ClusterSigner, Statement } from "../../operations/ports/cluster-signer.ts";
 import type { StoredFile } from "../../operations/ports/snapshot-store.ts";
+import { UnreadableFileError } from "../../shared/errors.ts";
 import { parseFileName } from "./parse-file-name.ts";
 
 export const signatureSuffix = ".sig";
@@ -19,18 +20,35 @@ export function signSnapshot(file: FileFacts, signer: ClusterSigner): string {
   return `${file.hash} ${signer.sign(statementOf(file))}\n`;
 }
 
-/** Returns the hash that the file must have, or undefined if this cluster didn't sign it. Doesn't read the snapshot. */
-export async function readSignedHash(
+export interface SignatureCheck {
+  /** The hash that the file must have, if this cluster has signed it. */
+  readonly signedHash?: string | undefined;
+  /** Set if there is no valid signature, and the store refused one. */
+  readonly unreadable?: UnreadableFileError | undefined;
+}
+
+/**
+ * Looks for a signature of this cluster. Doesn't read the snapshot.
+ *
+ * @throws UserError if the store doesn't answer, because that says nothing about the signature
+ */
+export async function checkSignatures(
   file: StoredFile,
   signatures: readonly StoredFile[],
   signer: ClusterSigner,
   abortable: Abortable,
-): Promise<string | undefined> {
+): Promise<SignatureCheck> {
+  let unreadable: UnreadableFileError | undefined;
   for (const stored of signatures) {
-    const [hash = "", signature = ""] = (await readSignature(stored, abortable)).split(" ");
-    if (signer.verify(statementOf({ ...file, hash }), signature)) return hash;
+    try {
+      const [hash = "", signature = ""] = (await readSignature(stored, abortable)).split(" ");
+      if (signer.verify(statementOf({ ...file, hash }), signature)) return { signedHash: hash };
+    } catch (error) {
+      if (!(error instanceof UnreadableFileError)) throw error;
+      unreadable = error;
+    }
   }
-  return undefined;
+  return { unreadable };
 }
 
 /** Returns the SHA-256 of the file as it is stored. */

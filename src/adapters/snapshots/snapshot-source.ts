@@ -41,10 +41,17 @@ async function find(name: string, options: SnapshotSourceOptions, abortable: Abo
 }
 
 async function findLatest(place: SnapshotPlace, abortable: Abortable): Promise<SnapshotFile> {
+  const skipped: SnapshotFile[] = [];
   for await (const found of listSnapshots(place, abortable)) {
     // A second `restore latest` must choose the same snapshot as the first.
-    if (found.snapshot.signed && !found.snapshot.name.endsWith("-before-restore")) return found;
+    if (found.snapshot.name.endsWith("-before-restore")) continue;
+    if (found.snapshot.signed) return { ...found, snapshot: { ...found.snapshot, newerUnsigned: skipped.length } };
+    skipped.push(found);
   }
+
+  // A credential that may not read is the likelier cause, and the more useful message.
+  const unreadable = skipped.find((found) => found.unreadable)?.unreadable;
+  if (unreadable) throw unreadable;
   throw new UserError(`Cannot find a snapshot that this cluster has signed in ${place.destination.location}`, {
     code: "snapshot_unknown",
     hint: "Run `etcd snapshots`. To restore a snapshot without a signature, give its name.",

@@ -4,6 +4,7 @@ import { readSettings } from "../../cluster/read-settings.ts";
 import { checkSettings } from "../../onboarding/doctor/check-settings.ts";
 import { diffsOnly, showsOnlyDiffs } from "../../onboarding/doctor/check-workflows.ts";
 import { examineApp } from "../../onboarding/doctor/examine-app.ts";
+import { examineBackups } from "../../onboarding/doctor/examine-backups.ts";
 import { examineRepository, examineSettings } from "../../onboarding/doctor/examine-repository.ts";
 import { examineTalos } from "../../onboarding/doctor/examine-talos.ts";
 import { areas, type Finding, findingsOf, renderFindings, tryCheck } from "../../onboarding/doctor/finding.ts";
@@ -60,12 +61,15 @@ export async function examine(
   const usesNoBot = settings && !settings.bot && !clients.app;
   const needsNodes = settings && !isDiffsOnly;
   const examineCluster = (cluster: Cluster) => tryCheck("talosconfig", () => examineTalos(call, cluster, repository));
+  // Proposed settings have made no backup yet.
+  const backedUp = remote?.settings && needsNodes && !proposed ? chooseClusters(call, remote.settings) : [];
 
   const found = await Promise.all([
     (remote?.findings ?? local.findings).filter(isRelevant),
     repositoryFindings,
     usesNoBot ? [] : app.findings(settings?.bot?.appId),
     ...(needsNodes ? chooseClusters(call, settings).map(examineCluster) : []),
+    ...(github ? backedUp.map((cluster) => examineBackups(call, cluster, { repository, github })) : []),
     github ? [] : [githubSkipped(clients)],
   ]);
   return found.flat().toSorted((left, right) => areas.indexOf(left.area) - areas.indexOf(right.area));

@@ -132,10 +132,19 @@ export async function examineRepository(
 }
 
 function checkBackups(cluster: Cluster): readonly Finding[] {
+  const { warning } = findingsOf("settings");
+  if (cluster.snapshots.artifact) {
+    const message = `Anyone with write access can delete all backups of ${cluster.name}: they are workflow artifacts`;
+    return [
+      warning("backup_deletable", message, "Replace `snapshots.artifact` with `s3` or `directory` in the settings."),
+    ];
+  }
   if (hasBackups(cluster)) return [];
 
   const message = `${cluster.name} has no backup: its etcd snapshots go away with the job`;
-  return [findingsOf("settings").warning("backup_missing", message, "Run talos-chatops setup --backups artifact.")];
+  return [
+    warning("backup_missing", message, "Run talos-chatops setup --backups with a bucket's URL, or with artifact."),
+  ];
 }
 
 function checkPublicSnapshots({ name, snapshots }: Cluster): readonly Finding[] {

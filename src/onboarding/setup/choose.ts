@@ -72,15 +72,16 @@ export function chooseOnMerge(call: CommandCall, preset: Cluster["onMerge"]): Pr
 }
 
 const backupMenu = `
-  artifact  Save etcd every night as an encrypted workflow artifact. For a bucket, see docs/guides/snapshots.md.
+  https://… Recommended: save etcd every night, encrypted, in the S3-compatible bucket at this URL.
+  artifact  Save it as a workflow artifact. Needs no bucket, but anyone with write access can delete all backups.
   none      No backup: if you lose the control plane, there is nothing to restore.
 `;
 
-/** Chooses whether clusters without a backup get one. */
-export async function chooseBackups(call: CommandCall, preset: "artifact" | "none"): Promise<boolean> {
-  const parse = (text: string) => /^(artifact|none)$/.exec(text)?.[0];
-  const hint = "Use artifact or none.";
-  return (await choose(call, { flag: "backups", menu: backupMenu, label: "Backups", preset, parse, hint })) !== "none";
+/** Chooses the backups for clusters without any: a bucket's URL, `artifact` or `none`. */
+export function chooseBackups(call: CommandCall, preset: "artifact" | "none"): Promise<string> {
+  const parse = (text: string) => /^(artifact|none|https?:\/\/[\w.:[\]-]+(\/[\w.-]+)?\/?)$/.exec(text)?.[0];
+  const hint = "Use a bucket's URL such as https://s3.example.com/backups, artifact or none.";
+  return choose(call, { flag: "backups", menu: backupMenu, label: "Backups", preset, parse, hint });
 }
 
 /** Chooses the bot's App ID, or undefined for no bot. */

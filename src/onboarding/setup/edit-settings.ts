@@ -57,10 +57,11 @@ async function editOnMerge({ call, clusters, document }: Editing): Promise<void>
 async function editSnapshots({ call, state, clusters, document }: Editing): Promise<SnapshotKey | undefined> {
   const lacking = clusters.filter((cluster) => !hasBackups(cluster));
   const preset = currentMode(state, clusters) === "diff" ? "artifact" : "none";
-  const addsBackups = lacking.length > 0 && (await chooseBackups(call, preset));
-  const added = addsBackups ? lacking : [];
+  const place = lacking.length > 0 ? await chooseBackups(call, preset) : "none";
+  const added = place === "none" ? [] : lacking;
   for (const { name, snapshots } of added) {
-    setKey(document, [name, "snapshots", "artifact"], true);
+    if (place === "artifact") setKey(document, [name, "snapshots", "artifact"], true);
+    else setKey(document, [name, "snapshots", "s3"], bucketAt(place));
     if (snapshots.keep === undefined) setKey(document, [name, "snapshots", "keep"], { last: 7 });
   }
 
@@ -72,6 +73,11 @@ async function editSnapshots({ call, state, clusters, document }: Editing): Prom
   const key = await prepareSnapshotKey(call, state);
   for (const { name } of keyless) setKey(document, [name, "snapshots", "recipients"], [key.recipient]);
   return key;
+}
+
+/** AWS refuses requests that are signed for another region than the one in its host name. */
+function bucketAt(url: string) {
+  return { url, region: /\bs3\.([a-z0-9-]+)\.amazonaws\.com/.exec(url)?.[1] };
 }
 
 async function editBot({ call, document }: Editing): Promise<void> {

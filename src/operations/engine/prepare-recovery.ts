@@ -16,11 +16,18 @@ import type { RecoveryPlan, RecoverySource } from "./recovery-plan.ts";
 export async function prepareRecovery(
   spec: OperationSpec,
   { traits, revision, nodes, bound, observation, place }: PlanInputs,
-  { access }: PreparePorts,
+  { access, clock }: PreparePorts,
   planRecovery: (source: RecoverySource) => Promise<RecoveryPlan>,
 ): Promise<ExecutablePlan> {
   const { command, previous } = spec;
-  const plan = await planRecovery({ revision, access, redactor: bound.redactor, observation, previous });
+  const plan = await planRecovery({
+    revision,
+    access,
+    redactor: bound.redactor,
+    observation,
+    previous,
+    now: clock?.now(),
+  });
   const { tasks, consequences } = plan;
   const intent = intentOf(command, traits, tasks);
 

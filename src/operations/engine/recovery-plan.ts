@@ -9,6 +9,8 @@ import type { InstallSource } from "./installs/plan-installs.ts";
 export interface RecoverySource extends InstallSource {
   /** Set for `continue`. */
   readonly previous: OperationRecord | undefined;
+  /** Unix milliseconds. */
+  readonly now: number | undefined;
 }
 
 export interface RecoveryPlan {

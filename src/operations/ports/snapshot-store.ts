@@ -45,6 +45,8 @@ export interface StoredSnapshot {
   readonly takenAt: string | undefined;
   /** Whether a credential of this cluster has signed it. `find` and `fetch` also compare the content. */
   readonly signed: boolean;
+  /** Only for `latest`: how many newer files it skipped, because their signature is missing, invalid or unreadable. */
+  readonly newerUnsigned?: number;
   /** Size of the stored file. */
   readonly bytes: number;
   readonly encrypted: boolean;

@@ -5,7 +5,7 @@ import { etcdSources } from "../../health/etcd-members.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
-import { gateSnapshot, gateUnsigned } from "../engine/gates/gate-snapshots.ts";
+import { gateLatest, gateSnapshot, gateUnsigned } from "../engine/gates/gate-snapshots.ts";
 import { planInstalls } from "../engine/installs/plan-installs.ts";
 import { type PlannedWipe, planWipe } from "../engine/planning/plan-wipe.ts";
 import { plannedTask, type RecoveryPlan, type RecoverySource } from "../engine/recovery-plan.ts";
@@ -46,6 +46,7 @@ export async function planRestore(name: string, source: RecoverySource): Promise
       ...missing.map((finding) => explainMissing(finding, controlPlanes)),
       ...gateSnapshot(unusable),
       ...gateUnsigned(snapshot),
+      ...(name === "latest" ? gateLatest(snapshot, source.now) : []),
       ...unknown,
       ...findings,
     ],

@@ -151,6 +151,7 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   reboot_needed: "the change needs a reboot, but the mode doesn't allow one",
   repository_behind: "a node runs a newer version than the repository names",
   runner_in_cluster: "the runner is on a node that would be wiped",
+  snapshot_outdated: "newer backups may be missing",
   snapshot_unsigned: "the snapshot has no signature",
   runner_place_unknown: "the runner's node is unknown",
   schematic_drops_extensions: "the new image lacks extensions that a node runs",

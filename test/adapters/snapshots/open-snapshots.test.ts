@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
-import { readdir, writeFile } from "node:fs/promises";
+import { readdir, symlink, writeFile } from "node:fs/promises";
 import { delimiter, join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
@@ -18,7 +18,7 @@ import { atEnd } from "../../support/at-end.ts";
 import { startTestGitHub } from "../../support/github.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
 import { signer } from "../../support/signer.ts";
-import { inChunks, makeSnapshot } from "../../support/snapshot.ts";
+import { inChunks, makeSnapshot, withSignatures } from "../../support/snapshot.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
 const waiting = new AbortController();
@@ -84,6 +84,13 @@ describe("a folder", () => {
     await save(20);
     expect(await days()).toEqual(left);
     expect(await readdir(directory)).toHaveLength(2 * left.length + 1);
+  });
+
+  test("fetch() ignores a signature that is a broken link", async () => {
+    const directory = await folderWith(11);
+    await writeFile(join(directory, `${nameOf(12)}.db`), "");
+    await symlink(`${nameOf(12)}.db.sig`, join(directory, `${nameOf(12)}.db.sig`));
+    expect(await (await open({ directory })).readLatest()).toEqual(makeSnapshot(4));
   });
 
   test("keep() deletes nothing before a restore", async () => {
@@ -162,6 +169,44 @@ describe("a bucket", () => {
     await expect(save(20)).rejects.toMatchObject({ code: "snapshot_store_failed", message });
     expect(requests[0]?.text).toMatch(/^age-encryption/);
     expect(await readdir(root)).toEqual([]);
+  });
+
+  /** Opens a bucket with two signed snapshots. The signatures that match `broken` get this answer. */
+  async function openBroken(
+    broken: RegExp,
+    answer: { status: number; body?: string; headers?: Record<string, string> },
+  ) {
+    const files = withSignatures({ [`${nameOf(18)}.db`]: makeSnapshot(1), [`${nameOf(19)}.db`]: makeSnapshot(2) });
+    const listed = Object.entries(files).map(
+      ([name, { length }]) => `<Contents><Key>${name}</Key><Size>${length}</Size></Contents>`,
+    );
+    const { url, close } = await startHttpService(({ path }) => {
+      const content = files[path.replace("/backups/", "")];
+      if (content === undefined)
+        return { status: 200, body: `<ListBucketResult>${listed.join("")}</ListBucketResult>` };
+      return broken.test(path) ? answer : { status: 200, body: content };
+    });
+    atEnd(close);
+    return open({ s3: { url: `${url}/backups` } });
+  }
+
+  test.each([
+    { status: 400 },
+    { status: 403 },
+    { status: 404 },
+    { status: 200, body: "garbage" },
+    { status: 200, body: "garbage", headers: { "content-encoding": "gzip" } },
+  ])("fetch() skips a newer file whose signature is answered with %j", async (answer) => {
+    const { readLatest } = await openBroken(/19T.*sig/, answer);
+    expect(await readLatest()).toEqual(makeSnapshot(1));
+  });
+
+  test.each([
+    { what: "fails for the newest signature", broken: /19T.*sig/, status: 501 },
+    { what: "refuses every signature", broken: /sig/, status: 403 },
+  ])("fetch() fails if the server $what", async ({ broken, status }) => {
+    const { readLatest } = await openBroken(broken, { status });
+    await expect(readLatest()).rejects.toMatchObject({ code: "snapshot_store_failed" });
   });
 
   test("list() doesn't take a web page for an empty bucket", async () => {

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
+import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { startExampleCluster } from "../../../playground/example-cluster.ts";
 import { protectDefaultBranch } from "../../../src/adapters/github/branch-rules.ts";
@@ -159,6 +160,27 @@ describe("talos-chatops doctor", () => {
     const { result } = await doctor({ ...base, GITHUB_TOKEN: token.value });
     const { severity, message, hint } = result.findings.find(({ code }: { code: string }) => /^branch_/.test(code));
     expect(`${severity} ${message} ${hint}`).toMatch(finding);
+  });
+
+  test("warns of artifacts that writers can delete, and that none is left", async () => {
+    const { world, repository, push, settings, app, base, doctor } = await startSetUp();
+    const snapshots = `    snapshots: { artifact: true, recipients: [${await identityToRecipient(await generateX25519Identity())}] }\n`;
+    push({ ".github/talos-chatops.yaml": settings(app.id).replace("bot:", `${snapshots}bot:`) });
+    const { root } = await exampleRepository("talos-v1.11");
+    const { simulated } = await startExampleCluster({
+      root,
+      secrets: resolve("examples/secrets"),
+      signal: calm.signal,
+    });
+    onTestFinished(() => simulated.stop());
+    const TALOSCONFIG = join(await temporaryFolder({ talosconfig: simulated.talosconfig }), "talosconfig");
+    const GITHUB_TOKEN = world.addWorkflowToken(repository, { contents: "read", actions: "read" }).value;
+
+    const { codes } = await doctor({ ...base, GITHUB_TOKEN, TALOSCONFIG });
+    expect(codes).toEqual(
+      expect.arrayContaining(["settings: warning backup_deletable", "settings: warning backup_empty"]),
+    );
+    expect((await doctor({ ...base, GITHUB_TOKEN })).codes).toContain("settings: unknown backup_unknown");
   });
 
   test("skips GitHub without a token", async () => {

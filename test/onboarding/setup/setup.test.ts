@@ -140,6 +140,22 @@ describe("talos-chatops setup", () => {
     },
   );
 
+  test("warns that writers can delete the default backups", async () => {
+    const { setup } = await start();
+    expect(await setup("--mode solo --yes")).toContain("(backup_deletable)");
+  });
+
+  test("sets up backups in a bucket", async () => {
+    const { setup, merge } = await start();
+    const url = "https://lab.s3.eu-west-1.amazonaws.com";
+    const text = await setup(`--mode solo --backups ${url} --yes`);
+
+    expect(text).toContain("S3_SECRET_ACCESS_KEY");
+    expect(text).not.toContain("(backup_");
+    expect(parse(merge()[settings] ?? "").clusters.main.snapshots.s3).toEqual({ url, region: "eu-west-1" });
+    expect(merge()[schedule]).toContain("S3_ACCESS_KEY_ID");
+  });
+
   test("creates a snapshot key for a public repository even without backups, and shows it to nobody", async () => {
     const { setup, merge, server } = await start();
     const text = await setup("--mode solo --backups none --yes");

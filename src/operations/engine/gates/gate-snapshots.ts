@@ -29,3 +29,23 @@ export function gateUnsigned({ name, signed }: StoredSnapshot): readonly GateFin
   const hint = "Restore it only if you know who made it, for example with talosctl or before a CA rotation.";
   return [{ code: "snapshot_unsigned", severity: "warning", message, evidence: [], hint }];
 }
+
+/** A nightly backup, and six hours for a schedule that starts late. */
+export const maxBackupGapMs = 30 * 3_600_000;
+
+/** Warns if `latest` may not be the last snapshot that was taken. Deleting the newer ones leaves no other trace. */
+export function gateLatest(
+  { name, takenAt = "", newerUnsigned = 0 }: StoredSnapshot,
+  now: number | undefined,
+): readonly GateFinding[] {
+  const ageMs = now === undefined ? 0 : now - Date.parse(takenAt);
+  const evidence: string[] = [];
+  if (ageMs > maxBackupGapMs) evidence.push(`It is ${Math.floor(ageMs / 3_600_000)} hours old`);
+  if (newerUnsigned > 0) evidence.push(`Newer files without a readable, valid signature: ${newerUnsigned}`);
+  if (evidence.length === 0) return [];
+
+  const message = `Newer backups than ${name} may be missing`;
+  const hint =
+    "Check `etcd snapshots` and the runs of the schedule. If you have a newer snapshot, restore it by its name.";
+  return [{ code: "snapshot_outdated", severity: "warning", message, evidence, hint }];
+}

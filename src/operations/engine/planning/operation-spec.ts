@@ -72,7 +72,7 @@ export interface WriteAccess {
 export interface PreparePorts {
   readonly access: ReadAccess;
   readonly runner?: RunnerPlace;
-  /** With a clock, the plan of a sync names the next maintenance window. */
+  /** With a clock, the plan of a sync names the next maintenance window, and that of a restore warns of an old snapshot. */
   readonly clock?: Pick<Clock, "now">;
   /** Where `bootstrap` saves the kubeconfig. A workflow run saves none. */
   readonly kubeconfigFile?: KubeconfigFile;
