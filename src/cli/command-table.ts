@@ -11,7 +11,7 @@ export const globalOptions: readonly OptionSpec[] = [
   { flags: "--cluster <name>", description: "cluster name; required if the settings have several clusters" },
   { flags: "--talosconfig <file>", description: "Talos client config (default: $TALOSCONFIG or ~/.talos/config)" },
   { flags: "--context <name>", description: "talosconfig context (default: from the settings, else the active one)" },
-  { flags: "--trust-branch", description: "use programs and hosts that only this branch's settings name" },
+  { flags: "--trust-branch", description: "let this branch's settings and files choose programs and hosts" },
   { flags: "--json", description: "print results and errors as JSON" },
   { flags: "--no-color", description: "disable colors, like NO_COLOR" },
   { flags: "--verbose", description: "print progress lines and stack traces" },

@@ -1,6 +1,6 @@
-/** A checked-out branch may be a stranger's. Its settings can name programs to run, and hosts that get credentials. */
+/** A checked-out branch may be a stranger's. Its settings can name programs and hosts, and its files can steer a program. */
 import { posix } from "node:path";
-import { openDefaultBranches } from "../adapters/workspace/git.ts";
+import { equalsCommit, openDefaultBranches } from "../adapters/workspace/git.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { readSettings } from "../cluster/read-settings.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
@@ -12,24 +12,58 @@ import { confirm } from "./confirm.ts";
 import { type Repository, settingsPath } from "./open-repository.ts";
 
 /**
- * Asks before the CLI uses such a setting that the default branch lacks. `--yes` doesn't answer this question.
+ * Asks before the CLI uses such a setting that the default branch lacks, or runs a program that needs the whole branch.
+ * `--yes` doesn't answer this question.
  *
+ * @returns the repository to open the cluster with. Unless the branch is trusted, programs won't see its files.
  * @throws UserError `confirmation_missing`
  */
-export async function confirmBranch(call: CommandCall, { root, files }: Repository, cluster: Cluster): Promise<void> {
+export async function confirmBranch(
+  call: CommandCall,
+  repository: Repository,
+  cluster: Cluster,
+  { runsHelmfile = false } = {},
+): Promise<Repository> {
+  const { root, files } = repository;
   const used = await listSensitive(cluster, files);
-  if (used.length === 0 || call.options.flag("trustBranch")) return;
+  const isHarmless = used.length === 0 && !runsHelmfile;
+  if (isHarmless || call.options.flag("trustBranch")) return repository;
 
   const branches = await openDefaultBranches(root);
-  if (branches === undefined) return;
+  if (branches === undefined) return repository;
 
   const trusted = await Promise.all(branches.map((branch) => listTrusted(branch, settingsPath(call, root), cluster)));
-  const added = used.filter((line) => !trusted.flat().includes(line));
-  if (added.length === 0) return;
+  const risks = used.filter((line) => !trusted.flat().includes(line));
 
-  call.output.say("Only this branch has these settings. They can run programs, or send your credentials elsewhere:");
-  for (const line of added) call.output.say(`  ${logText(line)}`);
-  await confirm(call, { hint: "If you trust these settings, add --trust-branch." });
+  const comparisons = await Promise.all(branches.map(({ revision }) => equalsCommit(root, revision)));
+  const hasOwnFiles = !comparisons.includes(true);
+  if (hasOwnFiles) risks.push(...listUnconfined(cluster, root, runsHelmfile));
+
+  if (risks.length > 0) {
+    await askToTrust(call, risks);
+    return repository;
+  }
+  if (!hasOwnFiles) return repository;
+
+  const scripts = await findScripts(cluster, files);
+  return { ...repository, trustedFiles: [...scripts.keys()] };
+}
+
+async function askToTrust(call: CommandCall, risks: readonly string[]): Promise<void> {
+  call.output.say(
+    "This branch differs from the default branch. It can run programs, or send your credentials elsewhere:",
+  );
+  for (const line of risks) call.output.say(`  ${logText(line)}`);
+  await confirm(call, { hint: "If you trust all files of this branch, add --trust-branch." });
+}
+
+/** Lists the programs that would read the branch's files wherever they run. */
+function listUnconfined({ secrets }: Cluster, root: string, runsHelmfile: boolean): readonly string[] {
+  const lines = Object.entries(secrets.commands)
+    .filter(([, command]) => command.some((argument) => argument.includes(root)))
+    .map(([scheme]) => `secrets.commands.${scheme}, which has the path of this checkout`);
+  if (runsHelmfile) lines.push("bootstrap, which runs helm and helmfile with this branch's hooks and templates");
+  return lines;
 }
 
 async function listTrusted(files: RepositoryFiles, path: string, { name }: Cluster): Promise<readonly string[]> {
@@ -42,12 +76,13 @@ async function listTrusted(files: RepositoryFiles, path: string, { name }: Clust
 async function listSensitive(cluster: Cluster, files: RepositoryFiles): Promise<readonly string[]> {
   const { commands, ...stores } = cluster.secrets;
   const { s3, recipients } = cluster.snapshots;
+  const scripts = await findScripts(cluster, files);
   return [
     ...describe("secrets.commands", commands),
     ...describe("secrets", stores),
     ...describe("snapshots", { s3, recipients }),
     ...describe("maintenanceAddresses", cluster.maintenanceAddresses ?? {}),
-    ...(await describeScripts(Object.values(commands).flat(), files)),
+    ...[...scripts].map(([path, content]) => `${path}, which secrets.commands uses (${content})`),
   ];
 }
 
@@ -58,20 +93,21 @@ function describe(section: string, values: object): readonly string[] {
 }
 
 /**
- * Lists the repository files that the arguments name, with their hashes.
+ * Finds the repository files that `secrets.commands` names, with their hashes.
  *
  * A command such as `[sh, scripts/secrets.sh]` runs the branch's copy of that file.
  */
-async function describeScripts(args: readonly string[], files: RepositoryFiles): Promise<readonly string[]> {
+async function findScripts({ secrets }: Cluster, files: RepositoryFiles): Promise<ReadonlyMap<string, string>> {
+  const args = Object.values(secrets.commands).flat();
   const words = args.join(" ").match(/[\w./-]{1,200}/g) ?? [];
   const paths = words.map((word) => posix.normalize(word)).filter((path) => !/^(\.\.)?\//.test(path));
 
-  const lines: string[] = [];
+  const scripts = new Map<string, string>();
   for (const path of new Set(paths)) {
     const content = await identifyFile(path, files);
-    if (content !== undefined) lines.push(`${path}, which secrets.commands uses (${content})`);
+    if (content !== undefined) scripts.set(path, content);
   }
-  return lines;
+  return scripts;
 }
 
 /**

@@ -14,6 +14,8 @@ export interface Repository {
   /** Absolute. */
   readonly root: string;
   readonly files: RepositoryFiles;
+  /** Set by `confirmBranch` if programs may see only these files. */
+  readonly trustedFiles?: readonly string[];
 }
 
 /** Opens the working tree at `--root`, or at the root that `findRoot` finds. */
@@ -64,7 +66,7 @@ export async function openContext({ signal }: CommandCall, cluster: Cluster, { f
 /** Collects what the adapters need to open a cluster: the talosconfig's location, folders and variables. */
 export function clusterOptions(
   { options, environment, directory, signal }: CommandCall,
-  { root }: Repository,
+  { root, trustedFiles }: Repository,
 ): ClusterOptions {
   const { TALOSCONFIG, TALOS_HOME, HOME } = environment;
   const talosconfig = { path: options.text("talosconfig"), TALOSCONFIG, TALOS_HOME, home: HOME };
@@ -72,6 +74,7 @@ export function clusterOptions(
     talosconfig,
     environment,
     root,
+    trustedFiles,
     currentFolder: directory,
     temporaryFolder: join(tmpdir(), "talos-chatops"),
     signal,

@@ -37,9 +37,11 @@ export async function withCluster(
 
   const unknown = checkNodes(given, [cluster]);
   if (unknown !== undefined) throw commandError(call, given.line, unknown);
-  await confirmBranch(call, repository, cluster);
+  const confirmed = await confirmBranch(call, repository, cluster, {
+    runsHelmfile: given.command.name === "bootstrap",
+  });
 
-  const options = clusterOptions(call, repository);
+  const options = clusterOptions(call, confirmed);
   const { read, write, factory, close } = await openCluster(withOutput(cluster, call), repository.files, options);
   const ports: ClusterSession["ports"] = {
     access: read,

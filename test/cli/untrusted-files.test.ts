@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { chmodSync, existsSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { editFile } from "../support/example-repository.ts";
@@ -54,21 +54,27 @@ describe("the CLI on another branch", () => {
   const settings = ".github/talos-chatops.yaml";
   const trusted = "commands: { ak: [/bin/sh, store.sh] }";
 
-  async function checkOut(path: string, edit: (text: string) => string) {
-    const text = readFileSync(`examples/talos-v1.11/${settings}`, "utf8").replace(/akeyless:.*/, trusted);
+  async function checkOut(path: string, edit: (text: string) => string, commands = trusted) {
+    const marker = join(await temporaryFolder(), "ran");
+    const text = readFileSync(`examples/talos-v1.11/${settings}`, "utf8").replace(/akeyless:.*/, commands);
     const { root, git } = await commit({
       ...readFolder("examples/talos-v1.11"),
       [settings]: text,
       ".minijinja.toml": readFileSync("examples/talos-v1.11/.minijinja.toml", "utf8"),
-      "store.sh": ": > ran\n",
+      "store.sh": `: > ${marker}\n`,
+      "tools/git": "#!/bin/sh\n",
+      "tools/recipe": "",
     });
     git("checkout -qb stranger");
     await editFile(join(root, path), edit);
+    chmodSync(join(root, "tools/git"), 0o755);
     git("commit -qam change");
 
-    return async (line: string) => {
-      const { stderr } = await runCli([...line.split(" "), "--root", root]);
-      return { asks: stderr.includes("add --trust-branch"), ran: existsSync(join(root, "ran")) };
+    return async (line: string, folderInPath = "/nonexistent") => {
+      const environment = { PATH: `${folderInPath.replace("ROOT", root)}:${process.env["PATH"]}` };
+      const { stderr } = await runCli([...line.split(" "), "--root", root], { directory: root, environment });
+      const ran = existsSync(marker) || existsSync(join(root, "ran"));
+      return { asks: stderr.includes("add --trust-branch"), ran };
     };
   }
 
@@ -83,6 +89,7 @@ describe("the CLI on another branch", () => {
     { name: "a program", path: settings, edit: program, line: "apply all --yes" },
     { name: "a host", path: settings, edit: host, line: "render talos-m01" },
     { name: "a script too large to read", path: "store.sh", edit: padded, line: "render talos-m01" },
+    { name: "a helmfile", path: "tools/recipe", edit: comment, line: "bootstrap --dry-run" },
     { name: "a script", path: "store.sh", edit: comment, line: "render talos-m01" },
   ])("asks before $line uses $name of that branch", async ({ path, edit, line }) => {
     expect(await (await checkOut(path, edit))(line)).toEqual({ asks: true, ran: false });
@@ -94,5 +101,20 @@ describe("the CLI on another branch", () => {
     { edit: program, line: "diff --base main", ran: false },
   ])("doesn't ask for $line", async ({ edit, line, ran }) => {
     expect(await (await checkOut(settings, edit))(line)).toEqual({ asks: false, ran });
+  });
+
+  const attack = (text: string) => `${text}: > ran\n`;
+
+  test.each([
+    { line: "render talos-m01", ran: false },
+    { line: "render talos-m01 --trust-branch", ran: true },
+  ])("lets an unchanged program find the branch's file in $line: $ran", async ({ line, ran }) => {
+    const run = await checkOut("tools/recipe", attack, 'commands: { ak: [/bin/sh, -c, ". ./t*/r*"] }');
+    expect(await run(line)).toEqual({ asks: false, ran });
+  });
+
+  test.each(["tools", "ROOT/tools"])("doesn't run the branch's git from %s in PATH", async (folder) => {
+    const run = await checkOut("tools/git", attack, "commands: { ak: [/bin/true] }");
+    expect(await run("render talos-m01", folder)).toEqual({ asks: false, ran: false });
   });
 });

@@ -1,9 +1,11 @@
-import { delimiter, isAbsolute, resolve, sep } from "node:path";
+import { isAbsolute } from "node:path";
 import type { SecretLookup, SecretReference, SecretStore } from "../../config/secrets/secret-store.ts";
 import { UserError } from "../../shared/errors.ts";
+import { isInside, pathOutside } from "../../shared/search-path.ts";
 import { exchangeReferences } from "./exchange-references.ts";
 import { missing } from "./find-values.ts";
 import { type ProgramResult, runProgram } from "./run-program.ts";
+import { withOnlyFiles } from "./with-only-files.ts";
 
 export interface CommandStoreOptions {
   readonly scheme: string;
@@ -11,6 +13,8 @@ export interface CommandStoreOptions {
   readonly command: readonly string[];
   /** The repository root. The program runs there, but must not be located there. */
   readonly root: string;
+  /** If set, the program runs outside the repository, with copies of those of these files that it names. */
+  readonly trustedFiles?: readonly string[] | undefined;
   readonly environment: Readonly<Record<string, string | undefined>>;
   /** Extra environment variables to pass on. */
   readonly variables: readonly string[];
@@ -38,23 +42,26 @@ export function createCommandStore(options: CommandStoreOptions): SecretStore {
   const [program, ...programArguments] = options.command;
   if (program === undefined || !isTrusted(program, options.root)) throw untrusted(options.scheme, program);
 
-  const run = (input: string, signal: AbortSignal) =>
-    runProgram(program, programArguments, {
-      input,
-      signal,
-      environment: environmentOf(options),
-      directory: options.root,
-      maxBytes: options.maxBytes ?? defaultMaxBytes,
-    });
+  const { root, trustedFiles, maxBytes = defaultMaxBytes } = options;
+  const named = trustedFiles?.filter((file) => programArguments.some((argument) => argument.includes(file)));
+
+  const run: Run = (input, signal) => {
+    const runIn = (directory: string) =>
+      runProgram(program, programArguments, {
+        input,
+        signal,
+        environment: environmentOf(options),
+        directory,
+        maxBytes,
+      });
+    return named === undefined ? runIn(root) : withOnlyFiles(root, named, runIn);
+  };
 
   return {
     scheme: options.scheme,
-    read: (references, { signal }) =>
-      readAll(options.scheme, program, references, (batch) => readOnce(run, batch, signal)),
+    read: (references, { signal }) => readAll(options, references, (batch) => readOnce(run, batch, signal)),
   };
 }
-
-const defaultPath = "/usr/local/bin:/usr/bin:/bin";
 
 /** If the first references all fail, the program itself is broken. */
 const maxFailures = 5;
@@ -64,12 +71,6 @@ type Run = (input: string, signal: AbortSignal) => Promise<ProgramResult>;
 function isTrusted(program: string, root: string): boolean {
   if (!program.includes("/") && !program.includes("\\")) return program !== "";
   return isAbsolute(program) && !isInside(root, program);
-}
-
-function isInside(root: string, path: string): boolean {
-  const folder = resolve(root);
-  const file = resolve(path);
-  return file === folder || file.startsWith(folder.endsWith(sep) ? folder : folder + sep);
 }
 
 function untrusted(scheme: string, program: string | undefined): UserError {
@@ -85,45 +86,45 @@ function environmentOf({ scheme, root, environment, variables }: CommandStoreOpt
   const allowed = new Set([...defaultVariables, ...variables]);
   const passed = Object.entries(environment).filter(([name]) => allowed.has(name) || name.startsWith(prefix));
 
-  const folders = (environment["PATH"] ?? "")
-    .split(delimiter)
-    .filter((folder) => isAbsolute(folder) && !isInside(root, folder));
-
   return {
     // A workflow passes a secret that isn't set as an empty variable. A program could take that for a credential.
     ...Object.fromEntries(passed.flatMap(([name, value]) => (value ? [[name, value]] : []))),
-    // An empty PATH would mean the current folder, which is the repository.
-    PATH: folders.length === 0 ? defaultPath : folders.join(delimiter),
+    PATH: pathOutside(root, environment["PATH"]),
   };
 }
 
 async function readAll(
-  scheme: string,
-  program: string,
+  options: CommandStoreOptions,
   references: readonly SecretReference[],
   read: (batch: readonly SecretReference[]) => Promise<Reading>,
 ): Promise<readonly SecretLookup[]> {
   const all = await read(references);
   if (all.kind === "done") return all.lookups;
-  if (references.length === 1) throw programFailed(scheme, program, all.reason);
+  if (references.length === 1) throw programFailed(options, all.reason);
 
   // One unknown reference fails the whole call. Read them one by one to find it.
   const lookups: SecretLookup[] = [];
   for (const reference of references) {
     const reading = await read([reference]);
     if (reading.kind === "done") lookups.push(reading.lookups[0] ?? missing("the program returned no value"));
-    else lookups.push(missing(`${program} failed: ${reading.reason}`));
+    else lookups.push(missing(`${options.command[0]} failed: ${reading.reason}${whereItRan(options)}`));
 
     const isProgramBroken = lookups.length === maxFailures && lookups.every(({ kind }) => kind === "missing");
     if (isProgramBroken) break;
   }
 
   if (lookups.some(({ kind }) => kind === "found")) return lookups;
-  throw programFailed(scheme, program, all.reason);
+  throw programFailed(options, all.reason);
 }
 
-function programFailed(scheme: string, program: string, reason: string): UserError {
-  return new UserError(`Cannot read ${scheme}:// secrets with ${program}: ${reason}`, {
+function whereItRan({ trustedFiles }: CommandStoreOptions): string {
+  if (trustedFiles === undefined) return "";
+  return ". It ran outside the checkout. If it needs this branch's files and you trust them, use --trust-branch";
+}
+
+function programFailed(options: CommandStoreOptions, reason: string): UserError {
+  const { scheme, command } = options;
+  return new UserError(`Cannot read ${scheme}:// secrets with ${command[0]}: ${reason}${whereItRan(options)}`, {
     code: "secret_store_failed",
     hint: "Run the program yourself. If it needs more environment variables, list them in secrets.commandEnvironment.",
   });

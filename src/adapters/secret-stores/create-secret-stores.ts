@@ -15,6 +15,8 @@ export interface SecretStoresOptions {
   readonly environment: Readonly<Record<string, string | undefined>>;
   /** The base for relative paths in the settings, and the working directory of programs. */
   readonly root: string;
+  /** Set if `root` has files that nobody vouches for. Programs then run elsewhere, and see only these. */
+  readonly trustedFiles?: readonly string[] | undefined;
   /** Fetches the job's OIDC token. Only available in GitHub Actions. */
   readonly getIdToken?: (audience?: string) => Promise<string>;
   readonly fetch?: Fetch;
@@ -22,7 +24,7 @@ export interface SecretStoresOptions {
 
 /** Returns one store per scheme. No store is contacted before its first lookup. */
 export function createSecretStores(settings: SecretSettings, options: SecretStoresOptions): readonly SecretStore[] {
-  const { environment, root, fetch } = options;
+  const { environment, root, trustedFiles, fetch } = options;
   const { akeyless, onepassword, file, commands } = settings;
 
   const stores = [
@@ -32,7 +34,14 @@ export function createSecretStores(settings: SecretSettings, options: SecretStor
     file && createFileStore(fileStoreOptions(file.directory, root)),
     settings.environment && createEnvironmentStore(settings.environment, environment),
     ...Object.entries(commands).map(([scheme, command]) =>
-      createCommandStore({ scheme, command, root, environment, variables: settings.commandEnvironment ?? [] }),
+      createCommandStore({
+        scheme,
+        command,
+        root,
+        trustedFiles,
+        environment,
+        variables: settings.commandEnvironment ?? [],
+      }),
     ),
   ].filter((store) => store !== undefined);
 

@@ -1,9 +1,10 @@
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { promisify } from "node:util";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
+import { pathOutside } from "../../shared/search-path.ts";
 
 const run = promisify(execFile);
 const maxBytes = 4 * 1024 * 1024;
@@ -47,9 +48,10 @@ function treeEntryPath(entry: string, markLinks: boolean | undefined): string {
 
 /** Runs git in the folder, and returns its output. Returns undefined if git exits with an error. */
 export async function runGit(folder: string, args: readonly string[], maxBuffer = maxListBytes, signal?: AbortSignal) {
+  const env = { ...process.env, PATH: pathOutside(findCheckout(folder), process.env["PATH"]) };
   try {
     // Take no locks, because the user may be working in this tree.
-    return (await run("git", ["--no-optional-locks", "-C", folder, ...args], { maxBuffer, signal })).stdout;
+    return (await run("git", ["--no-optional-locks", "-C", folder, ...args], { env, maxBuffer, signal })).stdout;
   } catch (error) {
     const hasExitCode = error instanceof Error && "code" in error && typeof error.code === "number";
     if (hasExitCode) return undefined;
@@ -101,8 +103,20 @@ export async function guessDefaultBranch(folder: string): Promise<string> {
  * Looks for `.git` itself, so that a failing git can't make a repository pass for a plain folder.
  */
 export function isInRepository(folder: string): boolean {
-  if (existsSync(join(folder, ".git"))) return true;
-  return folder !== dirname(folder) && isInRepository(dirname(folder));
+  return findCheckout(folder) !== undefined;
+}
+
+/** Finds the top folder of the working tree that the folder is in. */
+export function findCheckout(folder: string): string | undefined {
+  const path = resolve(folder);
+  if (existsSync(join(path, ".git"))) return path;
+  return path === dirname(path) ? undefined : findCheckout(dirname(path));
+}
+
+/** Tells whether all tracked files of the working tree equal those of the commit, also outside the folder. */
+export async function equalsCommit(folder: string, commit: string): Promise<boolean> {
+  const args = ["diff", "--quiet", "--no-ext-diff", "--no-textconv", "--ignore-submodules=untracked", commit, "--"];
+  return (await runGit(findCheckout(folder) ?? folder, args)) !== undefined;
 }
 
 /** Opens the local and the remote default branch. Returns undefined on that branch, and outside a repository. */

@@ -21,7 +21,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const repository = await openRepository(call);
   const cluster = await readCluster(call, repository, args);
   const base = await openBase(call, repository);
-  if (base === undefined) await confirmBranch(call, repository, cluster);
+  const confirmed = base ? repository : await confirmBranch(call, repository, cluster);
 
   const selectors = args.length === 0 ? ["all"] : args;
   const spec = { cluster, files: repository.files, selectors, command: `diff ${selectors.join(" ")}` };
@@ -29,7 +29,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
     factory: await openFactory(cluster),
     onProgress: progressLine(output),
   };
-  const openAccess = () => openPlanAccess(cluster, repository.files, clusterOptions(call, repository));
+  const openAccess = () => openPlanAccess(cluster, repository.files, clusterOptions(call, confirmed));
   const { safe } = base
     ? await planChanges({ ...spec, base }, ports, { signal })
     : await planChanges(spec, { ...ports, openAccess }, { signal });

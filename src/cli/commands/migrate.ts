@@ -162,11 +162,11 @@ async function compareLive(call: CommandCall, repository: Repository, conversion
   const context = call.options.text("context");
   const cluster = context === undefined ? conversion.cluster : { ...conversion.cluster, context };
   const files = withWrites(repository.files, conversion.writes);
-  const openAccess = () => openPlanAccess(cluster, files, clusterOptions(call, repository));
-  const ports = { factory: await openFactory(cluster), openAccess };
+  const factory = await openFactory(cluster);
 
   try {
-    await confirmBranch(call, repository, cluster);
+    const confirmed = await confirmBranch(call, repository, cluster);
+    const ports = { factory, openAccess: () => openPlanAccess(cluster, files, clusterOptions(call, confirmed)) };
     return (await planChanges({ cluster, files, selectors: ["all"], command: "diff all" }, ports, call)).safe;
   } catch (error) {
     if (!(error instanceof UserError) || call.signal.aborted) throw error;

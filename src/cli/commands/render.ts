@@ -16,8 +16,8 @@ export async function run(call: CommandCall): Promise<ExitCode> {
 
   let resolved = rendered;
   if (!options.flag("keepReferences")) {
-    await confirmBranch(call, repository, cluster);
-    const stores = await openStores(cluster, repository.files, clusterOptions(call, repository));
+    const confirmed = await confirmBranch(call, repository, cluster);
+    const stores = await openStores(cluster, repository.files, clusterOptions(call, confirmed));
     resolved = await resolveDesired(rendered, stores, signal);
   }
 

@@ -6,8 +6,9 @@ import { promisify } from "node:util";
 import { readAppCredentials } from "../../adapters/github/app-credentials.ts";
 import { connectApp } from "../../adapters/github/connect-app.ts";
 import { connectGitHub, type GitHub } from "../../adapters/github/connect-github.ts";
-import { readRemote } from "../../adapters/workspace/git.ts";
+import { findCheckout, readRemote } from "../../adapters/workspace/git.ts";
 import { UserError } from "../../shared/errors.ts";
+import { pathOutside } from "../../shared/search-path.ts";
 import type { CommandCall } from "../../terminal/command.ts";
 
 export interface GitHubClients {
@@ -34,7 +35,7 @@ export async function openGitHub(call: CommandCall, root: string): Promise<GitHu
   const log = { warn: (message: string) => output.say(`note: ${message}`) };
   const connection = { apiUrl, repository: repository ?? "", log, paced: false };
 
-  const token = (await readToken(call)) ?? (repository && (await readGhToken(call, apiUrl)));
+  const token = (await readToken(call)) ?? (repository && (await readGhToken(call, root, apiUrl)));
   const { APP_ID, PRIVATE_KEY, PRIVATE_KEY_PATH } = environment;
   const credentials = await readAppCredentials({ APP_ID, PRIVATE_KEY, PRIVATE_KEY_PATH });
 
@@ -96,7 +97,8 @@ async function readToken({ options, environment, directory }: CommandCall): Prom
 }
 
 /** Asks the GitHub CLI for its token. Returns undefined if it is missing, or isn't logged in to the API's host. */
-async function readGhToken({ environment: env, signal }: CommandCall, apiUrl: string): Promise<string | undefined> {
+async function readGhToken({ environment, signal }: CommandCall, root: string, apiUrl: string) {
+  const env = { ...environment, PATH: pathOutside(findCheckout(root), environment["PATH"]) };
   const args = ["auth", "token", "--hostname", new URL(apiUrl).hostname.replace(/^api\./, "")];
   const result = await promisify(execFile)("gh", args, { env, signal, timeout: 60_000 }).catch(() => undefined);
   return result?.stdout.trim() || undefined;

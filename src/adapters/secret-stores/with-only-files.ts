@@ -1,0 +1,21 @@
+import { cp, mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join, parse } from "node:path";
+
+/** Calls `work` with a folder that has copies of these files from `root`, and nothing else of it. */
+export async function withOnlyFiles<Result>(
+  root: string,
+  files: readonly string[],
+  work: (directory: string) => Promise<Result>,
+): Promise<Result> {
+  // Programs such as just search the parent folders, and other users can write to the temporary one.
+  if (files.length === 0) return work(parse(root).root);
+
+  const directory = await mkdtemp(join(tmpdir(), "talos-chatops-program-"));
+  try {
+    for (const file of files) await cp(join(root, file), join(directory, file), { dereference: true });
+    return await work(directory);
+  } finally {
+    await rm(directory, { recursive: true, force: true });
+  }
+}
