@@ -50,15 +50,16 @@ async function planSetup(call: CommandCall, state: SetupState): Promise<readonly
   const runner = mode === "diff" ? "" : await chooseRunner(call, currentRunner(state));
   const { text, snapshotKey } = await editSettings(call, state, layout, mode);
   const settings = await readSettings(withSettings(text, state.local.files));
+  const edited = { ...layout, clusters: settings.clusters };
 
-  const values = { mode, settings, action, runner, paths: layout.paths, secrets: neededSecrets(layout) };
+  const values = { mode, settings, action, runner, paths: layout.paths, secrets: neededSecrets(edited) };
   const workflows = await planWorkflows(call, state, values);
   const owners = mode === "diff" ? [] : await planOwners(call, state);
 
   const steps: SetupStep[] = [];
   if (mode !== "diff") {
     steps.push(...(await planRepository(call, state, settings, runner)));
-    steps.push(...(await planSecrets(call, state, { ...layout, clusters: settings.clusters })));
+    steps.push(...(await planSecrets(call, state, edited)));
   }
   if (snapshotKey) steps.push(snapshotKey.step);
   // Last, so that no workflow exists before its protection.
