@@ -42,7 +42,7 @@ export async function cloneForSetup({ world, server, repository }: TestGitHub) {
   const action = world.addRepository("tools/talos-chatops");
   const token = (permissions = adminPermissions) =>
     world.addToken({ actor: world.addUser("alice"), permissions, repositories: [repository] }).value;
-  const environment = { GITHUB_API_URL: server.url, GITHUB_TOKEN: token(), HOME: root, PATH: join(root, "bin") };
+  const environment = { GITHUB_API_URL: server.url, GITHUB_TOKEN: token(), HOME: root, PATH: await temporaryFolder() };
   const setup = (line: string, variables: Readonly<Record<string, string>> = {}, answers?: readonly string[]) =>
     runCommand(
       `setup --action tools/talos-chatops@${action.branches.get("main")} ${line}`,

@@ -1,4 +1,4 @@
-import { readFileSync, rmSync, statSync } from "node:fs";
+import { readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { identityToRecipient } from "age-encryption";
 import { describe, expect, test } from "vitest";
@@ -9,6 +9,7 @@ import { openWorkspace } from "../../../src/adapters/workspace/open-workspace.ts
 import { detectSettings } from "../../../src/onboarding/init/detect-settings.ts";
 import { calm, startTestGitHub } from "../../support/github.ts";
 import { adminPermissions, cloneForSetup } from "../../support/setup-scene.ts";
+import { temporaryFolder } from "../../support/temporary-folder.ts";
 
 const settings = ".github/talos-chatops.yaml";
 const diff = ".github/workflows/talos-diff.yaml";
@@ -271,9 +272,12 @@ describe("talos-chatops setup", () => {
 
   test("uses the login of gh, and follows the settings and the default branch", async () => {
     const more = { [settings]: `${files[settings]}    onMerge: sync\nbot: { appId: 1, workflow: bot.yaml }\n` };
-    const { setup, write, token, repository } = await start(more, { defaultBranch: "trunk" });
-    await write("bin/gh", `#!/bin/sh\ntest "$*" = "auth token --hostname 127.0.0.1" && echo ${token()}\n`);
-    expect(await setup("--mode approval --yes", { GITHUB_TOKEN: "" })).toContain(
+    const { setup, write, token, repository, root } = await start(more, { defaultBranch: "trunk" });
+    const programs = await temporaryFolder();
+    const gh = `#!/bin/sh\ntest "$*" = "auth token --hostname 127.0.0.1" && echo ${token()}\n`;
+    writeFileSync(`${programs}/gh`, gh, { mode: 0o755 });
+    await write("bin/gh", "#!/bin/sh\necho from-the-checkout\n");
+    expect(await setup("--mode approval --yes", { GITHUB_TOKEN: "", PATH: `${root}/bin:${programs}` })).toContain(
       "Set up correctly on trunk: .github/workflows/bot.yaml",
     );
     const proposed = repository.objects.files(repository.issues.get(1)?.pull?.headSha ?? "");
