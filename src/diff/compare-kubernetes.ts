@@ -50,22 +50,26 @@ export function componentsOf({ node, config }: Pick<DesiredNode, "node" | "confi
 export function readVersion(image: ScalarNode | undefined): string | undefined {
   if (image === undefined) return undefined;
 
-  const tag = versionOf(image.value instanceof Secret ? image.value.reveal() : image.text) ?? "";
-  const version = /^v?\d+\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?(?![.\d])/.exec(tag)?.[0];
-  return version === undefined || isTagSplit(image) ? "unknown" : version;
+  const tag = image.value instanceof Secret ? tagAround(image.value) : versionOf(image.text);
+  return /^v?\d+\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?(?![.\d])/.exec(tag ?? "")?.[0] ?? "unknown";
 }
 
 /**
- * Checks whether the tag is made of several pieces.
+ * Reads the tag of an image with secrets. It is either written in Git, or comes from a single secret.
  *
+ * Parsing the whole image would tell whether a secret fits into it, and so its characters and length.
  * `:v1.34.` before a reference would print the first digits of that secret.
  */
-function isTagSplit({ value }: ScalarNode): boolean {
-  if (!(value instanceof Secret)) return false;
+function tagAround(image: Secret): string | undefined {
+  const pieces = image.revealPieces();
+  const written = pieces.map(({ text, reference }) => (reference ? "\0" : text)).join("");
+  const name = written.replace(/@.*/s, "");
+  const secrets = pieces.filter(({ reference }) => reference).slice(0, name.split("\0").length - 1);
+  const last = secrets.at(-1)?.text;
 
-  const pieces = value.revealPieces().flatMap(({ text }) => text || []);
-  const tag = pieces.join("\0").replace(/@.*/s, "").split(":").at(-1) ?? "";
-  return tag.replace(/^\0?v?\0?/, "").includes("\0");
+  if (name.endsWith("\0") && !name.includes(":")) return /:([^:@]+)(@|$)/.exec(last?.split("/").at(-1) ?? "")?.[1];
+  const [, prefix] = /:(v?)\0$/.exec(name) ?? [];
+  return prefix === undefined ? /:([^:\0]+)$/.exec(name)?.[1] : prefix + last;
 }
 
 /** Returns one warning for each pair of versions. */

@@ -61,6 +61,8 @@ export interface OnMergeContext {
   readonly history: MergeHistory;
   readonly ports: PreparePorts & { readonly clock: Clock };
   readonly lock: Pick<ClusterLock, "read">;
+  /** Removes the resolved secrets from an error. */
+  readonly redactError?: (error: unknown) => unknown;
   readonly signal: AbortSignal;
 }
 

@@ -26,7 +26,8 @@ const outcomes: Partial<Record<MergeNotice["kind"], MergeOutcome>> = {
 export async function followMerges(context: OnMergeContext): Promise<SyncDecision> {
   const { history } = context;
   const merge = await findOpenMerge(context);
-  const decision = await decideSync(merge, context).catch(async (error: unknown) => {
+  const decision = await decideSync(merge, context).catch(async (thrown: unknown) => {
+    const error = context.redactError?.(thrown) ?? thrown;
     if (merge && error instanceof UserError) await history.notify(merge, { kind: "waiting", reason: error.message });
     throw error;
   });

@@ -52,7 +52,7 @@ export async function compareWithLive(
 
     const source = request.earlier ? "proposed" : "trusted";
     for (const config of configsOf(built)) redactor.addSource(markReferences(config, stores), source);
-    redactor.addVisible(built.flatMap(renderedTexts));
+    redactor.addVisible([...built, ...desired].flatMap(renderedTexts));
 
     const compared = desired.map((result, index) => compareLiveNode(result, readings[index], redactor));
     for (const config of configsOf(desired)) redactor.learnProposed(config);
@@ -76,7 +76,7 @@ function markProposals(heads: readonly Desired[], trusted: readonly Desired[]): 
 /**
  * Lists the texts from a node's rendering that are safe to show.
  *
- * Rendering reads no secret, so its messages can only quote the repository.
+ * Rendering reads no secret, and a store never quotes one. So their messages can only quote the repository.
  */
 function renderedTexts(result: Desired): readonly string[] {
   const messages = result.kind === "failed" ? [result.error] : result.desired.notes;

@@ -1,4 +1,10 @@
-import type { ScalarNode } from "../config/tree/config-node.ts";
+import {
+  type ConfigNode,
+  type ConfigPath,
+  childrenOf,
+  formatPath,
+  type ScalarNode,
+} from "../config/tree/config-node.ts";
 import type { MachineConfig } from "../config/tree/machine-config.ts";
 import { Secret } from "../config/tree/secret.ts";
 import { normaliseDocument } from "../diff/compare-configs.ts";
@@ -27,6 +33,7 @@ export class ConfigSourceIndex {
   add({ documents }: MachineConfig, source: ConfigSource): void {
     this.kinds.add(source);
     for (const document of documents) {
+      this.addPaths(document.root, [], source);
       visitPlaces(normaliseDocument(document), documentPlace(document.id), (node, place) => {
         this.addVisible(place.key, source);
         this.addVisible(node.origin?.file ?? "", source);
@@ -53,6 +60,13 @@ export class ConfigSourceIndex {
     this.visibleTexts.add(text);
     this.onVisible?.(text);
     if (source === "trusted") this.trustedTexts.add(text);
+  }
+
+  /** Messages join keys into paths, which can spell a guess that no single key has. */
+  private addPaths(node: ConfigNode, path: ConfigPath, source: ConfigSource): void {
+    const children = [...childrenOf(node)];
+    if (children.length === 0) this.addVisible(formatPath(path), source);
+    for (const [step, child] of children) this.addPaths(child, [...path, step], source);
   }
 
   private addScalar(node: ScalarNode, place: Place, source: ConfigSource): void {

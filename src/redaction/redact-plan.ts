@@ -1,10 +1,10 @@
-import { scalarAt } from "../config/tree/config-node.ts";
-import type { DocumentDiff, NodeDiff } from "../diff/node-diff.ts";
+import { type ConfigPath, formatPath, scalarAt } from "../config/tree/config-node.ts";
+import type { Change, DocumentDiff, NodeDiff } from "../diff/node-diff.ts";
 import type { Plan } from "../diff/plan.ts";
 import { type Note, type SourceLocation, UserError } from "../shared/errors.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
 import { redactData } from "./redact-data.ts";
-import { redactKey, redactLiveTree, redactTree } from "./redact-tree.ts";
+import { redactKey, redactLiveKey, redactLiveTree, redactTree } from "./redact-tree.ts";
 import type {
   SafeDocumentDiff,
   SafeError,
@@ -81,7 +81,7 @@ function redactNode(node: NodeDiff, secrets: KnownSecrets): SafeNodeDiff {
   };
   if (node.kind === "unchanged") return { kind: "unchanged", ...base, ...image };
 
-  const paths = node.reboot.kind === "none" ? [] : node.reboot.paths.map(text);
+  const paths = node.reboot.kind === "none" ? [] : redactRebootPaths(node.reboot.paths, node.documents, secrets);
   return {
     kind: "changed",
     ...base,
@@ -107,10 +107,29 @@ function redactDocument(document: DocumentDiff, secrets: KnownSecrets): SafeDocu
     changes: changes.map(({ kind, path, origin, isPending }) => ({
       kind,
       isPending: isPending || undefined,
-      path: path.map((step) => (typeof step === "number" ? step : redactKey(step, secrets))),
+      path: redactPath({ kind, path }, secrets),
       origin: origin && redactLocation(origin, secrets.text),
     })),
   };
+}
+
+/** Only the node has the last key of a removal. */
+function redactPath({ kind, path }: Pick<Change, "kind" | "path">, secrets: KnownSecrets) {
+  return path.map((step, index) => {
+    if (typeof step === "number") return step;
+    const isLive = kind === "removed" && index === path.length - 1;
+    return isLive ? redactLiveKey(step, secrets) : redactKey(step, secrets);
+  });
+}
+
+/** Redacts the paths that need a reboot like those of the changes, which they repeat. */
+function redactRebootPaths(paths: readonly string[], documents: readonly DocumentDiff[], secrets: KnownSecrets) {
+  const shown = documents.flatMap(({ id, changes }) => {
+    const format = (path: ConfigPath) => formatPath(id.kind === undefined ? path : [id.kind, ...path]);
+    return changes.map((change) => [format(change.path), format(redactPath(change, secrets))] as const);
+  });
+  const byPath = new Map(shown);
+  return paths.map((path) => secrets.text(byPath.get(path) ?? path));
 }
 
 function redactNote(note: Note, text: RedactText): SafeNote {

@@ -40,9 +40,9 @@ export function redactLiveTree(root: MapNode, document: DocumentDiff, secrets: K
 
     return toMap(live, (key, value) => {
       const other = desired?.kind === "map" ? desired.entries.get(key) : undefined;
-      const shown = redactKey(key, secrets);
+      const shown = other ? redactKey(key, secrets) : redactLiveKey(key, secrets);
       const isKind = path.length === 0 && key === "kind";
-      if (isKind) return [shown, redactNode(value, placeBelow(place, key), secrets)];
+      if (isKind) return [key, redactNode(value, placeBelow(place, key), secrets)];
       return [other ? shown : asOld(shown), redact(value, other, placeBelow(place, key), [...path, key])];
     });
   }
@@ -90,4 +90,9 @@ function toMap(map: MapNode, redact: (key: string, value: ConfigNode) => readonl
 /** Redacts a map key. Users choose the keys of registries, labels and unknown kinds. */
 export function redactKey(key: string, secrets: KnownSecrets): SafeText {
   return secrets.replace(key, "setting") as SafeText;
+}
+
+/** Redacts a key that only the node has. A secret in it stays hidden, even if a pull request has guessed it. */
+export function redactLiveKey(key: string, secrets: KnownSecrets): SafeText {
+  return secrets.forLive.replace(key, "setting") as SafeText;
 }

@@ -11,27 +11,35 @@ export interface SecretScope {
   onResolved(value: string): void;
   /** Takes text that was made without any secret. It stays readable, even if it is a right guess. */
   onVisible(text: string): void;
+  /** Removes the resolved secrets from a `UserError`. The text of any other error is never shown. */
+  redactError(error: unknown): unknown;
 }
 
 /** Runs `work`, and removes the secrets that it has resolved from a `UserError` that it throws. */
 export async function withSecretScope<T>(work: (scope: SecretScope) => Promise<T>): Promise<T> {
   const secrets = new KnownSecrets(false);
+  // Random-looking tokens are left to the redactor that shows the error. It knows which are public.
+  const redactError = (error: unknown) => rewriteError(error, (text) => secrets.replace(text, "public"));
+
   try {
     return await work({
       onResolved: (value) => secrets.addEverywhere(value),
       onVisible: (text) => secrets.addVisible([text]),
+      redactError,
     });
   } catch (error) {
-    throw error instanceof UserError ? withoutSecrets(error, secrets) : error;
+    throw redactError(error);
   }
 }
 
-function withoutSecrets(error: UserError, secrets: KnownSecrets): UserError {
-  const texts = [error.message, error.hint, error.log] as const;
-  // Random-looking tokens are left to the redactor that shows the error. It knows which are public.
-  const redacted = redactData(texts, (text) => secrets.replace(text, "public") as SafeText);
-  const [message, hint, log] = redacted;
+/** Rewrites each text of a `UserError`. Returns the same error if nothing changes. */
+export function rewriteError(error: unknown, rewrite: (text: string) => string): unknown {
+  if (!(error instanceof UserError)) return error;
 
-  if (isDeepStrictEqual(redacted, texts)) return error;
-  return new UserError(message, { code: error.code, location: error.location, hint, log });
+  const texts = [error.message, error.hint, error.log] as const;
+  const rewritten = redactData(texts, (text) => rewrite(text) as SafeText);
+  const [message, hint, log] = rewritten;
+
+  if (isDeepStrictEqual(rewritten, texts)) return error;
+  return new UserError(message, { code: error.code, location: error.location, hint, log, cause: error.cause });
 }

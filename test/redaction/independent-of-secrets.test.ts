@@ -87,6 +87,7 @@ const probes: readonly ((guesses: readonly string[]) => object)[] = [
   (guesses) => ({ files: file("[other]", ...guesses) }),
   (guesses) => ({ time: { bootTimeout: guesses[0] } }),
   (guesses) => ({ nodeAnnotations: byIndex(guesses.map((guess) => `https://a.example/?q=${guess}`)) }),
+  (guesses) => ({ kubelet: { extraConfig: byIndex(guesses), image: `${sops("lines")}+/kubelet:v1.34.3` } }),
 ];
 
 const guess = fc.record({
@@ -133,6 +134,49 @@ describe("planChanges()", () => {
     const image = (patch: string) => ({ kubelet: { image: `ghcr.io/siderolabs/kubelet:v1.34.${patch}` } });
     const { text } = await publish({ head: image(sops("pin")), live: image("3"), values: { pin: "73914x" } });
     expect(text).not.toContain("73914");
+  });
+
+  /** Publishes a pull request for each of two values of the secret `a`. */
+  const publishBoth = (pair: readonly string[], scene: (secret: string) => Scene) =>
+    Promise.all(pair.map(async (a) => (await publish({ ...scene(a), values: { a } })).text));
+
+  it.each([`${sops("a")}+/kubelet:v1.35.0`, `a.example/kubelet:v1.35.0@sha256:${"0".repeat(58)}${sops("a")}`])(
+    "doesn't tell whether a secret fits into the image %s",
+    async (image) => {
+      const live = { kubelet: { image: "a.example/kubelet:v1.34.3" } };
+      const [one, other] = await publishBoth(["abc123", "Not One!"], () => ({ head: { kubelet: { image } }, live }));
+      expect(one).toBe(other);
+      expect(one).toContain("1.34.3 → 1.35.0");
+    },
+  );
+
+  it("confirms no guess that several keys spell", async () => {
+    const main = { token: sops("a") };
+    const head = { ...main, kubelet: { extraConfig: { orchard: { example: sops("a") } } } };
+    const live = (token: string) => ({ token, kubelet: { extraConfig: { orchard: { example: "1" } } } });
+    const [one, other] = await publishBoth(["orchard.example", "meadow.example"], (a) => ({
+      head,
+      main,
+      live: live(a),
+    }));
+    expect(one).toBe(other);
+  });
+
+  it("confirms no guess in a key that only the node has", async () => {
+    const main = { token: sops("a"), sysctls: { b: "1" }, files: [] };
+    const head = { ...main, certSANs: ["summer-2024"] };
+    const live = (token: string) => ({ token, sysctls: { b: "1", [token]: "true" }, env: { [token]: "" } });
+    const [one, other] = await publishBoth(["summer-2024", "winter-1999"], (a) => ({ head, main, live: live(a) }));
+    expect(one).toBe(other);
+  });
+
+  it("confirms no guess at the path of a live file", async () => {
+    const at = (path: string, op = "create") => ({ path, op, content: "a" });
+    const main = { files: [at(sops("a"))] };
+    const head = { files: [...main.files, at("/var/orchard", "append")] };
+    const scene = (path: string) => ({ head, main, live: { files: [at(path)] } });
+    const [one, other] = await publishBoth(["/var/orchard", "/var/meadow"], scene);
+    expect(one).toBe(other);
   });
 
   it("hides a value in public after its reference has left Git", async () => {

@@ -187,3 +187,67 @@ it("text() doesn't uncover a secret that begins inside another value", () => {
   for (const value of ["summer-2024", "cannot use s"]) redactor.learnValue(value);
   expect(redactor.text("cannot use summer-2024 here")).toBe("<secret> here");
 });
+
+const secrets = ["summer-2024", "winter-1999"];
+const guessLists = [[], ["summer-2024"], ["summer-20", "ummer-2024", "winter-1999"]];
+
+it.each(guessLists)(
+  "prepareOperation() hides a secret in a pod's name, with the guesses %s %s %s",
+  async (...guesses) => {
+    const layout = layouts["a list"];
+    const findingsFor = async (secret: string) => {
+      const head = layout([reference, ...guesses]).replace("v1.13.8", "v1.13.9");
+      const { spec, ports } = await openPullRequest("sync w1", layout, head, secret);
+      const kubernetes = ports.access.kubernetes;
+      const observe = kubernetes.observe.bind(kubernetes);
+      kubernetes.observe = async (...call) => {
+        const reading = await observe(...call);
+        if (reading.kind !== "read") return reading;
+
+        const pod = { namespace: secret, name: `${secret}-0`, uid: "1", node: "w1", phase: "Running", ready: true };
+        const pods = [...reading.facts.pods, { ...pod, labels: {}, images: {}, mirror: false, deleting: false }];
+        return { ...reading, facts: { ...reading.facts, pods } };
+      };
+
+      const { findings, redactor } = await prepareOperation(spec, ports, { signal });
+      return JSON.stringify(redactor.data(findings));
+    };
+
+    const [one, other] = await Promise.all(secrets.map(findingsFor));
+    expect(one).toBe(other);
+    expect(one).toContain("<secret>/<secret>-0");
+  },
+);
+
+it.each(["apply", "cordon"] as const)("operate() shows the same error from %s for each secret", async (call) => {
+  const layout = layouts["a list"];
+  const property = fc.asyncProperty(attackOn([...names, ...addresses]), async ({ pair, guesses, first }) => {
+    const head = layout([first, ...guesses]).replace("v1.13.8", call === "cordon" ? "v1.13.9" : "v1.13.8");
+    for (const secret of pair) {
+      const { world, spec, ports } = await openPullRequest("sync w1", layout, head, secret);
+      const refuse = async () => {
+        throw new UserError(`Cannot go on: denied ${secret} or ${guesses[0]} here`, { code: "kubernetes_failed" });
+      };
+      Object.assign(call === "cordon" ? ports.write.kubernetes : ports.write.nodes, { [call]: refuse });
+
+      const result = await world.time.pass(operate(spec, ports, undefined, { signal, stop: signal }), () => false);
+      expect(result?.progress.reason?.message).toContain("denied <value> or <value> here");
+    }
+  });
+  await fc.assert(property, { numRuns: 6 });
+});
+
+it("prepareOperation() doesn't compare a secret issuer with a guess in the endpoint", async () => {
+  const layout = layouts["a list"];
+  const head = layout([reference])
+    .replace(/endpoint: [^\s}]+/, "endpoint: https://orchard.example")
+    .replace("apiServer:", `apiServer:\n    extraArgs: { service-account-issuer: "${reference}" }`);
+  const findingsFor = async (secret: string) => {
+    const { spec, ports } = await openPullRequest("apply m1", layout, head, secret);
+    return (await prepareOperation(spec, ports, { signal })).findings;
+  };
+
+  const findings = await findingsFor("https://orchard.example");
+  expect(findings).toEqual(await findingsFor("https://meadow.example"));
+  expect(JSON.stringify(findings)).toContain("issuer");
+});

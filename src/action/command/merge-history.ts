@@ -39,8 +39,8 @@ export function withMergeContext<T>(
   work: (context: OnMergeContext) => Promise<T>,
 ): Promise<T> {
   const files = branch.history.filesAt(branch.sha);
-  return connector.withCluster(branch.cluster, files, ({ write: { lock }, ...ports }) =>
-    work({ ...branch, lock, ports }),
+  return connector.withCluster(branch.cluster, files, ({ write: { lock }, ...ports }, { redactError }) =>
+    work({ ...branch, lock, ports, redactError }),
   );
 }
 

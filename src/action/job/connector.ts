@@ -24,13 +24,17 @@ export interface Connector {
   optionsFor(cluster: Cluster): ClusterOptions;
   /** Signs with the talosconfig. It contacts no node. */
   signerFor(cluster: Cluster): Promise<ClusterSigner>;
-  /** Opens the cluster, and closes it when `work` ends. */
-  withCluster<T>(cluster: Cluster, files: RepositoryFiles, work: (ports: ClusterPorts) => Promise<T>): Promise<T>;
-  /** As `withCluster`, for a request that nobody has approved. The run's log doesn't learn the resolved secrets. */
-  readonly withUnapproved: Connector["withCluster"];
+  /**
+   * Opens the cluster, and closes it when `work` ends. The resolved secrets are removed from an error that it throws.
+   * The run's log and the runner never learn them: a mask would confirm a right guess, or hide a change.
+   */
+  withCluster<T>(cluster: Cluster, files: RepositoryFiles, work: ClusterWork<T>): Promise<T>;
 }
 
 export type ClusterPorts = Omit<OperatePorts, "holder" | "onOperation">;
+
+/** `scope` removes the resolved secrets from an error that the work reports itself. */
+type ClusterWork<T> = (ports: ClusterPorts, scope: SecretScope) => Promise<T>;
 
 interface ConnectorOptions extends Required<Pick<ClusterOptions, "signal" | "openArtifacts" | "workflow">> {
   readonly log: RunLog;
@@ -57,30 +61,16 @@ export function createConnector(
       workflow,
       getIdToken: getIDToken,
       onSecret: log.addSecret,
-      // The runner masks the job summary too. Before approval, that would confirm a guess or hide a change.
-      onResolved: inputs.phase === "operate" ? log.addSecret : log.redactor.learnValue,
       signal,
     };
   };
-  const withCluster = async <T>(
-    cluster: Cluster,
-    files: RepositoryFiles,
-    work: (ports: ClusterPorts) => Promise<T>,
-    scope?: SecretScope,
-  ) => {
+  const runInScope = async <T>(cluster: Cluster, files: RepositoryFiles, work: ClusterWork<T>, scope: SecretScope) => {
     const { openCluster } = await import("../../open-cluster.ts");
     const { read, write, factory, close } = await openCluster(cluster, files, { ...optionsFor(cluster), ...scope });
     try {
       const runner = findRunnerPlace(environment);
-      return await work({
-        access: read,
-        write,
-        factory,
-        runner,
-        clock: realClock,
-        isPublished,
-        onVisible: scope?.onVisible,
-      });
+      const { onVisible } = scope;
+      return await work({ access: read, write, factory, runner, clock: realClock, isPublished, onVisible }, scope);
     } finally {
       close();
     }
@@ -95,8 +85,7 @@ export function createConnector(
       close();
       return signer;
     },
-    withCluster,
-    withUnapproved: (cluster, files, work) => withSecretScope((scope) => withCluster(cluster, files, work, scope)),
+    withCluster: (cluster, files, work) => withSecretScope((scope) => runInScope(cluster, files, work, scope)),
   };
 }
 

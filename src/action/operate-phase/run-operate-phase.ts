@@ -106,7 +106,7 @@ export async function executeCommand(
 
   const sha = appliesHead(command) ? operation.sha : settingsSha;
   const files = context.repository.filesAt(sha);
-  return connector.withCluster(cluster, files, async (opened) => {
+  return connector.withCluster(cluster, files, async (opened, scope) => {
     const readLock = () => watchLock(opened.write.lock, { clock: opened.clock, signal, say: log.info });
     if (command.name === "unlock") {
       if (lockDigest(await readLock()) !== operation.digest)
@@ -139,7 +139,8 @@ export async function executeCommand(
       if (command.name === "continue") result = await resume(await readLock(), verified, ports, options);
       else result = await start(verified, ports, options);
       return await reportResult(result, verified, display, publisher);
-    } catch (error) {
+    } catch (thrown) {
+      const error = scope.redactError(thrown);
       const state = await display.fail(error, signal.aborted ? "cancelled" : "failed");
       // Once an operation has started, an error must not be reported as "nothing was changed".
       if (state === undefined || !(error instanceof UserError)) throw error;

@@ -48,7 +48,7 @@ export async function forecastSync(
 async function planSync(spec: OperationSpec, { connector, repository }: Job): Promise<Partial<SyncForecast>> {
   const abortable = { signal: AbortSignal.any([repository.signal, AbortSignal.timeout(timeoutMs)]) };
   try {
-    return await connector.withUnapproved(spec.cluster, spec.files, async ({ write: { lock }, ...ports }) => {
+    return await connector.withCluster(spec.cluster, spec.files, async ({ write: { lock }, ...ports }) => {
       const plan = await prepareOperation(spec, ports, abortable);
       const command = withConsents(spec.commandText, plan.findings);
       // Without Kubernetes, the lock can't be read. The gates report that.

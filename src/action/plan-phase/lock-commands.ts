@@ -42,7 +42,7 @@ export async function answerLockCommand(
   verifyRun(run, target.defaultBranch);
 
   const answer = (text: string): CommandResult => ({ answers: [{ kind: "said", message: redactor.text(text) }] });
-  return connector.withUnapproved(cluster, filesAt(target.settingsSha), async ({ write: { lock }, ...ports }) => {
+  return connector.withCluster(cluster, filesAt(target.settingsSha), async ({ write: { lock }, ...ports }) => {
     const watching = { clock: ports.clock, signal, say: log.info };
     if (command.name === "abort") {
       const onCancel = (record: OperationRecord) => showDiscarded(record, "It was aborted while it waited.", publisher);

@@ -48,7 +48,7 @@ export async function proposeOperation(
   }
 
   publisher.log.info(`Planning ${command.name} on ${cluster.name} at ${sha.slice(0, 12)}`);
-  const plan = await connector.withUnapproved(cluster, files, ({ write: _, ...ports }) =>
+  const plan = await connector.withCluster(cluster, files, ({ write: _, ...ports }) =>
     prepareOperation(spec, ports, { signal }),
   );
   const findings = [...plan.findings, ...noteDefaultBranch(await context.target())];

@@ -109,13 +109,35 @@ function isPercentage(node: ScalarNode): boolean {
 }
 
 function mergeUrlNodes(base: ScalarNode, patch: ScalarNode, place: MergePlace): ScalarNode {
-  // The parts of a secret reference aren't those of its URL. `resolveSecrets` checks that no part is lost.
-  const hasReference = (node: ScalarNode) => findReferences(node, anyScheme).length > 0;
-  if (base.replacedUrl || hasReference(base) || hasReference(patch)) return { ...patch, replacedUrl: base };
+  const hasReference = [base, patch].some((node) => findReferences(node, anyScheme).length > 0);
+  if (hasReference) return replaceSecretUrl(base, patch, place);
 
   const url = mergeUrls(base.text, patch.text);
   if (url === undefined) throw place.fail(patch, "cannot be merged: both URLs hold user information");
   return url === patch.text ? patch : { ...patch, value: url, text: url };
+}
+
+/**
+ * Replaces a URL as a whole, because merging would cut a secret into parts that the redaction doesn't know.
+ *
+ * Only the text in Git decides whether a part is lost. Looking at the secret would tell a pull request its characters.
+ */
+function replaceSecretUrl(base: ScalarNode, patch: ScalarNode, place: MergePlace): ScalarNode {
+  const later = writtenUrl(patch);
+  if (mergeUrls(writtenUrl(base), later) === mergeUrls("", later)) return patch;
+  throw place.fail(
+    patch,
+    "has a secret, so it can't be merged part by part with the earlier URL",
+    "Set the URL only once, or remove the earlier one with $patch: delete in a patch of its own.",
+  );
+}
+
+/** Returns a URL with a host name in place of each reference. One at the start stands for the scheme too. */
+function writtenUrl(node: ScalarNode): string {
+  return findReferences(node, anyScheme).reduceRight(
+    (text, { index, end }) => `${text.slice(0, index) || "https://"}secret${text.slice(end)}`,
+    node.text,
+  );
 }
 
 /** Keeps the base value, because Talos ignores `null` in a patch. In free YAML, it fails instead. */

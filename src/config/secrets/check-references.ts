@@ -61,7 +61,7 @@ function checkKey(text: string, schemes: readonly string[]): Problem | undefined
 
 /** Returns the first problem in a value's references, or else in the text around them. */
 function checkValue(node: ScalarNode, shown: Visibility | undefined, schemes: readonly string[]): Problem | undefined {
-  const { value: text, quoted, replacedUrl } = node;
+  const { value: text, quoted } = node;
   if (typeof text !== "string") return undefined;
 
   let rest = "";
@@ -73,9 +73,7 @@ function checkValue(node: ScalarNode, shown: Visibility | undefined, schemes: re
     end = reference.end;
   }
 
-  const problem = checkPlainText(rest + text.slice(end), shown, schemes);
-  if (problem) return problem;
-  return replacedUrl && checkValue(replacedUrl, shown, schemes);
+  return checkPlainText(rest + text.slice(end), shown, schemes);
 }
 
 function checkReference(reference: FoundReference, text: string, schemes: readonly string[]): Problem | undefined {

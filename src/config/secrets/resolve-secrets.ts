@@ -1,6 +1,5 @@
 import type { SecretSettings } from "../../cluster/cluster.ts";
 import { formatLocation, type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
-import { mergeUrls } from "../fields/merge-url.ts";
 import type { ConfigNode, ConfigPath, ScalarNode } from "../tree/config-node.ts";
 import { childrenOf, mapChildren } from "../tree/config-node.ts";
 import type { ConfigDocument, MachineConfig } from "../tree/machine-config.ts";
@@ -93,7 +92,6 @@ function collectReferences(configs: readonly MachineConfig[], schemes: readonly 
     }
 
     for (const { scheme, path, text } of referencesOf(node, schemes)) found.set(text, { scheme, path, text });
-    if (node.replacedUrl) visit(node.replacedUrl);
   };
 
   for (const { documents } of configs) for (const { root } of documents) visit(root);
@@ -107,7 +105,6 @@ function referencesOf(node: ScalarNode, schemes: readonly string[]) {
 interface MissingReference {
   readonly text: string;
   readonly reason: string;
-  readonly hint?: string;
   readonly place: string;
   readonly origin: SourceLocation | undefined;
 }
@@ -119,20 +116,8 @@ function replaceReferences(config: MachineConfig, schemes: readonly string[], lo
     return root.kind === "map" ? { ...document, root } : document;
 
     function replace(node: ConfigNode, path: ConfigPath): ConfigNode {
-      if (node.kind === "scalar") return replaceScalar(node, path);
+      if (node.kind === "scalar") return insertSecrets(node, path);
       return mapChildren(node, (child, step) => replace(child, [...path, step]));
-    }
-
-    function replaceScalar(node: ScalarNode, path: ConfigPath): ScalarNode {
-      if (node.replacedUrl === undefined) return insertSecrets(node, path);
-
-      const { replacedUrl, ...scalar } = node;
-      const earlier = replaceScalar(replacedUrl, path);
-      const later = insertSecrets(scalar, path);
-      // Merging would cut a secret into parts that the redaction doesn't know.
-      if (missing.length === 0 && mergeUrls(reveal(earlier), reveal(later)) !== mergeUrls("", reveal(later)))
-        missing.push({ ...partlyReplaced, place: formatField(document, path), origin: node.origin });
-      return later;
     }
 
     function insertSecrets(node: ScalarNode, path: ConfigPath): ScalarNode {
@@ -152,8 +137,6 @@ function replaceReferences(config: MachineConfig, schemes: readonly string[], lo
         }
 
         const inserted = insertedText(lookup, reference, node);
-        if (node.breaksYaml?.(inserted))
-          missing.push({ ...readAsYaml, text, place: formatField(document, path), origin: node.origin });
         pieces.push({ text: written.slice(end, index) }, { text: inserted, reference: text });
         end = next;
       }
@@ -166,19 +149,6 @@ function replaceReferences(config: MachineConfig, schemes: readonly string[], lo
   });
   return { documents, missing };
 }
-
-const reveal = ({ value, text }: ScalarNode) => (value instanceof Secret ? value.reveal() : text);
-
-const partlyReplaced = {
-  text: "in a URL",
-  reason: "Talos would merge it part by part with an earlier URL",
-  hint: "Set the URL only once, or remove the earlier one with $patch: delete in a patch of its own.",
-};
-
-const readAsYaml = {
-  reason: "topf would read some of its characters as YAML",
-  hint: 'Print the whole value with quote, as in {{ printf "key=%s" .Data.key | quote }}.',
-};
 
 function insertedText(
   { value, exact = value }: SecretLookup & { readonly kind: "found" },
@@ -215,7 +185,7 @@ function missingError(missing: readonly MissingReference[]): UserError {
   const location = missing.find(({ origin }) => origin !== undefined)?.origin;
   return new UserError(message, {
     code: "secret_missing",
-    hint: missing[0]?.hint ?? "Create the secret in its store, or correct the reference.",
+    hint: "Create the secret in its store, or correct the reference.",
     location,
   });
 }

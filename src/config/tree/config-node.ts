@@ -14,10 +14,6 @@ export interface ScalarNode {
   /** As written, without quotes: `0644` stays `0644`, which Go reads as octal and YAML 1.2 does not. */
   readonly text: string;
   readonly quoted: boolean;
-  /** Whether a secret would have changed the YAML that a template printed it into. */
-  readonly breaksYaml?: (secret: string) => boolean;
-  /** The earlier URL, if a secret kept the two from being merged. */
-  readonly replacedUrl?: ScalarNode;
   /** A pull request wrote this text, so it may be a guess at a secret. */
   readonly isProposed?: boolean;
   readonly origin?: Origin | undefined;

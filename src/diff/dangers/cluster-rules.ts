@@ -1,5 +1,7 @@
 import { atLeast } from "../../config/images/talos-version.ts";
+import { scalarsOf } from "../../config/tree/config-node.ts";
 import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import { Secret } from "../../config/tree/secret.ts";
 import { readVersion } from "../compare-kubernetes.ts";
 import {
   added,
@@ -13,7 +15,7 @@ import {
   readMatching,
   withDefault,
 } from "./config-rule.ts";
-import { hasValue, valuesAt, type WatchedValue } from "./watched-value.ts";
+import { type FoundValue, hasValue, valuesAt, type WatchedValue } from "./watched-value.ts";
 
 const endpoint = ["cluster.controlPlane.endpoint", "KubeClusterConfig:endpoint"];
 const etcdFlags = ["force-new-cluster", "name", "initial-advertise-peer-urls", "wal-dir", "unsafe-no-fsync"];
@@ -186,7 +188,16 @@ function otherIssuers(config: MachineConfig): readonly WatchedValue[] {
     "KubeServiceAccountConfig:issuer.issuerURL",
     ...apiServerFlag("service-account-issuer"),
   );
-  return issuers.filter(({ text }) => !hasValue(config, text, ...endpoint));
+  const endpoints = valuesAt(config, ...endpoint);
+  return issuers.filter((issuer) => !endpoints.some((other) => isKnownEqual(issuer, other)));
+}
+
+/** Compares two values of one config. If a pull request wrote either, it may be a guess, so no secret is read. */
+function isKnownEqual(a: FoundValue, b: FoundValue): boolean {
+  const scalars = [a, b].flatMap(({ node }) => scalarsOf(node));
+  const mayTestGuess =
+    scalars.some(({ isProposed }) => isProposed) && scalars.some(({ value }) => value instanceof Secret);
+  return !mayTestGuess && a.text === b.text;
 }
 
 function role(config: MachineConfig): readonly WatchedValue[] {

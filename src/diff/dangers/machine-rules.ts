@@ -1,5 +1,6 @@
 import { scalarAt } from "../../config/tree/config-node.ts";
 import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import { hasProposal } from "../limit-guesses.ts";
 import { added, at, type ConfigPair, type ConfigRule, changed, lost, readMatching } from "./config-rule.ts";
 import { type FoundValue, hasValue, textBelow, valuesAt, valuesBelow, type WatchedValue } from "./watched-value.ts";
 
@@ -213,14 +214,22 @@ const shippedFiles = [
 ];
 
 function findMissingFiles({ live, desired }: ConfigPair): readonly WatchedValue[] {
-  const existing = new Set([...shippedFiles, ...valuesAt(live, "machine.files.*.path").map(({ text }) => text)]);
+  const existing = new Set(shippedFiles);
+  const livePaths = new Set(valuesAt(live, "machine.files.*.path").map(({ text }) => text));
 
   const missing: WatchedValue[] = [];
   for (const file of valuesAt(desired, "machine.files.*")) {
     // Unresolved, or a pull request could guess a secret by comparing it with paths of its own.
-    const path = scalarAt(file.node, "path")?.text ?? "";
-    if (textBelow(file, "op") === "create") existing.add(path);
-    else if (!existing.has(path) && !hasValue(live, file.text, "machine.files.*")) missing.push(file);
+    const path = scalarAt(file.node, "path");
+    const text = path?.text ?? "";
+    // A live path may be a secret too, so a path that a pull request wrote isn't looked up.
+    const isLive = !hasProposal(path) && (livePaths.has(text) || isKept(file, live));
+    if (textBelow(file, "op") === "create") existing.add(text);
+    else if (!existing.has(text) && !isLive) missing.push(file);
   }
   return missing;
+}
+
+function isKept(file: FoundValue, live: MachineConfig): boolean {
+  return !hasProposal(file.node) && hasValue(live, file.text, "machine.files.*");
 }

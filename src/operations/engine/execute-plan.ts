@@ -24,6 +24,7 @@ import type {
   OperationSpec,
 } from "./planning/operation-spec.ts";
 import { findAccepted, repairsApi } from "./planning/plan-repair.ts";
+import { createProgressRedactor, withRedactedErrors } from "./redact-cluster-text.ts";
 import { withRedactedLogs, withRedactedWarnings } from "./redact-logs.ts";
 import { reportLateFailures, verifyCluster, verifyLeftovers } from "./rollout/look-again.ts";
 
@@ -55,7 +56,8 @@ export function openOperation(context: Omit<OperationContext, "progress">): Oper
     nodes: nodes.map(({ node: { name, role } }) => ({ name, role, state: "waiting", steps: [] })),
     findings: findings.filter((finding) => !isLeftToOutcome(finding, plan.prepared)),
   };
-  const onChange = (progress: OperationProgress) => ports.onOperation(redactor.data(progress));
+  const redact = createProgressRedactor(plan.prepared);
+  const onChange = (progress: OperationProgress) => ports.onOperation(redact(progress));
   return { ...context, progress: recordProgress(initial, { clock: ports.clock, onChange }) };
 }
 
@@ -83,7 +85,7 @@ export function refuse({ plan, progress }: OperationContext, reason: Reason): Op
   for (const { node } of plan.intent.nodes) progress.node(node.name, "not-started");
   progress.end("refused", reason);
   const { prepared } = plan;
-  return { progress: prepared.redactor.data(progress.current()), prepared };
+  return { progress: createProgressRedactor(prepared)(progress.current()), prepared };
 }
 
 /**
@@ -121,6 +123,8 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
   });
   if (plan.intent.repairs?.length) journal.beginRepair();
 
+  const { redactor, evidence } = plan.prepared;
+  const redacting = <Port extends object>(port: Port) => withRedactedErrors(port, redactor, evidence);
   return {
     id,
     cluster: context.spec.cluster,
@@ -128,12 +132,12 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     intent: plan.intent,
     undone: plan.undone,
     ports: {
-      probes: access,
+      probes: { ...access, kubernetes: redacting(access.kubernetes) },
       components: withRedactedLogs(access, plan.prepared),
       machines: access.machines,
       liveNodes: access.liveNodes,
-      nodeControl: withRedactedWarnings(write.nodes, plan.prepared),
-      kubernetesControl: write.kubernetes,
+      nodeControl: redacting(withRedactedWarnings(write.nodes, plan.prepared)),
+      kubernetesControl: redacting(write.kubernetes),
       openHelmfile: write.openHelmfile,
       snapshots: write.snapshots,
     },
@@ -228,7 +232,7 @@ async function executeAndClose(
   const snapshot = await discardTemporary(ended, plan, execution);
   const suggested = ended.state === "succeeded" ? plan.suggestedChange : undefined;
   return {
-    progress: prepared.redactor.data(progress.current()),
+    progress: createProgressRedactor(prepared)(progress.current()),
     prepared,
     snapshot,
     suggestedChange: suggested && prepared.redactor.data(suggested),

@@ -16,6 +16,7 @@ import type { OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
 import { findRunnerNode, orderNodes } from "./planning/order-nodes.ts";
 import { findRepairable } from "./planning/plan-repair.ts";
 import { withNewSchematics } from "./planning/submit-schematics.ts";
+import { redactFindings, withRedactedErrors } from "./redact-cluster-text.ts";
 import { withRedactedReasons } from "./redact-logs.ts";
 
 /**
@@ -26,17 +27,22 @@ import { withRedactedReasons } from "./redact-logs.ts";
 export async function prepare(
   definition: OperationDefinition,
   spec: OperationSpec,
-  ports: PreparePorts,
+  given: PreparePorts,
   options: Abortable & { readonly lock?: LockReading },
 ): Promise<ExecutablePlan> {
   const abortable = { signal: options.signal };
   requireClusterName(spec);
 
-  const inputs = await readInputs(definition, spec, ports, abortable);
+  const inputs = await readInputs(definition, spec, given, abortable);
+  const { redactor, evidence } = inputs.bound;
+  const kubernetes = withRedactedErrors(given.access.kubernetes, redactor, [...evidence.values()]);
+  const ports = { ...given, access: { ...given.access, kubernetes } };
+
   const draft = await definition.plan(spec, inputs, ports, abortable);
   const plan = { ...draft, isTimed: definition.isTimed?.(spec.command) };
   const lock = options.lock ?? (await readLock(inputs.observation, ports.access, abortable));
-  return withCommonGates(await withNewSchematics(plan, inputs, ports), spec, { ...inputs, lock }, ports);
+  const gated = await withCommonGates(await withNewSchematics(plan, inputs, ports), spec, { ...inputs, lock }, ports);
+  return { ...gated, prepared: { ...gated.prepared, findings: redactFindings(gated.prepared) } };
 }
 
 async function readInputs(

@@ -14,23 +14,33 @@ const settings = `clusters:
     nodes: { w1: { address: 192.0.2.11, role: worker } }
 `;
 
-it("withUnapproved() redacts its own error, and confirms no guess in the rest of the run", async () => {
-  const authority = createAuthority();
-  const client = authority.issueClient({ roles: ["os:admin"] });
-  const context = { name: "main", endpoints: ["192.0.2.11"], authority: authority.certificate, client };
-  const { connector, publisher } = quietJob({
-    INPUT_TALOSCONFIG: formatTalosconfig([context]),
-    PASSWORD: "summer-2024",
-  });
-  const files = memoryFiles({ ".github/talos-chatops.yaml": settings, "base.yaml": "version: v1alpha1" });
-  const cluster = chooseCluster(await readSettings(files), { selectors: [] });
+const cases = ["plan", "operate"].flatMap((phase) =>
+  ["summer-2024", "orchard", "739146"].map((secret) => [phase, secret]),
+);
 
-  const failing = connector.withUnapproved(cluster, files, async ({ access }) => {
-    const store = access.stores.find(({ scheme }) => scheme === "env");
-    await store?.read([{ scheme: "env", path: "PASSWORD", text: "env://PASSWORD" }], new AbortController());
-    throw new UserError("Cannot use summer-2024", { code: "input_invalid" });
-  });
+it.each(cases)(
+  "withCluster() in the %s job redacts %s from its error, and confirms no guess",
+  async (phase, secret) => {
+    const authority = createAuthority();
+    const client = authority.issueClient({ roles: ["os:admin"] });
+    const context = { name: "main", endpoints: ["192.0.2.11"], authority: authority.certificate, client };
+    const { connector, publisher } = quietJob({
+      INPUT_TALOSCONFIG: formatTalosconfig([context]),
+      INPUT_PHASE: phase,
+      PASSWORD: secret,
+    });
+    const files = memoryFiles({ ".github/talos-chatops.yaml": settings, "base.yaml": "version: v1alpha1" });
+    const cluster = chooseCluster(await readSettings(files), { selectors: [] });
 
-  await expect(failing).rejects.toThrow("Cannot use <secret>");
-  expect(publisher.redactor.text("help summer-2023 summer-2024")).toBe("help summer-2023 summer-2024");
-});
+    const failing = connector.withCluster(cluster, files, async ({ access }) => {
+      const store = access.stores.find(({ scheme }) => scheme === "env");
+      await store?.read([{ scheme: "env", path: "PASSWORD", text: "env://PASSWORD" }], new AbortController());
+      throw new UserError(`Cannot use ${secret}`, { code: "input_invalid" });
+    });
+
+    await expect(failing).rejects.toThrow("Cannot use <secret>");
+    const guesses = `help summer-2023 ${secret}`;
+    expect(publisher.redactor.text(guesses)).toBe(guesses);
+    expect(publisher.isClean([guesses])).toBe(true);
+  },
+);

@@ -110,12 +110,10 @@ describe("config.topf", () => {
     ["'{{ quote $s }}'", "a''b"],
     ["|\n      {{ $s }}", "a\nb"],
     ["|\n      {{ toJson $s }}", "a&b"],
-  ])("refuses %j for the secret %j, which topf would change", async (yaml = "", value = "") => {
-    await expect(withSecret(printing(yaml), value)).rejects.toMatchObject({
-      message: expect.not.stringContaining(value),
-      hint: expect.stringContaining("quote"),
-      location: { file: "all/a.yaml.tpl", line: 3 },
-    });
+  ])("inserts the secret as it is stored into %j, although topf would change %j", async (yaml = "", value = "") => {
+    const [plain] = sansOf(await withSecret(printing(yaml), "x"));
+    const inserted = /quote \$s }}'|toJson/.test(yaml) ? JSON.stringify(value).slice(1, -1) : value;
+    expect(sansOf(await withSecret(printing(yaml), value))).toEqual([plain.replace("x", inserted)]);
   });
 
   test.each([
@@ -140,18 +138,21 @@ describe("config.topf", () => {
     "all/a.yaml": urls.map((url) => `cluster: { controlPlane: { endpoint: "${url}" } }`).join("\n---\n"),
   });
 
+  const secretUrls = ["https://a.test", "https://a.test/path", "https://user@a.test?query#part"];
+
   test.each([
-    [["ref+env://S", "https://b.test"], "part by part"],
-    [["env://S", "https://b.test", "https://c.test"], "part by part"],
-    [["https://b.test?query", "ref+env://S"], "part by part"],
-    [["ref+sops://a?address=b", "https://b.test"], "parameters"],
-  ])("refuses to merge the URLs %j", async (urls, reason) => {
-    await expect(withSecret(endpoints(urls), "https://a.test/path")).rejects.toThrow(reason);
+    [["https://b.test?query", "ref+env://S"]],
+    [["https://b.test/old", "env://S"]],
+    [["ref+env://S+/path", "https://b.test"]],
+  ])("refuses to merge the URLs %j, whatever the secret is", async (urls) => {
+    for (const url of secretUrls) await expect(withSecret(endpoints(urls), url)).rejects.toThrow("part by part");
   });
 
-  test("lets a secret URL replace one with the same parts", async () => {
-    const { text } = await withSecret(endpoints(["https://b.test/old", "env://S"]), "https://a.test/path");
-    expect(text).toContain("endpoint: https://a.test/path\n");
+  test.each(secretUrls)("replaces the secret URL %s as a whole, and another URL by it", async (url) => {
+    const endpointOf = async (...urls: string[]) =>
+      parseAllDocuments((await withSecret(endpoints(urls), url)).text)[0]?.toJS().cluster.controlPlane.endpoint;
+    expect(await endpointOf("env://S", "https://b.test", "https://c.test")).toBe("https://c.test");
+    expect(await endpointOf("https://b.test", "env://S")).toBe(url);
   });
 
   const loop = "{{ range 30 }}{{ $a := indent 100000 `` }}{{ end }}";

@@ -1,0 +1,98 @@
+/**
+ * Redacts text from the cluster while it is still known where it came from. Later, a secret that the pull request
+ * contains has to stay readable, because redacting the pull request's own text would confirm the guess.
+ */
+import { parseLiveConfig } from "../../diff/compare-node.ts";
+import type { NodeEvidence } from "../../diff/digest-plan.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import type { Redactor } from "../../redaction/create-redactor.ts";
+import { redactData, type SafeText } from "../../redaction/redact-data.ts";
+import { rewriteError } from "../../redaction/secret-scope.ts";
+import type { OperationProgress } from "../state/operation.ts";
+import type { OperationPlan } from "./planning/operation-spec.ts";
+
+/** Returns a port whose errors hide config values like a log does. A server can quote both a secret and a guess at it. */
+export function withRedactedErrors<Port extends object>(
+  port: Port,
+  redactor: Redactor,
+  evidence: readonly NodeEvidence[],
+): Port {
+  const redactAnswer = (message: string) => {
+    // "Cannot <action>: " is our own text.
+    const [, action = "", answer = ""] = /^(Cannot .*?: )?(.*)$/s.exec(message) ?? [];
+    return action + redactor.log(answer, configsOf(evidence));
+  };
+  const fail = (error: unknown) => Promise.reject(rewriteError(error, redactAnswer));
+
+  return new Proxy(port, {
+    get(target, key) {
+      const member: unknown = Reflect.get(target, key);
+      if (typeof member !== "function") return member;
+      return (...values: unknown[]) => {
+        const result: unknown = member.apply(target, values);
+        return result instanceof Promise ? result.catch(fail) : result;
+      };
+    },
+  });
+}
+
+/** Joins the configs of all nodes, because Kubernetes can quote any of them. */
+function configsOf(evidence: readonly NodeEvidence[]) {
+  const live = evidence.flatMap(({ desired, live }) =>
+    desired && live ? parseLiveConfig(desired.node, live).config.documents : [],
+  );
+  const desired = evidence.flatMap((node) => node.desired?.config.documents ?? []);
+  return { live: { documents: live }, desired: { documents: desired } };
+}
+
+/** These findings quote the cluster, and of the pull request only the name of their node. */
+const aboutLiveNames = /^(budget_|drain_|etcd_foreign_member|node_(identity|not_ready))/;
+
+/** Redacts the names and values from the cluster in a plan's findings. */
+export function redactFindings({ findings, observation, redactor }: OperationPlan): readonly GateFinding[] {
+  const redactNames = createNameRedactor(observation, redactor);
+
+  return findings.map((finding) => {
+    if (finding.code.startsWith("check_")) return { ...finding, evidence: finding.evidence.map(redactor.liveText) };
+    if (!aboutLiveNames.test(finding.code)) return finding;
+
+    return { ...redactNames(finding, finding.node ? [finding.node] : []), code: finding.code };
+  });
+}
+
+/** Returns a function that redacts an operation's progress. Its steps and reasons can name pods and budgets. */
+export function createProgressRedactor({ observation, redactor }: OperationPlan) {
+  const redactNames = createNameRedactor(observation, redactor);
+  const nodeNames = observation.nodes.map(({ node }) => node.name);
+
+  return ({ findings, ...progress }: OperationProgress) =>
+    redactor.data<OperationProgress>({ ...redactNames(progress, nodeNames), findings });
+}
+
+/** Returns a function that redacts each live name which holds a secret, except within the names that it has to keep. */
+function createNameRedactor(observation: ClusterObservation, redactor: Redactor) {
+  const secretNames = [...new Set(liveNames(observation))].filter((name) => redactor.liveText(name) !== name);
+
+  return <Data>(data: Data, kept: readonly string[]): Data => {
+    if (secretNames.length === 0) return data;
+
+    const longestFirst = [...secretNames, ...kept].toSorted((a, b) => b.length - a.length);
+    const pattern = new RegExp(longestFirst.map((name) => name.replace(/\W/g, "\\$&")).join("|"), "g");
+    const redactName = (name: string) => (kept.includes(name) ? name : redactor.liveText(name));
+    return redactData(data, (text) => text.replace(pattern, redactName) as SafeText) as Data;
+  };
+}
+
+function liveNames({ nodes, kubernetes }: ClusterObservation): readonly string[] {
+  const machines = nodes.flatMap(({ reading }) => (reading.kind === "read" ? [reading.facts] : []));
+  const members = machines.flatMap(({ etcd }) => etcd?.members ?? []);
+  const { pods = [], budgets = [] } = kubernetes.kind === "read" ? kubernetes.facts : {};
+
+  return [
+    ...[...machines, ...members].map(({ hostname }) => hostname),
+    ...machines.flatMap(({ kubernetesName }) => kubernetesName ?? []),
+    ...[...pods, ...budgets].flatMap(({ namespace, name }) => [namespace, name]),
+    ...pods.flatMap(({ claims = [] }) => claims),
+  ];
+}
