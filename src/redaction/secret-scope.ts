@@ -41,5 +41,8 @@ export function rewriteError(error: unknown, rewrite: (text: string) => string):
   const [message, hint, log] = rewritten;
 
   if (isDeepStrictEqual(rewritten, texts)) return error;
-  return new UserError(message, { code: error.code, location: error.location, hint, log, cause: error.cause });
+
+  // The class and its fields decide what happens next, such as whether a write may have arrived.
+  const copy = new UserError(message, { code: error.code, cause: error.cause });
+  return Object.assign(Object.setPrototypeOf(copy, Object.getPrototypeOf(error)), error, { hint, log });
 }

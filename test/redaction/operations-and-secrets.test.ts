@@ -1,6 +1,7 @@
 /** A pull request learns nothing about a secret from the plan of an operation, or from the log of a failed one. */
 import fc from "fast-check";
 import { expect, it } from "vitest";
+import { UnansweredError } from "../../src/adapters/talos/writing/execute.ts";
 import type { SecretStore } from "../../src/config/secrets/secret-store.ts";
 import { operate, prepareOperation } from "../../src/operations/operate.ts";
 import { createRedactor } from "../../src/redaction/create-redactor.ts";
@@ -136,6 +137,15 @@ it.each(["739146", "orchard", "summer-2024"])("withSecretScope() removes %s from
   });
 });
 
+it("withSecretScope() keeps the class of an error that it redacts", async () => {
+  const failing = withSecretScope(async ({ onResolved }) => {
+    onResolved("summer-2024");
+    throw new UnansweredError("Cannot use summer-2024", { code: "unreachable" });
+  });
+  await expect(failing).rejects.toBeInstanceOf(UnansweredError);
+  await expect(failing).rejects.toThrow("Cannot use <secret>");
+});
+
 it("operate() shows the same log for each secret, whatever the pull request has guessed", async () => {
   const layout = layouts["a list"];
   const property = fc.asyncProperty(attackOn([...names, ...addresses]), async ({ pair, guesses, first }) => {
@@ -189,11 +199,15 @@ it("text() doesn't uncover a secret that begins inside another value", () => {
 });
 
 const secrets = ["summer-2024", "winter-1999"];
-const guessLists = [[], ["summer-2024"], ["summer-20", "ummer-2024", "winter-1999"]];
+const guessLists = [
+  { guesses: [] },
+  { guesses: ["summer-2024"] },
+  { guesses: ["summer-20", "ummer-2024", "winter-1999"] },
+];
 
 it.each(guessLists)(
-  "prepareOperation() hides a secret in a pod's name, with the guesses %s %s %s",
-  async (...guesses) => {
+  "prepareOperation() hides a secret in a pod's name, with the guesses $guesses",
+  async ({ guesses }) => {
     const layout = layouts["a list"];
     const findingsFor = async (secret: string) => {
       const head = layout([reference, ...guesses]).replace("v1.13.8", "v1.13.9");
@@ -240,7 +254,7 @@ it.each(["apply", "cordon"] as const)("operate() shows the same error from %s fo
 it("prepareOperation() doesn't compare a secret issuer with a guess in the endpoint", async () => {
   const layout = layouts["a list"];
   const head = layout([reference])
-    .replace(/endpoint: [^\s}]+/, "endpoint: https://orchard.example")
+    .replace("cluster:", "cluster:\n  controlPlane: { endpoint: https://orchard.example }")
     .replace("apiServer:", `apiServer:\n    extraArgs: { service-account-issuer: "${reference}" }`);
   const findingsFor = async (secret: string) => {
     const { spec, ports } = await openPullRequest("apply m1", layout, head, secret);
