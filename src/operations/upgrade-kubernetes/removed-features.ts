@@ -28,7 +28,7 @@ export const removedFeatures: Readonly<Partial<Record<number, RemovedFeatures>>>
   29: { apis: [{ apiVersion: "networking.k8s.io/v1alpha1", kind: "ClusterCIDR" }] },
   30: {
     featureGates: [
-      ...["ExpandedDNSConfig", "ExperimentalHostUserNamespaceDefaultingGate", "IPTablesOwnershipCleanup"],
+      ...["ExpandedDNSConfig", "ExperimentalHostUserNamespaceDefaulting", "IPTablesOwnershipCleanup"],
       ...["KubeletPodResources", "KubeletPodResourcesGetAllocatable", "MinimizeIPTablesRestore"],
       ...["ProxyTerminatingEndpoints", "RemoveSelfLink"],
     ],
@@ -70,7 +70,7 @@ export const removedFeatures: Readonly<Partial<Record<number, RemovedFeatures>>>
     flags: { kubelet: ["cloud-config"] },
   },
   35: {
-    featureGates: ["SizeMemoryBackedVolumes", "UserNamespacesHostNetworkSupport"],
+    featureGates: ["SizeMemoryBackedVolumes", "UserNamespacesPodSecurityStandards"],
     flags: { kubelet: ["pod-infra-container-image"] },
   },
   36: {
