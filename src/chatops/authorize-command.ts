@@ -27,6 +27,7 @@ export function authorizeCommand(
   const selectors = selectorsOf(command);
   const byDefault = "nodes" in command ? cluster.nodes : [];
   const nodes = selectors.length === 0 ? byDefault : selectNodes(cluster.name, cluster.nodes, selectors);
+
   const trustedRoles = new Map(cluster.defaultBranchNodes.map(({ name, role }) => [name, role]));
   const nodeRoles = nodes.map(({ name, role }) => (trustedRoles.get(name) === role ? role : undefined));
   return decidePermission(command, person, rules, nodeRoles);

@@ -164,6 +164,7 @@ function originalPositions(text: string): (index: number) => number {
   const keep = (end: number) => {
     for (let index = from; index < end; index += 1) positions[kept++] = index;
   };
+
   for (const match of text.matchAll(dropped)) {
     keep(match.index);
     from = match.index + match[0].length;

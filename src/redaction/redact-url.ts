@@ -26,11 +26,13 @@ export function redactUrl(text: string, secrets: Scrubber): string {
 function findCredentials(text: string): readonly ValueMatch[] {
   const match = url.exec(text);
   if (match === null) return [];
+
   const parts = (group: number, pattern: RegExp) =>
     [...(match[group] ?? "").matchAll(pattern)].map(({ 0: whole, 1: part = whole, index }) => {
       const end = (match.indices?.[group]?.[0] ?? 0) + index + whole.length;
       return { start: end - part.length, end, value: decode(part) };
     });
+
   const tokens = parts(2, /[^/]+/g).filter(isToken);
   const query = parts(3, /(?:[^&=]*=)?([^&]*)/g);
   return [...parts(1, /.+/gs), ...tokens, ...query, ...parts(4, /.+/gs)].filter(({ value }) => value !== "");

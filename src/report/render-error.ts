@@ -19,6 +19,7 @@ export function renderErrorComment(error: SafeError, context: ReportContext): st
 export function renderErrorText(error: SafeError, options: { readonly color: boolean }): string {
   const label = paint("error:", "red", options);
   if (error.kind === "bug") return `${label} Internal error in talos-chatops. See the log.`;
+
   const lines = [`${label} ${logText(error.message)}`];
   if (error.location !== undefined)
     lines.push(`  ${paint("at", "dim", options)} ${logText(formatLocation(error.location))}`);

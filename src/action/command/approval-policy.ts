@@ -55,6 +55,7 @@ export async function requireReviewers(environment: string, risk: Risk, { github
   if (protection.kind === "unknown") throw environmentUnreadable(environment);
   if (protection.kind === "missing") throw unavailable(`the environment ${environment} doesn't exist`, risk);
   if (protection.reviewers === 0) throw unavailable(`the environment ${environment} has no required reviewers`, risk);
+
   if (protection.limitsBranches) return [];
   return [`Workflows on any branch can use ${environment}. Limit it to the default branch.`];
 }

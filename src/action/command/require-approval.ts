@@ -95,6 +95,7 @@ async function verifyApprovalComment(approval: ApprovalRecord, request: RequestR
   const { commentId, number, person, digest } = approval;
   const comment = { id: commentId, position: number, since: request.requestedAt };
   const [line] = await readCommentLines(comment, { author: person, pullRequest: request.pullRequest }, repository);
+
   const command = commandIn(line);
   if (command?.name === "approve" && digest.startsWith(command.plan)) return;
   throw commentChanged(`${person.login}'s comment doesn't approve this plan`);

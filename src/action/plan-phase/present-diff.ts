@@ -73,6 +73,7 @@ export function presentDiff(
 /** Logs why there is no diff, and renders that reason in its place. */
 export function presentFailure(error: unknown, { links, log, redactor }: Publisher, cluster?: string): ClusterDiff {
   log.failure(error);
+
   const safe = redactor.error(error);
   const reason = safe.kind === "user" ? safe.message : internalError;
   const failure = cluster === undefined ? reason : `${cluster}: ${reason}`;

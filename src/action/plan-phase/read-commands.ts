@@ -57,6 +57,7 @@ async function renderSelected({ clusters, files, selectors }: Selection, signal:
   const cluster = requireOne(clusters);
   const context = await openRenderContext(files, { signal });
   const nodes = selectNodes(cluster.name, await identifyNodes(cluster, context), selectors);
+
   const rendered = requireOne(await desireNodes(cluster, nodes, context, { concurrency: 1 }));
   if (rendered.kind === "failed") throw rendered.error;
   return rendered.desired;

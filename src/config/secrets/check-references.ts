@@ -79,11 +79,13 @@ function checkValue(node: ScalarNode, shown: Visibility | undefined, schemes: re
 function checkReference(reference: FoundReference, text: string, schemes: readonly string[]): Problem | undefined {
   const { scheme, path, index, end } = reference;
   if (!schemes.includes(scheme)) return noStore(scheme);
+
   const isWrapped = /(?:\{\{|\$[{(]) *["']?$/.test(text.slice(Math.max(0, index - 8), index));
   const isCutShort = !reference.filter && !"+}".includes(text.charAt(end - 1)) && /[$*[{\p{L}]/u.test(text.charAt(end));
   const isNested = text.endsWith("ref+", end) && /^\w+:\/\//.test(text.slice(end, end + 30));
   const lacksNames = scheme === "op" && !/^[^/]+(?:\/[^/]+){2,3}$/.test(path);
   if (isWrapped || isCutShort || isNested || lacksNames) return malformed(scheme);
+
   return scheme.startsWith("ref+") ? checkValsParameters(reference) : undefined;
 }
 

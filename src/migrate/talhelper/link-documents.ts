@@ -83,6 +83,7 @@ function bond(link: Link): readonly MapData[] {
   const options = Object.entries(entriesOf(written))
     .filter(([key]) => !["interfaces", "deviceSelectors", "primary", "adActorSystem"].includes(key))
     .map(([key, node]) => [bondNames[key] ?? key, node.kind === "list" ? node : nonZero(written, key)]);
+
   const links = [...talconfigItemsAt(written, "interfaces"), ...members];
   return written ? [{ kind: "BondConfig", name, links, ...Object.fromEntries(options), ...addressing(link) }] : [];
 }

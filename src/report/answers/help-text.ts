@@ -51,6 +51,7 @@ function entryText(entry: CommandSpec): string {
     }),
     ...(entry.usesCommit ? [[codeSpan(commitForm), escapeMarkdown(commitDescription)]] : []),
   ];
+
   const also = aliases.length === 0 ? "" : ` Alias: ${aliases.map(codeSpan).join(", ")}.`;
   const lines = examples.map(({ line, does }) => `- ${codeSpan(`${prefixOf(entry)} ${line}`)}: ${does}`);
   const label = entry.sources.includes("label") ? ` As a label: ${codeSpan(labelForm(entry))}.` : "";

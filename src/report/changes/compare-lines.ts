@@ -29,12 +29,14 @@ function part(kind: LinePart["kind"], lines: readonly OutlineLine[]): readonly L
 function compareByPath(live: readonly OutlineLine[], desired: readonly OutlineLine[]): readonly LinePart[] {
   const inLive = new Set(live.map(identify));
   const inDesired = new Set(desired.map(identify));
+
   const parts: { kind: LinePart["kind"]; lines: OutlineLine[] }[] = [];
   const add = (kind: LinePart["kind"], line: OutlineLine) => {
     const last = parts.at(-1);
     if (last?.kind === kind) last.lines.push(line);
     else parts.push({ kind, lines: [line] });
   };
+
   let [liveAt, desiredAt] = [0, 0];
   for (let step = 0; step < live.length + desired.length; step += 1) {
     const [a, b] = [live[liveAt], desired[desiredAt]];

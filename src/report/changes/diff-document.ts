@@ -49,6 +49,7 @@ function diffLines(live: readonly OutlineLine[], desired: readonly OutlineLine[]
     if (current !== undefined) blocks.push({ ...current, after: after.slice(0, contextLines) });
     current = undefined;
   };
+
   for (const part of compareLines(live, desired)) {
     if (part.kind === "equal") {
       finish(part.lines);
@@ -67,6 +68,7 @@ function splitRun(run: LineBlock): readonly LineBlock[] {
   const oldPaths = run.removed.map((line) => formatPath(line.path));
   const newPaths = run.added.map((line) => formatPath(line.path));
   if (new Set(oldPaths).size < oldPaths.length || new Set(newPaths).size < newPaths.length) return [run];
+
   const positions = new Map(newPaths.map((path, index) => [path, index]));
   const units: { path: ConfigPath; removed: OutlineLine[]; added: OutlineLine[] }[] = [];
   const add = (line: OutlineLine | undefined, side: "removed" | "added") => {
@@ -75,6 +77,7 @@ function splitRun(run: LineBlock): readonly LineBlock[] {
     if (last !== undefined && isAtOrBelow(line.path, last.path)) last[side].push(line);
     else units.push({ path: line.path, removed: [], added: [], [side]: [line] });
   };
+
   let next = 0;
   for (const [index, line] of run.removed.entries()) {
     const partner = positions.get(oldPaths[index] ?? "") ?? -1;
@@ -86,6 +89,7 @@ function splitRun(run: LineBlock): readonly LineBlock[] {
     }
   }
   for (; next < run.added.length; next += 1) add(run.added[next], "added");
+
   return units.map(({ removed, added }, index) => ({
     removed,
     added,

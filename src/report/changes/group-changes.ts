@@ -175,6 +175,7 @@ function trimContext(lines: readonly HunkLine[]): readonly HunkLine[] {
   const first = lines.findIndex((line) => line.sign !== " ");
   const last = lines.findLastIndex((line) => line.sign !== " ");
   const isOutside = (line: HunkLine) => columnOf(line) < column;
+
   const inside = lines.slice(0, first).findLastIndex(isOutside) + 1;
   // Don't start in the middle of a sibling's branch.
   const from = inside + lines.slice(inside).findIndex((line) => line.sign !== " " || columnOf(line) === column);

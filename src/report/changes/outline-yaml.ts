@@ -80,9 +80,11 @@ const plainKey = /^((?:[^: \t"'#]|:(?=[^ \t])|[ \t"'](?=.)|(?<=[^ \t])#)+):(?:[ 
 function readKey(text: string): { name: string; rest: string } | undefined {
   // A key longer than 1,024 characters. Its value is on the next line.
   if (text.startsWith("? ")) return { name: unquote(text.slice(2)), rest: "" };
+
   const quoted = quotedKey.exec(text);
   if (quoted !== null) return { name: unquote(quoted[1] ?? ""), rest: quoted[2] ?? "" };
   if (text.startsWith('"') || text.startsWith("'")) return undefined;
+
   const plain = plainKey.exec(text);
   return plain === null ? undefined : { name: plain[1] ?? "", rest: plain[2] ?? "" };
 }

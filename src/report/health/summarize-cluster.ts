@@ -21,6 +21,7 @@ export function healthHeadline(report: Report): string {
   const errors = knownProblems(report).length;
   const warnings = report.findings.filter((finding) => !isBlocking(finding)).length;
   const counts = [errors && plural(errors, "problem"), warnings && plural(warnings, "warning")].filter(Boolean);
+
   if (errors > 0) return `not healthy: ${counts.join(", ")}`;
   if (report.nodes.some((node) => !node.healthy)) return ["not healthy", ...counts].join(": ");
   return [report.healthy ? "healthy" : "health unknown without the role os:admin", ...counts].join(", ");

@@ -15,6 +15,7 @@ export function replaceStatus(comment: string, status: string): string {
   const text = comment.replaceAll("\r\n", "\n").trimEnd();
   const start = text.indexOf(`\n${planMarker}\n`);
   if (start < 0) return status;
+
   const end = text.endsWith(collapsed.close) ? -collapsed.close.length : undefined;
   const plan = text.slice(start + 1 + planMarker.length, end);
   const compose = (kept: string) => `${status.trimEnd()}\n\n${collapsed.open}${kept}${collapsed.close}`;

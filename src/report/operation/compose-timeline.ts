@@ -43,8 +43,10 @@ function axisOf(steps: readonly Step[]): readonly string[] {
   const start = Math.min(...steps.map(({ startedAt }) => startedAt));
   const end = Math.max(...steps.map(({ startedAt, endedAt }) => endedAt ?? startedAt));
   const seconds = (end - start) / 1000 / maxTicks;
+
   const unit = [10, 30].find((one) => one >= seconds);
   if (unit !== undefined) return ["  axisFormat %H:%M:%S", `  tickInterval ${unit}second`];
+
   const minutes = [1, 2, 5, 10, 15, 30].find((one) => one * 60 >= seconds);
   return ["  axisFormat %H:%M", `  tickInterval ${minutes === undefined ? "1hour" : `${minutes}minute`}`];
 }

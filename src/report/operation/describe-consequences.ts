@@ -12,9 +12,11 @@ import { plural, shortList } from "../text/plain-text.ts";
  */
 export function describeConsequences(command: OperationCommand, observation: ClusterObservation): readonly string[] {
   if (command.name !== "reset" && command.name !== "shutdown") return [];
+
   const name = command.node.slice(command.node.indexOf("/") + 1);
   const node = observation.nodes.find((observed) => observed.node.name === name);
   if (node === undefined) return [];
+
   const leavesEtcd = command.name === "reset";
   return [
     ...describeDestruction(command),
@@ -68,12 +70,15 @@ function etcdConsequences(
   leavesEtcd: boolean,
 ): readonly string[] {
   if (node.role !== "controlplane") return [];
+
   const members = nodes.map((one) => factsOf(one)?.etcd?.members).find((list) => list !== undefined);
   const known = members?.filter(({ isLearner }) => !isLearner).length;
   if (known === undefined) return ["It is a control plane node, and the etcd members could not be read."];
+
   const remaining = known - 1;
   const quorum = Math.floor((leavesEtcd ? remaining : known) / 2) + 1;
   const spare = remaining - quorum;
+
   const tolerance = spare === 0 ? "it can't tolerate another failure" : `it tolerates ${plural(spare, "more failure")}`;
   const change = leavesEtcd
     ? `goes from ${plural(known, "member")} to ${remaining}`
@@ -83,11 +88,13 @@ function etcdConsequences(
 
 function podConsequences(observed: ObservedNode, { kubernetes }: ClusterObservation): readonly string[] {
   if (kubernetes.kind === "problem") return ["Its pods are unknown: the Kubernetes API could not be read."];
+
   const name = factsOf(observed)?.kubernetesName ?? observed.node.name;
   const pods = kubernetes.facts.pods.filter(
     (pod) => pod.node === name && !pod.mirror && pod.owner !== "DaemonSet" && isAlive(pod),
   );
   if (pods.length === 0) return [];
+
   const orphans = pods.filter(({ owner }) => owner === undefined).map((pod) => `${pod.namespace}/${pod.name}`);
   return [
     `${pods.length} ${pods.length === 1 ? "pod has" : "pods have"} to leave ${observed.node.name}.`,

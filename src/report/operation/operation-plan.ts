@@ -136,9 +136,11 @@ export function describeScope({ command, nodes, stages }: OperationPlanView): st
   if (stages && hasWork({ nodes, stages })) {
     return `the whole cluster, in ${plural(stages.filter((stage) => !stage.unchanged).length, "stage")}`;
   }
+
   const changing = nodes.filter((node) => !node.unchanged);
   if (changing.length === 0) return undefined;
   if (findCommandOfLine(command)?.isRecovery) return plural(changing.length, "node");
+
   const down = changing.filter((node) => node.disruptive).length;
   if (changing.length === 1) return `1 node, which ${down === 0 ? "stays up" : "goes down"}`;
   return `${changing.length} nodes, one at a time; ${down || "none"} ${down === 1 ? "goes" : "go"} down`;

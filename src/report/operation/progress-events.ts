@@ -38,6 +38,7 @@ function nodeEvents(before: Safe<NodeProgress> | undefined, after: Safe<NodeProg
   const name = logText(after.name);
   const steps = stepEvents(name, before?.steps ?? [], after.steps);
   if (before?.state === after.state || quiet.has(after.state)) return steps;
+
   const reason = after.reason === undefined ? "" : `: ${logLine(after.reason.message)}`;
   const state = after.state === "unchanged" ? "nothing to do" : after.state.replaceAll("-", " ");
   return [...steps, `${name}: ${state}${reason}`];

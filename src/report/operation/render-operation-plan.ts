@@ -37,6 +37,7 @@ function render(operation: OperationPlanView, context: ReportContext, limits: Pa
   const revision = linkRevision(plan.revision, context);
   const lead = `Requested by ${bold(requester)} at ${revision}. Affects ${describeScope(operation) ?? "no nodes"}.`;
   const introduction = [lead, nextText(operation, context), planMarker, consequencesText(operation)].filter(Boolean);
+
   const pieces = [
     paragraph(introduction.join("\n\n"), "the introduction"),
     ...composeFindings(operation.findings),

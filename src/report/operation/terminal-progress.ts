@@ -22,6 +22,7 @@ export function terminalProgress(progress: Safe<OperationProgress>, options: Liv
   const { command, cluster, startedAt, nodes, steps } = progress;
   const title = `${logText(command)} on ${logText(cluster)} · ${durationText(options.now - startedAt)}`;
   if (progress.stages) return [paint(cut(title, options.width), "bold", options), ...stageLines(progress, options)];
+
   const width = Math.max(0, ...nodes.map(({ name }) => logText(name).length));
   const clusterLine = steps.length === 0 ? [] : [stepLine("cluster".padEnd(width), steps, options)];
   const room = Math.max(3, options.height - 2 - clusterLine.length);
@@ -82,6 +83,7 @@ function stepLine(name: string, steps: readonly Step[], options: LiveViewOptions
   const last = steps.at(-1);
   const isOpen = last?.state === "running" || last?.state === "failed";
   const detail = isOpen && last.detail !== undefined ? ` (${logLine(last.detail)})` : "";
+
   const room = options.width - name.length - 4;
   let line = texts.at(-1) ?? "";
   for (let index = texts.length - 2; index >= 0; index--) {

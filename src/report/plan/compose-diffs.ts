@@ -55,9 +55,11 @@ function composeDocument(document: DocumentHunks, options: DocumentOptions): rea
   const action = actions[document.kind];
   const title = `**${codeSpan(formatDocumentId(document.id))}**${action === "" ? "" : ` – ${action}`}`;
   const heading: Wrapper = { open: `${title}\n\n`, reopen: `${title} (continued)\n\n`, close: "" };
+
   const chunks = document.hunks.flatMap((hunk) => hunkChunks(hunk, document.kind));
   const fence = codeFence(chunks.join(""), "diff");
   const pieces = chunks.map((text): Piece => ({ wrappers: [details, heading, fence], text, name }));
+
   const sources = sourceLines(document.hunks.flatMap((hunk) => hunk.changes));
   if (sources.length === 0) return pieces;
   const text = `<sub>Source: ${linkSources(sources, plan, context)}</sub>\n\n`;
@@ -73,6 +75,7 @@ function hunkChunks(hunk: Hunk, kind: DocumentHunks["kind"]): readonly string[] 
   const chunks: string[] = [];
   let chunk: string[] = [`@@ ${header}`];
   let length = 0;
+
   for (const line of hunk.lines.flatMap(wrapLine)) {
     if (chunk.length > chunkLines || length + line.length > chunkLength) {
       chunks.push(`${chunk.join("\n")}\n`);

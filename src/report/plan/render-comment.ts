@@ -62,6 +62,7 @@ function renderPages(
     ...composeRemarks(part, context),
     ...composeDiffs(part, context),
   ];
+
   const pieces = [
     ...(forecast ? [composeForecast(forecast, { hasPending: pending !== undefined, isBehind })] : []),
     ...composeLosses(forecast?.losses),
@@ -70,6 +71,7 @@ function renderPages(
     ...compose(own),
     ...(pending ? collapsePending(compose(pending), pending) : []),
   ];
+
   const title = `Talos plan for ${codeSpan(plan.cluster)}: ${summarizePlan(own).headline}${pending ? "; other changes are pending" : ""}`;
   return paginate(pieces, { ...layout, title, footer: composeFooter(plan, context) });
 }

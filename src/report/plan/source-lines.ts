@@ -42,6 +42,7 @@ const maxRanges = 4;
 export function formatSources(sources: readonly SourceLines[]): string {
   const [first] = sources;
   if (first === undefined) return "";
+
   const ranges = sources.filter((source) => source.file === first.file).map(formatLines);
   const lines = ranges.slice(0, maxRanges).join(",");
   const more = ranges.length > maxRanges || sources.length > ranges.length ? " …" : "";

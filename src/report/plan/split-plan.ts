@@ -16,10 +16,12 @@ export function splitPlan(plan: SafePlan): { readonly own: SafePlan; readonly pe
 
 function partOf(whole: SafeNodeDiff, isPending: boolean): SafeNodeDiff {
   if (whole.kind !== "changed" && whole.kind !== "unchanged") return whole;
+
   const { image, isUpgradePending = false } = whole;
   const node =
     image && isUpgradePending !== isPending ? { ...whole, image: { ...image, upgrade: "none" as const } } : whole;
   if (node.kind === "unchanged") return node;
+
   const documents = node.documents.flatMap((document) => {
     const { changes, elsewhere = [] } = Object.groupBy(document.changes, (change) =>
       (change.isPending ?? false) === isPending ? "changes" : "elsewhere",
@@ -27,6 +29,7 @@ function partOf(whole: SafeNodeDiff, isPending: boolean): SafeNodeDiff {
     return changes ? [{ ...document, changes, elsewhere }] : [];
   });
   if (documents.length === 0) return { ...node, kind: "unchanged" };
+
   const changed = new Set(documents.flatMap(pathsOf));
   const all = new Set(node.documents.flatMap(pathsOf));
   // A redacted path may match no change.

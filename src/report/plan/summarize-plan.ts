@@ -49,10 +49,12 @@ export function differs(node: SafeNodeDiff): boolean {
 function headline(counts: Omit<PlanSummary, "headline">): string {
   const { nodes, changed, unchanged, upgrades, unreachable, invalid, withheld } = counts;
   if (nodes === 0) return "no nodes selected";
+
   const parts: string[] = [];
   if (changed > 0) parts.push(`${changed} of ${plural(nodes, "node")} ${changed === 1 ? "changes" : "change"}`);
   else if (unchanged === nodes) parts.push(upgrades > 0 ? "no changes to the config" : "no changes");
   else if (unchanged > 0) parts.push(`no changes on ${unchanged} of ${plural(nodes, "node")}`);
+
   if (upgrades > 0) parts.push(`${upgrades} ${upgrades === 1 ? "needs" : "need"} an upgrade`);
   if (invalid > 0) parts.push(`${invalid} invalid`);
   if (unreachable > 0) parts.push(`${unreachable} unreachable`);
@@ -121,6 +123,7 @@ export function nameNodes(
 ): NodeNames {
   const others = plan.nodes.filter((node) => !nodes.includes(node.name)).map((node) => node.name);
   if (others.length === 0 && nodes.length > 1) return { short: `all ${nodes.length} nodes` };
+
   const names = nodes.map(write).join(", ");
   if (nodes.length <= maxNames) return { short: names };
   if (others.length <= maxExceptions) {

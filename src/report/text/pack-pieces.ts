@@ -99,6 +99,7 @@ function append(part: Part, piece: Piece, opened: ReadonlySet<Wrapper>): Part {
   const depth = shared < 0 ? part.open.length : shared;
   const closing = closingText(part.open.slice(depth));
   const opening = piece.wrappers.slice(depth).map((wrapper) => (opened.has(wrapper) && wrapper.reopen) || wrapper.open);
+
   const added = closing + opening.join("") + piece.text;
   return { text: part.text + added, bytes: part.bytes + Buffer.byteLength(added), open: piece.wrappers };
 }

@@ -73,6 +73,7 @@ export function underlineWord(line: string, { offset, length }: { offset: number
   const word = shown(line.slice(offset, Math.min(offset + length, start + around.total)));
   const after = shown(cut.slice(offset + length - start));
   const more = start + around.total < line.length ? "…" : "";
+
   const mark = " ".repeat([...before].length) + "^".repeat(Math.max(1, [...word].length));
   return [`${before}${word}${after}${more}`.trimEnd(), mark].join("\n");
 }

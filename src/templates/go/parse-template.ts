@@ -169,6 +169,7 @@ function parseLiteral(text: string): GoValue | undefined {
   if (text === "true" || text === "false") return text === "true";
   if (/^([-+]?[1-9]\d{0,17}|0[0-7]{0,20}|0x[\da-f]{1,15})$/i.test(text)) return BigInt(text.replace(/^0(?=\d)/, "0o"));
   if (/^[-+]?\d*\.\d+$/.test(text)) return Number(text);
+
   if (text.startsWith("`")) return text.slice(1, -1).replaceAll("\r", "");
   try {
     return text.startsWith('"') ? String(JSON.parse(text.replaceAll("\t", "\\t"))) : undefined;

@@ -160,6 +160,7 @@ function loopAttribute(name: Value, items: List, index: number, hasLength: boole
   if (name === "nextitem") return items[index + 1];
   if (name === "depth") return 1n;
   if (name === "depth0") return 0n;
+
   if (!hasLength) return undefined;
   if (name === "revindex") return BigInt(items.length - index);
   if (name === "revindex0") return BigInt(Math.max(0, items.length - index - 1));

@@ -136,6 +136,7 @@ export async function dialUnverified({ host, port }: Endpoint, limitMs: number):
   const { promise, resolve } = Promise.withResolvers<TLSSocket | undefined>();
   const socket = connect({ host, port, ALPNProtocols: ["h2"], rejectUnauthorized: false }, () => resolve(socket));
   socket.on("error", () => resolve(undefined)).once("close", () => resolve(undefined));
+
   const connected = await settledWithin(promise, limitMs);
   if (connected === undefined) socket.destroy();
   return connected;
