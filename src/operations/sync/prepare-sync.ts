@@ -53,12 +53,52 @@ type SyncSpec = OperationSpec<OperationCommandOf<"sync">>;
 export async function prepareSync(
   spec: SyncSpec,
   inputs: PlanInputs,
-  { access, clock }: PreparePorts,
+  ports: PreparePorts,
   { signal }: Abortable,
 ): Promise<ExecutablePlan> {
   const { command, cluster } = spec;
   const { bound, observation, place, nodes } = inputs;
-  const canary = command.canary && selectNodes(cluster.name, nodes, [command.canary])[0]?.name;
+  const work = await findWork(spec, inputs);
+  const { canary, forecasts, kubernetes, steps, tasks, intent } = work;
+
+  const targets = steps.flatMap(({ target }) => target ?? []);
+  for (const token of publicTokens(observation, targets)) bound.redactor.allow(token);
+  bound.redactor.addVisible(editedNames(sourceOfSync(forecasts)));
+
+  const listed = await listObjects(sourceOfSync(forecasts), spec, { access: ports.access, observation, signal });
+  const findings = [
+    ...work.findings,
+    ...listed.findings,
+    ...(await gateWork(work, spec, inputs, ports, { signal })),
+    ...warnOfClosedWindow(work, spec, ports),
+  ];
+  const parts = [...extraParts(spec, intent, work.unsaved), ...listed.parts];
+
+  const upgradesKubernetes = kubernetes.target !== undefined;
+  const sync = toSyncPlan(work, inputs, ports);
+  return {
+    prepared: {
+      ...toPrepared(command, bindParts(bound, parts), { observation, tasks, findings }),
+      taskKinds: forecasts.flatMap(kindOf),
+      objects: listed.objects,
+    },
+    intent,
+    nodes,
+    runnerNode: place.name,
+    takesSnapshot: upgradesKubernetes ? cluster.snapshots.beforeControlPlanes : needsSnapshot(cluster, steps),
+    needsChecks: work.isDisruptive || canary !== undefined,
+    rounds: nodesFirst(nodesFirst(work.rounds, canary ? [canary] : []), intent.repairs),
+    closedWindow: command.now ? undefined : (now) => gateWindow(cluster, now),
+    changeNodes: (execution) => runRounds(sync, execution),
+  };
+}
+
+type SyncWork = Awaited<ReturnType<typeof findWork>>;
+
+/** Works out what a sync has to do: the rounds, and one task for each node that sums up its rounds. */
+async function findWork(spec: SyncSpec, inputs: PlanInputs) {
+  const { command, cluster } = spec;
+  const canary = command.canary && selectNodes(cluster.name, inputs.nodes, [command.canary])[0]?.name;
   const goesFirst = ({ name }: Node) => name === canary || inputs.repairable?.includes(name) === true;
   const ordered = inputs.ordered.toSorted((a, b) => Number(goesFirst(b)) - Number(goesFirst(a)));
 
@@ -66,71 +106,81 @@ export async function prepareSync(
   const kubernetes = findKubernetesGap(gaps, inputs);
   const route = await planRounds(gaps, kubernetes);
   const forecasts = (await Promise.all(gaps.map((gap) => forecastTasks(route.rounds, gap)))).flat();
-  const forecastsOf = (name: string) => forecasts.filter(({ gap }) => gap.desired.node.name === name);
 
   const planned = gaps.map(({ desired: { node } }) =>
-    combine(node, forecastsOf(node.name), kubernetes.running[0], canary),
+    combine(node, forecastsOf(node.name, forecasts), kubernetes.running[0], canary),
   );
   const tasks = [...planned, ...blocked];
   const steps = forecasts.flatMap(({ task }) => (task?.unchanged === false ? [task.intent] : []));
   const accepted = cluster.acceptDowntime ? { ...command, acceptDowntime: true } : command;
-  const baseIntent = intentOf(accepted, inputs.traits, tasks, chooseDrain(command, cluster));
-  const intent = withRepairs(baseIntent, steps, inputs.repairable);
+  const intent = intentOf(accepted, inputs.traits, tasks, chooseDrain(command, cluster));
 
-  const targets = steps.flatMap(({ target }) => target ?? []);
-  for (const token of publicTokens(observation, targets)) bound.redactor.allow(token);
+  return {
+    canary,
+    ordered,
+    goals,
+    kubernetes,
+    rounds: route.rounds,
+    forecasts,
+    tasks,
+    /** What a node does in one round, for each round that changes it. */
+    steps,
+    intent: withRepairs(intent, steps, inputs.repairable),
+    isDisruptive: kubernetes.target !== undefined || steps.some(({ disrupts }) => disrupts),
+    stayUp: planned.filter((task) => !task.intent.disrupts).map((task) => task.intent.node.name),
+    /** The nodes that run the desired config, but have another one staged. */
+    unsaved: gaps.filter((gap) => gap.facts.stagedConfig && gap.documents.length === 0).map((gap) => gap.desired),
+    findings: [
+      ...blocked.flatMap((task) => (task.blocked ? [unplannable(task.intent.node.name, task.blocked)] : [])),
+      ...kubernetes.findings,
+      ...route.findings,
+    ],
+  };
+}
 
-  const isDisruptive = kubernetes.target !== undefined || steps.some(({ disrupts }) => disrupts);
-  const closedWindow = isDisruptive && !command.now && clock && gateWindow(cluster, clock.now());
-  bound.redactor.addVisible(editedNames(sourceOfSync(forecasts)));
-  const listed = await listObjects(sourceOfSync(forecasts), spec, { access, observation, signal });
-  const findings: readonly GateFinding[] = [
-    ...blocked.flatMap((task) => (task.blocked ? [unplannable(task.intent.node.name, task.blocked)] : [])),
-    ...kubernetes.findings,
-    ...route.findings,
-    ...listed.findings,
-    ...ordered.flatMap(({ name }) => gateInactiveSync(forecastsOf(name))),
+function forecastsOf(name: string, forecasts: readonly Forecast[]): readonly Forecast[] {
+  return forecasts.filter(({ gap }) => gap.desired.node.name === name);
+}
+
+/** Runs the gates on every round, as it is predicted. */
+async function gateWork(
+  { canary, ordered, forecasts, steps, intent }: SyncWork,
+  spec: SyncSpec,
+  { bound, observation, place }: PlanInputs,
+  { access }: PreparePorts,
+  { signal }: Abortable,
+): Promise<readonly GateFinding[]> {
+  return [
+    ...ordered.flatMap(({ name }) => gateInactiveSync(forecastsOf(name, forecasts))),
     ...gateTalosRounds(forecasts, intent, observation),
     ...(await gateConfigs(bound, { upgrades: true })),
     ...gateTalosLimits(spec, steps, observation),
     ...gateOperation(observation, intent),
     ...(await gateKubernetesRounds(forecasts, observation, { access, consents: intent.consents, signal })),
-    ...(canary ? gateCanary(canary, forecastsOf(canary), place.name) : []),
+    ...(canary ? gateCanary(canary, forecastsOf(canary, forecasts), place.name) : []),
     ...gateRunnerNode(intent, place),
     ...(await gateImages({ ...intent, nodes: steps }, access.registry, { signal })),
-    ...(closedWindow ? [{ ...closedWindow, severity: "warning" as const, evidence: [] }] : []),
   ];
+}
 
-  const unsaved = gaps
-    .filter(({ facts, documents }) => facts.stagedConfig && documents.length === 0)
-    .map(({ desired }) => desired);
-  const parts = extraParts(spec, intent, unsaved);
+/** A closed window is no error, because the sync pauses until it opens. */
+function warnOfClosedWindow(work: SyncWork, { command, cluster }: SyncSpec, { clock }: PreparePorts): GateFinding[] {
+  if (!work.isDisruptive || command.now || clock === undefined) return [];
 
-  const sync: SyncPlan = {
+  const closed = gateWindow(cluster, clock.now());
+  return closed ? [{ ...closed, severity: "warning", evidence: [] }] : [];
+}
+
+/** Collects what `runRounds` needs to plan each round again, just before it starts. */
+function toSyncPlan({ goals, intent, stayUp }: SyncWork, { place }: PlanInputs, { access }: PreparePorts): SyncPlan {
+  return {
     traits: intent.traits,
     goals,
     repairs: intent.repairs,
     order: (roundNodes, observed) => orderNodes(roundNodes, observed, place, intent.repairs),
-    stayUp: planned.filter((task) => !task.intent.disrupts).map((task) => task.intent.node.name),
+    stayUp,
     planKubernetes: (version, execution) =>
       planKubernetesRound({ version, desiredImage: imagesOf(goals) }, { access, place }, execution),
-  };
-
-  return {
-    prepared: {
-      ...toPrepared(command, bindParts(bound, [...parts, ...listed.parts]), { observation, tasks, findings }),
-      taskKinds: forecasts.flatMap(kindOf),
-      objects: listed.objects,
-    },
-    intent,
-    nodes,
-    runnerNode: place.name,
-    takesSnapshot:
-      kubernetes.target === undefined ? needsSnapshot(cluster, steps) : cluster.snapshots.beforeControlPlanes,
-    needsChecks: isDisruptive || canary !== undefined,
-    rounds: nodesFirst(nodesFirst(route.rounds, canary ? [canary] : []), intent.repairs),
-    closedWindow: command.now ? undefined : (now) => gateWindow(cluster, now),
-    changeNodes: (execution) => runRounds(sync, execution),
   };
 }
 
