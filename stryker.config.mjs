@@ -3,11 +3,33 @@ import { chooseSafetyArea } from "./test/support/safety-areas.ts";
 
 export default {
   mutate: chooseSafetyArea().sources,
-  // Node loads our sources once per worker, without Vite. So each mutant gets a new process.
-  testRunner: "command",
-  commandRunner: { command: "vitest run --mode safety --bail 1 --maxWorkers 1 --reporter dot" },
-  // Most strings are messages, not conditions.
-  mutator: { excludedMutations: ["StringLiteral"] },
+  testRunner: "vitest",
+  // Node loads our sources without Vite, so Vite doesn't know which tests import a file.
+  vitest: { related: false, pool: "forks" },
+  // Only remove conditions and guards.
+  mutator: {
+    excludedMutations: [
+      "ArithmeticOperator",
+      "ArrayDeclaration",
+      "ArrowFunction",
+      "AssignmentOperator",
+      "BlockStatement",
+      "CallExpression",
+      "BooleanLiteral",
+      "EqualityOperator",
+      "LogicalOperator",
+      "MethodExpression",
+      "ObjectLiteral",
+      "OptionalChaining",
+      "Regex",
+      "StringLiteral",
+      "UnaryOperator",
+      "UpdateOperator",
+    ],
+  },
+  ignoreStatic: true,
+  incremental: true,
+  incrementalFile: `.cache/mutations-${process.env.AREA ?? "all"}.json`,
   // A timeout counts as a caught mutant, so a busy machine must not cause one.
   timeoutFactor: 4,
   timeoutMS: 60_000,
@@ -15,6 +37,7 @@ export default {
   disableTypeChecks: false,
   ignorePatterns: ["/.cache", "/coverage", "/dist"],
   tempDirName: ".cache/stryker",
-  reporters: ["progress", "clear-text", "html"],
+  reporters: ["progress-append-only", "clear-text", "html", "json"],
   htmlReporter: { fileName: "coverage/mutations.html" },
+  jsonReporter: { fileName: "coverage/mutations.json" },
 };

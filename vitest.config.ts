@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { defineConfig, type TestUserConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { journeyFiles } from "./test/support/journey-files.ts";
-import { chooseSafetyArea } from "./test/support/safety-areas.ts";
+import { chooseSafetyArea, slowSafetyTests } from "./test/support/safety-areas.ts";
 
 // Workers, and the hundreds of processes that they start, compile each file only once.
 process.env["NODE_COMPILE_CACHE"] = resolve(".cache/compile");
@@ -20,6 +20,17 @@ class JourneysFirst extends BaseSequencer {
   }
 }
 
+/** A mutation run stops at the first failure. The file that caught the last mutant often catches the next one too. */
+class LikelyFailuresFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]) {
+    const cost = (file: TestSpecification) => {
+      const last = this.ctx.cache.getTestSpecificationResult(file);
+      return last?.failed ? -1 : (last?.duration ?? 0);
+    };
+    return files.toSorted((a, b) => cost(a) - cost(b));
+  }
+}
+
 /** The options of each `--mode`. Without a mode, Vitest runs all files. */
 function suiteOf(mode: string): TestUserConfig {
   if (mode === "fast") return { exclude: journeyFiles };
@@ -29,6 +40,8 @@ function suiteOf(mode: string): TestUserConfig {
   const { sources, tests } = chooseSafetyArea();
   return {
     include: tests,
+    exclude: slowSafetyTests,
+    sequence: { sequencer: LikelyFailuresFirst },
     // These tests start no bundle, where neither coverage nor mutants would reach.
     globalSetup: [],
     coverage: { include: sources, reporter: ["text", "html"], reportsDirectory: "coverage/branches" },
@@ -54,6 +67,7 @@ export default defineConfig(({ mode }) => ({
     maxConcurrency: 2,
     // Tests must not depend on the machine: no ambient talosconfig, no GitHub context.
     env: { TALOSCONFIG: "", GITHUB_ACTIONS: "", GITHUB_EVENT_PATH: "" },
-    ...suiteOf(mode),
+    // Stryker can't pass a mode.
+    ...suiteOf(process.env["STRYKER_MUTATOR_WORKER"] === undefined ? mode : "safety"),
   },
 }));

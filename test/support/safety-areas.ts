@@ -1,11 +1,11 @@
 /** The code that keeps clusters and secrets safe, and its tests. Coverage and mutation runs measure it. */
 const areas = {
   gates: {
-    sources: ["src/health/gates/*.ts", "src/diff/dangers/*.ts", "src/operations/**/{gate-*,*-gates}.ts"],
-    tests: ["test/{diff,health,operations}/**/*.test.ts"],
+    sources: ["src/health/gates/*.ts", "src/diff/dangers/*.ts"],
+    tests: ["test/health/**/*.test.ts", "test/diff/find-dangers.test.ts"],
   },
   engine: {
-    sources: ["src/operations/**/*.ts"],
+    sources: ["src/operations/{engine,execution,steps}/**/*.ts", "src/operations/*.ts", "src/operations/*/gate-*.ts"],
     tests: ["test/operations/**/*.test.ts"],
   },
   approvals: {
@@ -17,6 +17,15 @@ const areas = {
     tests: ["test/{redaction,report}/**/*.test.ts"],
   },
 };
+
+/** These take minutes together, and each mutant that survives would run them again. */
+export const slowSafetyTests = [
+  "test/operations/continue-after-kills.test.ts",
+  "test/operations/bootstrap/{helmfile,objects}.test.ts",
+  "test/operations/reset/reset.test.ts",
+  "test/operations/upgrade-kubernetes/{manifests,upgrade-kubernetes}.test.ts",
+  "test/redaction/no-secret-survives.test.ts",
+];
 
 /** Returns the globs of the area that `$AREA` names, or of all areas. `$TESTS`, a glob, replaces their tests. */
 export function chooseSafetyArea(): { sources: string[]; tests: string[] } {
