@@ -75,10 +75,11 @@ export function installsMachines({ name }: Command): boolean {
 /** Lists a command's node selectors. The list is empty if it names no node. */
 export function selectorsOf(command: Command): readonly string[] {
   if ("nodes" in command) return command.nodes;
-  return "node" in command ? [command.node] : [];
+  return "node" in command && command.node !== undefined ? [command.node] : [];
 }
 
 /** Returns what a person types to confirm a destructive command: its node's name, or else the cluster's. */
 export function nameToConfirm(command: Command, cluster: string): string {
-  return "node" in command ? command.node.slice(command.node.indexOf("/") + 1) : cluster;
+  const node = "node" in command ? command.node : undefined;
+  return node?.slice(node.indexOf("/") + 1) ?? cluster;
 }

@@ -119,7 +119,7 @@ export function nodeSources({ config, nodes }: Cluster, name: string): NodeSourc
   const entry = nodes.find((node) => node.name === name);
   return {
     ...config,
-    ...(entry?.schematic !== undefined && { schematic: entry.schematic }),
+    schematic: entry?.schematic ?? config.schematic,
     variables: { ...config.variables, ...entry?.variables },
     fileName: entry?.fileName ?? name,
   };

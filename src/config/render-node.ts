@@ -37,8 +37,8 @@ export async function renderNode(cluster: Cluster, node: Node, context: RenderCo
   return {
     node,
     config: merged.config,
-    ...(schematic && { schematic }),
-    ...(image !== undefined && { image: image.reference }),
+    schematic,
+    image: image?.reference,
     notes: [
       ...notes,
       ...checkReferences(merged.config, configuredSchemes(cluster.secrets)),

@@ -110,11 +110,11 @@ export function desiredTarget({ config, schematic }: DesiredNode): NodeTarget {
   const image = readImage(config);
   const schematicId = image?.schematic ?? schematic?.id;
   return {
-    ...(image?.tag !== undefined && { version: image.tag }),
-    ...(image !== undefined && { image: image.reference }),
-    ...(schematicId !== undefined && { schematicId }),
+    version: image?.tag,
+    image: image?.reference,
+    schematicId,
     // The text describes the image only if both name the same schematic.
-    ...(schematic !== undefined && schematic.id === schematicId && { schematic: schematic.text }),
+    schematic: schematic?.id === schematicId ? schematic?.text : undefined,
   };
 }
 

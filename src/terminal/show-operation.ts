@@ -75,7 +75,7 @@ function showResult(output: Output, result: OperationResult): ExitCode {
   if (kept !== undefined && !kept.encrypted) output.say(`warning: ${unencryptedWarning(kept)}`);
 
   if (output.json) {
-    const extras = { ...(kept && { snapshot: kept }), ...(suggestedChange && { suggestedChange }) };
+    const extras = { snapshot: kept, suggestedChange };
     output.writeJson(operationJson(progress, describeOperation(result.prepared, progress.requester), extras));
   } else {
     const lines: string[] = [];

@@ -37,7 +37,7 @@ describe.concurrent("action on push and workflow_dispatch", () => {
     expect(names).toEqual(["talos-m01", "talos-m03"]);
   });
 
-  it.each([
+  it.each<{ name: string; inputs: Record<string, string>; code: string }>([
     { name: "an unknown cluster", inputs: { cluster: "other" }, code: "cluster_unknown" },
     { name: "missing settings", inputs: { "config-path": "none.yaml" }, code: "settings_missing" },
     { name: "an invalid input", inputs: { mode: "apply" }, code: "input_invalid" },

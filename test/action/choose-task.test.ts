@@ -78,7 +78,7 @@ describe("chooseTask() for workflow_dispatch", () => {
     });
   });
 
-  it.each([
+  it.each<{ name: string; inputs: Record<string, string> }>([
     { name: "a short commit", inputs: { command: "reboot a", sha: "1234567" } },
     { name: "a branch", inputs: { command: "reboot a", sha: "main" } },
     { name: "no number", inputs: { command: "reboot a", "pull-request": "7; x" } },
@@ -111,7 +111,7 @@ describe("chooseTask() for the bot's requests", () => {
     });
   });
 
-  it.each([
+  it.each<{ name: string; inputs: Record<string, string> }>([
     { name: "a word", inputs: { "request-id": "latest" } },
     { name: "zero", inputs: { "request-id": "0" } },
     { name: "a number that is too large", inputs: { "request-id": "9".repeat(17) } },

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { gateCluster } from "../../src/health/gates/gate-cluster.ts";
 import { pod } from "../support/fake-kubernetes.ts";
-import { etcdFacts, observedCluster, silent } from "../support/observed-cluster.ts";
+import { type ClusterChanges, etcdFacts, observedCluster, silent } from "../support/observed-cluster.ts";
 
 const names = ["talos-m01", "talos-m02", "talos-m03", "talos-w01"];
 const codes = (observation: ReturnType<typeof observedCluster>) =>
@@ -56,7 +56,7 @@ describe("gateCluster() names etcd's state", () => {
     return { etcd: { ...status, leaderId: "0" } };
   };
 
-  test.each([
+  test.each<{ name: string; changes: ClusterChanges; code: string }>([
     {
       name: "an election isn't a lost quorum",
       changes: { facts: Object.fromEntries(three.map((name) => [name, leaderless(name)])) },

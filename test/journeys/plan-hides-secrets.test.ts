@@ -80,7 +80,7 @@ async function publishPlan({
 }
 
 describe("planChanges() redacts", () => {
-  it.each([
+  it.each<Case & { name: string; hidden: string[] }>([
     {
       name: "the old value of a secret in a non-secret field",
       desired: "  sysctls: { a.b: ak://t/NEW }\n",

@@ -66,7 +66,7 @@ export async function startChatops(options: ChatopsOptions = {}): Promise<Chatop
   );
   const template =
     repository.objects.files(repository.branches.get("main") ?? "")[base]?.content.toString("utf8") ?? "";
-  const changed = options.template === undefined ? {} : { [base]: options.template(template) };
+  const changed: Record<string, string> = options.template === undefined ? {} : { [base]: options.template(template) };
   world.push(repository, "main", { [settings]: edited, [path]: caller, ...changed });
   world.addEnvironment(repository, "talos-main", {
     reviewers: reviewers.map((login) => world.addUser(login)),

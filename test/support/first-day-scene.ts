@@ -24,7 +24,7 @@ export type FirstDay = Awaited<ReturnType<typeof startFirstDay>>;
 
 /** Starts with the settings only in alice's clone, as after `init`. The old node is talos-m02. */
 export async function startFirstDay({ isPrivate = false, plan = "team", hasOldNode = true } = {}) {
-  const drift = hasOldNode ? { "talos-m02": beforeUpdate["talos-m02"] } : {};
+  const drift = hasOldNode ? { "talos-m02": beforeUpdate["talos-m02"] } : undefined;
   const scene = await start({ drift, speed: 200 });
   const { world, repository, server, from } = scene;
   Object.assign(repository, { isPrivate, plan });

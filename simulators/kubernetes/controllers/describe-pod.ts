@@ -25,17 +25,19 @@ export function podStatus(api: ApiState, object: KubeObject, { machine, ready, r
     podIP: asText(before["podIP"]) || (spec.hostNetwork ? machine.address : podAddress(object.metadata.uid)),
     startTime: asText(before["startTime"]) || nowText(api),
     conditions: podConditions(api, object, ready),
-    containerStatuses: spec.containers.map(({ name, image }) => ({
-      name,
-      image,
-      imageID: "",
-      restartCount: restarts,
-      ready,
-      started: ready,
-      state: ready
-        ? { running: { startedAt: nowTextOnce(api, before, name) } }
-        : { waiting: { reason: "ContainerCreating" } },
-    })),
+    containerStatuses: spec.containers.map(
+      ({ name, image }): JsonObject => ({
+        name,
+        image,
+        imageID: "",
+        restartCount: restarts,
+        ready,
+        started: ready,
+        state: ready
+          ? { running: { startedAt: nowTextOnce(api, before, name) } }
+          : { waiting: { reason: "ContainerCreating" } },
+      }),
+    ),
   };
 }
 

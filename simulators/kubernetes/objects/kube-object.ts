@@ -8,7 +8,7 @@ export interface OwnerReference extends JsonObject {
   readonly uid: string;
 }
 
-export interface ManagedFields extends JsonObject {
+export type ManagedFields = JsonObject & {
   readonly manager: string;
   readonly operation: "Apply" | "Update";
   readonly apiVersion: string;
@@ -16,9 +16,9 @@ export interface ManagedFields extends JsonObject {
   readonly fieldsType: "FieldsV1";
   readonly fieldsV1: JsonObject;
   readonly subresource?: string;
-}
+};
 
-export interface ObjectMeta extends JsonObject {
+export type ObjectMeta = JsonObject & {
   readonly name: string;
   readonly namespace?: string;
   readonly uid: string;
@@ -33,7 +33,7 @@ export interface ObjectMeta extends JsonObject {
   readonly ownerReferences?: readonly OwnerReference[];
   readonly finalizers?: readonly string[];
   readonly managedFields?: readonly ManagedFields[];
-}
+};
 
 export interface KubeObject extends JsonObject {
   readonly apiVersion: string;

@@ -39,8 +39,8 @@ export async function beginCheckRun(
     name: check.name,
     head_sha: check.sha,
     status: "in_progress",
-    ...(check.detailsUrl !== undefined && { details_url: check.detailsUrl }),
-    ...(check.externalId !== undefined && { external_id: check.externalId }),
+    details_url: check.detailsUrl,
+    external_id: check.externalId,
   });
 
   const { data } = await awaitApi(call, "create the check run", "checks: write");
@@ -60,7 +60,7 @@ export async function finishCheckRun(
   const remaining = result.annotations.map(toApi);
   do {
     const annotations = remaining.splice(0, annotationsPerRequest);
-    const output = { title, summary, ...(text !== undefined && { text }), annotations };
+    const output = { title, summary, text, annotations };
     const end = remaining.length === 0 && { conclusion, status: "completed" as const };
     const call = rest.checks.update({ ...repo, check_run_id: id, ...end, output });
     await awaitApi(call, "finish the check run", "checks: write");
@@ -104,6 +104,6 @@ function toApi(annotation: CheckAnnotation) {
     end_line: annotation.endLine,
     annotation_level: annotation.level,
     message: annotation.message,
-    ...(annotation.title !== undefined && { title: annotation.title }),
+    title: annotation.title,
   };
 }

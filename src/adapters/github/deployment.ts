@@ -64,8 +64,8 @@ export async function setDeploymentStatus(
     deployment_id: id,
     state: status.state,
     description: status.description.slice(0, maxDescription),
-    ...(status.logUrl !== undefined && { log_url: status.logUrl }),
-    ...(status.environmentUrl !== undefined && { environment_url: status.environmentUrl }),
+    log_url: status.logUrl,
+    environment_url: status.environmentUrl,
     // Earlier deployments stay valid: they may be for other nodes.
     auto_inactive: false,
   });

@@ -101,7 +101,7 @@ export async function awaitMergeLink(
 async function* listCommits(github: GitHub, sha: string, path: string, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   for (let page = 1; ; page++) {
-    const call = rest.repos.listCommits({ ...repo, sha, ...(path !== "." && { path }), page });
+    const call = rest.repos.listCommits({ ...repo, sha, path: path === "." ? undefined : path, page });
     const { data, headers } = await awaitApi(call, "list the default branch's commits", "contents: read");
     yield* data;
     if (!headers.link?.includes('rel="next"')) return;

@@ -105,7 +105,7 @@ export function readIdentity(github: GitHub, options: GitHubCallOptions): Promis
  */
 async function queryViewer(github: GitHub, { signal }: GitHubCallOptions): Promise<CommentIdentity> {
   const { graphql } = await github.octokit();
-  const call = graphql("{ viewer { login databaseId } }", { request: { ...(signal && { signal }), retries: 1 } });
+  const call = graphql("{ viewer { login databaseId } }", { request: { signal, retries: 1 } });
   return parseViewer(await call.catch(() => signal?.throwIfAborted())) ?? { login: actionsLogin };
 }
 

@@ -141,7 +141,7 @@ async function listTree(github: GitHub, revision: string, signal: AbortSignal | 
 
 async function readTree(github: GitHub, sha: string, options: GitHubCallOptions & { readonly recursive: boolean }) {
   const { rest, repo } = await openApi(github, options);
-  const call = rest.git.getTree({ ...repo, tree_sha: sha, ...(options.recursive && { recursive: "1" }) });
+  const call = rest.git.getTree({ ...repo, tree_sha: sha, recursive: options.recursive ? "1" : undefined });
   const { data } = await awaitApi(call, `list the files of ${sha.slice(0, 12)}`, "contents: read");
   const entries = data.tree.map(({ path, mode, sha, size = 0 }) => ({ path, kind: entryKind(mode), sha, bytes: size }));
   return { entries, truncated: data.truncated };

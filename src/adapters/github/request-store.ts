@@ -172,7 +172,7 @@ function toRequest(check: Check): BotRequest | undefined {
     id: check.id,
     url: check.html_url ?? "",
     appId: check.app.id,
-    ...(check.app.slug !== undefined && { appLogin: `${check.app.slug}[bot]` }),
+    appLogin: check.app.slug && `${check.app.slug}[bot]`,
     sha: check.head_sha,
     key,
     record,

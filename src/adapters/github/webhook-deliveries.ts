@@ -20,9 +20,9 @@ export type AppClient = Pick<GitHubClient, "request">;
 /** Lists one page, newest first. The returned cursor leads to older attempts. */
 export async function listDeliveries(app: AppClient, cursor: string | undefined, { signal }: GitHubCallOptions) {
   // The ids can be too large for a JavaScript number, so the body is parsed here.
-  const request = { ...(signal && { signal }), parseSuccessResponseBody: false };
+  const request = { signal, parseSuccessResponseBody: false };
   const call = app
-    .request("GET /app/hook/deliveries", { per_page: 100, ...(cursor && { cursor }), request })
+    .request("GET /app/hook/deliveries", { per_page: 100, cursor, request })
     .then(async ({ data, headers }) => ({
       attempts: parseAttempts(await readText(data)),
       cursor: nextCursor(headers.link),

@@ -50,9 +50,9 @@ export function parseImageReference(reference: string): ImageReference | undefin
     repository: split.registry === undefined ? split.path : `${split.registry}/${split.path}`,
     registry: split.registry ?? "docker.io",
     path: split.path,
-    ...(tag && { tag }),
-    ...(digest && { digest }),
-    ...(installer && { installer }),
+    tag,
+    digest,
+    installer,
   };
 }
 
@@ -110,7 +110,7 @@ export function readInstallImage(config: MachineConfig): InstallImage | undefine
 
   const schematic = schematicOf(image, node);
   const { registry, path, installer, ...parts } = image;
-  return { ...parts, ...(schematic !== undefined && { schematic }), origin: node.origin };
+  return { ...parts, schematic, origin: node.origin };
 }
 
 function imageNode(config: MachineConfig): ScalarNode | undefined {

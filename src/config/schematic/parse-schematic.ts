@@ -119,7 +119,7 @@ function readOverlay(reader: Reader, overlay: MapNode) {
   return {
     image: reader.text(overlay, "image"),
     name: reader.text(overlay, "name"),
-    ...(options.entries.size > 0 && { options }),
+    options: options.entries.size > 0 ? options : undefined,
   };
 }
 

@@ -45,7 +45,7 @@ export function findReferences(
 
   return [...text.matchAll(patternOf(schemes.join(" ")))].map(({ 0: written, groups, index }) => ({
     ...parseReference(groups?.["vals"] ?? groups?.["braced"] ?? groups?.["plain"] ?? written, schemes),
-    ...(groups?.["filter"] && { filter: groups["filter"] }),
+    filter: groups?.["filter"],
     index,
     end: index + written.length,
   }));

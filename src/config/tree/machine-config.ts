@@ -67,7 +67,7 @@ export function parseMachineConfig(text: string, options: ParseOptions): Machine
 export function documentId(root: MapNode): DocumentId {
   const [apiVersion, kind, name] = ["apiVersion", "kind", "name"].map((key) => scalarAt(root, key)?.text);
   if (kind === undefined) return {};
-  return { ...(apiVersion && { apiVersion }), kind, ...(name && { name }) };
+  return { apiVersion: apiVersion || undefined, kind, name: name || undefined };
 }
 
 function refuseDuplicates(documents: readonly ConfigDocument[], file: string): void {

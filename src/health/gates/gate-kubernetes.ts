@@ -59,17 +59,14 @@ export function gateKubernetesChange(
   diffs: ReadonlyMap<string, NodeDiff>,
   consents: Pick<Consents, "allow">,
 ): readonly GateFinding[] {
-  const changes = findChanges(observation, diffs);
-  return describeKubernetesChanges(changes).map(({ message, hint }) => {
-    const byNode = Map.groupBy(
-      changes.filter((change) => changeText(change) === message),
-      ({ node }) => node,
-    );
+  const byVersions = Map.groupBy(findChanges(observation, diffs), changeText);
+  return [...byVersions].map(([versions, changes]) => {
+    const byNode = Map.groupBy(changes, ({ node }) => node);
     const finding = {
       code: "kubernetes_change" as const,
-      message: `This config changes ${message}`,
+      message: `This config changes ${versions}`,
       evidence: [...byNode].map(([node, found]) => `${node}: ${found.map(({ component }) => component).join(", ")}`),
-      ...(hint && { hint }),
+      hint: describeKubernetesChanges(changes)[0]?.hint,
     };
     return requireConsent("kubernetes-version", finding, consents);
   });

@@ -32,7 +32,7 @@ function findProblems(observed: ObservedNode, kubernetes: ClusterObservation["ku
     const { message, hint } = reading.problem;
     const problem = { message: `${node.name} cannot be read`, evidence: [message], node: node.name };
     return [
-      { code: "node_unreachable", severity: "error", ...problem, ...(hint && { hint }) },
+      { code: "node_unreachable", severity: "error", ...problem, hint },
       ...gateCordon(node.name, kubernetesNode),
     ];
   }

@@ -77,7 +77,7 @@ async function runCheck(check: HealthCheck, probe: Resources, signal: AbortSigna
 
 async function find(check: HealthCheck, probe: Resources, signal: AbortSignal): Promise<readonly unknown[]> {
   const { apiVersion, kind, name, namespace, labelSelector } = check;
-  const query = { apiVersion, kind, ...(name !== undefined && { name }), ...(namespace && { namespace }) };
+  const query = { apiVersion, kind, name, namespace: namespace || undefined };
   const objects = await probe.resources(query, { signal });
   return labelSelector === undefined ? objects : objects.filter((object) => isChosen(object, labelSelector));
 }

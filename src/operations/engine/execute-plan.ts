@@ -175,8 +175,7 @@ function refusalOf({ plan, previous }: OperationContext): Reason | undefined {
   if (first === undefined) return undefined;
 
   const more = others.length === 0 ? "" : `, and ${others.length} more`;
-  const reason = { code: "gate_refused", message: `${first.message}${more}` };
-  return first.hint ? { ...reason, hint: first.hint } : reason;
+  return { code: "gate_refused", message: `${first.message}${more}`, hint: first.hint || undefined };
 }
 
 /**
@@ -196,7 +195,7 @@ function recordOf(context: OperationContext, found: OperationRecord | undefined)
     version: 1,
     ...headerOf(context),
     state: "running",
-    ...(plan.rounds && { rounds: previous?.rounds ?? plan.rounds }),
+    rounds: plan.rounds && (previous?.rounds ?? plan.rounds),
     digest: previous?.digest ?? digest.value,
     digestParts: previous?.digestParts ?? digest.parts,
     raftIndex: previous?.raftIndex ?? leaderIndex(plan.prepared.observation.nodes),

@@ -245,8 +245,8 @@ function forNextRound({ name, steps, before, verified, sent, changedEarlier }: N
   return {
     name,
     state: "waiting",
-    ...(sent && { sent }),
-    ...((changedEarlier || steps) && { changedEarlier: true }),
+    sent,
+    changedEarlier: steps ? true : changedEarlier,
     before,
     verified,
   };

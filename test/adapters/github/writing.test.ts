@@ -142,7 +142,7 @@ describe("dispatchWorkflow()", () => {
     ]);
   });
 
-  it.each([
+  it.each<{ name: string; inputs: Record<string, string>; text: string }>([
     { name: "an input that is not declared", inputs: { other: "x" }, text: workflow },
     { name: "a workflow without the trigger", inputs: {}, text: "on: push\n" },
   ])("fails for $name", async ({ inputs, text }) => {

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { noAnswer } from "../../../simulators/services/start-http-service.ts";
+import { noAnswer, type ServiceAnswer } from "../../../simulators/services/start-http-service.ts";
 import { type ImageFactoryOptions, startImageFactory } from "../../../simulators/services/start-image-factory.ts";
 import { createImageFactory } from "../../../src/adapters/image-factory/create-image-factory.ts";
 import { UserError } from "../../../src/shared/errors.ts";
@@ -83,7 +83,7 @@ describe("createImageFactory()", () => {
     expect(String(error)).not.toContain("s3cret");
   });
 
-  test.for([
+  test.for<{ name: string; answer: ServiceAnswer | typeof noAnswer }>([
     { name: "fails", answer: { status: 500 } },
     { name: "wants a login", answer: { status: 401, headers: { "www-authenticate": 'Basic realm="x"' } } },
     { name: "forbids", answer: { status: 403 } },
@@ -97,7 +97,7 @@ describe("createImageFactory()", () => {
     },
     { name: "redirects without end", answer: { status: 307, headers: { location: "/again" } } },
     { name: "hangs", answer: noAnswer },
-  ] as const)("hasImage() reports that a registry $name", async ({ answer }) => {
+  ])("hasImage() reports that a registry $name", async ({ answer }) => {
     const { factory, image } = await start({ fault: () => answer });
     const asking = factory.hasImage(image(`installer/${id}:v1.13.8`), { signal });
     await expect(asking).rejects.toMatchObject({ code: "factory_failed" });

@@ -94,7 +94,7 @@ test("chunks() fails if the snapshot was replaced after it was verified", async 
 const own = withSignatures({ [`${name}.db.age`]: encrypted }, signerFor(["os:etcd:backup"]));
 const later = "main-20800101T000000Z.db.age";
 
-test.each([
+test.each<{ what: string; files: Record<string, Uint8Array> }>([
   { what: "no signature", files: { [later]: encrypted } },
   { what: "a malformed signature", files: { [later]: encrypted, [`${later}.sig`]: Buffer.from("a b.c") } },
   {

@@ -208,10 +208,13 @@ describe("checkApp()", () => {
     expect(codesOf(checkApp({ ...app, events }, 7))).toEqual(["error app_event"]);
   });
 
-  test.each([{ administration: "read" }, { contents: "write" }])("warns about the unneeded permission %j", (more) => {
-    const permissions = { ...grants.permissions, ...more };
-    expect(codesOf(checkApp({ ...app, permissions }, 7))).toEqual(["warning app_excess"]);
-  });
+  test.each<Record<string, string>>([{ administration: "read" }, { contents: "write" }])(
+    "warns about the unneeded permission %j",
+    (more) => {
+      const permissions = { ...grants.permissions, ...more };
+      expect(codesOf(checkApp({ ...app, permissions }, 7))).toEqual(["warning app_excess"]);
+    },
+  );
 });
 
 describe("checkInstallation()", () => {

@@ -198,7 +198,7 @@ describe("talos-chatops doctor", () => {
     expect(result.ok).toBe(false);
   });
 
-  test.each([
+  test.each<{ args: string[]; environment: Record<string, string>; code: string }>([
     { args: ["--token-file", "/nonexistent"], environment: {}, code: "input_invalid" },
     { args: [], environment: { APP_ID: "7", PRIVATE_KEY: "hunter2" }, code: "credential_invalid" },
     { args: ["--repository", "home-ops"], environment: {}, code: "input_invalid" },

@@ -1,7 +1,8 @@
 import { expect, it, onTestFinished } from "vitest";
 import { gateOperation } from "../../../src/health/gates/gate-operation.ts";
+import type { KubernetesNode } from "../../../src/health/observation.ts";
 import { prepareOperation } from "../../../src/operations/operate.ts";
-import { intent, node, observedCluster } from "../../support/observed-cluster.ts";
+import { type ClusterChanges, intent, node, observedCluster } from "../../support/observed-cluster.ts";
 import { openOperator } from "../../support/open-operator.ts";
 import { startFreeCluster } from "../../support/start-cluster.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
@@ -37,7 +38,7 @@ it("prepareOperation() refuses what Talos in a container can't do", async () => 
   });
 });
 
-it.each([
+it.each<{ name: string; facts: ClusterChanges["facts"]; known: Partial<KubernetesNode> }>([
   { name: "name", facts: { "talos-w01": { hostname: "nas", kubernetesName: "nas" } }, known: { name: "nas" } },
   { name: "address in Kubernetes", facts: {}, known: { addresses: ["10.9.9.9"] } },
 ])("gateOperation() refuses to reset a node with another $name", ({ facts, known }) => {

@@ -40,7 +40,7 @@ describe("startGitHub()", () => {
     );
   });
 
-  it.each([
+  it.each<{ name: string; permissions?: Record<string, "read" | "write">; status: number }>([
     { name: "an unknown token", permissions: undefined, status: 401 },
     { name: "a token without the permission", permissions: { contents: "read" } as const, status: 403 },
     { name: "a token that may only read", permissions: { issues: "read" } as const, status: 403 },

@@ -41,7 +41,7 @@ describe("an eviction", () => {
     ).toBe(1);
   });
 
-  it.each([
+  it.each<{ limits: Record<string, string | number>; allowed: number; healthy: number; desired: number }>([
     { limits: { minAvailable: 2 }, allowed: 1, healthy: 3, desired: 2 },
     { limits: { minAvailable: "50%" }, allowed: 1, healthy: 3, desired: 2 },
     { limits: { maxUnavailable: 1 }, allowed: 1, healthy: 3, desired: 2 },

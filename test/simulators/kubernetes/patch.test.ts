@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import type { JsonObject } from "../../../simulators/kubernetes/objects/json.ts";
 import type { KubeObject } from "../../../simulators/kubernetes/objects/kube-object.ts";
 import { applyJsonPatch } from "../../../simulators/kubernetes/patch/apply-json-patch.ts";
 import { mergeJson } from "../../../simulators/kubernetes/patch/merge-json.ts";
@@ -7,7 +8,7 @@ import { mergeStrategically } from "../../../simulators/kubernetes/patch/merge-s
 import { applyConfiguration, trackUpdate } from "../../../simulators/kubernetes/patch/track-managers.ts";
 
 describe("mergeJson()", () => {
-  it.each([
+  it.each<{ name: string; target: JsonObject; patch: JsonObject; result: JsonObject }>([
     { name: "sets", target: { a: 1 }, patch: { b: 2 }, result: { a: 1, b: 2 } },
     { name: "removes by null", target: { a: 1, b: 2 }, patch: { a: null }, result: { b: 2 } },
     { name: "replaces lists", target: { a: [1, 2] }, patch: { a: [3] }, result: { a: [3] } },
@@ -24,11 +25,11 @@ describe("mergeJson()", () => {
 });
 
 describe("mergeStrategically()", () => {
-  const containers = [
+  const containers: JsonObject[] = [
     { name: "a", image: "a:1", env: [{ name: "X", value: "1" }] },
     { name: "b", image: "b:1" },
   ];
-  it.each([
+  it.each<{ name: string; patch: JsonObject; result: unknown[] }>([
     {
       name: "merges containers and their variables by name",
       patch: { containers: [{ name: "a", env: [{ name: "Y", value: "2" }] }] },
@@ -72,7 +73,7 @@ describe("mergeStrategically()", () => {
 
 describe("applyJsonPatch()", () => {
   const document = { a: { b: [1, 2, 3] }, "x/y": "~" };
-  it.each([
+  it.each<{ operation: JsonObject; result: JsonObject }>([
     { operation: { op: "add", path: "/a/b/1", value: 9 }, result: { a: { b: [1, 9, 2, 3] }, "x/y": "~" } },
     { operation: { op: "add", path: "/a/b/-", value: 9 }, result: { a: { b: [1, 2, 3, 9] }, "x/y": "~" } },
     { operation: { op: "remove", path: "/x~1y" }, result: { a: { b: [1, 2, 3] } } },
@@ -84,7 +85,7 @@ describe("applyJsonPatch()", () => {
     expect(applyJsonPatch(document, [operation])).toEqual(result);
   });
 
-  it.each([
+  it.each<JsonObject>([
     { op: "remove", path: "/nothing" },
     { op: "replace", path: "/nothing", value: 1 },
     { op: "add", path: "/no/where", value: 1 },

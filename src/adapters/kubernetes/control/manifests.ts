@@ -44,7 +44,7 @@ const titleOf = ({ kind, namespace, name }: ObjectName): string =>
 function nameOf({ apiVersion, kind, metadata }: ManifestObject): ObjectName {
   const [group = "", version = ""] = apiVersion.includes("/") ? apiVersion.split("/") : ["", apiVersion];
   const { name, namespace } = metadata;
-  return { group, version, kind, name, ...(namespace !== undefined && { namespace }) };
+  return { group, version, kind, name, namespace };
 }
 
 interface Change {

@@ -72,14 +72,15 @@ function readNode({ metadata = {}, spec, status }: V1Node): KubernetesNode {
   const addresses = (status?.addresses ?? []).filter(({ type }) => type === "InternalIP" || type === "ExternalIP");
   const ready = status?.conditions?.find(({ type }) => type === "Ready");
   const cordon = readCordonMark(metadata.annotations?.[cordonAnnotation]);
+  // The condition's reason is always KubeletNotReady. The container runtime's reason is part of the message.
+  const lacksNetwork = ready?.status === "False" && ready.message?.includes("NetworkPluginNotReady");
 
   return {
     name: expectPresent(metadata.name),
     addresses: addresses.map(({ address }) => address),
     controlPlane: metadata.labels?.[controlPlaneLabel] !== undefined,
     ready: ready?.status === "True",
-    // The condition's reason is always KubeletNotReady. The container runtime's reason is part of the message.
-    ...(ready?.status === "False" && ready.message?.includes("NetworkPluginNotReady") && { awaitsCni: true }),
+    awaitsCni: lacksNetwork || undefined,
     unschedulable: spec?.unschedulable ?? false,
     cordon,
     kubeletVersion: status?.nodeInfo?.kubeletVersion ?? "",

@@ -62,8 +62,8 @@ export function describeImage(all: readonly Extension[]): Pick<LiveNode, "schema
   const schematic = all.find(({ name }) => name === schematicName);
   const extensions = all.filter(({ name }) => name !== schematicName && name !== modulesIndexName);
   return {
-    ...(schematic?.version ? { schematicId: schematic.version } : {}),
-    ...(schematic?.extraInfo ? { schematic: schematic.extraInfo } : {}),
+    schematicId: schematic?.version || undefined,
+    schematic: schematic?.extraInfo || undefined,
     extensions: extensions.map(({ name, version }) => ({ name, version })),
   };
 }

@@ -81,7 +81,7 @@ async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boole
   const facts = {
     hostname,
     role,
-    ...(name?.nodename && !name.skipNodeRegistration ? { kubernetesName: name.nodename } : {}),
+    kubernetesName: name?.skipNodeRegistration ? undefined : name?.nodename || undefined,
     version: versions.version,
     platform: versions.platform,
     secureBoot: security?.secureBoot ?? false,
@@ -96,7 +96,7 @@ async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boole
     entry,
     stagedConfig: staged ?? false,
     virtualAddresses: virtual || [],
-    ...(etcd ? { etcd } : {}),
+    etcd: etcd || undefined,
   };
   return { ...facts, install: meta?.install === "damaged" ? unknownInstall(facts) : meta?.install };
 }

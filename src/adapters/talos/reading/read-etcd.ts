@@ -29,7 +29,7 @@ export async function readEtcd(
   if (!hasLeader || status.isLearner) return describeStatus(status);
 
   const [members, alarms] = await Promise.all([ifAnswered(callApi(membersCall)), ifAnswered(callApi(alarmsCall))]);
-  return { ...describeStatus(status), ...(members && { members }), ...(alarms && { alarms }) };
+  return { ...describeStatus(status), members, alarms };
 }
 
 async function ifAnswered<Value>(call: Promise<Value>): Promise<Value | undefined> {

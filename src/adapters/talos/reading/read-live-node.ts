@@ -37,7 +37,7 @@ async function readAll(callApi: CallTalosApi): Promise<LiveNode> {
     hostname,
     ...system,
     config,
-    ...(staged ? { persistentConfig } : {}),
+    persistentConfig: staged ? persistentConfig : undefined,
     ...boot,
     ...describeImage(image ?? []),
     secureBoot: security?.secureBoot ?? false,
