@@ -16,7 +16,7 @@ export interface RepositoryOptions {
   /** Protection of the environment `talos-main`. Default: bob is its reviewer. */
   readonly environment?: (world: World) => EnvironmentSettings;
   /** What the pull request proposes. Default: larger receive buffers. */
-  readonly change?: ProposedChange | undefined;
+  readonly change?: ProposedChange;
 }
 
 interface ProposedChange {

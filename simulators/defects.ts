@@ -10,9 +10,9 @@ export type Part = Program | "api" | "network" | "node";
 export interface Defect {
   readonly part: Part;
   /** How long the part works before it breaks. Default: it never works. */
-  readonly afterMs?: number | undefined;
+  readonly afterMs?: number;
   /** The static pod isn't even created. */
-  readonly absent?: boolean | undefined;
+  readonly absent?: boolean;
 }
 
 /** Each program's place in the v1alpha1 document, and its own document since Talos 1.14. */

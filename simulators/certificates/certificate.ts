@@ -32,7 +32,7 @@ export interface CertificateDescription {
     readonly privateKey: KeyObject;
     readonly publicKey: KeyObject;
     /** Copied from the issuer's certificate, which may compute it differently. */
-    readonly identifier?: Uint8Array | undefined;
+    readonly identifier?: Uint8Array;
   };
   readonly notBefore: Date;
   readonly notAfter: Date;

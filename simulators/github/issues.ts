@@ -49,7 +49,7 @@ export function setIssueState(
 export function editIssue(
   state: State,
   thread: Thread,
-  change: { readonly title?: string | undefined; readonly body?: string | undefined; readonly sender: User },
+  change: { readonly title?: string; readonly body?: string; readonly sender: User },
 ): void {
   const { issue } = thread;
   const { title = issue.title, body = issue.body, sender } = change;

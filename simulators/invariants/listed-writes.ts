@@ -12,13 +12,13 @@ export interface ShownPlan {
 interface ShownNode {
   readonly name: string;
   readonly state: string;
-  readonly summary?: string | undefined;
-  readonly disruptive?: boolean | undefined;
+  readonly summary?: string;
+  readonly disruptive?: boolean;
 }
 
 export interface WrittenObject {
   readonly kind: string;
-  readonly namespace?: string | undefined;
+  readonly namespace?: string;
   readonly name: string;
 }
 
@@ -27,8 +27,8 @@ export interface NodeWrite {
   readonly method: string;
   /** The node that it affects. */
   readonly node: string;
-  readonly image?: string | undefined;
-  readonly partitions?: readonly string[] | undefined;
+  readonly image?: string;
+  readonly partitions?: readonly string[];
   /** An evicted pod, as `namespace/name`, and whether it or its data is gone for good. */
   readonly pod?: { readonly title: string; readonly isLost: boolean };
 }

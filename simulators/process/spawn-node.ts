@@ -2,7 +2,7 @@ import { type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
 
 export interface SpawnOptions {
   readonly environment?: NodeJS.ProcessEnv;
-  readonly directory?: string | undefined;
+  readonly directory?: string;
 }
 
 /** The Node.js flag that keeps a process from connecting to anything outside loopback. */

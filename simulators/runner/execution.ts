@@ -24,7 +24,7 @@ export interface Execution {
   /** Extra environment variables of the runner. */
   readonly environment: Readonly<Record<string, string>>;
   /** Issues OIDC tokens to jobs with `id-token: write`. */
-  readonly idTokenUrl?: string | undefined;
+  readonly idTokenUrl?: string;
   readonly pool: RunnerPool;
   readonly groups: ConcurrencyGroups;
   /** Text of a workflow that is called: `owner/name/.github/workflows/file.yaml@ref`. */

@@ -21,12 +21,12 @@ export interface ActionRun {
   /** What the workflow sets with `env:`. */
   readonly environment?: Readonly<Record<string, string>>;
   /** The script in `runs.post`. It runs even if the main step fails. */
-  readonly post?: string | undefined;
+  readonly post?: string;
   /** Cancels like the real runner: SIGINT, then SIGTERM, then SIGKILL. */
   readonly signal?: AbortSignal;
   readonly cancelTimes?: CancelTimes;
   /** Called with the process of the main step, and with that of the post step. */
-  readonly onSpawn?: ((child: ChildProcessWithoutNullStreams, run: ActionRun) => void) | undefined;
+  readonly onSpawn?: (child: ChildProcessWithoutNullStreams, run: ActionRun) => void;
 }
 
 /** Delays after cancellation. The real runner uses 7,500 and 10,000 ms. */

@@ -50,7 +50,7 @@ export interface ApprovalRefusal {
     | "already_decided";
   /** One sentence without a full stop. */
   readonly message: string;
-  readonly hint?: string | undefined;
+  readonly hint?: string;
 }
 
 /**

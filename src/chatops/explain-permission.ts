@@ -8,7 +8,7 @@ export type NeededApproval =
   | { readonly kind: "none" }
   | { readonly kind: "cli" }
   /** `byAnother`: the requester can't approve. */
-  | { readonly kind: "environment"; readonly environment?: string | undefined; readonly byAnother: boolean }
+  | { readonly kind: "environment"; readonly environment?: string; readonly byAnother: boolean }
   | { readonly kind: "comment"; readonly byAnother: true };
 
 export interface ClusterRules {

@@ -29,8 +29,8 @@ export interface CommandProblem extends Span {
   /** One sentence without a full stop. It never quotes the line. */
   readonly message: string;
   /** The command, flag, value or node that was probably meant. */
-  readonly nearest?: string | undefined;
-  readonly hint?: string | undefined;
+  readonly nearest?: string;
+  readonly hint?: string;
 }
 
 export interface PlacedSelector extends Span {
@@ -49,8 +49,8 @@ export type ParsedCommand =
   | { readonly kind: "problem"; readonly problem: CommandProblem };
 
 interface Advice {
-  readonly nearest?: string | undefined;
-  readonly hint?: string | undefined;
+  readonly nearest?: string;
+  readonly hint?: string;
 }
 
 /** Stops parsing at the first problem. It never leaves the parser: `catchProblem` turns it into a result. */

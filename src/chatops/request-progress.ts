@@ -37,7 +37,7 @@ export interface RequestEnd {
     | "timed-out"
     | "rejected"
     | "expired";
-  readonly code?: string | undefined;
+  readonly code?: string;
   /** The login of the person who rejected it. */
   readonly by?: string;
   /** Whether the operation had started. */

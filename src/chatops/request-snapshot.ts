@@ -13,7 +13,7 @@ export interface RequestSnapshot {
   readonly pending: readonly PendingEnvironment[];
   readonly reviews: readonly DeploymentReview[];
   /** The first decision by comment, if any. */
-  readonly approval?: ApprovalRecord | undefined;
+  readonly approval?: ApprovalRecord;
 }
 
 /** The first attempt of a run. Later attempts may not act on a request. */

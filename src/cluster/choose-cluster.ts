@@ -23,7 +23,7 @@ export function chooseCluster(settings: Settings, choice: ClusterChoice): Cluste
 }
 
 interface ClusterChoice {
-  readonly name?: string | undefined;
+  readonly name?: string;
   readonly selectors?: readonly string[];
 }
 
@@ -60,7 +60,7 @@ function listNames(settings: Settings): string {
  */
 export function chooseClusters(
   settings: Settings,
-  { name, selectors }: { readonly name?: string | undefined; readonly selectors: readonly string[] },
+  { name, selectors }: { readonly name?: string; readonly selectors: readonly string[] },
 ): readonly Cluster[] {
   if (name !== undefined || selectors.some((selector) => selector.includes("/"))) {
     return [chooseCluster(settings, { name, selectors })];

@@ -146,9 +146,9 @@ export interface BootstrapSettings {
 export interface OperationSettings {
   readonly lockNamespace: string;
   /** Default: true. */
-  readonly drain?: boolean | undefined;
+  readonly drain?: boolean;
   /** Label selectors. */
-  readonly drainExclude?: readonly string[] | undefined;
+  readonly drainExclude?: readonly string[];
   readonly drainSeconds: number;
   readonly rebootSeconds: number;
   readonly rebootMode: RebootMode;

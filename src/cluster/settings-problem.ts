@@ -17,7 +17,7 @@ type Issue = z.core.$ZodIssue;
 interface Problem {
   readonly path: SettingsPath;
   readonly message: string;
-  readonly hint?: string | undefined;
+  readonly hint?: string;
   /** The key itself is wrong, not its value. */
   readonly atKey?: boolean;
 }

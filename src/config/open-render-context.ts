@@ -15,7 +15,7 @@ export interface RenderContext {
   readonly files: RepositoryFiles;
   readonly templates: TemplateSettings;
   /** Needed only for a schematic whose id can't be computed offline. */
-  readonly factory?: ImageFactory | undefined;
+  readonly factory?: ImageFactory;
   /** With topf, the running version decides the form of the config (default: the version in Git). */
   readonly runningVersion?: string;
   readonly signal: AbortSignal;

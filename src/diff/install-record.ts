@@ -4,9 +4,9 @@ import { createHash } from "node:crypto";
 export interface TalosSystem {
   /** `v1.13.8` */
   readonly version: string;
-  readonly schematicId?: string | undefined;
+  readonly schematicId?: string;
   /** Its boot entry: `talos-v1.13.9~1.efi`. Talos shows it only with systemd-boot. */
-  readonly entry?: string | undefined;
+  readonly entry?: string;
 }
 
 export interface InstallRecord extends TalosSystem {
@@ -29,9 +29,9 @@ export interface InstallRecord extends TalosSystem {
 
 export interface BootFacts extends Pick<TalosSystem, "entry"> {
   /** Differs for each boot. Unlike the boot time, it doesn't move with the clock. Undefined early in a boot. */
-  readonly bootId?: string | undefined;
+  readonly bootId?: string;
   /** The last install by talos-chatops. */
-  readonly install?: InstallRecord | undefined;
+  readonly install?: InstallRecord;
 }
 
 /** Returns the install that ran in the current boot. Another one would delete the running system. */
@@ -40,13 +40,13 @@ export function pendingInstall({ install, bootId }: BootFacts): InstallRecord | 
 }
 
 /** Checks whether the node has installed this image, and starts it at its next reboot. */
-export function isStaged(facts: BootFacts, target: { readonly image?: string | undefined }): boolean {
+export function isStaged(facts: BootFacts, target: { readonly image?: string }): boolean {
   const pending = pendingInstall(facts);
   return pending?.state === "installed" && isInstallOf(pending, target);
 }
 
 /** Checks whether the record is about this installer image. */
-export function isInstallOf({ imageHash }: InstallRecord, { image }: { readonly image?: string | undefined }): boolean {
+export function isInstallOf({ imageHash }: InstallRecord, { image }: { readonly image?: string }): boolean {
   return image !== undefined && imageHash === hashImage(image);
 }
 

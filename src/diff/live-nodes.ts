@@ -15,7 +15,7 @@ export interface LiveNode extends BootFacts {
   /** `metal`, `nocloud`, `container` … */
   readonly platform: string;
   /** `amd64` or `arm64`. */
-  readonly arch?: string | undefined;
+  readonly arch?: string;
   /** The active config as submitted. It contains secrets, so it is bytes that nothing prints by accident. */
   readonly config: Uint8Array;
   /** The config on disk, where it differs from the active one (staged, or a pending try). */
@@ -34,7 +34,7 @@ export interface LiveNode extends BootFacts {
 export interface NodeProblem {
   readonly kind: "credential" | "unreachable" | "rebooting" | "maintenance" | "refused" | "unsupported" | "timeout";
   readonly message: string;
-  readonly hint?: string | undefined;
+  readonly hint?: string;
 }
 
 export type LiveReading =

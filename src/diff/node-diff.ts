@@ -11,7 +11,7 @@ export interface Change {
   readonly path: ConfigPath;
   readonly desired?: ConfigNode;
   readonly live?: ConfigNode;
-  readonly origin?: Origin | undefined;
+  readonly origin?: Origin;
   /** The default branch would make this change too. */
   readonly isPending?: boolean;
 }
@@ -35,10 +35,10 @@ export type RebootForecast =
 
 export interface ImageComparison {
   readonly liveVersion: string;
-  readonly desiredVersion?: string | undefined;
-  readonly liveSchematic?: string | undefined;
-  readonly desiredSchematic?: string | undefined;
-  readonly desiredImage?: string | undefined;
+  readonly desiredVersion?: string;
+  readonly liveSchematic?: string;
+  readonly desiredSchematic?: string;
+  readonly desiredImage?: string;
   /** `discard`: the node runs the desired image, but its next reboot starts another. */
   readonly upgrade: "none" | "discard" | "version" | "schematic" | "version-and-schematic";
   /** Why the schematics differ: "same content in another order", "siderolabs/i915 added". */

@@ -10,7 +10,7 @@ import { type BootFacts, isInstallOf } from "./install-record.ts";
  */
 export function runsVersion(
   node: BootFacts & { readonly version: string },
-  target: { readonly version: string; readonly image?: string | undefined },
+  target: { readonly version: string; readonly image?: string },
 ): boolean {
   if (node.version === target.version) return true;
 

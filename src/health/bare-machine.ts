@@ -32,7 +32,7 @@ export interface BareMachine {
   /** Of its public key, as on its console. It changes with each boot, and after 12 hours. */
   readonly fingerprint: string;
   /** The Talos that it has booted. Unknown before Talos 1.13. */
-  readonly version?: string | undefined;
+  readonly version?: string;
   /** Talos installs nothing in a container. */
   readonly isContainer: boolean;
   /** In the order in which Talos matches them. */

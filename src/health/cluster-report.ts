@@ -12,7 +12,7 @@ export interface ClusterReport {
   readonly etcd: EtcdReport;
   readonly kubernetes: KubernetesReport;
   readonly credential: CredentialReport;
-  readonly lock?: LockReport | undefined;
+  readonly lock?: LockReport;
   /** How many checks ran. */
   readonly checks: number;
   /** Errors first. */
@@ -31,12 +31,12 @@ export interface NodeReport {
   readonly address?: string;
   readonly stage?: string;
   readonly version?: string;
-  readonly desiredVersion?: string | undefined;
-  readonly schematicId?: string | undefined;
-  readonly desiredSchematicId?: string | undefined;
-  readonly kubernetesVersion?: string | undefined;
+  readonly desiredVersion?: string;
+  readonly schematicId?: string;
+  readonly desiredSchematicId?: string;
+  readonly kubernetesVersion?: string;
   /** Only for control plane nodes. */
-  readonly etcd?: "leader" | "learner" | "member" | "none" | "split" | "unhealthy" | "unknown" | undefined;
+  readonly etcd?: "leader" | "learner" | "member" | "none" | "split" | "unhealthy" | "unknown";
   readonly notes: readonly string[];
 }
 
@@ -56,14 +56,14 @@ export interface EtcdMemberReport {
   readonly leader: boolean;
   readonly learner: boolean;
   readonly healthy: boolean;
-  readonly problem?: string | undefined;
-  readonly databaseBytes?: number | undefined;
+  readonly problem?: string;
+  readonly databaseBytes?: number;
   /** Decimal text, because it can be too large for a JSON number. */
-  readonly raftIndex?: string | undefined;
+  readonly raftIndex?: string;
   /** Entries that the member has received but not applied. */
-  readonly unapplied?: number | undefined;
+  readonly unapplied?: number;
   /** Entries that it lags behind the newest member. */
-  readonly behind?: number | undefined;
+  readonly behind?: number;
   readonly alarms: readonly ("NOSPACE" | "CORRUPT")[];
 }
 
@@ -85,7 +85,7 @@ export interface CredentialReport {
 export type LockReport =
   | { readonly kind: "unknown" }
   /** `unfinished` is the command of an operation that can be resumed. */
-  | { readonly kind: "free"; readonly unfinished?: string | undefined }
+  | { readonly kind: "free"; readonly unfinished?: string }
   /** `expired`: the operation has stopped renewing the lock. */
   | {
       readonly kind: "operation";
@@ -93,6 +93,6 @@ export type LockReport =
       /** ISO 8601. */
       readonly since: string;
       readonly expired: boolean;
-      readonly command?: string | undefined;
+      readonly command?: string;
     }
-  | { readonly kind: "person"; readonly by: string; readonly since: string; readonly reason?: string | undefined };
+  | { readonly kind: "person"; readonly by: string; readonly since: string; readonly reason?: string };

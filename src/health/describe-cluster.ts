@@ -22,7 +22,7 @@ export interface DescribeOptions {
   readonly targets?: ReadonlyMap<string, NodeTarget>;
   readonly findings: readonly GateFinding[];
   readonly checks: number;
-  readonly lock?: LockReport | undefined;
+  readonly lock?: LockReport;
   /** Nodes whose role or address is unknown. */
   readonly invalid?: readonly { readonly name: string; readonly reason: string }[];
 }

@@ -6,9 +6,9 @@ type PodName = Pick<KubernetesPod, "namespace" | "name">;
 
 export interface DrainExceptions {
   /** The runner's pod is never evicted. */
-  readonly runnerPod?: PodName | undefined;
+  readonly runnerPod?: PodName;
   /** Label selectors. A pod that matches any of them stays. */
-  readonly exclude?: readonly string[] | undefined;
+  readonly exclude?: readonly string[];
 }
 
 export type ReasonToStay = "daemon-set" | "excluded" | "finished" | "mirror" | "own";

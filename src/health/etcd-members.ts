@@ -9,11 +9,11 @@ export interface EtcdMemberView {
   readonly hostname: string;
   readonly isLearner: boolean;
   /** Undefined if no control plane node of this cluster runs the member. */
-  readonly node?: Node | undefined;
+  readonly node?: Node;
   /** Undefined if the member doesn't answer. */
-  readonly facts?: EtcdFacts | undefined;
+  readonly facts?: EtcdFacts;
   /** Why the member doesn't count for the quorum. */
-  readonly problem?: string | undefined;
+  readonly problem?: string;
 }
 
 export interface EtcdSource {

@@ -14,7 +14,7 @@ export interface OperationIntent {
   readonly nodes: readonly NodeIntent[];
   readonly consents: Consents;
   /** The damaged nodes that it changes first. Undefined if it doesn't apply the repository's config. */
-  readonly repairs?: readonly string[] | undefined;
+  readonly repairs?: readonly string[];
   /** The node whose etcd member this operation may have removed already. */
   readonly removedMember?: string;
   /** Target of `upgrade-k8s`, `v1.34.1`. */
@@ -82,7 +82,7 @@ export interface NodeTarget {
   readonly version?: string;
   /** Installer image. */
   readonly image?: string;
-  readonly schematicId?: string | undefined;
+  readonly schematicId?: string;
   /** The schematic's YAML. */
   readonly schematic?: string;
 }
@@ -92,17 +92,17 @@ export interface Consents {
   /** The Kubernetes API goes down with the only control plane node. */
   readonly acceptDowntime: boolean;
   /** The risks that the command accepts by name. */
-  readonly allow?: readonly ConsentName[] | undefined;
+  readonly allow?: readonly ConsentName[];
   /** The lock can't be acquired, because the Kubernetes API is down. */
   readonly withoutLock: boolean;
-  readonly drain?: DrainPolicy | undefined;
+  readonly drain?: DrainPolicy;
 }
 
 /** Which pods may go down with their node. */
 export interface DrainPolicy {
-  readonly skip?: boolean | undefined;
+  readonly skip?: boolean;
   /** Label selectors. */
-  readonly exclude?: readonly string[] | undefined;
+  readonly exclude?: readonly string[];
 }
 
 /** Reads the Talos version, image and schematic that the repository sets for a node. Works without resolved secrets. */

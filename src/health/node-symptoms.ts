@@ -17,7 +17,7 @@ export interface Symptom {
     | "static-pod"
     | "system";
   /** The service or static pod. */
-  readonly name?: string | undefined;
+  readonly name?: string;
   /** Completes "The node is unhealthy: …". */
   readonly text: string;
 }

@@ -66,16 +66,16 @@ export interface NodeFacts extends BootFacts {
   readonly bootTime: number;
   readonly services: readonly ServiceFacts[];
   /** The enabled pods of the control plane. Undefined on workers. */
-  readonly staticPods?: readonly StaticPodFacts[] | undefined;
+  readonly staticPods?: readonly StaticPodFacts[];
   /** A failed boot switches to the other entry (META tag 6). Talos drops the tag when a boot first gets ready. */
   readonly fallbackPending: boolean;
   /** Other tools use all the META keys that could hold the record of an install. */
-  readonly isMetaFull?: boolean | undefined;
+  readonly isMetaFull?: boolean;
   /**
    * Whether the node's KubePrism reaches any API server. Undefined on workers, or if it is turned off.
    * Without the API, the kubelet can't authorize Talos, and the status of the static pods freezes.
    */
-  readonly reachesApi?: boolean | undefined;
+  readonly reachesApi?: boolean;
   /** The config on disk isn't the active one: a config is staged, or a try is running. */
   readonly stagedConfig: boolean;
   /** The cluster's virtual IPs that this node holds. */
@@ -90,7 +90,7 @@ export interface StaticPodFacts {
   readonly state: "ready" | "not ready" | "absent";
   readonly restarts: number;
   /** The `talos.dev/*-version` annotations of the manifest for the active config: `config/config-file/secrets`. */
-  readonly manifestVersion?: string | undefined;
+  readonly manifestVersion?: string;
 }
 
 export interface ServiceFacts {
@@ -108,7 +108,7 @@ export interface EtcdFacts {
   readonly raftAppliedIndex: bigint;
   readonly databaseBytes: number;
   /** The format of its data, such as `3.6.0`. It rises when the last member has been upgraded. */
-  readonly storageVersion?: string | undefined;
+  readonly storageVersion?: string;
   readonly errors: readonly string[];
   /** Undefined if unknown. A learner, or a member without a leader, gives neither members nor alarms. */
   readonly members?: readonly EtcdMember[];
@@ -135,7 +135,7 @@ export type KubernetesReading =
 export interface KubernetesProblem {
   readonly kind: "unreachable" | "credential" | "refused" | "timeout";
   readonly message: string;
-  readonly hint?: string | undefined;
+  readonly hint?: string;
 }
 
 export interface KubernetesFacts {
@@ -155,7 +155,7 @@ export interface KubernetesNode {
   /** The kubelet runs, and reports that the pod network is missing. */
   readonly awaitsCni?: true;
   readonly unschedulable: boolean;
-  readonly cordon?: CordonMark | undefined;
+  readonly cordon?: CordonMark;
   readonly kubeletVersion: string;
 }
 
@@ -171,20 +171,20 @@ export interface KubernetesPod {
   readonly namespace: string;
   readonly name: string;
   readonly uid: string;
-  readonly node?: string | undefined;
+  readonly node?: string;
   readonly phase: string;
   readonly ready: boolean;
   readonly labels: Readonly<Record<string, string>>;
   /** Kind of the controlling owner, `DaemonSet`. */
-  readonly owner?: string | undefined;
+  readonly owner?: string;
   /** A static pod's mirror. */
   readonly mirror: boolean;
   /** For a mirror: the manifest that runs, as in `StaticPodFacts`. */
-  readonly manifestVersion?: string | undefined;
+  readonly manifestVersion?: string;
   readonly deleting: boolean;
-  readonly hasEmptyDir?: boolean | undefined;
+  readonly hasEmptyDir?: boolean;
   /** Its PersistentVolumeClaims, as `namespace/name`. */
-  readonly claims?: readonly string[] | undefined;
+  readonly claims?: readonly string[];
   /** By container name. */
   readonly images: Readonly<Record<string, string>>;
 }

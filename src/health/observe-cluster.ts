@@ -18,7 +18,7 @@ export interface ClusterProbes {
 export async function observeCluster(
   nodes: readonly Node[],
   probes: ClusterProbes,
-  { signal, concurrency = 32 }: Abortable & { readonly concurrency?: number | undefined },
+  { signal, concurrency = 32 }: Abortable & { readonly concurrency?: number },
 ): Promise<ClusterObservation> {
   const observe = async (node: Node): Promise<ObservedNode> => ({
     node,

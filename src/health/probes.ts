@@ -26,7 +26,7 @@ export interface LogSource {
   /** A Talos service, or a container of `pod`. */
   readonly name: string;
   /** `namespace/name` */
-  readonly pod?: string | undefined;
+  readonly pod?: string;
 }
 
 export interface KubernetesProbe {
@@ -93,8 +93,8 @@ export interface ManifestObject {
   readonly kind: string;
   readonly metadata: {
     readonly name: string;
-    readonly namespace?: string | undefined;
-    readonly annotations?: Readonly<Record<string, string>> | null | undefined;
+    readonly namespace?: string;
+    readonly annotations?: Readonly<Record<string, string>> | null;
     readonly [field: string]: unknown;
   };
   readonly [field: string]: unknown;

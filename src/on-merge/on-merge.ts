@@ -90,7 +90,7 @@ export async function reasonToYield(branch: Branch): Promise<Reason | undefined>
 }
 
 type SyncEnd = Pick<OperationProgress, "state" | "nodes"> &
-  Partial<Pick<OperationProgress, "findings">> & { readonly reason?: Omit<Reason, "hint"> | undefined };
+  Partial<Pick<OperationProgress, "findings">> & { readonly reason?: Omit<Reason, "hint"> };
 
 /**
  * Reports how the operation ended.

@@ -11,9 +11,9 @@ export const approvalMs = approvalDays * 86_400_000;
 
 /** What the cluster knows about earlier syncs. Both are missing while the Kubernetes API is down. */
 export interface SyncContext extends OnMergeContext {
-  readonly journal?: OperationRecord | undefined;
+  readonly journal?: OperationRecord;
   /** The last `abort`, in Unix milliseconds. */
-  readonly abortedAt?: number | undefined;
+  readonly abortedAt?: number;
 }
 
 /**

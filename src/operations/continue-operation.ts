@@ -45,7 +45,7 @@ export interface ContinueRequest {
   /** Resume only the operation with this id. */
   readonly id?: string;
   /** From `prepareResume`. Undefined only if the operation's last approval still counts. */
-  readonly approval?: ApprovedPlan | undefined;
+  readonly approval?: ApprovedPlan;
 }
 
 type ResumePorts = PreparePorts & Pick<OperatePorts, "clock">;

@@ -15,7 +15,7 @@ export interface PlanRequest {
   /** Makes the plan offline: it compares `files` with this revision. */
   readonly base?: RepositoryFiles;
   /** A trusted earlier revision. Live values are redacted wherever it has a secret reference. */
-  readonly earlier?: RepositoryFiles | undefined;
+  readonly earlier?: RepositoryFiles;
   /** Marks the changes that `earlier` would make too. */
   readonly marksPending?: boolean;
   /** Names, globs, `all`, `controlplane`, `workers`. */
@@ -33,11 +33,11 @@ export interface PlanAccess {
 export interface PlanPorts {
   /** Required for a live plan. Never called for an offline plan. */
   readonly openAccess?: () => Promise<PlanAccess>;
-  readonly factory?: ImageFactory | undefined;
+  readonly factory?: ImageFactory;
   /** Anyone can read the plan, so it hides live text that Git lacks. */
-  readonly isPublished?: boolean | undefined;
+  readonly isPublished?: boolean;
   /** As `SecretScope.onVisible`. */
-  readonly onVisible?: ((text: string) => void) | undefined;
+  readonly onVisible?: (text: string) => void;
   readonly onProgress?: (progress: PlanProgress) => void;
   /** Nodes processed in parallel (default: 8). */
   readonly concurrency?: number;

@@ -49,9 +49,9 @@ export interface Redactor {
 
 interface RedactorOptions {
   /** Whether anyone can read the reports. Live text that Git lacks is then hidden. */
-  readonly isPublished?: boolean | undefined;
+  readonly isPublished?: boolean;
   /** Gets each text that no learned value hides. */
-  readonly onVisible?: ((text: string) => void) | undefined;
+  readonly onVisible?: (text: string) => void;
 }
 
 /** Creates a redactor that knows no secret yet. */

@@ -7,7 +7,7 @@ import { squeeze, ValueIndex, type ValueMatch } from "./match-values.ts";
 import { type PlaceholderKind, placeholder } from "./placeholders.ts";
 import type { SafeText } from "./redacted.ts";
 
-type SecretRange = ValueMatch & { readonly kind?: PlaceholderKind | undefined };
+type SecretRange = ValueMatch & { readonly kind?: PlaceholderKind };
 type Context = ShapeOptions["context"] | "public";
 
 export interface Scrubber {

@@ -14,8 +14,8 @@ export type SafeLocation = Safe<SourceLocation>;
 
 export interface SafeMessage {
   readonly message: SafeText;
-  readonly hint?: SafeText | undefined;
-  readonly location?: SafeLocation | undefined;
+  readonly hint?: SafeText;
+  readonly location?: SafeLocation;
 }
 
 export interface SafeNote extends SafeMessage {
@@ -33,15 +33,15 @@ export type SafeDocumentId = Safe<DocumentId>;
 export interface SafeChange {
   readonly kind: "added" | "removed" | "changed";
   readonly path: SafePath;
-  readonly origin?: SafeLocation | undefined;
-  readonly isPending?: boolean | undefined;
+  readonly origin?: SafeLocation;
+  readonly isPending?: boolean;
 }
 
 export interface SafeDocumentDiff {
   readonly id: SafeDocumentId;
   readonly kind: "added" | "removed" | "changed";
-  readonly desired?: SafeTree | undefined;
-  readonly live?: SafeTree | undefined;
+  readonly desired?: SafeTree;
+  readonly live?: SafeTree;
   readonly changes: readonly SafeChange[];
   /** Further changes between the two trees, which another part of the report shows. */
   readonly elsewhere?: readonly SafeChange[];
@@ -62,16 +62,16 @@ interface SafeNodeBase {
 interface SafeNode extends SafeNodeBase {
   readonly role: string;
   readonly address: SafeText;
-  readonly isUpgradePending?: boolean | undefined;
+  readonly isUpgradePending?: boolean;
 }
 
 export type SafeNodeDiff =
-  | (SafeNode & { readonly kind: "unchanged"; readonly image?: SafeImage | undefined })
+  | (SafeNode & { readonly kind: "unchanged"; readonly image?: SafeImage })
   | (SafeNode & {
       readonly kind: "changed";
       readonly documents: readonly SafeDocumentDiff[];
       readonly reboot: SafeReboot;
-      readonly image?: SafeImage | undefined;
+      readonly image?: SafeImage;
     })
   | (SafeNode & SafeMessage & { readonly kind: "unreachable"; readonly reason: string })
   | (SafeNodeBase & SafeMessage & { readonly kind: "invalid"; readonly code: string })

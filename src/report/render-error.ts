@@ -29,7 +29,7 @@ export function renderErrorText(error: SafeError, options: { readonly color: boo
 
 export interface RefusedOperation {
   readonly command: SafeText;
-  readonly cluster?: SafeText | undefined;
+  readonly cluster?: SafeText;
   readonly error: SafeError;
 }
 

@@ -3,8 +3,8 @@
 /** `line` and `column` start at 1. */
 export interface SourceLocation {
   readonly file: string;
-  readonly line?: number | undefined;
-  readonly column?: number | undefined;
+  readonly line?: number;
+  readonly column?: number;
 }
 
 /** Stable reason codes: part of the result JSON, so a code is never renamed. */
@@ -80,10 +80,10 @@ export type ErrorCode =
 export interface UserErrorOptions {
   readonly code: ErrorCode;
   /** The next step, as a sentence. */
-  readonly hint?: string | undefined;
-  readonly location?: SourceLocation | undefined;
+  readonly hint?: string;
+  readonly location?: SourceLocation;
   /** Log lines of a node. Unlike the message, they can contain secrets until they are redacted. */
-  readonly log?: string | undefined;
+  readonly log?: string;
   readonly cause?: unknown;
 }
 
@@ -122,8 +122,8 @@ export interface Note {
   readonly code: string;
   readonly severity: "info" | "warning" | "error";
   readonly message: string;
-  readonly hint?: string | undefined;
-  readonly location?: SourceLocation | undefined;
+  readonly hint?: string;
+  readonly location?: SourceLocation;
 }
 
 /** Returns the code that Node or OpenSSL gave an error, such as `ENOENT`. Empty if it has none. */

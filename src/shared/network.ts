@@ -49,13 +49,13 @@ export type Fetch = typeof globalThis.fetch;
 
 export interface RetryOptions {
   readonly signal: AbortSignal;
-  readonly fetch?: Fetch | undefined;
+  readonly fetch?: Fetch;
   /** For each attempt. */
   readonly timeoutMs: number;
   /** Default: 3. */
   readonly attempts?: number;
   /** The delay before the first retry. It doubles each time (default: 250). */
-  readonly delayMs?: number | undefined;
+  readonly delayMs?: number;
 }
 
 /** For large files. `fetch` itself gives up after five minutes without data. */

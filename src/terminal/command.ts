@@ -51,7 +51,7 @@ export interface OptionSpec {
   readonly description: string;
   readonly repeatable?: boolean;
   /** For shell completion. */
-  readonly choices?: readonly string[] | undefined;
+  readonly choices?: readonly string[];
 }
 
 export interface CliCommandSpec {
@@ -63,7 +63,7 @@ export interface CliCommandSpec {
   readonly args?: readonly {
     readonly name: string;
     readonly description: string;
-    readonly choices?: readonly string[] | undefined;
+    readonly choices?: readonly string[];
   }[];
   readonly options?: readonly OptionSpec[];
   readonly examples: readonly { readonly line: string; readonly does: string }[];

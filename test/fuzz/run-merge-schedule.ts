@@ -58,7 +58,7 @@ interface Model {
   /** By an abort or an expiry. What a killed run has left then waits for a person. */
   wasStopped?: boolean;
   /** Only ordinary merges have happened since the cluster matched the default branch. This is the latest. */
-  mustSucceed?: Pull | undefined;
+  mustSucceed?: Pull;
 }
 
 const hourMs = 3_600_000;

@@ -24,7 +24,7 @@ export interface ChatopsScene extends Scene {
 
 export interface AnswerOptions extends Partial<RunnerOptions> {
   /** Pass undefined to leave the run unapproved. */
-  readonly approver?: string | undefined;
+  readonly approver?: string;
   /** Called before the approval. */
   readonly meanwhile?: () => void | Promise<void>;
   readonly event?: EventPayload;

@@ -10,10 +10,7 @@ export function looseFlags(hint: string): readonly string[] {
 }
 
 /** Fails if a hint suggests a flag that this command lacks. */
-export function assertHintsFit(
-  name: string,
-  shown: readonly ({ readonly hint?: string | undefined } | undefined)[],
-): void {
+export function assertHintsFit(name: string, shown: readonly ({ readonly hint?: string } | undefined)[]): void {
   const flags = flagsOf(findCommand(name) ?? assert.fail(name)).map((flag) => `--${flag.name}`);
   for (const hint of shown.flatMap((one) => one?.hint ?? [])) {
     for (const flag of looseFlags(hint))

@@ -42,7 +42,7 @@ export const schematic = (...extensions: readonly string[]): string =>
   `customization:\n    systemExtensions:\n        officialExtensions:\n${extensions.map((name) => `            - ${name}\n`).join("")}`;
 
 /** `etcd: undefined` means that etcd doesn't answer. */
-export type FactChanges = Partial<Omit<NodeFacts, "etcd">> & { readonly etcd?: EtcdFacts | undefined };
+export type FactChanges = Partial<Omit<NodeFacts, "etcd">> & { readonly etcd?: EtcdFacts };
 
 export function nodeFacts(name: string, controlPlanes: readonly string[], changes: FactChanges = {}): NodeFacts {
   const { etcd, ...others } = { ...(isControlPlane(name) && { etcd: etcdFacts(name, controlPlanes) }), ...changes };

@@ -4,9 +4,9 @@ import { badRequest } from "./status-error.ts";
 export type LabelTest = (labels: Readonly<Record<string, string>>) => boolean;
 
 export interface SpecSelector {
-  readonly matchLabels?: Readonly<Record<string, string>> | undefined;
+  readonly matchLabels?: Readonly<Record<string, string>>;
   readonly matchExpressions?:
-    | readonly { readonly key: string; readonly operator: string; readonly values?: readonly string[] | undefined }[]
+    | readonly { readonly key: string; readonly operator: string; readonly values?: readonly string[] }[]
     | undefined;
 }
 

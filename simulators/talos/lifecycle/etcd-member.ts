@@ -28,9 +28,9 @@ export function syncEtcd(machine: Machine): void {
 }
 
 interface Recovery {
-  readonly snapshot?: Buffer | undefined;
+  readonly snapshot?: Buffer;
   /** Why etcd can't restore it. */
-  readonly failure?: string | undefined;
+  readonly failure?: string;
 }
 
 /** Starts a new cluster, even if another one runs. Talos accepts a second bootstrap until etcd has written its first files. */

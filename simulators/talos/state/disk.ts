@@ -6,7 +6,7 @@ export interface ImageContents {
   /** `v1.13.8` */
   readonly version: string;
   /** Undefined if the image isn't from a factory. */
-  readonly schematic?: MachineSchematic | undefined;
+  readonly schematic?: MachineSchematic;
   readonly extensions: readonly MachineExtension[];
 }
 

@@ -10,7 +10,7 @@ export interface SnapshotOptions {
   readonly chunkBytes: number;
   readonly revision: bigint;
   /** The Kubernetes objects, which a restore brings back. */
-  readonly content?: string | undefined;
+  readonly content?: string;
 }
 
 /** Limits memory use, regardless of the database size. */

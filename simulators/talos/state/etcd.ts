@@ -19,15 +19,15 @@ export interface EtcdOptions {
   readonly clock: Clock;
   readonly electionMs: number;
   /** Size of the database and its snapshots. Default: 6 MiB. */
-  readonly dbSize?: bigint | undefined;
+  readonly dbSize?: bigint;
   /** Size of each snapshot message. A real node sends 1 KiB. Default: 16 KiB. */
-  readonly snapshotChunkBytes?: number | undefined;
+  readonly snapshotChunkBytes?: number;
 }
 
 /** What a node's etcd service remembers until the next boot. */
 export interface EtcdProcess {
   /** Set while the process is about to start. */
-  cancelStart?: (() => void) | undefined;
+  cancelStart?: () => void;
   /** Unix milliseconds. */
   bootstrappedAt?: number;
   failed?: boolean;

@@ -17,9 +17,9 @@ export interface KnownSchematic extends MachineSchematic {
 
 export interface ImageSourceOptions {
   /** The registered schematics. Default: every id exists and is empty. */
-  readonly schematics?: readonly KnownSchematic[] | undefined;
+  readonly schematics?: readonly KnownSchematic[];
   /** The versions that have installers. Default: 1.11 to 1.14. */
-  readonly versions?: readonly string[] | undefined;
+  readonly versions?: readonly string[];
 }
 
 /** Every factory knows the empty schematic. */

@@ -34,7 +34,7 @@ export interface CommandTarget extends Target {
   /** The pull request's branch, or the default branch after the merge. */
   readonly headRef?: string;
   /** The requested commit, if the default branch is used instead. */
-  readonly ignoredSha?: string | undefined;
+  readonly ignoredSha?: string;
 }
 
 /**

@@ -7,14 +7,14 @@ export interface CommandEvent {
   readonly id?: string;
   readonly author: Identity;
   readonly lines: readonly string[];
-  readonly pullRequest?: number | undefined;
+  readonly pullRequest?: number;
   /** The head that the pull request must have. Without a pull request: a commit on the default branch. */
-  readonly sha?: string | undefined;
+  readonly sha?: string;
   /** On the default branch, an approved operation uses this commit even if there is a newer one. */
-  readonly plannedSha?: string | undefined;
-  readonly cluster?: string | undefined;
+  readonly plannedSha?: string;
+  readonly cluster?: string;
   /** The comment that must still contain the lines when an operation starts. */
-  readonly comment?: CommandComment | undefined;
+  readonly comment?: CommandComment;
   /** The comment that gets reactions. Without one, a refusal fails the step instead. */
   readonly reactTo?: number;
   /** The author always gets a reply. Each command still needs permission. */

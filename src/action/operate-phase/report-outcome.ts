@@ -24,7 +24,7 @@ export interface OperateOutcome {
   /** Why the operation didn't finish. */
   readonly error?: UserError;
   readonly progress?: SafeProgress;
-  readonly commentUrl?: string | undefined;
+  readonly commentUrl?: string;
   /** The output `result`. */
   readonly json?: string;
 }
@@ -83,7 +83,7 @@ export async function reportLockCommand(
 /** Explains why a command didn't run, in the job summary and in the command's comment. */
 export async function reportRefusal(
   error: UserError,
-  { command, cluster }: { readonly command: string; readonly cluster?: string | undefined },
+  { command, cluster }: { readonly command: string; readonly cluster?: string },
   place: CommentPlace | undefined,
   publisher: Publisher,
 ): Promise<void> {

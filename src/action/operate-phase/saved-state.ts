@@ -14,11 +14,11 @@ export interface Held {
   readonly cluster: string;
   /** The job's identity as the lock holder. */
   readonly identity: string;
-  readonly pullRequest?: number | undefined;
+  readonly pullRequest?: number;
   /** The key of the comment with the plan, which the progress takes over. */
-  readonly planKey?: string | undefined;
+  readonly planKey?: string;
   readonly operation?: string;
-  readonly deployment?: number | undefined;
+  readonly deployment?: number;
 }
 
 /** Tells the post step what to clean up. Pass undefined if nothing is left. */

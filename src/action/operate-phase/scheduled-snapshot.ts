@@ -79,6 +79,6 @@ async function takeSnapshot(cluster: Cluster, branch: DefaultBranch, { connector
   }
 }
 
-function failure({ message, hint = "" }: { readonly message: string; readonly hint?: string | undefined }) {
+function failure({ message, hint = "" }: { readonly message: string; readonly hint?: string }) {
   return { isSuccess: false, text: `${message}. ${hint}`.trimEnd() };
 }

@@ -178,7 +178,7 @@ const deploymentStates = {
 /** Shows an operation's state on its deployment. Does nothing without one. */
 export async function updateDeployment(
   id: number | undefined,
-  { state, description, commentUrl }: { state: OperationState; description: string; commentUrl?: string | undefined },
+  { state, description, commentUrl }: { state: OperationState; description: string; commentUrl?: string },
   { finalSignal, links, post }: Publisher,
 ): Promise<void> {
   if (id === undefined) return;

@@ -33,7 +33,7 @@ export interface VerifiedOperation {
   readonly cluster: Cluster;
   readonly approvedBy: readonly string[];
   /** The id of an operation whose signed approval was verified. `continue` then needs no new one. */
-  readonly resumes?: string | undefined;
+  readonly resumes?: string;
   /** Replaces the ports that a command gets. */
   readonly ports?: Partial<OperatePorts>;
   /** Repeats every check with fresh data. */

@@ -29,7 +29,7 @@ interface CommitTask {
   readonly trigger: "push" | "schedule" | "workflow_dispatch";
   readonly sha: string;
   /** The head of the branch before a push. */
-  readonly before?: string | undefined;
+  readonly before?: string;
   readonly onDefaultBranch: boolean;
 }
 

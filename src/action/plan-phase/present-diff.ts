@@ -21,7 +21,7 @@ export type ClusterDiff = DiffTexts & {
   /** A merge can approve the comment, unless it is ever edited. */
   readonly isSigned?: boolean;
   /** Why the step must fail. */
-  readonly failure?: string | undefined;
+  readonly failure?: string;
 } & (
     | {
         readonly kind: "planned";

@@ -11,11 +11,11 @@ import type { ClusterDiff } from "./present-diff.ts";
 
 export interface DiffPlaces {
   readonly check?: { readonly name: string; readonly sha: string } | undefined;
-  readonly comment?: CommentPlace | undefined;
+  readonly comment?: CommentPlace;
   /** No command asked for this diff. */
   readonly isUnasked?: boolean;
   /** The name of the cluster. */
-  readonly driftIssue?: string | undefined;
+  readonly driftIssue?: string;
 }
 
 /**

@@ -12,9 +12,9 @@ export interface AppCredentials {
 
 /** The same variable names as in Probot. */
 export interface AppEnvironment {
-  readonly APP_ID?: string | undefined;
-  readonly PRIVATE_KEY?: string | undefined;
-  readonly PRIVATE_KEY_PATH?: string | undefined;
+  readonly APP_ID?: string;
+  readonly PRIVATE_KEY?: string;
+  readonly PRIVATE_KEY_PATH?: string;
 }
 
 /**

@@ -16,7 +16,7 @@ export interface DeploymentStatus {
   /** Cut at 140 characters. */
   readonly description: string;
   readonly logUrl?: string;
-  readonly environmentUrl?: string | undefined;
+  readonly environmentUrl?: string;
 }
 
 // GitHub's limit: https://docs.github.com/en/rest/deployments/statuses

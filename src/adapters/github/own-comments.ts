@@ -84,7 +84,7 @@ function markedPart(body: string, key: string): number | undefined {
 
 export interface CommentIdentity {
   readonly login: string;
-  readonly id?: number | undefined;
+  readonly id?: number;
 }
 
 // The account behind a workflow's own token. A person's login can't contain brackets.

@@ -7,10 +7,7 @@ import { awaitApi, ignoreStatus, type Lookup, lookUp } from "./github-error.ts";
  *
  * @param teams a separate connection for team members, which a workflow's own token can't read
  */
-export function connectPeople(
-  github: GitHub,
-  { teams = github }: { readonly teams?: GitHub | undefined } = {},
-): People {
+export function connectPeople(github: GitHub, { teams = github }: { readonly teams?: GitHub } = {}): People {
   return {
     role: (person, options) => readRole(github, person, options),
     userId: (login, options) => findUserId(github, login, options),

@@ -10,7 +10,7 @@ export interface Download {
   readonly url: string;
   readonly path: string;
   /** Default: the factory's checksum, if it publishes one. */
-  readonly sha256?: string | undefined;
+  readonly sha256?: string;
   readonly onProgress?: (bytes: number, total: number) => void;
   readonly signal: AbortSignal;
 }

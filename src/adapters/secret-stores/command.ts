@@ -14,7 +14,7 @@ export interface CommandStoreOptions {
   /** The repository root. The program runs there, but must not be located there. */
   readonly root: string;
   /** If set, the program runs outside the repository, with copies of those of these files that it names. */
-  readonly trustedFiles?: readonly string[] | undefined;
+  readonly trustedFiles?: readonly string[];
   readonly environment: Readonly<Record<string, string | undefined>>;
   /** Extra environment variables to pass on. */
   readonly variables: readonly string[];

@@ -16,7 +16,7 @@ export interface SecretStoresOptions {
   /** The base for relative paths in the settings, and the working directory of programs. */
   readonly root: string;
   /** Set if `root` has files that nobody vouches for. Programs then run elsewhere, and see only these. */
-  readonly trustedFiles?: readonly string[] | undefined;
+  readonly trustedFiles?: readonly string[];
   /** Fetches the job's OIDC token. Only available in GitHub Actions. */
   readonly getIdToken?: (audience?: string) => Promise<string>;
   readonly fetch?: Fetch;

@@ -7,7 +7,7 @@ import { findValues, missing } from "./find-values.ts";
 export interface FileStoreOptions {
   readonly directory: string;
   /** The directory's real path must be in this folder. A pull request could replace it with a link. */
-  readonly within?: string | undefined;
+  readonly within?: string;
   /** Lets a folder replace another store (default: `file`). */
   readonly scheme?: string;
 }

@@ -3,7 +3,7 @@ import { describeFailure, type Fetch, fetchRetrying, readText } from "../../shar
 import { parseJson } from "../../shared/untrusted-json.ts";
 
 export interface HttpOptions {
-  readonly fetch?: Fetch | undefined;
+  readonly fetch?: Fetch;
   /** Per attempt (default: 10 seconds). */
   readonly timeoutMs?: number;
   readonly retryDelayMs?: number;

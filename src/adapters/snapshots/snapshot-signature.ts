@@ -22,9 +22,9 @@ export function signSnapshot(file: FileFacts, signer: ClusterSigner): string {
 
 export interface SignatureCheck {
   /** The hash that the file must have, if this cluster has signed it. */
-  readonly signedHash?: string | undefined;
+  readonly signedHash?: string;
   /** Set if there is no valid signature, and the store refused one. */
-  readonly unreadable?: UnreadableFileError | undefined;
+  readonly unreadable?: UnreadableFileError;
 }
 
 /**

@@ -15,7 +15,7 @@ import { createSnapshotCheck } from "./snapshot-stream.ts";
 export interface SnapshotSourceOptions extends SnapshotPlace {
   readonly environment: Environment;
   /** Allows paths, relative to this folder. A comment must never choose a file on the runner. */
-  readonly currentFolder?: string | undefined;
+  readonly currentFolder?: string;
 }
 
 /** Creates the source that lists, finds and verifies stored snapshots. */

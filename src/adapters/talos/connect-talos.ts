@@ -19,7 +19,7 @@ import type { IssuedTalosconfig, TalosconfigRequest } from "./writing/issue-talo
 export interface TalosOptions {
   readonly talosconfig: TalosconfigSearch | { readonly text: string };
   /** Default: the file's current context. */
-  readonly context?: string | undefined;
+  readonly context?: string;
   readonly maintenanceAddresses?: Cluster["maintenanceAddresses"];
   readonly now: () => Date;
   readonly limits?: Partial<CallLimits>;

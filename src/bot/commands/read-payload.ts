@@ -138,7 +138,7 @@ export function readLabelPayload(payload: unknown): NewLabel | Ignored {
   };
 }
 
-function isMachine({ type }: { readonly type?: string | undefined }): boolean {
+function isMachine({ type }: { readonly type?: string }): boolean {
   return type === "Bot";
 }
 

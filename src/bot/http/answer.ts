@@ -4,7 +4,7 @@ export interface Answer {
   readonly status: number;
   readonly body: string;
   readonly contentType?: string;
-  readonly headers?: Readonly<Record<string, string>> | undefined;
+  readonly headers?: Readonly<Record<string, string>>;
 }
 
 /** Builds a response with a JSON body. */

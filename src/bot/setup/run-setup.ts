@@ -20,10 +20,10 @@ export interface SetupOptions {
   readonly webUrl: string;
   readonly apiUrl: string;
   /** The App's owner (default: the signed-in user). */
-  readonly organization?: string | undefined;
+  readonly organization?: string;
   /** The bot's public URL. If it has no path, the default webhook path is added. */
   readonly webhookUrl: string;
-  readonly name?: string | undefined;
+  readonly name?: string;
   readonly envPath: string;
   /** On loopback (default: a free port). */
   readonly port?: number;

@@ -4,13 +4,13 @@ import { UserError } from "../../shared/errors.ts";
 export interface DescribedError {
   readonly code?: string;
   readonly message?: string;
-  readonly hint?: string | undefined;
+  readonly hint?: string;
   /** The error's class. */
   readonly kind: string;
   /** GitHub's HTTP status. */
-  readonly status?: number | undefined;
+  readonly status?: number;
   readonly frames?: readonly string[];
-  readonly cause?: DescribedError | undefined;
+  readonly cause?: DescribedError;
 }
 
 const maxCauses = 4;

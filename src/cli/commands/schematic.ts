@@ -15,7 +15,7 @@ interface NamedSchematic {
   readonly text: string;
   readonly file: string;
   /** The node's install image. */
-  readonly image?: string | undefined;
+  readonly image?: string;
 }
 
 /** Prints a schematic's id. With `--compare`, prints the differences instead, and returns 2 if there are any. */

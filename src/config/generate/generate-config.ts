@@ -17,9 +17,9 @@ export interface GeneratorInput {
   readonly clusterName: ScalarNode;
   readonly endpoint: ScalarNode;
   readonly installImage: ScalarNode;
-  readonly installDisk?: string | undefined;
+  readonly installDisk?: string;
   /** For the certificates of both Talos and the Kubernetes API. */
-  readonly additionalSans?: readonly string[] | undefined;
+  readonly additionalSans?: readonly string[];
   /** The origin of all default values. */
   readonly origin: Origin;
 }

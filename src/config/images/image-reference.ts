@@ -18,7 +18,7 @@ export interface ImageReference {
 
 export interface FactoryInstaller {
   /** Undefined in the older form, which serves every platform. */
-  readonly platform?: string | undefined;
+  readonly platform?: string;
   readonly secureBoot: boolean;
   /** Not validated. See `isSchematicId`. */
   readonly schematic: string;
@@ -93,7 +93,7 @@ function parseInstaller(path: string): FactoryInstaller | undefined {
 export interface InstallImage extends Pick<ImageReference, "reference" | "repository" | "tag" | "digest"> {
   /** Only for an image from an Image Factory. */
   readonly schematic?: string;
-  readonly origin?: Origin | undefined;
+  readonly origin?: Origin;
 }
 
 /**

@@ -29,7 +29,7 @@ export interface ImagePlace {
   readonly path: readonly string[];
   /** For messages: `cluster.apiServer.image`. */
   readonly title: string;
-  readonly node?: ScalarNode | undefined;
+  readonly node?: ScalarNode;
 }
 
 /** Finds where a component's image is set: in its typed document if there is one, else in the root document. */

@@ -15,14 +15,14 @@ export interface PatchDocument {
   readonly deletes: readonly Deletion[];
   /** The content without the delete markers, if any remains. */
   readonly root?: MapNode;
-  readonly origin?: Origin | undefined;
+  readonly origin?: Origin;
 }
 
 /** A `$patch: delete` for a document (empty path), a key, or the first matching list item. */
 export interface Deletion {
   readonly path: ConfigPath;
   readonly element?: { readonly key: string; readonly value: string };
-  readonly origin?: Origin | undefined;
+  readonly origin?: Origin;
 }
 
 /** RFC 6902. */
@@ -32,7 +32,7 @@ export interface JsonPatch {
   readonly operations: readonly JsonOperation[];
 }
 
-export type JsonOperation = { readonly path: string; readonly origin?: Origin | undefined } & (
+export type JsonOperation = { readonly path: string; readonly origin?: Origin } & (
   | { readonly op: "add" | "replace" | "test"; readonly value: ConfigNode }
   | { readonly op: "remove" }
   | { readonly op: "copy" | "move"; readonly from: string }

@@ -6,7 +6,7 @@ import { type ConfigPath, formatPath, type Origin } from "../tree/config-node.ts
 import { type DocumentId, formatDocumentId } from "../tree/machine-config.ts";
 
 interface Written {
-  readonly origin?: Origin | undefined;
+  readonly origin?: Origin;
 }
 
 export interface MergeContext {
@@ -108,7 +108,7 @@ export interface PatchPlace {
   readonly file: string;
   readonly document?: DocumentId;
   readonly path?: ConfigPath;
-  readonly origin?: Origin | undefined;
+  readonly origin?: Origin;
 }
 
 /** Builds a `patch_failed` error. `reason` follows the name of the document and field. */

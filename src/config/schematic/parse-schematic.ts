@@ -11,7 +11,7 @@ export type Overlay = Schematic["overlay"];
 export interface ParsedSchematic {
   readonly schematic: Schematic;
   /** Set if the Image Factory might read the text differently. */
-  readonly doubt?: string | undefined;
+  readonly doubt?: string;
 }
 
 const bootloaders = ["none", "dual-boot", "sd-boot", "grub"];

@@ -157,7 +157,7 @@ function listLines(items: readonly Tree[], indent: string): readonly string[] {
 }
 
 export interface ResolveSchematicOptions extends ParseOptions {
-  readonly factory?: ImageFactory | undefined;
+  readonly factory?: ImageFactory;
   readonly signal: AbortSignal;
 }
 

@@ -16,7 +16,7 @@ export interface ScalarNode {
   readonly quoted: boolean;
   /** A pull request wrote this text, so it may be a guess at a secret. */
   readonly isProposed?: boolean;
-  readonly origin?: Origin | undefined;
+  readonly origin?: Origin;
 }
 
 export interface ListNode {
@@ -24,7 +24,7 @@ export interface ListNode {
   readonly items: readonly ConfigNode[];
   /** The line of its key, if the content starts on a later line. */
   readonly keyOrigin?: Origin;
-  readonly origin?: Origin | undefined;
+  readonly origin?: Origin;
 }
 
 export interface MapNode {
@@ -32,7 +32,7 @@ export interface MapNode {
   readonly entries: ReadonlyMap<string, ConfigNode>;
   /** The line of its key, if the content starts on a later line. */
   readonly keyOrigin?: Origin;
-  readonly origin?: Origin | undefined;
+  readonly origin?: Origin;
 }
 
 export type ConfigNode = ScalarNode | ListNode | MapNode;

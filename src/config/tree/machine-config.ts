@@ -17,7 +17,7 @@ export interface DocumentId {
 export interface ConfigDocument {
   readonly id: DocumentId;
   readonly root: MapNode;
-  readonly origin?: Origin | undefined;
+  readonly origin?: Origin;
 }
 
 export interface MachineConfig {

@@ -78,8 +78,8 @@ export function reportUnknown(value: ConfigValue, code: RefusalCode, problem: st
 }
 
 interface Advice {
-  readonly nearest?: string | undefined;
-  readonly hint?: string | undefined;
+  readonly nearest?: string;
+  readonly hint?: string;
 }
 
 /** Reports a value that the Talos version is too old for, and returns whether the version is new enough. */

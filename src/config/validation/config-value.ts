@@ -14,7 +14,7 @@ export interface Validation {
   readonly talosVersion: string | undefined;
   readonly secretSchemes: readonly string[];
   readonly notes: Note[];
-  readonly ignores?: ((value: ConfigValue) => boolean) | undefined;
+  readonly ignores?: (value: ConfigValue) => boolean;
   /** Checked last, so that the CEL library is loaded only for a config that needs it. */
   readonly expressions: Map<ConfigValue, ExpressionScope>;
 }

@@ -29,7 +29,7 @@ export function finding(
   severity: "error" | "warning",
   code: string,
   message: string,
-  at: { readonly written?: { readonly origin?: Origin | undefined } | undefined; readonly hint?: string | undefined },
+  at: { readonly written?: { readonly origin?: Origin } | undefined; readonly hint?: string },
 ): Note {
   const location = at.written?.origin;
   return { code, severity, message, hint: at.hint, location };

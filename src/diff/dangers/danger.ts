@@ -15,7 +15,7 @@ export interface Danger {
   readonly rule: DangerRule;
   /** Such as `cluster.ca.crt`. Never a value from a config, which may be a secret. */
   readonly place: string;
-  readonly origin?: Origin | undefined;
+  readonly origin?: Origin;
 }
 
 /** Turns a danger into a warning for a diff. */

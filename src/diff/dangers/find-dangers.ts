@@ -22,7 +22,7 @@ export const dangerRules: readonly DangerRule[] = [...configRules, ...imageRules
 /** Offline, the base revision stands in for the node. */
 export interface CurrentNode extends Omit<ImagePair["live"], "schematic"> {
   readonly hostname: string;
-  readonly schematic?: string | undefined;
+  readonly schematic?: string;
 }
 
 export interface NodeConfigChange extends Pick<ImagePair, "architectures"> {

@@ -12,15 +12,15 @@ export interface ImagePair {
   readonly live: {
     readonly version: string;
     readonly platform: string | undefined;
-    readonly arch?: string | undefined;
-    readonly schematicId?: string | undefined;
+    readonly arch?: string;
+    readonly schematicId?: string;
     readonly schematic: Schematic | undefined;
     readonly config: MachineConfig;
   };
   readonly image: ImageReference;
   readonly schematic: Schematic | undefined;
   /** From the image's registry. */
-  readonly architectures?: readonly string[] | undefined;
+  readonly architectures?: readonly string[];
   /** The fields of the Kubernetes components that have no image when the new Talos starts. */
   readonly unpinned: readonly string[];
 }

@@ -12,7 +12,7 @@ export interface WatchedValue {
   readonly place: string;
   /** Such as a volume. A value counts only if both configs have its scope. */
   readonly scope?: string;
-  readonly origin?: Origin | undefined;
+  readonly origin?: Origin;
   /** What the text was read from. */
   readonly node?: ConfigNode;
 }

@@ -83,7 +83,7 @@ export function imageSettings({ image, schematic }: TalhelperNode) {
   const [, factory, platform, secureboot, end] = /^(.+)\/([\w-]+)-installer(-secureboot)?\/([^/]+)$/.exec(image) ?? [];
   if (![schematic.id, mark(".SchematicID")].some((id) => end === `${id}:${mark(".TalosVersion")}`)) return undefined;
 
-  const settings: { factory?: string | undefined; platform?: string | undefined; secureboot?: boolean } = {};
+  const settings: { factory?: string; platform?: string; secureboot?: boolean } = {};
   if (factory !== "factory.talos.dev") settings.factory = factory;
   if (platform !== "metal") settings.platform = platform;
   if (secureboot) settings.secureboot = true;

@@ -11,7 +11,7 @@ export interface NodeBuild extends Candidate {
   /** The base, then the patches. */
   readonly layers: readonly Layer[];
   /** Where the recipe sends the config. */
-  readonly address?: string | undefined;
+  readonly address?: string;
   /** What else the recipe does to the config. */
   readonly unclear?: string;
 }

@@ -16,7 +16,7 @@ export interface ProposedNode {
   readonly name: string;
   readonly role: Role | undefined;
   readonly address: string | undefined;
-  readonly schematic?: string | undefined;
+  readonly schematic?: string;
   readonly variables?: Readonly<Record<string, string>>;
 }
 

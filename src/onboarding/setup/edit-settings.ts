@@ -12,7 +12,7 @@ import { prepareSnapshotKey, type SnapshotKey } from "./snapshot-key.ts";
 interface EditedSettings {
   readonly text: string;
   /** Set if the settings name a new recipient. */
-  readonly snapshotKey?: SnapshotKey | undefined;
+  readonly snapshotKey?: SnapshotKey;
 }
 
 interface Editing {

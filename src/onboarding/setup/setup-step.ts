@@ -9,5 +9,5 @@ export interface SetupStep {
   /** How to do it by hand. */
   readonly manual: string;
   /** Undefined if only you can do it. */
-  readonly apply?: (() => Promise<unknown>) | undefined;
+  readonly apply?: () => Promise<unknown>;
 }

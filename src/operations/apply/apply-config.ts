@@ -11,7 +11,7 @@ import { canTry, isUnconfirmed, resumeTry, tryConfig } from "./try-config.ts";
 export interface ApplyOptions {
   readonly mode: "auto" | "no-reboot" | "staged" | "try";
   readonly rebootMode: RebootMode;
-  readonly skipsDrain?: boolean | undefined;
+  readonly skipsDrain?: boolean;
   /** For mode try. */
   readonly revertAfterSeconds: number;
 }

@@ -14,7 +14,7 @@ import type { Detail } from "./record-progress.ts";
 
 export interface GateOptions {
   /** Used for the first attempt. Default: a new observation. */
-  readonly first?: ClusterObservation | undefined;
+  readonly first?: ClusterObservation;
   /** How long to wait for transient errors to clear. */
   readonly waitSeconds: number;
   readonly detail: Detail;

@@ -6,7 +6,7 @@ export interface LeavingPod {
   readonly pod: KubernetesPod;
   readonly state: "untouched" | "evicted" | "blocked";
   /** The disruption budget that blocks it, if known. */
-  readonly budget?: string | undefined;
+  readonly budget?: string;
   /** How often it was blocked. */
   readonly tries: number;
   /** Earliest time for the next eviction, in Unix milliseconds. */

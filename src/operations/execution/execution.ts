@@ -21,7 +21,7 @@ export interface Execution extends Timing {
   /** Each round of a sync has its own. */
   intent: OperationIntent;
   /** The nodes on which it replaces the change of a failed operation. */
-  readonly undone?: readonly string[] | undefined;
+  readonly undone?: readonly string[];
   readonly ports: ExecutionPorts;
   readonly progress: ProgressRecorder;
   readonly journal: Journal;
@@ -33,7 +33,7 @@ export interface Execution extends Timing {
   /** Stops after the current node. `signal` stops immediately. */
   readonly stop: AbortSignal;
   /** Asked before each node that changes. */
-  readonly reasonToPause?: ((next: { readonly disrupts: boolean }) => Promise<Reason | undefined>) | undefined;
+  readonly reasonToPause?: (next: { readonly disrupts: boolean }) => Promise<Reason | undefined>;
   /** An operation takes at most one. */
   snapshot?: KeptSnapshot;
   /** After the first disruption, the gates wait for transient errors to clear. */
@@ -42,7 +42,7 @@ export interface Execution extends Timing {
 
 export interface ExecutionResult {
   readonly state: Exclude<OperationState, "running" | "refused">;
-  readonly reason?: Reason | undefined;
+  readonly reason?: Reason;
   /** An internal error. It is thrown again after the lock is released. */
   readonly bug?: unknown;
 }

@@ -61,7 +61,7 @@ export interface JournalOptions {
   /** Asks the nodes whether no process at all can reach the lock. */
   readonly isApiDown: (abortable: Abortable) => Promise<boolean>;
   /** Set when an operation is resumed. */
-  readonly previous?: OperationRecord | undefined;
+  readonly previous?: OperationRecord;
 }
 
 /** A new API server has no namespaces at first, and a restored etcd can contain a Lease that has yet to expire. */

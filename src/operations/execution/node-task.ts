@@ -80,12 +80,12 @@ export interface NodeContext extends NodeView, Timing {
   /** The runner's pod is never evicted. */
   readonly runnerPod: PodName | undefined;
   /** How the node was before the change. */
-  readonly before?: Baseline | undefined;
+  readonly before?: Baseline;
   /** Adds to the node's entry in the journal. The next write stores it. */
   note(change: Partial<NodeRecord>): void;
   /** Waits until the node has stabilized. It runs once: when the work calls it, or else after the work. */
   verify(options?: Verification): Promise<void>;
-  readonly drain?: DrainPolicy | undefined;
+  readonly drain?: DrainPolicy;
   /** Runs a read-only step. */
   step<T>(name: StepName, run: (detail: Detail) => Promise<T>): Promise<T>;
   /** Records a step in the journal, checks the lock, then runs the step. */

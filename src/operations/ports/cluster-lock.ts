@@ -14,11 +14,11 @@ export interface LockHolder {
 
 interface StoredState {
   /** The journal. It is authentic, and the latest one that was saved. */
-  readonly record?: OperationRecord | undefined;
+  readonly record?: OperationRecord;
   /** The Lease has a journal that failed verification. It is ignored. */
-  readonly hasInvalidJournal?: boolean | undefined;
+  readonly hasInvalidJournal?: boolean;
   /** When `abort` last ran, in Unix milliseconds. */
-  readonly abortedAt?: number | undefined;
+  readonly abortedAt?: number;
 }
 
 export type LockState =
@@ -43,13 +43,13 @@ export interface HeldLock {
   /** Aborts at the first heartbeat after `requestAbort`. Its reason is the requester's name. */
   readonly abortRequested: AbortSignal;
   /** The journal of an unfinished operation. */
-  readonly previous?: OperationRecord | undefined;
+  readonly previous?: OperationRecord;
   /** Stores the journal. @throws UserError `lock_held`, `kubernetes_unreachable`, `kubernetes_failed` */
   save(record: OperationRecord, abortable: Abortable): Promise<void>;
   /** Checks the clock: a suspended process can lose the lock before any timer fires. @throws UserError `lock_held` */
   check(): void;
   /** Pass `keep` to leave a journal for `continue`. Does nothing if another process holds the lock now. */
-  release(options: { readonly keep?: OperationRecord; readonly durations?: Durations | undefined }): Promise<void>;
+  release(options: { readonly keep?: OperationRecord; readonly durations?: Durations }): Promise<void>;
 }
 
 export interface ClusterLock {

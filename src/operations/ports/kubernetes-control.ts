@@ -5,7 +5,7 @@ import type { Abortable, ManifestObject, ObjectName, ObjectProbe } from "../../h
 export type Eviction =
   | { readonly kind: "evicted" }
   | { readonly kind: "gone" }
-  | { readonly kind: "blocked"; readonly budget?: string | undefined; readonly retryAfterSeconds?: number | undefined };
+  | { readonly kind: "blocked"; readonly budget?: string; readonly retryAfterSeconds?: number };
 
 export interface AdminKubeconfig {
   /** Contains a private key. */

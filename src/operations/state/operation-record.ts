@@ -17,14 +17,14 @@ export interface OperationRecord {
   /** The parts of the first plan's digest, see `digestPlan`. */
   readonly digestParts: Readonly<Record<string, string>>;
   /** The position in etcd's log at the start. A lower one later means that the journal came back with a snapshot. */
-  readonly raftIndex?: number | undefined;
+  readonly raftIndex?: number;
   /** In execution order. */
   readonly nodes: readonly NodeRecord[];
   /** What is left of a sync. The steps in `nodes` belong to the first round. */
   readonly rounds?: readonly Round[];
   /** The code of the reason, while the state is `paused`. */
-  readonly pausedFor?: string | undefined;
-  readonly approval?: JournalApproval | undefined;
+  readonly pausedFor?: string;
+  readonly approval?: JournalApproval;
 }
 
 /** A keyed hash of what a plan asks for. Unlike a digest, it doesn't depend on the commit. */
@@ -39,7 +39,7 @@ export interface JournalApproval extends PlanState {
   readonly kind: "merge" | "review" | "command";
   /** When it was given, in Unix milliseconds. It expires, and a later `abort` ends it. */
   readonly at: number;
-  readonly pullRequest?: number | undefined;
+  readonly pullRequest?: number;
   readonly requester: { readonly login: string; readonly id: number };
   readonly approvedBy: readonly string[];
 }
@@ -58,7 +58,7 @@ export interface NodeRecord {
   /** All steps started since `bootTime` was recorded. Resuming repeats early steps, so `step` can go backwards. */
   readonly steps?: readonly StepName[];
   /** When the call that takes the node down was about to be sent, Unix milliseconds. */
-  readonly disruptedAt?: number | undefined;
+  readonly disruptedAt?: number;
   /** Boot time before the first step, in Unix seconds. */
   readonly bootTime?: number;
   /** Talos version, schematic and boot entry before the first step: `v1.13.8 3765…`. */
@@ -70,11 +70,11 @@ export interface NodeRecord {
   /** SHA-256 of each config that a sync has sent. */
   readonly sent?: readonly string[];
   /** Present from the start of a change until it is verified. An operation that takes over inherits it. */
-  readonly before?: Baseline | undefined;
+  readonly before?: Baseline;
   /** The node has stayed healthy after a change. It is looked at again before each further node. */
-  readonly verified?: boolean | undefined;
+  readonly verified?: boolean;
   /** When Talos ends an unconfirmed try, Unix milliseconds. */
-  readonly revertsAt?: number | undefined;
+  readonly revertsAt?: number;
   /** Why the node is being reverted. It is only shown. */
   readonly failure?: string;
 }
@@ -82,18 +82,18 @@ export interface NodeRecord {
 /** A node before its change. */
 export interface Baseline {
   /** SHA-256 of the config to go back to. Undefined if the change can't be reverted. */
-  readonly config?: string | undefined;
+  readonly config?: string;
   /** As `NodeRecord.ran`. */
   readonly system: string;
-  readonly kubernetesName?: string | undefined;
-  readonly memberId?: string | undefined;
+  readonly kubernetesName?: string;
+  readonly memberId?: string;
   /** The extensions that a custom image has to keep. */
-  readonly extensions?: readonly string[] | undefined;
+  readonly extensions?: readonly string[];
   /** What was wrong already, such as `service/etcd`. */
   readonly symptoms: readonly string[];
   readonly passedChecks: boolean;
   /** Its own API server has answered this runner, and has to do so again. */
-  readonly servedApi?: boolean | undefined;
+  readonly servedApi?: boolean;
 }
 
 /** Checks whether any of these steps was started. It may not have reached the node. */

@@ -65,8 +65,8 @@ export interface Reason {
   readonly code: string;
   readonly message: string;
   /** The last log lines of what failed, below a title. */
-  readonly log?: string | undefined;
-  readonly hint?: string | undefined;
+  readonly log?: string;
+  readonly hint?: string;
 }
 
 /** Checks whether resuming would only repeat the failure. The repository or the command has to change first. */
@@ -93,7 +93,7 @@ export interface OperationProgress {
   readonly startedAt: number;
   readonly endedAt?: number;
   /** For `bootstrap`: all selected stages. Each becomes one of `steps` when it starts. */
-  readonly stages?: readonly StageName[] | undefined;
+  readonly stages?: readonly StageName[];
   /** Steps that belong to no single node. */
   readonly steps: readonly StepProgress[];
   /** In execution order. */

@@ -16,7 +16,7 @@ const recoverySeconds = 60;
 
 export interface Disruption {
   /** Runs after the drain, while the node is still up. */
-  readonly prepare?: (() => Promise<void>) | undefined;
+  readonly prepare?: () => Promise<void>;
   /** Takes the node down. */
   readonly act: () => Promise<void>;
   readonly wait: () => Promise<unknown>;

@@ -25,7 +25,7 @@ export interface DrainPorts extends DrainExceptions {
   /** As observed before the drain. */
   readonly budgets?: readonly DisruptionBudget[];
   /** Called when the progress text changes. */
-  readonly onDetail?: ((detail: string) => void) | undefined;
+  readonly onDetail?: (detail: string) => void;
 }
 
 export interface Drained {

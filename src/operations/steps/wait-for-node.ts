@@ -17,7 +17,7 @@ export interface BackOptions {
   readonly bootTimeBefore?: number;
   readonly target?: NodeTarget;
   /** Default: the reboot timeout. */
-  readonly seconds?: number | undefined;
+  readonly seconds?: number;
   readonly detail: Detail;
 }
 

@@ -29,7 +29,7 @@ export interface NodeGoal {
   /** Undefined if the config has no install image. */
   readonly target: UpgradeTarget | undefined;
   readonly rebootMode: RebootMode;
-  readonly skipsDrain?: boolean | undefined;
+  readonly skipsDrain?: boolean;
   /** The node was unhealthy when the sync was planned. */
   readonly isDamaged: boolean;
 }

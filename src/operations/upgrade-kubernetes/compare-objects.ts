@@ -30,9 +30,9 @@ function isCollection(value: unknown): value is Readonly<Record<string, unknown>
 }
 
 interface Write {
-  readonly desired?: ManifestObject | undefined;
+  readonly desired?: ManifestObject;
   /** The result of a dry run. Without it, any field may be overwritten. */
-  readonly preview?: ManifestObject | undefined;
+  readonly preview?: ManifestObject;
 }
 
 /** Names the tools that have adopted the object, and the field managers that would lose a field to the write. */

@@ -13,9 +13,9 @@ import { objectKey, objectName } from "./inventory.ts";
 
 export interface ExpectedManifest extends Manifest {
   /** The objects that come from the desired config. Their secrets are placeholders. */
-  readonly edited?: readonly ManifestObject[] | undefined;
+  readonly edited?: readonly ManifestObject[];
   /** The event that may change the objects in a way that only the node can tell. */
-  readonly unknownUntil?: string | undefined;
+  readonly unknownUntil?: string;
 }
 
 /** What changes on the node before its manifests are applied. */

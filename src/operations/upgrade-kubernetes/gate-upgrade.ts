@@ -70,7 +70,7 @@ export interface KnownComponents {
   readonly node: string;
   readonly facts: ComponentFacts;
   /** The config that the node gets before the upgrade. A setting that it lacks is gone by then. */
-  readonly nextConfig?: string | undefined;
+  readonly nextConfig?: string;
 }
 
 /**

@@ -31,7 +31,7 @@ export type DesiredImage = (node: Node, component: Component) => string | undefi
 export interface KubernetesTarget {
   readonly version: string;
   /** The repository's image, with its registry and digest. It is used if it has this version. */
-  readonly desiredImage?: DesiredImage | undefined;
+  readonly desiredImage?: DesiredImage;
 }
 
 export interface ComponentTarget {

@@ -13,13 +13,13 @@ export interface ManifestOptions extends Abortable {
   readonly applies: boolean;
   readonly allow: Consents["allow"];
   /** The digest parts of an operation that has started. An object that they don't list is kept. */
-  readonly approved?: PlanDigest["parts"] | undefined;
+  readonly approved?: PlanDigest["parts"];
 }
 
 export interface PlannedObject {
   readonly change: ObjectChange;
   /** Undefined for an object that no manifest has. */
-  readonly desired?: ManifestObject | undefined;
+  readonly desired?: ManifestObject;
   /** The consents that it lacks, if it is kept for that reason. */
   readonly needs?: Consents["allow"];
 }

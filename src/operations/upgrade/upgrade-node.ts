@@ -31,7 +31,7 @@ export interface UpgradeOptions {
   /** Undefined if the node couldn't be read for the plan. */
   readonly facts: NodeFacts | undefined;
   /** Runs on the drained node. */
-  readonly beforeReboot?: ((context: NodeContext) => Promise<void>) | undefined;
+  readonly beforeReboot?: (context: NodeContext) => Promise<void>;
 }
 
 /**

@@ -26,9 +26,9 @@ export type SafeAnswer =
       readonly kind: "schematic";
       readonly node: SafeText;
       readonly schematic?: { readonly id: SafeText; readonly file: SafeText } | undefined;
-      readonly image?: SafeText | undefined;
+      readonly image?: SafeText;
     }
-  | { readonly kind: "help"; readonly topic?: CommandName | undefined }
+  | { readonly kind: "help"; readonly topic?: CommandName }
   | { readonly kind: "said"; readonly message: SafeText; readonly hint?: SafeText }
   | RightsAnswer
   /** Markdown from another report. */
@@ -42,8 +42,8 @@ export interface SafeProblem {
   readonly message: string;
   /** The word to underline. Undefined if redaction changed the line. */
   readonly place?: { readonly offset: number; readonly length: number } | undefined;
-  readonly nearest?: SafeText | undefined;
-  readonly hint?: SafeText | undefined;
+  readonly nearest?: SafeText;
+  readonly hint?: SafeText;
 }
 
 export interface AnsweredCommand {

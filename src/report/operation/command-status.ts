@@ -23,13 +23,7 @@ export function replaceStatus(comment: string, status: string): string {
 }
 
 /** Names a command and its cluster, for a heading. */
-export function commandTitle({
-  command,
-  cluster,
-}: {
-  readonly command: string;
-  readonly cluster?: string | undefined;
-}): string {
+export function commandTitle({ command, cluster }: { readonly command: string; readonly cluster?: string }): string {
   return `${codeSpan(`/talos ${command}`)}${cluster ? ` on ${codeSpan(cluster)}` : ""}`;
 }
 

@@ -27,15 +27,15 @@ export interface OperationResultJson extends OperationExtras {
   readonly id?: string;
   /** ISO 8601. */
   readonly startedAt?: string;
-  readonly endedAt?: string | undefined;
+  readonly endedAt?: string;
   /** Why it was refused, failed or was cancelled. */
   readonly reason?: (Omit<Safe<Reason>, "code"> & { readonly code: string }) | undefined;
   /** In execution order. */
   readonly nodes: readonly OperationNodeJson[];
   /** The plan of `bootstrap`. `steps` has the outcome of each stage. */
-  readonly stages?: readonly Safe<PlannedStage>[] | undefined;
+  readonly stages?: readonly Safe<PlannedStage>[];
   /** For `sync` and `upgrade-k8s`: the objects of the bootstrap manifests that differ from the cluster. */
-  readonly objects?: readonly Safe<ObjectChange>[] | undefined;
+  readonly objects?: readonly Safe<ObjectChange>[];
   /** Steps that run once for the whole cluster. */
   readonly steps: readonly StepJson[];
   readonly findings: readonly Safe<GateFinding>[];
@@ -49,10 +49,10 @@ export interface OperationNodeJson {
   /** `planned` or `unchanged` before the operation starts. */
   readonly state: string;
   /** What happens to the node, or why it is skipped. */
-  readonly summary?: string | undefined;
-  readonly disruptive?: boolean | undefined;
+  readonly summary?: string;
+  readonly disruptive?: boolean;
   readonly steps: readonly StepJson[];
-  readonly reason?: Safe<Reason> | undefined;
+  readonly reason?: Safe<Reason>;
 }
 
 export interface StepJson {
@@ -60,13 +60,13 @@ export interface StepJson {
   readonly state: string;
   readonly startedAt: string;
   /** Set once the step has ended. */
-  readonly tookMs?: number | undefined;
-  readonly detail?: string | undefined;
+  readonly tookMs?: number;
+  readonly detail?: string;
 }
 
 export interface OperationExtras {
-  readonly snapshot?: KeptSnapshot | undefined;
-  readonly suggestedChange?: object | undefined;
+  readonly snapshot?: KeptSnapshot;
+  readonly suggestedChange?: object;
 }
 
 /** Builds the JSON for an operation that hasn't started. */

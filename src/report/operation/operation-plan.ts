@@ -20,13 +20,13 @@ export interface OperationPlanView {
   readonly risk: Risk;
   /** In execution order. */
   readonly nodes: readonly Safe<PlannedNode>[];
-  readonly stages?: readonly Safe<PlannedStage>[] | undefined;
-  readonly objects?: readonly Safe<ObjectChange>[] | undefined;
+  readonly stages?: readonly Safe<PlannedStage>[];
+  readonly objects?: readonly Safe<ObjectChange>[];
   readonly findings: readonly Safe<GateFinding>[];
   /** For `continue`: the operation, and how far it got. */
-  readonly resumes?: SafeText | undefined;
+  readonly resumes?: SafeText;
   /** The canaries, and what happens if a node fails. */
-  readonly safeguard?: SafeText | undefined;
+  readonly safeguard?: SafeText;
   /** What a destructive operation deletes or takes down. */
   readonly consequences: readonly SafeText[];
   readonly plan: SafePlan;
@@ -69,8 +69,8 @@ interface UnredactedPlan {
   readonly safe: SafePlan;
   readonly observation: ClusterObservation;
   readonly nodes: readonly (Omit<PlannedNode, "name" | "role"> & { readonly node: Node })[];
-  readonly stages?: readonly PlannedStage[] | undefined;
-  readonly objects?: readonly ObjectChange[] | undefined;
+  readonly stages?: readonly PlannedStage[];
+  readonly objects?: readonly ObjectChange[];
   readonly canaries?: readonly Node[];
   readonly verification?: { readonly autoRevert: boolean; readonly stabilizationSeconds: number };
   readonly consequences?: readonly string[];
@@ -160,7 +160,7 @@ type Actions = readonly { readonly unchanged: boolean }[];
  */
 export function hasWork(plan: {
   readonly nodes: Actions;
-  readonly stages?: Actions | undefined;
+  readonly stages?: Actions;
   readonly resumes?: unknown;
 }): boolean {
   const actions = plan.stages ?? plan.nodes;

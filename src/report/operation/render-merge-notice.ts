@@ -14,7 +14,7 @@ export type MergeNotice =
   | { readonly kind: "superseded"; readonly by: number }
   | {
       readonly kind: "failed" | "cancelled";
-      readonly reason?: string | undefined;
+      readonly reason?: string;
       readonly nodes: readonly { readonly name: string; readonly state: NodeState }[];
     };
 
@@ -25,7 +25,7 @@ export interface NoticeContext extends ReportContext {
   /** The command that syncs this cluster. */
   readonly command: string;
   /** Set if this run waits for the environment's reviewers. */
-  readonly environment?: string | undefined;
+  readonly environment?: string;
   readonly redactor: Pick<Redactor, "text">;
 }
 

@@ -36,9 +36,9 @@ export interface ProgressContext extends ReportContext {
   readonly now: number;
   readonly approvedBy?: readonly SafeText[];
   /** Where the snapshot is, and whether it outlives the job. */
-  readonly snapshot?: SafeText | undefined;
+  readonly snapshot?: SafeText;
   /** What to commit so that the repository matches the cluster. */
-  readonly suggestion?: Safe<SuggestedChange> | undefined;
+  readonly suggestion?: Safe<SuggestedChange>;
 }
 
 type Progress = Safe<OperationProgress>;

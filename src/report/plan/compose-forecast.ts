@@ -19,9 +19,9 @@ export interface SyncForecast {
     /** The nodes that change, in order. */
     readonly nodes: readonly string[];
     readonly reboots: number;
-    readonly minutes?: number | undefined;
+    readonly minutes?: number;
   };
-  readonly objects?: readonly ObjectChange[] | undefined;
+  readonly objects?: readonly ObjectChange[];
   /** The `writeId` of each of them that is written. A merge approves only these. */
   readonly writeIds?: readonly string[];
   /** What its drains lose or leave out. */
@@ -36,7 +36,7 @@ export interface SyncForecast {
 
 interface BranchState {
   readonly hasPending: boolean;
-  readonly isBehind?: boolean | undefined;
+  readonly isBehind?: boolean;
 }
 
 const behindText =

@@ -23,18 +23,18 @@ export interface PlanJson {
 export interface NodeResult {
   readonly name: string;
   readonly state: SafeNodeDiff["kind"];
-  readonly role?: string | undefined;
-  readonly address?: string | undefined;
+  readonly role?: string;
+  readonly address?: string;
   /** Why the node is unreachable or invalid. */
-  readonly reasonCode?: string | undefined;
-  readonly message?: string | undefined;
-  readonly hint?: string | undefined;
-  readonly location?: SafeLocation | undefined;
+  readonly reasonCode?: string;
+  readonly message?: string;
+  readonly hint?: string;
+  readonly location?: SafeLocation;
   readonly changes: readonly ChangeResult[];
   /** Includes changes that couldn't be redacted. */
   readonly changeCount: number;
   readonly reboot?: { readonly kind: string; readonly paths: readonly string[] } | undefined;
-  readonly image?: SafeImage | undefined;
+  readonly image?: SafeImage;
   readonly notes: readonly Note[];
 }
 
@@ -42,7 +42,7 @@ export interface ChangeResult {
   readonly kind: "added" | "removed" | "changed";
   readonly document: string;
   readonly path: string;
-  readonly location?: SafeLocation | undefined;
+  readonly location?: SafeLocation;
 }
 
 /** Builds the JSON of a plan. It has the paths of the changes, but not their values. */

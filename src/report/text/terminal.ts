@@ -38,7 +38,7 @@ export function joinSections(sections: readonly string[]): string {
 export interface Cell {
   /** Already safe to print. */
   readonly text: string;
-  readonly color?: Color | undefined;
+  readonly color?: Color;
 }
 
 /** A state in both formats: Markdown puts the icon before the text, and a terminal colors the text. */

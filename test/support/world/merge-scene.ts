@@ -41,7 +41,7 @@ export interface Pull {
   readonly change: Values;
   /** The config at its head. */
   readonly config: string;
-  comment?: PlanComment | undefined;
+  comment?: PlanComment;
   merge?: Merge;
   outcome?: MergeOutcome;
   notice?: MergeNotice;

@@ -71,10 +71,10 @@ export interface WorldNode {
   /** The kubelet and the static pods, by component. */
   components: ReadonlyMap<string, RunningComponent>;
   /** The static pods when Talos last asked the kubelet. Undefined if nothing has changed since. */
-  staleStatus?: readonly StaticPodFacts[] | undefined;
+  staleStatus?: readonly StaticPodFacts[];
   readonly broken: BrokenParts;
   /** Default: its name in the settings. */
-  hostname?: string | undefined;
+  hostname?: string;
   fault: Fault | undefined;
 }
 

@@ -12,10 +12,10 @@ import { leaseName } from "./lease.ts";
 
 export interface Checkpoint {
   /** A random id. */
-  readonly version?: string | undefined;
+  readonly version?: string;
   /** ISO 8601. */
-  readonly abortedAt?: string | undefined;
-  readonly abortedBy?: string | undefined;
+  readonly abortedAt?: string;
+  readonly abortedBy?: string;
 }
 
 export interface CheckpointStore {

@@ -33,19 +33,19 @@ export interface SignedJournal {
 export interface Lease {
   readonly resourceVersion: string;
   /** Undefined when nobody holds it. */
-  readonly holder?: LockHolder | undefined;
-  readonly acquisition?: string | undefined;
+  readonly holder?: LockHolder;
+  readonly acquisition?: string;
   /** ISO 8601. */
   readonly since: string;
   /** The last heartbeat, in Unix milliseconds. */
-  readonly renewedAt?: number | undefined;
+  readonly renewedAt?: number;
   readonly durationSeconds: number;
   readonly transitions: number;
   readonly person?: { readonly reason?: string } | undefined;
   /** Not verified yet. */
   readonly journal: SignedJournal | undefined;
-  readonly abortedBy?: string | undefined;
-  readonly durations?: Durations | undefined;
+  readonly abortedBy?: string;
+  readonly durations?: Durations;
 }
 
 /** A Lease written by another program may have a different duration. */

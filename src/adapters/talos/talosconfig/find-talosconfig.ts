@@ -8,13 +8,13 @@ const inClusterPath = "/var/run/secrets/talos.dev/config";
 
 export interface TalosconfigSearch {
   /** If set, no other path is tried. */
-  readonly path?: string | undefined;
-  readonly TALOSCONFIG?: string | undefined;
+  readonly path?: string;
+  readonly TALOSCONFIG?: string;
   /** `$TALOS_HOME`: a folder, ignored unless absolute. */
-  readonly TALOS_HOME?: string | undefined;
-  readonly home?: string | undefined;
+  readonly TALOS_HOME?: string;
+  readonly home?: string;
   /** Default: `/var/run/secrets/talos.dev/config`. */
-  readonly inClusterPath?: string | undefined;
+  readonly inClusterPath?: string;
 }
 
 /** Lists the paths to try, first to last. */

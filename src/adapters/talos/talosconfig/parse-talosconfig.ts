@@ -12,12 +12,12 @@ export interface TalosContext {
   /** As written: hosts, `host:port` or URLs. At least one. */
   readonly endpoints: readonly string[];
   /** PEM (default: the system's CAs). */
-  readonly authorities?: string | undefined;
+  readonly authorities?: string;
   /** PEM of the client certificate and its private key. */
   readonly certificate: string;
   readonly key: string;
   /** Selects the cluster at a proxy that serves several. */
-  readonly cluster?: string | undefined;
+  readonly cluster?: string;
 }
 
 const optionalText = z.nullish(z.string());
@@ -48,7 +48,7 @@ const talosconfigSchema = z.object({
  */
 export function parseTalosconfig(
   text: string,
-  { file, context: requested }: { readonly file: string; readonly context?: string | undefined },
+  { file, context: requested }: { readonly file: string; readonly context?: string },
 ): TalosContext {
   const { context: active, contexts } = parseFile(text, file);
   const [name, entry] = chooseContext(new Map(Object.entries(contexts ?? {})), requested ?? active ?? "", file);

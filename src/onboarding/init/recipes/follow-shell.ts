@@ -28,7 +28,7 @@ export interface Shell {
   /** The current command may or may not run. */
   uncertain?: boolean;
   /** `exit`, `return`, `break` or `continue`, until it takes effect. */
-  jump?: string | undefined;
+  jump?: string;
 }
 
 export interface ShellResult {

@@ -42,7 +42,7 @@ export function gateRunnerNode({ nodes }: OperationIntent, place: RunnerNode): r
 /** The limits of Talos that apply only to one operation. */
 export interface TalosLimits {
   /** Checks a node that changes. */
-  readonly gateNode?: ((intent: NodeIntent, facts: NodeFacts) => readonly GateFinding[]) | undefined;
+  readonly gateNode?: (intent: NodeIntent, facts: NodeFacts) => readonly GateFinding[];
   /** Talos reboots the node by itself, so no power cycle can be requested. */
   readonly ignoresRebootMode?: boolean;
 }

@@ -25,15 +25,15 @@ export interface ExecutablePlan {
   /** Whether the user's checks have to pass first. */
   readonly needsChecks: boolean;
   /** The nodes on which it replaces the change of a failed operation. */
-  readonly undone?: readonly string[] | undefined;
+  readonly undone?: readonly string[];
   readonly takesSnapshot: boolean;
   /** Its durations are stored for later estimates. */
-  readonly isTimed?: boolean | undefined;
-  readonly suggestedChange?: SuggestedChange | undefined;
+  readonly isTimed?: boolean;
+  readonly suggestedChange?: SuggestedChange;
   /** Only for `sync`. */
   readonly rounds?: readonly Round[];
   /** Why nothing may be disrupted at this time. */
-  readonly closedWindow?: ((now: number) => Reason | undefined) | undefined;
+  readonly closedWindow?: (now: number) => Reason | undefined;
   changeNodes(execution: Execution): Promise<ExecutionResult>;
 }
 

@@ -36,13 +36,13 @@ export interface OperationSpec<Command extends OperationCommand = OperationComma
   /** The desired state, at its pinned revision. */
   readonly files: RepositoryFiles;
   /** The default branch, if `files` is another revision. `bootstrap` executes only this one. */
-  readonly earlier?: RepositoryFiles | undefined;
+  readonly earlier?: RepositoryFiles;
   readonly command: Command;
   /** `formatCommand(command)`; part of the digest. */
   readonly commandText: string;
   readonly requester: string;
   /** For a forecast: a diff of the same nodes that was just made. Its digest approves nothing. */
-  readonly diff?: PlanResult | undefined;
+  readonly diff?: PlanResult;
   /** The journal of the operation that is resumed. */
   readonly previous?: OperationRecord;
 }
@@ -78,9 +78,9 @@ export interface PreparePorts {
   readonly kubeconfigFile?: KubeconfigFile;
   readonly factory?: ImageFactory;
   /** As `PlanPorts.isPublished`. */
-  readonly isPublished?: boolean | undefined;
+  readonly isPublished?: boolean;
   /** As `SecretScope.onVisible`. */
-  readonly onVisible?: ((text: string) => void) | undefined;
+  readonly onVisible?: (text: string) => void;
   readonly onProgress?: (progress: PlanProgress) => void;
   readonly concurrency?: number;
 }
@@ -103,7 +103,7 @@ export interface OperationPlan {
   /** `bootstrap` has these instead of nodes. */
   readonly stages?: readonly PlannedStage[];
   /** The objects of the bootstrap manifests that differ from the cluster. */
-  readonly objects?: readonly ObjectChange[] | undefined;
+  readonly objects?: readonly ObjectChange[];
   /** The first node of each role that gets a change that can be reverted. */
   readonly canaries?: readonly Node[];
   /** The settings that decide how a node is verified and reverted. */
@@ -165,13 +165,13 @@ export interface OperateOptions {
 export interface ApprovedPlan {
   readonly digest: string;
   /** For naming what changed. */
-  readonly parts?: Readonly<Record<string, string>> | undefined;
+  readonly parts?: Readonly<Record<string, string>>;
 }
 
 export interface OperationResult {
   readonly progress: Safe<OperationProgress>;
   /** The plan as it was when the operation started, or the new one after `plan_changed`. */
   readonly prepared: OperationPlan;
-  readonly snapshot?: KeptSnapshot | undefined;
-  readonly suggestedChange?: Safe<SuggestedChange> | undefined;
+  readonly snapshot?: KeptSnapshot;
+  readonly suggestedChange?: Safe<SuggestedChange>;
 }

@@ -30,8 +30,8 @@ export interface Revert {
   /** Why the node goes back. */
   readonly failure: string;
   /** The config before the change. Undefined if another process made the change. */
-  readonly previous?: Uint8Array | undefined;
-  readonly log?: string | undefined;
+  readonly previous?: Uint8Array;
+  readonly log?: string;
 }
 
 /** A node can end a try later than announced. */
