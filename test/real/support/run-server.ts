@@ -1,0 +1,67 @@
+/** Runs a real server as a child process, and waits for what it should do. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
+import { setTimeout } from "node:timers/promises";
+
+export interface RunningServer {
+  /** The end of what the server has printed. */
+  log(): string;
+  /** Polls until `check` returns true. Throws with the server's log if the server ends first, or hangs. */
+  until(what: string, check: () => Promise<boolean>): Promise<void>;
+  /** Kills the process, as a power cut does, and waits for its end. */
+  kill(): Promise<void>;
+}
+
+const keptCharacters = 20_000;
+const pollMs = 100;
+// Less than a test's limit, so that the error has the log.
+const patienceMs = 240_000;
+
+/** Starts a program from the PATH. Each flag becomes `--name=value`. */
+export function runServer(program: string, flags: Readonly<Record<string, string | number | boolean>>): RunningServer {
+  const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
+  const child = spawn(program, args, { stdio: ["ignore", "pipe", "pipe"], env: { PATH: process.env["PATH"] } });
+
+  let log = "";
+  const keep = (text: unknown) => {
+    log = `${log}${text}`.slice(-keptCharacters);
+  };
+  child.stdout.on("data", keep);
+  child.stderr.on("data", keep);
+  child.on("error", keep);
+
+  const kill = () => void child.kill("SIGKILL");
+  let hasEnded = false;
+  process.once("exit", kill);
+  const ended = new Promise((resolve) => child.once("close", resolve)).then(() => {
+    hasEnded = true;
+    process.off("exit", kill);
+  });
+
+  return {
+    log: () => log,
+    async until(what, check) {
+      const deadline = AbortSignal.timeout(patienceMs);
+      while (!(await check())) {
+        if (hasEnded) throw new Error(`${program} ended before ${what}:\n${log}`);
+        if (deadline.aborted) throw new Error(`Gave up waiting until ${what}. ${program} said:\n${log}`);
+        await setTimeout(pollMs);
+      }
+    },
+    async kill() {
+      kill();
+      await ended;
+    },
+  };
+}
+
+/** Finds different ports that are free on `host`. */
+export async function findFreePorts(host: string, count: number): Promise<number[]> {
+  const servers = Array.from({ length: count }, () => createServer().listen(0, host));
+  await Promise.all(servers.map((server) => once(server, "listening")));
+  const ports = servers.map((server) => (server.address() as AddressInfo).port); // a TCP server has one
+
+  await Promise.all(servers.map((server) => once(server.close(), "close")));
+  return ports;
+}
