@@ -2,6 +2,7 @@ import { availableParallelism } from "node:os";
 import { resolve } from "node:path";
 import { defineConfig, type TestUserConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { programVariables } from "./test/real/support/programs.ts";
 import { journeyFiles } from "./test/support/journey-files.ts";
 import { chooseSafetyArea, slowSafetyTests } from "./test/support/safety-areas.ts";
 
@@ -10,6 +11,11 @@ process.env["NODE_COMPILE_CACHE"] = resolve(".cache/compile");
 
 // A time limit only ends a test that hangs. It must leave room for a very busy machine.
 const limitMs = 300_000;
+
+const realFiles = "test/real/**/*.test.ts";
+
+// Tests must not depend on the machine: no ambient talosconfig, no GitHub context.
+const env = { TALOSCONFIG: "", GITHUB_ACTIONS: "", GITHUB_EVENT_PATH: "" };
 
 /** Without earlier results, Vitest starts small files last. Journeys are small, but take longest. */
 class JourneysFirst extends BaseSequencer {
@@ -31,11 +37,13 @@ class LikelyFailuresFirst extends BaseSequencer {
   }
 }
 
-/** The options of each `--mode`. Without a mode, Vitest runs all files. */
+/** The options of each `--mode`. Without a mode, Vitest runs all files that need no real program. */
 function suiteOf(mode: string): TestUserConfig {
-  if (mode === "fast") return { exclude: journeyFiles };
+  if (mode === "fast") return { exclude: [...journeyFiles, realFiles] };
   if (mode === "journeys") return { include: journeyFiles };
-  if (mode !== "safety") return {};
+  // Real servers keep a core busy, and miss their own deadlines if they get none.
+  if (mode === "real") return { include: [realFiles], env: { ...env, ...programVariables }, maxWorkers: 2 };
+  if (mode !== "safety") return { exclude: [realFiles] };
 
   const { sources, tests } = chooseSafetyArea();
   return {
@@ -65,8 +73,7 @@ export default defineConfig(({ mode }) => ({
     maxWorkers: availableParallelism() * 2,
     // The simulators of concurrent tests share one thread. With more, they answer too late on a busy machine.
     maxConcurrency: 2,
-    // Tests must not depend on the machine: no ambient talosconfig, no GitHub context.
-    env: { TALOSCONFIG: "", GITHUB_ACTIONS: "", GITHUB_EVENT_PATH: "" },
+    env,
     // Stryker can't pass a mode.
     ...suiteOf(process.env["STRYKER_MUTATOR_WORKER"] === undefined ? mode : "safety"),
   },

@@ -53,6 +53,12 @@ jobs:
         run: |
           rules=$(gh api "repos/$GITHUB_REPOSITORY/environments/release" --jq '.protection_rules[].type' || true)
           grep -qx required_reviewers <<< "$rules" || { echo "::error::Add required reviewers to the environment release"; exit 1; }
+      # `npm run test:real` installs its programs with micromamba, and runs kubelets in a user namespace.
+      - uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462 # v2.0.7
+        with:
+          micromamba-version: 2.9.0-0
+          init-shell: none
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       # Tests, builds, and compares the build with dist/. The other jobs publish that dist/.
       - run: bash .ci/run
 

@@ -1,6 +1,9 @@
 /** The documented commands that commands.test.ts doesn't execute, and why. */
 export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
-  [/^npm (ci|test|run test:journeys|run check(:\w+)?)$/, ".ci/run runs them, and they can't run inside the tests"],
+  [
+    /^npm (ci|test|run test:(journeys|real)|run check(:\w+)?)$/,
+    ".ci/run runs them, and they can't run inside the tests",
+  ],
   [/^npm (start|run playground)$/, "they run until you stop them; test/playground/ starts them"],
   [/^npm run (build|format|generate:\w+)$/, "they rewrite the checkout"],
   [/^npm run (fuzz|bench)\b/, "they take minutes; test/fuzz/ runs fewer cases"],

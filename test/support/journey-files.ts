@@ -1,7 +1,7 @@
 /**
  * The test files that start servers or child processes. `npm run test:journeys` runs them.
  *
- * `npm test` runs every other file, so a new file is never left out of both.
+ * `npm test` runs every other file outside test/real/, so a new file is never left out of both.
  */
 export const journeyFiles = [
   "{docs,fuzz,journeys,playground,release,simulators}/**/*",
