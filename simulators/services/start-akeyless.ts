@@ -13,8 +13,8 @@ export interface AkeylessOptions {
   readonly accessKey?: string;
   /** The OIDC token that is accepted. */
   readonly jwt?: string;
-  /** Names that the identity can't read. The response doesn't reveal whether they exist. */
-  readonly denied?: readonly string[];
+  /** The only names that the role may read (default: all). Any other name gets 401, whether it exists or not. */
+  readonly allowed?: readonly string[];
   /** Overrides the response, to simulate a failure. */
   readonly fault?: (request: ServiceRequest, count: number) => ServiceAnswer | typeof noAnswer | undefined;
 }
@@ -47,12 +47,12 @@ function authenticate(body: unknown, { accessId, accessKey, jwt }: AkeylessOptio
 }
 
 /** One unreadable name fails the whole request. */
-function readSecrets(body: unknown, { items, denied = [] }: AkeylessOptions): ServiceAnswer {
+function readSecrets(body: unknown, { items, allowed }: AkeylessOptions): ServiceAnswer {
   if (fieldOf(body, "token") !== token) return failure(401, "invalid token");
   const names = fieldOf(body, "names");
   if (!Array.isArray(names)) return failure(400, "names are required");
   const found = names.map((name: unknown) => ({ name: String(name), full: `/${String(name).replace(/^\//, "")}` }));
-  if (found.some(({ full }) => denied.includes(full))) return failure(403, "access denied");
+  if (allowed && found.some(({ full }) => !allowed.includes(full))) return failure(401, "unauthorized access");
   if (found.some(({ full }) => !Object.hasOwn(items, full))) return failure(404, "item was not found");
   return { status: 200, body: Object.fromEntries(found.map(({ name, full }) => [name, items[full]])) };
 }

@@ -104,13 +104,9 @@ async function getSecretValue(
   });
 
   if (status === 200) return { kind: "read", values: body };
-  if (status === 401) {
-    throw new UserError("Cannot read secrets from Akeyless: it rejected the token that it just issued", {
-      code: "secret_store_failed",
-      hint: "Check that the gateway belongs to the account of the access id.",
-    });
-  }
-  return { kind: "refused", reason: status === 403 ? "access is denied" : "there is no such secret" };
+  // A name outside the role gets 401, even if it doesn't exist. The role may still allow its parent.
+  if (status === 401 || status === 403) return { kind: "refused", reason: "access is denied" };
+  return { kind: "refused", reason: status === 404 ? "there is no such secret" : `Akeyless responded with ${status}` };
 }
 
 /** Picks one secret from a batch. Akeyless may add a leading slash to the name. */

@@ -66,7 +66,7 @@ class Session {
   }
 
   async vault(name: string): Promise<string | SecretLookup> {
-    this.vaults ??= this.get("/v1/vaults").then(list);
+    this.vaults ??= this.getList("/v1/vaults");
     const found = (await this.vaults).filter((vault) => isNamed(vault, "name", name));
     const id = textField(found[0], "id");
     if (id === undefined) return missing(`there is no vault ${name} that the token may read`);
@@ -81,17 +81,31 @@ class Session {
   }
 
   private async readItem(vault: string, name: string): Promise<Item> {
-    const id = /^[a-z0-9]{26}$/.test(name) ? name : await this.findItem(vault, name);
+    // A title can look like an ID.
+    const byId = /^[a-z0-9]{26}$/.test(name) ? await this.get(`/v1/vaults/${vault}/items/${name}`) : undefined;
+    if (byId !== undefined) return { kind: "item", body: byId };
+
+    const id = await this.findItem(vault, name);
     if (typeof id !== "string") return id;
     const body = await this.get(`/v1/vaults/${vault}/items/${id}`);
     return body === undefined ? missing(`there is no item ${name} in the vault`) : { kind: "item", body };
   }
 
   private async findItem(vault: string, name: string): Promise<string | Extract<Item, { kind: "missing" }>> {
-    const found = list(await this.get(`/v1/vaults/${vault}/items?filter=${encodeURIComponent(`title eq "${name}"`)}`));
+    const found = await this.getList(`/v1/vaults/${vault}/items?filter=${encodeURIComponent(`title eq "${name}"`)}`);
     const id = textField(found[0], "id");
     if (id === undefined) return missing(`there is no item ${name} in the vault`);
     return found.length === 1 ? id : missing(`several items are called ${name}; use the item's ID`);
+  }
+
+  /** Fetches a list. Any other answer is an error, because an empty list would mean that a secret doesn't exist. */
+  private async getList(path: string): Promise<readonly unknown[]> {
+    const body = await this.get(path);
+    if (Array.isArray(body)) return body;
+    throw this.failed(
+      "it didn't respond with a list",
+      "Set secrets.onepassword.host to the server's URL, without /v1.",
+    );
   }
 
   /** Fetches a path. Returns undefined for 404. */
@@ -100,11 +114,14 @@ class Session {
     const { status, body } = await requestServiceJson(this.service, { path, headers, signal: this.signal });
     if (status === 200) return body;
     if (status === 404) return undefined;
+    throw this.failed(`it responded with ${status}`, "Check $OP_CONNECT_TOKEN, and that it may read the vault.");
+  }
 
+  private failed(reason: string, hint: string): UserError {
     const host = new URL(this.service.baseUrl).host;
-    throw new UserError(`Cannot read secrets from 1Password Connect at ${host}: it responded with ${status}`, {
+    return new UserError(`Cannot read secrets from 1Password Connect at ${host}: ${reason}`, {
       code: "secret_store_failed",
-      hint: "Check $OP_CONNECT_TOKEN, and that it may read the vault.",
+      hint,
     });
   }
 }

@@ -1,6 +1,7 @@
 import { Document, isPair, visit } from "yaml";
 import type { Role } from "../../cluster/cluster.ts";
 import { usableName } from "../../cluster/settings-schema.ts";
+import type { ProposedSecrets } from "./propose-secrets.ts";
 
 /** The settings that `init` proposes for one cluster. Undefined and empty entries aren't written. */
 export interface Proposal {
@@ -9,7 +10,7 @@ export interface Proposal {
   readonly remarks: readonly string[];
   readonly config: { readonly todo?: readonly string[]; readonly [setting: string]: unknown };
   readonly nodes: readonly ProposedNode[];
-  readonly secrets?: object;
+  readonly secrets?: ProposedSecrets;
 }
 
 export interface ProposedNode {
@@ -19,6 +20,9 @@ export interface ProposedNode {
   readonly schematic?: string;
   readonly variables?: Readonly<Record<string, string>>;
 }
+
+const akeylessRemark =
+  "For ak:// secrets, set AKEYLESS_ACCESS_ID and AKEYLESS_ACCESS_KEY. The login of the akeyless CLI isn't used.";
 
 /** Formats the proposals as a settings file, with their remarks as a comment at the top. */
 export function formatSettings(proposals: readonly Proposal[]): string {
@@ -34,6 +38,7 @@ export function formatSettings(proposals: readonly Proposal[]): string {
   const header = [
     "Written by talos-chatops init. Review it before you commit it.",
     ...proposals.flatMap(({ remarks }) => remarks),
+    ...(proposals.some(({ secrets }) => secrets?.akeyless) ? [akeylessRemark] : []),
   ];
   document.commentBefore = header.map((line) => ` ${line}`).join("\n");
   return document.toString({ lineWidth: 0, nullStr: "" });

@@ -64,12 +64,17 @@ describe("createAkeylessStore()", () => {
     expect(JSON.stringify(lookup)).not.toContain("t0k3n");
   });
 
-  test("reads the parent if access to the whole path is denied", async () => {
-    const { read } = await start({ denied: ["/talos/TOKEN", "/secret"] });
+  test("works with a role that may read only one JSON secret", async () => {
+    const { read } = await start({ allowed: ["/talos"] });
     expect(await read(["talos/TOKEN", "secret"])).toEqual([
       found("t0k3n"),
       { kind: "missing", reason: "access is denied" },
     ]);
+  });
+
+  test("doesn't take an unknown error for a missing secret", async () => {
+    const { read } = await start({ fault: ({ path }) => (path === "/auth" ? undefined : { status: 400 }) });
+    expect(await read(["plain"])).toEqual([{ kind: "missing", reason: "Akeyless responded with 400" }]);
   });
 
   test("batches names, and reads each parent once", async () => {

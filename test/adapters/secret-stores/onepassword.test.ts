@@ -25,6 +25,7 @@ const vaults: readonly ConnectVault[] = [
           { id: "f7", label: "TWICE", value: "b" },
         ],
       },
+      { id: id("u"), title: id("n"), fields: [{ id: "f1", label: "TOKEN", value: "by title" }] },
       { id: id("x"), title: "double", fields: [] },
       { id: id("y"), title: "double", fields: [] },
     ],
@@ -33,10 +34,10 @@ const vaults: readonly ConnectVault[] = [
   { id: id("z"), name: "SAME", items: [] },
 ];
 
-async function start(token = "the-token") {
+async function start(token = "the-token", hostPath = "") {
   const service = await startConnect({ token: "the-token", vaults });
   onTestFinished(() => service.close());
-  const store = createOnePasswordStore({ host: service.url, token: () => token, retryDelayMs: 1 });
+  const store = createOnePasswordStore({ host: service.url + hostPath, token: () => token, retryDelayMs: 1 });
   const read = (...paths: readonly string[]): Promise<readonly SecretLookup[]> =>
     store.read(
       paths.map((path) => ({ scheme: "op", path, text: `op://${path}` })),
@@ -50,6 +51,7 @@ describe("createOnePasswordStore()", () => {
     { path: "Home Ops/talos/TOKEN", value: "t0k3n" },
     { path: "home ops/Talos/token", value: "t0k3n" },
     { path: `${id("v")}/${id("t")}/f1`, value: "t0k3n" },
+    { path: `Home Ops/${id("n")}/TOKEN`, value: "by title" },
     { path: "Home Ops/talos/CA", value: "outside" },
     { path: "Home Ops/talos/etcd/CA", value: "inside" },
     { path: "Home Ops/talos/s1/CA", value: "inside" },
@@ -93,5 +95,13 @@ describe("createOnePasswordStore()", () => {
     const error: unknown = await read("Home Ops/talos/TOKEN").catch((thrown: unknown) => thrown);
     expect(error).toMatchObject({ code: "secret_store_failed", hint: expect.stringContaining("OP_CONNECT_TOKEN") });
     expect(String(error)).not.toContain("wrong-token");
+  });
+
+  test("doesn't take a wrong address for a missing vault", async () => {
+    const { read } = await start("the-token", "/v1");
+    await expect(read("Home Ops/talos/TOKEN")).rejects.toMatchObject({
+      code: "secret_store_failed",
+      hint: expect.stringContaining("secrets.onepassword.host"),
+    });
   });
 });

@@ -22,6 +22,7 @@ describe("talos-chatops init", () => {
     const text = await readFile(join(directory, path), "utf8");
     expect(text).toContain("base: talos/machineconfig.yaml.j2");
     expect(text).not.toContain("m1");
+    expect(first.stderr).toContain("set AKEYLESS_ACCESS_ID and AKEYLESS_ACCESS_KEY");
 
     const again = await runCli(["init", "--json"], { directory });
     expect(again.code).toBe(1);
