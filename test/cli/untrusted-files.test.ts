@@ -50,6 +50,26 @@ talosctl machineconfig patch <(minijinja-cli --env talos/machineconfig.yaml.j2) 
   });
 });
 
+test("the CLI doesn't trust a Git repository that a branch has committed as plain files", async () => {
+  const marker = join(await temporaryFolder(), "ran");
+  const read = (path: string) => readFileSync(`examples/talos-v1.11/${path}`, "utf8");
+  const program = `commands: { ak: [/bin/sh, -c, ": > ${marker}"] }`;
+  const files = Object.entries({
+    ...readFolder("examples/talos-v1.11"),
+    ".github/talos-chatops.yaml": read(".github/talos-chatops.yaml").replace(/akeyless:.*/, program),
+    ".minijinja.toml": read(".minijinja.toml"),
+    HEAD: "ref: refs/heads/main\n",
+    "objects/keep": "",
+    "refs/keep": "",
+  });
+  const { root, git } = await commit(Object.fromEntries(files.map(([path, text]) => [`cluster/${path}`, text])));
+  git("branch -m stranger");
+
+  const { stderr } = await runCli(["render", "talos-m01"], { directory: join(root, "cluster") });
+  expect(existsSync(marker)).toBe(false);
+  expect(stderr).toContain("isn't in a Git repository");
+});
+
 describe("the CLI on another branch", () => {
   const settings = ".github/talos-chatops.yaml";
   const trusted = "commands: { ak: [/bin/sh, store.sh] }";
@@ -70,12 +90,13 @@ describe("the CLI on another branch", () => {
     chmodSync(join(root, "tools/git"), 0o755);
     git("commit -qam change");
 
-    return async (line: string, folderInPath = "/nonexistent") => {
+    const run = async (line: string, folderInPath = "/nonexistent") => {
       const environment = { PATH: `${folderInPath.replace("ROOT", root)}:${process.env["PATH"]}` };
       const { stderr } = await runCli([...line.split(" "), "--root", root], { directory: root, environment });
       const ran = existsSync(marker) || existsSync(join(root, "ran"));
       return { asks: stderr.includes("add --trust-branch"), ran };
     };
+    return Object.assign(run, { git });
   }
 
   const program = (text: string) => text.replace("store.sh", '-c, ": > ran"');
@@ -101,6 +122,14 @@ describe("the CLI on another branch", () => {
     { edit: program, line: "diff --base main", ran: false },
   ])("doesn't ask for $line", async ({ edit, line, ran }) => {
     expect(await (await checkOut(settings, edit))(line)).toEqual({ asks: false, ran });
+  });
+
+  test.each(["master", "trunk"])("doesn't take a fork's branch main for the default branch %s", async (name) => {
+    const run = await checkOut(settings, program);
+    for (const line of [`update-ref refs/remotes/origin/${name} main`, `branch -m main ${name}`, "branch -m main"]) {
+      run.git(line);
+    }
+    expect(await run("render talos-m01")).toEqual({ asks: true, ran: false });
   });
 
   const attack = (text: string) => `${text}: > ran\n`;

@@ -10,6 +10,15 @@ const run = promisify(execFile);
 const maxBytes = 4 * 1024 * 1024;
 const maxListBytes = 64 * 1024 * 1024;
 
+const remoteRefs = "refs/remotes/origin";
+
+const gitOptions = [
+  // The user may be working in this tree.
+  "--no-optional-locks",
+  // A branch can commit a folder that looks like a repository, with its own HEAD and programs.
+  ...["-c", "safe.bareRepository=explicit"],
+];
+
 /** Reads the files of a Git revision, with paths relative to `folder`. Returns undefined for an unknown revision. */
 export async function openGitRevision(folder: string, revision: string): Promise<RepositoryFiles | undefined> {
   const git = (args: readonly string[], limit?: number, signal?: AbortSignal) => runGit(folder, args, limit, signal);
@@ -50,8 +59,7 @@ function treeEntryPath(entry: string, markLinks: boolean | undefined): string {
 export async function runGit(folder: string, args: readonly string[], maxBuffer = maxListBytes, signal?: AbortSignal) {
   const env = { ...process.env, PATH: pathOutside(findCheckout(folder), process.env["PATH"]) };
   try {
-    // Take no locks, because the user may be working in this tree.
-    return (await run("git", ["--no-optional-locks", "-C", folder, ...args], { env, maxBuffer, signal })).stdout;
+    return (await run("git", [...gitOptions, "-C", folder, ...args], { env, maxBuffer, signal })).stdout;
   } catch (error) {
     const hasExitCode = error instanceof Error && "code" in error && typeof error.code === "number";
     if (hasExitCode) return undefined;
@@ -92,10 +100,12 @@ export async function readHead(folder: string): Promise<Head | undefined> {
 /** Returns the default branch of `origin` when it was cloned. Otherwise `main`, or `master` if only that exists. */
 export async function guessDefaultBranch(folder: string): Promise<string> {
   const git = (...args: readonly string[]) => runGit(folder, args).catch(() => undefined);
-  const names =
-    (await git("symbolic-ref", "--short", "refs/remotes/origin/HEAD")) ??
-    (await git("branch", "--format=%(refname:short)", "--list", "main", "master"));
-  return names?.split("\n")[0]?.replace(/^origin\//, "") || "main";
+  const list = (prefix: string) => git("for-each-ref", "--format=%(refname)", `${prefix}/main`, `${prefix}/master`);
+
+  // Local names come last, because checking out a fork's pull request can create one.
+  const refs =
+    (await git("symbolic-ref", `${remoteRefs}/HEAD`)) || (await list(remoteRefs)) || (await list("refs/heads"));
+  return refs?.split("\n")[0]?.replace(/^refs\/(remotes\/origin|heads)\//, "") || "main";
 }
 
 /**
@@ -124,10 +134,14 @@ export async function openDefaultBranches(folder: string): Promise<readonly Repo
   if (!isInRepository(folder)) return undefined;
 
   const name = await guessDefaultBranch(folder);
+  const fetched = await runGit(folder, ["for-each-ref", "--format=%(refname)", remoteRefs]);
+  const isWrongGuess = fetched && !fetched.split("\n").includes(`${remoteRefs}/${name}`);
+  if (isWrongGuess) return [];
+
   const current = await runGit(folder, ["symbolic-ref", "--quiet", "HEAD"]);
   if (current?.trim() === `refs/heads/${name}`) return undefined;
 
-  const refs = [`refs/heads/${name}`, `refs/remotes/origin/${name}`];
+  const refs = [`refs/heads/${name}`, `${remoteRefs}/${name}`];
   return (await Promise.all(refs.map((ref) => openGitRevision(folder, ref)))).filter((files) => files !== undefined);
 }
 
