@@ -6,7 +6,7 @@ import type { MergeNotice } from "../report/operation/render-merge-notice.ts";
 import { UserError } from "../shared/errors.ts";
 import { type ApprovedSync, decideSync, type SyncDecision } from "./decide-sync.ts";
 import type { Branch, Merge, MergeOutcome, OnMergeContext } from "./merge-ports.ts";
-import { approvalMs } from "./read-approval.ts";
+import { approvalMs, isAborted } from "./read-approval.ts";
 import { approvalOf } from "./signatures.ts";
 import { findLatestMerge } from "./verify-merge.ts";
 
@@ -47,10 +47,13 @@ export async function findApprovedSync(context: OnMergeContext): Promise<Approve
   return decision.kind === "execute" ? decision.sync : undefined;
 }
 
-/** Creates the ports that store a sync's approval, and pause it when the default branch moves. */
+/** Creates the ports that store a sync's approval, keep an aborted one from starting, and pause it when the default branch moves. */
 export function syncPorts({ origin, validAt }: ApprovedSync, { history }: Branch): Partial<OperatePorts> {
   const ports: Partial<OperatePorts> = {
     signApproval: (_, { evidence }) => approvalOf(origin, evidence),
+    onEarlierAbort(abortedAt) {
+      if (isAborted(origin.at, { abortedAt })) throw new UserError("It was aborted", { code: "cancelled" });
+    },
     async reasonToPause() {
       const head = await history.readHead().catch(() => undefined);
       if (head === validAt) return undefined;
@@ -131,6 +134,7 @@ function noticeOf(
   const isRetried = resumes !== undefined || (origin.kind === "merge" && isTemporary);
 
   if (code === "lock_held" && isRetried) return undefined;
+  if (state === "refused" && code === "cancelled") return { kind: "cancelled", nodes, reason: message };
   if (state === "refused") return isRetried ? undefined : { kind: "outdated", reason: message };
   return state === "failed" || state === "cancelled" ? { kind: state, nodes, reason: message } : undefined;
 }

@@ -56,6 +56,6 @@ export function findEnd(approvedAt: number, context: SyncContext): string | unde
 }
 
 /** Checks for an `abort` after the approval. It counts wherever it was given, and even if nothing was running. */
-export function isAborted(approvedAt: number, { abortedAt }: SyncContext): boolean {
+export function isAborted(approvedAt: number, { abortedAt }: Pick<SyncContext, "abortedAt">): boolean {
   return abortedAt !== undefined && abortedAt >= approvedAt;
 }

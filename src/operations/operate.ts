@@ -77,12 +77,21 @@ async function lockAndPlan(spec: OperationSpec, ports: OperatePorts, options: Op
   if (lock.kind !== "held") return { lock, plan: await prepare(definition, spec, ports, options) };
 
   try {
+    await reportEarlierAbort(ports, options);
     const found = { kind: "free", record: lock.held.previous } as const;
     return { lock, plan: await prepare(definition, spec, ports, { signal: options.signal, lock: found }) };
   } catch (error) {
     await releaseUnused(lock.held);
     throw error;
   }
+}
+
+/** An abort reaches only the holder of the lock. One that came just before has left only its time. */
+async function reportEarlierAbort({ onEarlierAbort, write }: OperatePorts, { signal }: OperateOptions): Promise<void> {
+  if (onEarlierAbort === undefined) return;
+
+  const state = await write.lock.read({ signal });
+  if (state.kind !== "person" && state.abortedAt !== undefined) onEarlierAbort(state.abortedAt);
 }
 
 /** Builds an id that sorts by time and differs between processes: `20261123-084026-upgrade-1f3c`. */

@@ -130,6 +130,16 @@ describe("a merge", () => {
     await scene.run();
     expect(upgraded(scene)).toBe(nodes);
   });
+
+  it("doesn't start after an abort that came between its verification and the lock", async () => {
+    const scene = await mergeScene();
+    const pull = scene.merge(await scene.open(upgrade));
+    const execute = scene.execute.bind(scene);
+    scene.execute = (sync, process) => scene.abort().then(() => execute(sync, process));
+
+    await scene.run();
+    expect([upgraded(scene), scene.world.lease, pull.outcome]).toEqual([0, undefined, "cancelled"]);
+  });
 });
 
 describe.each<[string, (scene: MergeScene, change: Values) => Promise<unknown>]>([

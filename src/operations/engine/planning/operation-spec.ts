@@ -144,6 +144,8 @@ export interface OperatePorts extends PreparePorts {
   readonly onQueued?: (holder: LockHolder) => void | Promise<void>;
   /** Called after that wait, which can take hours. Throw to stop an operation that is no longer wanted. */
   readonly onDequeued?: () => Promise<void>;
+  /** Called when a new operation has the lock, with the time of the last `abort`. Throw to stop it. */
+  readonly onEarlierAbort?: (abortedAt: number) => void;
   /** Called with the journal of an unfinished operation that this one replaces. It must not throw. */
   readonly onReplace?: (record: OperationRecord) => Promise<void>;
   /** Asked before each node that a sync changes. With a reason, the operation ends as `paused`. */
