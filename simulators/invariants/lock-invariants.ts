@@ -32,7 +32,7 @@ const cordonNote = "talos-chatops/cordon";
 const freeMethods = ["EtcdSnapshot", "Bootstrap", "EtcdRecover"];
 const freeResources = ["leases.coordination.k8s.io", "events"];
 
-/** Checks for a write that is neither informational, nor to the lock's Lease, ConfigMaps or namespace. */
+/** Checks for a write that is neither informational, nor to the lock's Lease, ConfigMap or namespace. */
 export function changesCluster(request: RecordedRequest): boolean {
   const belongsToLock = ["configmaps", "namespaces"].includes(request.resource) && lockNames.includes(request.name);
   return isWrite(request) && !freeResources.includes(request.resource) && !belongsToLock;

@@ -1,4 +1,4 @@
-/** An in-memory Lease API with resource versions, merge patches and connection faults. ConfigMaps always answer. */
+/** An in-memory Lease API with resource versions, merge patches and connection faults. Other kinds always answer. */
 import { ApiFailure } from "../../../src/adapters/kubernetes/connection/api-failure.ts";
 import type { CallApi } from "../../../src/adapters/kubernetes/connection/call-api.ts";
 import type { ApiResponse } from "../../../src/adapters/kubernetes/connection/send-request.ts";
@@ -10,6 +10,7 @@ export interface LeaseApi {
   readonly call: CallApi;
   /** The current Lease, if any. */
   lease(): LeaseObject | undefined;
+  configMaps(): readonly { readonly metadata: { readonly name: string } }[];
   /** Like `kubectl patch`. */
   patch(change: object): void;
   remove(): void;
@@ -30,6 +31,7 @@ export function leaseApi({ now, fate = () => "answer" }: LeaseApiOptions): Lease
   let lease: LeaseObject | undefined;
   let version = 0;
   const configMaps = new Map<string, object>();
+  let namespace: object = {};
   let uid = 0;
   const say = (status: number, body: object): ApiResponse => ({
     status,
@@ -63,8 +65,13 @@ export function leaseApi({ now, fate = () => "answer" }: LeaseApiOptions): Lease
     if (method === "PATCH") configMaps.set(name, Object(merge(current, body)));
     return say(200, configMaps.get(name) ?? {});
   };
+  const answerNamespace = (patch: unknown): ApiResponse => {
+    if (patch) namespace = Object(merge(namespace, JSON.parse(JSON.stringify(patch))));
+    return say(200, namespace);
+  };
   return {
     lease: () => lease,
+    configMaps: () => Array.from(configMaps.values(), (found) => Object(found)),
     patch: (change) => store(merge(lease, change)),
     remove: () => {
       lease = undefined;
@@ -73,6 +80,7 @@ export function leaseApi({ now, fate = () => "answer" }: LeaseApiOptions): Lease
       signal.throwIfAborted();
       const { method = "GET", body } = request;
       if (request.path.includes("/configmaps")) return answerConfigMap(method, request.path, body);
+      if (!request.path.includes("/leases")) return answerNamespace(body);
       const outcome = fate(method);
       if (outcome === "lost on the way") throw unreachable();
       const first = answer(method, body);

@@ -1,14 +1,12 @@
 /**
  * The checkpoint says which version of the journal is current, and when `abort` last ran. A signature can't show that.
- * It is a ConfigMap, because many controllers may write every Lease of a cluster.
+ * It is in annotations of the Namespace itself, because many controllers may write every Lease and ConfigMap of a cluster.
  */
-import type { V1ConfigMap } from "@kubernetes/client-node";
+import type { V1Namespace } from "@kubernetes/client-node";
 import { ignoreNotFound } from "../connection/api-failure.ts";
 import type { CallApi, CallOptions } from "../connection/call-api.ts";
-import { fieldManager, mergePatch, readJson, requestJson } from "../connection/rest.ts";
-import type { ApiRequest } from "../connection/send-request.ts";
+import { mergePatch, readJson, requestJson } from "../connection/rest.ts";
 import { createInNamespace } from "./create-in-namespace.ts";
-import { leaseName } from "./lease.ts";
 
 export interface Checkpoint {
   /** A random id. */
@@ -24,29 +22,29 @@ export interface CheckpointStore {
   update(fields: Checkpoint, options: CallOptions): Promise<void>;
 }
 
-/** Creates the store for the checkpoint: a ConfigMap with the journal's current version and the last abort. */
-export function createCheckpointStore(call: CallApi, namespace: string): CheckpointStore {
-  const collection = `/api/v1/namespaces/${encodeURIComponent(namespace)}/configmaps`;
-  const path = `${collection}/${leaseName}`;
+/** If a bootstrap manifest has this Namespace, its update removes the annotations of our usual manager. */
+const fieldManager = "talos-chatops-lock";
 
-  const create = async (options: CallOptions) => {
-    const body = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: leaseName } };
-    const request: ApiRequest = { method: "POST", path: collection, query: { fieldManager }, body };
-    const response = await createInNamespace(call, namespace, request, options);
-    if (response.status !== 409) readJson(response, request);
-  };
+const keys = {
+  version: "talos-chatops/journal-version",
+  abortedAt: "talos-chatops/aborted-at",
+  abortedBy: "talos-chatops/aborted-by",
+} as const;
+
+/** Creates the store for the checkpoint: the journal's current version and the last abort. */
+export function createCheckpointStore(call: CallApi, namespace: string): CheckpointStore {
+  const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}`;
 
   return {
     async read(options) {
-      const found = await requestJson<V1ConfigMap>(call, { path }, options).catch(ignoreNotFound);
-      return found?.data ?? {};
+      const found = await requestJson<V1Namespace>(call, { path }, options).catch(ignoreNotFound);
+      const notes = found?.metadata?.annotations ?? {};
+      return { version: notes[keys.version], abortedAt: notes[keys.abortedAt], abortedBy: notes[keys.abortedBy] };
     },
-    async update(data, options) {
-      const patch = () => requestJson<V1ConfigMap>(call, mergePatch(path, { data }), options);
-      if (await patch().catch(ignoreNotFound)) return;
-
-      await create(options);
-      await patch();
+    async update({ version, abortedAt, abortedBy }, options) {
+      const annotations = { [keys.version]: version, [keys.abortedAt]: abortedAt, [keys.abortedBy]: abortedBy };
+      const request = { ...mergePatch(path, { metadata: { annotations } }), query: { fieldManager } };
+      readJson(await createInNamespace(call, namespace, request, options), request);
     },
   };
 }

@@ -118,7 +118,9 @@ class LeaseLock {
   }
 
   async requestAbort(by: string, abortable: Abortable): Promise<boolean> {
-    await this.#checkpoints.update({ abortedAt: this.#now().toISOString(), abortedBy: by }, abortable);
+    // The read learns the server's time. By a slow laptop's clock, the abort would come before the merge that it is for.
+    await this.#readLease(abortable);
+    await this.#checkpoints.update({ abortedAt: this.#clock.stamp().toISOString(), abortedBy: by }, abortable);
     await this.#permits.revokeAny(abortable);
 
     let isRequested = false;

@@ -2,7 +2,7 @@ import type { CallApi, CallOptions } from "../connection/call-api.ts";
 import { fieldManager, readJson } from "../connection/rest.ts";
 import type { ApiRequest, ApiResponse } from "../connection/send-request.ts";
 
-/** Sends a request that creates an object. Creates the namespace too, if it is missing. */
+/** Sends a request that needs the namespace, and creates that if it is missing. */
 export async function createInNamespace(
   call: CallApi,
   namespace: string,

@@ -10,6 +10,7 @@ import { leaseApi } from "../lease-api.ts";
 
 const abortable = { signal: new AbortController().signal };
 const holder = { name: "octocat", identity: "run-1" };
+const timers = { elapsedMs: () => 0, after: () => () => undefined };
 const ignored = { kind: "free", hasInvalidJournal: true };
 const paused: OperationRecord = {
   ...{ version: 1, id: "1", command: "sync", cluster: "main", revision: "abc", requester: "octocat", startedAt: 1 },
@@ -19,7 +20,6 @@ const paused: OperationRecord = {
 function scene() {
   const now = () => new Date(1_000_000);
   const api = leaseApi({ now });
-  const timers = { elapsedMs: () => 0, after: () => () => undefined };
   /** Each process has its own talosconfig. */
   const lock = (signer = signerFor(), call = api.call) =>
     createClusterLock(call, { namespace: "lock", signer, now, timers });
@@ -117,6 +117,13 @@ describe("an abort", () => {
     expect(await read()).toMatchObject({ record: paused });
   });
 
+  test("isn't backdated by a slow clock", async () => {
+    const { api, read } = scene();
+    const options = { namespace: "lock", signer: signerFor(), now: () => new Date(0), timers };
+    await createClusterLock(api.call, options).requestAbort("mona", abortable);
+    expect(await read()).toMatchObject({ abortedAt: 1_000_000 });
+  });
+
   test("reaches the holder after it was removed from the Lease", async () => {
     const { annotate, lock } = scene();
     const held = await lock().acquire(holder, abortable);
@@ -127,19 +134,55 @@ describe("an abort", () => {
   });
 });
 
-describe("someone who can write the Lease and the ConfigMaps", () => {
-  const collection = "/api/v1/namespaces/lock/configmaps";
-  type Scene = ReturnType<typeof scene>;
+type Scene = ReturnType<typeof scene>;
+const namespace = "/api/v1/namespaces/lock";
+const collection = `${namespace}/configmaps`;
 
-  /** Copies all objects of the lock. Returns a function that writes them back. */
-  async function copyAll({ api, annotate }: Scene) {
-    const notes = { "talos-chatops/abort": null, ...api.lease()?.metadata.annotations };
-    const paths = [`${collection}/talos-chatops`, `${collection}/talos-chatops-permit`];
-    const copies = await Promise.all(paths.map(async (path) => JSON.parse((await api.call({ path }, abortable)).text)));
+/** Copies the Lease and the ConfigMaps. Returns a function that writes them back. */
+async function copyContents({ api, annotate }: Scene) {
+  const notes = { "talos-chatops/abort": null, ...api.lease()?.metadata.annotations };
+  const copies = structuredClone(api.configMaps());
+  return async () => {
+    annotate(notes);
+    for (const body of copies) {
+      // A new permit would get another uid. Everything else can be replaced.
+      const { name } = body.metadata;
+      if (!name.endsWith("-permit")) await api.call({ method: "DELETE", path: `${collection}/${name}` }, abortable);
+      await api.call({ method: "POST", path: collection, body }, abortable);
+    }
+  };
+}
+
+describe("someone who can write the Lease and the ConfigMaps", () => {
+  test("can't set an unfinished operation back to before a reset", async () => {
+    const given = scene();
+    const held = await given.lock().acquire(holder, abortable);
+    await held.save(paused, abortable);
+    const putBack = await copyContents(given);
+    await held.save({ ...paused, nodes: [{ name: "m1", state: "running", step: "reset" }] }, abortable);
+    await putBack();
+
+    expect(await given.read()).toMatchObject({ record: undefined, hasInvalidJournal: true });
+  });
+
+  test("can't make the cluster forget an abort", async () => {
+    const given = scene();
+    await given.leave(paused);
+    const putBack = await copyContents(given);
+    await given.lock().requestAbort("mona", abortable);
+    await putBack();
+
+    expect(await given.read()).toMatchObject({ abortedAt: 1_000_000 });
+  });
+});
+
+describe("someone who can write the Namespace too", () => {
+  async function copyAll(given: Scene) {
+    const putBack = await copyContents(given);
+    const body = JSON.parse((await given.api.call({ path: namespace }, abortable)).text);
     return async () => {
-      annotate(notes);
-      await api.call({ method: "DELETE", path: `${collection}/talos-chatops` }, abortable);
-      for (const body of copies) await api.call({ method: "POST", path: collection, body }, abortable);
+      await putBack();
+      await given.api.call({ method: "PATCH", path: namespace, body }, abortable);
     };
   }
 
