@@ -1,5 +1,5 @@
 // The import rules of docs/architecture.md. A stage may import only earlier stages.
-const stages = ["chatops", "cluster", "config", "diff", "health", "redaction", "report", "templates"];
+const stages = ["chatops", "cluster", "config", "diff", "health", "recipes", "redaction", "report", "templates"];
 
 const journeys = ["inspect", "migrate", "on-merge", "onboarding/init", "operations", "plan"];
 
@@ -17,6 +17,7 @@ const allowed = {
   "templates/go": [],
   config: ["templates", "cluster"],
   diff: ["cluster", "config"],
+  recipes: ["chatops", "cluster", "config", "templates"],
   health: ["cluster", "config", "diff"],
   report: ["chatops", "cluster", "config", "diff", "health", "redaction", ...operationData],
 };

@@ -173,7 +173,7 @@ export interface SecretSettings {
   readonly commandEnvironment?: readonly string[];
 }
 
-/** The field names are the same as in tuppr. */
+/** The field names are the same as in tuppr, except for `allowEmpty`. */
 export interface HealthCheck {
   readonly apiVersion: string;
   readonly kind: string;
@@ -181,6 +181,7 @@ export interface HealthCheck {
   readonly namespace?: string;
   readonly labelSelector?: CheckSelector;
   readonly expr: string;
+  readonly allowEmpty?: boolean;
   readonly timeout?: string;
   readonly description?: string;
 }

@@ -158,13 +158,14 @@ const selector = z.strictObject({
   ),
 });
 
-const check = z.strictObject({
+export const checkSchema = z.strictObject({
   apiVersion: nonEmpty.check(described("API version of the objects, such as ceph.rook.io/v1.")),
   kind: nonEmpty.check(described("Kind of the objects, such as CephCluster.")),
   name: optional(nonEmpty, "Name of one object (default: all objects of the kind)."),
   namespace: optional(nonEmpty, "Namespace of the objects (default: all namespaces)."),
   labelSelector: optional(selector, "Selects objects by label. Can't be used with name."),
   expr: z.string().check(described("CEL that must be true for every object. It can use object, self and status.")),
+  allowEmpty: optional(z.boolean(), "Pass if no object matches. The kind must still exist (default: false)."),
   timeout: optional(duration, "How long to wait for it between two nodes (default: 10m)."),
   description: optional(z.string(), "The check's name in reports (default: kind and name)."),
 });
@@ -333,7 +334,7 @@ const cluster = z.strictObject({
   ),
   factory: optional(url, "Image factory (default: https://factory.talos.dev)."),
   secrets: optional(secrets, "How secret references are looked up."),
-  checks: optional(z.array(check), "Additional health checks."),
+  checks: optional(z.array(checkSchema), "Additional health checks."),
   approvals: optional(approvals, "How commands are approved (default: by the environment's reviewers)."),
   onMerge: optional(
     z.enum(["plan", "ask", "sync"]),

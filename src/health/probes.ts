@@ -43,6 +43,8 @@ export interface KubernetesProbe {
       readonly namespace?: string;
       /** A label selector, such as `owner=helm`. */
       readonly labels?: string;
+      /** Throw if the cluster has no such kind (default: it has no objects). */
+      readonly requiresKind?: boolean;
     },
     abortable: Abortable,
   ): Promise<readonly unknown[]>;

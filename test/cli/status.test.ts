@@ -91,12 +91,14 @@ describe("talos-chatops status, health, etcd status", () => {
       [ready, `!${ready}`, "status.missing == 1"]
         .map((expr) => `      - { apiVersion: v1, kind: Node, expr: "${expr}" }\n`)
         .concat('      - { apiVersion: ceph.rook.io/v1, kind: CephCluster, expr: "true" }\n')
+        .concat('      - { apiVersion: v1, kind: Secret, namespace: empty, expr: "false", allowEmpty: true }\n')
+        .concat('      - { apiVersion: v1, kind: Misspelled, expr: "true", allowEmpty: true }\n')
         .join(""),
     );
     const { code, result } = await json("health");
     expect(code).toBe(2);
     const codes = result.findings.map((finding: { code: string }) => finding.code);
-    expect(codes).toEqual(["check_false", "check_error", "check_matches_nothing"]);
+    expect(codes).toEqual(["check_false", "check_error", "check_matches_nothing", "check_error"]);
   });
 
   test("exit with 1 for invalid arguments", async () => {

@@ -40,6 +40,7 @@ describe("runChecks()", () => {
     ["an expression that fails", ceph, [object("ceph", {})], "check_error"],
     ["one object that fails among others", ceph, [healthy, object("ceph", {}), ill], "check_error"],
     ["no object", ceph, [], "check_matches_nothing"],
+    ["a false object, also with allowEmpty", { ...ceph, allowEmpty: true }, [ill], "check_false"],
     ["an expression that is none", { ...ceph, expr: "status ==" }, [healthy], "check_error"],
     ["an object that is none", ceph, [null], "check_error"],
   ])("%s", async (_, check, objects, code) => {

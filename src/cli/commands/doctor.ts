@@ -10,6 +10,7 @@ import { examineTalos } from "../../onboarding/doctor/examine-talos.ts";
 import { areas, type Finding, findingsOf, renderFindings, tryCheck } from "../../onboarding/doctor/finding.ts";
 import { type GitHubClients, openGitHub } from "../../onboarding/doctor/open-github.ts";
 import { readWorkflows } from "../../onboarding/doctor/read-workflow.ts";
+import { findUpgraders } from "../../onboarding/init/find-upgraders.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { openRepository, type Repository, settingsPath } from "../../terminal/open-repository.ts";
 
@@ -66,6 +67,7 @@ export async function examine(
 
   const found = await Promise.all([
     (remote?.findings ?? local.findings).filter(isRelevant),
+    needsNodes ? examineUpgraders(call, repository) : [],
     repositoryFindings,
     usesNoBot ? [] : app.findings(settings?.bot?.appId),
     ...(needsNodes ? chooseClusters(call, settings).map(examineCluster) : []),
@@ -73,6 +75,14 @@ export async function examine(
     github ? [] : [githubSkipped(clients)],
   ]);
   return found.flat().toSorted((left, right) => areas.indexOf(left.area) - areas.indexOf(right.area));
+}
+
+function examineUpgraders({ signal }: CommandCall, { files }: Repository) {
+  const { warning } = findingsOf("settings");
+  return tryCheck("settings", async () => {
+    const notes = await findUpgraders(files, signal);
+    return notes.map(({ code, message, hint }) => warning(code, message, hint));
+  });
 }
 
 function examineLocalWorkflows(call: CommandCall, { files }: Repository) {

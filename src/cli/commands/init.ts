@@ -3,12 +3,14 @@ import pMap from "p-map";
 import { onlyTracked } from "../../adapters/workspace/tracked-files.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
 import { openRenderContext } from "../../config/open-render-context.ts";
+import { findUpgraders } from "../../onboarding/init/find-upgraders.ts";
 import { proposeSettings, readProposed } from "../../onboarding/init/propose-settings.ts";
 import { logText } from "../../report/text/plain-text.ts";
 import { UserError } from "../../shared/errors.ts";
 import { checkCluster, describeFinding, formatFinding } from "../../terminal/check-cluster.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { openRepository, settingsPath } from "../../terminal/open-repository.ts";
+import { formatNote } from "../../terminal/show-error.ts";
 
 /** Detects the repository's layout, writes the settings file, and lists what is still missing. */
 export async function run(call: CommandCall): Promise<ExitCode> {
@@ -16,7 +18,9 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const repository = await openRepository(call);
   const { root, files } = repository;
   const path = settingsPath(call, root);
-  const text = await proposeSettings(await openRenderContext(await onlyTracked(root, files), { signal }));
+  const context = await openRenderContext(await onlyTracked(root, files), { signal });
+  const text = await proposeSettings(context);
+  const warnings = await findUpgraders(context.files, signal);
   const clusters = await readProposed(text, files);
 
   const isDryRun = options.flag("dryRun");
@@ -31,7 +35,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const complete = questions.length === 0 && results.every(({ nodes }) => nodes.every(({ ok }) => ok));
 
   if (output.json) {
-    output.writeJson({ path, text, complete, questions, clusters: results });
+    output.writeJson({ path, text, complete, questions, warnings, clusters: results });
     return 0;
   }
 
@@ -39,6 +43,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   output.write(isDryRun ? text : `wrote ${path}\n`);
   const passedLabel = questions.length > 0 ? "open" : "ok";
   for (const finding of findings) output.say(formatFinding(finding, output.color.stderr, passedLabel));
+  for (const warning of warnings) output.say(formatNote(warning, output.color.stderr));
   for (const question of questions) output.say(`todo: ${logText(question)}`);
 
   if (complete) output.say("Every node renders. Next: talos-chatops diff");

@@ -14,7 +14,7 @@ import { type Conversion, type NodeProof, prove, withWrites } from "../../migrat
 import { Remarks } from "../../migrate/remarks.ts";
 import { convertTalhelper } from "../../migrate/talhelper/convert-talhelper.ts";
 import { openGitHub } from "../../onboarding/doctor/open-github.ts";
-import { isCandidate } from "../../onboarding/init/propose-settings.ts";
+import { isCandidate } from "../../onboarding/init/read-texts.ts";
 import { openFactory, openPlanAccess } from "../../open-cluster.ts";
 import { planChanges } from "../../plan/plan-changes.ts";
 import { renderTerminal } from "../../report/plan/render-terminal.ts";

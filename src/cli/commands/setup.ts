@@ -6,6 +6,7 @@ import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.t
 import { readCodeOwners, withCodeOwner } from "../../onboarding/doctor/code-owners.ts";
 import { writersAreAdmins } from "../../onboarding/doctor/examine-credentials.ts";
 import { renderFindings } from "../../onboarding/doctor/finding.ts";
+import { findUpgraders } from "../../onboarding/init/find-upgraders.ts";
 import { withSettings } from "../../onboarding/init/propose-settings.ts";
 import { chooseMode, chooseRunner, currentMode, currentRunner } from "../../onboarding/setup/choose.ts";
 import { editSettings } from "../../onboarding/setup/edit-settings.ts";
@@ -23,6 +24,7 @@ import { UserError } from "../../shared/errors.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { confirm } from "../../terminal/confirm.ts";
 import { openRepository } from "../../terminal/open-repository.ts";
+import { formatNote } from "../../terminal/show-error.ts";
 import { examine } from "./doctor.ts";
 
 /** Plans the setup, applies it after one confirmation, and checks the result with `doctor`. */
@@ -74,6 +76,9 @@ async function planSetup(call: CommandCall, state: SetupState): Promise<readonly
       wrapText(`warning: ${writersAreAdmins.message}. ${writersAreAdmins.hint}\n`, call.output.terminal.width, ""),
     );
   }
+
+  const upgraders = mode === "diff" ? [] : await findUpgraders(state.local.files, call.signal);
+  for (const warning of upgraders) call.output.say(formatNote(warning, call.output.color.stderr));
   return steps;
 }
 

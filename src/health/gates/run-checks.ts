@@ -18,7 +18,7 @@ const defaultSeconds = 600;
 const concurrency = 8;
 const maxEvidence = 10;
 
-/** Runs the checks from the settings. Each must match objects, and its expression must be true for all of them. */
+/** Runs the checks from the settings. Each must be true for all its objects, and have some unless it has `allowEmpty`. */
 export async function runChecks(
   checks: readonly HealthCheck[],
   probe: Resources,
@@ -53,7 +53,7 @@ async function runCheck(check: HealthCheck, probe: Resources, signal: AbortSigna
 
   try {
     const objects = await find(check, probe, signal);
-    if (objects.length === 0) return [matchesNothing(check)];
+    if (objects.length === 0 && !check.allowEmpty) return [matchesNothing(check)];
 
     const checked = objects.map((object) => ({ name: nameOf(object), result: expression.evaluate(object) }));
     const errors = checked.flatMap(({ name, result }) =>
@@ -77,7 +77,9 @@ async function runCheck(check: HealthCheck, probe: Resources, signal: AbortSigna
 
 async function find(check: HealthCheck, probe: Resources, signal: AbortSignal): Promise<readonly unknown[]> {
   const { apiVersion, kind, name, namespace, labelSelector } = check;
-  const query = { apiVersion, kind, name, namespace: namespace || undefined };
+  // Otherwise, a misspelled kind would always pass.
+  const requiresKind = check.allowEmpty;
+  const query = { apiVersion, kind, name, namespace: namespace || undefined, requiresKind };
   const objects = await probe.resources(query, { signal });
   return labelSelector === undefined ? objects : objects.filter((object) => isChosen(object, labelSelector));
 }
@@ -122,7 +124,8 @@ function failed(check: HealthCheck, reasons: readonly string[], hint?: string): 
 
 function matchesNothing(check: HealthCheck): GateFinding {
   const message = `The check ${titleOf(check)} matches no objects`;
-  const hint = "Compare apiVersion, kind, name, namespace and labels with the cluster.";
+  const hint =
+    "Compare apiVersion, kind, name, namespace and labels with the cluster. If no object is fine, set allowEmpty.";
   return refuse("check_matches_nothing", message, [`${check.apiVersion} ${check.kind}`], hint);
 }
 

@@ -4,7 +4,8 @@ import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.t
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { openRenderContext } from "../../config/open-render-context.ts";
 import { UserError } from "../../shared/errors.ts";
-import { isCandidate, proposeSettings, withSettings } from "./propose-settings.ts";
+import { proposeSettings, withSettings } from "./propose-settings.ts";
+import { isCandidate } from "./read-texts.ts";
 
 /** A workflow's token has 1,000 API calls per hour. */
 const maxFiles = 200;

@@ -2,9 +2,9 @@
 import { posix } from "node:path";
 import type { Role } from "../../cluster/cluster.ts";
 import { compareNames } from "../../cluster/discover-nodes.ts";
-import { followRecipe, readRecipes } from "./recipes/read-recipes.ts";
-import { clusterFolder, type Recipe } from "./recipes/recipe.ts";
-import { type Candidate, type Layer, type Texts, Trace, writtenRole } from "./recipes/trace.ts";
+import { followRecipe, readRecipes } from "../../recipes/read-recipes.ts";
+import { clusterFolder, type Recipe } from "../../recipes/recipe.ts";
+import { type Candidate, type Layer, type Texts, Trace, writtenRole } from "../../recipes/trace.ts";
 
 export interface NodeBuild extends Candidate {
   readonly trace: Trace;

@@ -1,5 +1,5 @@
 import { Document, isPair, visit } from "yaml";
-import type { Role } from "../../cluster/cluster.ts";
+import type { HealthCheck, Role } from "../../cluster/cluster.ts";
 import { usableName } from "../../cluster/settings-schema.ts";
 import type { ProposedSecrets } from "./propose-secrets.ts";
 
@@ -11,6 +11,8 @@ export interface Proposal {
   readonly config: { readonly todo?: readonly string[]; readonly [setting: string]: unknown };
   readonly nodes: readonly ProposedNode[];
   readonly secrets?: ProposedSecrets;
+  readonly operations?: object;
+  readonly checks?: readonly HealthCheck[];
 }
 
 export interface ProposedNode {
@@ -44,10 +46,10 @@ export function formatSettings(proposals: readonly Proposal[]): string {
   return document.toString({ lineWidth: 0, nullStr: "" });
 }
 
-function clusterSettings({ name, config, nodes, secrets }: Proposal): object {
+function clusterSettings({ name, config, nodes, secrets, operations, checks }: Proposal): object {
   const settings: Record<string, unknown> = { environment: `talos-${name}`, config: withoutEmpty(config) };
   if (nodes.length > 0) settings["nodes"] = new Map(nodes.map(nodeEntry));
-  return { ...settings, ...withoutEmpty({ secrets }) };
+  return { ...settings, ...withoutEmpty({ secrets, operations, checks }) };
 }
 
 function nodeEntry({ name, ...node }: ProposedNode): readonly [name: string, settings: object] {

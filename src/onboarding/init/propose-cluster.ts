@@ -1,6 +1,8 @@
 /** Each node's layers in, settings that give the same layers out. What doesn't fit becomes a question. */
 import { posix } from "node:path";
 import { layerPath } from "../../cluster/discover-nodes.ts";
+import { clusterFolder } from "../../recipes/recipe.ts";
+import type { Layer, Texts } from "../../recipes/trace.ts";
 import { findInputs, type TemplateSettings } from "../../templates/jinja/index.ts";
 import {
   filesOf,
@@ -16,8 +18,6 @@ import type { Proposal } from "./proposal.ts";
 import { generatorInput } from "./propose-generated.ts";
 import { proposeSecrets } from "./propose-secrets.ts";
 import { proposeValues } from "./propose-values.ts";
-import { clusterFolder } from "./recipes/recipe.ts";
-import type { Layer, Texts } from "./recipes/trace.ts";
 
 /** Proposes the settings for one layout. `all` has every layout, so that files of other clusters aren't reported. */
 export function proposeCluster(

@@ -1,10 +1,10 @@
 /** talos-chatops can't render talhelper's input, but it can use the configs that it generates. */
 import { posix } from "node:path";
+import { dataListAt, dataTextAt, readData } from "../../recipes/read-data.ts";
+import { clusterFolder } from "../../recipes/recipe.ts";
+import type { Texts } from "../../recipes/trace.ts";
 import type { InlineValue } from "../../templates/jinja/index.ts";
 import type { Proposal, ProposedNode } from "./proposal.ts";
-import { dataListAt, dataTextAt, readData } from "./recipes/read-data.ts";
-import { clusterFolder } from "./recipes/recipe.ts";
-import type { Texts } from "./recipes/trace.ts";
 
 export const generatorInput = /(^|\/)talconfig\.ya?ml$/;
 

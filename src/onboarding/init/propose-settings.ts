@@ -8,13 +8,15 @@ import { usableName } from "../../cluster/settings-schema.ts";
 import { isIpAddress } from "../../config/fields/parse-scalar.ts";
 import { identifyNodes } from "../../config/identify-nodes.ts";
 import type { RenderContext } from "../../config/open-render-context.ts";
+import type { Texts } from "../../recipes/trace.ts";
 import { UserError } from "../../shared/errors.ts";
 import { findLayouts, folderOf } from "./find-layouts.ts";
 import { formatSettings, type Proposal } from "./proposal.ts";
 import { proposeCluster } from "./propose-cluster.ts";
 import { proposeGenerated } from "./propose-generated.ts";
+import { withSafeguards } from "./propose-safeguards.ts";
 import { findTopfFiles, proposeTopf } from "./propose-topf.ts";
-import type { Texts } from "./recipes/trace.ts";
+import { isCandidate, readTexts } from "./read-texts.ts";
 
 /**
  * Finds the repository's clusters, and returns the text of a settings file for them.
@@ -47,7 +49,24 @@ export async function proposeSettings(context: RenderContext, paths?: readonly s
     });
   }
 
-  return formatSettings(withUniqueNames(proposals));
+  const completed = proposals.map((proposal) => withSafeguards(proposal, textsOf(proposal, proposals, texts)));
+  return formatSettings(withUniqueNames(completed));
+}
+
+/** Selects the files that belong to a cluster: no other cluster is nearer to them. A tie counts for both. */
+function textsOf(proposal: Proposal, all: readonly Proposal[], texts: Texts): Texts {
+  const isOwn = (file: string) => all.every((other) => nearness(other, file) <= nearness(proposal, file));
+  return new Map([...texts].filter(([file]) => isOwn(file)));
+}
+
+/** Counts the folders that a file shares with a cluster's config. A folder with the cluster's name outweighs them. */
+function nearness({ name, config }: Proposal, file: string): number {
+  const folders = file.split("/");
+  if (folders.includes(name)) return Infinity;
+
+  const configFolders = String(config["base"] ?? config["topf"]).split("/");
+  const shared = folders.findIndex((folder, index) => folder !== configFolders[index]);
+  return shared < 0 ? folders.length : shared;
 }
 
 function withUniqueNames(proposals: readonly Proposal[]): readonly Proposal[] {
@@ -67,25 +86,6 @@ export function withSettings(text: string, files: RepositoryFiles): RepositoryFi
   const read: RepositoryFiles["read"] = async (path, options) =>
     path === defaultSettingsPath ? text : files.read(path, options);
   return { ...files, read };
-}
-
-/** Checks whether a file may be a config or a recipe. */
-export function isCandidate(path: string): boolean {
-  const isText = /\.(ya?ml|tpl|j2|jinja2?|json|toml|env|just|justfile|mk|sh|py|go|nu|tf|nix)$|(^|\/)[^./]+$/i;
-  const isSetAside = /(^|\/)([._]?archived?|clusterconfig|\.(?!talos|task|mise|just|config|bin|scripts)[^/]*)\//i;
-  return isText.test(path) && !isSetAside.test(path);
-}
-
-async function readTexts({ files, signal }: RenderContext, paths: readonly string[]): Promise<Texts> {
-  // If a layer is too large or not text, rendering reports it.
-  const read = (path: string) =>
-    files.read(path, { signal }).catch((error) => (error instanceof UserError ? "" : Promise.reject(error)));
-  const readEntry = async (path: string) => {
-    const text = (await read(path)) ?? "";
-    return [path, text.replaceAll("\r\n", "\n")] as const;
-  };
-
-  return new Map(await pMap(paths, readEntry, { concurrency: 16 }));
 }
 
 /** Leaves out what the nodes' files already say, so that it can't get out of date. */

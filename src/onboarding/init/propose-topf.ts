@@ -1,9 +1,9 @@
 import { posix } from "node:path";
 import { namePattern } from "../../cluster/settings-schema.ts";
+import { clusterFolder } from "../../recipes/recipe.ts";
+import type { Texts } from "../../recipes/trace.ts";
 import type { Proposal } from "./proposal.ts";
 import { proposeSecrets } from "./propose-secrets.ts";
-import { clusterFolder } from "./recipes/recipe.ts";
-import type { Texts } from "./recipes/trace.ts";
 
 /** Finds topf's cluster files. They can have any name, so their keys identify them too. */
 export function findTopfFiles(texts: Texts): readonly string[] {

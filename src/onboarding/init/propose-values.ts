@@ -1,9 +1,9 @@
 /** Gives each name in the templates the value that the recipe passes. A name without a known value stays empty. */
 import { Scalar } from "yaml";
+import { entriesAt, readData } from "../../recipes/read-data.ts";
+import type { Layer } from "../../recipes/trace.ts";
 import { findInputs } from "../../templates/jinja/index.ts";
 import type { NodeBuild } from "./find-layouts.ts";
-import { entriesAt, readData } from "./recipes/read-data.ts";
-import type { Layer } from "./recipes/trace.ts";
 
 type Node = NodeBuild & { readonly schematic: Layer | undefined };
 

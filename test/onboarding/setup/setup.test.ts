@@ -82,6 +82,12 @@ describe("talos-chatops setup", () => {
     });
   });
 
+  test("warns of another controller that upgrades nodes, unless it sets up only diffs", async () => {
+    const { setup } = await start({ "apps/plan.yaml": "apiVersion: upgrade.cattle.io/v1\nkind: Plan\n" });
+    expect(await setup("--mode solo --yes --dry-run")).toContain("system-upgrade-controller also upgrades nodes");
+    expect(await setup("--mode diff --yes --dry-run")).not.toContain("also upgrades nodes");
+  });
+
   test("changes only what is out of date", async () => {
     const { setup, merge, writes, world, action, repository } = await start();
     await setup("--mode solo --yes --dry-run");

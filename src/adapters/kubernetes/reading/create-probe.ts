@@ -16,6 +16,7 @@ import type {
   KubernetesReading,
 } from "../../../health/observation.ts";
 import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
+import { UserError } from "../../../shared/errors.ts";
 import { ApiFailure, attempt, expectPresent, unexpectedResponse } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { findCollection, listAll, requestJson } from "../connection/rest.ts";
@@ -28,6 +29,7 @@ export function createProbe(call: CallApi): Omit<KubernetesProbe, "isServing"> {
       attempt(`list ${selection.kind} (${selection.apiVersion})`, async () => {
         const { apiVersion, kind, name, labels } = selection;
         const path = await findCollection(call, selection, abortable);
+        if (path === undefined && selection.requiresKind) throw unknownKind(kind, apiVersion);
         if (path === undefined) return [];
 
         const query: Record<string, string> = {};
@@ -38,6 +40,13 @@ export function createProbe(call: CallApi): Omit<KubernetesProbe, "isServing"> {
         return listAll(call, { path, query }, (item: object) => ({ apiVersion, kind, ...item }), abortable);
       }),
   };
+}
+
+function unknownKind(kind: string, apiVersion: string): UserError {
+  return new UserError(`Cannot list ${kind} (${apiVersion}): the cluster has no such kind`, {
+    code: "kubernetes_failed",
+    hint: "Compare apiVersion and kind with the output of `kubectl api-resources`.",
+  });
 }
 
 async function observe(call: CallApi, { signal }: Abortable): Promise<KubernetesReading> {

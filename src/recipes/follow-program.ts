@@ -1,7 +1,7 @@
 /** What the programs in a recipe would print. The output of any other program is unknown. */
 import { posix } from "node:path";
 import { parseArgs, parseEnv } from "node:util";
-import { matchGlob } from "../../../chatops/select-nodes.ts";
+import { matchGlob } from "../chatops/select-nodes.ts";
 import {
   exportedVariables,
   exportVariable,

@@ -32,6 +32,12 @@ export function readRecipes(texts: Texts): readonly Recipe[] {
   );
 }
 
+/** Checks by its name whether a file can hold recipes. */
+export const isRecipeFile = (file: string): boolean => readers.some(([pattern]) => pattern.test(file));
+
+/** Empties the lines of a recipe or a YAML file that are only a comment. */
+export const withoutComments = (text: string): string => text.replace(/^[ \t]*#.*/gm, "");
+
 /** Returns what the recipe would print. What it would apply is in the trace. */
 export function followRecipe(recipe: Recipe, recipes: readonly Recipe[], trace: Trace): string {
   const nearestFirst = recipes.toSorted((a, b) => Number(b.file === recipe.file) - Number(a.file === recipe.file));

@@ -1,6 +1,6 @@
 import { posix } from "node:path";
-import { isInlineMap } from "../../../config/parse-data-file.ts";
-import type { InlineValue } from "../../../templates/jinja/index.ts";
+import { isInlineMap } from "../config/parse-data-file.ts";
+import type { InlineValue } from "../templates/jinja/index.ts";
 import { loadDotenv } from "./follow-program.ts";
 import { exportVariable, followShell, type Shell, subshell, success } from "./follow-shell.ts";
 import { dataListAt, dataTextAt, entriesAt, readData, valueAt } from "./read-data.ts";

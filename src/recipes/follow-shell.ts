@@ -11,7 +11,7 @@ import {
   type Word,
   type WordPart,
 } from "unbash";
-import { matchGlob } from "../../../chatops/select-nodes.ts";
+import { matchGlob } from "../chatops/select-nodes.ts";
 import { root, type Trace } from "./trace.ts";
 
 export interface Shell {

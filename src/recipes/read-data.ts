@@ -1,6 +1,6 @@
-import { isInlineMap, parseDataFile } from "../../../config/parse-data-file.ts";
-import { UserError } from "../../../shared/errors.ts";
-import type { InlineValue } from "../../../templates/jinja/index.ts";
+import { isInlineMap, parseDataFile } from "../config/parse-data-file.ts";
+import { UserError } from "../shared/errors.ts";
+import type { InlineValue } from "../templates/jinja/index.ts";
 import type { Texts } from "./trace.ts";
 
 /**

@@ -1,0 +1,29 @@
+/** Other controllers that upgrade Talos nodes. They don't know the cluster's lock. */
+import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import { withoutComments } from "../../recipes/read-recipes.ts";
+import type { Note } from "../../shared/errors.ts";
+import { isCandidate, readTexts } from "./read-texts.ts";
+
+export const tupprObject = /^[ -]*apiVersion: *["']?tuppr\.home-operations\.com\//m;
+
+const upgraders = [
+  ["tuppr", tupprObject],
+  ["system-upgrade-controller", /^[ -]*apiVersion: *["']?upgrade\.cattle\.io\//m],
+  ["Cluster API", /^kind: *["']?TalosControlPlane\b/m],
+  ["Omni", /^kind: *["']?SideroLinkConfig\b|\bsiderolink\.api=|\bomnictl cluster template sync\b/m],
+] as const;
+
+/** Returns a warning for each such controller that has an object or a recipe in the repository. */
+export async function findUpgraders(files: RepositoryFiles, signal: AbortSignal): Promise<readonly Note[]> {
+  const paths = (await files.list("", { signal })).filter(isCandidate);
+  const texts = [...(await readTexts({ files, signal }, paths))];
+
+  return upgraders.flatMap(([name, pattern]): readonly Note[] => {
+    const [file] = texts.find(([, text]) => pattern.test(withoutComments(text))) ?? [];
+    if (file === undefined) return [];
+
+    const message = `${name} also upgrades nodes (${file}). Together with talos-chatops, it can take down two at once`;
+    const hint = `Turn off the upgrades of ${name} before talos-chatops changes a node. Diffs are safe.`;
+    return [{ code: "other_upgrader", severity: "warning", message, hint }];
+  });
+}
