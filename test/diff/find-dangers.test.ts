@@ -5,7 +5,7 @@ import { parseSecretsBundle } from "../../src/config/generate/secrets-bundle.ts"
 import { buildMap, buildScalar } from "../../src/config/tree/build-map.ts";
 import { type MachineConfig, parseMachineConfig } from "../../src/config/tree/machine-config.ts";
 import { compareRevisions } from "../../src/diff/compare-revisions.ts";
-import { type CurrentNode, dangerRules, findDangers } from "../../src/diff/dangers/find-dangers.ts";
+import { type CurrentNode, dangerRules, findDangers, warnOfBootDangers } from "../../src/diff/dangers/find-dangers.ts";
 
 const node = { name: "m1", role: "controlplane", address: "192.0.2.1" } as const;
 const origin = { file: "base.yaml" };
@@ -17,7 +17,10 @@ const kind = (name: string, fields: string) => `{apiVersion: v1alpha1, kind: ${n
 const edit = (path: string, from = "YQ==", to = "Yg==") => [root(path, from), root(path, to)] as const;
 const volume = (fields: string) => kind("UserVolumeConfig", `name: data, ${fields}`);
 const keys = (...list: string[]) => `{provider: luks2, keys: [${list.join()}]}`;
+const stable = "machine.features.stableHostname";
 const [tpm, nodeId] = ["{slot: 0, tpm: {}}", "{slot: 1, nodeID: {}}"];
+const installOn = (match: string) =>
+  kind("UnattendedInstallConfig", `provisioning: {wipe: false, diskSelector: {match: "${match}"}}`);
 const secretbox = (name: string) =>
   kind(
     "KubeEtcdEncryptionConfig",
@@ -68,6 +71,12 @@ const dangerous: readonly (readonly [change: string, live: string, desired: stri
   ["whole disks", "", volume("volumeType: disk")],
   ["extra disks", "", root("machine.disks", "[{device: /dev/sdb}]")],
   ["install disk changes", ...edit("machine.install.disk")],
+  ["install disk changes", ...edit("machine.install.diskSelector.serial")],
+  ["install disk changes", root("machine.install.disk", "/dev/sda"), installOn("disk.dev_path == '/dev/sdb'")],
+  ["install disk changes", installOn("disk.serial == 'a'"), installOn("disk.serial == 'b'")],
+  ["older version", root("cluster.etcd.image", "etcd:v3.6.4"), ""],
+  ["older version", "", root("cluster.etcd.image", "etcd:v3.6.4")],
+  ["older version", ...edit("cluster.etcd.image", "etcd:v3.6.4", "etcd:latest")],
   ["Wiping", root("machine.install.disk", "/dev/sda"), kind("UnattendedInstallConfig", "")],
   ["may not exist", "", root("machine.files", "[{op: append, path: /etc/motd}]")],
   ["PCI", "", kind("PCIDriverRebindConfig", "name: a, targetDriver: vfio-pci")],
@@ -78,6 +87,8 @@ const dangerous: readonly (readonly [change: string, live: string, desired: stri
 
 const harmless: readonly (readonly [live: string, desired: string])[] = [
   edit("machine.sysctls.a"),
+  ["", root("machine.install.wipe", "false")],
+  [root("machine.install.disk", "/dev/sda"), installOn("disk.dev_path == '/dev/sda'")],
   edit("cluster.apiServer.extraArgs.v"),
   edit("machine.type", "init", "controlplane"),
   edit("cluster.etcd.image", "etcd:v3.6.4", "etcd:v3.6.5"),
@@ -112,6 +123,8 @@ const upgrades: readonly { changes: string[]; live?: Partial<CurrentNode>; image
   { changes: ["overlay"], live: pi, schematic: "customization: {}" },
   { changes: ["overlay"], live: pi, schematic: board("rock5b") },
   { changes: ["overlay"], live: pi },
+  { changes: [], image: "own/talos-amd64:v1.13.8" },
+  { changes: [], live: { schematic: "customization: {}" } },
   { changes: ["how Talos starts"], schematic: "customization: {extraKernelArgs: [talos.halt_if_installed=1]}" },
   { changes: ["custom installer"], live: { config: parse(root("machine.install.image", "own/talos:v1.13.8")) } },
   { changes: ["Kubernetes version"], image: factory("metal", "v1.14.0") },
@@ -160,6 +173,22 @@ describe("findDangers()", () => {
     expect(found.map(({ rule }) => rule.change)).toEqual(changes.map((text) => expect.stringContaining(text)));
   });
 
+  test("finds an installer whose registry lacks the node's architecture", () => {
+    const change = { config: undefined, bootConfig: parse(""), image: factory(), schematic: undefined };
+    const found = findDangers(node, { ...running, config: parse("") }, { ...change, architectures: ["arm64"] });
+    expect(found).toMatchObject([{ place: "amd64 → arm64" }]);
+  });
+
+  test.each([
+    { desired: "true", places: [] },
+    { desired: "false", places: ["the generated hostname"] },
+  ])("compares how a hostname is generated: stable is $desired", ({ desired, places }) => {
+    const [live, config] = [parse(root(stable, "true")), parse(root(stable, desired))];
+    const change = { config, bootConfig: config, image: undefined, schematic: undefined };
+    const found = findDangers(node, { ...running, hostname: "talos-a1b-c2d", config: live }, change);
+    expect(found.map(({ place }) => place)).toEqual(places);
+  });
+
   test("has a case for every rule", () => {
     const tested = [...dangerous.map(([change]) => change), ...upgrades.flatMap(({ changes }) => changes)];
     expect(dangerRules.filter(({ change }) => !tested.some((text) => change.includes(text)))).toEqual([]);
@@ -171,6 +200,11 @@ describe("findDangers()", () => {
       expect(forms.flatMap((live) => forms.flatMap((desired) => inConfig(live, desired, role)))).toEqual([]);
     }
   });
+});
+
+test("warnOfBootDangers() warns only of what can stop a new machine's boot", () => {
+  const config = parse("machine: {install: {wipe: true}, files: [{op: append, path: /etc/motd}]}");
+  expect(warnOfBootDangers({ node, config })).toMatchObject([{ message: expect.stringContaining("may not exist") }]);
 });
 
 test("compareRevisions() warns of a danger at its line, without its value", () => {

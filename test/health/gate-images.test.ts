@@ -1,6 +1,7 @@
-import { expect, test } from "vitest";
-import { gateImages } from "../../src/health/gates/gate-images.ts";
-import { intent, nodeIntent } from "../support/observed-cluster.ts";
+import { describe, expect, test } from "vitest";
+import { gateImageChange, gateImages } from "../../src/health/gates/gate-images.ts";
+import type { NodeIntent } from "../../src/health/intent.ts";
+import { codesOf, type FactChanges, intent, nodeFacts, nodeIntent } from "../support/observed-cluster.ts";
 
 test("gateImages() queries each image once, and separates missing from unverified", async () => {
   const images = ["there", "missing", "unknown", "there"];
@@ -20,4 +21,39 @@ test("gateImages() queries each image once, and separates missing from unverifie
     ["image_missing", "error"],
     ["image_unverified", "warning"],
   ]);
+});
+
+describe("gateImageChange()", () => {
+  const own = { schematicId: undefined, schematic: undefined };
+  const build = (version: string) => ({ target: { version, image: `registry.example/talos:${version}` } });
+  const factory = (text?: string) => ({ target: { schematicId: "b".repeat(64), schematic: text } });
+  const unverified = "warning image_unverified";
+  const drops = "error schematic_drops_extensions";
+
+  test.each<[string, FactChanges, Partial<NodeIntent>, string[]]>([
+    ["checks a custom build's extensions after its boot", own, build("v1.13.9"), [unverified]],
+    ["has nothing to check without extensions", { ...own, extensions: [] }, build("v1.13.9"), []],
+    ["accepts the build that runs", own, build("v1.13.8"), []],
+    ["refuses to stage a custom build", own, { ...build("v1.13.9"), disrupts: false }, [drops]],
+    ["refuses a custom build in place of a schematic", {}, build("v1.13.9"), [drops]],
+    ["refuses a schematic without its text", {}, factory(), [drops]],
+    ["refuses a schematic that can't be read", {}, factory("["), [drops]],
+    [
+      "needs consent for an own signature in place of the factory's",
+      { secureBoot: true, extensions: [] },
+      build("v1.13.9"),
+      ["error secure_boot_installer"],
+    ],
+    [
+      "only warns of an own signature that has booted before",
+      { ...own, secureBoot: true, extensions: [] },
+      build("v1.13.9"),
+      ["warning secure_boot_installer"],
+    ],
+  ])("%s", (_, facts, work, findings) => {
+    const planned = nodeIntent("talos-w01", work);
+    const { consents } = intent("upgrade", [planned]);
+
+    expect(codesOf(gateImageChange(nodeFacts("talos-w01", [], facts), planned, consents))).toEqual(findings);
+  });
 });

@@ -4,6 +4,7 @@ import { gateNode } from "../../src/health/gates/gate-node.ts";
 import type { EtcdFacts } from "../../src/health/observation.ts";
 import {
   type ClusterChanges,
+  codesOf,
   etcdFacts,
   type FactChanges,
   intent,
@@ -18,8 +19,6 @@ import { stagedUpgrade } from "../support/staged-upgrade.ts";
 const three = ["talos-m01", "talos-m02", "talos-m03"];
 const five = [...three, "talos-m04", "talos-m05"];
 const withWorkers = [...three, "talos-w01", "talos-w02"];
-
-const codes = (findings: ReturnType<typeof gateNode>) => findings.map(({ code, severity }) => `${severity} ${code}`);
 
 const etcd = (name: string, changes: Partial<EtcdFacts>, all = three) => ({ ...etcdFacts(name, all), ...changes });
 const { alarms: _, ...withoutAlarms } = etcdFacts("talos-m02", three);
@@ -300,7 +299,7 @@ describe("gateNode()", () => {
     "$name",
     ({ nodes = three, changes, node: name = "talos-m01", kind = "reboot", consents, findings }) => {
       const observation = observedCluster(nodes, changes);
-      expect(codes(gateNode(observation, node(name), intent(kind, [name], consents))).sort()).toEqual(
+      expect(codesOf(gateNode(observation, node(name), intent(kind, [name], consents))).sort()).toEqual(
         [...findings].sort(),
       );
     },
@@ -312,26 +311,26 @@ describe("gateNode()", () => {
       kubernetes: { kind: "problem", problem: { kind: "unreachable", message: "does not answer" } },
     } as const;
     const judge = (withoutLock: boolean) =>
-      codes(gateNode(observation, node("talos-m01"), intent("reboot", ["talos-m01"], { withoutLock })));
+      codesOf(gateNode(observation, node("talos-m01"), intent("reboot", ["talos-m01"], { withoutLock })));
     expect(judge(false)).toEqual(["error kubernetes_unreadable"]);
     expect(judge(true)).toEqual(["warning kubernetes_unreadable"]);
   });
 
   test("refuses a node that was not observed", () => {
-    expect(codes(gateNode(observedCluster(three), node("talos-m07"), intent("reboot", [])))).toEqual([
+    expect(codesOf(gateNode(observedCluster(three), node("talos-m07"), intent("reboot", [])))).toEqual([
       "error node_unreachable",
     ]);
   });
 
   test("treats a node outside the intent like a drained reboot", () => {
     const observation = observedCluster(["talos-m01", "talos-m02"]);
-    expect(codes(gateNode(observation, node("talos-m01"), intent("reboot", [])))).toEqual(["error etcd_two_members"]);
+    expect(codesOf(gateNode(observation, node("talos-m01"), intent("reboot", [])))).toEqual(["error etcd_two_members"]);
   });
 
   test("only warns about the quorum for an apply without a reboot", () => {
     const planned = nodeIntent("talos-m01", { disrupts: false, drains: false });
     const judge = (...args: Parameters<typeof observedCluster>) =>
-      codes(gateNode(observedCluster(...args), planned.node, intent("apply", [planned])));
+      codesOf(gateNode(observedCluster(...args), planned.node, intent("apply", [planned])));
     expect(judge(three, { readings: { "talos-m02": silent } })).toEqual(["warning etcd_quorum"]);
     expect(judge(three)).toEqual([]);
     expect(judge(["talos-m01"])).toEqual([]);
@@ -339,16 +338,16 @@ describe("gateNode()", () => {
 
   test("lets one of three members leave, with a warning", () => {
     const planned = nodeIntent("talos-m01", { leavesEtcd: true });
-    expect(codes(gateNode(observedCluster(three), planned.node, intent("reset", [planned])))).toEqual([
+    expect(codesOf(gateNode(observedCluster(three), planned.node, intent("reset", [planned])))).toEqual([
       "warning etcd_quorum",
     ]);
-    expect(codes(gateNode(observedCluster(five), planned.node, intent("reset", [planned])))).toEqual([]);
+    expect(codesOf(gateNode(observedCluster(five), planned.node, intent("reset", [planned])))).toEqual([]);
   });
 
   test("never lets the only member leave", () => {
     const planned = nodeIntent("talos-m01", { leavesEtcd: true });
     const consented = intent("reset", [planned], { acceptDowntime: true });
-    expect(codes(gateNode(observedCluster(["talos-m01"]), planned.node, consented))).toEqual(["error etcd_quorum"]);
+    expect(codesOf(gateNode(observedCluster(["talos-m01"]), planned.node, consented))).toEqual(["error etcd_quorum"]);
   });
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { HealthCheck } from "../../src/cluster/cluster.ts";
-import { runChecks } from "../../src/health/gates/run-checks.ts";
+import { runChecks, skippedChecks } from "../../src/health/gates/run-checks.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { FakeClock } from "../support/fake-kubernetes.ts";
 
@@ -99,4 +99,9 @@ describe("runChecks()", () => {
     clock.at(5_000, () => stop.abort(new Error("stopped")));
     await expect(runChecks([ceph], probe(ill), { signal: stop.signal, clock })).rejects.toThrow("stopped");
   });
+});
+
+test("skippedChecks() doesn't take a check that couldn't run for a passed one", () => {
+  expect(skippedChecks([ceph])).toMatchObject([{ code: "check_error", severity: "error" }]);
+  expect(skippedChecks([])).toEqual([]);
 });

@@ -1,6 +1,8 @@
 /** Builds observations of a healthy cluster, with optional faults. */
+
 import type { OperationName } from "../../src/chatops/command.ts";
 import type { Node, Role } from "../../src/cluster/cluster.ts";
+import type { GateFinding } from "../../src/health/gate.ts";
 import type { NodeIntent, OperationIntent } from "../../src/health/intent.ts";
 import type {
   ClusterObservation,
@@ -140,4 +142,14 @@ export function intent(
     nodes: nodes.map((one) => (typeof one === "string" ? nodeIntent(one) : one)),
     consents: { acceptDowntime: false, withoutLock: false, ...changes },
   };
+}
+
+export const silentKubernetes: ClusterObservation["kubernetes"] = {
+  kind: "problem",
+  problem: { kind: "unreachable", message: "it does not answer" },
+};
+
+/** Shortens findings to `error etcd_quorum`. */
+export function codesOf(findings: readonly GateFinding[]): readonly string[] {
+  return findings.map(({ severity, code }) => `${severity} ${code}`);
 }
