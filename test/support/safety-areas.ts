@@ -5,11 +5,21 @@ const areas = {
     tests: ["test/health/**/*.test.ts", "test/diff/find-dangers.test.ts"],
   },
   engine: {
-    sources: ["src/operations/{engine,execution,steps}/**/*.ts", "src/operations/*.ts", "src/operations/*/gate-*.ts"],
+    sources: [
+      "src/operations/*.ts",
+      "src/operations/engine/{acquire-lock,execute-plan}.ts",
+      "src/operations/engine/gates/*.ts",
+      "src/operations/engine/rollout/{change-node,process-node,roll-nodes}.ts",
+      "src/operations/execution/{await-gates,guarded-write,journal}.ts",
+      "src/operations/steps/{disrupt-node,recovery-steps,remove-member,verify-*,wait-for-node}.ts",
+    ],
     tests: ["test/operations/**/*.test.ts"],
   },
   approvals: {
-    sources: ["src/{action,bot,chatops}/**/*{approval,authorize,permission,verify}*.ts", "src/on-merge/*.ts"],
+    sources: [
+      "src/{action,bot,chatops}/**/*{approval,authorize,decide-permission,verify}*.ts",
+      "src/on-merge/{decide-sync,read-approval,signatures,verify-merge}.ts",
+    ],
     tests: ["test/{action/command,action/operate-phase,bot/commands,chatops,on-merge}/**/*.test.ts"],
   },
   redaction: {
