@@ -299,7 +299,7 @@ describe("gateNode()", () => {
     "$name",
     ({ nodes = three, changes, node: name = "talos-m01", kind = "reboot", consents, findings }) => {
       const observation = observedCluster(nodes, changes);
-      expect(codesOf(gateNode(observation, node(name), intent(kind, [name], consents))).sort()).toEqual(
+      expect(codesOf(gateNode(observation, node(name), intent(kind, [name], consents))).toSorted()).toEqual(
         [...findings].sort(),
       );
     },
