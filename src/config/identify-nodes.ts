@@ -10,6 +10,7 @@ import type { RenderContext } from "./open-render-context.ts";
 import { refuseUnfinished } from "./render-node.ts";
 import { type ConfigNode, scalarAt } from "./tree/config-node.ts";
 import { parseYaml } from "./tree/parse-yaml.ts";
+import { watchBlanks } from "./watch-blanks.ts";
 
 /** A node that can't be identified stays in the list, so that its error is reported. */
 export type IdentifiedNode = Node | { readonly name: string; readonly error: UserError };
@@ -51,12 +52,13 @@ async function identify(
   cluster: Cluster,
   entry: NodeEntry,
   shared: readonly ConfigNode[],
-  context: RenderContext,
+  source: RenderContext,
 ): Promise<IdentifiedNode> {
   const { name } = entry;
   if (entry.role !== undefined && entry.address !== undefined)
     return { name, role: entry.role, address: entry.address };
 
+  const { context, explainError } = watchBlanks(source);
   try {
     const layers = await readLayers(cluster, entry, context);
     const documents: ConfigNode[] = [];
@@ -77,7 +79,7 @@ async function identify(
       missingRole(name, layers);
     return { name, role, address: entry.address ?? readAddress(name, documents, shared, layers) };
   } catch (error) {
-    if (error instanceof UserError) return { name, error };
+    if (error instanceof UserError) return { name, error: explainError(error) };
     throw error;
   }
 }

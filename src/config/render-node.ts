@@ -16,6 +16,7 @@ import { configuredSchemes } from "./secrets/find-references.ts";
 import { type MachineConfig, parseMachineConfig } from "./tree/machine-config.ts";
 import { checkNewerTalos } from "./validation/check-newer-talos.ts";
 import { validateConfig } from "./validation/validate-config.ts";
+import { watchBlanks } from "./watch-blanks.ts";
 
 /** Its merge rules apply if neither the settings nor the install image have a version. */
 const newestTalos = "v1.14.0";
@@ -27,6 +28,16 @@ const newestTalos = "v1.14.0";
 export async function renderNode(cluster: Cluster, node: Node, context: RenderContext): Promise<DesiredNode> {
   refuseUnfinished(nodeSources(cluster, node.name));
 
+  const watch = watchBlanks(context);
+  try {
+    const desired = await buildNode(cluster, node, watch.context);
+    return { ...desired, notes: watch.explainNotes(desired.notes) };
+  } catch (error) {
+    throw error instanceof UserError ? watch.explainError(error) : error;
+  }
+}
+
+async function buildNode(cluster: Cluster, node: Node, context: RenderContext): Promise<DesiredNode> {
   const { base, patches, schematic, talosVersion, notes } = await readLayers(cluster, node, context);
   const merged = applyPatches(base, patches, {
     talosVersion: talosVersion ?? readInstallImage(base)?.tag ?? newestTalos,

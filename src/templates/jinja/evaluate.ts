@@ -155,6 +155,26 @@ function evaluateComparison({ first, rest }: SyntaxNode<"Compare">, context: Eva
   return true;
 }
 
+/** Lists the undefined names whose value an expression passes on. Those that it tests, or has a default for, don't count. */
+export function findUndefined(expression: Expression, context: Evaluation): readonly string[] {
+  const within = (part: Expression | undefined) => (part === undefined ? [] : findUndefined(part, context));
+  switch (expression.typename) {
+    case "Name":
+    case "Lookup": {
+      const path = pathOf(expression);
+      return path !== undefined && evaluate(expression, context) === undefined ? [path] : [];
+    }
+    case "Filter":
+      return /^(d|default|bool|length|count)$/.test(expression.call.name) ? [] : within(expression.target);
+    case "Binary":
+      return /^(and|or)$/.test(expression.operator) ? [] : [expression.left, expression.right].flatMap(within);
+    case "InlineIf":
+      return within(holds(expression.condition, context) ? expression.value : expression.otherwise);
+    default:
+      return [];
+  }
+}
+
 function undefinedError(expression: Expression): TemplateError {
   const path = pathOf(expression);
   return new TemplateError(`${path ? `"${path}"` : "the value"} is undefined`, undefinedHint).at(expression);

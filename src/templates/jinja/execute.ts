@@ -1,10 +1,10 @@
 /** Executes the statements of a template and of the files that it includes. */
 
 import { iterate } from "./arguments.ts";
-import { callBuiltin, type Evaluation, evaluate, evaluateDefined, holds } from "./evaluate.ts";
+import { callBuiltin, type Evaluation, evaluate, evaluateDefined, findUndefined, holds } from "./evaluate.ts";
 import { type Limits, Meter } from "./limits.ts";
 import type { AssignmentTarget, Body, Expression, JinjaStatement, SyntaxNode } from "./nodes.ts";
-import { CapturedOrigins, type RenderedText, TemplateOutput } from "./output.ts";
+import { type Blank, CapturedOrigins, type RenderedText, TemplateOutput } from "./output.ts";
 import { parseTemplate } from "./parse-template.ts";
 import { type AutoEscape, escapeValue } from "./print.ts";
 import { limitExceeded, TemplateError } from "./template-error.ts";
@@ -41,6 +41,8 @@ interface ExecuteOptions extends WhitespaceRules {
 interface Execution extends Template, ExecuteOptions, Evaluation {
   readonly output: TemplateOutput;
   readonly includeDepth: number;
+  /** By place and name, because a loop prints a line many times. */
+  readonly blanks: Map<string, Blank>;
 }
 
 type Jump = "break" | "continue" | undefined;
@@ -54,9 +56,10 @@ export function executeTemplate(
   const output = new TemplateOutput(options.limits.outputLength);
   const meter = new Meter(options.limits);
   const captured = new CapturedOrigins();
+  const blanks = new Map<string, Blank>();
 
-  executeFile({ ...options, ...template, output, meter, captured, scope: { variables }, includeDepth: 0 });
-  return output.finish(options.newline);
+  executeFile({ ...options, ...template, output, meter, captured, blanks, scope: { variables }, includeDepth: 0 });
+  return { ...output.finish(options.newline), blanks: [...blanks.values()] };
 }
 
 function executeFile(context: Execution): void {
@@ -109,9 +112,18 @@ function executeStatement(statement: JinjaStatement, context: Execution): Jump {
 }
 
 function writeOutput({ children: [child], lineno }: SyntaxNode<"Output">, context: Execution): undefined {
-  if (child.typename !== "TemplateData") return writeValue(evaluateDefined(child, context), lineno, context);
+  if (child.typename !== "TemplateData") return writeExpression(child, lineno, context);
   context.meter.allocate(child.value.length);
   context.output.write(child.value, (line) => ({ file: context.path, line: lineno + line + 1 }));
+}
+
+function writeExpression(expression: Expression, lineno: number, context: Execution): undefined {
+  writeValue(evaluateDefined(expression, context), lineno, context);
+
+  const location = { file: context.path, line: lineno + 1 };
+  for (const name of findUndefined(expression, context)) {
+    context.blanks.set(`${context.path}:${lineno} ${name}`, { name, location });
+  }
 }
 
 function writeValue(value: Value, lineno: number, { autoescape, meter, captured, output, path }: Execution): undefined {

@@ -3,10 +3,18 @@ import { limitExceeded } from "./template-error.ts";
 
 type Origin = SourceLocation | undefined;
 
+/** An undefined name that a template line printed as nothing. */
+export interface Blank {
+  /** As the template writes it: `ENV.SITE`. */
+  readonly name: string;
+  readonly location: SourceLocation;
+}
+
 export interface RenderedText {
   readonly text: string;
   /** For each line of the text, the template line that wrote it. */
   readonly origins: readonly Origin[];
+  readonly blanks?: readonly Blank[];
 }
 
 /** Collects text. A line's origin is the template line that wrote its first visible character. */
