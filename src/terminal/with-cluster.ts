@@ -2,7 +2,7 @@
 
 import { randomUUID } from "node:crypto";
 import { hostname, userInfo } from "node:os";
-import { resolve } from "node:path";
+import { dirname, resolve } from "node:path";
 import { realClock } from "../adapters/clock/real-clock.ts";
 import { findRunnerPlace } from "../adapters/workspace/find-runner-place.ts";
 import { readHead } from "../adapters/workspace/git.ts";
@@ -11,6 +11,7 @@ import type { Cluster } from "../cluster/cluster.ts";
 import { openCluster } from "../open-cluster.ts";
 import type { OperatePorts } from "../operations/operate.ts";
 import type { LockHolder } from "../operations/ports/cluster-lock.ts";
+import { UserError } from "../shared/errors.ts";
 import type { CommandCall, ExitCode } from "./command.ts";
 import { confirmBranch } from "./confirm-branch.ts";
 import { clusterOptions, openRepository, type Repository, readCluster } from "./open-repository.ts";
@@ -72,6 +73,14 @@ async function atCommit({ root, files }: Repository) {
 function withOutput(cluster: Cluster, { options, directory }: CommandCall): Cluster {
   const output = options.text("output");
   if (output === undefined) return cluster;
+
+  // talosctl takes a file here. Our file names are signed, so they can't be chosen.
+  if (/\.(db|snapshot|age)$/.test(output)) {
+    throw new UserError(`Cannot save the snapshot as ${output}: --output takes a folder`, {
+      code: "input_invalid",
+      hint: `Use --output ${dirname(output)}. The file is named after the cluster and the time.`,
+    });
+  }
 
   const { recipients, beforeControlPlanes } = cluster.snapshots;
   return { ...cluster, snapshots: { recipients, beforeControlPlanes, directory: resolve(directory, output) } };

@@ -95,6 +95,13 @@ describe("talos-chatops, changing a cluster", () => {
     expect(changed.stderr).toMatch(/not committed/);
   });
 
+  test("refuses a file name for a snapshot, instead of making a folder of it", async () => {
+    const { root, run } = await start();
+    const { code, stderr } = await run("etcd", "snapshot", "--yes", "--output", join(root, "etcd.db"));
+    expect({ code, stderr }).toMatchObject({ code: 1, stderr: expect.stringContaining("--output takes a folder") });
+    expect(await readdir(root)).not.toContain("etcd.db");
+  });
+
   test("saves a snapshot to --output and warns that it isn't encrypted", async () => {
     const { root, run } = await start();
     const folder = join(root, "..", "backup");

@@ -76,6 +76,7 @@ const maxLineLength = 4000;
 async function followLog(input: Readable, { cwd, onLine }: SpawnOptions): Promise<string> {
   const causes = { helm: "", helmfile: "", last: "" };
   let isInKey = false;
+  let release: string | undefined;
 
   for await (const raw of createInterface({ input })) {
     // Redaction recognizes neither a single line of a key nor a secret that is cut in half.
@@ -89,10 +90,22 @@ async function followLog(input: Readable, { cwd, onLine }: SpawnOptions): Promis
 
     if (/^error\b.*: /i.test(line)) causes.helm = line.replace(/^error: /i, "");
     if (/^in \S+: /.test(line)) causes.helmfile = line;
+    release ??= failedRelease(line, causes.last);
     causes.last = line;
   }
 
-  return causes.helm || causes.helmfile.replace(/:$/, () => `: ${causes.last}`) || causes.last;
+  const cause = causes.helm || causes.helmfile.replace(/:$/, () => `: ${causes.last}`) || causes.last;
+  return release === undefined ? cause : `release ${release}: ${cause}`;
+}
+
+/**
+ * Reads which of several releases has failed. Helm's own error doesn't always say.
+ *
+ * helmfile names it if a download fails. If rendering fails, it only lists the arguments of `helm template`.
+ */
+function failedRelease(line: string, previous: string): string | undefined {
+  if (previous.startsWith("1: template (")) return /^2: (\S+) \(/.exec(line)?.[1];
+  return /^in \S+: \[release "([^"]+)"/.exec(line)?.[1];
 }
 
 function showLine(line: string, isInKey: boolean): string {

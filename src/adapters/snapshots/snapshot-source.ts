@@ -61,11 +61,20 @@ async function findLatest(place: SnapshotPlace, abortable: Abortable): Promise<S
 async function findLocal(path: string, { currentFolder, signer }: SnapshotSourceOptions, abortable: Abortable) {
   if (currentFolder === undefined || !/[./]/.test(path)) return undefined;
   const file = await findFile(resolve(currentFolder, path));
+  // The name of a stored snapshot has no slash.
+  if (file === undefined && path.includes("/")) throw notAFile(path);
   if (file === undefined) return undefined;
 
   const signature = await findFile(file.location + signatureSuffix);
   const found = await examineFile(file, signature ? [signature] : [], signer, abortable);
   return { ...found, snapshot: { ...found.snapshot, name: file.location } };
+}
+
+function notAFile(path: string): UserError {
+  return new UserError(`Cannot find the snapshot ${path}: it isn't a file`, {
+    code: "snapshot_unknown",
+    hint: "Give the path of the snapshot itself, not of its folder.",
+  });
 }
 
 /** Prefers the signed file, so that a foreign `x.db` can't stand in for `x.db.age`. */

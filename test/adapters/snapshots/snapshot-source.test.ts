@@ -82,6 +82,7 @@ test("fetch() accepts a path only with a current folder", async () => {
   await expect(source.fetch(location, waiting)).rejects.toMatchObject({ code: "snapshot_unknown" });
   const local = createSnapshotSource({ ...options, currentFolder: folder });
   expect(await local.fetch("etcd.db", waiting)).toMatchObject({ location });
+  await expect(local.fetch(folder, waiting)).rejects.toThrow(`${folder}: it isn't a file`);
 });
 
 test("chunks() fails if the snapshot was replaced after it was verified", async () => {
