@@ -45,14 +45,14 @@ function suiteOf(mode: string): TestUserConfig {
   if (mode === "real") return { include: [realFiles], env: { ...env, ...programVariables }, maxWorkers: 2 };
   if (mode !== "safety") return { exclude: [realFiles] };
 
-  const { sources, tests } = chooseSafetyArea();
+  const { sources, guards, tests } = chooseSafetyArea();
   return {
     include: tests,
     exclude: slowSafetyTests,
     sequence: { sequencer: LikelyFailuresFirst },
     // These tests start no bundle, where neither coverage nor mutants would reach.
     globalSetup: [],
-    coverage: { include: sources, reporter: ["text", "html"], reportsDirectory: "coverage/branches" },
+    coverage: { include: [...sources, ...guards], reporter: ["text", "html"], reportsDirectory: "coverage/branches" },
   };
 }
 

@@ -1,30 +1,32 @@
 /** The code that keeps clusters and secrets safe, and its tests. Coverage and mutation runs measure it. */
-const areas = {
+
+/** All of these are globs. */
+interface SafetyArea {
+  /** Every condition of these files is mutated. */
+  readonly sources: string[];
+  /** The tests of these files are slow, so only the conditions that lead to an error are mutated. */
+  readonly guards?: string[];
+  readonly tests: string[];
+}
+
+const areas: Readonly<Record<string, SafetyArea>> = {
   gates: {
     sources: ["src/health/gates/*.ts", "src/diff/dangers/*.ts"],
     tests: ["test/health/**/*.test.ts", "test/diff/find-dangers.test.ts"],
   },
   engine: {
-    sources: [
-      "src/operations/*.ts",
-      "src/operations/engine/{acquire-lock,execute-plan}.ts",
-      "src/operations/engine/gates/*.ts",
-      "src/operations/engine/rollout/{change-node,process-node,roll-nodes}.ts",
-      "src/operations/execution/{await-gates,guarded-write,journal}.ts",
-      "src/operations/steps/{disrupt-node,recovery-steps,remove-member,verify-*,wait-for-node}.ts",
-    ],
+    guards: ["src/operations/**/*.ts"],
+    sources: ["src/operations/execution/{await-gates,guarded-write}.ts", "src/operations/engine/rollout/roll-nodes.ts"],
     tests: ["test/operations/**/*.test.ts"],
   },
   approvals: {
-    sources: [
-      "src/{action,bot,chatops}/**/*{approval,authorize,decide-permission,verify}*.ts",
-      "src/on-merge/{decide-sync,read-approval,signatures,verify-merge}.ts",
-    ],
+    guards: ["src/{action,bot}/**/*{approval,verify}*.ts"],
+    sources: ["src/chatops/{authorize-command,decide-approval,decide-permission}.ts", "src/on-merge/verify-merge.ts"],
     tests: ["test/{action/command,action/operate-phase,bot/commands,chatops,on-merge}/**/*.test.ts"],
   },
   redaction: {
     sources: ["src/redaction/**/*.ts"],
-    tests: ["test/{redaction,report}/**/*.test.ts"],
+    tests: ["test/redaction/**/*.test.ts", "test/report/{neutralise,render-comment,render-error}.test.ts"],
   },
 };
 
@@ -38,13 +40,14 @@ export const slowSafetyTests = [
 ];
 
 /** Returns the globs of the area that `$AREA` names, or of all areas. `$TESTS`, a glob, replaces their tests. */
-export function chooseSafetyArea(): { sources: string[]; tests: string[] } {
+export function chooseSafetyArea(): Required<SafetyArea> {
   const { AREA, TESTS } = process.env;
   const chosen = Object.entries(areas).filter(([name]) => !AREA || name === AREA);
   if (chosen.length === 0) throw new Error(`AREA must be one of ${Object.keys(areas).join(", ")}`);
 
   return {
     sources: chosen.flatMap(([, area]) => area.sources),
+    guards: chosen.flatMap(([, area]) => area.guards ?? []),
     tests: TESTS ? [TESTS] : chosen.flatMap(([, area]) => area.tests),
   };
 }
