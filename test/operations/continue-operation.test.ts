@@ -1,6 +1,10 @@
+import assert from "node:assert/strict";
 import { describe, expect, it } from "vitest";
+import { type ContinueRequest, continueOperation, prepareResume } from "../../src/operations/continue-operation.ts";
+import type { ClusterLock } from "../../src/operations/ports/cluster-lock.ts";
+import type { OperationRecord } from "../../src/operations/state/operation-record.ts";
 import { UserError } from "../../src/shared/errors.ts";
-import { nextImage, operateScene } from "../support/world/operate-scene.ts";
+import { nextImage, operateScene, portsOf } from "../support/world/operate-scene.ts";
 
 const upgrade = `upgrade all --image ${nextImage}`;
 
@@ -55,5 +59,99 @@ describe("continueOperation()", () => {
     const result = await scene.continue({ revision: "1".repeat(40) });
     expect(result?.progress).toMatchObject({ state: "refused", reason: { code: "plan_changed" } });
     expect(scene.world.record).toEqual(before);
+  });
+});
+
+/** A cluster whose `reboot all` was killed after its first node. */
+async function interrupted() {
+  const scene = await operateScene();
+  const { world } = scene;
+  const first = world.process("first");
+  first.afterWrite = (what) => {
+    if (what === "save" && world.record?.nodes.some(({ state }) => state === "done")) first.dead = true;
+  };
+  await scene.operate("reboot all", { process: first });
+  const { record } = world;
+  assert(record);
+  world.log.length = 0;
+
+  const { cluster, files } = scene.request("reboot all");
+  const request = { cluster, openFiles: async () => files, requester: "octocat" };
+  const ports = portsOf(world, world.process("second"), {});
+  const { signal } = new AbortController();
+  return {
+    world,
+    record,
+    request,
+    prepare: (changes: Partial<OperationRecord> = {}, asked: Partial<ContinueRequest> = {}) =>
+      world.time.pass(prepareResume({ ...record, ...changes }, { ...request, ...asked }, ports, { signal })),
+    resume: (asked: Partial<ContinueRequest> = {}, lock: Partial<ClusterLock> = {}) => {
+      const write = { ...ports.write, lock: { ...ports.write.lock, ...lock } };
+      return world.time.pass(
+        continueOperation({ ...request, ...asked }, { ...ports, write }, { signal, stop: signal }),
+      );
+    },
+  };
+}
+
+describe("continueOperation() writes nothing", () => {
+  const holder = { identity: "ann", name: "ann" };
+
+  it.each<[string, Partial<OperationRecord>, Partial<ContinueRequest>]>([
+    ["another cluster's operation", { cluster: "staging" }, {}],
+    ["an operation that has succeeded", { state: "succeeded" }, {}],
+    ["an operation that was refused", { state: "refused" }, {}],
+    ["another operation than the one that was handed over", {}, { id: "other" }],
+  ])("for %s", async (_, changes, asked) => {
+    const { world, record, resume } = await interrupted();
+    world.record = { ...record, ...changes };
+
+    await expect(resume(asked)).rejects.toMatchObject({ code: "nothing_to_continue" });
+    expect(world.log).toEqual([]);
+  });
+
+  it("while a person holds the lock", async () => {
+    const { world, resume } = await interrupted();
+
+    const resuming = resume({}, { read: async () => ({ kind: "person", holder, since: "" }) });
+
+    await expect(resuming).rejects.toMatchObject({ code: "lock_held" });
+    expect(world.log).toEqual([]);
+  });
+
+  it.each<[string, Partial<OperationRecord> | undefined]>([
+    ["finished", undefined],
+    ["replaced", { id: "other" }],
+    ["aborted", { state: "cancelled" }],
+  ])("if the operation was %s just before it got the lock", async (_, changes) => {
+    const { world, record, resume } = await interrupted();
+    world.record = changes && { ...record, ...changes };
+
+    const resuming = resume({}, { read: async () => ({ kind: "free", record }) });
+
+    await expect(resuming).rejects.toMatchObject({ code: "nothing_to_continue" });
+    expect(world.log).toEqual(["acquire", "release"]);
+  });
+});
+
+describe("prepareResume()", () => {
+  it("plans only the nodes that are left", async () => {
+    const plan = await (await interrupted()).prepare();
+    expect(plan?.nodes.map(({ unchanged }) => unchanged)).toEqual([true, false, false, false]);
+  });
+
+  it.each<[string, Partial<OperationRecord>, string]>([
+    ["another cluster's journal", { cluster: "staging" }, "nothing_to_continue"],
+    ["a journal that a snapshot brought back", { raftIndex: Number.MAX_SAFE_INTEGER }, "nothing_to_continue"],
+    ["a command that it doesn't know", { command: "status" }, "nothing_to_continue"],
+  ])("refuses %s", async (_, changes, code) => {
+    await expect((await interrupted()).prepare(changes)).rejects.toMatchObject({ code });
+  });
+
+  it("refuses another commit than the approved one", async () => {
+    const { request, prepare } = await interrupted();
+    const files = { ...(await request.openFiles()), revision: "1".repeat(40) };
+
+    await expect(prepare({}, { openFiles: async () => files })).rejects.toMatchObject({ code: "plan_changed" });
   });
 });
