@@ -31,6 +31,7 @@ describe("versionOf()", () => {
     { image: "r.io:5000/a:v1.34.1", version: "v1.34.1" },
     { image: `r.io/a:v1.34.1${digest}`, version: "v1.34.1" },
     { image: "r.io/kubelet:v1.34.1-fat", version: "v1.34.1" },
+    { image: "Any Secret!/a:v1.34.1", version: "v1.34.1" },
     { image: "r.io:5000/a", version: undefined },
     { image: undefined, version: undefined },
   ])("reads $version from $image", ({ image, version }) => {

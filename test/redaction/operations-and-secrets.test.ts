@@ -265,3 +265,21 @@ it("prepareOperation() doesn't compare a secret issuer with a guess in the endpo
   expect(findings).toEqual(await findingsFor("https://meadow.example"));
   expect(JSON.stringify(findings)).toContain("issuer");
 });
+
+it.each(["v1.34.1", "v1.34.2"])(
+  "a sync to Kubernetes %s doesn't tell whether a secret fits into an image",
+  async (to) => {
+    const inImages = (registry: string, kubernetes = "v1.34.1") =>
+      versionedConfig({ kubernetes }).replaceAll(/image: (registry\.k8s\.io|ghcr\.io)(.*)/g, `image: '${registry}$2'`);
+    const publish = async (secret: string) => {
+      const head = inImages(`{{ "{{" }} ${reference} }}`, to);
+      const { spec, ports } = await openPullRequest("sync", () => inImages("registry.example"), head, secret);
+      const plan = await prepareOperation(spec, ports, { signal });
+      const view = describePreparation(plan, { ...spec, risk: "change", next: { kind: "dry-run" } });
+      expect(view.findings.filter(({ severity }) => severity === "error")).toEqual([]);
+      return { ...view, plan: view.plan.nodes };
+    };
+
+    expect(await publish("Not a Registry!")).toEqual(await publish("mirror.example"));
+  },
+);

@@ -3,7 +3,6 @@
 import { type ScalarNode, scalarAt } from "../tree/config-node.ts";
 import type { MachineConfig } from "../tree/machine-config.ts";
 import { rootDocument } from "../tree/machine-config.ts";
-import { parseImageReference } from "./image-reference.ts";
 
 /** The static pods of a control plane node, in upgrade order. */
 export const staticPods = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;
@@ -59,7 +58,7 @@ export function isProxyDisabled(config: MachineConfig): boolean {
  * Keeps the registry mirror and the kubelet's flavour. Drops the digest, which belongs to the old version.
  */
 export function imageOf(component: Component, version: string, current: string | undefined): string {
-  const parsed = current === undefined ? undefined : parseImageReference(current);
+  const parsed = current ? splitTag(current) : undefined;
   const registry = component === "kubelet" ? "ghcr.io/siderolabs" : "registry.k8s.io";
   const repository = parsed?.repository ?? `${registry}/${component}`;
   if (component !== "kubelet") return `${repository}:${version}`;
@@ -70,5 +69,12 @@ export function imageOf(component: Component, version: string, current: string |
 
 /** Returns the image's tag without the kubelet's flavour. */
 export function versionOf(image: string | undefined): string | undefined {
-  return image === undefined ? undefined : parseImageReference(image)?.tag?.replace(/-(?:fat|slim)$/, "");
+  return image === undefined ? undefined : splitTag(image).tag?.replace(/-(?:fat|slim)$/, "");
+}
+
+/** Looks only at the end of an image. Its start may be a secret, and a refusal would tell which characters that has. */
+function splitTag(image: string): { readonly repository: string; readonly tag?: string } {
+  const name = image.replace(/@sha\d+:[\da-f]+$/, "");
+  const [, repository = name, tag] = /^(.*):(\w[\w.-]*)$/s.exec(name) ?? [];
+  return { repository, tag };
 }
