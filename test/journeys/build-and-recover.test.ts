@@ -7,8 +7,8 @@ import { generateIdentity, identityToRecipient } from "age-encryption";
 import { expect, onTestFinished, test } from "vitest";
 import { playgroundStore } from "../../playground/start-playground.ts";
 import { hasRealHelm, simulatedHelmPath, useLocalCharts } from "../../simulators/helm/programs.ts";
+import { changesCluster } from "../../simulators/invariants/lock-invariants.ts";
 import { asObject } from "../../simulators/kubernetes/objects/json.ts";
-import { isWrite } from "../../simulators/kubernetes/server/request-log.ts";
 import type { SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
 import { type StageName, stageNames } from "../../src/chatops/command.ts";
 import { startChatops } from "../support/chatops-scene.ts";
@@ -103,9 +103,9 @@ async function buildWithKills(cluster: SimulatedCluster, cli: Cli): Promise<void
     expireLock(cluster);
   };
   const killAtWrite = async (stage: StageName, resource: string) => {
-    kubernetes.addFault({ kind: "hang", verbs: ["create", "patch"], resources: [resource] });
+    kubernetes.addFault({ kind: "hang", verbs: ["create", "patch"], resources: [resource], except: ["talos-chatops"] });
     const reached = new Promise((resolve) =>
-      kubernetes.log.onRequest((request) => isWrite(request) && request.resource === resource && resolve(true)),
+      kubernetes.log.onRequest((request) => changesCluster(request) && request.resource === resource && resolve(true)),
     );
     await killIn(stage, "started", reached);
     kubernetes.repair();

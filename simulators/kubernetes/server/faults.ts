@@ -6,6 +6,8 @@ export interface RequestMatch {
   readonly verbs?: readonly string[];
   /** Plural names, with the subresource where there is one: `nodes`, `pods/eviction`. */
   readonly resources?: readonly string[];
+  /** Names of objects that aren't affected. */
+  readonly except?: readonly string[];
   /** Names of the affected control plane nodes. */
   readonly servers?: readonly string[];
 }
@@ -37,6 +39,7 @@ export type ApiFault = RequestMatch & {
 export interface FaultTarget {
   readonly verb: string;
   readonly resource: string;
+  readonly name?: string;
   readonly server: string;
 }
 
@@ -64,7 +67,8 @@ export class ApiFaults {
   }
 }
 
-function matches({ verbs, resources, servers }: RequestMatch, { verb, resource, server }: FaultTarget): boolean {
+function matches({ verbs, resources, except, servers }: RequestMatch, target: FaultTarget): boolean {
+  const { verb, resource, name = "", server } = target;
   const among = (list: readonly string[] | undefined, value: string) => list === undefined || list.includes(value);
-  return among(verbs, verb) && among(resources, resource) && among(servers, server);
+  return among(verbs, verb) && among(resources, resource) && among(servers, server) && !except?.includes(name);
 }
