@@ -134,7 +134,7 @@ function startAction(execution: Execution, work: JobWork, signal: AbortSignal): 
 }
 
 /** A job's token may do what the job declares, and nothing else. */
-function tokenPermissions(permissions: Permissions): TokenPermissions {
+export function tokenPermissions(permissions: Permissions): TokenPermissions {
   return Object.fromEntries(
     Object.entries(permissions).flatMap(([name, access]) =>
       access === "none" ? [] : [[name.replaceAll("-", "_"), access]],

@@ -6,12 +6,13 @@ import { startBotProcess } from "../../playground/start-bot-process.ts";
 import { readShipped } from "../../playground/start-playground.ts";
 import {
   commentEvent,
+  dispatchEvent,
   type EventPayload,
   pullRequestEvent,
   workflowRunEvent,
 } from "../../simulators/github/event-payloads.ts";
-import type { Issue } from "../../simulators/github/state.ts";
-import { type JobResult, runWorkflow } from "../../simulators/runner/run-workflow.ts";
+import type { Issue, WorkflowRun } from "../../simulators/github/state.ts";
+import { type JobResult, type RunnerOptions, runWorkflow } from "../../simulators/runner/run-workflow.ts";
 import { startRunner } from "../../simulators/runner/start-runner.ts";
 import { startArtifactService } from "../../simulators/services/start-artifact-service.ts";
 import { atEnd } from "./at-end.ts";
@@ -22,8 +23,19 @@ import { cloneForSetup, textsOf } from "./setup-scene.ts";
 
 export type FirstDay = Awaited<ReturnType<typeof startFirstDay>>;
 
+interface TriggerOptions extends Pick<RunnerOptions, "review"> {
+  readonly branch?: string;
+  /** For `workflow_run`: the name of the workflow that has ended. */
+  readonly after?: string;
+}
+
 /** Starts with the settings only in alice's clone, as after `init`. The old node is talos-m02. */
-export async function startFirstDay({ isPrivate = false, plan = "team", hasOldNode = true } = {}) {
+export async function startFirstDay({
+  isPrivate = false,
+  plan = "team",
+  hasOldNode = true,
+  runner = runWorkflow,
+} = {}) {
   const drift = hasOldNode ? { "talos-m02": beforeUpdate["talos-m02"] } : undefined;
   const scene = await start({ drift, speed: 200 });
   const { world, repository, server, from } = scene;
@@ -41,44 +53,69 @@ export async function startFirstDay({ isPrivate = false, plan = "team", hasOldNo
   const { environment, close } = await startArtifactService(repository);
   atEnd(close);
 
-  /** Runs the branch's workflows that listen to the event, and lists the jobs that weren't skipped. */
-  const trigger = async (event: EventPayload, branch = "main", after?: string) => {
-    const jobs: JobResult[] = [];
+  const finished: JobResult[] = [];
+
+  /** Runs one workflow, and lists the jobs that weren't skipped. bob approves by default. */
+  const execute = async (path: string, text: string, event: EventPayload, options?: Partial<RunnerOptions>) => {
+    const workflow = { path, text, called: workflowText("") ?? "", secrets: repository.secrets };
+    const results = await runner(workflow, event, {
+      ...{ ...from, world, action, environment, actor: from.sender },
+      review: async (run, name) => world.review(run, name, "bob", "approved"),
+      ...options,
+    });
+
+    const jobs = results.filter(({ state }) => state !== "skipped");
+    finished.push(...jobs);
+    return jobs.map(({ job, state, environment }) => `${job} ${state} ${environment}`.trim());
+  };
+
+  /** Runs the branch's workflows that listen to the event. */
+  const trigger = async (event: EventPayload, { branch = "main", after, review }: TriggerOptions = {}) => {
+    const jobs: string[] = [];
     for (const [path, text] of Object.entries(textsOf(repository, branch))) {
       const listener = path.startsWith(".github/workflows/") && parse(text).on[event.name];
       if (!listener || (after !== undefined && !listener.workflows.includes(after))) continue;
 
-      const workflow = { path, text, called: workflowText("") ?? "", secrets: repository.secrets };
-      const results = await runWorkflow(workflow, event, {
-        ...{ ...from, world, action, environment, actor: from.sender },
-        review: async (run, name) => world.review(run, name, "bob", "approved"),
-      });
-      jobs.push(...results.filter(({ state }) => state !== "skipped"));
+      jobs.push(...(await execute(path, text, event, review && { review })));
     }
-    return jobs.map(({ job, state, environment }) => `${job} ${state} ${environment}`.trim());
+    return jobs;
+  };
+
+  const startBotAlone = async () => {
+    const bot = await startBotProcess({ main: join(bundles, "bot", "index.mjs"), app, apiUrl: server.url });
+    world.install(app, repository);
+    atEnd(async () => void (await bot.stop()));
   };
 
   return {
     ...scene,
     ...clone,
     app,
+    finished,
     trigger,
+    startBotAlone,
     /** Runs what a push to the pull request starts. */
     async check(issue: Issue) {
       const branch = issue.pull?.headRepository === repository ? issue.pull.headRef : "main";
-      const offline = await trigger(pullRequestEvent(from, { issue, action: "opened" }), branch);
+      const offline = await trigger(pullRequestEvent(from, { issue, action: "opened" }), { branch });
       const name = [...repository.runs.values()].at(-1)?.name;
-      return [...offline, ...(await trigger(workflowRunEvent(from, issue), "main", name))];
+      return [...offline, ...(await trigger(workflowRunEvent(from, issue), { after: name }))];
     },
-    say(issue: Issue, body: string, author = "alice") {
+    say(issue: Issue, body: string, author = "alice", options?: TriggerOptions) {
       // A command must be newer than the commit that it refers to.
       for (const push of repository.activity) Object.assign(push, { timestamp: "2020-01-01T00:00:00Z" });
       const comment = world.comment(issue, { author, body });
-      return trigger(commentEvent({ ...from, sender: comment.user }, { issue, comment }));
+      return trigger(commentEvent({ ...from, sender: comment.user }, { issue, comment }), options);
     },
+    /** Executes a run that was started through the API. */
+    takeRun(run: WorkflowRun) {
+      const event = dispatchEvent({ ...from, sender: run.actor }, run.inputs, run.path);
+      return execute(run.path, textsOf(repository)[run.path] ?? "", event, { run, actor: run.actor });
+    },
+    /** Starts the bot, and a runner that takes its runs. */
     async startBot() {
       const { secrets } = repository;
-      const runner = startRunner({
+      const { close } = startRunner({
         world,
         server,
         repository,
@@ -88,9 +125,8 @@ export async function startFirstDay({ isPrivate = false, plan = "team", hasOldNo
         secrets,
         scaleSet: "talos",
       });
-      const bot = await startBotProcess({ main: join(bundles, "bot", "index.mjs"), app, apiUrl: server.url });
-      world.install(app, repository);
-      atEnd(async () => void (await Promise.all([bot.stop(), runner.close()])));
+      atEnd(close);
+      await startBotAlone();
     },
   };
 }

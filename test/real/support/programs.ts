@@ -14,6 +14,7 @@ export const packages = {
     "minio-server=2025.01.20.14.49.07",
     "runc=1.4.1",
     "talosctl=1.12.6",
+    "zizmor=1.23.1",
   ],
   // The release of Debian or Ubuntu decides their versions: it withdraws a version as soon as it has a fix for it.
   debian: ["busybox-static", "containerd"],
