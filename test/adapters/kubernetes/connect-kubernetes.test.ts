@@ -304,6 +304,28 @@ describe("connectKubernetes()", () => {
     });
   });
 
+  test("waits longer for a large object than for a small one", async () => {
+    const kinds = ok({ resources: [{ name: "things", kind: "Thing", namespaced: false }] });
+    const [arrived, released] = [Promise.withResolvers<void>(), Promise.withResolvers<ScriptedResponse>()];
+    const api = await startApi({
+      answer: ({ method, path }) => {
+        if (method === "GET") return path === "/api/v1" ? kinds : status(404, "NotFound");
+        arrived.resolve();
+        return released.promise;
+      },
+    });
+    const limits = { callMs: 5_000, totalMs: 5_000 };
+    const { control } = connect({ kubeconfig: async () => kubeconfig({ server: api.url }), limits });
+    const apply = (text: string) =>
+      control.applyObject({ apiVersion: "v1", kind: "Thing", metadata: { name: "a" }, text }, abortable);
+
+    const large = apply("x".repeat(1_200_000));
+    await arrived.promise;
+    await expect(apply("x")).rejects.toMatchObject({ code: "kubernetes_unreachable" });
+    released.resolve(ok({ metadata: { resourceVersion: "1" } }));
+    expect(await large).toBe("changed");
+  });
+
   test("skips a server that never completes the handshake", async () => {
     const mute = createServer();
     await new Promise<void>((resolve) => mute.listen(0, "127.0.0.1", resolve));

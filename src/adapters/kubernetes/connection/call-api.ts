@@ -18,6 +18,8 @@ export interface CallOptions {
   readonly isFinal?: (response: ApiResponse) => boolean;
   /** Default: `totalMs` of the limits. */
   readonly withinMs?: number;
+  /** Is added to the limit of each attempt, and to the default of `withinMs`. */
+  readonly extraMs?: number;
 }
 
 /**
@@ -37,11 +39,11 @@ const maxPauseMs = 5_000;
 export function createCallApi(credentials: Credentials, limits: RequestLimits): CallApi {
   let preferred = "";
 
-  return async (request, { signal, isFinal = () => false, withinMs = limits.totalMs }) => {
+  return async (request, { signal, isFinal = () => false, extraMs = 0, withinMs = limits.totalMs + extraMs }) => {
     const deadline = AbortSignal.timeout(withinMs);
     const call: ApiCall = {
       request,
-      limits,
+      limits: { ...limits, callMs: limits.callMs + extraMs },
       signal: AbortSignal.any([signal, deadline]),
       isSettled: (response) => !isTemporary(response) || isFinal(response),
     };

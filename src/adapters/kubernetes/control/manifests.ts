@@ -73,7 +73,14 @@ async function findObjectApi(call: CallApi, object: ObjectName, abortable: Abort
   if (collection === undefined) return undefined;
 
   const path = `${collection}/${encodeURIComponent(name)}`;
-  return { apiVersion, kind, collection, send: (request) => requestJson(call, { path, ...request }, abortable) };
+  const send: ObjectApi["send"] = (request) =>
+    requestJson(call, { path, ...request }, { signal: abortable.signal, extraMs: extraMsFor(request.body) });
+  return { apiVersion, kind, collection, send };
+}
+
+/** Allows a minute more for each 1.2 MB. A busy API server can take half a minute to check a CRD of that size. */
+function extraMsFor(body: object = {}): number {
+  return Math.floor(JSON.stringify(body).length / 20_000) * 1000;
 }
 
 async function preferredVersion(call: CallApi, group: string, abortable: Abortable): Promise<string | undefined> {
