@@ -23,6 +23,11 @@ export function checkFields(kind: ResourceKind, object: JsonObject) {
   return { known, problems };
 }
 
+export function hasInvalidBase64({ kind, custom }: ResourceKind, { data }: JsonObject): boolean {
+  const isBase64 = (text: Json) => /^[A-Za-z0-9+/\n]*={0,2}\n?$/.test(String(text));
+  return kind === "Secret" && !custom && !Object.values(asObject(data)).every(isBase64);
+}
+
 function checkObject(object: JsonObject, type: string, { fields, path, problems }: Position): JsonObject {
   const model: Model | undefined = Reflect.get(models, type);
   if (model === undefined) return object;
@@ -42,7 +47,16 @@ function checkValue(value: Json, type: string, at: Position): Json {
     at.problems.push(`${at.path}: expected ${expected}, got &{${JSON.stringify(value)}}`);
   }
   if (isList(value)) return checkList(value, type.slice("Array<".length, -1), at);
+  if (isObject(value) && isTextMap(at)) return checkTexts(value, at);
   return isObject(value) ? checkObject(value, type, at) : value;
+}
+
+const isTextMap = ({ path }: Position): boolean => path === ".data" || path === ".stringData";
+
+function checkTexts(texts: JsonObject, { path, problems }: Position): JsonObject {
+  const wrong = Object.entries(texts).filter(([, text]) => text !== null && typeof text !== "string");
+  for (const [key, text] of wrong) problems.push(`${path}.${key}: expected string, got &{${JSON.stringify(text)}}`);
+  return texts;
 }
 
 /** Any scalar passes as a string: the models don't tell strings from quantities, which may be numbers. */

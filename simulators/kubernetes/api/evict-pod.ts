@@ -7,13 +7,11 @@ import { asJson, type Budget, budgetSchema, isReady, type Pod, podSchema, viewAs
 import { forbidden, internal, type StatusError, tooManyRequests } from "../objects/status-error.ts";
 import { type ApiState, getObject, nowText } from "./api-state.ts";
 import { type DeleteOptions, deleteObject } from "./delete-object.ts";
-import { checkPreconditions } from "./update-object.ts";
 
 /** @throws StatusError 404, 409, 429 if a budget blocks it, 500 if several budgets cover the pod */
 export function evictPod(api: ApiState, place: ObjectPlace, options: DeleteOptions): void {
-  const object = getObject(api, podKind, place);
-  checkPreconditions(podKind, object, options.preconditions ?? {});
-  const pod = viewAs(podSchema, object);
+  const pod = viewAs(podSchema, getObject(api, podKind, place));
+  // Only the deletion checks the preconditions, so the budget decides first.
   if (!isDisposable(pod)) checkBudget(api, pod, options);
   deleteObject(api, podKind, place, options);
 }

@@ -2,13 +2,13 @@ import { isObject, type Json, type JsonObject } from "../objects/json.ts";
 import type { KubeObject } from "../objects/kube-object.ts";
 import type { ObjectPlace } from "../objects/object-store.ts";
 import type { ResourceKind } from "../objects/resource-kind.ts";
-import { badRequest, internal, notFound, unsupportedMediaType } from "../objects/status-error.ts";
+import { badRequest, conflict, internal, invalid, notFound, unsupportedMediaType } from "../objects/status-error.ts";
 import { applyJsonPatch } from "../patch/apply-json-patch.ts";
 import { mergeJson } from "../patch/merge-json.ts";
 import { mergeStrategically } from "../patch/merge-strategically.ts";
 import { applyConfiguration, trackUpdate } from "../patch/track-managers.ts";
 import { type ApiState, nowText, type WriteOptions } from "./api-state.ts";
-import { checkFields } from "./check-fields.ts";
+import { checkFields, hasInvalidBase64 } from "./check-fields.ts";
 import { prepareCreate } from "./create-object.ts";
 import { readObject } from "./read-body.ts";
 import { prepareUpdate, storeUpdate, type WriteResult } from "./update-object.ts";
@@ -38,12 +38,19 @@ export function patchObject(
   const current = api.store.get(kind, place);
   if (current === undefined) throw notFound(kind, place.name);
   const given = readObject(kind, place, applyPatch(kind, current, patch));
+  refuseOtherUid(kind, current, given);
   const next = prepareUpdate(kind, current, given, options);
   const writer = { manager: options.manager, subresource: options.subresource, time: nowText(api) };
   return {
     object: storeUpdate(api, kind, current, trackUpdate(current, next, writer, kind.custom), options),
     created: false,
   };
+}
+
+function refuseOtherUid(kind: ResourceKind, current: KubeObject, { metadata: { name, uid } }: KubeObject): void {
+  if (uid === "" || uid === current.metadata.uid) return;
+  const message = `Invalid value: "${uid}": field is immutable`;
+  throw invalid(kind, name, [{ type: "FieldValueInvalid", field: "metadata.uid", message }]);
 }
 
 function applyPatch(kind: ResourceKind, current: KubeObject, { type, body }: Patch): JsonObject {
@@ -67,6 +74,13 @@ export function applyObject(
   const current = api.store.get(kind, place);
   const writer = { manager: options.manager, subresource: options.subresource, time: nowText(api) };
   const result = applyConfiguration(current, applied, writer, { force: options.force, custom: kind.custom });
+  if (current === undefined && applied.metadata.uid !== "") {
+    throw conflict(
+      kind,
+      place.name,
+      "uid mismatch: the provided object specified a UID, and no existing object was found",
+    );
+  }
   if (current === undefined) return { object: createApplied(api, kind, result, options), created: true };
   const { managedFields = [] } = result.metadata;
   const next = prepareUpdate(kind, current, forUpdate(applied, result), options);
@@ -87,6 +101,7 @@ function readApplied(kind: ResourceKind, place: ObjectPlace, body: Json): KubeOb
     const subject = `${place.namespace}/${place.name}; ${kind.group}/${kind.version}, Kind=${kind.kind}`;
     throw internal(`failed to create typed patch object (${subject}): ${problem}`);
   }
+  if (hasInvalidBase64(kind, body)) throw internal("failed to convert new object: illegal base64 data");
   return readObject(kind, place, body);
 }
 

@@ -10,7 +10,14 @@ import { checkFields } from "./check-fields.ts";
 /** Takes the namespace from the path. @throws StatusError 400 if the body doesn't match the path */
 export function readObject(kind: ResourceKind, place: ObjectPlace, body: JsonObject): KubeObject {
   checkKind(kind, body);
-  const { known } = checkFields(kind, body);
+  const { known, problems } = checkFields(kind, body);
+  const wrongType = problems.find((problem) => problem.includes(": expected "));
+  if (wrongType !== undefined) {
+    const [field] = wrongType.split(":");
+    throw badRequest(
+      `${kind.kind} in version "${kind.version}" cannot be handled as a ${kind.kind}: cannot unmarshal ${field}`,
+    );
+  }
   const given = asObject(known["metadata"]);
   const name = asText(given["name"]);
   const namespace = asText(given["namespace"]);

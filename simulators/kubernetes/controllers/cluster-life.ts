@@ -185,7 +185,18 @@ export class ClusterLife {
   #silentMs(nodeName: string): number | undefined {
     const since = this.#silentSince.get(nodeName);
     if (since !== undefined) return this.#options.api.clock.now().getTime() - since;
-    return this.kubelets.some(({ machine }) => machine.nodeName === nodeName) ? undefined : Number.POSITIVE_INFINITY;
+    return this.kubelets.some(({ machine }) => machine.nodeName === nodeName)
+      ? undefined
+      : this.#heartbeatAgeMs(nodeName);
+  }
+
+  /** For a Node that no machine registered. */
+  #heartbeatAgeMs(name: string): number {
+    const { store, clock } = this.#options.api;
+    const object = store.get(nodeKind, { namespace: "", name });
+    const ready = object && viewAs(nodeSchema, object).status.conditions.find(({ type }) => type === "Ready");
+    const heartbeat = ready?.["lastHeartbeatTime"];
+    return typeof heartbeat === "string" ? clock.now().getTime() - Date.parse(heartbeat) : Number.POSITIVE_INFINITY;
   }
 
   /** Nodes that wait for the same moment share a timer. */

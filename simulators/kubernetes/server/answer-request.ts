@@ -171,7 +171,7 @@ interface ConnectionFaults {
 
 async function answer(exchange: Exchange, { isLost, events }: ConnectionFaults): Promise<void> {
   const { options, parsed, response, request, record, url } = exchange;
-  if (parsed.kind === "path") {
+  if (parsed.kind === "path" || isUnknownGroup(exchange)) {
     answerPath(exchange);
     return;
   }
@@ -185,6 +185,12 @@ async function answer(exchange: Exchange, { isLost, events }: ConnectionFaults):
   options.log.answered(record, result.code);
   if (isLost) request.socket.destroy();
   else sendJson(response, result.code, result.body);
+}
+
+/** No handler of the API gets such a path, so its 404 is plain text. */
+function isUnknownGroup({ options, url }: Exchange): boolean {
+  const [, root, group] = url.pathname.split("/");
+  return root === "apis" && !options.api.kinds.all().some((kind) => kind.group === group);
 }
 
 async function reachEtcd({ api, etcdAnswers, etcdTimeoutMs }: ServingOptions): Promise<void> {
@@ -224,7 +230,6 @@ function answerPath({ options, url, response }: Exchange): void {
     return;
   }
   const document = discover({ version: version(), kinds: api.kinds.all(), address }, url.pathname);
-  if (document === undefined && /^\/apis?\//.test(url.pathname)) throw unknownResource();
   if (document !== undefined) sendJson(response, 200, document);
   else sendText(response, 404, "404 page not found\n");
 }

@@ -34,6 +34,7 @@ export interface ManifestPlan {
 type Planning = ManifestOptions & { readonly probe: ObjectProbe };
 
 const concurrency = 8;
+const maxComparisons = 3;
 
 /**
  * Decides which objects are created, changed, deleted or kept, and whether the inventory is written.
@@ -78,9 +79,11 @@ async function planManifest(manifest: ExpectedManifest, planning: Planning): Pro
 
 async function planObject(
   desired: ManifestObject,
-  { edited, unknownUntil }: ExpectedManifest,
+  manifest: ExpectedManifest,
   planning: Planning,
+  tries = 1,
 ): Promise<readonly PlannedObject[]> {
+  const { edited, unknownUntil } = manifest;
   const { probe, applies } = planning;
   const name = objectName(desired);
   const planned = (action: ObjectChange["action"], detail: string) => ({
@@ -102,6 +105,10 @@ async function planObject(
   if (preview === "rejected") return [planned("keep", "Kubernetes rejects the update")];
 
   const fields = changedFields(live, preview);
+  // What a controller wrote between the read and the dry run would look like our change.
+  const isOutdated = fields.length > 0 && preview.metadata["resourceVersion"] !== live.metadata["resourceVersion"];
+  if (isOutdated && tries < maxComparisons) return planObject(desired, manifest, planning, tries + 1);
+
   if (fields.length > 0) return [update(describeFields(fields), otherManagers(live, { desired, preview }))];
   return unknownUntil === undefined ? [] : [planned("may-change", `known after ${unknownUntil}`)];
 }

@@ -10,7 +10,6 @@ export interface LeaseApi {
   readonly call: CallApi;
   /** The current Lease, if any. */
   lease(): LeaseObject | undefined;
-  configMaps(): readonly { readonly metadata: { readonly name: string } }[];
   /** Like `kubectl patch`. */
   patch(change: object): void;
   remove(): void;
@@ -71,7 +70,6 @@ export function leaseApi({ now, fate = () => "answer" }: LeaseApiOptions): Lease
   };
   return {
     lease: () => lease,
-    configMaps: () => Array.from(configMaps.values(), (found) => Object(found)),
     patch: (change) => store(merge(lease, change)),
     remove: () => {
       lease = undefined;

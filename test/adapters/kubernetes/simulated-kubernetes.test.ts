@@ -1,3 +1,4 @@
+/** What needs injected faults or simulated machines. The other tests are in contract/, and also run on a real server. */
 import { describe, expect, onTestFinished, test } from "vitest";
 import { connectKubernetes, type KubernetesOptions } from "../../../src/adapters/kubernetes/connect-kubernetes.ts";
 import { partName } from "../../../src/operations/state/object-change.ts";
@@ -101,32 +102,6 @@ describe("KubernetesProbe.resources()", () => {
   });
   const cephQuery = { apiVersion: "ceph.rook.io/v1", kind: "CephCluster" };
 
-  test.each([
-    { title: "all of the cluster", query: cephQuery, names: ["one", "two", "one"] },
-    { title: "all of a namespace", query: { ...cephQuery, namespace: "default" }, names: ["one", "two"] },
-    { title: "one by name", query: { ...cephQuery, namespace: "kube-system", name: "one" }, names: ["one"] },
-    { title: "one name in all namespaces", query: { ...cephQuery, name: "one" }, names: ["one", "one"] },
-    { title: "a missing object", query: { ...cephQuery, namespace: "default", name: "three" }, names: [] },
-    { title: "a missing kind", query: { ...cephQuery, kind: "CephFilesystem" }, names: [] },
-    { title: "a missing group", query: { apiVersion: "example.org/v1", kind: "Nothing" }, names: [] },
-    { title: "a subresource", query: { apiVersion: "v1", kind: "Eviction" }, names: [] },
-    { title: "nothing for an invalid group", query: { apiVersion: "v1?watch=true", kind: "Node" }, names: [] },
-    { title: "a kind of the core", query: { apiVersion: "v1", kind: "Node", name: "talos-m01" }, names: ["talos-m01"] },
-    {
-      title: "a kind without namespaces, asked for with one",
-      query: { apiVersion: "v1", kind: "Node", namespace: "default", name: "talos-m01" },
-      names: ["talos-m01"],
-    },
-  ])("finds $title", async ({ query, names }) => {
-    const { probe, kubernetes } = await scene([definition]);
-    for (const manifest of [ceph("one", "default"), ceph("two", "default"), ceph("one", "kube-system")]) {
-      kubernetes.apply(manifest);
-    }
-    const found = await probe.resources(query, abortable);
-    expect(found.map((object) => (object as { metadata: { name: string } }).metadata.name)).toEqual(names);
-    expect(found.every((object) => (object as { kind: string }).kind === query.kind)).toBe(true);
-  });
-
   describe("with a list of many pages", () => {
     async function many(onSecondPage: (parts: Awaited<ReturnType<typeof scene>>) => void) {
       const parts = await scene([definition]);
@@ -139,12 +114,6 @@ describe("KubernetesProbe.resources()", () => {
       const names = found.map((object) => (object as { metadata: { name: string } }).metadata.name);
       return { ...parts, pages, names };
     }
-
-    test("reads all of them", async () => {
-      const { pages, names } = await many(() => undefined);
-      expect(new Set(names).size).toBe(1_100);
-      expect(pages).toBe(3);
-    });
 
     test("restarts when the continue token expires", async () => {
       const { pages, names } = await many(({ kubernetes }) => {
@@ -165,12 +134,6 @@ describe("KubernetesProbe.resources()", () => {
     });
   });
 
-  test("returns the status that checks need", async () => {
-    const { probe, kubernetes } = await scene([definition]);
-    kubernetes.apply(ceph("one", "default"));
-    expect(await probe.resources(cephQuery, abortable)).toMatchObject([{ status: { ceph: { health: "HEALTH_OK" } } }]);
-  });
-
   test("throws kubernetes_unreachable and kubernetes_failed", async () => {
     const { probe, kubernetes } = await scene();
     kubernetes.addFault({ kind: "error", code: 403, reason: "Forbidden", resources: ["nodes"] });
@@ -185,40 +148,6 @@ describe("KubernetesProbe.resources()", () => {
 });
 
 describe("KubernetesControl.cordon()", () => {
-  test("cordons and annotates a node, and uncordon() reverts both", async () => {
-    const { control, kubernetes } = await scene();
-    const before = kubernetes.get("nodes", "talos-w01");
-    expect(await control.cordon("talos-w01", mark, abortable)).toBe("cordoned");
-    expect(kubernetes.get("nodes", "talos-w01")).toMatchObject({
-      metadata: { annotations: { "talos-chatops/cordon": JSON.stringify(mark) } },
-      spec: { unschedulable: true },
-    });
-    await control.uncordon("talos-w01", abortable);
-    const after = kubernetes.get("nodes", "talos-w01");
-    expect(after?.["spec"]).toEqual(before?.["spec"]);
-    expect(after?.metadata.annotations).toEqual(before?.metadata.annotations);
-  });
-
-  test("leaves another client's cordon alone, as does uncordon()", async () => {
-    const { control, kubernetes } = await scene();
-    kubernetes.cordon("talos-w01");
-    const { writes } = kubernetes.log;
-    expect(await control.cordon("talos-w01", mark, abortable)).toBe("cordoned-by-other");
-    await control.uncordon("talos-w01", abortable);
-    expect(kubernetes.log.writes).toEqual(writes);
-    expect(kubernetes.get("nodes", "talos-w01")).toMatchObject({ spec: { unschedulable: true } });
-  });
-
-  test("can be repeated, also by another operation", async () => {
-    const { control, kubernetes } = await scene();
-    await control.cordon("talos-w01", mark, abortable);
-    expect(await control.cordon("talos-w01", { ...mark, operation: "next" }, abortable)).toBe("cordoned");
-    expect(kubernetes.get("nodes", "talos-w01")?.metadata.annotations?.["talos-chatops/cordon"]).toContain("next");
-    await control.uncordon("talos-w01", abortable);
-    await control.uncordon("talos-w01", abortable);
-    expect(kubernetes.get("nodes", "talos-w01")).not.toHaveProperty("spec.unschedulable", true);
-  });
-
   test("detects a concurrent cordon by another client", async () => {
     const { control, kubernetes } = await scene();
     const stop = kubernetes.log.onRequest(({ verb, resource }) => {
@@ -253,30 +182,9 @@ describe("KubernetesControl.cordon()", () => {
     await control.uncordon("talos-w01", abortable);
     expect(new Set(kubernetes.log.all.map(({ server }) => server))).toEqual(new Set(["talos-m02"]));
   });
-
-  test("fails for a node that does not exist; uncordon() has nothing to do then", async () => {
-    const { control } = await scene();
-    await expect(control.cordon("nobody", mark, abortable)).rejects.toMatchObject({ code: "kubernetes_failed" });
-    await control.uncordon("nobody", abortable);
-  });
 });
 
 describe("KubernetesControl.evict()", () => {
-  test("evicts a pod, then reports it as gone", async () => {
-    const { control, podOf, manualClock } = await scene([deployment("web", 1)]);
-    const pod = await podOf("web");
-    expect(await control.evict(pod, abortable)).toEqual({ kind: "evicted" });
-    manualClock.advance(10_000);
-    expect(await control.evict(pod, abortable)).toEqual({ kind: "gone" });
-  });
-
-  test("never evicts another pod of the same name", async () => {
-    const { control, podOf, kubernetes } = await scene([deployment("web", 1)]);
-    const pod = await podOf("web");
-    expect(await control.evict({ ...pod, uid: "another" }, abortable)).toEqual({ kind: "gone" });
-    expect(kubernetes.get("pods", pod.name, "default")?.metadata.deletionTimestamp).toBeUndefined();
-  });
-
   test("names the budget that blocks it, and doesn't retry", async () => {
     const { control, podOf, kubernetes } = await scene([
       deployment("web", 1),
@@ -300,15 +208,6 @@ describe("KubernetesControl.evict()", () => {
     expect(await control.evict(pod, abortable)).toEqual({ kind: "evicted" });
   });
 
-  test("names a pod that matches two budgets", async () => {
-    const budgets = [budget("one", "web", { minAvailable: 0 }), budget("two", "web", { minAvailable: 0 })];
-    const { control, podOf } = await scene([deployment("web", 1), ...budgets]);
-    const pod = await podOf("web");
-    const error = await control.evict(pod, abortable).catch((reason: unknown) => reason);
-    expect(error).toMatchObject({ code: "kubernetes_failed" });
-    expect(String(error)).toContain(pod.name);
-  });
-
   test("counts once when its answer is lost", async () => {
     const { control, podOf, kubernetes } = await scene([deployment("web", 1)]);
     const pod = await podOf("web");
@@ -318,35 +217,6 @@ describe("KubernetesControl.evict()", () => {
 });
 
 describe("drainNode()", () => {
-  test("drains a node, respects budgets and leaves node-bound pods", async () => {
-    const { control, podOf, manualClock, kubernetes } = await scene([
-      ...[deployment("web", 4), budget("web", "web", { maxUnavailable: 1 }), deployment("single", 1)],
-    ]);
-    const { node } = await podOf("web");
-    await control.cordon(node, mark, abortable);
-    let least = 4;
-    const clock = {
-      now: () => manualClock.now().getTime(),
-      sleep: async (ms: number) => {
-        manualClock.advance(ms);
-        const healthy = kubernetes.get("poddisruptionbudgets", "web", "default")?.["status"];
-        least = Math.min(least, (healthy as { currentHealthy: number }).currentHealthy);
-      },
-    };
-    const details: string[] = [];
-    const onDetail = (detail: string) => details.push(detail);
-    const { evicted, remaining } = await drainNode(
-      node,
-      { control, clock, holdLock, seconds: 300, onDetail },
-      abortable,
-    );
-    expect(evicted.length).toBeGreaterThan(0);
-    expect(least).toBeGreaterThanOrEqual(3);
-    expect(new Set(remaining.map(({ why }) => why))).toEqual(new Set(["daemon-set"]));
-    const podsOnNode = await control.podsOn(node, abortable);
-    expect(podsOnNode.every(({ owner }) => owner === "DaemonSet")).toBe(true);
-  });
-
   test("fails over when a control plane node goes down", async () => {
     const { control, podOf, clock, machine, kubernetes } = await scene([deployment("web", 6)]);
     const { node } = await podOf("web");
@@ -383,29 +253,6 @@ describe("drainNode()", () => {
 });
 
 describe("ClusterLock", () => {
-  const laptop = { name: "mona on a laptop", identity: "laptop-4711" };
-
-  test("is a Lease that the official client reads", async () => {
-    const { lock, kubernetes } = await scene();
-    await lock.acquire(holder, abortable);
-    const { coordination } = connectClient(kubernetes);
-    const lease = await coordination.readNamespacedLease({ namespace: "kube-system", name: "talos-chatops" });
-    expect(lease.spec).toMatchObject({ holderIdentity: "run-123-1", leaseDurationSeconds: 60, leaseTransitions: 0 });
-    expect(lease.spec?.renewTime).toEqual(lease.spec?.acquireTime);
-  });
-
-  test("is granted to one of many concurrent callers", async () => {
-    const { connect } = await scene();
-    const asked = Array.from({ length: 12 }, (_, index) =>
-      connect().lock.acquire({ name: `run ${index}`, identity: `run-${index}` }, abortable),
-    );
-    const outcomes = await Promise.allSettled(asked);
-    expect(outcomes.filter(({ status }) => status === "fulfilled")).toHaveLength(1);
-    for (const outcome of outcomes) {
-      if (outcome.status === "rejected") expect(outcome.reason).toMatchObject({ code: "lock_held" });
-    }
-  });
-
   test.each([
     { fault: { kind: "lost-answer", times: 1, verbs: ["create", "patch"] } },
     { fault: { kind: "reset", times: 2, verbs: ["create", "patch"] } },
@@ -429,21 +276,6 @@ describe("ClusterLock", () => {
     expect(await connect().lock.read(abortable)).toEqual({ kind: "free" });
   });
 
-  test("is lost when another program takes it, and is then left alone", async () => {
-    const { lock, connect, manualClock, kubernetes } = await scene();
-    const held = await lock.acquire(holder, abortable);
-    kubernetes.stealLease("kube-system", "talos-chatops", "thief");
-    const lost = new Promise((resolve) => held.lost.addEventListener("abort", resolve));
-    manualClock.advance(10_000);
-    await lost;
-    expect(held.lost.reason).toMatchObject({ code: "lock_held" });
-    await held.release({});
-    expect(await connect().lock.read(abortable)).toMatchObject({ kind: "operation", holder: { identity: "thief" } });
-    await expect(connect().lock.acquire(laptop, abortable)).rejects.toMatchObject({ code: "lock_held" });
-    manualClock.advance(91_000);
-    await connect().lock.acquire(laptop, abortable);
-  });
-
   test("survives the loss of the control plane node that granted it", async () => {
     const { lock, connect, manualClock, machine, kubernetes } = await scene();
     const held = await lock.acquire(holder, abortable);
@@ -457,15 +289,6 @@ describe("ClusterLock", () => {
     expect(await connect().lock.read(abortable)).toMatchObject({ kind: "operation", expired: false });
   });
 
-  test("creates its namespace, but not for a read", async () => {
-    const { lock, kubernetes } = await scene([], { lockNamespace: "new" });
-    expect(await lock.read(abortable)).toEqual({ kind: "free" });
-    expect(kubernetes.get("namespaces", "new")).toBeUndefined();
-
-    await (await lock.acquire(holder, abortable)).release({});
-    expect(kubernetes.get("leases", "talos-chatops", "new")).toBeDefined();
-  });
-
   test("cannot be acquired without Kubernetes", async () => {
     const { lock, kubernetes } = await scene();
     await kubernetes.stop();
@@ -474,30 +297,10 @@ describe("ClusterLock", () => {
 });
 
 describe("ManifestControl", () => {
-  const role = (verbs: readonly string[]) => ({
-    apiVersion: "rbac.authorization.k8s.io/v1",
-    kind: "ClusterRole",
-    // Role names can contain uppercase letters.
-    metadata: { name: "system:Watcher" },
-    rules: [{ apiGroups: [""], resources: ["nodes"], verbs }],
-  });
-  const roleName = { group: "rbac.authorization.k8s.io", kind: "ClusterRole", name: "system:Watcher" };
   const settings = (data: Readonly<Record<string, string>>) => ({
     ...{ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "settings", namespace: "kube-system" }, data },
   });
   const settingsName = { group: "", kind: "ConfigMap", namespace: "kube-system", name: "settings" };
-
-  test.each(["applyObject", "putObject"] as const)(
-    "%s() creates an object, skips it if unchanged, and updates it",
-    async (method) => {
-      const { control } = await scene();
-      expect(await control.readObject(roleName, abortable)).toBeUndefined();
-      expect(await control[method](role(["get"]), abortable)).toBe("changed");
-      expect(await control[method](role(["get"]), abortable)).toBe("unchanged");
-      expect(await control[method](role(["get", "watch"]), abortable)).toBe("changed");
-      expect(await control.readObject(roleName, abortable)).toMatchObject(role(["get", "watch"]));
-    },
-  );
 
   test.each(["applyObject", "putObject"] as const)(
     "%s() sends fields that the client does not know",
@@ -521,37 +324,12 @@ describe("ManifestControl", () => {
     },
   );
 
-  test.each(["applyObject", "putObject"] as const)("%s() does nothing for an unknown kind", async (method) => {
-    const { control } = await scene();
-    const object = { apiVersion: "example.org/v1", kind: "Thing", metadata: { name: "one" } };
-    expect(await control[method](object, abortable)).toBe("unknown-kind");
-    expect(await control.readObject({ group: "example.org", kind: "Thing", name: "one" }, abortable)).toBeUndefined();
-  });
-
   test("putObject() retries after a conflict", async () => {
     const { control, kubernetes } = await scene();
     await control.putObject(settings({ a: "1" }), abortable);
     kubernetes.addFault({ kind: "error", code: 409, reason: "Conflict", verbs: ["update"], times: 1 });
     expect(await control.putObject(settings({ a: "2" }), abortable)).toBe("changed");
     expect(await control.readObject(settingsName, abortable)).toMatchObject({ data: { a: "2" } });
-  });
-
-  test("putObject() keeps annotations and finalizers of controllers, and removes its own annotations", async () => {
-    const { control, kubernetes } = await scene();
-    const withMetadata = (fields: object) => ({ ...settings({}), metadata: { ...settings({}).metadata, ...fields } });
-    await control.putObject(withMetadata({ annotations: { ours: "1" } }), abortable);
-    const theirs = { annotations: { theirs: "1" }, finalizers: ["example.org/cleanup"] };
-    kubernetes.apply(withMetadata(theirs), "operator");
-    await control.putObject(settings({}), abortable);
-    expect((await control.readObject(settingsName, abortable))?.metadata).toEqual(expect.objectContaining(theirs));
-  });
-
-  test("removeObject() deletes an object, and succeeds if it is already gone", async () => {
-    const { control } = await scene();
-    await control.applyObject(settings({ a: "1" }), abortable);
-    await control.removeObject(settingsName, abortable);
-    expect(await control.readObject(settingsName, abortable)).toBeUndefined();
-    await control.removeObject(settingsName, abortable);
   });
 });
 
@@ -560,13 +338,7 @@ describe("syncManifests()", () => {
 
   async function syncScene(manifests: readonly Manifest[] = []) {
     const { control, clock, kubernetes } = await scene(manifests);
-    const details: string[] = [];
-    const options = {
-      ...abortable,
-      holdLock,
-      stabilizationSeconds: 0,
-      detail: (text: string) => void details.push(text),
-    };
+    const options = { ...abortable, holdLock, stabilizationSeconds: 0, detail: () => undefined };
     // Longer pauses mean fewer requests.
     const sleep = (ms: number) => clock.sleep(Math.max(1000, ms * 20));
     const wanted = [{ id: "99-web", objects: [web] }];
@@ -578,39 +350,23 @@ describe("syncManifests()", () => {
       const approved = Object.fromEntries((await plan(applies)).map((change) => [partName(change), ""]));
       await syncManifests(wanted, control, { ...options, clock: { ...clock, sleep }, applies, allow: [], approved });
     };
-    return { kubernetes, details, plan, sync };
+    return { kubernetes, plan, sync };
   }
 
-  test.each([true, false])("keeps the fields of another manager (server-side apply: %s)", async (applies) => {
-    const { plan, sync, kubernetes } = await syncScene();
-    kubernetes.apply(deployment("web", 3), "helm-controller");
-    expect(await plan(applies)).toMatchObject([
-      { action: "keep", detail: "spec.replicas; managed by helm-controller" },
-    ]);
-
-    await sync(applies);
-    expect(kubernetes.log.writes).toEqual([]);
-  });
-
-  test.each([true, false])("plans a change of Talos' own fields (server-side apply: %s)", async (applies) => {
-    const { plan, kubernetes } = await syncScene();
-    kubernetes.apply(deployment("web", 3), "talos");
-    expect(await plan(applies)).toMatchObject([{ action: "change", detail: "spec.replicas" }]);
-    expect(kubernetes.get("deployments", "web", "default")).toMatchObject({ spec: { replicas: 3 } });
-  });
-
-  test.each([true, false])("waits for the pods of a new Deployment (server-side apply: %s)", async (applies) => {
-    const { sync, kubernetes } = await syncScene();
-    await sync(applies);
-    expect(kubernetes.get("deployments", "web", "default")).toMatchObject({ status: { availableReplicas: 2 } });
-  });
-
-  test.each([true, false])("changes nothing the second time (server-side apply: %s)", async (applies) => {
-    const { sync, details } = await syncScene();
-    await sync(applies);
-    await sync(applies);
-    expect(details.at(-1)).toBe("0 of 1 objects changed");
-  });
+  test.each([true, false])(
+    "plans no change for what a controller writes meanwhile (server-side apply: %s)",
+    async (applies) => {
+      const { plan, kubernetes } = await syncScene();
+      kubernetes.apply(web, "talos");
+      const stop = kubernetes.log.onRequest(({ dryRun }) => {
+        if (!dryRun) return;
+        stop();
+        const metadata = { ...web.metadata, annotations: { "example.org/seen": "yes" } };
+        kubernetes.apply({ apiVersion: web.apiVersion, kind: web.kind, metadata }, "operator");
+      });
+      expect(await plan(applies)).toEqual([]);
+    },
+  );
 
   test("fails when a quota forbids the pods", async () => {
     const quota = {

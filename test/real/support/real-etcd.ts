@@ -11,6 +11,8 @@ export interface RealEtcd {
   stop(): Promise<void>;
   /** Returns what `etcdctl snapshot save` writes: the database and its SHA-256. Talos sends the same bytes. */
   snapshot(): Promise<Buffer>;
+  /** Forgets all revisions but the newest. */
+  compact(): Promise<void>;
   /** Deletes the data of the stopped member. */
   wipe(): Promise<void>;
   /** Replaces the data of the stopped member. Throws if `etcdctl snapshot restore` refuses the bytes. */
@@ -27,6 +29,7 @@ export async function prepareEtcd(folder: string, host: string): Promise<RealEtc
     "initial-cluster": `only=${peerUrl}`,
     "initial-advertise-peer-urls": peerUrl,
   };
+  const client = [`--endpoints=${url}`, "--dial-timeout=2m", "--command-timeout=2m"];
   const wipe = () => rm(data, { recursive: true, force: true });
   let server: RunningServer | undefined;
 
@@ -40,8 +43,12 @@ export async function prepareEtcd(folder: string, host: string): Promise<RealEtc
     },
     stop: async () => await server?.kill(),
     async snapshot() {
-      await etcdctl("snapshot", "save", file, `--endpoints=${url}`, "--dial-timeout=2m");
+      await etcdctl("snapshot", "save", file, ...client);
       return await readFile(file);
+    },
+    async compact() {
+      const { stdout } = await etcdctl("get", "anything", "--write-out=json", ...client);
+      await etcdctl("compact", String(JSON.parse(stdout).header.revision), ...client);
     },
     async restore(snapshot) {
       await Promise.all([wipe(), writeFile(file, snapshot)]);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { connectClient, refusalOf } from "../../support/kubernetes-client.ts";
+import { connectClient } from "../../support/kubernetes-client.ts";
 import { startKubernetes } from "../../support/start-kubernetes.ts";
 
 const definition = {
@@ -31,12 +31,6 @@ describe("custom resources", () => {
     const { objects } = connectClient(kubernetes);
     const read = await objects.read({ ...cluster, metadata: { name: "rook-ceph", namespace: "default" } });
     expect(read).toMatchObject({ kind: "CephCluster", status: { ceph: { health: "HEALTH_OK" } } });
-  });
-
-  it("do not exist before their definition", async () => {
-    const { kubernetes } = await startKubernetes();
-    const { custom } = connectClient(kubernetes);
-    expect(await refusalOf(custom.listNamespacedCustomObject(place))).toMatchObject({ code: 404 });
   });
 
   it("keep their status during an update", async () => {

@@ -54,63 +54,6 @@ const settle = () => new Promise((resolve) => setImmediate(resolve));
 const never = () => undefined;
 
 describe("ClusterLock.acquire()", () => {
-  test("acquires a new lock", async () => {
-    const { lock, api } = scene();
-    const held = await lock().acquire(octocat, abortable);
-    expect(held.previous).toBeUndefined();
-    expect(held.lost.aborted).toBe(false);
-    expect(api.lease()?.spec).toMatchObject({
-      ...{ holderIdentity: "run-123-1", leaseDurationSeconds: 60, leaseTransitions: 0 },
-      ...{ acquireTime: "2026-01-02T03:04:05.000000Z", renewTime: "2026-01-02T03:04:05.000000Z" },
-    });
-  });
-
-  test("is refused while the lock is held, and names the holder", async () => {
-    const { lock } = scene();
-    await lock().acquire(octocat, abortable);
-    const error = await lock()
-      .acquire(laptop, abortable)
-      .catch((reason: unknown) => reason);
-    expect(error).toMatchObject({ code: "lock_held" });
-    expect(String(error)).toContain("octocat via run 123");
-    expect(await lock().read(abortable)).toMatchObject({ kind: "operation", holder: octocat, expired: false });
-  });
-
-  test("acquires a released lock, and counts the transition", async () => {
-    const { lock, api } = scene();
-    const held = await lock().acquire(octocat, abortable);
-    await held.release({});
-    expect(await lock().read(abortable)).toEqual({ kind: "free" });
-    await lock().acquire(laptop, abortable);
-    expect(api.lease()?.spec).toMatchObject({ holderIdentity: "laptop-4711", leaseTransitions: 1 });
-  });
-
-  test("takes over from an earlier step of the same run", async () => {
-    const { lock, pass } = scene();
-    const first = await lock().acquire(octocat, abortable);
-    const second = await lock().acquire(octocat, abortable);
-    await pass(11);
-    expect(first.lost.aborted).toBe(true);
-    expect(second.lost.aborted).toBe(false);
-  });
-
-  test("returns the journal of an interrupted operation", async () => {
-    const { lock } = scene();
-    const held = await lock().acquire(octocat, abortable);
-    await held.save(journal, abortable);
-    await held.release({ keep: { ...journal, state: "failed" } });
-    expect(await lock().read(abortable)).toEqual({ kind: "free", record: { ...journal, state: "failed" } });
-    expect((await lock().acquire(laptop, abortable)).previous).toEqual({ ...journal, state: "failed" });
-  });
-
-  test("never takes over a person's lock", async () => {
-    const { lock, pass } = scene();
-    await lock().lockFor(laptop, "holidays", abortable);
-    await pass(3600);
-    await expect(lock().acquire(octocat, abortable)).rejects.toMatchObject({ code: "lock_held" });
-    await expect(lock().acquire(laptop, abortable)).rejects.toMatchObject({ code: "lock_held" });
-  });
-
   test("acquires the lock although the first response was lost", async () => {
     const fates: Fate[] = ["answer", "sent twice"];
     const { lock, pass } = scene({ fate: () => fates.shift() ?? "answer" });
@@ -179,35 +122,6 @@ describe("an operation's lock", () => {
     },
   );
 
-  test.each([
-    { title: "another program's", change: { spec: { holderIdentity: "thief" } } },
-    {
-      title: "another's",
-      change: { spec: { holderIdentity: "thief" }, metadata: { annotations: { "talos-chatops/acquisition": "x" } } },
-    },
-    {
-      title: "nobody's",
-      change: { spec: { holderIdentity: null }, metadata: { annotations: { "talos-chatops/acquisition": null } } },
-    },
-  ])("is lost when it is suddenly $title", async ({ change }) => {
-    const { lock, api, pass } = scene();
-    const held = await lock().acquire(octocat, abortable);
-    api.patch(change);
-    const version = api.lease()?.metadata.resourceVersion;
-    await pass(11);
-    expect(held.lost.reason).toMatchObject({ code: "lock_held" });
-    await held.release({});
-    expect(api.lease()?.metadata.resourceVersion).toBe(version);
-  });
-
-  test("is lost when its Lease is deleted", async () => {
-    const { lock, api, pass } = scene();
-    const held = await lock().acquire(octocat, abortable);
-    api.remove();
-    await pass(11);
-    expect(held.lost.aborted).toBe(true);
-  });
-
   test("is lost on a machine that slept, before it writes anything", async () => {
     const { lock, api, clock } = scene();
     let aheadMs = 0;
@@ -260,7 +174,7 @@ describe("an operation's lock whose holder died", () => {
         ...{ namespace: "kube-system", now: () => new Date(clock.now().getTime() + ahead) },
         timers: { elapsedMs: () => clock.now().getTime() - 12_345, after: (ms, action) => clock.after(ms, action) },
       });
-    return { clock, fresh, held };
+    return { clock, fresh };
   }
 
   test("expires when its heartbeat is older than its duration plus the skew", async () => {
@@ -293,66 +207,9 @@ describe("an operation's lock whose holder died", () => {
     clock.advance(20_000);
     await expect(fresh().acquire(laptop, abortable)).rejects.toMatchObject({ code: "lock_held" });
   });
-
-  test("can be unlocked, and keeps its journal", async () => {
-    const { clock, fresh } = await died();
-    await expect(fresh().unlock(abortable)).rejects.toMatchObject({ code: "lock_held" });
-    clock.advance(91_000);
-    await fresh().unlock(abortable);
-    expect(await fresh().read(abortable)).toEqual({ kind: "free", record: journal });
-  });
-
-  test("rejects writes from a holder that wakes up", async () => {
-    const { clock, fresh, held } = await died();
-    clock.advance(91_000);
-    const next = await fresh().acquire(laptop, abortable);
-    await expect(held.save({ ...journal, state: "failed" }, abortable)).rejects.toMatchObject({ code: "lock_held" });
-    await held.release({});
-    await next.save({ ...journal, requester: "mona" }, abortable);
-    expect(await fresh().read(abortable)).toMatchObject({ holder: laptop, record: { requester: "mona" } });
-  });
-
-  test("cannot be aborted", async () => {
-    const { clock, fresh } = await died();
-    expect(await fresh().requestAbort("mona", abortable)).toBe(true);
-    clock.advance(91_000);
-    expect(await fresh().requestAbort("mona", abortable)).toBe(false);
-  });
 });
 
 describe("HeldLock.save()", () => {
-  test("resolves once the journal is stored", async () => {
-    const { lock } = scene();
-    const held = await lock().acquire(octocat, abortable);
-    await held.save(journal, abortable);
-    expect(await lock().read(abortable)).toMatchObject({ record: journal });
-  });
-
-  test("writes in call order", async () => {
-    const { lock } = scene();
-    const held = await lock().acquire(octocat, abortable);
-    const pages = Array.from({ length: 20 }, (_, index) => ({ ...journal, startedAt: index }));
-    await Promise.all(pages.map((page) => held.save(page, abortable)));
-    expect(await lock().read(abortable)).toMatchObject({ record: { startedAt: 19 } });
-  });
-
-  test("writes although a request to abort came in between", async () => {
-    const { lock } = scene();
-    const held = await lock().acquire(octocat, abortable);
-    expect(await lock().requestAbort("mona", abortable)).toBe(true);
-    await held.save(journal, abortable);
-    expect(held.abortRequested.reason).toBe("mona");
-    expect(await lock().read(abortable)).toMatchObject({ record: { ...journal, state: "cancelled" } });
-  });
-
-  test("refuses a journal that is too long for a Lease", async () => {
-    const { lock } = scene();
-    const held = await lock().acquire(octocat, abortable);
-    const long = { ...journal, digest: "x".repeat(201 * 1024) };
-    await expect(held.save(long, abortable)).rejects.toMatchObject({ code: "kubernetes_failed" });
-    await held.save({ ...journal, digest: "x".repeat(190 * 1024) }, abortable);
-  });
-
   test("rejects when Kubernetes does not answer, and the lock stays", async () => {
     let isDown = false;
     const { lock } = scene({ fate: () => (isDown ? "lost on the way" : "answer") });
@@ -405,15 +262,6 @@ describe("ClusterLock.read() and ClusterLock.requestAbort()", () => {
 });
 
 describe("HeldLock.release()", () => {
-  test("does nothing the second time", async () => {
-    const { lock } = scene();
-    const held = await lock().acquire(octocat, abortable);
-    await held.release({});
-    await lock().acquire(laptop, abortable);
-    await held.release({ keep: journal });
-    expect(await lock().read(abortable)).toMatchObject({ kind: "operation", holder: laptop });
-  });
-
   test("tolerates a duplicate request", async () => {
     let fate: Fate = "answer";
     const { lock } = scene({ fate: () => fate });
@@ -433,66 +281,7 @@ describe("HeldLock.release()", () => {
   });
 });
 
-describe("ClusterLock.requestAbort()", () => {
-  test("is noticed by the next heartbeat, and names the requester", async () => {
-    const { lock, pass } = scene();
-    const held = await lock().acquire(octocat, abortable);
-    expect(await lock().requestAbort("mona", abortable)).toBe(true);
-    expect(held.abortRequested.aborted).toBe(false);
-    await pass(11);
-    expect(held.abortRequested.reason).toBe("mona");
-    expect(held.lost.aborted).toBe(false);
-  });
-
-  test("still applies when the same holder acquires the lock again", async () => {
-    const { lock, pass } = scene();
-    await lock().acquire(octocat, abortable);
-    await lock().requestAbort("mona", abortable);
-    const again = await lock().acquire(octocat, abortable);
-    expect(again.abortRequested.reason).toBe("mona");
-    await again.release({});
-    const next = await lock().acquire(octocat, abortable);
-    await pass(11);
-    expect(next.abortRequested.aborted).toBe(false);
-  });
-
-  test("reports that nothing runs", async () => {
-    const { lock } = scene();
-    expect(await lock().requestAbort("mona", abortable)).toBe(false);
-    await lock().lockFor(laptop, undefined, abortable);
-    expect(await lock().requestAbort("mona", abortable)).toBe(false);
-  });
-
-  test("doesn't apply to the next operation", async () => {
-    const { lock, pass } = scene();
-    const first = await lock().acquire(octocat, abortable);
-    await lock().requestAbort("mona", abortable);
-    await first.release({});
-    const second = await lock().acquire(laptop, abortable);
-    await pass(30);
-    expect(second.abortRequested.aborted).toBe(false);
-  });
-});
-
 describe("ClusterLock.lockFor()", () => {
-  test("locks the cluster with a reason that can be updated", async () => {
-    const { lock } = scene();
-    await lock().lockFor(laptop, "moving house", abortable);
-    expect(await lock().read(abortable)).toMatchObject({ kind: "person", holder: laptop, reason: "moving house" });
-    await lock().lockFor(laptop, undefined, abortable);
-    expect(await lock().read(abortable)).not.toHaveProperty("reason");
-    await expect(lock().lockFor(octocat, "mine", abortable)).rejects.toMatchObject({ code: "lock_held" });
-    await lock().unlock(abortable);
-    expect(await lock().read(abortable)).toEqual({ kind: "free" });
-  });
-
-  test("is refused while an operation runs", async () => {
-    const { lock } = scene();
-    await lock().acquire(octocat, abortable);
-    await expect(lock().lockFor(laptop, undefined, abortable)).rejects.toMatchObject({ code: "lock_held" });
-    await expect(lock().lockFor(octocat, undefined, abortable)).rejects.toMatchObject({ code: "lock_held" });
-  });
-
   test("locks when it is sent twice", async () => {
     const fates: Fate[] = ["answer", "sent twice"];
     const { lock } = scene({ fate: () => fates.shift() ?? "answer" });
