@@ -72,6 +72,10 @@ export async function openCluster(
       lock: kubernetes.lock,
       registry,
       helmVersions: async (program, abortable) => (await openHelmfile()).version(program, abortable),
+      async kustomize(folder, inputs, abortable) {
+        const { createKustomize } = await import("./adapters/kustomize/create-kustomize.ts");
+        return createKustomize(options.environment)(folder, inputs, abortable);
+      },
       storedSnapshots: snapshots,
       close,
     },

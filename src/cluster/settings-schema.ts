@@ -293,7 +293,7 @@ const bootstrap = z.strictObject({
   ),
   resources: optional(
     z.array(fixedPath),
-    "Templates of Kubernetes objects (default: *.yaml.j2 and *.sops.yaml in the directory, and in its folders resources and kustomize).",
+    "Templates of Kubernetes objects, and folders with a kustomization (default: *.yaml.j2 and *.sops.yaml in the directory, and in its folders resources and kustomize).",
   ),
   crds: optional(
     z.array(fixedPath),
@@ -303,7 +303,7 @@ const bootstrap = z.strictObject({
     z.array(fixedPath),
     "Helmfiles whose releases are installed (default: the other files there, and helmfile.yaml).",
   ),
-  include: optional(z.array(fixedPath), "Additional files and folders that helmfile reads."),
+  include: optional(z.array(fixedPath), "Additional files and folders that helmfile or kustomize reads."),
   variables: optional(
     z.record(variable, z.string()),
     "Environment variables for helmfile, and ENV.* in resources. Values can be secret references.",

@@ -8,6 +8,9 @@ import type { ConsentName } from "../shared/consents.ts";
 
 /** Part of the result JSON. Don't rename a code. */
 export type GateCode =
+  | "bootstrap_file_unused"
+  | "bootstrap_step_missing"
+  | "bootstrap_variable_unset"
   | "budget_blocks_drain"
   | "canary_unusable"
   | "check_error"
@@ -51,6 +54,7 @@ export type GateCode =
   | "kubernetes_skew"
   | "kubernetes_unreadable"
   | "kubernetes_version"
+  | "kustomize_missing"
   | "lock_held"
   | "lock_unavailable"
   | "namespace_incomplete"

@@ -45,6 +45,7 @@ const programs: readonly (readonly [RegExp, Program])[] = [
     (_, input, { trace }) => (trace.marks(input)[0]?.kind === "schematic" ? success(input) : undefined),
   ],
   [/^yq /, followYq],
+  [/^(helmfile|kubectl apply) /, recordEnvironment],
   [/^grep -\w*q/, grep],
   [/^find \S+ (-type f )?-name \S+ (-type f )?(-print |-quit |-printf %h |-exec dirname \{\} ; )*$/, find],
   [
@@ -189,6 +190,11 @@ function patchConfig(args: readonly string[], input: string, shell: Shell): Shel
 function injectSecrets(args: readonly string[], input: string, shell: Shell): ShellResult {
   const { values } = readOptions(args, args[0] === "eval" ? "in-file:f" : "in-file:i out-file:o");
   return write(values("out-file")[0], read(values("in-file")[0], input, shell), shell);
+}
+
+/** Records the variables that a program would get. Its output is unknown. */
+function recordEnvironment(_: readonly string[], __: string, shell: Shell): undefined {
+  shell.trace.environments.push(exportedVariables(shell));
 }
 
 /** Follows the command inside a wrapper such as `env A=b …` or `op run -- …`. */

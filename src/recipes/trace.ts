@@ -44,6 +44,8 @@ export class Trace {
   /** Paths that the recipe tests for. */
   readonly probed: string[] = [];
   readonly applied: { config: string; readonly address: string | undefined }[] = [];
+  /** The environment of each call of helmfile or `kubectl apply`. */
+  readonly environments: ReadonlyMap<string, string>[] = [];
   /** Set if the recipe takes the cluster as an argument. */
   cluster: string | undefined;
   /** Ends recipes that call themselves. */

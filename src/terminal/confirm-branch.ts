@@ -62,7 +62,7 @@ function listUnconfined({ secrets }: Cluster, root: string, runsHelmfile: boolea
   const lines = Object.entries(secrets.commands)
     .filter(([, command]) => command.some((argument) => argument.includes(root)))
     .map(([scheme]) => `secrets.commands.${scheme}, which has the path of this checkout`);
-  if (runsHelmfile) lines.push("bootstrap, which runs helm and helmfile with this branch's hooks and templates");
+  if (runsHelmfile) lines.push("bootstrap, which runs helm, helmfile and kustomize with this branch's hooks and files");
   return lines;
 }
 

@@ -6,6 +6,7 @@ import { simulatedHelmPath } from "../../simulators/helm/programs.ts";
 import { startSimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
 import { realClock } from "../../src/adapters/clock/real-clock.ts";
 import { createHelmfile } from "../../src/adapters/helmfile/create-helmfile.ts";
+import { createKustomize } from "../../src/adapters/kustomize/create-kustomize.ts";
 import { createSecretStores } from "../../src/adapters/secret-stores/create-secret-stores.ts";
 import type { BootstrapSettings } from "../../src/cluster/cluster.ts";
 import { openSopsStore } from "../../src/open-cluster.ts";
@@ -48,7 +49,12 @@ export async function startApps(files: Record<string, string>, options: SceneOpt
   const deadline = Promise.withResolvers<void>();
   const ports: OperatePorts = {
     ...operator.ports,
-    access: { ...operator.ports.access, stores: [...stores, sops], helmVersions: helmfile.version },
+    access: {
+      ...operator.ports.access,
+      stores: [...stores, sops],
+      helmVersions: helmfile.version,
+      kustomize: createKustomize(environment),
+    },
     write: { ...operator.ports.write, openHelmfile: async () => helmfile },
     clock: { ...realClock, sleep: (ms, signal) => (ms >= 300_000 ? deadline.promise : realClock.sleep(ms, signal)) },
     onOperation({ steps }) {

@@ -69,6 +69,7 @@ export async function openOperator(
       lock: kubernetes.lock,
       stores: [],
       helmVersions: async () => undefined,
+      kustomize: async () => undefined,
       registry: { architecturesOf: async () => [], hasImage: async () => true },
       storedSnapshots: store,
       close,

@@ -22,7 +22,7 @@ export async function findUpgraders(files: RepositoryFiles, signal: AbortSignal)
     const [file] = texts.find(([, text]) => pattern.test(withoutComments(text))) ?? [];
     if (file === undefined) return [];
 
-    const message = `${name} also upgrades nodes (${file}). Together with talos-chatops, it can take down two at once`;
+    const message = `${name} also upgrades nodes (${file}). It ignores the lock, so two nodes can go down at once`;
     const hint = `Turn off the upgrades of ${name} before talos-chatops changes a node. Diffs are safe.`;
     return [{ code: "other_upgrader", severity: "warning", message, hint }];
   });

@@ -12,6 +12,7 @@ export interface Proposal {
   readonly nodes: readonly ProposedNode[];
   readonly secrets?: ProposedSecrets;
   readonly operations?: object;
+  readonly bootstrap?: object;
   readonly checks?: readonly HealthCheck[];
 }
 
@@ -46,10 +47,10 @@ export function formatSettings(proposals: readonly Proposal[]): string {
   return document.toString({ lineWidth: 0, nullStr: "" });
 }
 
-function clusterSettings({ name, config, nodes, secrets, operations, checks }: Proposal): object {
+function clusterSettings({ name, config, nodes, secrets, operations, checks, bootstrap }: Proposal): object {
   const settings: Record<string, unknown> = { environment: `talos-${name}`, config: withoutEmpty(config) };
   if (nodes.length > 0) settings["nodes"] = new Map(nodes.map(nodeEntry));
-  return { ...settings, ...withoutEmpty({ secrets, operations, checks }) };
+  return { ...settings, ...withoutEmpty({ secrets, operations, checks, bootstrap }) };
 }
 
 function nodeEntry({ name, ...node }: ProposedNode): readonly [name: string, settings: object] {

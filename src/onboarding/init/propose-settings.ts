@@ -12,6 +12,7 @@ import type { Texts } from "../../recipes/trace.ts";
 import { UserError } from "../../shared/errors.ts";
 import { findLayouts, folderOf } from "./find-layouts.ts";
 import { formatSettings, type Proposal } from "./proposal.ts";
+import { withBootstrap } from "./propose-bootstrap.ts";
 import { proposeCluster } from "./propose-cluster.ts";
 import { proposeGenerated } from "./propose-generated.ts";
 import { withSafeguards } from "./propose-safeguards.ts";
@@ -49,7 +50,9 @@ export async function proposeSettings(context: RenderContext, paths?: readonly s
     });
   }
 
-  const completed = proposals.map((proposal) => withSafeguards(proposal, textsOf(proposal, proposals, texts)));
+  const completed = await pMap(proposals, (proposal) =>
+    withBootstrap(withSafeguards(proposal, textsOf(proposal, proposals, texts)), texts, context),
+  );
   return formatSettings(withUniqueNames(completed));
 }
 

@@ -15,7 +15,7 @@ import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "../e
 import type { OperationSpec, PreparePorts } from "../engine/planning/operation-spec.ts";
 import type { PlannedStage } from "../state/planned-stage.ts";
 import { findEtcdStart } from "../steps/bootstrap-etcd.ts";
-import { appPlanners } from "./apps/app-planners.ts";
+import { appPlanners, warnOfLeftovers } from "./apps/app-planners.ts";
 import { planEtcd } from "./plan-etcd.ts";
 import { planKubeconfig } from "./plan-kubeconfig.ts";
 import { planTalos } from "./plan-talos.ts";
@@ -35,7 +35,8 @@ export async function prepareBootstrap(
   const { command, cluster } = spec;
   const { access } = ports;
   const stores = access.stores.map((store) => withRedaction(store, bound.redactor));
-  const source: StageSource = { cluster, context: revision.context, stores, helmVersions: access.helmVersions };
+  const { helmVersions, kustomize } = access;
+  const source: StageSource = { cluster, context: revision.context, stores, helmVersions, kustomize };
 
   const planners: Record<StageName, () => Stage | Promise<Stage>> = {
     talos: async () => {
@@ -66,10 +67,12 @@ export async function prepareBootstrap(
 
   const pending = stages.filter(({ done }) => done === undefined);
   const intent = intentOf(command, traits, []);
+  const fillsCluster = pending.length > 0 && selectedNames.includes("resources");
   const findings = [
     ...observation.nodes.flatMap((node) => gateIdentity(observation, node, intent)),
     ...gateFirstStage(pending[0]?.name, observation),
     ...pending.flatMap(({ stage }) => stage.findings ?? []),
+    ...(fillsCluster ? await warnOfLeftovers(source, spec.earlier) : []),
   ];
 
   const prepared = toPrepared(command, bindParts(bound, stages.flatMap(partsOf)), { observation, tasks: [], findings });

@@ -10,6 +10,7 @@ import type { Abortable } from "../../health/probes.ts";
 import type { Execution } from "../execution/execution.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import type { HelmVersions } from "../ports/helmfile.ts";
+import type { Kustomize } from "../ports/kustomize.ts";
 import type { GraphEntry } from "../state/planned-stage.ts";
 
 export interface Stage {
@@ -46,6 +47,7 @@ export interface StageSource {
   /** Every value that they return is redacted from then on. */
   readonly stores: readonly SecretStore[];
   readonly helmVersions: HelmVersions;
+  readonly kustomize: Kustomize;
 }
 
 export interface StageView extends Abortable {

@@ -90,6 +90,9 @@ const reasons: Readonly<Partial<Record<ErrorCode | RunCode, ReasonText>>> = {
 
 /** The plan comment has the details. */
 const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
+  bootstrap_file_unused: "no stage uses a file in the bootstrap folder",
+  bootstrap_step_missing: "a recipe has a step that bootstrap doesn't do",
+  bootstrap_variable_unset: "a helmfile uses a variable that isn't set",
   budget_blocks_drain: "a PodDisruptionBudget blocks the drain",
   canary_unusable: "the node can't be the canary",
   check_error: "a health check can't be evaluated",
@@ -132,6 +135,7 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   kubernetes_unreadable: "Kubernetes can't be read",
   kubernetes_skew: "the cluster has an unsupported version skew",
   kubernetes_version: "unsupported Kubernetes upgrade path",
+  kustomize_missing: "neither kustomize nor kubectl is installed",
   namespace_incomplete: "a namespace may be missing or incomplete",
   lock_unavailable: "the cluster lock can't be reached",
   machine_not_found: "a machine isn't in maintenance mode",

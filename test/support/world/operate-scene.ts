@@ -133,6 +133,7 @@ export function portsOf(world: World, process: Process, options: RunOptions): Op
       lock,
       stores: [],
       helmVersions: async () => undefined,
+      kustomize: async () => undefined,
       registry: { architecturesOf: async () => [], hasImage: async () => true },
       storedSnapshots: snapshotsInMemory(world.snapshotFiles, { environment: {}, workflow: options.workflow }),
       close: () => undefined,

@@ -3,6 +3,7 @@ import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
 import { openRenderContext } from "../../../config/open-render-context.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { Stage, StageSource } from "../stage.ts";
+import { findLeftovers } from "./find-leftovers.ts";
 import { planApps } from "./plan-apps.ts";
 import { planCrds } from "./plan-crds.ts";
 import { planFlux } from "./plan-flux.ts";
@@ -23,6 +24,12 @@ export function appPlanners(source: StageSource, defaultBranch: RepositoryFiles 
     apps: trusted(planApps),
     flux: trusted(planFlux),
   };
+}
+
+/** Warns of what these stages leave out. Like them, it reads the default branch. */
+export async function warnOfLeftovers(source: StageSource, defaultBranch: RepositoryFiles | undefined) {
+  const context = defaultBranch ? await openRenderContext(defaultBranch, source.context) : source.context;
+  return findLeftovers({ ...source, context });
 }
 
 /**

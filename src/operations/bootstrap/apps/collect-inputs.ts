@@ -30,7 +30,8 @@ export async function collectInputs(releases: readonly Release[], { files, appsD
 const relativePath = /(?<![\w./}-])\.\.?\/[\w./-]*\w\/?(?=["'\s,\]}]|$)/g;
 const pathFromRoot = /(?<="ROOT_DIR" *\}\}\/)\w[\w./-]*(?=["'\s,\]}]|$)/g;
 
-function namedPaths(file: string, text: string): readonly string[] {
+/** Lists the repository paths that a helmfile or one of its templates names. */
+export function namedPaths(file: string, text: string): readonly string[] {
   if (!/\.(ya?ml|gotmpl)$/.test(file)) return [];
   const code = text.replace(/^ *#.*|\{\{-? *\/\*[\s\S]*?\*\//gm, "");
   return [

@@ -1,6 +1,6 @@
 /** Finds the files of the stages from `namespaces` to `flux`, if the settings don't name them. */
 import { posix } from "node:path";
-import type { Cluster } from "../../../cluster/cluster.ts";
+import type { BootstrapSettings } from "../../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
 import { UserError } from "../../../shared/errors.ts";
 
@@ -12,11 +12,19 @@ export interface AppsLayout {
   readonly apps: readonly string[];
 }
 
+interface LayoutSettings {
+  readonly bootstrap?: BootstrapSettings;
+  readonly config: { readonly base: string };
+}
+
 /**
  * Finds the bootstrap folders, resources and helmfiles: from the settings, or else by their usual names.
  * @throws UserError `file_missing` if a folder from the settings has no files
  */
-export async function findAppsLayout({ bootstrap = {}, config }: Cluster, files: RepositoryFiles): Promise<AppsLayout> {
+export async function findAppsLayout(
+  { bootstrap = {}, config }: LayoutSettings,
+  files: RepositoryFiles,
+): Promise<AppsLayout> {
   const findFolder = async (setting: string | undefined, names: readonly [string, ...string[]]) => {
     const near = parentsOf(config.base).flatMap((parent) => names.map((name) => posix.join(parent, name)));
     const candidates = setting ? [setting] : near;

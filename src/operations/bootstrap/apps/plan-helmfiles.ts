@@ -8,6 +8,7 @@ import type { HelmfileCall } from "../../ports/helmfile.ts";
 import type { StageContext, StageSource } from "../stage.ts";
 import { collectInputs } from "./collect-inputs.ts";
 import { findAppsLayout } from "./find-layout.ts";
+import { findVariables } from "./find-variables.ts";
 import { underLock } from "./live-objects.ts";
 import { type Release, readReleases } from "./read-releases.ts";
 import { resolveDocuments } from "./resolve-documents.ts";
@@ -33,6 +34,12 @@ export async function planHelmfiles(stage: "crds" | "apps", source: StageSource)
   const inputs = await collectInputs(releases, { files, appsDirectory, include });
   const variables = await resolveVariables(unresolved, source);
 
+  // Other inputs, such as an app's manifests, can hold templates for other programs.
+  const isTemplate = (path: string) =>
+    path.startsWith(`${directory}/`) || path.endsWith(".gotmpl") || paths.includes(path);
+  const used = findVariables([...inputs].filter(([path]) => isTemplate(path)));
+  const unset = [...used].filter(([name]) => !Object.hasOwn(unresolved, name));
+
   return {
     directory,
     helmfiles,
@@ -40,7 +47,7 @@ export async function planHelmfiles(stage: "crds" | "apps", source: StageSource)
     digestText: createHash("sha256")
       .update(JSON.stringify([helmfiles, [...inputs], unresolved]))
       .digest("hex"),
-    findings: releases.length === 0 ? [] : await gatePrograms(source),
+    findings: releases.length === 0 ? [] : [...(await gatePrograms(source)), ...unset.map(unsetVariable)],
     async callFor(file, context) {
       const { text } = await underLock(() => context.ports.kubernetesControl.kubeconfig(context), context);
       return { file, inputs, variables, kubeconfig: text, onLine: context.detail, signal: context.signal };
@@ -56,6 +63,12 @@ async function resolveVariables(variables: HelmfileCall["variables"], source: St
   const entries = new Map(Object.entries(variables).map(([name, text]) => [name, toScalar(text)]));
   const [resolved] = await resolveDocuments([{ kind: "map", entries }], source);
   return Object.fromEntries([...(resolved?.entries ?? [])].map(([name, value]) => [name, String(toPlain(value))]));
+}
+
+function unsetVariable([name, file]: readonly [string, string]): GateFinding {
+  const message = `${file} uses the variable ${name}, which helmfile won't get`;
+  const hint = `Add ${name} to bootstrap.variables in the settings. If it may be empty, set it to "".`;
+  return { code: "bootstrap_variable_unset", severity: "warning", message, evidence: [], hint };
 }
 
 const installPages = {

@@ -8,8 +8,10 @@ import type { GateFinding } from "../../../health/gate.ts";
 import type { ManifestObject } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Stage, StageSource } from "../stage.ts";
+import { buildKustomization } from "./build-kustomization.ts";
 import { findAppsLayout } from "./find-layout.ts";
 import { applyObjects, countOf, needsApply } from "./live-objects.ts";
+import { readKustomization } from "./read-kustomization.ts";
 import { readNamespaces } from "./read-namespaces.ts";
 import { resolveDocuments } from "./resolve-documents.ts";
 import { textAt, toObject, toPlain, unwrapList } from "./to-object.ts";
@@ -33,11 +35,14 @@ export async function planNamespaces({ cluster, context: { files } }: StageSourc
   };
 }
 
-/** Plans the stage `resources`: renders its files and resolves their secrets. The digest has no secret values. */
+/** Plans the stage `resources`: renders or builds its files, and resolves their secrets. The digest has no secret values. */
 export async function planResources(source: StageSource): Promise<Stage> {
   const { cluster, context } = source;
   const { directory, resources } = await findAppsLayout(cluster, context.files);
   const render = async (file: string) => {
+    const kustomization = await readKustomization(file, context.files);
+    if (kustomization) return buildKustomization(kustomization, source);
+
     if (/\.sops\.ya?ml$/.test(file))
       return withReferences(parseSopsFile(await readRequired(file, context.files), file)).flatMap(unwrapList);
 
@@ -49,13 +54,36 @@ export async function planResources(source: StageSource): Promise<Stage> {
     return parseYaml(text, { file, origins }).flatMap(unwrapList);
   };
 
-  const documents = (await Promise.all(resources.map(render))).flat();
+  const rendered = await Promise.all(resources.map(render));
+  const unbuilt = resources.filter((_, index) => rendered[index] === undefined);
+  if (unbuilt.length > 0) return withoutKustomize(unbuilt);
+
+  const documents = rendered.flatMap((found) => found ?? []);
   const digestText = JSON.stringify(documents.map(toObject));
 
   const resolved = await resolveDocuments(documents, source);
   for (const document of resolved) requireBase64(document);
   const objects = resolved.map(toObject);
   return { ...applyStage(objects, "object", resources.join(", ") || `${directory}/*.yaml.j2`), digestText };
+}
+
+/** A stage that can't tell its objects. It is never done, so its error blocks the command. */
+function withoutKustomize(kustomizations: readonly string[]): Stage {
+  const finding: GateFinding = {
+    code: "kustomize_missing",
+    severity: "error",
+    message: "Cannot build the resources: neither kustomize nor kubectl is on the PATH",
+    evidence: kustomizations,
+    hint: "Install one of them: `brew install kustomize`, or from https://kubernetes.io/docs/tasks/tools/",
+  };
+  return {
+    summary: `apply ${kustomizations.join(", ")}`,
+    digestText: "",
+    findings: [finding],
+    timeoutSeconds: 0,
+    whyDone: async () => undefined,
+    run: () => Promise.reject(new Error("a refused stage was run")),
+  };
 }
 
 /** Requires the `data` of a Secret to be base64. Kubernetes would reject this only after the machines are installed. */

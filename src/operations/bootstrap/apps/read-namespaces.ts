@@ -6,6 +6,7 @@ import { parseYaml } from "../../../config/tree/parse-yaml.ts";
 import type { ManifestObject } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { resolveFrom } from "./find-layout.ts";
+import { kustomizationNames } from "./read-kustomization.ts";
 import { scalarsAt, textAt, toObject, toPlain, unwrapList } from "./to-object.ts";
 
 interface Search {
@@ -46,7 +47,7 @@ export async function readNamespaces(directory: string, files: RepositoryFiles) 
  * @returns undefined if the folder has no kustomization
  */
 async function build(folder: string, given: Namespaces, search: Search): Promise<Namespaces | undefined> {
-  for (const file of ["kustomization.yaml", "kustomization.yml", "Kustomization"].map((name) => `${folder}/${name}`)) {
+  for (const file of kustomizationNames.map((name) => `${folder}/${name}`)) {
     const text = await search.files.read(file);
     if (text === undefined) continue;
     if (search.parents.includes(file)) {

@@ -21,6 +21,7 @@ import type { ClusterLock, LockHolder } from "../../ports/cluster-lock.ts";
 import type { Helmfile, HelmVersions } from "../../ports/helmfile.ts";
 import type { KubeconfigFile } from "../../ports/kubeconfig-file.ts";
 import type { KubernetesControl } from "../../ports/kubernetes-control.ts";
+import type { Kustomize } from "../../ports/kustomize.ts";
 import type { NodeControl } from "../../ports/node-control.ts";
 import type { KeptSnapshot, SnapshotChecks, SnapshotSource, SnapshotStore } from "../../ports/snapshot-store.ts";
 import type { TaskKind } from "../../state/durations.ts";
@@ -57,6 +58,7 @@ export interface ReadAccess {
   readonly lock: Pick<ClusterLock, "read">;
   readonly registry: ImageRegistry;
   readonly helmVersions: HelmVersions;
+  readonly kustomize: Kustomize;
   readonly storedSnapshots: SnapshotSource & SnapshotChecks;
   close(): void;
 }

@@ -1,0 +1,49 @@
+import { configuredSchemes, findReferences } from "../../../config/secrets/find-references.ts";
+import { type ConfigNode, childrenOf, nodeAt } from "../../../config/tree/config-node.ts";
+import { parseYaml } from "../../../config/tree/parse-yaml.ts";
+import { UserError } from "../../../shared/errors.ts";
+import type { StageSource } from "../stage.ts";
+import { collectInputs } from "./collect-inputs.ts";
+import type { Kustomization } from "./read-kustomization.ts";
+import { textAt, toPlain } from "./to-object.ts";
+
+/**
+ * Builds a kustomization's objects. Secret references stay unresolved, so kustomize never sees a secret of a store.
+ * @returns undefined if neither kustomize nor kubectl is installed
+ */
+export async function buildKustomization(
+  { folder, inputs }: Kustomization,
+  { cluster, context, kustomize }: StageSource,
+): Promise<readonly ConfigNode[] | undefined> {
+  const include = cluster.bootstrap?.include ?? [];
+  const included = await collectInputs([], { files: context.files, appsDirectory: "", include });
+  const text = await kustomize(folder, new Map([...included, ...inputs]), context);
+  if (text === undefined) return undefined;
+
+  if (/\{\{[- ]*ENV\b/.test(text)) {
+    throw invalid(folder, "it has a template variable", "Write a secret reference, or move the object to a template.");
+  }
+
+  // The lines of the output aren't those of any file.
+  const origins = text.split("\n").map(() => ({ file: folder }));
+  const documents = parseYaml(text, { file: folder, origins });
+  if (documents.some((document) => hasEncodedReference(document, configuredSchemes(cluster.secrets)))) {
+    throw invalid(folder, "a Secret has a secret reference in base64", "Use stringData instead of secretGenerator.");
+  }
+  return documents;
+}
+
+/** A `secretGenerator` encodes a reference, which would then be applied as the secret itself. */
+function hasEncodedReference(document: ConfigNode, schemes: readonly string[]): boolean {
+  const data = textAt(document, "kind") === "Secret" && nodeAt(document, "data");
+  if (!data) return false;
+
+  return [...childrenOf(data)].some(([, value]) => {
+    const text = Buffer.from(String(toPlain(value)), "base64").toString();
+    return findReferences({ text, quoted: false }, schemes).length > 0;
+  });
+}
+
+function invalid(folder: string, reason: string, hint: string): UserError {
+  return new UserError(`Cannot use the kustomization ${folder}: ${reason}`, { code: "config_invalid", hint });
+}

@@ -1,0 +1,113 @@
+/** What the repository's own bootstrap has and the stages leave out. The plan names it before any disk is written. */
+import { posix } from "node:path";
+import pMap from "p-map";
+import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
+import type { GateFinding } from "../../../health/gate.ts";
+import { isRecipeFile, readRecipes, withoutComments } from "../../../recipes/read-recipes.ts";
+import type { Recipe } from "../../../recipes/recipe.ts";
+import type { StageSource } from "../stage.ts";
+import { namedPaths } from "./collect-inputs.ts";
+import { type AppsLayout, findAppsLayout } from "./find-layout.ts";
+import { kustomizationNames, readKustomization } from "./read-kustomization.ts";
+
+/** Warns of objects in the bootstrap folder that no stage uses, and of recipes that change the cluster in other ways. */
+export async function findLeftovers({ cluster, context: { files } }: StageSource): Promise<readonly GateFinding[]> {
+  const layout = await findAppsLayout(cluster, files);
+  const isUsed = await readUses(layout, cluster.bootstrap?.include ?? [], files);
+
+  const findings: readonly GateFinding[] = [
+    {
+      code: "bootstrap_file_unused",
+      severity: "warning",
+      message: `No stage uses these files in ${layout.directory}`,
+      evidence: await findUnusedFiles(layout, isUsed, files),
+      hint: "Add those that the apps need to bootstrap.resources in the settings. Apply the others after bootstrap.",
+    },
+    {
+      code: "bootstrap_step_missing",
+      severity: "warning",
+      message: "Your recipes have steps that bootstrap doesn't do",
+      evidence: await findOtherSteps(layout, isUsed, files),
+      hint: "Run them yourself. If one has to come before Flux, run the stages up to crds first.",
+    },
+  ];
+  return findings.filter(({ evidence }) => evidence.length > 0);
+}
+
+type IsUsed = (path: string) => boolean;
+
+/** Returns a test for the files that a stage reads, or that one of its templates or hooks names. */
+async function readUses(layout: AppsLayout, include: readonly string[], files: RepositoryFiles): Promise<IsUsed> {
+  const kustomizations = await pMap(layout.resources, (path) => readKustomization(path, files));
+  const templates = layout.resources.filter((_, index) => kustomizations[index] === undefined);
+  const texts = await readAll([...templates, ...layout.crds, ...layout.apps], files);
+
+  const roots = [
+    ...include,
+    ...kustomizations.flatMap((kustomization) => [...(kustomization?.inputs.keys() ?? [])]),
+    ...[...texts].flatMap(([file, text]) => [file, ...namedPaths(file, text)]),
+  ];
+  const words = new Set([...texts.values()].flatMap((text) => withoutComments(text).match(/[\w.-]+/g) ?? []));
+  return (path) => words.has(posix.basename(path)) || roots.some((root) => `${path}/`.startsWith(`${root}/`));
+}
+
+/** A Kubernetes object or a helmfile. Talos' own documents have the version `v1alpha1`, without a group. */
+const appliesSomething = /^apiVersion: *["']?(v1\b|\S+\/)|^releases:|"apiVersion":/m;
+
+async function findUnusedFiles({ directory }: AppsLayout, isUsed: IsUsed, files: RepositoryFiles) {
+  const unused = (await files.list(directory)).filter((path) => !isUsed(path));
+  const kustomizations = unused.filter((path) => kustomizationNames.includes(posix.basename(path)));
+  const folders = kustomizations.map((path) => `${posix.dirname(path)}/`);
+  const isInKustomization = (path: string) => folders.some((folder) => path !== folder && path.startsWith(folder));
+
+  const others = unused.filter((path) => /\.(ya?ml|json|j2|gotmpl)$/.test(path) && !isInKustomization(path));
+  const objects = [...(await readAll(others, files))].filter(([, text]) => appliesSomething.test(text));
+  return [...folders.filter((folder) => !isInKustomization(folder)), ...objects.map(([path]) => path)];
+}
+
+/** Where repositories keep their bootstrap recipes, besides the bootstrap folder. */
+const bootstrapRecipes = /^(\.taskfiles|\.just|\.mise\/tasks|scripts|hack)\/.*bootstrap/i;
+
+/** Names each recipe with a command that no stage replaces. The commands aren't quoted, because they can hold secrets. */
+async function findOtherSteps(layout: AppsLayout, isUsed: IsUsed, files: RepositoryFiles) {
+  const paths = (await files.list("")).filter(
+    (path) => isRecipeFile(path) && (path.startsWith(`${layout.directory}/`) || bootstrapRecipes.test(path)),
+  );
+  const notHooks = paths.filter((path) => !isUsed(path));
+
+  return readRecipes(await readAll(notHooks, files)).flatMap((recipe) => {
+    const commands = pipelinesOf(recipe)
+      .filter((pipeline) => !isReplaced(pipeline, layout))
+      .flatMap((pipeline) => [...pipeline.matchAll(changingCommand)].map(([, tool, verb]) => `${tool} ${verb}`));
+    if (commands.length === 0) return [];
+
+    const title = recipe.tool === "script" ? recipe.file : `${recipe.name} in ${recipe.file}`;
+    return [`${title}: ${[...new Set(commands)].join(", ")}`];
+  });
+}
+
+const changingCommand =
+  /\b(kubectl|helm|flux)(?: +-\S+(?: +[^\s|;&-]\S*)?){0,6}? +(apply|create|replace|patch|delete|label|annotate|scale|exec|install|upgrade|bootstrap)\b/g;
+
+function pipelinesOf({ tool, text }: Recipe): readonly string[] {
+  // The text of a task is JSON.
+  const script = tool === "task" ? text.replace(/\\n|(?<!\\)","/g, "\n") : text;
+  return withoutComments(script)
+    .replace(/(?<!(?:;|\bdo|\bthen) *)\\\n|(?<=\|) *\n/g, " ")
+    .split("\n");
+}
+
+/** Checks whether a pipeline applies what a stage applies too: CRDs, Namespaces or one of the resources. */
+function isReplaced(pipeline: string, { resources }: AppsLayout): boolean {
+  if (/\bhelmfile\b|\bcrds?\b|"Namespace\b|\bcreate (namespace|ns)\b/.test(pipeline)) return true;
+
+  const named = pipeline.match(/(?<=\/)[\w.-]+(?=\/?(?:[\s"'\\]|$))/g) ?? [];
+  return resources.some((path) =>
+    named.some((name) => path.endsWith(`/${name}`) || path.includes(`/${name}/kustomization.`)),
+  );
+}
+
+async function readAll(paths: readonly string[], files: RepositoryFiles): Promise<ReadonlyMap<string, string>> {
+  const read = async (path: string) => [path, (await files.read(path)) ?? ""] as const;
+  return new Map(await pMap(paths, read, { concurrency: 8 }));
+}

@@ -1,0 +1,20 @@
+/** The adapter sets or passes on these. */
+const givenVariable = /^(ROOT_DIR|KUBECONFIG|TMPDIR|PATH|HOME|(HTTPS?|NO)_PROXY)$/i;
+
+const variableCall = /\b(?:env|requiredEnv) +["`](\w+)["`](?! *\)? *\| *default\b)/g;
+
+/**
+ * Finds the environment variables that helmfile's templates read, except for those with a default.
+ * @param texts text by path
+ * @returns the first file that uses each variable, by the variable's name
+ */
+export function findVariables(texts: Iterable<readonly [string, string]>): ReadonlyMap<string, string> {
+  const found = new Map<string, string>();
+  for (const [file, text] of texts) {
+    const actions = text.replace(/^ *#.*/gm, "").match(/\{\{(?!-? *\/\*)[\s\S]*?\}\}/g) ?? [];
+    for (const [, name = ""] of actions.join().matchAll(variableCall)) {
+      if (!givenVariable.test(name) && !found.has(name)) found.set(name, file);
+    }
+  }
+  return found;
+}
