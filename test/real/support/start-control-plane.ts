@@ -37,7 +37,7 @@ export interface ControlPlane {
   readonly port: number;
   readonly url: string;
   readonly authority: Authority;
-  /** Call its `wipe` and `restore` between `stop` and `start`. */
+  /** Call its `wipe` and `restore` between `stop` and `start`: a running API server would keep what it has cached. */
   readonly etcd: RealEtcd;
   /** Returns the text of a kubeconfig. Default: for an admin. */
   kubeconfig(user?: KubernetesUser): string;
