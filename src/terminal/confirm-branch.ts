@@ -31,6 +31,7 @@ export async function confirmBranch(
 
   const branches = await openDefaultBranches(root);
   if (branches === undefined) return repository;
+  if (branches.length === 0) call.output.say("The default branch is unknown. Run `git remote set-head origin --auto`.");
 
   const trusted = await Promise.all(branches.map((branch) => listTrusted(branch, settingsPath(call, root), cluster)));
   const risks = used.filter((line) => !trusted.flat().includes(line));

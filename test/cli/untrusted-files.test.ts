@@ -132,6 +132,15 @@ describe("the CLI on another branch", () => {
     expect(await run("render talos-m01")).toEqual({ asks: true, ran: false });
   });
 
+  test("doesn't take a pushed branch main for the default branch", async () => {
+    const run = await checkOut(settings, program);
+    run.git("update-ref refs/remotes/origin/trunk main");
+    for (const line of ["branch -m main trunk", "branch -m main", "update-ref refs/remotes/origin/main main"]) {
+      run.git(line);
+    }
+    expect(await run("render talos-m01")).toEqual({ asks: true, ran: false });
+  });
+
   const attack = (text: string) => `${text}: > ran\n`;
 
   test.each([

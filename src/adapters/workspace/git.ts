@@ -129,20 +129,29 @@ export async function equalsCommit(folder: string, commit: string): Promise<bool
   return (await runGit(findCheckout(folder) ?? folder, args)) !== undefined;
 }
 
-/** Opens the local and the remote default branch. Returns undefined on that branch, and outside a repository. */
+/**
+ * Opens the local and the remote default branch.
+ *
+ * @returns undefined on that branch, and outside a repository; nothing if the default branch isn't known
+ */
 export async function openDefaultBranches(folder: string): Promise<readonly RepositoryFiles[] | undefined> {
   if (!isInRepository(folder)) return undefined;
 
   const name = await guessDefaultBranch(folder);
-  const fetched = await runGit(folder, ["for-each-ref", "--format=%(refname)", remoteRefs]);
-  const isWrongGuess = fetched && !fetched.split("\n").includes(`${remoteRefs}/${name}`);
-  if (isWrongGuess) return [];
+  if (!(await isOnlyCandidate(folder, name))) return [];
 
   const current = await runGit(folder, ["symbolic-ref", "--quiet", "HEAD"]);
   if (current?.trim() === `refs/heads/${name}`) return undefined;
 
   const refs = [`refs/heads/${name}`, `${remoteRefs}/${name}`];
   return (await Promise.all(refs.map((ref) => openGitRevision(folder, ref)))).filter((files) => files !== undefined);
+}
+
+/** Without `origin/HEAD`, any branch of `origin` can be the default one: a writer may have pushed the name `main`. */
+async function isOnlyCandidate(folder: string, name: string): Promise<boolean> {
+  const listed = await runGit(folder, ["for-each-ref", "--format=%(refname)", remoteRefs]);
+  const fetched = listed?.split("\n").filter((ref) => ref !== "") ?? [];
+  return fetched.includes(`${remoteRefs}/HEAD`) || fetched.every((ref) => ref === `${remoteRefs}/${name}`);
 }
 
 export interface Remote {
