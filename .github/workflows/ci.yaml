@@ -24,7 +24,7 @@ jobs:
         with:
           node-version: 24
       # `npm run test:real` installs its programs with micromamba, and runs kubelets in a user namespace.
-      - uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462 # v2.0.7
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
           micromamba-version: 2.9.0-0
           init-shell: none

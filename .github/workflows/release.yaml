@@ -54,7 +54,7 @@ jobs:
           rules=$(gh api "repos/$GITHUB_REPOSITORY/environments/release" --jq '.protection_rules[].type' || true)
           grep -qx required_reviewers <<< "$rules" || { echo "::error::Add required reviewers to the environment release"; exit 1; }
       # `npm run test:real` installs its programs with micromamba, and runs kubelets in a user namespace.
-      - uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462 # v2.0.7
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
           micromamba-version: 2.9.0-0
           init-shell: none

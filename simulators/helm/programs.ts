@@ -5,11 +5,6 @@ import { basename, delimiter, dirname, join } from "node:path";
 /** Put this first in PATH to use the simulated helm and helmfile. */
 export const simulatedHelmPath = [join(import.meta.dirname, "bin"), dirname(process.execPath)].join(delimiter);
 
-export function hasRealHelm(): boolean {
-  const folders = process.env["PATH"]?.split(delimiter) ?? [];
-  return ["helm", "helmfile"].every((program) => folders.some((folder) => existsSync(join(folder, program))));
-}
-
 /** Replaces the remote charts in a copy of an example. Only the real programs need this. */
 export function useLocalCharts(root: string): void {
   for (const file of globSync("**/bootstrap/helmfile*/*.yaml", { cwd: root }).map((path) => join(root, path))) {

@@ -6,7 +6,7 @@ import { delimiter, join } from "node:path";
 import { generateIdentity, identityToRecipient } from "age-encryption";
 import { expect, onTestFinished, test } from "vitest";
 import { playgroundStore } from "../../playground/start-playground.ts";
-import { hasRealHelm, simulatedHelmPath, useLocalCharts } from "../../simulators/helm/programs.ts";
+import { simulatedHelmPath } from "../../simulators/helm/programs.ts";
 import { changesCluster } from "../../simulators/invariants/lock-invariants.ts";
 import { asObject } from "../../simulators/kubernetes/objects/json.ts";
 import type { SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
@@ -19,9 +19,8 @@ import { startWhole, type WholeScene } from "../support/whole-scene.ts";
 const names = ["talos-m01", "talos-m02", "talos-m03"];
 const releases = ["cilium", "coredns", "spegel", "cert-manager", "external-secrets", "flux-operator", "flux-instance"];
 const bootstrap = "bootstrap --yes --confirm main";
-const helm = hasRealHelm() ? "real helm" : "simulated helm, because the real one isn't installed";
 
-test(`the CLI builds a cluster despite a kill in every stage, and recovers lost nodes (${helm})`, async () => {
+test("the CLI builds a cluster despite a kill in every stage, and recovers lost nodes", async () => {
   const scene = await startWhole({
     empty: true,
     speed: 100,
@@ -197,8 +196,7 @@ async function openCli({ cluster, root }: WholeScene) {
   await writeFile(TALOSCONFIG, cluster.talosconfig);
   const snapshots = { directory: join(HOME, "snapshots"), recipients: [await identityToRecipient(key)] };
   await appendFile(join(root, ".github/talos-chatops.yaml"), `    snapshots: ${JSON.stringify(snapshots)}\n`);
-  if (hasRealHelm()) useLocalCharts(root);
-  const PATH = [...(hasRealHelm() ? [] : [simulatedHelmPath]), process.env["PATH"]].join(delimiter);
+  const PATH = [simulatedHelmPath, process.env["PATH"]].join(delimiter);
   const environment = { ...playgroundStore, HOME, PATH, TALOSCONFIG, TALOS_SNAPSHOT_KEY: key };
   let transcript = "";
   const start = (line: string) => {

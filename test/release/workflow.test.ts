@@ -1,26 +1,8 @@
-/** Runs the scripts of the release workflow with the real git and helm. */
-import { readFileSync } from "node:fs";
+/** Runs the scripts of the release workflow with the real git. */
 import { describe, expect, test } from "vitest";
-import { parse } from "yaml";
-import { findPrograms, runScript } from "../support/installed-programs.ts";
+import { runScript } from "../support/installed-programs.ts";
+import { jobs, scriptOf } from "../support/release-workflow.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
-
-interface Job {
-  readonly needs?: string;
-  readonly environment?: string;
-  readonly permissions: object;
-  readonly steps: readonly { readonly name?: string; readonly run?: string }[];
-}
-
-const jobs: Record<string, Job> = parse(readFileSync(".github/workflows/release.yaml", "utf8")).jobs;
-
-function scriptOf(name: string): string {
-  const step = Object.values(jobs)
-    .flatMap(({ steps }) => steps)
-    .find((one) => one.name === name);
-  if (step?.run === undefined) throw new Error(`there is no step "${name}"`);
-  return step.run;
-}
 
 async function runInClone(lines: readonly string[], variables = {}) {
   const repository = { url: "git+https://github.com/Acme/tool.git" };
@@ -93,27 +75,5 @@ describe("the release workflow", () => {
       "git --git-dir origin.git log -1 --format=%s v1",
     ]);
     expect(run).toMatchObject({ code: 0, stdout: `${commit}\n` });
-  });
-});
-
-describe.skipIf(findPrograms("helm").length === 0)("the released chart", () => {
-  const { image } = parse(readFileSync("deploy/charts/talos-chatops-bot/values.yaml", "utf8"));
-  const DIGEST = `sha256:${"5e".repeat(32)}`;
-
-  async function packageChart(changes = {}) {
-    const HOME = await temporaryFolder();
-    const variables = { HOME, RUNNER_TEMP: HOME, VERSION: image.tag, IMAGE: image.repository, DIGEST, ...changes };
-    return { folder: HOME, ...(await runScript(scriptOf("Package the chart"), ".", variables)) };
-  }
-
-  test("pins the image by its digest", async () => {
-    const { folder, ...run } = await packageChart();
-    expect(run).toMatchObject({ code: 0 });
-    const { stdout } = await runScript(`helm template talos-chatops-bot-${image.tag}.tgz`, folder);
-    expect(stdout.match(/image: .*/g)).toEqual([`image: "${image.repository}:${image.tag}@${DIGEST}"`]);
-  });
-
-  test.each([{ DIGEST: "" }, { IMAGE: "registry.invalid/other" }])("isn't packaged with %j", async (changes) => {
-    expect((await packageChart(changes)).code).toBeGreaterThan(0);
   });
 });

@@ -19,8 +19,7 @@ import { watchCluster } from "./watch-cluster.ts";
 /** For `env://` references. They don't look like secrets, so they are redacted only if they were learned. */
 export const secrets = { PASSWORD: 'correct: "horse" #battery', NOTE: "first line of it\nsecond line of it" };
 
-export const realPath = process.env["PATH"] ?? "";
-export const simulatedPath = simulatedHelmPath + delimiter + realPath;
+export const simulatedPath = [simulatedHelmPath, process.env["PATH"]].join(delimiter);
 
 export const documents = (...objects: readonly object[]) => objects.map((one) => stringify(one)).join("\n---\n");
 

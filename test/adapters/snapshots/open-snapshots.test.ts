@@ -1,49 +1,17 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { existsSync } from "node:fs";
 import { readdir, symlink, writeFile } from "node:fs/promises";
-import { delimiter, join } from "node:path";
-import { buffer } from "node:stream/consumers";
-import { generateX25519Identity, identityToRecipient } from "age-encryption";
-import { S3mini } from "s3mini";
+import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
 import { startArtifactService } from "../../../simulators/services/start-artifact-service.ts";
 import { startHttpService } from "../../../simulators/services/start-http-service.ts";
 import { openArtifacts } from "../../../src/adapters/github/artifacts.ts";
 import { connectGitHub } from "../../../src/adapters/github/connect-github.ts";
-import { openSnapshots, type SnapshotOptions } from "../../../src/adapters/snapshots/open-snapshots.ts";
-import type { SnapshotSettings } from "../../../src/cluster/cluster.ts";
 import { readSettings } from "../../../src/cluster/read-settings.ts";
 import { atEnd } from "../../support/at-end.ts";
 import { startTestGitHub } from "../../support/github.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
-import { signer } from "../../support/signer.ts";
-import { inChunks, makeSnapshot, withSignatures } from "../../support/snapshot.ts";
+import { makeSnapshot, withSignatures } from "../../support/snapshot.ts";
+import { accessKeyId, nameOf, openByDay, recipients } from "../../support/snapshots-by-day.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
-
-const waiting = new AbortController();
-const identity = await generateX25519Identity();
-const recipients = [await identityToRecipient(identity)];
-const [accessKeyId, secretAccessKey] = ["access-key", "secret-key"];
-const environment = {
-  TALOS_SNAPSHOT_KEY: identity,
-  S3_ACCESS_KEY_ID: accessKeyId,
-  S3_SECRET_ACCESS_KEY: secretAccessKey,
-};
-const nameOf = (day: number) => `main-202611${day}T020000Z`;
-
-async function open(settings: Partial<SnapshotSettings>, options: Partial<SnapshotOptions> = {}) {
-  const root = await temporaryFolder();
-  const cluster = { name: "main", snapshots: { recipients, beforeControlPlanes: true, ...settings } };
-  const store = await openSnapshots(cluster, { root, temporaryFolder: root, environment, signer, ...options });
-  return {
-    root,
-    save: (day: number, bytes = makeSnapshot(4), keepsOld = false) =>
-      store.keep({ keepsOld, name: nameOf(day), chunks: inChunks(bytes, 65_536) }, waiting),
-    days: async () => (await store.list(waiting)).map(({ takenAt }) => new Date(takenAt ?? "").getUTCDate()),
-    readLatest: async () => buffer((await store.fetch("latest", waiting)).chunks(waiting)),
-  };
-}
 
 test.each([
   { artifact: true },
@@ -60,7 +28,7 @@ test.each([
 describe("a folder", () => {
   async function folderWith(...days: number[]) {
     const directory = await temporaryFolder({ "main-eu-20200101T000000Z.db": "" });
-    const { save } = await open({ directory });
+    const { save } = await openByDay({ directory });
     for (const day of days) await save(day);
     return directory;
   }
@@ -68,7 +36,7 @@ describe("a folder", () => {
   test("keep() neither counts nor deletes foreign files", async () => {
     const directory = await folderWith(11, 12);
     for (const day of [10, 13, 14]) await writeFile(join(directory, `${nameOf(day)}.db`), "");
-    const { save } = await open({ directory, keep: { last: 3 } });
+    const { save } = await openByDay({ directory, keep: { last: 3 } });
     expect(await save(20)).toMatchObject({ deleted: 0 });
   });
 
@@ -80,7 +48,7 @@ describe("a folder", () => {
     { settings: { keep: { last: 2, days: 5 } }, left: [29, 20, 19, 18] },
   ])("keep() with $settings leaves $left, and other clusters' files", async ({ settings, left }) => {
     const directory = await folderWith(10, 18, 19, 29);
-    const { save, days } = await open({ directory, ...settings });
+    const { save, days } = await openByDay({ directory, ...settings });
     await save(20);
     expect(await days()).toEqual(left);
     expect(await readdir(directory)).toHaveLength(2 * left.length + 1);
@@ -90,17 +58,17 @@ describe("a folder", () => {
     const directory = await folderWith(11);
     await writeFile(join(directory, `${nameOf(12)}.db`), "");
     await symlink(`${nameOf(12)}.db.sig`, join(directory, `${nameOf(12)}.db.sig`));
-    expect(await (await open({ directory })).readLatest()).toEqual(makeSnapshot(4));
+    expect(await (await openByDay({ directory })).readLatest()).toEqual(makeSnapshot(4));
   });
 
   test("keep() deletes nothing before a restore", async () => {
-    const { save, days } = await open({ directory: await folderWith(10, 11), keep: { last: 1 } });
+    const { save, days } = await openByDay({ directory: await folderWith(10, 11), keep: { last: 1 } });
     await save(20, makeSnapshot(4), true);
     expect(await days()).toEqual([20, 11, 10]);
   });
 
   test("keep() deletes nothing if the new snapshot is damaged", async () => {
-    const { save, days } = await open({ directory: await folderWith(10, 11), keep: { last: 1 } });
+    const { save, days } = await openByDay({ directory: await folderWith(10, 11), keep: { last: 1 } });
     await expect(save(20, Buffer.alloc(544))).rejects.toMatchObject({ code: "snapshot_invalid" });
     expect(await days()).toEqual([11, 10]);
   });
@@ -113,58 +81,19 @@ describe("a folder", () => {
     { settings: { directory: "job-backups" }, temporary: undefined },
   ])("keep() with $settings reports temporary: $temporary", async ({ settings, temporary }) => {
     const root = await temporaryFolder();
-    const { save } = await open(settings, { root, jobFolders: [join(root, "job")] });
+    const { save } = await openByDay(settings, { root, jobFolders: [join(root, "job")] });
     expect((await save(20)).temporary).toBe(temporary);
   });
 });
 
 describe("a bucket", () => {
-  const hasMinio = process.env["PATH"]?.split(delimiter).some((folder) => existsSync(join(folder, "minio")));
-
-  async function startMinio(): Promise<string> {
-    const folder = await temporaryFolder();
-    const { url, close } = await startHttpService(() => ({ status: 404 }));
-    await close();
-    const login = { MINIO_ROOT_USER: accessKeyId, MINIO_ROOT_PASSWORD: secretAccessKey };
-    const env = { PATH: process.env["PATH"], HOME: folder, MINIO_BROWSER: "off", MINIO_UPDATE: "off", ...login };
-    const server = spawn("minio", ["server", "--address", new URL(url).host, join(folder, "data")], {
-      env,
-      stdio: "ignore",
-    });
-    atEnd(async () => void (server.kill("SIGKILL") && (await once(server, "exit"))));
-    const s3 = new S3mini({ endpoint: `${url}/backups`, region: "us-east-1", accessKeyId, secretAccessKey });
-    await expect.poll(() => s3.createBucket()).toBe(true);
-    return `${url}/backups`;
-  }
-
-  test("uploads, lists, deletes and restores with a real MinIO", async ({ skip }) => {
-    skip(!hasMinio, "minio isn't installed");
-    const url = await startMinio();
-    const { save, days, readLatest, root } = await open({ s3: { url, prefix: "talos/etcd" }, keep: { last: 2 } });
-    expect(await days()).toEqual([]);
-    await save(18);
-    await save(19);
-    const inTwoParts = makeSnapshot(17_000);
-    expect(await save(20, inTwoParts)).toMatchObject({
-      location: `${url}/talos/etcd/${nameOf(20)}.db.age`,
-      deleted: 1,
-    });
-    expect(await days()).toEqual([20, 19]);
-    expect(inTwoParts.equals(await readLatest())).toBe(true);
-    expect(await readdir(root)).toEqual([]);
-    expect(await (await open({ s3: { url } })).days()).toEqual([]);
-    await expect((await open({ s3: { url: `${url}-typo` } })).days()).rejects.toThrow("doesn't exist");
-    const wrongKey = await open({ s3: { url } }, { environment: { ...environment, S3_SECRET_ACCESS_KEY: "wrong" } });
-    await expect(wrongKey.save(21)).rejects.toThrow("403 SignatureDoesNotMatch");
-  });
-
   test.each([
     { what: "refuses it", status: 403, body: `<Error><Message>${accessKeyId}</Message></Error>` },
     { what: "loses it", status: 200, body: "<ListBucketResult><KeyCount>0</KeyCount></ListBucketResult>" },
   ])("keep() sends an encrypted file, and fails if the server $what", async (answer) => {
     const { url, close, requests } = await startHttpService(() => answer);
     atEnd(close);
-    const { save, root } = await open({ s3: { url: `${url}/backups` } });
+    const { save, root } = await openByDay({ s3: { url: `${url}/backups` } });
     const message = expect.not.stringContaining(accessKeyId);
     await expect(save(20)).rejects.toMatchObject({ code: "snapshot_store_failed", message });
     expect(requests[0]?.text).toMatch(/^age-encryption/);
@@ -187,7 +116,7 @@ describe("a bucket", () => {
       return broken.test(path) ? answer : { status: 200, body: content };
     });
     atEnd(close);
-    return open({ s3: { url: `${url}/backups` } });
+    return openByDay({ s3: { url: `${url}/backups` } });
   }
 
   test.each([
@@ -212,7 +141,7 @@ describe("a bucket", () => {
   test("list() doesn't take a web page for an empty bucket", async () => {
     const { url, close } = await startHttpService(() => ({ status: 200, body: "<html><body>Log in</body></html>" }));
     atEnd(close);
-    await expect((await open({ s3: { url } })).days()).rejects.toMatchObject({ code: "snapshot_store_failed" });
+    await expect((await openByDay({ s3: { url } })).days()).rejects.toMatchObject({ code: "snapshot_store_failed" });
   });
 });
 
@@ -236,7 +165,7 @@ describe("artifacts", () => {
     vi.spyOn(process.stdout, "write").mockReturnValue(true);
     return {
       repository,
-      ...(await open({ artifact: true, keep: { last: 1 } }, { openArtifacts: async () => artifacts })),
+      ...(await openByDay({ artifact: true, keep: { last: 1 } }, { openArtifacts: async () => artifacts })),
     };
   }
 

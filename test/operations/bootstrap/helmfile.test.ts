@@ -1,74 +1,17 @@
-import { chmodSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { chmodSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { beforeEach, describe, expect, test } from "vitest";
-import { hasRealHelm, localChart } from "../../../simulators/helm/programs.ts";
-import type { SimulatedKubernetes } from "../../../simulators/kubernetes/simulated-kubernetes.ts";
-import { documents, realPath, simulatedPath, startApps } from "../../support/apps-scene.ts";
+import { describe, expect, test } from "vitest";
+import { simulatedPath, startApps } from "../../support/apps-scene.ts";
+import { helmfile, hook, release, revisions, testHelmfile } from "../../support/helmfile-behaviour.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
-
-const file = "bootstrap/helmfile.d/01-apps.yaml";
-const release = (name: string, more = {}) => ({ name, namespace: "default", chart: localChart("app"), ...more });
-const helmfile = (...releases: readonly object[]) => ({ [file]: documents({ releases }) });
-const hook = (script: string) => ({
-  hooks: [{ events: ["postsync"], command: "sh", args: ["-c", script], showlogs: true }],
-});
 
 const record = (status: string) => ({
   apiVersion: "v1",
   kind: "Secret",
   metadata: { name: "sh.helm.release.v1.web.v1", labels: { owner: "helm", name: "web", version: "1", status } },
 });
-const revisions = (kubernetes: SimulatedKubernetes) =>
-  kubernetes
-    .list("secrets", "default")
-    .map(({ metadata }) => `${metadata.name.slice("sh.helm.release.v1.".length)} ${metadata.labels?.["status"]}`);
 
-describe.each([
-  { programs: "simulated", path: simulatedPath, isInstalled: true },
-  { programs: "real", path: realPath, isInstalled: hasRealHelm() },
-])("with the $programs helmfile", ({ path, isInstalled }) => {
-  beforeEach(({ skip }) => skip(!isInstalled, "helm and helmfile aren't on the PATH"));
-
-  test("bootstrap crds applies only the CRDs, and is done while they exist", async () => {
-    const { kubernetes, run, plan } = await startApps(helmfile(release("web")), { path, bootstrap: { crds: [file] } });
-    expect((await run("crds")).steps).toMatchObject([{ detail: "1 of 1 CRD applied" }]);
-    expect(kubernetes.get("configmaps", "web-settings", "default")).toBeUndefined();
-    expect((await plan("crds")).stages).toMatchObject([{ unchanged: true }]);
-    kubernetes.delete("customresourcedefinitions", "servicemonitors.monitoring.coreos.com");
-    expect((await plan("crds")).stages).toMatchObject([{ unchanged: false }]);
-  });
-
-  test("bootstrap apps follows needs, and repeats only the release whose hook failed", async () => {
-    const web = release("web", { needs: ["db"], ...hook('cat "$HOME/fixed"') });
-    const files = helmfile(web, release("db"), release("old", { installed: false }));
-    const { kubernetes, home, run, plan } = await startApps(files, { path });
-    expect((await run("apps")).reason).toMatchObject({
-      code: "helmfile_failed",
-      message: expect.stringMatching(/web: .*hook.*fixed: No such file/),
-    });
-    expect(revisions(kubernetes)).toEqual(["db.v1 deployed", "web.v1 deployed"]);
-    writeFileSync(join(home, "fixed"), "");
-    expect((await run("apps")).state).toBe("succeeded");
-    expect(revisions(kubernetes)).toEqual(["db.v1 deployed", "web.v1 superseded", "web.v2 deployed"]);
-    expect((await plan("apps")).stages).toMatchObject([{ unchanged: true }]);
-  });
-
-  test("a hook gets the variables but no token, and its output is redacted", async () => {
-    const script =
-      '#!/bin/sh\nenv > "$HOME/env"; cp "$KUBECONFIG" "$HOME/key"; echo "is $A"; echo "$B"; cat "$KUBECONFIG"';
-    const files = { ...helmfile(release("web", hook("../show.sh"))), "bootstrap/show.sh": script };
-    const bootstrap = { variables: { A: "env://PASSWORD", B: "env://NOTE" } };
-    const { home, temporary, log, run } = await startApps(files, { path, bootstrap });
-    expect((await run("apps")).state).toBe("succeeded");
-    const environment = readFileSync(join(home, "env"), "utf8");
-    expect(environment).toContain("A=correct");
-    expect(environment).not.toMatch(/GITHUB_TOKEN|PASSWORD/);
-    const [, key = ""] = /client-key-data\W+\S{60}(\S{20})/.exec(readFileSync(join(home, "key"), "utf8")) ?? [];
-    expect(log.join("\n")).toContain("web: hook[postsync] logs | is ");
-    for (const text of ["horse", "line of it", key]) expect(log.join("\n")).not.toContain(text);
-    expect(readdirSync(temporary)).toEqual([]);
-  });
-});
+describe("with the simulated helmfile", () => testHelmfile(simulatedPath));
 
 describe("bootstrap apps", () => {
   test("removes a pending revision only if it started that release", async () => {

@@ -18,7 +18,8 @@ export const packages = {
   ],
   // The release of Debian or Ubuntu decides their versions: it withdraws a version as soon as it has a fix for it.
   debian: ["busybox-static", "containerd"],
-  python: ["minijinja==3.1.0"],
+  // The version whose output our templates promise.
+  python: ["minijinja==2.24.0"],
 } as const;
 
 /** The folder into which one source's packages are installed. */

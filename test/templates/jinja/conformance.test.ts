@@ -1,27 +1,9 @@
-import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { z } from "zod";
 import { UserError } from "../../../src/shared/errors.ts";
+import { definitions, environment, type Row, table } from "./conformance-table.ts";
 import { plainSettings, renderText } from "./render-text.ts";
 
-// minijinja-cli 2.24.0 wrote every `expected` text and fails on every `refused` template.
-// `unsupported` is the feature that our error must name.
-const rowSchema = z.object({
-  template: z.string(),
-  others: z.record(z.string(), z.string()).default({}),
-  settings: z.record(z.string(), z.union([z.string(), z.boolean()])).default({}),
-  expected: z.string().optional(),
-  unsupported: z.string().optional(),
-  refused: z.string().optional(),
-});
-const table = z
-  .record(z.string(), z.array(rowSchema))
-  .parse(JSON.parse(readFileSync(new URL("goldens/conformance.json", import.meta.url), "utf8")));
-
-const environment = { A: "1", EMPTY: "", "a.b": "dotted", NAME: "Cluster-ä" };
-const definitions = { name: "Bob", num: "7" };
-
-async function outcome(row: z.infer<typeof rowSchema>): Promise<string> {
+async function outcome(row: Row): Promise<string> {
   const settings = { ...plainSettings, ...row.settings };
   try {
     return (await renderText(row.template, { others: row.others, settings, environment, definitions })).text;

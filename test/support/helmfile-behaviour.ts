@@ -1,0 +1,62 @@
+/** What bootstrap does with helmfile. The simulated and the real programs must both pass these tests. */
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { localChart } from "../../simulators/helm/programs.ts";
+import type { SimulatedKubernetes } from "../../simulators/kubernetes/simulated-kubernetes.ts";
+import { documents, startApps } from "./apps-scene.ts";
+
+const file = "bootstrap/helmfile.d/01-apps.yaml";
+export const release = (name: string, more = {}) => ({ name, namespace: "default", chart: localChart("app"), ...more });
+export const helmfile = (...releases: readonly object[]) => ({ [file]: documents({ releases }) });
+export const hook = (script: string) => ({
+  hooks: [{ events: ["postsync"], command: "sh", args: ["-c", script], showlogs: true }],
+});
+
+export const revisions = (kubernetes: SimulatedKubernetes) =>
+  kubernetes
+    .list("secrets", "default")
+    .map(({ metadata }) => `${metadata.name.slice("sh.helm.release.v1.".length)} ${metadata.labels?.["status"]}`);
+
+/** Declares the tests for the helm and helmfile that are first in this `PATH`. */
+export function testHelmfile(path: string): void {
+  test("bootstrap crds applies only the CRDs, and is done while they exist", async () => {
+    const { kubernetes, run, plan } = await startApps(helmfile(release("web")), { path, bootstrap: { crds: [file] } });
+    expect((await run("crds")).steps).toMatchObject([{ detail: "1 of 1 CRD applied" }]);
+    expect(kubernetes.get("configmaps", "web-settings", "default")).toBeUndefined();
+    expect((await plan("crds")).stages).toMatchObject([{ unchanged: true }]);
+    kubernetes.delete("customresourcedefinitions", "servicemonitors.monitoring.coreos.com");
+    expect((await plan("crds")).stages).toMatchObject([{ unchanged: false }]);
+  });
+
+  test("bootstrap apps follows needs, and repeats only the release whose hook failed", async () => {
+    const web = release("web", { needs: ["db"], ...hook('cat "$HOME/fixed"') });
+    const files = helmfile(web, release("db"), release("old", { installed: false }));
+    const { kubernetes, home, run, plan } = await startApps(files, { path });
+    expect((await run("apps")).reason).toMatchObject({
+      code: "helmfile_failed",
+      message: expect.stringMatching(/web: .*hook.*fixed: No such file/),
+    });
+    expect(revisions(kubernetes)).toEqual(["db.v1 deployed", "web.v1 deployed"]);
+    writeFileSync(join(home, "fixed"), "");
+    expect((await run("apps")).state).toBe("succeeded");
+    expect(revisions(kubernetes)).toEqual(["db.v1 deployed", "web.v1 superseded", "web.v2 deployed"]);
+    expect((await plan("apps")).stages).toMatchObject([{ unchanged: true }]);
+  });
+
+  test("a hook gets the variables but no token, and its output is redacted", async () => {
+    const script =
+      '#!/bin/sh\nenv > "$HOME/env"; cp "$KUBECONFIG" "$HOME/key"; echo "is $A"; echo "$B"; cat "$KUBECONFIG"';
+    const files = { ...helmfile(release("web", hook("../show.sh"))), "bootstrap/show.sh": script };
+    const bootstrap = { variables: { A: "env://PASSWORD", B: "env://NOTE" } };
+    const { home, temporary, log, run } = await startApps(files, { path, bootstrap });
+    expect((await run("apps")).state).toBe("succeeded");
+    const environment = readFileSync(join(home, "env"), "utf8");
+    expect(environment).toContain("A=correct");
+    expect(environment).not.toMatch(/GITHUB_TOKEN|PASSWORD/);
+    const [, key = ""] = /client-key-data\W+\S{60}(\S{20})/.exec(readFileSync(join(home, "key"), "utf8")) ?? [];
+    expect(log.join("\n")).toContain("web: hook[postsync] logs | is ");
+    for (const text of ["horse", "line of it", key]) expect(log.join("\n")).not.toContain(text);
+    expect(readdirSync(temporary)).toEqual([]);
+  });
+}
