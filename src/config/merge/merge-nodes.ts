@@ -1,4 +1,5 @@
 import { canonicalSpelling, zeroSpelling } from "../fields/canonical-spelling.ts";
+import type { Field } from "../fields/field.ts";
 import { mergeUrls } from "../fields/merge-url.ts";
 import { anyScheme, findReferences } from "../secrets/find-references.ts";
 import { type ConfigNode, isNull, type MapNode, type ScalarNode } from "../tree/config-node.ts";
@@ -97,9 +98,13 @@ function mergeScalars(base: ScalarNode, patch: ScalarNode, place: MergePlace): S
   return patch;
 }
 
+/** Go can't decode an empty text as one of these. So it stays in the merged config, where validation reports it. */
+const refusesEmptyText: readonly Field["kind"][] = ["bool", "int", "file-mode", "duration"];
+
 /** Whether Go decodes the value to zero, which a merge takes for "not given". */
 function isZero({ value, text }: ScalarNode, { field }: MergePlace): boolean {
-  if (value === null || value === "") return true;
+  if (value === null) return true;
+  if (value === "") return field === undefined || !refusesEmptyText.includes(field.kind);
   if (field === undefined || field.kind === "any") return value === 0;
   return canonicalSpelling(text, field) === zeroSpelling(field);
 }

@@ -1,0 +1,1 @@
+machine: {time: {bootTimeout: ""}, features: {kubePrism: {port: ""}}}
