@@ -64,7 +64,10 @@ function describeConfig(machine: Machine, id: string, bytes: Uint8Array | undefi
   const protoSpec = toBinary(MachineConfigSpecSchema, create(MachineConfigSpecSchema, { yamlMarshalled: bytes }));
   const config = { ...describeResource("MachineConfigs.config.talos.dev", id, {}), protoSpec };
   if (!machine.profile.configAsYamlString) return [{ ...config, yamlSpec: text }];
-  return [{ ...config, yamlSpec: encodeYamlSpec(text), annotations: { "talos.dev/yaml-spec": "" } }];
+
+  // Our library doesn't indent a block at the top of a document, and talosctl would read that as an empty text.
+  const yamlSpec = encodeYamlSpec({ spec: text }).slice("spec: ".length);
+  return [{ ...config, yamlSpec, annotations: { "talos.dev/yaml-spec": "" } }];
 }
 
 function describeVirtualAddress(address: string): ResourceDescription {
