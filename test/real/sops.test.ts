@@ -9,6 +9,7 @@ import { awkwardText } from "../support/arbitrary-config.ts";
 import { plainNode } from "../support/plain-config.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 import { generateAgeKey } from "./support/generate-age-key.ts";
+import { quoteInAscii } from "./support/quote-in-ascii.ts";
 import { outputOf } from "./support/run-program.ts";
 
 const plain = readFileSync("test/config/sops/plain.yaml", "utf8");
@@ -71,18 +72,12 @@ test("decryptSops() agrees with sops on numbers, times and other values that YAM
 
 test("decryptSops() agrees with sops on awkward keys and texts", async () => {
   const { file, recipient } = await generateAgeKey();
-  // sops itself doesn't write these correctly.
-  const text = awkwardText.filter((one) => one !== "<<" && !/^\t.*\n/s.test(one));
+  // sops can't read these back itself.
+  const text = awkwardText.filter((one) => one !== "<<" && !(/^\s/.test(one) && one.includes("\n")));
   const entries = fc.sample(fc.tuple(text, text), { numRuns: 300, seed: 1 });
-  const maps = entries.map(([key, value]) => `{${quote(key)}: ${quote(value)}}`).join(", ");
+  const maps = entries.map(([key, value]) => `{${quoteInAscii(key)}: ${quoteInAscii(value)}}`).join(", ");
 
   const encrypted = await encrypt(`secret: [${maps}]\nopen_unencrypted: [${maps}]\n`, ["--age", recipient]);
 
   expect(await ours(encrypted, file)).toEqual(await theirs(encrypted, file));
 });
-
-/** Writes a YAML string in ASCII. */
-function quote(text: string): string {
-  const escapes = [...text].map((character) => `\\U${character.codePointAt(0)?.toString(16).padStart(8, "0")}`);
-  return `"${escapes.join("")}"`;
-}

@@ -1,0 +1,113 @@
+/** The simulated nodes must look like Talos to its own client too, and not only to ours. */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { parse, parseAllDocuments } from "yaml";
+import { minimalConfig } from "../../simulators/talos/state/minimal-config.ts";
+import { startFreeCluster } from "../support/start-cluster.ts";
+import { temporaryFolder } from "../support/temporary-folder.ts";
+import { runProgram } from "./support/run-program.ts";
+import { talosctlVersion as version } from "./support/talosctl.ts";
+
+const controlPlanes = ["m1", "m2", "m3"];
+
+async function start() {
+  const cluster = await startFreeCluster({
+    nodes: [
+      ...controlPlanes.map((name) => ({ name, role: "controlplane" as const, version })),
+      { name: "w1", role: "worker", version },
+      { name: "new", role: "worker", version, maintenance: true },
+    ],
+  });
+  const directory = await temporaryFolder({
+    admin: cluster.talosconfig,
+    reader: cluster.createTalosconfig({ roles: ["os:reader"] }),
+    "worker.yaml": minimalConfig("worker"),
+    "changed.yaml": minimalConfig("worker").replace("certSANs: []", "certSANs: [added.example.com]"),
+  });
+
+  const run = (line: string, nodes: string, TALOSCONFIG = "admin") =>
+    runProgram("talosctl", [...line.split(" "), "--nodes", nodes], { directory, environment: { TALOSCONFIG } });
+  /** Runs a command that must succeed on these nodes, and returns all that it printed. */
+  const talosctl = async (line: string, ...names: string[]) => {
+    const { code, stdout, stderr } = await run(line, names.map((name) => cluster.node(name).address).join());
+    expect(code, stderr).toBe(0);
+    return stdout + stderr;
+  };
+  return { cluster, directory, run, talosctl };
+}
+
+test("talosctl reads versions, resources and services through a control plane node", async () => {
+  const { talosctl } = await start();
+
+  expect((await talosctl("version --short", "m2", "w1")).match(/Tag: +\S+/g)).toEqual(
+    Array(2).fill(expect.stringContaining(version)),
+  );
+  expect(parse(await talosctl("get machinestatus -o yaml", "w1")).spec).toMatchObject({
+    stage: "running",
+    status: { ready: true },
+  });
+  expect(parse(await talosctl("get machineconfig v1alpha1 -o yaml", "w1")).spec).toBe(minimalConfig("worker"));
+  const members = parseAllDocuments(await talosctl("get members -o yaml", "m1"));
+  expect(members.map((member) => member.getIn(["spec", "hostname"]))).toEqual([...controlPlanes, "w1"]);
+  expect(await talosctl("service", "m1")).toMatch(/etcd +Running +OK/);
+});
+
+test("talosctl reads etcd, and verifies its snapshot", async () => {
+  const { cluster, run, talosctl } = await start();
+
+  expect((await talosctl("etcd members", "m1")).match(/\bm\d\b/g)?.toSorted()).toEqual(controlPlanes);
+  expect(await talosctl("etcd status", "m1")).toContain("MB");
+  expect(await talosctl("etcd snapshot etcd.db", "m1")).toMatch(/snapshot info: hash \w+, revision [1-9]/);
+  expect(await run("etcd members", cluster.node("w1").address)).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining("only available on control plane nodes"),
+  });
+});
+
+test("talosctl changes a config, but not in a dry run or as a reader", async () => {
+  const { cluster, run, talosctl } = await start();
+  const live = () => talosctl("get machineconfig v1alpha1 -o yaml", "w1");
+
+  expect(await talosctl("apply-config --dry-run --file changed.yaml", "w1")).toMatch(/^\+ +- added.example.com$/m);
+  expect(await run("apply-config --file changed.yaml", cluster.node("w1").address, "reader")).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining("PermissionDenied"),
+  });
+  expect(await live()).not.toContain("added.example.com");
+
+  expect(await talosctl("apply-config --file changed.yaml", "w1")).toContain("without a reboot");
+  expect(await live()).toContain("added.example.com");
+});
+
+test("talosctl upgrades a node and rolls it back", async () => {
+  const { cluster, run, talosctl } = await start();
+  const state = async () => (await run("get members w1 -o yaml", cluster.node("w1").address)).stdout;
+  const status = async () => (await run("get machinestatus", cluster.node("w1").address)).stdout;
+
+  await talosctl("upgrade --wait=false --image ghcr.io/siderolabs/installer:v1.12.99", "w1");
+  await expect.poll(state).toContain("v1.12.99");
+  await expect.poll(status).toMatch(/running +true/);
+
+  await talosctl("rollback", "w1");
+  await expect.poll(state).toContain(version);
+});
+
+test("talosctl installs a machine in maintenance mode", async () => {
+  const { cluster, run } = await start();
+  const { endpoint, address } = cluster.node("new");
+
+  expect((await run("get disks --insecure", endpoint)).stdout).toContain("nvme0n1");
+  expect(await run("apply-config --insecure --file worker.yaml", endpoint)).toMatchObject({ code: 0 });
+
+  await expect.poll(async () => (await run("get machinestatus", address)).stdout).toMatch(/running +true/);
+});
+
+test("talosctl downloads a kubeconfig", async () => {
+  const { cluster, directory, talosctl } = await start();
+
+  await talosctl("kubeconfig kubeconfig", "m1");
+
+  const { clusters } = parse(await readFile(join(directory, "kubeconfig"), "utf8"));
+  expect(atob(clusters[0].cluster["certificate-authority-data"])).toBe(cluster.kubernetesAuthority.certificate);
+});
