@@ -122,7 +122,9 @@ const finalStates: Readonly<Record<NodeState, Cell>> = {
 };
 
 function nodeCells({ name, state, steps, reason }: Safe<NodeProgress>): readonly Cell[] {
-  const verified = steps.findLast((step) => step.name === "verify" && step.state === "done")?.detail;
+  // The last verification of a failed node can be that of its revert.
+  const outcome = state === "failed" ? "failed" : "done";
+  const verified = steps.findLast((step) => step.name === "verify" && step.state === outcome)?.detail;
   return [
     { text: logText(name) },
     finalStates[state],

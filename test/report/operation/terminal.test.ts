@@ -153,6 +153,19 @@ describe("progressEvents()", () => {
 });
 
 describe("renderTerminalResult()", () => {
+  it("says why a reverted node has failed, not how its revert ended", () => {
+    const steps = [
+      step("verify", 0, 60, { state: "failed", detail: "kube-scheduler is not ready" }),
+      step("revert", 60, 1),
+      step("verify", 61, 45, { detail: "healthy for 45 s" }),
+    ];
+    const reverted = progress({ state: "failed", nodes: [progressNode("talos-m01", { state: "failed", steps })] });
+
+    expect(renderTerminalResult(reverted, { lines: [] }, plain)).toMatch(
+      /talos-m01 +failed .* kube-scheduler is not ready$/m,
+    );
+  });
+
   it("shows each node's outcome and the next step", () => {
     expectGolden("terminal-result-failed.txt", renderTerminalResult(failed, { lines: [] }, plain));
   });
