@@ -54,7 +54,15 @@ export interface ExampleCluster {
 
 /** Renders the configs, applies the drift and starts the nodes. */
 export async function startExampleCluster(options: ExampleOptions): Promise<ExampleCluster> {
-  const { root, secrets, scheme = "ak", drift = {}, speed = 1, clock = systemClock, signal } = options;
+  const { speed = 1, clock = systemClock } = options;
+  const { cluster, files, stores, nodes } = await describeExample(options);
+  const simulated = await startSimulatedCluster({ name: cluster.name, nodes, speed, clock });
+  return { cluster: { ...cluster, maintenanceAddresses: simulated.maintenanceAddresses }, files, stores, simulated };
+}
+
+/** Reads a repository, and describes the machines that it is meant for. */
+export async function describeExample(options: ExampleOptions) {
+  const { root, secrets, scheme = "ak", drift = {}, signal } = options;
   const files = await openWorkspace(root);
   const cluster = chooseCluster(await readSettings(files, { signal }), {});
   const stores = [
@@ -66,8 +74,7 @@ export async function startExampleCluster(options: ExampleOptions): Promise<Exam
     ...simulate(node, drift[node.node.name] ?? {}),
     maintenance: options.empty ?? false,
   }));
-  const simulated = await startSimulatedCluster({ name: cluster.name, nodes, speed, clock });
-  return { cluster: { ...cluster, maintenanceAddresses: simulated.maintenanceAddresses }, files, stores, simulated };
+  return { cluster, files, stores, nodes };
 }
 
 async function desireAll(

@@ -11,7 +11,7 @@ import { waitForConfig } from "./lifecycle/boot.ts";
 import { syncEtcd } from "./lifecycle/etcd-member.ts";
 import { type Timing, usualTiming } from "./lifecycle/timing.ts";
 import { describeMachine } from "./resources/describe-machine.ts";
-import { bindListeners, type Listener } from "./server/bind-listeners.ts";
+import { bindListeners, bindOn, type Listener } from "./server/bind-listeners.ts";
 import { createConnections } from "./server/node-connections.ts";
 import { SimulatedNode } from "./simulated-node.ts";
 import { kubernetesAuthority, readDiskSelector } from "./state/cluster-config.ts";
@@ -60,6 +60,8 @@ export interface ClusterOptions {
   readonly name?: string;
   /** The port of all nodes. Pass 50000 if clients can't use another. Default: a free port. */
   readonly port?: number;
+  /** Listens on each node's `address`, which this host must have, instead of on loopback. */
+  readonly ownAddresses?: boolean;
   /** Default: the system clock. */
   readonly clock?: Clock;
   /** How much faster than `clock` boots, installs and elections run. Default: 1. */
@@ -91,7 +93,7 @@ export interface TalosconfigOptions extends Partial<ClientRequest> {
   readonly signer?: Authority;
 }
 
-export interface SimulatedCluster {
+export interface SimulatedTalos {
   readonly name: string;
   /** The Talos API's CA. */
   readonly authority: Authority;
@@ -103,7 +105,6 @@ export interface SimulatedCluster {
   readonly maintenanceAddresses: Readonly<Record<string, string>>;
   readonly nodes: readonly SimulatedNode[];
   readonly etcd: Etcd;
-  readonly kubernetes: SimulatedKubernetes;
   readonly images: ImageSource;
   /** The machines' clock. */
   readonly clock: Clock;
@@ -118,10 +119,31 @@ export interface SimulatedCluster {
   stop(): Promise<void>;
 }
 
+export interface SimulatedCluster extends SimulatedTalos {
+  readonly kubernetes: SimulatedKubernetes;
+}
+
 const defaultVersion = "v1.13.8";
 
 /** Rejects with a RangeError for an unsupported version. Also rejects if it can't bind a loopback address. */
 export async function startSimulatedCluster(options: ClusterOptions): Promise<SimulatedCluster> {
+  const talos = await startSimulatedTalos(options);
+  const { view, nodes, clock, invariants, stop: stopNodes } = talos;
+  const networkClock = options.clock ?? systemClock;
+  const kubernetes = await attachKubernetes(view, nodes, { ...options.kubernetes, clock, networkClock });
+  noteKubernetesWrites(invariants, kubernetes);
+
+  const stop = async () => {
+    invariants.end();
+    await kubernetes.stop();
+    await stopNodes();
+  };
+  // A copy would freeze the getters.
+  return Object.assign(talos, { kubernetes, stop });
+}
+
+/** Like `startSimulatedCluster`, but leaves Kubernetes to the caller. */
+export async function startSimulatedTalos(options: Omit<ClusterOptions, "kubernetes">): Promise<SimulatedTalos> {
   const { name = "main", clock = systemClock } = options;
   for (const { version = defaultVersion } of options.nodes) versionProfile(version);
   const authority = createAuthority({ organization: "talos" });
@@ -136,8 +158,6 @@ export async function startSimulatedCluster(options: ClusterOptions): Promise<Si
     const { listener, rbac = true } = placeOf(places, index);
     return new SimulatedNode({ listener, machine, authority, clock, rbac, neighbours: { backend } });
   });
-  const kubernetes = await attachKubernetes(view, nodes, { ...options.kubernetes, clock: life, networkClock: clock });
-  noteKubernetesWrites(invariants, kubernetes);
   const endpoints = nodes.filter((node) => node.role === "controlplane").map((node) => node.endpoint);
   const createTalosconfig = (config: TalosconfigOptions) => writeTalosconfig(name, authority, { endpoints, ...config });
   return {
@@ -147,7 +167,6 @@ export async function startSimulatedCluster(options: ClusterOptions): Promise<Si
       return view.etcd;
     },
     images,
-    kubernetes,
     nodes,
     view,
     get kubernetesAuthority() {
@@ -163,7 +182,6 @@ export async function startSimulatedCluster(options: ClusterOptions): Promise<Si
     stop: async () => {
       invariants.end();
       connections.close();
-      await kubernetes.stop();
       await Promise.all(nodes.map((node) => node.stop()));
     },
   };
@@ -171,8 +189,10 @@ export async function startSimulatedCluster(options: ClusterOptions): Promise<Si
 
 type PlacedNode = NodeOptions & { readonly address: string; readonly listener: Listener };
 
-async function placeNodes({ nodes, port = 0 }: ClusterOptions): Promise<readonly PlacedNode[]> {
-  const listeners = await bindListeners(nodes.length, port);
+async function placeNodes({ nodes, port = 0, ownAddresses }: ClusterOptions): Promise<readonly PlacedNode[]> {
+  const listeners = ownAddresses
+    ? await bindOn((index) => nodes[index]?.address ?? "", nodes.length, port)
+    : await bindListeners(nodes.length, port);
   const haveOwnHosts = new Set(listeners.map(({ host }) => host)).size === listeners.length;
   return listeners.flatMap((listener, index) => {
     const node = nodes[index];

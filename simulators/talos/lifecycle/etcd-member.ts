@@ -48,6 +48,7 @@ export function bootstrapEtcd(machine: Machine, { failure, snapshot }: Recovery 
     if (!machine.cluster.etcd.hasQuorum) {
       machine.cluster.etcd = machine.etcd;
       machine.cluster.objects?.load(snapshot && readContent(snapshot));
+      machine.cluster.programs?.loadEtcd(snapshot);
     }
     machine.etcdProcess.healthyAfterMs = delaysMs.firstCheck;
     startMember(machine);

@@ -45,8 +45,8 @@ function chooseNetwork(): Network {
   };
 }
 
-/** Without a `port`, each listener gets its own. */
-async function bindOn(network: Network, count: number, port: number | undefined): Promise<readonly Listener[]> {
+/** Binds the first `count` addresses of a network. Without a `port`, each listener gets its own. */
+export async function bindOn(network: Network, count: number, port: number | undefined): Promise<readonly Listener[]> {
   const bound: Listener[] = [];
   try {
     for (let index = 0; index < count; index += 1) {

@@ -69,13 +69,21 @@ export function createEtcdWriteMethods(machine: Machine): EtcdWriteMethods {
       recordWrite(machine, "EtcdSnapshot");
       await localEtcd(machine, "etcd snapshot", call);
       let left = machine.faults.get("snapshot-cut")?.bytes ?? Number.POSITIVE_INFINITY;
-      for (const chunk of createSnapshot(describeDatabase(machine))) {
+      for (const chunk of await snapshotChunks(machine)) {
         if (left <= 0) return;
         yield { bytes: chunk.subarray(0, left) };
         left -= chunk.length;
       }
     },
   };
+}
+
+async function snapshotChunks(machine: Machine): Promise<Iterable<Uint8Array>> {
+  const real = await machine.cluster.programs?.takeSnapshot();
+  if (real === undefined) return createSnapshot(describeDatabase(machine));
+
+  const size = machine.etcd.snapshotChunkBytes;
+  return Array.from({ length: Math.ceil(real.length / size) }, (_, at) => real.subarray(at * size, (at + 1) * size));
 }
 
 function describeDatabase({ etcd, cluster }: Machine): SnapshotOptions {

@@ -183,6 +183,7 @@ function readLog(machine: Machine, { namespace, id }: LogsRequest): readonly str
   if (namespace === "k8s.io") {
     const pod = machine.podStatuses?.find(({ name }) => id === `kube-system/${name}-${nodeName}:${name}`);
     if (pod === undefined) throw new ConnectError(`container "${id}" not found`, Code.Unknown);
+    if (machine.cluster.programs !== undefined) return machine.cluster.programs.readLog(machine, pod.name);
     return broken.has(pod.name) ? crashLog(activeConfig, pod.name) : [`Starting ${pod.name}`];
   }
 

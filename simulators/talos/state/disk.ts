@@ -35,6 +35,8 @@ export class Disk {
   etcdData = false;
   /** EPHEMERAL: the snapshot that was uploaded for a restore. */
   etcdUpload: Buffer | undefined;
+  /** How often EPHEMERAL was wiped. */
+  wipes = 0;
 
   get installed(): boolean {
     return this.entries.length > 0;
@@ -83,6 +85,7 @@ export class Disk {
   }
 
   wipeEphemeral(): void {
+    this.wipes += 1;
     this.etcdData = false;
     this.etcdUpload = undefined;
   }

@@ -48,10 +48,21 @@ export interface ClusterView {
   hasKubernetes?: boolean;
   /** The Kubernetes objects in etcd. Loading nothing gives those of a new cluster. */
   objects?: { save(): string; load(saved: string | undefined): void };
+  /** Set if a real Kubernetes runs on the machines. */
+  programs?: RealPrograms;
   /** Refreshes every machine, because each lists the others as members. */
   refresh(): void;
   /** Set by the Kubernetes simulator. Calls back when the node's own drain is done, with a reason if it failed. */
   drain?: (machine: Machine, done: (failure?: string) => void) => void;
+}
+
+/** What Talos asks of a real etcd and of real kubelets. */
+export interface RealPrograms {
+  takeSnapshot(): Promise<Uint8Array>;
+  /** Replaces etcd's data with a snapshot, or with nothing. */
+  loadEtcd(snapshot: Uint8Array | undefined): void;
+  /** Returns what a static pod's newest container has printed. */
+  readLog(machine: Machine, pod: string): readonly string[];
 }
 
 /** What a machine needs from outside. */
