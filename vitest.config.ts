@@ -21,7 +21,7 @@ const env = { TALOSCONFIG: "", GITHUB_ACTIONS: "", GITHUB_EVENT_PATH: "" };
 class JourneysFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]) {
     const rank = ({ moduleId }: TestSpecification) =>
-      /\/test\/(docs|journeys|main-path|playground)/.test(moduleId) ? 0 : 1;
+      /\/test\/(docs|journeys|main-path|playground|real\/whole-cluster)/.test(moduleId) ? 0 : 1;
     return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b));
   }
 }

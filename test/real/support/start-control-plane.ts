@@ -97,7 +97,8 @@ export async function prepareControlPlane(options: ControlPlaneOptions = {}): Pr
 /** Nothing else uses such an address, so its free ports stay free. */
 const randomHost = (): string => `127.${randomInt(1, 250)}.${randomInt(250)}.${randomInt(2, 250)}`;
 
-function writeKubeconfig(server: string, authority: Authority, { name, groups }: KubernetesUser): string {
+/** Returns a kubeconfig with a new client certificate. */
+export function writeKubeconfig(server: string, authority: Authority, { name, groups }: KubernetesUser): string {
   const base64 = (text: string) => Buffer.from(text).toString("base64");
   const { certificate, key } = authority.issueClient({ commonName: name, roles: groups });
 

@@ -1,0 +1,15 @@
+#!/bin/sh
+# The first process of the namespaces that all machines share. It runs its arguments, and all else ends with it.
+set -eu
+
+# The machines' disks are in memory, and vanish with the namespace.
+mount -t tmpfs tmpfs /run
+
+# For the host, this may be root. Kubelets and runc must not change its cgroups or its kernel's settings.
+mount --bind -o ro /proc/sys /proc/sys
+for folder in $(grep ' /sys/fs/cgroup' /proc/self/mounts | cut -d ' ' -f 2); do
+  mount -o remount,bind,ro "$folder"
+done
+
+busybox ip link set lo up
+exec "$@"

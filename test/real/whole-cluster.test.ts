@@ -1,0 +1,176 @@
+/**
+ * The life of the example cluster, through the built CLI.
+ *
+ * Real: containerd and a kubelet on each node, their three static pods, etcd's data, helm, helmfile and kubectl.
+ * Simulated: Talos, etcd's membership and the image factory. Every image is busybox.
+ * A CNI plugin that only hands out an address stands in for the pod network.
+ * The test stands in for Flux: it writes a ready Kustomization while the last stage waits.
+ */
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { localChart } from "../../simulators/helm/programs.ts";
+import { stageNames } from "../../src/chatops/command.ts";
+import { files, type MachinesScene, startMachinesScene } from "./support/machines/machines-scene.ts";
+
+const names = ["talos-m01", "talos-m02", "talos-m03"];
+const releases = ["cert-manager", "cilium", "coredns", "external-secrets", "flux-instance", "flux-operator", "spegel"];
+const [oldTalos, newTalos] = ["v1.11.5", "v1.11.6"];
+
+// The steps share one cluster, because to build it takes longest.
+test("the CLI builds, changes, upgrades and restores a cluster with real kubelets", async () => {
+  const scene = await startMachinesScene([oldTalos, newTalos]);
+
+  await bootstrap(scene);
+  await revertCrashingScheduler(scene);
+  await startWorkloads(scene);
+  await scene.edit(files.template, oldTalos, newTalos);
+  await drainNextToKubectl(scene);
+  await upgradeTheRest(scene);
+  await restoreAfterLosingAll(scene);
+}, 2_400_000);
+
+async function bootstrap(scene: MachinesScene): Promise<void> {
+  const { cli, machines, secretValues } = scene;
+  const running = cli("bootstrap --yes --confirm main");
+  await running.shows("flux: Flux has no Kustomization yet");
+  await actAsFlux(scene);
+  const output = await running.exits();
+
+  expect(output.match(/^\w+(?=: done after)/gm)).toEqual(stageNames);
+  expect(output).toContain(`${names.join(", ")}: registered, no CNI yet`);
+  expect(secretValues.filter((secret) => output.includes(secret))).toEqual([]);
+  const { writes } = await machines.state();
+  expect(writes).toEqual([...names.map((name) => `ApplyConfiguration ${name}`), "Bootstrap talos-m01"]);
+
+  await expectComplete(scene);
+  await expect.poll(() => cli("health").exits()).toBeTruthy();
+  expect(await cli("bootstrap --dry-run").exits()).toContain("nothing to do");
+}
+
+async function actAsFlux({ kubectl }: MachinesScene): Promise<void> {
+  const chart = localChart("flux-instance");
+  await kubectl(`apply -f ${chart}/crds`).exits();
+  await expect.poll(() => kubectl(`apply -n flux-system -f ${chart}/templates`).exits()).toContain("created");
+}
+
+/** Only the real scheduler knows that it no longer has this flag. */
+async function revertCrashingScheduler(scene: MachinesScene): Promise<void> {
+  const { cli, edit, machines } = scene;
+  const scheduler = "kube-scheduler:v1.34.3\n    extraArgs:\n";
+  const changes = [
+    [files.template, scheduler, `${scheduler}      policy-config-file: policy.json\n`],
+    // The operation waits this long for the pod to recover.
+    [files.settings, "operations: {", "operations: { rebootTimeout: 1m,"],
+  ] as const;
+  for (const [path, from, to] of changes) await edit(path, from, to);
+  const before = await machines.state();
+
+  const output = await cli("apply all --yes").exits(1);
+
+  expect(output).toContain("canary_failed");
+  expect(output).toContain("unknown flag: --policy-config-file");
+  const after = await machines.state();
+  const written = after.writes.slice(before.writes.length).map((write) => write.split(" ")[1]);
+  expect(new Set(written).size).toBe(1);
+  expect(after.machines).toEqual(before.machines);
+  const ready = await list(
+    scene,
+    "pods -n kube-system -l component=kube-scheduler",
+    ".status.containerStatuses[0].ready",
+  );
+  expect(ready).toEqual(["true", "true", "true"]);
+
+  for (const [path, from, to] of changes) await edit(path, to, from);
+}
+
+/** They all start on the last node. */
+async function startWorkloads(scene: MachinesScene): Promise<void> {
+  const { kubectl } = scene;
+  await kubectl("cordon talos-m01 talos-m02").exits();
+  await kubectl(`apply -f ${join(import.meta.dirname, "support/machines/workloads.yaml")}`).exits();
+
+  const phases = ["Running", "Running", "Running", "Running", "Succeeded"];
+  await expect.poll(() => list(scene, "pods", ".status.phase")).toEqual(phases);
+  await expect.poll(() => list(scene, "pdb", ".status.currentHealthy")).toEqual(["1"]);
+  await kubectl("uncordon talos-m01 talos-m02").exits();
+}
+
+async function drainNextToKubectl(scene: MachinesScene): Promise<void> {
+  const { cli, kubectl } = scene;
+  const listPods = () =>
+    list(scene, "pods -A --field-selector spec.nodeName=talos-m03", ".metadata.name", ".metadata.uid");
+  const before = await listPods();
+  const drain = "drain talos-m03 --dry-run=server --ignore-daemonsets";
+
+  const refusal = await kubectl(drain).exits(1);
+  const plan = await cli("upgrade talos-m03 --dry-run").exits(2);
+  const bare = podsAfter("declare no controller", refusal);
+  const withData = podsAfter("with local storage", refusal);
+  expect([bare, withData]).toEqual([["bare"], [expect.stringMatching(/^scratch-/)]]);
+  expect(podsAfter("no controller, so not recreated", plan)).toEqual(bare);
+  expect(podsAfter("emptyDir data is lost", plan)).toEqual(withData);
+
+  const theirs = kubectl(`${drain} --force --delete-emptydir-data`);
+  await theirs.shows("would violate the pod's disruption budget");
+  const ours = cli("upgrade talos-m03 --yes");
+  await ours.shows("is blocked by the disruption budget guarded");
+  expect(await listPods()).toEqual(before);
+  await kubectl("scale deployment guarded --replicas 2").exits();
+
+  const evictedByKubectl = new Set((await theirs.exits()).match(/(?<=evicting pod \S+\/)\S+/g));
+  expect(await ours.exits()).toContain("4 pods evicted");
+  const after = await listPods();
+  const evicted = before.filter((pod) => !after.includes(pod)).map((pod) => pod.split(" ")[0]);
+  // kubectl also deletes a pod that has finished. We keep it, with its log.
+  expect(new Set([...evicted, "finished"])).toEqual(evictedByKubectl);
+  expect(evicted).not.toContain("finished");
+}
+
+async function upgradeTheRest(scene: MachinesScene): Promise<void> {
+  await scene.cli("upgrade all --yes").exits();
+
+  expect(await list(scene, "nodes", ".status.nodeInfo.osImage")).toEqual(names.map(() => `Talos (${newTalos})`));
+  expect((await scene.machines.state()).violations).toEqual([]);
+  await expectComplete(scene);
+  await expectServing(scene);
+}
+
+async function restoreAfterLosingAll(scene: MachinesScene): Promise<void> {
+  const { cli, kubectl, machines } = scene;
+  await kubectl("create configmap before --from-literal a=b").exits();
+  await cli("etcd snapshot --yes").exits();
+  await kubectl("create configmap after --from-literal a=b").exits();
+  await machines.lose(names);
+  await kubectl("get nodes").exits(1);
+
+  await cli("restore latest --yes --confirm main").exits();
+
+  expect(await list(scene, "configmaps", ".metadata.name")).toEqual(["before", "kube-root-ca.crt"]);
+  await expectComplete(scene);
+  await expectServing(scene);
+}
+
+async function expectComplete(scene: MachinesScene): Promise<void> {
+  const fields = [".metadata.name", '.status.conditions[?(@.type=="Ready")].status', ".spec.unschedulable"];
+  await expect.poll(() => list(scene, "nodes", ...fields)).toEqual(names.map((name) => `${name} True <none>`));
+  expect(await list(scene, "secrets -A -l owner=helm,status=deployed", ".metadata.labels.name")).toEqual(releases);
+}
+
+/** A pod's status can be left over from a snapshot. Its log comes from a container that has read the Secret. */
+async function expectServing({ kubectl }: MachinesScene): Promise<void> {
+  await expect.poll(() => kubectl("logs -l app=guarded").exits()).toBe("hello from etcd\n".repeat(2));
+  await expect.poll(() => kubectl("logs pinned-0").exits()).toBe("");
+}
+
+/** Returns a sorted line for each object, with these fields. */
+async function list({ kubectl }: MachinesScene, objects: string, ...fields: string[]): Promise<string[]> {
+  const columns = fields.map((field) => `X:${field}`).join();
+  const output = await kubectl(`get ${objects} --no-headers -o custom-columns=${columns}`).exits();
+  return output.trim().replace(/ +/g, " ").split("\n").toSorted();
+}
+
+/** Reads the names in `… label (advice): default/one, default/two`. */
+function podsAfter(label: string, output: string): string[] {
+  const [, pods = ""] = new RegExp(`${label}[^:]*:\\s+((?:default/[\\w-]+(?:,\\s+)?)+)`).exec(output) ?? [];
+  return pods.match(/(?<=\/)[\w-]+/g) ?? [];
+}
