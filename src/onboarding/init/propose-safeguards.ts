@@ -41,12 +41,23 @@ export function withSafeguards(proposal: Proposal, texts: Texts): Proposal {
 function readUpgrades(file: string, text: string): readonly Upgrade[] {
   if (!tupprObject.test(text)) return [];
 
-  const documents = parseAllDocuments(text, { merge: true, logLevel: "silent" });
-  const isPlain = !/\{[{%]/.test(withoutComments(text)) && documents.every(({ errors }) => errors.length === 0);
-  const objects = isPlain ? documents.map((document) => document.toJS()) : [];
+  const objects = parsePlain(text);
   const upgrades = objects.filter((object) => /^(Talos|Kubernetes)Upgrade$/.test(object?.kind));
   if (upgrades.length === 0) return [{ file, spec: undefined }];
   return upgrades.map(({ spec }) => ({ file, spec: spec ?? {} }));
+}
+
+/** Returns no documents for a template or for invalid YAML. */
+function parsePlain(text: string) {
+  const documents = parseAllDocuments(text, { merge: true, logLevel: "silent" });
+  if (/\{[{%]/.test(withoutComments(text)) || documents.some(({ errors }) => errors.length > 0)) return [];
+
+  try {
+    return documents.map((document) => document.toJS());
+  } catch {
+    // An alias is checked only now.
+    return [];
+  }
 }
 
 /**

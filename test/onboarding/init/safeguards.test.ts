@@ -75,6 +75,11 @@ describe("proposeSettings() keeps the owner's safeguards", () => {
     ]);
   });
 
+  test("lists a tuppr object whose YAML is invalid", async () => {
+    const { losses } = await propose({ "apps/os.yaml": `${tuppr({})}status: *unknown\n` });
+    expect(losses).toEqual([expect.stringContaining("apps/os.yaml, which isn't a plain tuppr object")]);
+  });
+
   test("gives each cluster its own safeguards, and the shared ones", async () => {
     const { clusters } = await propose(
       { "apps/lab/os.yaml": tuppr({ healthChecks: [pool] }), justfile: "up:\n  talosctl upgrade -m powercycle\n" },
