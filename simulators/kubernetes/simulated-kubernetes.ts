@@ -8,7 +8,7 @@ import { applyObject } from "./api/patch-object.ts";
 import type { ClusterLife } from "./controllers/cluster-life.ts";
 import type { MachineView } from "./controllers/machine-view.ts";
 import { setSpec } from "./controllers/write-objects.ts";
-import { leaseKind, nodeKind } from "./objects/built-in-kinds.ts";
+import { nodeKind } from "./objects/built-in-kinds.ts";
 import { asObject, asText, type JsonObject } from "./objects/json.ts";
 import type { KubeObject } from "./objects/kube-object.ts";
 import type { ResourceKind } from "./objects/resource-kind.ts";
@@ -156,12 +156,7 @@ export class SimulatedKubernetes {
     this.#parts.faults.clear();
   }
 
-  /** Breaks all connections: watches end, requests fail. */
-  dropConnections(): void {
-    for (const { server } of this.#parts.servers) server.dropConnections();
-  }
-
-  /** Drops the history. Older watches and continue tokens get 410. */
+  /** Drops the history. Older continue tokens get 410. */
   compact(): void {
     this.#parts.api.store.compact();
   }
@@ -186,16 +181,6 @@ export class SimulatedKubernetes {
     const node = api.store.get(nodeKind, { namespace: "", name: nodeName });
     if (node === undefined) throw new RangeError(`There is no node ${nodeName}`);
     setSpec(api, nodeKind, node, { ...asObject(node["spec"]), unschedulable: true }, "kube-controller-manager");
-  }
-
-  /** Takes over a Lease as another holder. */
-  stealLease(namespace: string, name: string, holderIdentity: string): void {
-    const { api } = this.#parts;
-    const lease = api.store.get(leaseKind, { namespace, name });
-    if (lease === undefined) throw new RangeError(`There is no lease ${namespace}/${name}`);
-    const now = api.clock.now().toISOString().replace("Z", "000Z");
-    const spec = { ...asObject(lease["spec"]), holderIdentity, acquireTime: now, renewTime: now };
-    setSpec(api, leaseKind, lease, spec, "kube-controller-manager");
   }
 
   async stop(): Promise<void> {

@@ -1,5 +1,5 @@
 /**
- * Starts a Kubernetes simulator for official clients: an API server per control plane node, a store and controllers.
+ * Starts a Kubernetes simulator: an API server per control plane node, a store and controllers.
  */
 
 import type { Authority } from "../certificates/authority.ts";
@@ -32,7 +32,7 @@ export interface KubernetesOptions {
   readonly authority: () => Authority;
   readonly name?: string;
   readonly clock?: Clock;
-  /** The clock for watch timeouts and delayed responses. Default: `clock`. */
+  /** The clock for delayed responses and their Date header. Default: `clock`. */
   readonly networkClock?: Clock;
   /** Pass 6443 if clients can't use another port. Default: 6443 if it is free. */
   readonly port?: number;

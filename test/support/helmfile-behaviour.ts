@@ -3,8 +3,8 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { localChart } from "../../simulators/helm/programs.ts";
-import type { SimulatedKubernetes } from "../../simulators/kubernetes/simulated-kubernetes.ts";
 import { documents, startApps } from "./apps-scene.ts";
+import type { connectClient } from "./kubernetes-client.ts";
 
 const file = "bootstrap/helmfile.d/01-apps.yaml";
 export const release = (name: string, more = {}) => ({ name, namespace: "default", chart: localChart("app"), ...more });
@@ -13,34 +13,43 @@ export const hook = (script: string) => ({
   hooks: [{ events: ["postsync"], command: "sh", args: ["-c", script], showlogs: true }],
 });
 
-export const revisions = (kubernetes: SimulatedKubernetes) =>
-  kubernetes
-    .list("secrets", "default")
-    .map(({ metadata }) => `${metadata.name.slice("sh.helm.release.v1.".length)} ${metadata.labels?.["status"]}`);
+export async function revisions({ core }: ReturnType<typeof connectClient>): Promise<string[]> {
+  const { items } = await core.listNamespacedSecret({ namespace: "default" });
+  return items.map(
+    ({ metadata }) => `${metadata?.name?.slice("sh.helm.release.v1.".length)} ${metadata?.labels?.["status"]}`,
+  );
+}
 
-/** Declares the tests for the helm and helmfile that are first in this `PATH`. */
-export function testHelmfile(path: string): void {
+/**
+ * Declares the tests for the helm and helmfile that are first in this `PATH`.
+ *
+ * @param startServer returns the kubeconfig of a new API server. The real helm needs more than the simulator serves.
+ */
+export function testHelmfile(path: string, startServer?: () => Promise<string>): void {
+  const start = async (files: Record<string, string>, bootstrap = {}) =>
+    startApps(files, { path, bootstrap, kubeconfig: await startServer?.() });
+
   test("bootstrap crds applies only the CRDs, and is done while they exist", async () => {
-    const { kubernetes, run, plan } = await startApps(helmfile(release("web")), { path, bootstrap: { crds: [file] } });
+    const { client, deleteDefinition, run, plan } = await start(helmfile(release("web")), { crds: [file] });
     expect((await run("crds")).steps).toMatchObject([{ detail: "1 of 1 CRD applied" }]);
-    expect(kubernetes.get("configmaps", "web-settings", "default")).toBeUndefined();
+    expect((await client.core.listNamespacedConfigMap({ namespace: "default" })).items).toEqual([]);
     expect((await plan("crds")).stages).toMatchObject([{ unchanged: true }]);
-    kubernetes.delete("customresourcedefinitions", "servicemonitors.monitoring.coreos.com");
-    expect((await plan("crds")).stages).toMatchObject([{ unchanged: false }]);
+    await deleteDefinition("servicemonitors.monitoring.coreos.com");
+    await expect.poll(async () => (await plan("crds")).stages).toMatchObject([{ unchanged: false }]);
   });
 
   test("bootstrap apps follows needs, and repeats only the release whose hook failed", async () => {
     const web = release("web", { needs: ["db"], ...hook('cat "$HOME/fixed"') });
     const files = helmfile(web, release("db"), release("old", { installed: false }));
-    const { kubernetes, home, run, plan } = await startApps(files, { path });
+    const { client, home, run, plan } = await start(files);
     expect((await run("apps")).reason).toMatchObject({
       code: "helmfile_failed",
       message: expect.stringMatching(/web: .*hook.*fixed: No such file/),
     });
-    expect(revisions(kubernetes)).toEqual(["db.v1 deployed", "web.v1 deployed"]);
+    expect(await revisions(client)).toEqual(["db.v1 deployed", "web.v1 deployed"]);
     writeFileSync(join(home, "fixed"), "");
     expect((await run("apps")).state).toBe("succeeded");
-    expect(revisions(kubernetes)).toEqual(["db.v1 deployed", "web.v1 superseded", "web.v2 deployed"]);
+    expect(await revisions(client)).toEqual(["db.v1 deployed", "web.v1 superseded", "web.v2 deployed"]);
     expect((await plan("apps")).stages).toMatchObject([{ unchanged: true }]);
   });
 
@@ -49,7 +58,7 @@ export function testHelmfile(path: string): void {
       '#!/bin/sh\nenv > "$HOME/env"; cp "$KUBECONFIG" "$HOME/key"; echo "is $A"; echo "$B"; cat "$KUBECONFIG"';
     const files = { ...helmfile(release("web", hook("../show.sh"))), "bootstrap/show.sh": script };
     const bootstrap = { variables: { A: "env://PASSWORD", B: "env://NOTE" } };
-    const { home, temporary, log, run } = await startApps(files, { path, bootstrap });
+    const { home, temporary, log, run } = await start(files, bootstrap);
     expect((await run("apps")).state).toBe("succeeded");
     const environment = readFileSync(join(home, "env"), "utf8");
     expect(environment).toContain("A=correct");

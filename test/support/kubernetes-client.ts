@@ -6,9 +6,7 @@ import {
   CustomObjectsApi,
   KubeConfig,
   KubernetesObjectApi,
-  PolicyV1Api,
   VersionApi,
-  Watch,
 } from "@kubernetes/client-node";
 import type { SimulatedKubernetes } from "../../simulators/kubernetes/simulated-kubernetes.ts";
 
@@ -20,12 +18,10 @@ export function connectClient(kubernetes: SimulatedKubernetes, kubeconfig = kube
     config,
     core: config.makeApiClient(CoreV1Api),
     apps: config.makeApiClient(AppsV1Api),
-    policy: config.makeApiClient(PolicyV1Api),
     coordination: config.makeApiClient(CoordinationV1Api),
     custom: config.makeApiClient(CustomObjectsApi),
     version: config.makeApiClient(VersionApi),
     objects: KubernetesObjectApi.makeApiClient(config),
-    watch: new Watch(config),
   };
 }
 

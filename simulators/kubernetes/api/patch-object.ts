@@ -1,11 +1,9 @@
-import { isObject, type Json, type JsonObject } from "../objects/json.ts";
+import { isObject, type Json } from "../objects/json.ts";
 import type { KubeObject } from "../objects/kube-object.ts";
 import type { ObjectPlace } from "../objects/object-store.ts";
 import type { ResourceKind } from "../objects/resource-kind.ts";
-import { badRequest, conflict, internal, invalid, notFound, unsupportedMediaType } from "../objects/status-error.ts";
-import { applyJsonPatch } from "../patch/apply-json-patch.ts";
+import { badRequest, conflict, internal, invalid, notFound } from "../objects/status-error.ts";
 import { mergeJson } from "../patch/merge-json.ts";
-import { mergeStrategically } from "../patch/merge-strategically.ts";
 import { applyConfiguration, trackUpdate } from "../patch/track-managers.ts";
 import { type ApiState, nowText, type WriteOptions } from "./api-state.ts";
 import { checkFields, hasInvalidBase64 } from "./check-fields.ts";
@@ -13,31 +11,18 @@ import { prepareCreate } from "./create-object.ts";
 import { readObject } from "./read-body.ts";
 import { prepareUpdate, storeUpdate, type WriteResult } from "./update-object.ts";
 
-export const patchTypes = [
-  "application/json-patch+json",
-  "application/merge-patch+json",
-  "application/strategic-merge-patch+json",
-  "application/apply-patch+yaml",
-] as const;
-
-export type PatchType = (typeof patchTypes)[number];
-
-export interface Patch {
-  readonly type: PatchType;
-  readonly body: Json;
-}
-
-/** PATCH, except server-side apply. @throws StatusError 400, 404, 409, 415, 422 */
+/** A JSON merge patch. @throws StatusError 400, 404, 409, 422 */
 export function patchObject(
   api: ApiState,
   kind: ResourceKind,
   place: ObjectPlace,
-  patch: Patch,
+  patch: Json,
   options: WriteOptions,
 ): WriteResult {
   const current = api.store.get(kind, place);
   if (current === undefined) throw notFound(kind, place.name);
-  const given = readObject(kind, place, applyPatch(kind, current, patch));
+  if (!isObject(patch)) throw badRequest("error decoding patch: the patch is no object");
+  const given = readObject(kind, place, mergeJson(current, patch));
   refuseOtherUid(kind, current, given);
   const next = prepareUpdate(kind, current, given, options);
   const writer = { manager: options.manager, subresource: options.subresource, time: nowText(api) };
@@ -51,15 +36,6 @@ function refuseOtherUid(kind: ResourceKind, current: KubeObject, { metadata: { n
   if (uid === "" || uid === current.metadata.uid) return;
   const message = `Invalid value: "${uid}": field is immutable`;
   throw invalid(kind, name, [{ type: "FieldValueInvalid", field: "metadata.uid", message }]);
-}
-
-function applyPatch(kind: ResourceKind, current: KubeObject, { type, body }: Patch): JsonObject {
-  if (type === "application/json-patch+json") return applyJsonPatch(current, body);
-  if (!isObject(body)) throw badRequest("error decoding patch: the patch is no object");
-  if (type === "application/merge-patch+json") return mergeJson(current, body);
-  if (kind.custom)
-    throw unsupportedMediaType(patchTypes.filter((known) => known !== "application/strategic-merge-patch+json"));
-  return mergeStrategically(current, body);
 }
 
 /** Server-side apply. @throws StatusError 400, 409 with the fields that others own, 422 */

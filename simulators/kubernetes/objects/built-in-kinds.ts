@@ -17,7 +17,6 @@ const core = { group: "", version: "v1" } as const;
 const apps = {
   group: "apps",
   version: "v1",
-  categories: ["all"],
   schema: workloadSchema,
   defaults: defaultWorkload,
 } as const;
@@ -29,8 +28,6 @@ export const podKind = describeKind({
   ...core,
   kind: "Pod",
   plural: "pods",
-  shortNames: ["po"],
-  categories: ["all"],
   schema: podSchema,
   complete: completePod,
   graceSeconds: podGrace,
@@ -42,7 +39,6 @@ export const nodeKind = describeKind({
   ...cluster,
   kind: "Node",
   plural: "nodes",
-  shortNames: ["no"],
   hasGeneration: false,
   schema: nodeSchema,
 });
@@ -52,7 +48,6 @@ export const namespaceKind = describeKind({
   ...cluster,
   kind: "Namespace",
   plural: "namespaces",
-  shortNames: ["ns"],
   hasGeneration: false,
   naming: "label",
   defaults: defaultNamespace,
@@ -66,37 +61,33 @@ export const quotaKind = describeKind({
   hasGeneration: false,
 });
 
-const eventKind = describeKind({ ...core, ...plain, kind: "Event", plural: "events", shortNames: ["ev"] });
+const eventKind = describeKind({ ...core, ...plain, kind: "Event", plural: "events" });
 
 export const deploymentKind = describeKind({
   ...apps,
   kind: "Deployment",
   plural: "deployments",
-  shortNames: ["deploy"],
 });
 
 export const replicaSetKind = describeKind({
   ...apps,
   kind: "ReplicaSet",
   plural: "replicasets",
-  shortNames: ["rs"],
 });
 
 export const statefulSetKind = describeKind({
   ...apps,
   kind: "StatefulSet",
   plural: "statefulsets",
-  shortNames: ["sts"],
 });
 
-export const daemonSetKind = describeKind({ ...apps, kind: "DaemonSet", plural: "daemonsets", shortNames: ["ds"] });
+export const daemonSetKind = describeKind({ ...apps, kind: "DaemonSet", plural: "daemonsets" });
 
 export const budgetKind = describeKind({
   group: "policy",
   version: "v1",
   kind: "PodDisruptionBudget",
   plural: "poddisruptionbudgets",
-  shortNames: ["pdb"],
   schema: budgetSchema,
   complete: (object) => ({
     ...object,
@@ -122,7 +113,6 @@ export const definitionKind = describeKind({
   ...cluster,
   kind: "CustomResourceDefinition",
   plural: "customresourcedefinitions",
-  shortNames: ["crd", "crds"],
   schema: definitionSchema,
   complete: (object) => ({
     ...object,
@@ -132,17 +122,15 @@ export const definitionKind = describeKind({
 });
 
 const others: readonly KindDescription[] = [
-  { ...core, ...plain, kind: "ConfigMap", plural: "configmaps", shortNames: ["cm"] },
+  { ...core, ...plain, kind: "ConfigMap", plural: "configmaps" },
   { ...core, ...plain, kind: "Secret", plural: "secrets", defaults: defaultSecret },
-  { ...core, ...plain, kind: "ServiceAccount", plural: "serviceaccounts", shortNames: ["sa"] },
+  { ...core, ...plain, kind: "ServiceAccount", plural: "serviceaccounts" },
   {
     ...core,
     hasGeneration: false,
     kind: "Service",
     plural: "services",
-    shortNames: ["svc"],
     defaults: defaultService,
-    categories: ["all"],
   },
   {
     ...core,
@@ -150,17 +138,15 @@ const others: readonly KindDescription[] = [
     hasGeneration: false,
     kind: "PersistentVolume",
     plural: "persistentvolumes",
-    shortNames: ["pv"],
   },
   {
     ...core,
     hasGeneration: false,
     kind: "PersistentVolumeClaim",
     plural: "persistentvolumeclaims",
-    shortNames: ["pvc"],
   },
-  { group: "batch", version: "v1", kind: "Job", plural: "jobs", categories: ["all"] },
-  { group: "batch", version: "v1", kind: "CronJob", plural: "cronjobs", shortNames: ["cj"], categories: ["all"] },
+  { group: "batch", version: "v1", kind: "Job", plural: "jobs" },
+  { group: "batch", version: "v1", kind: "CronJob", plural: "cronjobs" },
   { ...rbac, kind: "Role", plural: "roles" },
   { ...rbac, kind: "RoleBinding", plural: "rolebindings" },
   { ...rbac, ...cluster, kind: "ClusterRole", plural: "clusterroles" },
@@ -180,7 +166,6 @@ const others: readonly KindDescription[] = [
     ...plain,
     kind: "StorageClass",
     plural: "storageclasses",
-    shortNames: ["sc"],
   },
 ];
 

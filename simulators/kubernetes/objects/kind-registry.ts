@@ -30,8 +30,6 @@ function kindsOf({ spec }: ReturnType<typeof definitionSchema.parse>): readonly 
         kind: names.kind,
         plural: names.plural,
         singular: names.singular ?? names.kind.toLowerCase(),
-        shortNames: names.shortNames,
-        categories: names.categories,
         namespaced: scope === "Namespaced",
         hasStatus: version.subresources?.status !== undefined,
         custom: true,

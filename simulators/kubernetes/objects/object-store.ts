@@ -30,7 +30,7 @@ type Entry = readonly [StoredKind, KubeObject];
 
 type Listener = (change: StoreChange) => void;
 
-/** How many changes are kept for watches that start in the past. */
+/** How many changes are kept for the later pages of a list. */
 const historyLength = 10_000;
 
 export class ObjectStore {
@@ -94,7 +94,7 @@ export class ObjectStore {
     return this.#history.filter((change) => change.revision > revision);
   }
 
-  /** Drops the history. Watches from older revisions must list again. */
+  /** Drops the history. Lists from older revisions must start again. */
   compact(): void {
     this.#history = [];
     this.#compacted = this.#revision;

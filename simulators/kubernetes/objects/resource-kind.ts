@@ -9,8 +9,6 @@ export interface ResourceKind {
   readonly kind: string;
   readonly plural: string;
   readonly singular: string;
-  readonly shortNames: readonly string[];
-  readonly categories: readonly string[];
   readonly namespaced: boolean;
   /** `status` is written through its own subresource only. */
   readonly hasStatus: boolean;
@@ -18,7 +16,7 @@ export interface ResourceKind {
   readonly hasGeneration: boolean;
   /** Names may have dots (RFC 1123 subdomain), or may not (RFC 1123 label). */
   readonly naming: "subdomain" | "label";
-  /** Defined by a CustomResourceDefinition: no strategic merge, lists are replaced as a whole. */
+  /** Defined by a CustomResourceDefinition: lists are replaced as a whole. */
   readonly custom: boolean;
   /** Updates can omit `resourceVersion`. */
   readonly unconditionalUpdate: boolean;
@@ -42,8 +40,6 @@ export type KindDescription = Pick<ResourceKind, "group" | "version" | "kind" | 
 export function describeKind(description: KindDescription): ResourceKind {
   return {
     singular: description.kind.toLowerCase(),
-    shortNames: [],
-    categories: [],
     namespaced: true,
     hasStatus: true,
     hasGeneration: true,

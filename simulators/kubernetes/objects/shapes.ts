@@ -146,8 +146,6 @@ export const definitionSchema = z.looseObject({
       kind: z.string(),
       plural: z.string(),
       singular: z.string().optional(),
-      shortNames: z.array(z.string()).default([]),
-      categories: z.array(z.string()).default([]),
     }),
     scope: z.enum(["Namespaced", "Cluster"]),
     versions: z

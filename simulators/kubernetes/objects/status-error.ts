@@ -151,19 +151,8 @@ export const unsupportedMediaType = (accepted: readonly string[]): StatusError =
 export const tooManyRequests = (message: string, details: StatusDetails): StatusError =>
   new StatusError({ code: 429, reason: "TooManyRequests", message, details });
 
-/** What a watch or a page refers to has been compacted away. */
+/** What a page refers to has been compacted away. */
 export const expired = (message: string): StatusError => new StatusError({ code: 410, reason: "Expired", message });
-
-export const futureRevision = (requested: number, current: number): StatusError =>
-  new StatusError({
-    code: 504,
-    reason: "Timeout",
-    message: `Timeout: Too large resource version: ${requested}, current: ${current}`,
-    details: {
-      causes: [{ reason: "ResourceVersionTooLarge", message: "Too large resource version" }],
-      retryAfterSeconds: 1,
-    },
-  });
 
 /** An error without a reason, such as one from etcd. */
 export const internal = (message: string): StatusError => new StatusError({ code: 500, message });

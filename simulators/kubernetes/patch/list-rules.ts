@@ -47,10 +47,3 @@ export function applyRule(path: readonly string[], custom: boolean): ListRule {
     return path.includes("containers") || path.includes("initContainers") ? containerPorts : servicePorts;
   return rules[field] ?? atomic;
 }
-
-/** For strategic merge patches. They differ from server-side apply for taints, and support only one key. */
-export function strategicRule(path: readonly string[]): ListRule {
-  if (path.at(-1) === "taints") return { kind: "map", keys: ["key"] };
-  const rule = applyRule(path, false);
-  return rule.kind === "map" && rule.keys.length > 1 ? { kind: "map", keys: rule.keys.slice(0, 1) } : rule;
-}

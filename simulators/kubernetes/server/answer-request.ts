@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { TLSSocket } from "node:tls";
 import type { Clock } from "../../clock.ts";
 import type { ApiState } from "../api/api-state.ts";
-import { asObject, asText, type JsonObject } from "../objects/json.ts";
+import { asObject, asText } from "../objects/json.ts";
 import {
   type Failure,
   internal,
@@ -12,7 +12,7 @@ import {
   unauthorized,
   unknownResource,
 } from "../objects/status-error.ts";
-import { answerResource, type Content, readListOptions } from "./answer-resource.ts";
+import { answerResource, type Content } from "./answer-resource.ts";
 import { discover } from "./discovery.ts";
 import type { ApiFault, ApiFaults } from "./faults.ts";
 import { authorize, identifyUser, type User } from "./identify-user.ts";
@@ -20,7 +20,6 @@ import { type ParsedRequest, parseRequest, type ResourceRequest } from "./parse-
 import { readContent } from "./read-content.ts";
 import type { RecordedRequest, RequestLog } from "./request-log.ts";
 import { sendError, sendHealth, sendJson, sendText } from "./send-answer.ts";
-import { serveWatch } from "./serve-watch.ts";
 
 export interface ServingOptions {
   readonly api: ApiState;
@@ -150,8 +149,7 @@ async function applyFaults(exchange: Exchange): Promise<void> {
   const clock = faults.find((fault) => fault.kind === "clock");
   if (clock !== undefined) response.setHeader("date", new Date(Date.now() + clock.offsetMs).toUTCString());
   const isLost = faults.some(({ kind }) => kind === "lost-answer");
-  const cut = faults.find((fault) => fault.kind === "cut");
-  if (!response.destroyed) await answer(exchange, { isLost, events: cut?.events });
+  if (!response.destroyed) await answer(exchange, { isLost });
 }
 
 function failureOf({ code, reason, message, retryAfterSeconds }: ApiFault & { kind: "error" }): Failure {
@@ -163,13 +161,7 @@ function failureOf({ code, reason, message, retryAfterSeconds }: ApiFault & { ki
   };
 }
 
-interface ConnectionFaults {
-  readonly isLost: boolean;
-  /** How many events a watch sends before it is dropped. */
-  readonly events: number | undefined;
-}
-
-async function answer(exchange: Exchange, { isLost, events }: ConnectionFaults): Promise<void> {
+async function answer(exchange: Exchange, { isLost }: { readonly isLost: boolean }): Promise<void> {
   const { options, parsed, response, request, record, url } = exchange;
   if (parsed.kind === "path" || isUnknownGroup(exchange)) {
     answerPath(exchange);
@@ -179,7 +171,6 @@ async function answer(exchange: Exchange, { isLost, events }: ConnectionFaults):
   if (parsed.kind === "method") throw methodNotAllowed();
   authorize(exchange.user, options.readers, parsed.request);
   await reachEtcd(options);
-  if (parsed.request.verb === "watch") return streamWatch(exchange, parsed.request, events ?? Number.POSITIVE_INFINITY);
   const userAgent = request.headers["user-agent"] ?? "";
   const result = answerResource(options.api, parsed.request, url.searchParams, exchange.content, userAgent);
   options.log.answered(record, result.code);
@@ -197,30 +188,6 @@ async function reachEtcd({ api, etcdAnswers, etcdTimeoutMs }: ServingOptions): P
   if (etcdAnswers()) return;
   await pause(api.clock, etcdTimeoutMs);
   if (!etcdAnswers()) throw internal("etcdserver: request timed out");
-}
-
-function streamWatch({ options, response, url }: Exchange, request: ResourceRequest, events: number): void {
-  const query = url.searchParams;
-  let left = events;
-  const sink = {
-    send: (event: JsonObject) => {
-      if (left > 0) response.write(`${JSON.stringify(event)}\n`);
-      left -= 1;
-      if (left === 0) setImmediate(() => response.destroy());
-    },
-    end: () => response.end(),
-  };
-  const watch = {
-    ...readListOptions(request, query),
-    resourceVersion: query.get("resourceVersion") ?? "",
-    bookmarks: query.get("allowWatchBookmarks") === "true",
-    sendInitialEvents: query.get("sendInitialEvents") === "true",
-    timeoutSeconds: Number(query.get("timeoutSeconds") ?? 0) || 1800,
-  };
-  response.writeHead(200, { "content-type": "application/json", "transfer-encoding": "chunked" });
-  response.flushHeaders();
-  const stop = serveWatch(options.api, request.kind, watch, { sink, clock: options.networkClock });
-  response.once("close", stop);
 }
 
 function answerPath({ options, url, response }: Exchange): void {

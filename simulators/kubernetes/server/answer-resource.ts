@@ -5,12 +5,12 @@ import { createObject } from "../api/create-object.ts";
 import { type DeleteOptions, type DeleteResult, deleteObject } from "../api/delete-object.ts";
 import { evictPod } from "../api/evict-pod.ts";
 import { listObjects, toListBody } from "../api/list-objects.ts";
-import { applyObject, type Patch, patchObject, patchTypes } from "../api/patch-object.ts";
+import { applyObject, patchObject } from "../api/patch-object.ts";
 import { updateObject, type WriteResult } from "../api/update-object.ts";
 import { asObject, asText, isObject, type Json, type JsonObject } from "../objects/json.ts";
 import type { KubeObject } from "../objects/kube-object.ts";
 import { apiVersionOf, type ResourceKind } from "../objects/resource-kind.ts";
-import { badRequest, futureRevision, invalid, unsupportedMediaType } from "../objects/status-error.ts";
+import { badRequest, invalid, unsupportedMediaType } from "../objects/status-error.ts";
 import type { ResourceRequest } from "./parse-request.ts";
 
 export interface Content {
@@ -25,7 +25,7 @@ export interface Answer {
   readonly body: JsonObject;
 }
 
-/** Handles every verb except watch. @throws StatusError */
+/** @throws StatusError */
 export function answerResource(
   api: ApiState,
   request: ResourceRequest,
@@ -35,8 +35,6 @@ export function answerResource(
 ): Answer {
   const { kind, verb, namespace, name } = request;
   const options = readWriteOptions(request, query, content, userAgent);
-  const revision = Number(query.get("resourceVersion"));
-  if (revision > api.store.revision) throw futureRevision(revision, api.store.revision);
   switch (verb) {
     case "get":
       return { code: 200, body: served(kind, getObject(api, kind, { namespace, name })) };
@@ -56,21 +54,16 @@ export function answerResource(
         kind,
         deleteObject(api, kind, { namespace, name }, readDeleteOptions(query, content.body, options)),
       );
-    case "deletecollection":
-      return deleteCollection(api, request, query, content, options);
-    case "watch":
-      throw new Error("a watch is a stream, not an answer");
     default:
       return verb satisfies never;
   }
 }
 
-export function readListOptions({ namespace, name }: ResourceRequest, query: URLSearchParams) {
-  const fields = [query.get("fieldSelector") ?? "", ...(name === "" ? [] : [`metadata.name=${name}`])];
+function readListOptions({ namespace }: ResourceRequest, query: URLSearchParams) {
   return {
     namespace,
     labelSelector: query.get("labelSelector") ?? "",
-    fieldSelector: fields.filter((field) => field !== "").join(","),
+    fieldSelector: query.get("fieldSelector") ?? "",
     limit: Number(query.get("limit") ?? 0),
     continue: query.get("continue") ?? "",
   };
@@ -105,10 +98,11 @@ function readWriteOptions(
   return { manager, dryRun: dryRun.length > 0 || (Array.isArray(inBody) && inBody.includes("All")), subresource };
 }
 
-const objectTypes = ["application/json", "application/yaml", "application/vnd.kubernetes.protobuf"];
+const objectTypes = ["application/json", "application/yaml"];
+const patchTypes = ["application/merge-patch+json", "application/apply-patch+yaml"];
 
 function bodyOf({ type, body }: Content): JsonObject {
-  if (!["", "application/json", "application/yaml"].includes(type)) throw unsupportedMediaType(objectTypes);
+  if (type !== "" && !objectTypes.includes(type)) throw unsupportedMediaType(objectTypes);
   if (!isObject(body))
     throw badRequest(
       "the object provided is unrecognized (must be of type JSON object): couldn't get version/kind; json parse error: unexpected end of JSON input",
@@ -143,13 +137,11 @@ function patch(
   options: WriteOptions,
 ): WriteResult {
   const { kind, namespace, name } = request;
-  const known = patchTypes.find((candidate) => candidate === type);
-  if (known === undefined) throw unsupportedMediaType(patchTypes);
+  if (!patchTypes.includes(type)) throw unsupportedMediaType(patchTypes);
   const force = query.get("force") === "true";
-  if (known !== "application/apply-patch+yaml") {
+  if (type !== "application/apply-patch+yaml") {
     if (force) throw optionProblem("force", "Forbidden: may not be specified for non-apply patch");
-    const change: Patch = { type: known, body };
-    return patchObject(api, kind, { namespace, name }, change, options);
+    return patchObject(api, kind, { namespace, name }, body, options);
   }
   if (query.get("fieldManager") === null)
     throw optionProblem("fieldManager", "Required value: is required for apply patch");
@@ -181,19 +173,4 @@ function deleted(kind: ResourceKind, { object, gone }: DeleteResult): Answer {
   const { name, uid } = object.metadata;
   const details = { name, ...(kind.group !== "" && { group: kind.group }), kind: kind.plural, uid };
   return { code: 200, body: { kind: "Status", apiVersion: "v1", metadata: {}, status: "Success", details } };
-}
-
-function deleteCollection(
-  api: ApiState,
-  request: ResourceRequest,
-  query: URLSearchParams,
-  content: Content,
-  options: WriteOptions,
-): Answer {
-  const { kind } = request;
-  const list = listObjects(api, kind, { ...readListOptions(request, query), limit: 0, continue: "" });
-  const choice = { ...readDeleteOptions(query, content.body, options), preconditions: {} };
-  for (const { metadata } of list.items)
-    deleteObject(api, kind, { namespace: metadata.namespace ?? "", name: metadata.name }, choice);
-  return { code: 200, body: toListBody(kind, apiVersionOf(kind), list) };
 }

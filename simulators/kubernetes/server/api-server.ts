@@ -33,7 +33,7 @@ export class ApiServer {
   setRunning(running: boolean): Promise<void> {
     if (running === this.#wanted) return this.#change;
     this.#wanted = running;
-    if (!running) this.dropConnections();
+    if (!running) this.#dropConnections();
     this.#change = this.#change.then(() => this.#listenOrNot());
     return this.#change;
   }
@@ -51,7 +51,7 @@ export class ApiServer {
     this.#https.emit("connection", socket);
   }
 
-  dropConnections(): void {
+  #dropConnections(): void {
     for (const socket of this.#sockets) socket.destroy();
     this.#sockets.clear();
     this.#https = undefined;

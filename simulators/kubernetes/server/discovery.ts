@@ -15,7 +15,6 @@ export function discover({ version, kinds, address }: ServerFacts, path: string)
   const trimmed = path.replace(/\/$/, "");
   const [, root, group = "", groupVersion, ...rest] = trimmed.split("/");
   if (trimmed === "/version") return describeVersion(version);
-  if (trimmed.startsWith(openApi)) return describeOpenApi(kinds, trimmed);
   if (trimmed === "/api") return describeCore(address);
   if (trimmed === "/api/v1") return describeResources(kinds, "", "v1");
   if (trimmed === "/apis")
@@ -27,23 +26,6 @@ export function discover({ version, kinds, address }: ServerFacts, path: string)
   if (root !== "apis" || rest.length > 0 || !groupsOf(kinds).includes(group)) return undefined;
   if (groupVersion === undefined) return { kind: "APIGroup", apiVersion: "v1", ...describeGroup(kinds, group) };
   return versionsOf(kinds, group).includes(groupVersion) ? describeResources(kinds, group, groupVersion) : undefined;
-}
-
-const openApi = "/openapi/v3";
-
-/** Has no schemas. Helm and kubectl only look up whether they can leave validation to the server. */
-function describeOpenApi(kinds: readonly ResourceKind[], path: string): JsonObject {
-  const prefixOf = (kind: ResourceKind) => `${kind.group === "" ? "api" : "apis"}/${apiVersionOf(kind)}`;
-  const index = kinds.map(prefixOf).map((prefix) => [prefix, { serverRelativeURL: `${openApi}/${prefix}` }]);
-  if (path === openApi) return { paths: Object.fromEntries(index) };
-  const parameters = [{ name: "fieldValidation", in: "query" }];
-  const paths = kinds
-    .filter((kind) => path === `${openApi}/${prefixOf(kind)}`)
-    .map(({ group, version, kind, plural }) => [
-      `${path.slice(openApi.length)}/${plural}/{name}`,
-      { patch: { "x-kubernetes-group-version-kind": { group, version, kind }, parameters } },
-    ]);
-  return { openapi: "3.0.0", paths: Object.fromEntries(paths) };
 }
 
 function describeVersion(gitVersion: string): JsonObject {
@@ -84,7 +66,7 @@ function describeGroup(kinds: readonly ResourceKind[], name: string): JsonObject
   return { name, versions, preferredVersion: versions[0] ?? null };
 }
 
-const verbs = ["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"];
+const verbs = ["create", "delete", "get", "list", "patch", "update"];
 
 function describeResources(kinds: readonly ResourceKind[], group: string, version: string): JsonObject {
   const own = kinds.filter((kind) => kind.group === group && kind.version === version);
@@ -99,21 +81,12 @@ function describeResources(kinds: readonly ResourceKind[], group: string, versio
   };
 }
 
-const describeResource = ({
-  plural,
-  singular,
-  namespaced,
-  kind,
-  shortNames,
-  categories,
-}: ResourceKind): JsonObject => ({
+const describeResource = ({ plural, singular, namespaced, kind }: ResourceKind): JsonObject => ({
   name: plural,
   singularName: singular,
   namespaced,
   kind,
   verbs,
-  ...(shortNames.length > 0 && { shortNames }),
-  ...(categories.length > 0 && { categories }),
 });
 
 function describeSubresource({ plural, namespaced, kind }: ResourceKind, name: string): JsonObject {

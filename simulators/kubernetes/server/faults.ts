@@ -2,7 +2,7 @@
 
 /** Which requests a fault affects. Default: all. */
 export interface RequestMatch {
-  /** `get`, `list`, `watch`, `create`, `update`, `patch`, `delete`, `deletecollection` */
+  /** `get`, `list`, `create`, `update`, `patch`, `delete` */
   readonly verbs?: readonly string[];
   /** Plural names, with the subresource where there is one: `nodes`, `pods/eviction`. */
   readonly resources?: readonly string[];
@@ -32,8 +32,6 @@ export type ApiFault = RequestMatch & {
       }
     /** Shifts the Date header of responses. */
     | { readonly kind: "clock"; readonly offsetMs: number }
-    /** A watch ends silently after this many events. */
-    | { readonly kind: "cut"; readonly events: number }
   );
 
 export interface FaultTarget {

@@ -21,7 +21,7 @@ export function identifyUser(socket: TLSSocket): User | undefined {
 export function authorize(user: User, readers: ReadonlySet<string>, request: ResourceRequest): void {
   if (user.groups.includes("system:masters")) return;
   const { verb, kind, subresource, namespace, name } = request;
-  if (readers.has(user.name) && ["get", "list", "watch"].includes(verb)) return;
+  if (readers.has(user.name) && ["get", "list"].includes(verb)) return;
   const resource = subresource === "" ? kind.plural : `${kind.plural}/${subresource}`;
   const scope = namespace === "" ? "at the cluster scope" : `in the namespace "${namespace}"`;
   const problem = `User "${user.name}" cannot ${verb} resource "${resource}" in API group "${kind.group}" ${scope}`;

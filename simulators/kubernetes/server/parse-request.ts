@@ -2,7 +2,7 @@
 import type { KindRegistry } from "../objects/kind-registry.ts";
 import type { ResourceKind } from "../objects/resource-kind.ts";
 
-export type Verb = "get" | "list" | "watch" | "create" | "update" | "patch" | "delete" | "deletecollection";
+export type Verb = "get" | "list" | "create" | "update" | "patch" | "delete";
 
 export interface ResourceRequest {
   readonly kind: ResourceKind;
@@ -80,8 +80,8 @@ function verbOf(method: string, { name, subresource }: ResourcePath, query: URLS
   }
 }
 
+/** talos-chatops neither watches nor deletes a collection, so the simulator refuses both. */
 function collectionVerb(method: string, query: URLSearchParams): Verb | undefined {
-  if (method === "GET") return ["1", "true"].includes(query.get("watch") ?? "") ? "watch" : "list";
-  if (method === "POST") return "create";
-  return method === "DELETE" ? "deletecollection" : undefined;
+  if (method === "GET" && !query.has("watch")) return "list";
+  return method === "POST" ? "create" : undefined;
 }

@@ -7,7 +7,7 @@ export interface RecordedRequest {
   readonly server: string;
   readonly user: string;
   readonly userAgent: string;
-  /** `get`, `list`, `watch`, `create` … For non-resource requests, the method in lower case. */
+  /** `get`, `list`, `create` … For non-resource requests, the method in lower case. */
   readonly verb: string;
   /** `nodes`, `pods/eviction`, `leases.coordination.k8s.io`. For non-resource requests, the path. */
   readonly resource: string;
@@ -54,4 +54,4 @@ export class RequestLog {
 }
 
 export const isWrite = ({ verb, dryRun }: RecordedRequest): boolean =>
-  !dryRun && ["create", "update", "patch", "delete", "deletecollection"].includes(verb);
+  !dryRun && ["create", "update", "patch", "delete"].includes(verb);

@@ -15,14 +15,14 @@ describe("with the simulated helmfile", () => testHelmfile(simulatedPath));
 
 describe("bootstrap apps", () => {
   test("removes a pending revision only if it started that release", async () => {
-    const { kubernetes, run } = await startApps(helmfile(release("web")));
+    const { kubernetes, client, run } = await startApps(helmfile(release("web")));
     kubernetes.apply(record("pending-install"));
     expect((await run("apps")).reason?.hint).toContain("helm uninstall -n default web");
-    expect(revisions(kubernetes)).toEqual(["web.v1 pending-install"]);
+    expect(await revisions(client)).toEqual(["web.v1 pending-install"]);
     const metadata = { name: "talos-chatops-bootstrap", namespace: "talos-chatops" };
     kubernetes.apply({ apiVersion: "v1", kind: "ConfigMap", metadata, data: { "release.default.web": "started" } });
     await run("apps");
-    expect(revisions(kubernetes)).toEqual(["web.v1 deployed"]);
+    expect(await revisions(client)).toEqual(["web.v1 deployed"]);
   });
 
   test("doesn't upgrade a release that another tool installed", async () => {

@@ -173,14 +173,4 @@ describe("faults", () => {
     await expect(client.core.createNamespacedConfigMap({ namespace: "default", body })).rejects.toThrow();
     expect(kubernetes.get("configmaps", "kept", "default")).toBeDefined();
   });
-
-  it("lets another holder take a Lease", async () => {
-    const { kubernetes, client } = await start();
-    const namespace = "kube-system";
-    const body = { metadata: { name: "lock" }, spec: { holderIdentity: "me" } };
-    const mine = await client.coordination.createNamespacedLease({ namespace, body });
-    kubernetes.stealLease(namespace, "lock", "thief");
-    const renewal = client.coordination.replaceNamespacedLease({ namespace, name: "lock", body: mine });
-    expect(await refusalOf(renewal)).toMatchObject({ code: 409 });
-  });
 });

@@ -33,7 +33,7 @@ describe("over HTTP", () => {
     { path: "/version", code: 200, text: '"gitVersion":"v1.34.1"' },
     { path: "/nowhere", code: 404, text: "404 page not found" },
     { path: "/api/v1/nodes/talos-m01/log", code: 404, text: '"reason":"NotFound"' },
-    { path: "/api/v1/nodes?resourceVersion=99999999", code: 504, text: "ResourceVersionTooLarge" },
+    { path: "/api/v1/nodes?watch=true", code: 405, text: "MethodNotAllowed" },
   ])("answers $path with $code", async ({ path, code, text }) => {
     const { kubernetes } = await startKubernetes();
     const answer = await send(kubernetes, { path });
