@@ -9,9 +9,10 @@ import { beforeAll, expect, test } from "vitest";
 import { atEnd } from "../support/at-end.ts";
 import { makeSnapshot } from "../support/snapshot.ts";
 import { accessKeyId, environment, nameOf, openByDay, secretAccessKey } from "../support/snapshots-by-day.ts";
-import { freePort, startServer } from "./support/run-program.ts";
+import { findFreePorts, runServer } from "./support/run-server.ts";
 
-const address = `127.0.0.1:${await freePort()}`;
+const [port] = await findFreePorts("127.0.0.1", 1);
+const address = `127.0.0.1:${port}`;
 const fileOf = (day: number) => `${nameOf(day)}.db.age`;
 const filesOf = (...days: number[]) => days.flatMap((day) => [fileOf(day), `${fileOf(day)}.sig`]);
 // The client's type allows only the headers of Amazon, but it sends any.
@@ -22,10 +23,16 @@ beforeAll(async () => {
   atEnd(() => rm(HOME, { recursive: true, force: true }));
 
   const login = { MINIO_ROOT_USER: accessKeyId, MINIO_ROOT_PASSWORD: secretAccessKey };
-  await startServer("minio", ["server", "--address", address, join(HOME, "data")], {
-    environment: { HOME, MINIO_BROWSER: "off", MINIO_UPDATE: "off", ...login },
-    isReady: async () => (await fetch(`http://${address}/minio/health/cluster`)).ok,
-  });
+  const variables = { HOME, MINIO_BROWSER: "off", MINIO_UPDATE: "off", ...login };
+  const minio = runServer("minio", { address }, { args: ["server", join(HOME, "data")], environment: variables });
+  atEnd(minio.kill);
+
+  const isReady = () =>
+    fetch(`http://${address}/minio/health/cluster`).then(
+      ({ ok }) => ok,
+      () => false,
+    );
+  await minio.until("it was ready", isReady);
 });
 
 /** Creates a bucket with a snapshot for each day, which has as many pages as the day's number. */

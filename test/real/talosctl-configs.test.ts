@@ -26,8 +26,10 @@ const version = { talosVersion: talosctlVersion };
 const read = (text: string) => parseMachineConfig(text, { file: "config.yaml" });
 const examples = await readReferenceExamples();
 
-/** What we may refuse although talosctl accepts it: the node would fail later, or Go would bend the value. */
-const stricterCodes = ["file_breaks_boot", "image_tag_missing", "install_image_invalid", "type_wrong"];
+/** What we refuse although talosctl accepts it, because the node would fail later. */
+const stricterCodes = ["file_breaks_boot", "image_tag_missing", "install_image_invalid"];
+/** Go takes a fraction for a whole number, and `{}` for some single values. We refuse both. */
+const bentValue = /: (1\.5|\[?\{\}\]?)$/;
 
 // The table has what Talos says in other versions, and talosctl says it for its own.
 const tableRows = [...refused, ...accepted].filter((row) => row.version !== "v1.14.0");
@@ -42,7 +44,7 @@ test.for(examples)("validateConfig() agrees with talosctl on example %# of its r
 
 test.for(mutateConfigs(examples.map(complete), { count: 100, seed: 1 }))(
   "validateConfig() agrees with talosctl on the mutant $change",
-  ({ text }) => expectSameVerdict(text),
+  ({ text, change }) => expectSameVerdict(text, bentValue.test(change) ? ["type_wrong"] : []),
 );
 
 test.for(globSync("test/config/merge/cases/*").map((folder) => basename(folder)))(
@@ -93,10 +95,11 @@ function complete(example: string): string {
   });
 }
 
-async function expectSameVerdict(config: string): Promise<void> {
+async function expectSameVerdict(config: string, tolerated: readonly string[] = []): Promise<void> {
   const [ours, theirs] = [await errorsOf(config), await validateWithTalosctl(config)];
 
-  if (theirs === undefined) expect(ours.filter(({ code }) => !stricterCodes.includes(code))).toEqual([]);
+  if (theirs === undefined)
+    expect(ours.filter(({ code }) => ![...stricterCodes, ...tolerated].includes(code))).toEqual([]);
   else expect(ours, theirs).not.toEqual([]);
 }
 

@@ -18,10 +18,21 @@ const pollMs = 100;
 // Less than a test's limit, so that the error has the log.
 const patienceMs = 240_000;
 
+interface ServerOptions {
+  /** What comes before the flags. */
+  readonly args?: readonly string[];
+  readonly environment?: Readonly<Record<string, string>>;
+}
+
 /** Starts a program from the PATH. Each flag becomes `--name=value`. */
-export function runServer(program: string, flags: Readonly<Record<string, string | number | boolean>>): RunningServer {
-  const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
-  const child = spawn(program, args, { stdio: ["ignore", "pipe", "pipe"], env: { PATH: process.env["PATH"] } });
+export function runServer(
+  program: string,
+  flags: Readonly<Record<string, string | number | boolean>>,
+  { args = [], environment }: ServerOptions = {},
+): RunningServer {
+  const written = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
+  const env = { PATH: process.env["PATH"], ...environment };
+  const child = spawn(program, [...args, ...written], { stdio: ["ignore", "pipe", "pipe"], env });
 
   let log = "";
   const keep = (text: unknown) => {
