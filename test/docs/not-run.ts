@@ -5,6 +5,7 @@ export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
     ".ci/run runs them, and they can't run inside the tests",
   ],
   [/^npm (start|run playground)$/, "they run until you stop them; test/playground/ starts them"],
+  [/^npm exec -- node test\/real\//, "it needs the real programs, and opens a shell"],
   [/^npm run (build|format|generate:\w+)$/, "they rewrite the checkout"],
   [/^npm run (fuzz|bench)\b/, "they take minutes; test/fuzz/ runs fewer cases"],
   [/^npm run test:(coverage|mutations)$/, "they run the tests again, for minutes or hours"],
