@@ -99,8 +99,9 @@ function redactDocument(document: DocumentDiff, secrets: KnownSecrets): SafeDocu
   // The name of a live document may be a resolved secret.
   const name = desired ? undefined : scalarAt(live, "name")?.text;
   const id = name === undefined ? document.id : { ...document.id, name };
+  const redact = (value: string | undefined) => redactData(value, secrets.text);
   return {
-    id: Object.fromEntries(Object.entries(id).map(([key, value]) => [key, secrets.text(value)])),
+    id: { apiVersion: redact(id.apiVersion), kind: redact(id.kind), name: redact(id.name) },
     kind,
     desired,
     live,
