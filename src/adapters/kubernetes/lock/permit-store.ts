@@ -10,6 +10,7 @@ import type { ApiRequest } from "../connection/send-request.ts";
 import { createInNamespace } from "./create-in-namespace.ts";
 
 const name = "talos-chatops-permit";
+const maxTries = 5;
 
 export interface PermitStore {
   read(options: CallOptions): Promise<string | undefined>;
@@ -25,14 +26,14 @@ export function createPermitStore(call: CallApi, namespace: string): PermitStore
   const collection = `/api/v1/namespaces/${encodeURIComponent(namespace)}/configmaps`;
   const path = `${collection}/${name}`;
 
-  const read = async (options: CallOptions) =>
-    permitOf(await requestJson<V1ConfigMap>(call, { path }, options).catch(ignoreNotFound));
+  const find = (options: CallOptions) => requestJson<V1ConfigMap>(call, { path }, options).catch(ignoreNotFound);
 
+  /** Returns undefined if the permit that was in the way is gone before we have read it. */
   const create = async (options: CallOptions) => {
     const body = { apiVersion: "v1", kind: "ConfigMap", metadata: { name } };
     const request: ApiRequest = { method: "POST", path: collection, query: { fieldManager }, body };
     const response = await createInNamespace(call, namespace, request, options);
-    return response.status === 409 ? read(options) : permitOf(readJson(response, request));
+    return response.status === 409 ? find(options) : readJson<V1ConfigMap>(response, request);
   };
 
   const remove = async (preconditions: { readonly uid?: string }, options: CallOptions) => {
@@ -41,9 +42,12 @@ export function createPermitStore(call: CallApi, namespace: string): PermitStore
   };
 
   return {
-    read,
+    read: async (options) => permitOf(await find(options)),
     async obtain(options) {
-      const permit = await create(options);
+      let found: V1ConfigMap | undefined;
+      for (let tries = 0; tries < maxTries && found === undefined; tries++) found = await create(options);
+
+      const permit = permitOf(found);
       if (permit !== undefined) return permit;
       throw refused(`the ConfigMap ${namespace}/${name} is being deleted`, "If it stays, remove its finalizers.");
     },

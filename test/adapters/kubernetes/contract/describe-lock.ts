@@ -120,14 +120,21 @@ function describeAcquiring(openServer: OpenServer): void {
     const keys = { ...authority.issueClient({ roles: ["os:admin"] }), authorities: authority.certificate };
     const task = { kubeconfig: server.kubeconfig(), lockNamespace, limits: patientLimits, keys, journal, turns: 5 };
     const children = ["a", "b"].map((name) =>
-      fork(join(import.meta.dirname, "contend.ts"), [JSON.stringify({ ...task, name })], { execArgv: [] }),
+      fork(join(import.meta.dirname, "contend.ts"), [JSON.stringify({ ...task, name })], {
+        execArgv: [],
+        silent: true,
+      }),
     );
     for (const child of children) onTestFinished(() => void child.kill("SIGKILL"));
 
+    const errors = children.map(async ({ stderr }) => (await stderr?.toArray())?.join(""));
     await Promise.all(children.map((child) => once(child, "message")));
     for (const child of children) child.send("begin");
     await Promise.all(children.map((child) => once(child, "exit")));
-    expect(children.map(({ exitCode }) => exitCode)).toEqual([0, 0]);
+    expect(
+      children.map(({ exitCode }) => exitCode),
+      (await Promise.all(errors)).join(""),
+    ).toEqual([0, 0]);
 
     const { previous } = await connect({ signer: signerFor(["os:admin"], authority) }).lock.acquire(laptop, abortable);
     const names = previous?.nodes.map(({ name }) => name).toSorted();

@@ -146,6 +146,19 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])("a resumed operation survives a kill afte
   expect(await read()).toMatchObject({ record: paused });
 });
 
+test("the lock is acquired although its permit is revoked between two requests", async () => {
+  const { api, leave, lock } = scene();
+  await leave(paused);
+  const racing: CallApi = async (request, options) => {
+    const response = await api.call(request, options);
+    if (response.status === 409) await lock().requestAbort("mona", abortable);
+    return response;
+  };
+
+  const { previous } = await lock(signerFor(), racing).acquire(holder, abortable);
+  expect(previous).toEqual({ ...paused, state: "cancelled" });
+});
+
 test("a forged lock expires within ten minutes", async () => {
   const { api, read } = scene();
   api.patch({ spec: { holderIdentity: "mallory", leaseDurationSeconds: 2 ** 30 } });
