@@ -3,7 +3,7 @@ import { generateKeyPairSync, randomInt } from "node:crypto";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { get } from "node:https";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { type Authority, createAuthority } from "../../../simulators/certificates/authority.ts";
 import { atEnd } from "../../support/at-end.ts";
 import { prepareEtcd, type RealEtcd } from "./real-etcd.ts";
@@ -165,6 +165,8 @@ function listFlags(
     "kube-controller-manager": {
       ...controller,
       "root-ca-file": files.authority,
+      // It creates this folder, by default in /usr.
+      "flex-volume-plugin-dir": join(dirname(files.authority), "volume-plugins"),
       "service-account-private-key-file": files.tokenKey,
     },
     "kube-scheduler": controller,

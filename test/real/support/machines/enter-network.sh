@@ -3,7 +3,7 @@
 set -eu
 
 # The machines' disks are in memory, and vanish with the namespace.
-mount -t tmpfs tmpfs /run
+mount --no-mtab -t tmpfs tmpfs /run
 
 # For the host, this may be root. Kubelets and runc must not change its cgroups or its kernel's settings.
 mount --bind -o ro /proc/sys /proc/sys

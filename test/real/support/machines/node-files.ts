@@ -86,6 +86,7 @@ function configureKubelet(machine: Machine): object {
     healthzPort: 0,
     // The host's cgroups, kernel and disk aren't the kubelet's.
     featureGates: { KubeletInUserNamespace: true },
+    volumePluginDir: "/var/lib/kubelet/volume-plugins",
     cgroupsPerQOS: false,
     enforceNodeAllocatable: [],
     failSwapOn: false,
