@@ -46,6 +46,22 @@ describe("bootstrap resources, with the real kubectl", () => {
     expect((await plan("resources")).stages).toMatchObject([{ unchanged: true }]);
   });
 
+  test("runs a built-in transformer, and doesn't let kustomize see a field that hides in a comment", async () => {
+    const transformer = documents({
+      apiVersion: "builtin",
+      kind: "LabelTransformer",
+      metadata: { name: "tier" },
+      labels: { "example.test/tier": "base" },
+      fieldSpecs: [{ path: "metadata/labels", create: true }],
+    });
+    const hidden = "# note\u2028bases: [http://127.0.0.1:9/a.yaml]\n";
+    const text = `${site[root]}\n${hidden}transformers: [${JSON.stringify(transformer)}]`;
+    const { kubernetes, run } = await startApps({ ...site, [root]: text }, { bootstrap, path });
+
+    await run("resources");
+    expect(kubernetes.get("secrets", "login", "media")?.metadata.labels).toMatchObject({ "example.test/tier": "base" });
+  });
+
   test("builds the default branch, and binds the approval to the result", async () => {
     const { plan } = await startApps({ ...site, [root]: "resources: [https://example.test/a]" }, { bootstrap, path });
     const first = await plan("resources", site);
@@ -57,6 +73,7 @@ describe("bootstrap resources, with the real kubectl", () => {
     ["failed", { [login]: "kind: Secret\nstringData: { password: hunter2 }" }],
     ["template variable", { [login]: secret("{{ ENV.PASSWORD }}") }],
     ["reference in base64", { [root]: 'secretGenerator: [{ name: a, literals: ["b=env://PASSWORD"] }]' }],
+    ["SOPS-encrypted", { [root]: 'secretGenerator: [{ name: a, literals: ["b=ENC[AES256_GCM,data:eA==]"] }]' }],
   ] as const)("stops in the plan: %s", async ([reason, changes]) => {
     const { plan } = await startApps({ ...site, ...changes }, { bootstrap, path });
     const error: unknown = await plan("resources").catch((thrown: unknown) => thrown);

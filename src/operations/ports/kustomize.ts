@@ -3,6 +3,7 @@ import type { Abortable } from "../../health/probes.ts";
 
 /**
  * Builds the kustomization in `folder`, from only these files (text by path).
+ * They must come from `readKustomization`, because kustomize would download a remote path.
  * @returns the manifests, or undefined if neither kustomize nor kubectl is installed
  * @throws UserError `config_invalid`
  */

@@ -1,3 +1,4 @@
+import { sopsValue } from "../../../config/secrets/check-references.ts";
 import { configuredSchemes, findReferences } from "../../../config/secrets/find-references.ts";
 import { type ConfigNode, childrenOf, nodeAt } from "../../../config/tree/config-node.ts";
 import { parseYaml } from "../../../config/tree/parse-yaml.ts";
@@ -27,21 +28,25 @@ export async function buildKustomization(
   // The lines of the output aren't those of any file.
   const origins = text.split("\n").map(() => ({ file: folder }));
   const documents = parseYaml(text, { file: folder, origins });
-  if (documents.some((document) => hasEncodedReference(document, configuredSchemes(cluster.secrets)))) {
+
+  // A `secretGenerator` encodes a reference or an encrypted file, which would then be applied as the secret itself.
+  const values = documents.flatMap(decodeSecretData);
+  const schemes = configuredSchemes(cluster.secrets);
+  if (values.some((text) => findReferences({ text, quoted: false }, schemes).length > 0)) {
     throw invalid(folder, "a Secret has a secret reference in base64", "Use stringData instead of secretGenerator.");
+  }
+  if (values.some((text) => text.includes(sopsValue))) {
+    throw invalid(folder, "a Secret has a SOPS-encrypted value in base64", "Use stringData with a ref+sops reference.");
   }
   return documents;
 }
 
-/** A `secretGenerator` encodes a reference, which would then be applied as the secret itself. */
-function hasEncodedReference(document: ConfigNode, schemes: readonly string[]): boolean {
+/** Returns the decoded values under a Secret's `data`. Other objects have none. */
+function decodeSecretData(document: ConfigNode): readonly string[] {
   const data = textAt(document, "kind") === "Secret" && nodeAt(document, "data");
-  if (!data) return false;
+  if (!data) return [];
 
-  return [...childrenOf(data)].some(([, value]) => {
-    const text = Buffer.from(String(toPlain(value)), "base64").toString();
-    return findReferences({ text, quoted: false }, schemes).length > 0;
-  });
+  return [...childrenOf(data)].map(([, value]) => Buffer.from(String(toPlain(value)), "base64").toString());
 }
 
 function invalid(folder: string, reason: string, hint: string): UserError {

@@ -1,11 +1,16 @@
-/** Finds the files that a kustomization reads. kustomize gets only these, so it builds the planned revision. */
+/**
+ * Finds the files that a kustomization reads. kustomize gets only these, so it builds the planned revision.
+ *
+ * kustomize has no offline mode: it downloads any path that looks like a URL, and runs git for some. So every path is
+ * checked here, and a field that isn't known to be harmless is refused.
+ */
 import { posix } from "node:path";
 import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
-import { type ConfigNode, itemsAt, type ScalarNode, scalarAt } from "../../../config/tree/config-node.ts";
+import { type ConfigNode, itemsAt, nodeAt, type ScalarNode, scalarAt } from "../../../config/tree/config-node.ts";
 import { parseYaml } from "../../../config/tree/parse-yaml.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { resolveFrom } from "./find-layout.ts";
-import { scalarsAt } from "./to-object.ts";
+import { scalarsAt, textAt, toPlain } from "./to-object.ts";
 
 export interface Kustomization {
   readonly folder: string;
@@ -13,60 +18,148 @@ export interface Kustomization {
   readonly inputs: ReadonlyMap<string, string>;
 }
 
+/** What has been read so far, by path. */
+interface Collection {
+  readonly files: RepositoryFiles;
+  readonly texts: Map<string, string>;
+  /** As JSON, because kustomize could read other fields from the YAML than we did: it knows more line breaks. */
+  readonly kustomizations: Map<string, string>;
+}
+
 export const kustomizationNames = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 
 /**
  * Reads a kustomization and all that it includes. `path` is its folder or its file.
  * @returns undefined if the path is something else
- * @throws UserError `file_missing` if it includes something that isn't in the repository
+ * @throws UserError `file_missing` if it includes something that isn't in the repository, or `config_invalid`
  */
 export async function readKustomization(path: string, files: RepositoryFiles): Promise<Kustomization | undefined> {
   const folder = kustomizationNames.includes(posix.basename(path)) ? posix.dirname(path) : path;
-  const inputs = new Map<string, string>();
-  return (await addFolder(folder, inputs, files)) ? { folder, inputs } : undefined;
+  const collection: Collection = { files, texts: new Map(), kustomizations: new Map() };
+  if (!(await addFolder(folder, collection))) return undefined;
+
+  return { folder, inputs: new Map([...collection.texts, ...collection.kustomizations]) };
 }
 
 /** Adds a folder's kustomization and its inputs. Returns false if it has none. */
-async function addFolder(folder: string, inputs: Map<string, string>, files: RepositoryFiles): Promise<boolean> {
+async function addFolder(folder: string, collection: Collection): Promise<boolean> {
+  const { files, kustomizations } = collection;
   const paths = await files.list(folder);
   const file = kustomizationNames.map((name) => `${folder}/${name}`).find((path) => paths.includes(path));
   if (file === undefined) return false;
-  if (inputs.has(file)) return true;
+  if (kustomizations.has(file)) return true;
 
-  const text = (await files.read(file)) ?? "";
-  inputs.set(file, text);
-  for (const entry of listPaths(parseYaml(text, { file })[0])) {
-    const path = resolveFrom(file, entry.text);
-    if (path === undefined) throw notInRepository(entry);
+  const [root] = parseYaml((await files.read(file)) ?? "", { file });
+  requireKnownFields(root);
+  const transformers = await readTransformers(root, file, collection);
+  kustomizations.set(file, JSON.stringify(Object.assign({}, root && toPlain(root), { transformers })));
 
-    const content = await files.read(path);
-    if (content !== undefined) inputs.set(path, content);
-    else if (!(await addFolder(path, inputs, files))) throw notInRepository(entry);
+  for (const entry of listPaths(root)) {
+    const path = resolveEntry(file, entry);
+    const isAdded = (await addFile(path, collection)) !== undefined || (await addFolder(path, collection));
+    if (!isAdded) throw notInRepository(entry);
   }
   return true;
 }
 
-const pathLists = [
-  ...["resources", "bases", "components", "crds", "configurations"],
-  ...["generators", "transformers", "validators", "patchesStrategicMerge"],
-];
+/** Adds a file and returns its text, or undefined if there is no such file. */
+async function addFile(path: string, { files, texts }: Collection): Promise<string | undefined> {
+  const text = await files.read(path);
+  if (text !== undefined) texts.set(path, text);
+  return text;
+}
 
-/** Lists the fields that name a file or a folder: https://kubectl.docs.kubernetes.io/references/kustomize/kustomization/ */
+/** kustomize takes these for Git repositories, even if there is a folder of that name. */
+const gitAddress = /^([\w-]+@|github\.com)/i;
+
+function resolveEntry(file: string, entry: ScalarNode): string {
+  const path = resolveFrom(file, entry.text);
+  if (path === undefined || gitAddress.test(entry.text)) throw notInRepository(entry);
+  return path;
+}
+
+// The fields: https://kubectl.docs.kubernetes.io/references/kustomize/kustomization/
+const pathLists = ["resources", "bases", "components", "crds", "configurations"];
+const patchLists = ["patches", "patchesJson6902", "replacements"];
+const generatorLists = ["configMapGenerator", "secretGenerator"];
+
+const rootFields = [
+  ...[...pathLists, ...patchLists, ...generatorLists, "patchesStrategicMerge", "transformers", "openapi"],
+  ...["apiVersion", "kind", "metadata", "namespace", "namePrefix", "nameSuffix", "images", "replicas", "vars"],
+  ...["labels", "commonLabels", "commonAnnotations", "generatorOptions", "sortOptions", "buildMetadata"],
+];
+const patchFields = ["path", "patch", "target", "options", "source", "sourceValue", "targets"];
+const generatorFields = ["name", "namespace", "type", "behavior", "options", "literals", "files", "envs", "env"];
+
+const entriesOf = (root: ConfigNode | undefined, lists: readonly string[]) =>
+  lists.flatMap((list) => itemsAt(root, list));
+
+/** Refuses other fields wherever a path can be. That includes other spellings, because kustomize ignores case. */
+function requireKnownFields(root: ConfigNode | undefined): void {
+  requireOnly(rootFields, root);
+  requireOnly(["path", "version"], nodeAt(root, "openapi"));
+  for (const patch of entriesOf(root, patchLists)) requireOnly(patchFields, patch);
+  for (const generator of entriesOf(root, generatorLists)) requireOnly(generatorFields, generator);
+}
+
+function requireOnly(fields: readonly string[], node: ConfigNode | undefined): void {
+  if (node?.kind !== "map") return;
+
+  for (const [field, value] of node.entries) {
+    if (!fields.includes(field)) throw unsupported(`the field ${JSON.stringify(field)}`, value);
+  }
+}
+
+/** Lists the values that name a file or a folder. */
 function listPaths(root: ConfigNode | undefined): readonly ScalarNode[] {
-  const entriesOf = (...fields: string[]) => fields.flatMap((field) => itemsAt(root, field));
-  const generators = entriesOf("configMapGenerator", "secretGenerator");
+  const generators = entriesOf(root, generatorLists);
   const withoutKey = (entry: ScalarNode) => ({ ...entry, text: entry.text.replace(/^[^=]*=/, "") });
-  const isInlineYaml = ({ text }: ScalarNode) => /:\s/.test(text);
 
   return [
-    ...pathLists.flatMap((field) => scalarsAt(root, field)).filter((entry) => !isInlineYaml(entry)),
-    ...entriesOf("patches", "patchesJson6902", "replacements").map((entry) => scalarAt(entry, "path")),
-    ...generators.flatMap((entry) => [...scalarsAt(entry, "files").map(withoutKey), ...scalarsAt(entry, "envs")]),
+    ...pathLists.flatMap((field) => scalarsAt(root, field)),
+    ...scalarsAt(root, "patchesStrategicMerge").filter((entry) => !isInlineYaml(entry)),
+    ...entriesOf(root, patchLists).map((entry) => scalarAt(entry, "path")),
+    ...generators.flatMap((entry) => scalarsAt(entry, "files").map(withoutKey)),
+    ...generators.flatMap((entry) => [...scalarsAt(entry, "envs"), scalarAt(entry, "env")]),
     scalarAt(root, "openapi.path"),
   ].filter((entry) => entry !== undefined);
 }
 
-/** The entry isn't quoted, because a URL can hold a token. */
+const isInlineYaml = ({ text }: ScalarNode) => /:\s/.test(text) && !/^https?:/i.test(text);
+
+/** The built-in transformers that read no file. */
+const harmlessTransformer =
+  /^(Namespace|Label|Annotations|Prefix|Suffix|PrefixSuffix|ImageTag|ReplicaCount)Transformer$/;
+
+/** Reads the transformers, from their files or inline, and returns each as inline JSON. */
+async function readTransformers(root: ConfigNode | undefined, file: string, collection: Collection) {
+  const transformers: string[] = [];
+  for (const entry of itemsAt(root, "transformers")) {
+    if (entry.kind !== "scalar") throw unsupported("a transformer that isn't text or a file", entry);
+    const text = isInlineYaml(entry) ? entry.text : await addFile(resolveEntry(file, entry), collection);
+    if (text === undefined) throw unsupported("a transformer that isn't text or a file", entry);
+
+    for (const config of parseYaml(text, { file, origins: text.split("\n").map(() => entry.origin ?? { file }) })) {
+      const isBuiltIn = textAt(config, "apiVersion") === "builtin";
+      const isHarmless = isBuiltIn && harmlessTransformer.test(textAt(config, "kind") ?? "");
+      if (!isHarmless) throw unsupported("a transformer that can read files or run a program", entry);
+
+      // Without slashes, because kustomize tries the text as a path if it isn't a valid object.
+      transformers.push(JSON.stringify(toPlain(config)).replaceAll("/", "\\u002f"));
+    }
+  }
+  return transformers;
+}
+
+function unsupported(what: string, { origin }: ConfigNode): UserError {
+  return new UserError(`Cannot build the kustomization: ${what} isn't supported`, {
+    code: "config_invalid",
+    location: origin,
+    hint: "Check the spelling. Instead of a plugin or a chart, use patches, a helmfile or plain manifests.",
+  });
+}
+
+/** Creates the error for a path. It doesn't quote the path, because a URL can hold a token. */
 function notInRepository({ origin }: ScalarNode): UserError {
   return new UserError("Cannot build the kustomization: it includes something that isn't in the repository", {
     code: "file_missing",
