@@ -4,16 +4,20 @@ import { withoutComments } from "../../recipes/read-recipes.ts";
 import type { Note } from "../../shared/errors.ts";
 import { isCandidate, readTexts } from "./read-texts.ts";
 
-export const tupprObject = /^[ -]*apiVersion: *["']?tuppr\.home-operations\.com\//m;
+/** Matches an object of an API group in YAML, including its flow style and JSON. */
+const objectOf = (group: string) =>
+  new RegExp(`(^[ \\t-]*|[{,] *)["']?apiVersion["']?: *["']?${group.replaceAll(".", "\\.")}/`, "m");
+
+export const tupprObject = objectOf("tuppr.home-operations.com");
 
 const upgraders = [
   ["tuppr", tupprObject],
-  ["system-upgrade-controller", /^[ -]*apiVersion: *["']?upgrade\.cattle\.io\//m],
+  ["system-upgrade-controller", objectOf("upgrade.cattle.io")],
   ["Cluster API", /^kind: *["']?TalosControlPlane\b/m],
   ["Omni", /^kind: *["']?SideroLinkConfig\b|\bsiderolink\.api=|\bomnictl cluster template sync\b/m],
 ] as const;
 
-/** Returns a warning for each such controller that has an object or a recipe in the repository. */
+/** Warns of each other controller that upgrades nodes, if it has an object or a recipe in the repository. */
 export async function findUpgraders(files: RepositoryFiles, signal: AbortSignal): Promise<readonly Note[]> {
   const paths = (await files.list("", { signal })).filter(isCandidate);
   const texts = [...(await readTexts({ files, signal }, paths))];

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: Flux's variables
 import { describe, expect, test } from "vitest";
-import { stringify } from "yaml";
+import { parse, stringify } from "yaml";
 import { openRenderContext } from "../../../src/config/open-render-context.ts";
 import { findUpgraders } from "../../../src/onboarding/init/find-upgraders.ts";
 import { proposeSettings, readProposed } from "../../../src/onboarding/init/propose-settings.ts";
@@ -54,6 +54,14 @@ describe("proposeSettings() keeps the owner's safeguards", () => {
     expect(cluster?.checks.map((check) => check.timeout)).toEqual([expected, expected]);
   });
 
+  test.for([
+    ["apps/os.json", JSON.stringify(parse(tuppr({ healthChecks: [pool] })), undefined, 2)],
+    ["apps/os.yaml", stringify(parse(tuppr({ healthChecks: [pool] })), { collectionStyle: "flow", lineWidth: 0 })],
+  ] as const)("copies the checks from %s with braces", async ([file, text]) => {
+    const { cluster } = await propose({ [file]: text });
+    expect(cluster?.checks).toMatchObject([pool]);
+  });
+
   test("lists what it can't carry over", async () => {
     const { cluster, losses } = await propose({
       "apps/os.yaml": tuppr({
@@ -96,6 +104,7 @@ describe("another controller that upgrades nodes", () => {
   test.for([
     ["apiVersion: upgrade.cattle.io/v1\nkind: Plan\n", ["system-upgrade-controller"]],
     ["apiVersion: v1alpha1\nkind: SideroLinkConfig\n", ["Omni"]],
+    ["{ kind: Plan, apiVersion: upgrade.cattle.io/v1 }", ["system-upgrade-controller"]],
     ["kind: TalosControlPlane\n", ["Cluster API"]],
     ["# siderolink.api=https://example.test\n", []],
   ] as const)("is recognized by %j", async ([text, names]) => {
