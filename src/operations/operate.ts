@@ -86,7 +86,11 @@ async function lockAndPlan(spec: OperationSpec, ports: OperatePorts, options: Op
   }
 }
 
-/** An abort reaches only the holder of the lock. One that came just before has left only its time. */
+/**
+ * Passes the time of the last abort to `onEarlierAbort`.
+ *
+ * An abort reaches only the holder of the lock, so this run would miss one that came just before it.
+ */
 async function reportEarlierAbort({ onEarlierAbort, write }: OperatePorts, { signal }: OperateOptions): Promise<void> {
   if (onEarlierAbort === undefined) return;
 

@@ -114,7 +114,7 @@ function redactDocument(document: DocumentDiff, secrets: KnownSecrets): SafeDocu
   };
 }
 
-/** Only the node has the last key of a removal. */
+/** Redacts the keys in a change's path. The last key of a removal counts as live text, because only the node has it. */
 function redactPath({ kind, path }: Pick<Change, "kind" | "path">, secrets: KnownSecrets) {
   return path.map((step, index) => {
     if (typeof step === "number") return step;

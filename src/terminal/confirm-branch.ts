@@ -37,14 +37,14 @@ export async function confirmBranch(
   const risks = used.filter((line) => !trusted.flat().includes(line));
 
   const comparisons = await Promise.all(branches.map(({ revision }) => equalsCommit(root, revision)));
-  const hasOwnFiles = !comparisons.includes(true);
-  if (hasOwnFiles) risks.push(...listUnconfined(cluster, root, runsHelmfile));
+  const hasChangedFiles = !comparisons.includes(true);
+  if (hasChangedFiles) risks.push(...listUnconfined(cluster, root, runsHelmfile));
 
   if (risks.length > 0) {
     await askToTrust(call, risks);
     return repository;
   }
-  if (!hasOwnFiles) return repository;
+  if (!hasChangedFiles) return repository;
 
   const scripts = await findScripts(cluster, files);
   return { ...repository, trustedFiles: [...scripts.keys()] };

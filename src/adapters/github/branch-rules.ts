@@ -67,7 +67,11 @@ async function readClassicProtection(github: GitHub, branch: string, options: Gi
   return { kind: "reviewed", exempt };
 }
 
-/** Only its text tells the 404 for a branch without protection from the one for a person who isn't an admin. */
+/**
+ * Turns the 404 for a branch without protection into an empty answer.
+ *
+ * Only its text tells it from the 404 for a person who isn't an admin.
+ */
 function emptyIfUnprotected(error: unknown) {
   if (failureStatus(error) !== 404 || !String(error).includes("Branch not protected")) throw error;
   return { data: undefined };

@@ -85,7 +85,11 @@ function isRefusal(error: unknown): boolean {
   return error instanceof S3ServiceError && [400, 403].includes(error.status) && error.code !== "RequestTimeout";
 }
 
-/** The uploader chooses an object's Content-Encoding. These are the codes of zlib, Brotli and Zstandard. */
+/**
+ * Checks whether a download failed because it can't be decompressed.
+ *
+ * The uploader chooses an object's Content-Encoding. These are the codes of zlib, Brotli and Zstandard.
+ */
 function isUndecodable(error: unknown): boolean {
   return error instanceof Error && /^(Z_|ERR__ERROR_|ZSTD_)/.test(systemErrorCode(error.cause));
 }

@@ -147,7 +147,11 @@ export async function openDefaultBranches(folder: string): Promise<readonly Repo
   return (await Promise.all(refs.map((ref) => openGitRevision(folder, ref)))).filter((files) => files !== undefined);
 }
 
-/** Without `origin/HEAD`, any branch of `origin` can be the default one: a writer may have pushed the name `main`. */
+/**
+ * Checks that `origin` names its default branch, or has no other branch than this one.
+ *
+ * Without `origin/HEAD`, any branch of `origin` can be the default one: a writer may have pushed the name `main`.
+ */
 async function isOnlyCandidate(folder: string, name: string): Promise<boolean> {
   const listed = await runGit(folder, ["for-each-ref", "--format=%(refname)", remoteRefs]);
   const fetched = listed?.split("\n").filter((ref) => ref !== "") ?? [];

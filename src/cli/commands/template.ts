@@ -30,7 +30,7 @@ export async function renderFile(call: CommandCall, file: string, dataFiles: rea
     definitions: await readDefinitions(call, dataFiles),
     settings,
     // Without --strict, .minijinja.toml decides.
-    ...(call.options.flag("strict") && { strict: true }),
+    strict: call.options.flag("strict") || undefined,
     signal: call.signal,
   });
   return text;

@@ -72,7 +72,11 @@ export function versionOf(image: string | undefined): string | undefined {
   return image === undefined ? undefined : splitTag(image).tag?.replace(/-(?:fat|slim)$/, "");
 }
 
-/** Looks only at the end of an image. Its start may be a secret, and a refusal would tell which characters that has. */
+/**
+ * Splits an image into its repository and tag, without the digest.
+ *
+ * It checks only the end. The start may be a secret, and a refusal would tell which characters that has.
+ */
 function splitTag(image: string): { readonly repository: string; readonly tag?: string } {
   const name = image.replace(/@sha\d+:[\da-f]+$/, "");
   const [, repository = name, tag] = /^(.*):(\w[\w.-]*)$/s.exec(name) ?? [];

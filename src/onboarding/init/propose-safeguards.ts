@@ -30,11 +30,12 @@ export function withSafeguards(proposal: Proposal, texts: Texts): Proposal {
   for (const file of checkFiles) remarks.push(`Checks come from ${file}.`);
   for (const upgrade of upgrades) remarks.push(...listLosses(upgrade).map((loss) => `Not carried over: ${loss}`));
 
+  const isFirst = (check: HealthCheck) => checks.find((other) => isDeepStrictEqual(check, other)) === check;
   return {
     ...proposal,
     remarks,
     operations: powercycleFile ? { rebootMode: "powercycle" } : undefined,
-    checks: checks.filter((check, index) => checks.findIndex((other) => isDeepStrictEqual(check, other)) === index),
+    checks: checks.filter(isFirst),
   };
 }
 
@@ -90,9 +91,12 @@ function toChecks({ spec }: Upgrade): readonly HealthCheck[] {
 /** Returns undefined for a check that the settings would refuse, or in which Flux substitutes a variable. */
 function parseCheck(entry: InlineValue): HealthCheck | undefined {
   const { data: check } = checkSchema.safeParse(entry);
-  if (check === undefined || (check.name && check.labelSelector) || JSON.stringify(check).includes("${"))
-    return undefined;
-  return parseExpression(check.expr).kind === "expression" ? check : undefined;
+  if (check === undefined) return undefined;
+
+  const selectsTwice = check.name !== undefined && check.labelSelector !== undefined;
+  const hasVariable = JSON.stringify(check).includes("${");
+  const isValid = parseExpression(check.expr).kind === "expression";
+  return isValid && !selectsTwice && !hasVariable ? check : undefined;
 }
 
 /** Fields that are carried over, that only concern tuppr's own jobs, or whose effect talos-chatops always has. */

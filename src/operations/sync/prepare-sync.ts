@@ -163,7 +163,7 @@ async function gateWork(
   ];
 }
 
-/** A closed window is no error, because the sync pauses until it opens. */
+/** Warns if the maintenance window is closed. It is no error, because the sync pauses until it opens. */
 function warnOfClosedWindow(work: SyncWork, { command, cluster }: SyncSpec, { clock }: PreparePorts): GateFinding[] {
   if (!work.isDisruptive || command.now || clock === undefined) return [];
 

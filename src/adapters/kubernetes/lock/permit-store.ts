@@ -56,7 +56,11 @@ export function createPermitStore(call: CallApi, namespace: string): PermitStore
   };
 }
 
-/** A finalizer can keep a deleted object, but nobody can remove its `deletionTimestamp`. */
+/**
+ * Returns the ConfigMap's uid, or undefined if it is missing or deleted.
+ *
+ * A finalizer can keep a deleted object, but nobody can remove its `deletionTimestamp`.
+ */
 function permitOf(found: V1ConfigMap | undefined): string | undefined {
   return found?.metadata?.deletionTimestamp ? undefined : found?.metadata?.uid;
 }

@@ -41,7 +41,7 @@ async function readAll(callApi: CallTalosApi): Promise<LiveNode> {
     ...boot,
     ...describeImage(image ?? []),
     secureBoot: security?.secureBoot ?? false,
-    ...(bootTime === undefined ? {} : { bootTime }),
+    bootTime,
   };
   return { ...live, install: install === "damaged" ? unknownInstall(live) : install };
 }

@@ -67,7 +67,7 @@ export async function planResources(source: StageSource): Promise<Stage> {
   return { ...applyStage(objects, "object", resources.join(", ") || `${directory}/*.yaml.j2`), digestText };
 }
 
-/** A stage that can't tell its objects. It is never done, so its error blocks the command. */
+/** Returns a stage that reports the missing program. It is never done, so its error blocks the command. */
 function withoutKustomize(kustomizations: readonly string[]): Stage {
   const finding: GateFinding = {
     code: "kustomize_missing",
