@@ -89,7 +89,7 @@ describe("reading a node", () => {
       resources: { [persistent]: Buffer.from("debug: true\n") },
     });
     const readings = await Promise.all([readThrough([same.endpoint]), readThrough([staged.endpoint])]);
-    expect(readings[0]).not.toHaveProperty("live.persistentConfig");
+    expect(readings[0]).toHaveProperty("live.persistentConfig", undefined);
     expect(readings[1]).toHaveProperty("live.persistentConfig", new Uint8Array(Buffer.from("debug: true\n")));
   });
 
