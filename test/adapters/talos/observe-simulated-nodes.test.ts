@@ -99,7 +99,7 @@ describe.each(versions)("a node of Talos %s", (version) => {
       ],
     });
     const facts = await factsOf(cluster, "talos-w01");
-    expect(facts).not.toHaveProperty("etcd");
+    expect(facts).toHaveProperty("etcd", undefined);
     expect(cluster.node("talos-w01").calls.filter(({ method }) => method.includes("Etcd"))).toEqual([]);
   });
 
@@ -200,7 +200,7 @@ describe("unusual node states", () => {
       service.id === "etcd" ? { ...service, state: "Failed" as const, healthy: false } : service,
     );
     const facts = await factsOf(cluster, "talos-m02");
-    expect(facts).not.toHaveProperty("etcd");
+    expect(facts).toHaveProperty("etcd", undefined);
     expect(facts.services).toContainEqual({ id: "etcd", state: "Failed", healthy: false });
   });
 });
