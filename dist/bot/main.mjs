@@ -126,7 +126,8 @@ var init_package = __esm({
         "@kubernetes/client-node": "2.0.1",
         "@octokit/webhooks-examples": "7.6.1",
         "@octokit/webhooks-schemas": "7.6.1",
-        "@stryker-mutator/core": "9.6.1",
+        "@stryker-mutator/core": "10.1.1",
+        "@stryker-mutator/vitest-runner": "10.1.1",
         "@talos-chatops/node": "file:scripts/node",
         "@types/node": "24.19.2",
         "@types/pngjs": "6.0.5",
@@ -138,7 +139,6 @@ var init_package = __esm({
         esbuild: "0.28.2",
         "fast-check": "4.10.2",
         gifenc: "1.0.3",
-        "minijinja-js": "2.11.0",
         nock: "15.0.6",
         "playwright-core": "1.66.1",
         pngjs: "7.0.0",
@@ -157,6 +157,7 @@ var init_package = __esm({
         build: "node scripts/build.ts",
         test: "vitest run --mode fast",
         "test:journeys": "vitest run --mode journeys",
+        "test:real": "node scripts/install-programs.ts && vitest run --mode real",
         "test:coverage": "NODE_DISABLE_COMPILE_CACHE=1 vitest run --mode safety --coverage",
         "test:mutations": "stryker run",
         fuzz: "node scripts/fuzz.ts",
@@ -9544,10 +9545,11 @@ function isCredentialCommand(command) {
 }
 function selectorsOf(command) {
   if ("nodes" in command) return command.nodes;
-  return "node" in command ? [command.node] : [];
+  return "node" in command && command.node !== void 0 ? [command.node] : [];
 }
 function nameToConfirm(command, cluster3) {
-  return "node" in command ? command.node.slice(command.node.indexOf("/") + 1) : cluster3;
+  const node3 = "node" in command ? command.node : void 0;
+  return node3?.slice(node3.indexOf("/") + 1) ?? cluster3;
 }
 var entries, commandTable, commandNames, clusterFlag, risks;
 var init_command_table = __esm({
@@ -17278,7 +17280,7 @@ var init_windows = __esm({
 function optional2(schema11, description2) {
   return exactOptional(description2 === void 0 ? schema11 : schema11.check(described(description2)));
 }
-var described, matching2, nonEmpty, nameRule, namePattern, name2, reserved, usableName, nodeName, addressPattern, addressRule, address2, pathPattern, patchPattern, pathRule, path, patchPath, texts, url2, role, node2, generate, config2, variable, secrets, durationRule, duration3, selector, check, approvals, permission, bucket, retention, snapshotFields, snapshots, operations, time5, window2, fixedPath, bootstrap, cluster2, bot, settingsSchema;
+var described, matching2, nonEmpty, nameRule, namePattern, name2, reserved, usableName, nodeName, addressPattern, addressRule, address2, pathPattern, patchPattern, pathRule, path, patchPath, texts, url2, role, node2, generate, config2, variable, secrets, durationRule, duration3, selector, checkSchema, approvals, permission, bucket, retention, snapshotFields, snapshots, operations, time5, window2, fixedPath, bootstrap, cluster2, bot, settingsSchema;
 var init_settings_schema = __esm({
   "src/cluster/settings-schema.ts"() {
     "use strict";
@@ -17414,13 +17416,14 @@ var init_settings_schema = __esm({
         "Conditions that its labels must meet."
       )
     });
-    check = strictObject({
+    checkSchema = strictObject({
       apiVersion: nonEmpty.check(described("API version of the objects, such as ceph.rook.io/v1.")),
       kind: nonEmpty.check(described("Kind of the objects, such as CephCluster.")),
       name: optional2(nonEmpty, "Name of one object (default: all objects of the kind)."),
       namespace: optional2(nonEmpty, "Namespace of the objects (default: all namespaces)."),
       labelSelector: optional2(selector, "Selects objects by label. Can't be used with name."),
       expr: string2().check(described("CEL that must be true for every object. It can use object, self and status.")),
+      allowEmpty: optional2(boolean2(), "Pass if no object matches. The kind must still exist (default: false)."),
       timeout: optional2(duration3, "How long to wait for it between two nodes (default: 10m)."),
       description: optional2(string2(), "The check's name in reports (default: kind and name).")
     });
@@ -17533,7 +17536,7 @@ var init_settings_schema = __esm({
       ),
       resources: optional2(
         array(fixedPath),
-        "Templates of Kubernetes objects (default: *.yaml.j2 and *.sops.yaml in the directory, and in its folders resources and kustomize)."
+        "Templates of Kubernetes objects, and folders with a kustomization (default: *.yaml.j2 and *.sops.yaml in the directory, and in its folders resources and kustomize)."
       ),
       crds: optional2(
         array(fixedPath),
@@ -17543,7 +17546,7 @@ var init_settings_schema = __esm({
         array(fixedPath),
         "Helmfiles whose releases are installed (default: the other files there, and helmfile.yaml)."
       ),
-      include: optional2(array(fixedPath), "Additional files and folders that helmfile reads."),
+      include: optional2(array(fixedPath), "Additional files and folders that helmfile or kustomize reads."),
       variables: optional2(
         record(variable, string2()),
         "Environment variables for helmfile, and ENV.* in resources. Values can be secret references."
@@ -17573,7 +17576,7 @@ var init_settings_schema = __esm({
       ),
       factory: optional2(url2, "Image factory (default: https://factory.talos.dev)."),
       secrets: optional2(secrets, "How secret references are looked up."),
-      checks: optional2(array(check), "Additional health checks."),
+      checks: optional2(array(checkSchema), "Additional health checks."),
       approvals: optional2(approvals, "How commands are approved (default: by the environment's reviewers)."),
       onMerge: optional2(
         _enum(["plan", "ask", "sync"]),
@@ -17855,13 +17858,13 @@ function register2(registry2) {
     createOptionalMacro({
       functionDesc: "optional.or(optional)",
       evaluate: evaluateOptional,
-      typeCheck(check3, macro, ctx) {
-        const l = ensureOptionalType(check3, macro.receiver, ctx, invalidOrReceiver);
-        const r = ensureOptionalType(check3, macro.arg, ctx, invalidOrArg);
+      typeCheck(check2, macro, ctx) {
+        const l = ensureOptionalType(check2, macro.receiver, ctx, invalidOrReceiver);
+        const r = ensureOptionalType(check2, macro.arg, ctx, invalidOrArg);
         if (!(macro.receiver.maybeAsync || macro.arg.maybeAsync)) macro.ast.setMeta("async", false);
-        const unified = l.unify(check3.registry, r);
+        const unified = l.unify(check2.registry, r);
         if (unified) return unified;
-        throw check3.createError(
+        throw check2.createError(
           "incompatible_argument_type",
           `${macro.functionDesc} argument must be compatible type, got '${l}' and '${r}'`,
           macro.arg
@@ -17885,13 +17888,13 @@ function register2(registry2) {
         return ev.run(macro.arg, ctx);
       },
       evaluate: evaluateOptional,
-      typeCheck(check3, macro, ctx) {
-        const l = ensureOptionalType(check3, macro.receiver, ctx, invalidOrValueReceiver).valueType;
-        const r = check3.check(macro.arg, ctx);
+      typeCheck(check2, macro, ctx) {
+        const l = ensureOptionalType(check2, macro.receiver, ctx, invalidOrValueReceiver).valueType;
+        const r = check2.check(macro.arg, ctx);
         if (!(macro.receiver.maybeAsync || macro.arg.maybeAsync)) macro.ast.setMeta("async", false);
-        const unified = l.unify(check3.registry, r);
+        const unified = l.unify(check2.registry, r);
         if (unified) return unified;
-        throw check3.createError(
+        throw check2.createError(
           "incompatible_argument_type",
           `${macro.functionDesc} argument must be compatible type, got '${l}' and '${r}'`,
           macro.arg
@@ -20255,9 +20258,9 @@ var init_operators = __esm({
           const arrLen = arr.length;
           if (arrLen === 0) return ast.setMeta("evaluate", emptyList) && chk.getType("list<T>");
           let valueType = chk.check(arr[0], ctx);
-          const check3 = chk.opts.homogeneousAggregateLiterals ? checkElementHomogenous : checkElement;
+          const check2 = chk.opts.homogeneousAggregateLiterals ? checkElementHomogenous : checkElement;
           for (let i = 1; i < arrLen; i++)
-            valueType = check3(chk, ctx, valueType, arr[i], "heterogeneous_list_element");
+            valueType = check2(chk, ctx, valueType, arr[i], "heterogeneous_list_element");
           return chk.registry.getListType(valueType);
         },
         evaluate(ev, ast, ctx) {
@@ -20269,13 +20272,13 @@ var init_operators = __esm({
           const arr = ast.args;
           const arrLen = arr.length;
           if (arrLen === 0) return ast.setMeta("evaluate", emptyMap) && chk.getType("map<K, V>");
-          const check3 = chk.opts.homogeneousAggregateLiterals ? checkElementHomogenous : checkElement;
+          const check2 = chk.opts.homogeneousAggregateLiterals ? checkElementHomogenous : checkElement;
           let keyType = chk.check(arr[0][0], ctx);
           let valueType = chk.check(arr[0][1], ctx);
           for (let i = 1; i < arrLen; i++) {
             const e = arr[i];
-            keyType = check3(chk, ctx, keyType, e[0], "heterogeneous_map_key");
-            valueType = check3(chk, ctx, valueType, e[1], "heterogeneous_map_value");
+            keyType = check2(chk, ctx, keyType, e[0], "heterogeneous_map_key");
+            valueType = check2(chk, ctx, valueType, e[1], "heterogeneous_map_value");
           }
           return chk.registry.getMapType(keyType, valueType);
         },
@@ -27144,7 +27147,7 @@ var require_wait = __commonJS({
     var WAIT_MS = 1e4;
     function wait2(state, index, expected, timeout, done) {
       const max = timeout === Infinity ? Infinity : Date.now() + timeout;
-      const check3 = (previous) => {
+      const check2 = (previous) => {
         const current = Atomics.load(state, index);
         if (current >= expected) {
           done(null, "ok");
@@ -27167,17 +27170,17 @@ var require_wait = __commonJS({
               done(null, latest >= expected ? "ok" : "not-equal");
               return;
             }
-            check3(current);
+            check2(current);
           });
         } else {
           setImmediate(done, null, "not-equal");
         }
       };
-      check3();
+      check2();
     }
     function waitDiff(state, index, expected, timeout, done) {
       const max = timeout === Infinity ? Infinity : Date.now() + timeout;
-      const check3 = () => {
+      const check2 = () => {
         const current = Atomics.load(state, index);
         if (current !== expected) {
           done(null, "ok");
@@ -27195,13 +27198,13 @@ var require_wait = __commonJS({
               done(null, "ok");
               return;
             }
-            check3();
+            check2();
           });
         } else {
-          setImmediate(check3);
+          setImmediate(check2);
         }
       };
-      check3();
+      check2();
     }
     module2.exports = { wait: wait2, waitDiff };
   }
@@ -41207,7 +41210,7 @@ async function readRequest(github, id5, options2) {
   return response && toRequest(response.data);
 }
 async function listRequests(github, commit, options2) {
-  return (await listChecks(github, commit, options2)).flatMap((check3) => toRequest(check3) ?? []);
+  return (await listChecks(github, commit, options2)).flatMap((check2) => toRequest(check2) ?? []);
 }
 async function bindRun(github, { id: id5, status }, runUrl, options2) {
   const { rest, repo } = await openApi(github, options2);
@@ -41242,7 +41245,7 @@ async function createApproval(github, { sha: sha3, record: record2 }, options2) 
   return toApproval(data) ?? unexpectedResponse();
 }
 async function listApprovals(github, query, options2) {
-  return (await listChecks(github, query, options2)).flatMap((check3) => toApproval(check3) ?? []).filter(({ record: record2 }) => query.request === void 0 || record2.request === query.request);
+  return (await listChecks(github, query, options2)).flatMap((check2) => toApproval(check2) ?? []).filter(({ record: record2 }) => query.request === void 0 || record2.request === query.request);
 }
 async function listChecks(github, { sha: sha3, appId }, options2) {
   const { rest, repo, paginate: paginate2 } = await openApi(github, options2);
@@ -41250,23 +41253,23 @@ async function listChecks(github, { sha: sha3, appId }, options2) {
   const checks = await awaitApi(call, "read the requests and approvals", "checks: read");
   return checks.filter(({ app }) => app?.id === appId).toSorted((a, b) => a.id - b.id);
 }
-function toRequest(check3) {
-  const record2 = parseRecord(check3.output.text);
-  if (record2 === void 0 || check3.app === null) return void 0;
+function toRequest(check2) {
+  const record2 = parseRecord(check2.output.text);
+  if (record2 === void 0 || check2.app === null) return void 0;
   const key = requestKey(record2.origin);
-  if (check3.external_id !== key || check3.head_sha !== record2.headSha) return void 0;
+  if (check2.external_id !== key || check2.head_sha !== record2.headSha) return void 0;
   return {
-    id: check3.id,
-    url: check3.html_url ?? "",
-    appId: check3.app.id,
-    ...check3.app.slug !== void 0 && { appLogin: `${check3.app.slug}[bot]` },
-    sha: check3.head_sha,
+    id: check2.id,
+    url: check2.html_url ?? "",
+    appId: check2.app.id,
+    appLogin: check2.app.slug && `${check2.app.slug}[bot]`,
+    sha: check2.head_sha,
     key,
     record: record2,
-    runId: runIdOf(check3.details_url),
-    status: statusOf(check3.status),
-    conclusion: check3.conclusion ?? void 0,
-    shown: { title: check3.output.title ?? "", summary: check3.output.summary ?? "" }
+    runId: runIdOf(check2.details_url),
+    status: statusOf(check2.status),
+    conclusion: check2.conclusion ?? void 0,
+    shown: { title: check2.output.title ?? "", summary: check2.output.summary ?? "" }
   };
 }
 function runIdOf(url3) {
@@ -41276,12 +41279,12 @@ function runIdOf(url3) {
 function statusOf(status) {
   return status === "completed" || status === "in_progress" ? status : "queued";
 }
-function toApproval(check3) {
-  const record2 = parseApproval(check3.output.text);
-  if (record2 === void 0 || check3.app === null) return void 0;
+function toApproval(check2) {
+  const record2 = parseApproval(check2.output.text);
+  if (record2 === void 0 || check2.app === null) return void 0;
   const key = approvalKey(record2);
-  if (check3.external_id !== key) return void 0;
-  return { id: check3.id, appId: check3.app.id, sha: check3.head_sha, key, record: record2 };
+  if (check2.external_id !== key) return void 0;
+  return { id: check2.id, appId: check2.app.id, sha: check2.head_sha, key, record: record2 };
 }
 function unexpectedResponse() {
   throw new Error("GitHub didn't return the check run that was written");
@@ -41382,9 +41385,18 @@ async function listOwnComments(github, { number: number2, key }, options2) {
     rest.issues.listComments,
     { ...repo, issue_number: number2, per_page: 100 },
     ({ data }) => data.flatMap(
-      ({ id: id5, body = "", html_url: url3, created_at: createdAt, updated_at: updatedAt, user: user2 }) => {
+      ({
+        id: id5,
+        node_id: nodeId,
+        body = "",
+        html_url: url3,
+        created_at: createdAt,
+        updated_at: updatedAt,
+        user: user2
+      }) => {
         const part = markedPart(body, key);
-        return part !== void 0 && isAuthor(identity2, user2) ? [{ id: id5, body, url: url3, createdAt, updatedAt, part }] : [];
+        if (part === void 0 || !isAuthor(identity2, user2)) return [];
+        return [{ id: id5, nodeId, body, url: url3, createdAt, updatedAt, part }];
       }
     )
   );
@@ -41408,7 +41420,7 @@ function readIdentity(github, options2) {
 }
 async function queryViewer(github, { signal }) {
   const { graphql: graphql3 } = await github.octokit();
-  const call = graphql3("{ viewer { login databaseId } }", { request: { ...signal && { signal }, retries: 1 } });
+  const call = graphql3("{ viewer { login databaseId } }", { request: { signal, retries: 1 } });
   return parseViewer(await call.catch(() => signal?.throwIfAborted())) ?? { login: actionsLogin };
 }
 function isAuthor(identity2, author) {
@@ -41573,6 +41585,52 @@ var Secret = class {
     return placeholder;
   }
 };
+
+// src/config/tree/config-node.ts
+function formatPath(path5) {
+  return path5.reduce((text4, step) => {
+    if (typeof step === "number") return `${text4}[${step}]`;
+    const key = /^[^.[\]"]+$/.test(step) ? step : JSON.stringify(step);
+    return text4 === "" ? key : `${text4}.${key}`;
+  }, "");
+}
+function isNull(node3) {
+  return node3.kind === "scalar" && node3.value === null;
+}
+function nodeAt(root, path5) {
+  const found = path5.split(".").reduce((node3, key) => node3?.kind === "map" ? node3.entries.get(key) : void 0, root);
+  return found && !isNull(found) ? found : void 0;
+}
+function scalarAt(root, path5) {
+  const found = nodeAt(root, path5);
+  return found?.kind === "scalar" && found.text !== "" ? found : void 0;
+}
+function childrenOf(node3) {
+  if (node3.kind === "scalar") return [];
+  return node3.kind === "map" ? node3.entries : node3.items.entries();
+}
+function mapChildren(parent, change) {
+  if (parent.kind === "list") {
+    const items = parent.items.map(change);
+    const isSame2 = parent.items.every((item, index) => item === items[index]);
+    return isSame2 ? parent : { ...parent, items: items.filter((item) => item !== void 0) };
+  }
+  let entries2;
+  parent.entries.forEach((child, key) => {
+    const changed = change(child, key);
+    if (changed === child) return;
+    entries2 ??= new Map(parent.entries);
+    if (changed === void 0) entries2.delete(key);
+    else entries2.set(key, changed);
+  });
+  return entries2 === void 0 ? parent : { ...parent, entries: entries2 };
+}
+function scalarsOf(node3) {
+  return node3.kind === "scalar" ? [node3] : [...childrenOf(node3)].flatMap(([, child]) => scalarsOf(child));
+}
+function isEmpty(node3) {
+  return (node3.kind === "map" ? node3.entries.size : node3.items.length) === 0;
+}
 
 // src/config/fields/canonical-spelling.ts
 var import_node_querystring = __toESM(require_node_querystring(), 1);
@@ -42918,52 +42976,6 @@ function childField(parent, step) {
   return parent?.kind === "any" ? parent : void 0;
 }
 
-// src/config/tree/config-node.ts
-function formatPath(path5) {
-  return path5.reduce((text4, step) => {
-    if (typeof step === "number") return `${text4}[${step}]`;
-    const key = /^[^.[\]"]+$/.test(step) ? step : JSON.stringify(step);
-    return text4 === "" ? key : `${text4}.${key}`;
-  }, "");
-}
-function isNull(node3) {
-  return node3.kind === "scalar" && node3.value === null;
-}
-function nodeAt(root, path5) {
-  const found = path5.split(".").reduce((node3, key) => node3?.kind === "map" ? node3.entries.get(key) : void 0, root);
-  return found && !isNull(found) ? found : void 0;
-}
-function scalarAt(root, path5) {
-  const found = nodeAt(root, path5);
-  return found?.kind === "scalar" && found.text !== "" ? found : void 0;
-}
-function childrenOf(node3) {
-  if (node3.kind === "scalar") return [];
-  return node3.kind === "map" ? node3.entries : node3.items.entries();
-}
-function mapChildren(parent, change) {
-  if (parent.kind === "list") {
-    const items = parent.items.map(change);
-    const isSame2 = parent.items.every((item, index) => item === items[index]);
-    return isSame2 ? parent : { ...parent, items: items.filter((item) => item !== void 0) };
-  }
-  let entries2;
-  parent.entries.forEach((child, key) => {
-    const changed = change(child, key);
-    if (changed === child) return;
-    entries2 ??= new Map(parent.entries);
-    if (changed === void 0) entries2.delete(key);
-    else entries2.set(key, changed);
-  });
-  return entries2 === void 0 ? parent : { ...parent, entries: entries2 };
-}
-function scalarsOf(node3) {
-  return node3.kind === "scalar" ? [node3] : [...childrenOf(node3)].flatMap(([, child]) => scalarsOf(child));
-}
-function isEmpty(node3) {
-  return (node3.kind === "map" ? node3.entries.size : node3.items.length) === 0;
-}
-
 // src/config/tree/encode-yaml.ts
 init_browser();
 function encodeYaml(node3, options2) {
@@ -43308,6 +43320,7 @@ var ConfigSourceIndex = class {
   add({ documents }, source) {
     this.kinds.add(source);
     for (const document of documents) {
+      this.addPaths(document.root, [], source);
       visitPlaces(normaliseDocument(document), documentPlace(document.id), (node3, place) => {
         this.addVisible(place.key, source);
         this.addVisible(node3.origin?.file ?? "", source);
@@ -43330,6 +43343,12 @@ var ConfigSourceIndex = class {
     this.visibleTexts.add(text4);
     this.onVisible?.(text4);
     if (source === "trusted") this.trustedTexts.add(text4);
+  }
+  /** Messages join keys into paths, which can spell a guess that no single key has. */
+  addPaths(node3, path5, source) {
+    const children = [...childrenOf(node3)];
+    if (children.length === 0) this.addVisible(formatPath(path5), source);
+    for (const [step, child] of children) this.addPaths(child, [...path5, step], source);
   }
   addScalar(node3, place, source) {
     const text4 = writtenText(node3);
@@ -43779,7 +43798,7 @@ function findReferences({ text: text4, quoted }, schemes) {
   }
   return [...text4.matchAll(patternOf(schemes.join(" ")))].map(({ 0: written, groups: groups4, index }) => ({
     ...parseReference(groups4?.["vals"] ?? groups4?.["braced"] ?? groups4?.["plain"] ?? written, schemes),
-    ...groups4?.["filter"] && { filter: groups4["filter"] },
+    filter: groups4?.["filter"],
     index,
     end: index + written.length
   }));
@@ -44103,9 +44122,9 @@ function redactLiveTree(root, document, secrets2) {
       return redactPair(live, desired?.kind === "scalar" ? desired : void 0, place, secrets2);
     return toMap(live, (key, value) => {
       const other = desired?.kind === "map" ? desired.entries.get(key) : void 0;
-      const shown3 = redactKey(key, secrets2);
+      const shown3 = other ? redactKey(key, secrets2) : redactLiveKey(key, secrets2);
       const isKind = path5.length === 0 && key === "kind";
-      if (isKind) return [shown3, redactNode(value, placeBelow(place, key), secrets2)];
+      if (isKind) return [key, redactNode(value, placeBelow(place, key), secrets2)];
       return [other ? shown3 : asOld(shown3), redact2(value, other, placeBelow(place, key), [...path5, key])];
     });
   }
@@ -44143,6 +44162,9 @@ function toMap(map3, redact2) {
 }
 function redactKey(key, secrets2) {
   return secrets2.replace(key, "setting");
+}
+function redactLiveKey(key, secrets2) {
+  return secrets2.forLive.replace(key, "setting");
 }
 
 // src/redaction/warn-of-hidden.ts
@@ -44219,7 +44241,7 @@ function redactNode2(node3, secrets2) {
     isUpgradePending: node3.isUpgradePending || void 0
   };
   if (node3.kind === "unchanged") return { kind: "unchanged", ...base2, ...image3 };
-  const paths2 = node3.reboot.kind === "none" ? [] : node3.reboot.paths.map(text4);
+  const paths2 = node3.reboot.kind === "none" ? [] : redactRebootPaths(node3.reboot.paths, node3.documents, secrets2);
   return {
     kind: "changed",
     ...base2,
@@ -44234,18 +44256,34 @@ function redactDocument(document, secrets2) {
   const live = document.live && redactLiveTree(document.live, document, secrets2);
   const name3 = desired ? void 0 : scalarAt(live, "name")?.text;
   const id5 = name3 === void 0 ? document.id : { ...document.id, name: name3 };
+  const redact2 = (value) => redactData(value, secrets2.text);
   return {
-    id: Object.fromEntries(Object.entries(id5).map(([key, value]) => [key, secrets2.text(value)])),
+    id: { apiVersion: redact2(id5.apiVersion), kind: redact2(id5.kind), name: redact2(id5.name) },
     kind,
     desired,
     live,
     changes: changes.map(({ kind: kind2, path: path5, origin: origin2, isPending }) => ({
       kind: kind2,
       isPending: isPending || void 0,
-      path: path5.map((step) => typeof step === "number" ? step : redactKey(step, secrets2)),
+      path: redactPath({ kind: kind2, path: path5 }, secrets2),
       origin: origin2 && redactLocation(origin2, secrets2.text)
     }))
   };
+}
+function redactPath({ kind, path: path5 }, secrets2) {
+  return path5.map((step, index) => {
+    if (typeof step === "number") return step;
+    const isLive = kind === "removed" && index === path5.length - 1;
+    return isLive ? redactLiveKey(step, secrets2) : redactKey(step, secrets2);
+  });
+}
+function redactRebootPaths(paths2, documents, secrets2) {
+  const shown3 = documents.flatMap(({ id: id5, changes }) => {
+    const format2 = (path5) => formatPath(id5.kind === void 0 ? path5 : [id5.kind, ...path5]);
+    return changes.map((change) => [format2(change.path), format2(redactPath(change, secrets2))]);
+  });
+  const byPath = new Map(shown3);
+  return paths2.map((path5) => secrets2.text(byPath.get(path5) ?? path5));
 }
 function redactNote(note, text4) {
   return { code: note.code, severity: note.severity, ...redactMessage(note, text4) };
@@ -44381,7 +44419,7 @@ async function listTree(github, revision, signal) {
 }
 async function readTree(github, sha3, options2) {
   const { rest, repo } = await openApi(github, options2);
-  const call = rest.git.getTree({ ...repo, tree_sha: sha3, ...options2.recursive && { recursive: "1" } });
+  const call = rest.git.getTree({ ...repo, tree_sha: sha3, recursive: options2.recursive ? "1" : void 0 });
   const { data } = await awaitApi(call, `list the files of ${sha3.slice(0, 12)}`, "contents: read");
   const entries2 = data.tree.map(({ path: path5, mode, sha: sha4, size = 0 }) => ({ path: path5, kind: entryKind(mode), sha: sha4, bytes: size }));
   return { entries: entries2, truncated: data.truncated };
@@ -44936,13 +44974,13 @@ function toSecrets({ akeyless, ...others }) {
 async function toChecks(source, cluster3, raw = []) {
   if (raw.length === 0) return [];
   const { parseExpression: parseExpression2 } = await Promise.resolve().then(() => (init_check_expression(), check_expression_exports));
-  return raw.map((check3, index) => {
+  return raw.map((check2, index) => {
     const path5 = ["clusters", cluster3, "checks", index];
-    if (check3.name !== void 0 && check3.labelSelector !== void 0) {
+    if (check2.name !== void 0 && check2.labelSelector !== void 0) {
       const message = "can't be used together with name";
       throw settingsError(source, { path: [...path5, "labelSelector"], message, atKey: true });
     }
-    const parsed = parseExpression2(check3.expr);
+    const parsed = parseExpression2(check2.expr);
     if (parsed.kind === "invalid") {
       const { reason, line, column } = parsed;
       const place = describePosition(line, column);
@@ -44953,7 +44991,7 @@ async function toChecks(source, cluster3, raw = []) {
         hint
       });
     }
-    return check3;
+    return check2;
   });
 }
 function describePosition(line, column) {
@@ -46228,8 +46266,8 @@ function consistentNotes(notes) {
 }
 async function readJobNotes(github, job, options2) {
   const { rest, repo, paginate: paginate2 } = await openApi(github, options2);
-  const { data: check3 } = await rest.checks.get({ ...repo, check_run_id: job });
-  if (check3.app?.slug !== actionsApp || check3.output.annotations_count === 0) return [];
+  const { data: check2 } = await rest.checks.get({ ...repo, check_run_id: job });
+  if (check2.app?.slug !== actionsApp || check2.output.annotations_count === 0) return [];
   const annotations = await paginate2(rest.checks.listAnnotations, { ...repo, check_run_id: job, per_page: 100 });
   return annotations.filter(({ title }) => title === runNoteTitle).flatMap(({ message }) => parseRunNote(message ?? "") ?? []);
 }
@@ -60743,10 +60781,7 @@ ${planMarker}
 ${collapsed.open}${kept2}${collapsed.close}`;
   return compose(compose(plan3).length <= maxLength ? plan3 : "\n\nToo long to keep. See this comment's edit history.");
 }
-function commandTitle({
-  command,
-  cluster: cluster3
-}) {
+function commandTitle({ command, cluster: cluster3 }) {
   return `${codeSpan(`/talos ${command}`)}${cluster3 ? ` on ${codeSpan(cluster3)}` : ""}`;
 }
 
@@ -60879,6 +60914,9 @@ var reasons = {
   unreachable: { text: "the runner can't reach the nodes", next: log }
 };
 var gateTexts = {
+  bootstrap_file_unused: "no stage uses a file in the bootstrap folder",
+  bootstrap_step_missing: "a recipe has a step that bootstrap doesn't do",
+  bootstrap_variable_unset: "a helmfile uses a variable that isn't set",
   budget_blocks_drain: "a PodDisruptionBudget blocks the drain",
   canary_unusable: "the node can't be the canary",
   check_error: "a health check can't be evaluated",
@@ -60921,6 +60959,7 @@ var gateTexts = {
   kubernetes_unreadable: "Kubernetes can't be read",
   kubernetes_skew: "the cluster has an unsupported version skew",
   kubernetes_version: "unsupported Kubernetes upgrade path",
+  kustomize_missing: "neither kustomize nor kubectl is installed",
   namespace_incomplete: "a namespace may be missing or incomplete",
   lock_unavailable: "the cluster lock can't be reached",
   machine_not_found: "a machine isn't in maintenance mode",
@@ -60940,6 +60979,7 @@ var gateTexts = {
   reboot_needed: "the change needs a reboot, but the mode doesn't allow one",
   repository_behind: "a node runs a newer version than the repository names",
   runner_in_cluster: "the runner is on a node that would be wiped",
+  snapshot_outdated: "newer backups may be missing",
   snapshot_unsigned: "the snapshot has no signature",
   runner_place_unknown: "the runner's node is unknown",
   schematic_drops_extensions: "the new image lacks extensions that a node runs",
@@ -61934,8 +61974,8 @@ function causesOf(error) {
 // src/adapters/github/webhook-deliveries.ts
 init_github_error();
 async function listDeliveries(app, cursor, { signal }) {
-  const request2 = { ...signal && { signal }, parseSuccessResponseBody: false };
-  const call = app.request("GET /app/hook/deliveries", { per_page: 100, ...cursor && { cursor }, request: request2 }).then(async ({ data, headers }) => ({
+  const request2 = { signal, parseSuccessResponseBody: false };
+  const call = app.request("GET /app/hook/deliveries", { per_page: 100, cursor, request: request2 }).then(async ({ data, headers }) => ({
     attempts: parseAttempts(await readText2(data)),
     cursor: nextCursor(headers.link)
   }));
