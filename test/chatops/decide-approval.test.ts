@@ -171,3 +171,27 @@ describe("decideApproval()", () => {
     });
   });
 });
+
+describe("decideApproval() with several requests", () => {
+  const inStaging = waits({ request: { id: 4712, record: { ...record, cluster: "staging" } } });
+
+  it("decides only for the cluster that the comment names", () => {
+    const command = { ...approve("3f9a1c2e"), cluster: "staging" };
+    expect(decideApproval(question({ command }), [waits(), inStaging])).toMatchObject({ waiting: inStaging });
+  });
+
+  it.each<Case>([
+    { name: "a requester's approval of equal plans", person: alice, waiting: [waits(), waits({}, 4712)] },
+    { name: "another person's rejection of equal plans", command: reject, waiting: [waits(), waits({}, 4712)] },
+    { name: "a requester's rejection of different plans", command: reject, person: alice, waiting: two },
+  ])("doesn't choose one for $name", ({ waiting = [], ...attempt }) => {
+    expect(decideApproval(question(attempt), waiting)).toMatchObject({ code: "approval_ambiguous" });
+  });
+
+  it("doesn't take another line of the deciding comment for the recorded one", () => {
+    const secondLine = { ...comment, id: approval.commentId, number: 2 };
+    expect(decideApproval(question({ comment: secondLine }), [waits({ approval })])).toMatchObject({
+      code: "already_decided",
+    });
+  });
+});

@@ -264,3 +264,17 @@ describe("resolvePermissions()", () => {
     expect([...asked].sort()).toEqual(["a/b", "a/c", "gone", "octocat"]);
   });
 });
+
+describe("decidePermission() for a rule without a role", () => {
+  const anyone = { commands: ["change"] } as const;
+  const listing = { ...anyone, ...team, users: ["octocat"], userIds: [1] };
+
+  it.each<[string, ResolvedRule, Partial<Person>, string]>([
+    ["an App that it doesn't list", anyone, { login: "stranger[bot]" }, "denied"],
+    ["a listed login outside its teams", listing, {}, "denied"],
+    ["a listed login in its teams", listing, team, "allowed"],
+    ["a member of its teams", listing, { id: 2, ...team }, "allowed"],
+  ])("judges %s without write access", (_, rule, who, kind) => {
+    expect(decidePermission({ name: "reboot" }, person("read", who), [rule], ["worker"])).toMatchObject({ kind });
+  });
+});

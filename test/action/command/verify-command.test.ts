@@ -19,4 +19,14 @@ describe("refuseLaterPush()", () => {
     repository.activity.shift();
     await expect(verify()).rejects.toMatchObject({ code: "head_moved" });
   });
+
+  it("refuses a comment that no longer exists", async () => {
+    const { comment, issue, run } = await startRequestScene();
+    const deleted = { id: comment.id + 1000, position: 1 };
+    const event = { author: comment.user, lines: [], pullRequest: issue.number, comment: deleted };
+
+    await expect(refuseLaterPush(openCommand(event, run().repository))).rejects.toMatchObject({
+      code: "comment_changed",
+    });
+  });
 });
