@@ -1,7 +1,7 @@
 /** The last checks before a write. They only matter if the cluster changes after the plan. */
 import { describe, expect, it } from "vitest";
 import { operate as operateWith, prepareOperation } from "../../../src/operations/operate.ts";
-import type { OperationProgress, StepName } from "../../../src/operations/state/operation.ts";
+import { atStep } from "../../support/world/at-step.ts";
 import { operateScene, portsOf } from "../../support/world/operate-scene.ts";
 import { recoveryScene } from "../../support/world/recovery-scene.ts";
 import { needsNoReboot, syncing } from "../../support/world/sync-configs.ts";
@@ -9,17 +9,6 @@ import type { World } from "../../support/world/world.ts";
 
 const { signal } = new AbortController();
 const restore = "restore latest --confirm main";
-
-/** Calls `act` once, when the node starts the step. */
-function atStep(node: string, step: StepName, act: () => void) {
-  let isDone = false;
-  const onOperation = ({ nodes }: OperationProgress) => {
-    if (isDone || !nodes.some(({ name, steps }) => name === node && steps.at(-1)?.name === step)) return;
-    isDone = true;
-    act();
-  };
-  return { onOperation };
-}
 
 function stealLock(world: World): void {
   world.lease = { process: world.process("other"), lost: new AbortController(), abort: new AbortController() };
