@@ -110,6 +110,15 @@ describe("continueOperation() writes nothing", () => {
     expect(world.log).toEqual([]);
   });
 
+  it("while another process holds the lock", async () => {
+    const { world, resume } = await interrupted();
+    assert(world.lease);
+    world.lease.process.dead = false;
+
+    await expect(resume()).rejects.toMatchObject({ code: "lock_held" });
+    expect(world.log).toEqual([]);
+  });
+
   it("while a person holds the lock", async () => {
     const { world, resume } = await interrupted();
 

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { openWorkspace } from "../../../src/adapters/workspace/open-workspace.ts";
 import { chooseCluster } from "../../../src/cluster/choose-cluster.ts";
 import { readSettings } from "../../../src/cluster/read-settings.ts";
+import { collectInputs } from "../../../src/operations/bootstrap/apps/collect-inputs.ts";
 import { findAppsLayout } from "../../../src/operations/bootstrap/apps/find-layout.ts";
 import { readNamespaces } from "../../../src/operations/bootstrap/apps/read-namespaces.ts";
 import { readReleases } from "../../../src/operations/bootstrap/apps/read-releases.ts";
@@ -18,6 +19,20 @@ test.each(["talos-v1.11", "talos-v1.13"])("findLayout() needs no settings for th
   expect([crds.length, resources.length]).toEqual([1, 1]);
   await expect(findAppsLayout({ ...cluster, bootstrap: { directory: "typo" } }, files)).rejects.toMatchObject({
     code: "file_missing",
+  });
+});
+
+describe("a mistyped path in the settings is refused", () => {
+  const files = memoryFiles({ "extra/a.yaml": "" });
+  const missing = { code: "file_missing", message: "Cannot find typo" };
+
+  test("for a helmfile", async () => {
+    await expect(readReleases(["typo"], files)).rejects.toMatchObject(missing);
+  });
+
+  test("for an included folder", async () => {
+    const collecting = collectInputs([], { files, appsDirectory: "apps", include: ["extra", "typo"] });
+    await expect(collecting).rejects.toMatchObject(missing);
   });
 });
 

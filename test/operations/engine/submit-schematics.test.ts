@@ -9,7 +9,13 @@ const schematic = "customization:\n    extraKernelArgs:\n        - example.optio
 const id = createHash("sha256").update(schematic).digest("hex");
 const { signal } = new AbortController();
 
-async function newSchematic({ line = "sync", host = "factory.talos.dev", builds = true, booted = "a".repeat(64) }) {
+async function newSchematic({
+  line = "sync",
+  host = "factory.talos.dev",
+  builds = true,
+  booted = "a".repeat(64),
+  givenId = id,
+}) {
   const settings = "      schematic: talos/schematic.yaml\n";
   const { world, request } = await operateScene({ config: versionedConfig(), settings, schematicId: booted });
   const desired = versionedConfig({ talos: "v1.13.9" }).replace("a".repeat(64), id).replace("factory.talos.dev", host);
@@ -22,7 +28,7 @@ async function newSchematic({ line = "sync", host = "factory.talos.dev", builds 
     hasImage: async () => builds && submitted.includes(schematic),
     submit: async (text: string) => {
       submitted.push(text);
-      return id;
+      return givenId;
     },
   };
   const usual = portsOf(world, world.process("laptop"), {});
@@ -46,8 +52,11 @@ describe("a new schematic", () => {
     expect([submitted, world.at("w1").runs.schematicId]).toEqual([[schematic], id]);
   });
 
-  test("changes no node if the factory can't build it", async () => {
-    const { world, execute } = await newSchematic({ builds: false });
+  test.each([
+    { name: "can't build it", options: { builds: false } },
+    { name: "gives it another id", options: { givenId: "b".repeat(64) } },
+  ])("changes no node if the factory $name", async ({ options }) => {
+    const { world, execute } = await newSchematic(options);
     expect((await execute())?.progress.reason?.code).toBe("factory_failed");
     expect(world.log.filter((line) => / [mw]\d$/.test(line))).toEqual([]);
   });
