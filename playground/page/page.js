@@ -28,10 +28,16 @@ function show(parts) {
   const live =
     changed.findLast((one) => one.matches("article.bot, .review")) ??
     changed.find((one) => one.matches("article:last-of-type"));
-  if (live === undefined) return;
+  if (live === undefined || isAboveLiveAnswer(live)) return;
   liveId = live.id;
   if (isFollowing) showLive();
   else follow.hidden = false;
+}
+
+// The end of a merge's sync also edits its plan. The result below that is what the user waits for.
+function isAboveLiveAnswer(element) {
+  const answers = [...document.querySelectorAll("article.bot")];
+  return answers.includes(element) && answers.indexOf(element) < answers.findIndex(({ id }) => id === liveId);
 }
 
 // Replaces only the children that have changed, and returns them. The others keep their focus and selection.
@@ -82,6 +88,7 @@ function startFollowing() {
 async function send(path, fields) {
   if (isSending) return false;
   isSending = true;
+  liveId = "";
   startFollowing();
   notice.textContent = path === "/restart" ? "Starting a new cluster …" : "";
   const body = JSON.stringify({ author: form.elements.author.value, ...fields });
