@@ -38,8 +38,8 @@ export interface ContinueRequest {
   readonly cluster: Cluster;
   /** Opens the repository at the commit of the operation. */
   readonly openFiles: (revision: string) => Promise<RepositoryFiles>;
-  /** As `PlanRequest.earlier`. */
-  readonly earlier?: RepositoryFiles;
+  /** As `PlanRequest.defaultBranch`. */
+  readonly defaultBranch?: RepositoryFiles;
   /** The operation keeps its original requester. */
   readonly requester: string;
   /** Resume only the operation with this id. */
@@ -190,7 +190,7 @@ async function planRest(record: OperationRecord, request: ContinueRequest, ports
   const spec: OperationSpec = {
     cluster: await clusterAt(request.cluster, files, { signal: options.signal }),
     files,
-    earlier: request.earlier,
+    defaultBranch: request.defaultBranch,
     command: recordedCommand(record),
     commandText: record.command,
     requester: request.requester,

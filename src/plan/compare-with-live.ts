@@ -37,26 +37,26 @@ export async function compareWithLive(
 
   const access = openAccess();
   try {
-    const [forGit, readings, earlier] = await Promise.all([
+    const [forGit, readings, trusted] = await Promise.all([
       building,
       access.then(({ liveNodes }) => readLiveNodes(nodes, liveNodes, ports, context.signal)),
-      access.then(({ stores }) => learnEarlier(request, stores, ports, redactor, context.signal)),
+      access.then(({ stores }) => learnDefaultBranch(request, stores, ports, redactor, context.signal)),
     ]);
 
     const built = followsNodes
       ? await desireForRunning(request, { cluster, nodes, context }, forGit, readings)
       : forGit;
     const { stores } = await access;
-    const marked = request.earlier ? markProposals(built, earlier?.built ?? []) : built;
+    const marked = request.defaultBranch ? markProposals(built, trusted?.built ?? []) : built;
     const desired = await resolveDesired(marked, stores, context.signal);
 
-    const source = request.earlier ? "proposed" : "trusted";
+    const source = request.defaultBranch ? "proposed" : "trusted";
     for (const config of configsOf(built)) redactor.addSource(markReferences(config, stores), source);
     redactor.addVisible([...built, ...desired].flatMap(renderedTexts));
 
     const compared = desired.map((result, index) => compareLiveNode(result, readings[index], redactor));
     for (const config of configsOf(desired)) redactor.learnProposed(config);
-    if (earlier && request.marksPending) return await withPending(compared, built, earlier, request);
+    if (trusted && request.marksPending) return await withPending(compared, built, trusted, request);
     return compared;
   } finally {
     access.then(({ close }) => close()).catch(() => undefined);
@@ -85,27 +85,27 @@ function renderedTexts(result: Desired): readonly string[] {
 }
 
 /**
- * Renders the earlier revision, and teaches the redactor where it has secret references.
+ * Renders the default branch, and teaches the redactor where it has secret references.
  *
  * Removing a reference from a template must not reveal the live value in its place.
- * All nodes of the earlier revision count, because a node may have been renamed.
+ * All nodes of the default branch count, because a node may have been renamed.
  */
-async function learnEarlier(
-  { earlier, ...request }: PlanRequest,
+async function learnDefaultBranch(
+  { defaultBranch, ...request }: PlanRequest,
   stores: readonly SecretStore[],
   ports: PlanPorts,
   redactor: Redactor,
   signal: AbortSignal,
 ): Promise<RenderedRevision | undefined> {
-  if (earlier === undefined) return undefined;
+  if (defaultBranch === undefined) return undefined;
 
   try {
-    const { cluster, nodes, context } = await openBase(request.cluster, earlier, ports, signal);
+    const { cluster, nodes, context } = await openBase(request.cluster, defaultBranch, ports, signal);
     const built = await desireNodes(cluster, nodes, context, { concurrency: concurrencyOf(ports) });
     for (const config of configsOf(built)) redactor.addSource(markReferences(config, stores), "trusted");
     return { cluster, nodes, context, built };
   } catch (error) {
-    // A broken earlier revision must not block the plan that fixes it.
+    // A broken default branch must not block the plan that fixes it.
     if (!(error instanceof UserError)) throw error;
     return undefined;
   }
@@ -113,21 +113,21 @@ async function learnEarlier(
 
 type RenderedRevision = Revision & { readonly built: readonly Desired[] };
 
-/** Marks the changes that the earlier revision would make too. */
+/** Marks the changes that the default branch would make too. */
 async function withPending(
   compared: readonly Compared[],
   heads: readonly Desired[],
-  earlier: RenderedRevision,
+  trusted: RenderedRevision,
   request: PlanRequest,
 ): Promise<readonly Compared[]> {
   const readings = new Map(
     compared.map(({ evidence: { name, live } }) => [name, live && { kind: "read" as const, live }]),
   );
 
-  let bases = earlier.built;
+  let bases = trusted.built;
   if (followsRunningVersion(request)) {
-    const earlierReadings = earlier.nodes.map(({ name }) => readings.get(name));
-    bases = await desireForRunning(request, earlier, earlier.built, earlierReadings);
+    const trustedReadings = trusted.nodes.map(({ name }) => readings.get(name));
+    bases = await desireForRunning(request, trusted, trusted.built, trustedReadings);
   }
 
   return compared.map(({ diff, evidence }) => {

@@ -14,9 +14,9 @@ export interface PlanRequest {
   readonly files: RepositoryFiles;
   /** Makes the plan offline: it compares `files` with this revision. */
   readonly base?: RepositoryFiles;
-  /** A trusted earlier revision. Live values are redacted wherever it has a secret reference. */
-  readonly earlier?: RepositoryFiles;
-  /** Marks the changes that `earlier` would make too. */
+  /** The trusted revision, if `files` is another one. Live values are redacted wherever it has a secret reference. */
+  readonly defaultBranch?: RepositoryFiles;
+  /** Marks the changes that `defaultBranch` would make too. */
   readonly marksPending?: boolean;
   /** Names, globs, `all`, `controlplane`, `workers`. */
   readonly selectors: readonly string[];

@@ -25,27 +25,27 @@ interface Case {
   readonly desired: string;
   readonly live: string;
   /** The default branch, if it differs. */
-  readonly earlier?: string;
+  readonly defaultBranch?: string;
   readonly values?: Readonly<Record<string, string>>;
 }
 
-async function publish({ desired, earlier, ...rest }: Case): Promise<string> {
+async function publish({ desired, defaultBranch, ...rest }: Case): Promise<string> {
   return publishPlan({
     ...rest,
     files: repository(desired),
-    ...(earlier !== undefined && { earlier: repository(earlier) }),
+    ...(defaultBranch !== undefined && { defaultBranch: repository(defaultBranch) }),
   });
 }
 
 async function publishPlan({
   files,
-  earlier,
+  defaultBranch,
   live,
   values = {},
   selectors = ["all"],
 }: {
   readonly files: RepositoryFiles;
-  readonly earlier?: RepositoryFiles;
+  readonly defaultBranch?: RepositoryFiles;
   readonly live: string;
   readonly values?: Readonly<Record<string, string>>;
   readonly selectors?: readonly string[];
@@ -61,7 +61,7 @@ async function publishPlan({
     {
       cluster,
       files,
-      ...(earlier !== undefined && { earlier }),
+      ...(defaultBranch !== undefined && { defaultBranch }),
       selectors,
       command: "diff all",
     },
@@ -97,14 +97,14 @@ describe("planChanges() redacts", () => {
     },
     {
       name: "the old value of a removed reference",
-      earlier: "  sysctls: { a.b: ak://t/OLD }\n",
+      defaultBranch: "  sysctls: { a.b: ak://t/OLD }\n",
       desired: "  sysctls: { c.d: x }\n",
       live: "  sysctls: { a.b: oldhunter2old }\n",
       hidden: ["oldhunter2old"],
     },
     {
       name: "the old value of a reference that became plain text",
-      earlier: "  sysctls: { a.b: pre-ak://t/OLD }\n",
+      defaultBranch: "  sysctls: { a.b: pre-ak://t/OLD }\n",
       desired: "  sysctls: { a.b: x }\n",
       live: "  sysctls: { a.b: pre-oldhunter2old }\n",
       hidden: ["oldhunter2old"],
@@ -160,11 +160,11 @@ describe("planChanges() redacts", () => {
       ".github/talos-chatops.yaml":
         "clusters: { main: { config: { base: base.yaml, patches: ['nodes/{node}.yaml'] } } }",
     };
-    const earlier = memoryFiles({ ...found, ...own("old", "  sysctls: { a.b: ak://t/OLD }\n") });
+    const defaultBranch = memoryFiles({ ...found, ...own("old", "  sysctls: { a.b: ak://t/OLD }\n") });
     const files = memoryFiles({ ...found, ...own("new", "  sysctls: { c.d: x }\n") });
     const published = await publishPlan({
       files,
-      earlier,
+      defaultBranch,
       live: "  sysctls: { a.b: oldhunter2old }\n",
       selectors: ["new"],
     });
@@ -215,14 +215,14 @@ describe("planChanges() with the content of a file", () => {
 
   it("shows lines that are in Git, now or on the default branch", async () => {
     const live = file(heading, "nconnect=1");
-    const published = await publish({ earlier: live, live, desired: file(heading, "nconnect=16") });
+    const published = await publish({ defaultBranch: live, live, desired: file(heading, "nconnect=16") });
     expect(changedLines(published)).toEqual(["-nconnect=1", "+nconnect=16"]);
     expect(published).toContain("machine.files[0] (/var/a)");
   });
 
   it("redacts a line that only the node has", async () => {
     const published = await publish({
-      earlier: file(heading),
+      defaultBranch: file(heading),
       live: file(heading, "hunter"),
       desired: file(heading, "hard=True"),
     });

@@ -42,7 +42,7 @@ async function publish({ head, main, live, values = {}, isPublished, revision }:
   };
   const node = { hostname: name, version: "v1.13.8", platform: "metal", extensions: [], secureBoot: false };
   const read = async () => ({ kind: "read" as const, live: { ...node, config: Buffer.from(config(live ?? {})) } });
-  const revisions = main && { [live ? "earlier" : "base"]: repository(main) };
+  const revisions = main && { [live ? "defaultBranch" : "base"]: repository(main) };
 
   const { safe, redactor } = await planChanges(
     { cluster, files, ...revisions, selectors: ["all"], command: "diff all" },

@@ -93,7 +93,7 @@ export async function startApps(files: Record<string, string>, options: SceneOpt
     temporary,
     log,
     plan: (stages: string, defaultBranch?: Record<string, string>) =>
-      prepareOperation({ ...specOf(stages), ...(defaultBranch && { earlier: memoryFiles(defaultBranch) }) }, ports, {
+      prepareOperation({ ...specOf(stages), ...(defaultBranch && { defaultBranch: memoryFiles(defaultBranch) }) }, ports, {
         signal,
       }),
     run: async (stages: string, approval?: ApprovedPlan) =>

@@ -52,6 +52,6 @@ export async function authorizeResume(record: OperationRecord, current: Cluster,
 /** Builds the request to resume. Both phases must use the same one, or the digests would differ. */
 export async function resumeRequest(cluster: Cluster, context: CommandContext): Promise<ContinueRequest> {
   const openFiles = async (revision: string) => context.repository.filesAt(revision);
-  const earlier = await openFiles((await context.target()).settingsSha);
-  return { cluster, openFiles, earlier, requester: context.event.author.login };
+  const defaultBranch = await openFiles((await context.target()).settingsSha);
+  return { cluster, openFiles, defaultBranch, requester: context.event.author.login };
 }

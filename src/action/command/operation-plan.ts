@@ -25,7 +25,7 @@ export async function specOf(
   return {
     cluster,
     files: filesAt(sha),
-    earlier: sha === settingsSha ? undefined : filesAt(settingsSha),
+    defaultBranch: sha === settingsSha ? undefined : filesAt(settingsSha),
     command,
     commandText: formatCommand(command),
     requester: context.event.author.login,

@@ -44,7 +44,7 @@ export async function diffCluster(
     const live = {
       ...request,
       marksPending: target.pullRequest !== undefined,
-      earlier: sha === settingsSha ? undefined : filesAt(settingsSha),
+      defaultBranch: sha === settingsSha ? undefined : filesAt(settingsSha),
     };
     return withSecretScope(async (scope) => {
       const openAccess = () => openPlanAccess(cluster, files, { ...connector.optionsFor(cluster), ...scope });

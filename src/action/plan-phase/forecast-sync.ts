@@ -38,8 +38,8 @@ export async function forecastSync(
   if (blockers.length > 0) return diff.redactor.data(known);
 
   const canReuseDiff = !followsRunningVersion({ cluster, files, selectors, command: diff.plan.command });
-  const earlier = job.repository.filesAt(target.settingsSha);
-  const spec = { cluster, files, earlier, command, commandText, requester: "", diff: canReuseDiff ? diff : undefined };
+  const defaultBranch = job.repository.filesAt(target.settingsSha);
+  const spec = { cluster, files, defaultBranch, command, commandText, requester: "", diff: canReuseDiff ? diff : undefined };
   const planned = await planSync(spec, job);
   for (const id of planned.writeIds ?? []) diff.redactor.allow(id);
   return diff.redactor.data({ ...known, ...planned });

@@ -54,7 +54,7 @@ export async function prepareBootstrap(
     },
     kubeconfig: () => planKubeconfig(source, ports.kubeconfigFile),
     wait: () => planWait(source),
-    ...appPlanners(source, spec.earlier),
+    ...appPlanners(source, spec.defaultBranch),
   };
 
   const stages: SelectedStage[] = [];
@@ -72,7 +72,7 @@ export async function prepareBootstrap(
     ...observation.nodes.flatMap((node) => gateIdentity(observation, node, intent)),
     ...gateFirstStage(pending[0]?.name, observation),
     ...pending.flatMap(({ stage }) => stage.findings ?? []),
-    ...(fillsCluster ? await warnOfLeftovers(source, spec.earlier) : []),
+    ...(fillsCluster ? await warnOfLeftovers(source, spec.defaultBranch) : []),
   ];
 
   const prepared = toPrepared(command, bindParts(bound, stages.flatMap(partsOf)), { observation, tasks: [], findings });

@@ -22,7 +22,7 @@ export type ComparedNode = Extract<SafeNodeDiff, { readonly kind: "changed" | "u
 
 /** Compares the selected nodes with the repository, and binds the approval to that diff. */
 export async function planFromRepository(
-  { cluster, files, earlier, commandText, diff }: OperationSpec,
+  { cluster, files, defaultBranch, commandText, diff }: OperationSpec,
   selectors: readonly string[],
   { access, runner: _, ...ports }: PreparePorts,
   signal: AbortSignal,
@@ -30,7 +30,7 @@ export async function planFromRepository(
   const { liveNodes, stores } = access;
   // The operation still needs the connections. The entry point closes them.
   const openAccess = async () => ({ liveNodes, stores, close: () => undefined });
-  const request = { cluster, files, earlier, selectors, command: commandText };
+  const request = { cluster, files, defaultBranch, selectors, command: commandText };
   const { plan, safe, evidence, redactor } = diff ?? (await planChanges(request, { ...ports, openAccess }, { signal }));
 
   return {

@@ -37,7 +37,7 @@ export interface OperationSpec<Command extends OperationCommand = OperationComma
   /** The desired state, at its pinned revision. */
   readonly files: RepositoryFiles;
   /** The default branch, if `files` is another revision. `bootstrap` executes only this one. */
-  readonly earlier?: RepositoryFiles;
+  readonly defaultBranch?: RepositoryFiles;
   readonly command: Command;
   /** `formatCommand(command)`; part of the digest. */
   readonly commandText: string;
