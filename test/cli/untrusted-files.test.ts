@@ -67,7 +67,7 @@ test("the CLI doesn't trust a Git repository that a branch has committed as plai
 
   const { stderr } = await runCli(["render", "talos-m01"], { directory: join(root, "cluster") });
   expect(existsSync(marker)).toBe(false);
-  expect(stderr).toContain("isn't in a Git repository");
+  expect(stderr).toContain("Cannot list the branches of origin: git failed");
 });
 
 describe("the CLI on another branch", () => {

@@ -38,7 +38,9 @@ export async function openGitRevision(folder: string, revision: string): Promise
     read: (path, { signal } = {}) => git(["cat-file", "blob", `${sha}:${prefix}${path}`], maxBytes, signal),
     list: async (directory, { signal, links } = {}) => {
       const args = ["ls-tree", "-r", "-z", "--full-tree", sha, "--", `${prefix}${directory}` || "."];
-      const listed = (await git(args, maxListBytes, signal)) ?? "";
+      const listed = await git(args, maxListBytes, signal);
+      if (listed === undefined) throw cannotList(`the files of ${sha.slice(0, 7)}`);
+
       const paths = listed
         .split("\0")
         .map((entry) => treeEntryPath(entry, links))
@@ -65,6 +67,13 @@ export async function runGit(folder: string, args: readonly string[], maxBuffer 
     if (hasExitCode) return undefined;
     throw failure(error, maxBuffer);
   }
+}
+
+function cannotList(what: string): UserError {
+  return new UserError(`Cannot list ${what}: git failed`, {
+    code: "input_invalid",
+    hint: "Run `git status` and `git fsck` to see why.",
+  });
 }
 
 function failure(error: unknown, limitBytes: number): unknown {
@@ -154,7 +163,9 @@ export async function openDefaultBranches(folder: string): Promise<readonly Repo
  */
 async function isOnlyCandidate(folder: string, name: string): Promise<boolean> {
   const listed = await runGit(folder, ["for-each-ref", "--format=%(refname)", remoteRefs]);
-  const fetched = listed?.split("\n").filter((ref) => ref !== "") ?? [];
+  if (listed === undefined) throw cannotList("the branches of origin");
+
+  const fetched = listed.split("\n").filter((ref) => ref !== "");
   return fetched.includes(`${remoteRefs}/HEAD`) || fetched.every((ref) => ref === `${remoteRefs}/${name}`);
 }
 
