@@ -35,6 +35,8 @@ export interface OperationTraits {
   readonly otherRoles?: readonly string[];
   /** It sends nodes a config or an image that the repository describes. */
   readonly deploysRepository?: boolean;
+  /** It runs helm, helmfile and kustomize on the repository's files. */
+  readonly runsHelmfile?: boolean;
   /** It applies the repository's config to running nodes, so it can repair damaged ones. */
   readonly appliesConfig?: boolean;
   /** Its approval is bound to all nodes, even if the command names one. */

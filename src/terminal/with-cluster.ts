@@ -8,6 +8,7 @@ import { findRunnerPlace } from "../adapters/workspace/find-runner-place.ts";
 import { readHead } from "../adapters/workspace/git.ts";
 import { checkNodes } from "../cluster/check-nodes.ts";
 import type { Cluster } from "../cluster/cluster.ts";
+import type { OperationTraits } from "../health/intent.ts";
 import { openCluster } from "../open-cluster.ts";
 import type { OperatePorts } from "../operations/operate.ts";
 import type { LockHolder } from "../operations/ports/cluster-lock.ts";
@@ -31,6 +32,7 @@ export async function withCluster(
   call: CommandCall,
   given: GivenCommand,
   work: (session: ClusterSession) => Promise<ExitCode>,
+  traits?: Pick<OperationTraits, "runsHelmfile">,
 ): Promise<ExitCode> {
   const { repository, isChanged } = await atCommit(await openRepository(call));
   const selectors = given.selectors.map(({ selector }) => selector);
@@ -38,9 +40,7 @@ export async function withCluster(
 
   const unknown = checkNodes(given, [cluster]);
   if (unknown !== undefined) throw commandError(call, given.line, unknown);
-  const confirmed = await confirmBranch(call, repository, cluster, {
-    runsHelmfile: given.command.name === "bootstrap",
-  });
+  const confirmed = await confirmBranch(call, repository, cluster, traits);
 
   const options = clusterOptions(call, confirmed);
   const { read, write, factory, close } = await openCluster(withOutput(cluster, call), repository.files, options);

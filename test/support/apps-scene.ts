@@ -93,9 +93,13 @@ export async function startApps(files: Record<string, string>, options: SceneOpt
     temporary,
     log,
     plan: (stages: string, defaultBranch?: Record<string, string>) =>
-      prepareOperation({ ...specOf(stages), ...(defaultBranch && { defaultBranch: memoryFiles(defaultBranch) }) }, ports, {
-        signal,
-      }),
+      prepareOperation(
+        { ...specOf(stages), ...(defaultBranch && { defaultBranch: memoryFiles(defaultBranch) }) },
+        ports,
+        {
+          signal,
+        },
+      ),
     run: async (stages: string, approval?: ApprovedPlan) =>
       (await operate(specOf(stages), ports, approval, { signal, stop: signal })).progress,
   };

@@ -39,7 +39,15 @@ export async function forecastSync(
 
   const canReuseDiff = !followsRunningVersion({ cluster, files, selectors, command: diff.plan.command });
   const defaultBranch = job.repository.filesAt(target.settingsSha);
-  const spec = { cluster, files, defaultBranch, command, commandText, requester: "", diff: canReuseDiff ? diff : undefined };
+  const spec = {
+    cluster,
+    files,
+    defaultBranch,
+    command,
+    commandText,
+    requester: "",
+    diff: canReuseDiff ? diff : undefined,
+  };
   const planned = await planSync(spec, job);
   for (const id of planned.writeIds ?? []) diff.redactor.allow(id);
   return diff.redactor.data({ ...known, ...planned });

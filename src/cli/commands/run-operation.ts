@@ -19,7 +19,7 @@ import { type ClusterSession, requesterOf, withCluster } from "../../terminal/wi
 export async function runOperation(call: CommandCall, name: OperationCommand["name"]): Promise<ExitCode> {
   const given = readCommand(call, name);
   requireName(call, given);
-  return withCluster(call, given, (session) => planAndExecute(call, given, session));
+  return withCluster(call, given, (session) => planAndExecute(call, given, session), definitionOf({ name }).traits);
 }
 
 /** Refuses `--yes` for a destructive command that `--confirm` doesn't confirm. */

@@ -4,6 +4,6 @@ import { prepareBootstrap } from "./prepare-bootstrap.ts";
 
 /** Builds a cluster from machines in maintenance mode. */
 export const bootstrapOperation: OperationDefinition<OperationCommandOf<"bootstrap">> = {
-  traits: { lock: "late", deploysRepository: true },
+  traits: { lock: "late", deploysRepository: true, runsHelmfile: true },
   plan: prepareBootstrap,
 };
