@@ -3,9 +3,18 @@ import type { Role } from "../../src/cluster/cluster.ts";
 import { generateConfig } from "../../src/config/generate/generate-config.ts";
 import { parseSecretsBundle } from "../../src/config/generate/secrets-bundle.ts";
 import { buildMap, buildScalar } from "../../src/config/tree/build-map.ts";
+import { mapScalars, type ScalarNode } from "../../src/config/tree/config-node.ts";
 import { type MachineConfig, parseMachineConfig } from "../../src/config/tree/machine-config.ts";
+import { Secret } from "../../src/config/tree/secret.ts";
 import { compareRevisions } from "../../src/diff/compare-revisions.ts";
-import { type CurrentNode, dangerRules, findDangers, warnOfBootDangers } from "../../src/diff/dangers/find-dangers.ts";
+import {
+  type CurrentNode,
+  dangerRules,
+  findDangers,
+  warnOfBootDangers,
+  warnOfDangers,
+} from "../../src/diff/dangers/find-dangers.ts";
+import { createProposalMarker } from "../../src/diff/limit-guesses.ts";
 
 const node = { name: "m1", role: "controlplane", address: "192.0.2.1" } as const;
 const origin = { file: "base.yaml" };
@@ -32,6 +41,9 @@ function inConfig(live: MachineConfig, config: MachineConfig, role: Role = "cont
   return findDangers({ ...node, role }, { ...running, config: live }, change).map(({ rule }) => rule.change);
 }
 
+const issuedBy = (issuer: string, endpoint = "https://a") =>
+  `cluster: {controlPlane: {endpoint: "${endpoint}"}, apiServer: {extraArgs: {service-account-issuer: "${issuer}"}}}`;
+
 const dangerous: readonly (readonly [change: string, live: string, desired: string])[] = [
   ["Talos CA", ...edit("machine.ca.crt")],
   ["Talos CA", "", root("machine.acceptedCAs", "[{crt: YQ==}]")],
@@ -46,6 +58,7 @@ const dangerous: readonly (readonly [change: string, live: string, desired: stri
   ["cluster's name", root("cluster.clusterName", "a"), kind("KubeClusterConfig", "clusterName: b")],
   ["endpoint", ...edit("cluster.controlPlane.endpoint")],
   ["issuer", "", root("cluster.apiServer.extraArgs.service-account-issuer", "a")],
+  ["issuer", issuedBy("https://a"), issuedBy("https://b")],
   ["role", ...edit("machine.type", "controlplane", "worker")],
   ["hostname", "", kind("HostnameConfig", "hostname: m2")],
   ["hostname", root("machine.network.hostname", "m1"), kind("HostnameConfig", "auto: stable")],
@@ -87,6 +100,10 @@ const dangerous: readonly (readonly [change: string, live: string, desired: stri
 
 const harmless: readonly (readonly [live: string, desired: string])[] = [
   edit("machine.sysctls.a"),
+  [root("cluster.controlPlane.endpoint", "https://a"), issuedBy("https://a")],
+  [root("machine.install.disk", "/dev/sda"), installOn("disk.serial == 'a'")],
+  edit("machine.install.diskSelector", "{serial: a}", "{serial: a, model: null}"),
+  edit("machine.install.image", "ghcr.io/siderolabs/installer:v1.13.8", "own/talos:v1.13.8"),
   ["", root("machine.install.wipe", "false")],
   [root("machine.install.disk", "/dev/sda"), installOn("disk.dev_path == '/dev/sda'")],
   edit("cluster.apiServer.extraArgs.v"),
@@ -111,6 +128,7 @@ const harmless: readonly (readonly [live: string, desired: string])[] = [
 
 const factory = (name = "metal", tag = "v1.13.8") => `factory.talos.dev/${name}-installer/${"b".repeat(64)}:${tag}`;
 const board = (name: string) => `overlay: {image: siderolabs/sbc, name: ${name}}`;
+const ownInstaller = parse(root("machine.install.image", "own/talos:v1.13.8"));
 const pi = { arch: "arm64", schematic: board("rpi_generic") };
 
 const upgrades: readonly { changes: string[]; live?: Partial<CurrentNode>; image?: string; schematic?: string }[] = [
@@ -126,7 +144,10 @@ const upgrades: readonly { changes: string[]; live?: Partial<CurrentNode>; image
   { changes: [], image: "own/talos-amd64:v1.13.8" },
   { changes: [], live: { schematic: "customization: {}" } },
   { changes: ["how Talos starts"], schematic: "customization: {extraKernelArgs: [talos.halt_if_installed=1]}" },
-  { changes: ["custom installer"], live: { config: parse(root("machine.install.image", "own/talos:v1.13.8")) } },
+  { changes: ["custom installer"], live: { config: ownInstaller } },
+  { changes: [], live: { config: ownInstaller }, image: "own/talos:v1.13.8-2" },
+  { changes: [], live: { config: ownInstaller, schematicId: "a".repeat(64) } },
+  { changes: [], live: { platform: "container" } },
   { changes: ["Kubernetes version"], image: factory("metal", "v1.14.0") },
   { changes: ["Kubernetes version"], image: factory("metal", "v1.13.9") },
   { changes: ["Kubernetes version"], live: { version: "v1.13.98" }, image: factory("metal", "v1.13.99") },
@@ -173,6 +194,24 @@ describe("findDangers()", () => {
     expect(found.map(({ rule }) => rule.change)).toEqual(changes.map((text) => expect.stringContaining(text)));
   });
 
+  test("accepts a new Talos if the Kubernetes version is pinned", () => {
+    const config = generate("v1.13.8", "controlplane", btoa);
+    const change = { config: undefined, bootConfig: config, image: factory("metal", "v1.14.0"), schematic: undefined };
+    expect(findDangers(node, { ...running, config }, change)).toEqual([]);
+  });
+
+  test("finds the dangers of a config and of an image together, each once", () => {
+    const config = parse(`machine: {token: b, install: {image: "${factory()}"}}`);
+    const live = parse("machine: {token: a, install: {image: own/talos:v1.13.8}}");
+    const change = { config, bootConfig: config, image: factory("digital-ocean"), schematic: undefined };
+
+    const found = findDangers(node, { ...running, config: live }, change);
+
+    expect(found.map(({ rule }) => rule.change)).toEqual(
+      ["join token", "custom installer", "platform"].map((text) => expect.stringContaining(text)),
+    );
+  });
+
   test("finds an installer whose registry lacks the node's architecture", () => {
     const change = { config: undefined, bootConfig: parse(""), image: factory(), schematic: undefined };
     const found = findDangers(node, { ...running, config: parse("") }, { ...change, architectures: ["arm64"] });
@@ -200,6 +239,58 @@ describe("findDangers()", () => {
       expect(forms.flatMap((live) => forms.flatMap((desired) => inConfig(live, desired, role)))).toEqual([]);
     }
   });
+});
+
+describe("findDangers() for a pull request that guesses a secret", () => {
+  const reference = "ref+op://lab/talos/name";
+
+  function resolve({ documents }: MachineConfig, secret: string): MachineConfig {
+    const fill = (scalar: ScalarNode) =>
+      scalar.text === reference ? { ...scalar, value: new Secret(secret, [reference]) } : scalar;
+    return {
+      documents: documents.map((document) => {
+        const root = mapScalars(document.root, fill);
+        return root.kind === "map" ? { ...document, root } : document;
+      }),
+    };
+  }
+
+  const endpointAt = (url: string) => root("cluster.controlPlane.endpoint", `"${url}"`);
+  const appendTo = (...paths: string[]) =>
+    root("machine.files", `[${paths.map((path) => `{op: append, path: "${path}"}`)}]`);
+
+  test.each([
+    { change: "issuer", secret: "https://a", base: endpointAt, head: (guess: string) => issuedBy(guess, reference) },
+    { change: "may not exist", secret: "/var/a", base: appendTo, head: (guess: string) => appendTo(reference, guess) },
+  ])("finds '$change' for a right guess as for a wrong one", ({ change, secret, base, head }) => {
+    const markProposals = createProposalMarker([parse(base(reference))]);
+    const judge = (guess: string) => inConfig(parse(base(secret)), resolve(markProposals(parse(head(guess))), secret));
+
+    expect(judge(secret)).toEqual([expect.stringContaining(change)]);
+    expect(judge(`${secret}b`)).toEqual(judge(secret));
+  });
+
+  test("accepts an existing file whose path is a secret", () => {
+    expect(inConfig(parse(appendTo("/var/a")), resolve(parse(appendTo(reference)), "/var/a"))).toEqual([]);
+  });
+
+  test("accepts an issuer that repeats an endpoint which is no secret", () => {
+    const [live, desired] = [parse(""), parse(issuedBy("https://a"))];
+    expect(inConfig(live, createProposalMarker([live])(desired))).toEqual([]);
+  });
+});
+
+test.each([
+  { name: "reads the schematic of the image", id: "b", places: [] },
+  { name: "doesn't take another schematic for that of the image", id: "c", places: ["rpi_generic → unknown"] },
+])("warnOfDangers() $name", ({ id, places }) => {
+  const config = parse("");
+  const schematic = { id: id.repeat(64), text: pi.schematic, file: "schematic.yaml" };
+  const desired = { node, config, image: factory(), schematic, notes: [] };
+
+  const notes = warnOfDangers(desired, { ...running, ...pi, config }, { config: false, image: true });
+
+  expect(notes).toMatchObject(places.map((place) => ({ message: expect.stringContaining(place) })));
 });
 
 test("warnOfBootDangers() warns only of what can stop a new machine's boot", () => {

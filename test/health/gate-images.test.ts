@@ -27,12 +27,17 @@ describe("gateImageChange()", () => {
   const own = { schematicId: undefined, schematic: undefined };
   const build = (version: string) => ({ target: { version, image: `registry.example/talos:${version}` } });
   const factory = (text?: string) => ({ target: { schematicId: "b".repeat(64), schematic: text } });
+  const bare = { ...own, extensions: [] };
+  const rebuild = build("v1.13.8-2");
+  const official = { target: { version: "v1.13.9", image: "ghcr.io/siderolabs/installer:v1.13.9" } };
   const unverified = "warning image_unverified";
   const drops = "error schematic_drops_extensions";
 
   test.each<[string, FactChanges, Partial<NodeIntent>, string[]]>([
     ["checks a custom build's extensions after its boot", own, build("v1.13.9"), [unverified]],
-    ["has nothing to check without extensions", { ...own, extensions: [] }, build("v1.13.9"), []],
+    ["has nothing to check without extensions", bare, build("v1.13.9"), []],
+    ["warns of two builds that report one version", bare, rebuild, [unverified]],
+    ["tells two such builds apart by their boot entries", { ...bare, entry: "talos-v1.13.8.efi" }, rebuild, []],
     ["accepts the build that runs", own, build("v1.13.8"), []],
     ["refuses to stage a custom build", own, { ...build("v1.13.9"), disrupts: false }, [drops]],
     ["refuses a custom build in place of a schematic", {}, build("v1.13.9"), [drops]],
@@ -49,6 +54,12 @@ describe("gateImageChange()", () => {
       { ...own, secureBoot: true, extensions: [] },
       build("v1.13.9"),
       ["warning secure_boot_installer"],
+    ],
+    [
+      "needs consent for an unsigned installer, also after an own signature",
+      { ...bare, secureBoot: true },
+      official,
+      ["error secure_boot_installer"],
     ],
   ])("%s", (_, facts, work, findings) => {
     const planned = nodeIntent("talos-w01", work);

@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import type { HealthCheck } from "../../src/cluster/cluster.ts";
 import { runChecks, skippedChecks } from "../../src/health/gates/run-checks.ts";
 import { UserError } from "../../src/shared/errors.ts";
@@ -47,6 +47,17 @@ describe("runChecks()", () => {
     expect(await run(check, ...objects)).toMatchObject([{ code, severity: "error" }]);
   });
 
+  test.each([
+    { namespace: "rook-ceph", asked: "rook-ceph" },
+    { namespace: "", asked: undefined },
+  ])("asks for the objects in the namespace '$namespace'", async ({ namespace, asked }) => {
+    const resources = vi.fn(async () => [healthy]);
+
+    await runChecks([{ ...ceph, namespace }], { resources }, { signal });
+
+    expect(resources).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ namespace: asked }), { signal });
+  });
+
   test("selects by labels", async () => {
     const labelled = { ...ceph, labelSelector: { matchLabels: { app: "web" } } };
     expect(await run(labelled, ill, object("web", { ceph: { health: "HEALTH_OK" } }, { app: "web" }))).toEqual([]);
@@ -74,6 +85,11 @@ describe("runChecks()", () => {
     expect(await runChecks([ceph], { resources }, { signal })).toMatchObject([
       { code: "check_error", evidence: [ceph.expr, "Cannot list CephCluster: not allowed"], hint: "Add a role." },
     ]);
+  });
+
+  test("doesn't put the text of an unexpected error into a finding", async () => {
+    const bug = new TypeError("may quote a Secret");
+    await expect(runChecks([ceph], { resources: () => Promise.reject(bug) }, { signal })).rejects.toBe(bug);
   });
 
   test("retries until a check passes", async () => {

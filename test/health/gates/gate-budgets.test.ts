@@ -62,6 +62,12 @@ describe("gateBudgets()", () => {
       [budget({ currentHealthy: 1, desiredHealthy: 2 })],
       ["warning"],
     ],
+    [
+      "a pod that is not ready, under a budget that needs none",
+      [pod("web-1", { labels: web, ready: false })],
+      [budget({ currentHealthy: 0, desiredHealthy: 0 })],
+      ["warning"],
+    ],
     ["two budgets for one pod", [one], [budget({ disruptionsAllowed: 1 }), budget({ name: "all" })], ["error"]],
   ])("%s", (_, pods, budgets, severities) => {
     expect(judge(pods, budgets).map(({ severity }) => severity)).toEqual(severities);
