@@ -12,6 +12,14 @@ describe("authorizeCommand()", () => {
     expect(authorizeCommand({ name, nodes: [] }, cluster, { person, rules }).kind).toBe("denied");
   });
 
+  it("judges only the nodes that a command selects", () => {
+    const nodes = [worker, { ...controlPlane, name: "b" }];
+    const cluster = { name: "main", nodes, defaultBranchNodes: nodes };
+    const person = { id: 1, login: "ann", role: "write", teams: [] } as const;
+    const decide = (name: string) => authorizeCommand({ name: "diff", nodes: [name] }, cluster, { person, rules }).kind;
+    expect([decide("a"), decide("b")]).toEqual(["allowed", "denied"]);
+  });
+
   it.each([
     { name: "a worker on both branches", node: worker, defaultBranchNodes: [worker], writer: "allowed" },
     { name: "a node moved to the workers", node: worker, defaultBranchNodes: [controlPlane], writer: "denied" },

@@ -188,6 +188,15 @@ describe("decideApproval() with several requests", () => {
     expect(decideApproval(question(attempt), waiting)).toMatchObject({ code: "approval_ambiguous" });
   });
 
+  it("lets a requester without permission withdraw, and nothing else", () => {
+    const decide = (command: ApprovalAttempt["command"]) =>
+      decideApproval(question({ command, person: alice }), [waits({ right: denied })]);
+    expect([decide(reject), decide(approve("3f9a1c2e"))]).toMatchObject([
+      { kind: "counts" },
+      { code: "permission_denied" },
+    ]);
+  });
+
   it("doesn't take another line of the deciding comment for the recorded one", () => {
     const secondLine = { ...comment, id: approval.commentId, number: 2 };
     expect(decideApproval(question({ comment: secondLine }), [waits({ approval })])).toMatchObject({

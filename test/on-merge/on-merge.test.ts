@@ -109,6 +109,14 @@ describe("a merge", () => {
     expect([pull.notice, upgraded(scene)]).toEqual([{ kind }, nodes]);
   });
 
+  it("is ignored if the setting is plan", async () => {
+    const scene = await mergeScene();
+    Object.assign(scene.cluster, { onMerge: "plan" });
+    const pull = scene.merge(await scene.open(upgrade));
+    await scene.run();
+    expect([pull.outcome, pull.notice, scene.world.log]).toEqual([undefined, undefined, []]);
+  });
+
   it("never gives consent to a dangerous change", async () => {
     const scene = await mergeScene();
     const pull = scene.merge(await scene.open({ talos: "v1.13.7" }));
@@ -385,5 +393,34 @@ describe("followMerges() with bootstrap manifests", () => {
     scene.world.objects.delete("ConfigMap coredns");
     await scene.run();
     expect(pull).toMatchObject(asked("Kubernetes objects"));
+  });
+});
+
+describe("a merge in a repository with a patch for each node", () => {
+  const withPatches = { settings: '      patches: ["talos/{node}.yaml?"]\n' };
+  const onlyW1 = { files: { "talos/w1.yaml": "machine: { certSANs: [planted] }" } };
+
+  it("approves its change to one node", async () => {
+    const scene = await mergeScene(withPatches);
+    const pull = scene.merge(await scene.open(onlyW1));
+    await scene.run();
+    expect(pull.outcome).toBe("succeeded");
+  });
+
+  it("doesn't approve a direct push to one node", async () => {
+    const scene = await mergeScene(withPatches);
+    scene.push(onlyW1);
+    const pull = scene.merge(await scene.open({ sysctl: 2 }));
+    await scene.run();
+    expect([pull, scene.world.log]).toMatchObject([asked("pending on w1."), []]);
+  });
+
+  it("doesn't approve anything if the commit before it can't be rendered", async () => {
+    const scene = await mergeScene(withPatches);
+    scene.merge(await scene.open({}));
+    scene.push({ sysctl: 2, files: { "talos/w1.yaml": "[" } });
+    const pull = scene.merge(await scene.open({ files: {} }));
+    await scene.run();
+    expect([pull, scene.world.log]).toMatchObject([asked("Other changes are pending"), []]);
   });
 });

@@ -32,6 +32,8 @@ export interface Values {
   /** A list that changes without a reboot. */
   readonly names?: readonly string[];
   readonly breaksApi?: boolean;
+  /** More files of the repository, by path. */
+  readonly files?: Readonly<Record<string, string>>;
   /** The text of the settings file. */
   readonly settings?: string;
 }
@@ -58,7 +60,7 @@ const never = new Promise<never>(() => undefined);
 
 export async function mergeScene({ settings = "", ...options }: SceneOptions = {}): Promise<MergeScene> {
   const world = new World({ ...options, config: configOf({}) });
-  return new MergeScene(world, await readCluster(world, { settings: `    onMerge: sync\n${settings}` }));
+  return new MergeScene(world, await readCluster(world, { settings: `${settings}    onMerge: sync\n` }));
 }
 
 export class MergeScene {
@@ -99,7 +101,7 @@ export class MergeScene {
     const { access } = portsOf(world, this.process(), {});
     const request = {
       cluster,
-      files: memoryFiles({ "talos/base.yaml": pull.config }),
+      files: memoryFiles({ ...(change.files ?? this.#commits.at(-1)?.files), "talos/base.yaml": pull.config }),
       selectors: ["all"],
       command: "diff all",
     };
@@ -227,7 +229,8 @@ export class MergeScene {
       readPlanComment: async ({ number }) => pulls[number - 1]?.comment,
       isPlanHidden: async () => false,
       readHead: async () => this.head,
-      filesAt: (sha) => memoryFiles({ "talos/base.yaml": this.configAt(sha) }, sha),
+      filesAt: (sha) =>
+        memoryFiles({ ...this.#commits[Number(sha)]?.files, "talos/base.yaml": this.configAt(sha) }, sha),
       mayRun: async ({ login }) => this.permitted.has(login),
       notify: ({ number }, notice) => write(number, { notice }),
     };

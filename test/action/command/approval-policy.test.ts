@@ -1,0 +1,52 @@
+import { describe, expect, it } from "vitest";
+import { choosePolicy, requireReviewers } from "../../../src/action/command/approval-policy.ts";
+import { openCommand } from "../../../src/action/command/command-context.ts";
+import { startRequestScene } from "../../support/request-scene.ts";
+
+const unavailable = (reason: string) => ({ code: "approval_unavailable", message: expect.stringContaining(reason) });
+
+describe("choosePolicy()", () => {
+  async function choose(destroy: "cli" | "comment" | "environment", { hasBot = false } = {}) {
+    const { comment, request, bot, run } = await startRequestScene();
+    const event = { author: comment.user, lines: [] };
+    const cluster = await openCommand(event, run().repository).clusterOf({ name: "help" });
+
+    const approvals = { ...cluster.approvals, destroy };
+    const verified = hasBot ? { stored: request, appId: bot.app.id } : undefined;
+    return choosePolicy({ ...cluster, approvals }, "destroy", { ...event, request: verified });
+  }
+
+  it("refuses a command that is only for the CLI, although there is an environment", async () => {
+    await expect(choose("cli")).rejects.toMatchObject(unavailable("only from the CLI"));
+  });
+
+  it("takes approval by comment only for a request of the bot", async () => {
+    expect(await choose("comment", { hasBot: true })).toEqual({ kind: "comment" });
+    await expect(choose("comment")).rejects.toMatchObject(unavailable("commands given to the bot"));
+  });
+
+  it("doesn't let the bot replace an environment", async () => {
+    expect(await choose("environment", { hasBot: true })).toEqual({ kind: "environment", environment: "talos-main" });
+  });
+});
+
+describe("requireReviewers()", () => {
+  it("accepts only an environment that exists and has a reviewer", async () => {
+    const { world, repository, run } = await startRequestScene();
+    world.addEnvironment(repository, "open", { reviewers: [] });
+    world.addEnvironment(repository, "reviewed", { reviewers: [world.addUser("bob")] });
+    const verify = (name: string) => requireReviewers(name, "change", run().repository);
+
+    await expect(verify("missing")).rejects.toMatchObject(unavailable("doesn't exist"));
+    await expect(verify("open")).rejects.toMatchObject(unavailable("has no required reviewers"));
+    await expect(verify("reviewed")).resolves.toEqual([expect.stringContaining("any branch")]);
+  });
+
+  it("refuses an environment that the token can't read", async () => {
+    const { world, repository, run } = await startRequestScene();
+    world.addEnvironment(repository, "open", { reviewers: [] });
+    const job = run({ "INPUT_GITHUB-TOKEN": world.addWorkflowToken(repository, { contents: "read" }).value });
+
+    await expect(requireReviewers("open", "change", job.repository)).rejects.toMatchObject(unavailable("can't read"));
+  });
+});

@@ -1,0 +1,71 @@
+import { describe, expect, it } from "vitest";
+import { openCommand } from "../../../src/action/command/command-context.ts";
+import { verifyOperation, verifyResume } from "../../../src/action/operate-phase/verify-operation.ts";
+import { clusterSettings, startRequestScene } from "../../support/request-scene.ts";
+
+const reboot = "reboot talos-m02";
+const digest = "0".repeat(64);
+
+/** Plans a command on a pull request, for a cluster whose changes need no approval. */
+async function planned(command = reboot) {
+  const scene = await startRequestScene();
+  const { comment, issue, request, run } = scene;
+  scene.settle(`${clusterSettings}    approvals: { change: none }\n`);
+
+  const sha = request.record.headSha;
+  const operation = { number: 1, command, cluster: "main", environment: "", sha, digest };
+  const event = { author: comment.user, lines: [command], pullRequest: issue.number };
+  const verify = (pullRequest = issue.number) =>
+    verifyOperation(operation, () => openCommand({ ...event, pullRequest }, run().repository));
+  return { ...scene, sha, verify };
+}
+
+describe("verifyOperation()", () => {
+  it("refuses a head that was pushed after the plan", async () => {
+    const { world, repository, verify } = await planned();
+    const { verifyAgain } = await verify();
+
+    world.push(repository, "change", { "x.yaml": "1" });
+
+    await expect(verifyAgain()).rejects.toMatchObject({ code: "head_moved" });
+  });
+
+  it("refuses a command that names another commit", async () => {
+    const { verify } = await planned(`${reboot} @0000000`);
+    await expect(verify()).rejects.toMatchObject({ code: "head_moved" });
+  });
+
+  it("refuses a pull request from a fork", async () => {
+    const { world, repository, verify } = await planned();
+    const fork = world.fork(repository, "mallory");
+    world.push(fork, "change", { "x.yaml": "1" });
+    const { number } = world.openPullRequest({ base: repository, head: fork, branch: "change", author: "mallory" });
+
+    await expect(verify(number)).rejects.toMatchObject({ code: "fork_refused" });
+  });
+});
+
+describe("verifyResume()", () => {
+  it("resumes only an operation on the planned commit", async () => {
+    const { world, repository, sha, verify } = await planned("continue");
+    const verified = await verify();
+    const record = {
+      version: 1,
+      id: "1",
+      command: reboot,
+      cluster: "main",
+      requester: "alice",
+      startedAt: 0,
+      state: "paused",
+      digest,
+      digestParts: {},
+      nodes: [],
+    } as const;
+    const resume = (revision: string) => verifyResume({ kind: "free", record: { ...record, revision } }, verified);
+
+    const other = world.push(repository, "other", { "x.yaml": "1" });
+
+    await expect(resume(sha)).resolves.toMatchObject({ revision: sha });
+    await expect(resume(other)).rejects.toMatchObject({ code: "plan_changed" });
+  });
+});
