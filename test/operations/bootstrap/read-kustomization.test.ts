@@ -42,6 +42,7 @@ describe("readKustomization()", () => {
     "transformers: [patcher.yaml]",
     "transformers: [plugin.yaml]",
     "transformers: [remote]",
+    "transformers: [{ kind: LabelTransformer }]",
     `generators: ["${builtIn("ConfigMapGenerator")}"]`,
     "helmCharts: [{ name: a }]",
   ])("refuses what could hide a path or a program: %s", async (text) => {

@@ -1,0 +1,38 @@
+/** A sync plans each round again. These tests change a node after the approved plan was made. */
+import { describe, expect, it } from "vitest";
+import { operateScene } from "../../support/world/operate-scene.ts";
+import { needsNoReboot, syncing } from "../../support/world/sync-configs.ts";
+import type { World } from "../../support/world/world.ts";
+
+async function syncAfter(interfere: (world: World) => unknown) {
+  const { world, operate } = await operateScene(syncing({}, { machine: needsNoReboot }));
+  const process = world.process("laptop");
+  process.afterWrite = (what) => {
+    if (what === "save") interfere(world);
+  };
+
+  const result = await operate("sync w1", { process });
+  return { reason: result?.progress.reason, writes: world.log.filter((line) => line.endsWith(" w1")) };
+}
+
+describe("a sync changes nothing", () => {
+  it("if a node that was to stay up now needs a reboot", async () => {
+    const result = await syncAfter((world) => {
+      const worker = world.at("w1");
+      worker.runs = { ...worker.runs, version: "v1.13.7" };
+    });
+    expect(result).toMatchObject({ reason: { message: expect.stringContaining("w1 now needs a reboot") }, writes: [] });
+  });
+
+  it("if a node no longer answers", async () => {
+    const result = await syncAfter((world) => world.unreachable.add("w1"));
+    expect(result).toMatchObject({ reason: { message: expect.stringContaining("Cannot sync w1") }, writes: [] });
+  });
+});
+
+it.each(["sync w1", "apply w1", "upgrade w1"])("%s is refused if the node doesn't answer its plan", async (line) => {
+  const { world, operate } = await operateScene(syncing({}, { talos: "v1.13.9", machine: needsNoReboot }));
+  world.unreachable.add("w1");
+
+  expect((await operate(line))?.progress.state).toBe("refused");
+});
