@@ -42,6 +42,7 @@ describe("gateImageChange()", () => {
     ["refuses to stage a custom build", own, { ...build("v1.13.9"), disrupts: false }, [drops]],
     ["refuses a custom build in place of a schematic", {}, build("v1.13.9"), [drops]],
     ["refuses a schematic without its text", {}, factory(), [drops]],
+    ["refuses such a schematic in place of a custom build", own, factory(), [drops]],
     ["refuses a schematic that can't be read", {}, factory("["), [drops]],
     [
       "needs consent for an own signature in place of the factory's",

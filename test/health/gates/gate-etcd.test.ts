@@ -62,6 +62,14 @@ describe("gateNode() for etcd", () => {
   const reset = { ...intent("reset", [nodeIntent("talos-m03", { leavesEtcd: true })]), removedMember: "talos-m03" };
   const aboutEtcd = (findings: ReturnType<typeof gateNode>) => codesOf(findings).filter((code) => /etcd_/.test(code));
 
+  test("refuses to take a worker down while etcd has no quorum", () => {
+    const observation = observedCluster([...three, "talos-w01"], {
+      facts: { "talos-m02": etcdIs("Failed"), "talos-m03": etcdIs("Failed") },
+    });
+    const findings = gateNode(observation, node("talos-w01"), intent("reboot", ["talos-w01"]));
+    expect(aboutEtcd(findings)).toEqual(["error etcd_quorum"]);
+  });
+
   test("resumes a reset whose member has left", () => {
     expect(aboutEtcd(gateNode(withoutThird(etcdIs("Finished")), node("talos-m03"), reset))).toEqual([]);
   });
@@ -102,4 +110,16 @@ describe("gateNode() for etcd", () => {
 test("gateOperation() predicts the members that remain after each reset", () => {
   const resets = ["talos-m05", "talos-m04"].map((name) => nodeIntent(name, { leavesEtcd: true }));
   expect(codesOf(gateOperation(observedCluster(five), intent("reset", resets)))).toEqual([]);
+});
+
+test("gateOperation() counts the members that remain after each removal", () => {
+  const remove = (...names: string[]) => {
+    const planned = names.map((name) => nodeIntent(name, { leavesEtcd: true }));
+    return codesOf(gateOperation(observedCluster(five), intent("reset", planned))).filter((code) =>
+      /^error/.test(code),
+    );
+  };
+
+  expect(remove("talos-m05", "talos-m04")).toEqual([]);
+  expect(remove("talos-m05", "talos-m04", "talos-m03", "talos-m02")).toContain("error etcd_two_members");
 });

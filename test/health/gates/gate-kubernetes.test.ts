@@ -30,3 +30,14 @@ test.each([
 ])("gateKubernetesChange() judges $name", ({ from, to, kubernetes = cluster.kubernetes, findings }) => {
   expect(codesOf(gateKubernetesChange({ ...cluster, kubernetes }, kubeletChange(from, to), {}))).toEqual(findings);
 });
+
+test("gateKubernetesChange() doesn't take the kubelet's version for that of the API server", () => {
+  const revision = (text: string) => {
+    const config = parseMachineConfig(`cluster: {apiServer: ${text}}`, { file: "base.yaml" });
+    return { node: node("talos-m01"), config, notes: [] };
+  };
+  const [live, desired] = [revision("{}"), revision('{image: "registry.k8s.io/kube-apiserver:v1.34.2"}')];
+  const diff = { ...compareRevisions(desired, live), kubernetes: compareKubernetes(desired, live.config) };
+
+  expect(codesOf(gateKubernetesChange(cluster, new Map([["talos-m01", diff]]), {}))).toEqual(refused);
+});

@@ -3,12 +3,14 @@ import { gateNode } from "../../../src/health/gates/gate-node.ts";
 import type { NodeTarget } from "../../../src/health/intent.ts";
 import { pod } from "../../support/fake-kubernetes.ts";
 import {
+  codesOf,
   type FactChanges,
   intent,
   node,
   nodeIntent,
   observedCluster,
   schematic,
+  silentKubernetes,
 } from "../../support/observed-cluster.ts";
 
 const [same, other] = ["a".repeat(64), "b".repeat(64)];
@@ -105,4 +107,11 @@ describe("gateNode() with a target", () => {
   test("refuses a Talos version that doesn't support the node's Kubernetes components", () => {
     expect(judge({ version: "v1.14.0" }, {}, false, "v1.31.5")).toEqual(["error kubernetes_version"]);
   });
+});
+
+test("gateNode() checks the upgrade path while Kubernetes is silent", () => {
+  const observation = { ...observedCluster(three), kubernetes: silentKubernetes };
+  const planned = nodeIntent("talos-m01", { target: { version: "v1.12.6" } });
+
+  expect(codesOf(gateNode(observation, planned.node, intent("upgrade", [planned])))).toContain("error version_path");
 });
