@@ -13,14 +13,19 @@ export interface ShapeOptions {
   readonly isPublic: (token: string) => boolean;
 }
 
-/** Finds PEM blocks, known token formats, credentials and random-looking tokens. Results don't overlap. */
+const shortestShape = "a://b@";
+
+/** Finds PEM blocks, known token formats, credentials and random-looking tokens. None lies inside another. */
 export function findShapes(text: string, options: ShapeOptions): readonly Shape[] {
-  if (text.length < 8) return [];
+  if (text.length < shortestShape.length) return [];
+
   const shapes = [...findPem(text), ...findFormats(text), ...findRandom(text, options)];
   shapes.sort((a, b) => a.start - b.start || b.end - a.end);
+
+  // Shapes may overlap: one that ends inside a key must not uncover its rest.
   let end = 0;
   return shapes.filter((shape) => {
-    if (shape.start < end) return false;
+    if (shape.end <= end) return false;
     end = shape.end;
     return true;
   });

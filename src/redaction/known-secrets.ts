@@ -187,12 +187,13 @@ function secretParts(value: string): readonly string[] {
   const password = userAndPassword.exec(value.trim())?.[1];
   const settings = [...value.replace(/[{,]/g, "\n").matchAll(assignment)].map(([, set = ""]) => set);
   const named = settings.filter((part) => !isOrdinary(part));
-  if (!value.includes("\n")) return password === undefined ? named : [password, ...named];
+  const credentials = password === undefined ? named : [password, ...named];
+  if (!value.includes("\n")) return credentials;
 
   const body = value.replace(/-----(BEGIN|END) [A-Z0-9 ]+-----/g, "");
   const lines = value.split("\n").map((line) => line.trim());
   const long = [body, ...lines].filter((part) => part.length >= 16 && !part.startsWith("-----") && !isOrdinary(part));
-  return [...long, ...named];
+  return [...long, ...credentials];
 }
 
 function shapesIn(value: string): readonly string[] {
