@@ -59,6 +59,11 @@ describe("redactor.tree()", () => {
       shown: "apiVersion: v1beta1\nkind: HostnameConfig\nhostname: <secret>\n",
     },
     {
+      name: "a kind that is named like the root document",
+      yaml: "apiVersion: v1alpha1\nkind: v1alpha1\ntext: hello\n",
+      shown: "apiVersion: v1alpha1\nkind: v1alpha1\ntext: <secret>\n",
+    },
+    {
       name: "an unresolved reference",
       yaml: "machine:\n    token: ak://talos/TOKEN\n",
       shown: "machine:\n    token: ak://talos/TOKEN\n",

@@ -34,6 +34,7 @@ describe("findShapes()", () => {
     { name: "user and password of a URL", text: "https://me:hunter2@example.com/a", secret: "me:hunter2" },
     { name: "a bearer token", text: "Authorization: Bearer abcdefghijkl", secret: "abcdefghijkl" },
     { name: "a named value", text: "failed: password=hunter2 rejected", secret: "hunter2" },
+    { name: "a named value in a very short text", text: "pw=plum", secret: "plum" },
     { name: "a named JSON value", text: '{"clientSecret": "hunter2"}', secret: "hunter2" },
     { name: "a query value", text: "GET /?jointoken=w2x4y6&b=1", secret: "w2x4y6" },
     {
@@ -71,6 +72,30 @@ describe("findShapes()", () => {
     "58:47:ca:7a:10:33",
   ])("leaves %s alone", (text) => {
     expect(find(text)).toEqual([]);
+  });
+
+  it.each([
+    ["hex with few changes", "aaaabbbbccccddddeeeeffff00001111"],
+    ["lower case with a few digits", "kqvzxn3qjwmxct1yuerpoasd"],
+    ["mixed case with a digit", "kqvZXNqjw3mxcTYUerpOASdf"],
+    ["letters of both cases", "kQvZnQJwmXcTyUerPoaS"],
+    ["many letters with fewer changes", "kqvZXnqjWMxctYUerpOAsdfGHjklZX"],
+    ["a random segment of a long path", "kubernetes/applications/monitoring/dashboards/overview/k8vZ3nQ0Jw2m9XcT1yUe"],
+  ])("finds %s", (_, token) => {
+    expect(find(`got ${token} here`)).toEqual([token]);
+  });
+
+  it("finds a random segment next to a public one", () => {
+    expect(find(`${hex}/k8vZ3nQ0Jw2m9XcT1yUe`, "text", [hex])).toEqual(["k8vZ3nQ0Jw2m9XcT1yUe"]);
+  });
+
+  it("finds each of several secrets, in the order of the text", () => {
+    expect(find(`${hex} password=hunter2 ${pem}`)).toEqual([hex, "hunter2", pem]);
+  });
+
+  it("finds all of a key that starts inside another secret", () => {
+    const escaped = pem.replaceAll("\n", "\\n");
+    expect(find(JSON.stringify({ privateKey: `\n${pem}` }))).toContain(escaped);
   });
 
   it("skips public tokens, also in a path", () => {

@@ -36,7 +36,7 @@ export const slowSafetyTests = [
   "test/operations/bootstrap/{helmfile,objects}.test.ts",
   "test/operations/reset/reset.test.ts",
   "test/operations/upgrade-kubernetes/{manifests,upgrade-kubernetes}.test.ts",
-  "test/redaction/no-secret-survives.test.ts",
+  "test/redaction/{independent-of-secrets,no-secret-survives,operations-and-secrets}.test.ts",
 ];
 
 /** Returns the globs of the area that `$AREA` names, or of all areas. `$TESTS`, a glob, replaces their tests. */

@@ -1,0 +1,193 @@
+/** What a plan shows of the live config and of the desired one, rule by rule. */
+import { describe, expect, it } from "vitest";
+import { createRedactor } from "../../src/redaction/create-redactor.ts";
+import { changedNode, invalidNode, plan, unreachableNode } from "../support/plans.ts";
+import { redactScene } from "../support/redaction-scene.ts";
+
+const secret = "summer-2024";
+const reference = "ak://talos/A";
+const sops = "ref+sops://s.yaml#/a";
+const values = { [reference]: secret };
+
+const setting = (a: unknown) => ({ sysctls: { a } });
+const image = (name: string) => ({ kubelet: { image: name } });
+const file = (content: string) => ({ files: [{ path: "/var/a", op: "create", content }] });
+
+describe("the desired side", () => {
+  it.each([
+    ["a token", { token: "plum" }, "token: <secret>"],
+    ["a number as a token", { token: 7391 }, "token: <secret>"],
+    ["a variable", { env: { A: "plum" } }, "A: <secret>"],
+    ["a resolved value in a pod", { pods: [{ a: reference }] }, `a: <secret ${reference}>`],
+    ["an argument with a telling name", { install: { extraKernelArgs: ["door.pin=7391"] } }, "door.pin=<secret>"],
+    ["a URL's query", { logging: { destinations: [{ endpoint: "tcp://a.example?id=plum" }] } }, "?id=<secret>"],
+    ["a token deep in a repository's URL", setting("https://github.com/a/b/hunter2"), "/a/b/<secret>"],
+    ["base64 in a URL", setting("https://a.example/k8vZ3nQ0Jw2m9XcT1yUe/rP"), "https://a.<secret>\n"],
+    ["a long path of a telling name", { sysctls: { token: `/${"plum".repeat(30)}` } }, "token: <secret>"],
+  ])("hides %s", async (_, head, shown) => {
+    expect((await redactScene({ head, values })).after).toContain(shown);
+  });
+
+  it.each([
+    ["a switch in a pod", { pods: [{ hostNetwork: true }] }, "hostNetwork: true"],
+    ["a disk's serial number", { install: { disk: "/dev/S6P2NL0T9x1y3K7z4Q8w" } }, "/dev/S6P2NL0T9x1y3K7z4Q8w"],
+    ["a UUID", setting("0b5a1f0e-7c3d-4e2b-9a1f-3c5d7e9f1a2b"), "0b5a1f0e-7c3d-4e2b-9a1f-3c5d7e9f1a2b"],
+  ])("shows %s", async (_, head, shown) => {
+    expect((await redactScene({ head })).after).toContain(shown);
+  });
+
+  it("keeps two entries whose keys are both hidden", async () => {
+    const { after } = await redactScene({ head: { sysctls: { "pass=plum": "1", "pass=pear": "2" } } });
+    expect(after.match(/pass=<secret>/g)).toHaveLength(2);
+  });
+});
+
+describe("the live side", () => {
+  it.each([
+    ["whose reference the pull request removes", { main: setting(reference), head: setting("1") }],
+    ["that the pull request replaces by a reference", { head: setting(reference) }],
+    [
+      "that is a short secret at the same key",
+      { live: { ...setting("plum"), nodeLabels: { a: "plum" } }, main: { nodeLabels: { a: reference } } },
+    ],
+    ["that the pull request encrypts elsewhere", { head: { token: sops }, live: setting(`to ${secret}`) }],
+  ])("hides a value %s", async (_, scene) => {
+    const { before } = await redactScene({ live: setting("plum"), values: { ...values, [sops]: secret }, ...scene });
+    expect(before).toMatch(/sysctls:\s+a: <old secret>/);
+  });
+
+  it("hides a value at any position of a list that had a reference", async () => {
+    const scene = { main: { certSANs: [reference] }, head: {}, live: { certSANs: ["plum", "pear"] } };
+    expect((await redactScene(scene)).before).not.toMatch(/plum|pear/);
+  });
+
+  it("shows a value that the default branch has", async () => {
+    const scene = { main: setting("plum"), head: setting("pear"), live: setting("plum"), isPublished: true };
+    expect((await redactScene(scene)).before).toContain("a: plum");
+  });
+
+  it("shows a value that Git lacks in private", async () => {
+    expect((await redactScene({ head: setting("pear"), live: setting("plum") })).before).toContain("a: plum");
+  });
+
+  it.each([
+    ["a word", setting("plum"), {}],
+    ["a number", setting(7391), {}],
+    ["a nested kind", { sysctls: { kind: "plum" } }, {}],
+    ["an image of a private registry", image("family.example/kubelet:v1.34.3"), image("a.example/kubelet:v1.35.0")],
+    ["a guessed image without a release", image("family.example/kubelet"), image("family.example/kubelet:v1.35.0")],
+  ])("hides %s that Git lacks in public", async (_, live, head) => {
+    expect((await redactScene({ head, live, isPublished: true })).before).toContain(": <not in Git>");
+  });
+
+  it.each([
+    ["a switch", setting("true"), {}],
+    ["an official image", image("ghcr.io/siderolabs/kubelet:v1.34.3"), {}],
+    ["another release of the desired image", image("a.example/kubelet:v1.34.3"), image("a.example/kubelet:v1.35.0")],
+  ])("shows %s in public", async (_, live, head) => {
+    expect((await redactScene({ head, live, isPublished: true })).before).not.toContain("<");
+  });
+
+  it("shows a change to a value that imitates the placeholder", async () => {
+    const scene = { main: setting(reference), head: setting("<old secret>"), live: setting(secret) };
+    expect((await redactScene(scene)).before).toContain("a: <old> <old secret>");
+  });
+
+  it("hides a guessed secret in the path of a removal", async () => {
+    const main = { token: reference, sysfs: { a: "1" } };
+    const live = { token: secret, sysfs: { a: "1", [secret]: "1" } };
+    const { safe } = await redactScene({ main, head: { ...main, certSANs: [secret] }, live, values });
+    expect(safe.documents[0]?.changes.map(({ path }) => path)).toContainEqual(["machine", "sysfs", "<secret>"]);
+  });
+
+  it("hides a guessed secret in the path that needs a reboot", async () => {
+    const main = { token: reference, env: { A: "1" } };
+    const live = { token: secret, env: { A: "1", [secret]: "1" } };
+    const { safe } = await redactScene({ main, head: { ...main, certSANs: [secret] }, live, values });
+    expect(safe.reboot.paths).toEqual([expect.stringContaining("<secret>")]);
+  });
+
+  it.each([
+    ["adds", { [secret]: "1" }, { a: "1" }, [secret]],
+    ["keeps", { [secret]: { a: 1 } }, { [secret]: { a: 1, b: 1 } }, [secret, "b"]],
+  ])("confirms no guess in a key that the pull request %s", async (_, desired, live, path) => {
+    const { safe } = await redactScene({
+      head: { kubelet: { extraConfig: desired } },
+      live: { token: secret, kubelet: { extraConfig: live } },
+    });
+    expect(safe.documents[0]?.changes.map(({ path }) => path.slice(3))).toContainEqual(path);
+  });
+
+  it("doesn't show whether a value in the place of a reference looks like one", async () => {
+    const scene = { main: setting(reference), head: {}, live: setting("op://family/door/pin") };
+    expect((await redactScene(scene)).before).toContain("a: <old secret>");
+  });
+
+  it("hides the name of a removed document in public", () => {
+    const live = "apiVersion: v1alpha1\nkind: ExtensionServiceConfig\nname: plum\n";
+    const given = changedNode("a", { live, desired: "machine: {}" });
+    const redactor = createRedactor({ isPublished: true });
+    expect(JSON.stringify(redactor.plan(plan([given])))).not.toContain("plum");
+  });
+});
+
+describe("a live file", () => {
+  const contentOf = (yaml: string) =>
+    yaml
+      .split(/content: \|\n/)[1]
+      ?.match(/^ {12,}.*/gm)
+      ?.map((line) => line.trim());
+
+  it.each(["plum\n", "plum\npear\n", "plum\n\npear\n"])("doesn't show how many lines %j has", async (lines) => {
+    const scene = { main: file("[a]\n\n[b]\n"), live: file(`[a]\n${lines}[b]\n`) };
+    expect(contentOf((await redactScene(scene)).before)).toEqual(["[a]", "<old secret>", "[b]"]);
+  });
+
+  it("doesn't show how a wholly hidden file ends", async () => {
+    const { before } = await redactScene({ main: file("[a]\n"), live: file("plum\n") });
+    expect(before).toContain("content: <old secret>");
+  });
+
+  it.each([
+    ["a pull request guesses", { main: file("[a]\n"), head: file("[a]\nplum\n[b]\n") }],
+    ["Git has only in a hidden field", { main: { ...file("[a]\n"), env: { A: "plum" } } }],
+  ])("hides a line that %s", async (_, scene) => {
+    const { before } = await redactScene({ ...scene, live: file("[a]\nplum\n") });
+    expect(contentOf(before)).toEqual(["[a]", "<old secret>"]);
+  });
+
+  it("doesn't show that the node has the first line of a resolved value", async () => {
+    const main = file(`[a]\n${sops}\n`);
+    const scene = { main, live: file("[a]\nplum\npear\n"), values: { [sops]: "plum\nfig" } };
+    expect(contentOf((await redactScene(scene)).before)).toEqual(["[a]", "<old secret>"]);
+  });
+});
+
+describe("the warning of a hidden value", () => {
+  it.each([
+    ["a reference in a setting", setting(reference), true],
+    ["a variable", { env: { A: "plum" } }, true],
+    ["a plain setting", setting("plum"), false],
+    ["a token", { token: reference }, false],
+    ["a certificate", { ca: { crt: btoa("plum") } }, false],
+  ])("for %s: %j is %s", async (_, head, isWarned) => {
+    const { safe } = await redactScene({ head, values });
+    expect(safe.notes.map(({ code }) => code)).toEqual(isWarned ? ["value_hidden"] : []);
+  });
+});
+
+describe("a plan's other texts", () => {
+  it("redacts the message of a node without a diff", () => {
+    const redactor = createRedactor();
+    redactor.learnValue(secret);
+    const nodes = [invalidNode("a", secret), unreachableNode("b", { kind: "timeout", message: secret })];
+    expect(redactor.plan(plan(nodes)).nodes).toMatchObject([
+      { kind: "invalid", message: "<secret>" },
+      { kind: "unreachable", message: "<secret>" },
+    ]);
+  });
+
+  it("takes only a hash for a public revision", () => {
+    expect(createRedactor().plan(plan([], { revision: "k8vZ3nQ0Jw2m9XcT1yUe5rPo" })).revision).toBe("<secret>");
+  });
+});
