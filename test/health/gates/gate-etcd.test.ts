@@ -112,14 +112,11 @@ test("gateOperation() predicts the members that remain after each reset", () => 
   expect(codesOf(gateOperation(observedCluster(five), intent("reset", resets)))).toEqual([]);
 });
 
-test("gateOperation() counts the members that remain after each removal", () => {
-  const remove = (...names: string[]) => {
-    const planned = names.map((name) => nodeIntent(name, { leavesEtcd: true }));
-    return codesOf(gateOperation(observedCluster(five), intent("reset", planned))).filter((code) =>
-      /^error/.test(code),
-    );
-  };
+test("gateOperation() still counts a silent member after it has predicted a removal", () => {
+  const observation = observedCluster(five, { readings: { "talos-m02": silent } });
+  const planned = ["talos-m05", "talos-m04"].map((name) => nodeIntent(name, { leavesEtcd: true }));
 
-  expect(remove("talos-m05", "talos-m04")).toEqual([]);
-  expect(remove("talos-m05", "talos-m04", "talos-m03", "talos-m02")).toContain("error etcd_two_members");
+  const messages = gateOperation(observation, intent("reset", planned)).map(({ message }) => message);
+
+  expect(messages).toContain("Without talos-m04 etcd has 2 of 4 members, its quorum is 3");
 });
