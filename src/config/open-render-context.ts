@@ -18,6 +18,8 @@ export interface RenderContext {
   readonly factory?: ImageFactory;
   /** With topf, the running version decides the form of the config (default: the version in Git). */
   readonly runningVersion?: string;
+  /** Placeholders stand for what the repository lacks, such as a secrets bundle. Only an offline diff sets this. */
+  readonly allowsPlaceholders?: boolean;
   readonly signal: AbortSignal;
   render(file: string, values: Pick<RenderOptions, "environment" | "definitions" | "strict">): Promise<RenderedText>;
 }

@@ -10,6 +10,7 @@ import { applyPatches } from "./merge/apply-patches.ts";
 import { parsePatch } from "./merge/parse-patch.ts";
 import { nodeVariables } from "./node-variables.ts";
 import type { RenderContext } from "./open-render-context.ts";
+import { placeholderScheme } from "./placeholder.ts";
 import { resolveSchematicId } from "./schematic/schematic-id.ts";
 import { checkReferences } from "./secrets/check-references.ts";
 import { configuredSchemes } from "./secrets/find-references.ts";
@@ -44,6 +45,7 @@ async function buildNode(cluster: Cluster, node: Node, context: RenderContext): 
   });
   const image = readInstallImage(merged.config);
 
+  const schemes = [...configuredSchemes(cluster.secrets), ...(context.allowsPlaceholders ? [placeholderScheme] : [])];
   const isGenerated = cluster.config.topf !== undefined || cluster.config.generate !== undefined;
   return {
     node,
@@ -52,12 +54,12 @@ async function buildNode(cluster: Cluster, node: Node, context: RenderContext): 
     image: image?.reference,
     notes: [
       ...notes,
-      ...checkReferences(merged.config, configuredSchemes(cluster.secrets)),
+      ...checkReferences(merged.config, schemes),
       ...merged.notes,
       ...(await validateConfig(merged.config, {
         talosVersion: talosVersion ?? image?.tag,
         role: node.role,
-        secretSchemes: configuredSchemes(cluster.secrets),
+        secretSchemes: schemes,
       })),
       ...checkNewerTalos(talosVersion ?? image?.tag ?? "", { isGenerated }),
       ...checkInstallSchematic(image, schematic),

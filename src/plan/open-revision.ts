@@ -27,6 +27,17 @@ export async function openRevision(
   return { cluster, context, nodes: await identifyNodes(cluster, context) };
 }
 
+/** Prepares one side of an offline diff. This is the only place that allows placeholders. */
+export async function openOffline(
+  cluster: Cluster,
+  files: RepositoryFiles,
+  { factory }: PlanPorts,
+  signal: AbortSignal,
+): Promise<Revision> {
+  const context = { ...(await openRenderContext(files, { signal, factory })), allowsPlaceholders: true };
+  return { cluster, context, nodes: await identifyNodes(cluster, context) };
+}
+
 /** Opens another revision, with its own list of nodes. */
 export async function openBase(cluster: Cluster, files: RepositoryFiles, ports: PlanPorts, signal: AbortSignal) {
   return openRevision(await clusterAt(cluster, files, { signal }), files, ports, signal);

@@ -1,12 +1,13 @@
 /** The plan journey is read-only. It compares desired and live state, and returns a redacted plan with a digest. */
 
+import { clusterAt } from "../cluster/discover-nodes.ts";
 import { templateNotes } from "../config/open-render-context.ts";
 import { digestPlan } from "../diff/digest-plan.ts";
 import type { Plan } from "../diff/plan.ts";
 import { createRedactor } from "../redaction/create-redactor.ts";
 import { compareWithBase } from "./compare-with-base.ts";
 import { compareWithLive } from "./compare-with-live.ts";
-import { chooseNodes, openBase, openRevision } from "./open-revision.ts";
+import { chooseNodes, openOffline, openRevision } from "./open-revision.ts";
 import type { PlanPorts, PlanRequest, PlanResult } from "./plan-request.ts";
 
 export type { PlanAccess, PlanPorts, PlanProgress, PlanRequest, PlanResult } from "./plan-request.ts";
@@ -23,13 +24,20 @@ export async function planChanges(
 ): Promise<PlanResult> {
   const { files, base, command, cluster } = request;
   const redactor = createRedactor(ports);
-  const head = await openRevision(cluster, files, ports, signal);
+  const open = base === undefined ? openRevision : openOffline;
+  const head = await open(cluster, files, ports, signal);
   redactor.addVisible([cluster.name, command, ...head.nodes.map(({ name }) => name)]);
 
   const compared =
     base === undefined
       ? await compareWithLive(request, chooseNodes(head, request, head.nodes), ports, redactor)
-      : await compareWithBase(request, head, await openBase(cluster, base, ports, signal), ports, redactor);
+      : await compareWithBase(
+          request,
+          head,
+          await open(await clusterAt(cluster, base, { signal }), base, ports, signal),
+          ports,
+          redactor,
+        );
 
   const evidence = compared.map((node) => node.evidence);
   const plan: Plan = {
@@ -41,5 +49,7 @@ export async function planChanges(
     digest: digestPlan({ revision: files.revision, command, nodes: evidence }),
     notes: templateNotes(cluster, head.context),
   };
-  return { plan, safe: redactor.plan(plan), evidence, redactor };
+
+  // An offline plan's configs may hold placeholders, so they don't leave this function.
+  return { plan, safe: redactor.plan(plan), evidence: base === undefined ? evidence : [], redactor };
 }

@@ -52,7 +52,7 @@ export interface PlanProgress {
 export interface PlanResult {
   readonly plan: Plan;
   readonly safe: SafePlan;
-  /** The configs that an operation sends. They contain secrets. */
+  /** The configs that an operation sends. They contain secrets. An offline plan has none. */
   readonly evidence: readonly NodeEvidence[];
   /** Knows every secret of this plan. Use it for any other output. */
   readonly redactor: Redactor;

@@ -21,7 +21,7 @@ export async function generateBase(
 
   return generateConfig({
     role: scope.node.role,
-    bundle: await readSecretsBundle(secretsBundle, { files: context.files, folder: "" }),
+    bundle: await readSecretsBundle(secretsBundle, { files: context.files, folder: "" }, context),
     talosVersion: option("talosVersion"),
     kubernetesVersion: option("kubernetesVersion"),
     clusterName: option("clusterName"),

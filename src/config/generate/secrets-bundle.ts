@@ -1,20 +1,43 @@
 import { UserError } from "../../shared/errors.ts";
+import type { RenderContext } from "../open-render-context.ts";
+import { placeholder } from "../placeholder.ts";
 import type { ReferenceBase } from "../sops/adapt-references.ts";
 import { readWithReferences } from "../sops/read-with-references.ts";
+import { buildScalar } from "../tree/build-map.ts";
 import { type ConfigNode, type ScalarNode, scalarAt } from "../tree/config-node.ts";
 
 /** What `talosctl gen secrets` writes. Each value is plain text or a secret reference. */
-export type SecretsBundle = ReturnType<typeof parseSecretsBundle>;
+export type SecretsBundle = ReturnType<typeof pickValues>;
 
-/** Reads a secrets bundle from the repository without decrypting it. Encrypted values become references. */
-export async function readSecretsBundle(file: string, base: ReferenceBase): Promise<SecretsBundle> {
+/**
+ * Reads a secrets bundle from the repository without decrypting it. Encrypted values become references.
+ *
+ * If the context allows placeholders, they stand in for a bundle that is missing or unreadable.
+ */
+export async function readSecretsBundle(
+  file: string,
+  base: ReferenceBase,
+  { allowsPlaceholders }: Pick<RenderContext, "allowsPlaceholders"> = {},
+): Promise<SecretsBundle> {
   const hint = "Commit the cluster's secrets bundle, encrypted with SOPS or with secret references as its values.";
-  const [root] = await readWithReferences(file, base, hint);
-  return parseSecretsBundle(root, file);
+  try {
+    const [root] = await readWithReferences(file, base, hint);
+    return parseSecretsBundle(root, file);
+  } catch (error) {
+    const isUnreadable = error instanceof UserError && error.code !== "github_failed";
+    if (allowsPlaceholders && isUnreadable) return standInBundle(file);
+    throw error;
+  }
+}
+
+/** Returns a bundle of placeholders, which is the same for every revision. `file` is only the origin of its values. */
+export function standInBundle(file: string): SecretsBundle {
+  const need = (path: string) => buildScalar(placeholder(`secrets/${path}`), { file });
+  return pickValues(need, () => undefined);
 }
 
 /** Picks the values of a secrets bundle from its YAML. Throws `config_invalid` if a required one is missing. */
-export function parseSecretsBundle(root: ConfigNode | undefined, file: string) {
+export function parseSecretsBundle(root: ConfigNode | undefined, file: string): SecretsBundle {
   const need = (path: string): ScalarNode => {
     const node = scalarAt(root, path);
     if (node !== undefined) return node;
@@ -25,14 +48,18 @@ export function parseSecretsBundle(root: ConfigNode | undefined, file: string) {
     });
   };
 
+  return pickValues(need, (path) => scalarAt(root, path));
+}
+
+function pickValues(need: (path: string) => ScalarNode, find: (path: string) => ScalarNode | undefined) {
   const authority = (name: string) => ({ crt: need(`certs.${name}.crt`), key: need(`certs.${name}.key`) });
-  const aescbc = scalarAt(root, "secrets.aescbcencryptionsecret");
+  const aescbc = find("secrets.aescbcencryptionsecret");
   const secretbox = "secrets.secretboxencryptionsecret";
   return {
     clusterId: need("cluster.id"),
     clusterSecret: need("cluster.secret"),
     bootstrapToken: need("secrets.bootstraptoken"),
-    secretbox: aescbc === undefined ? need(secretbox) : scalarAt(root, secretbox),
+    secretbox: aescbc === undefined ? need(secretbox) : find(secretbox),
     aescbc,
     machineToken: need("trustdinfo.token"),
     os: authority("os"),

@@ -6,7 +6,7 @@ import { renderGoTemplate } from "../../templates/go/render-go-template.ts";
 import { type GoValue, Placeholder } from "../../templates/go/values.ts";
 import type { ConfigLayers, DesiredSchematic } from "../desired-node.ts";
 import { generateConfig } from "../generate/generate-config.ts";
-import { readSecretsBundle } from "../generate/secrets-bundle.ts";
+import { readSecretsBundle, type SecretsBundle, standInBundle } from "../generate/secrets-bundle.ts";
 import { nodeVariables } from "../node-variables.ts";
 import type { RenderContext } from "../open-render-context.ts";
 import { resolveSchematicId } from "../schematic/schematic-id.ts";
@@ -61,7 +61,7 @@ export async function readTopfLayers(
 
   const base = generateConfig({
     role: requiredAt(entry, "role").text === "worker" ? "worker" : "controlplane",
-    bundle: await readSecretsBundle(cluster.config.secretsBundle ?? bundlePath(topf), topf),
+    bundle: await readBundle(topf, cluster, context),
     talosVersion: plainAt(topf.root, "versionContract") ?? withText(version, talosVersion),
     kubernetesVersion: requiredAt(topf.root, "kubernetesVersion"),
     clusterName: requiredAt(topf.root, "clusterName", scalarAt),
@@ -116,10 +116,15 @@ async function readSchematic(file: string, render: Render, context: RenderContex
   return { id: await resolveSchematicId(text, { ...context, file, ...lines }), text, file };
 }
 
-function bundlePath(topf: TopfFile): string {
+async function readBundle(topf: TopfFile, { config }: Cluster, context: RenderContext): Promise<SecretsBundle> {
+  if (config.secretsBundle !== undefined) return readSecretsBundle(config.secretsBundle, topf, context);
+
   const provider = scalarAt(topf.root, "secretsProvider");
+  if (provider !== undefined && context.allowsPlaceholders) return standInBundle(topf.file);
   if (provider !== undefined) throw providerError("secretsProvider", provider);
-  return pathOf(topf, plainAt(topf.root, "secretsPath") ?? { text: "secrets.yaml" });
+
+  const file = pathOf(topf, plainAt(topf.root, "secretsPath") ?? { text: "secrets.yaml" });
+  return readSecretsBundle(file, topf, context);
 }
 
 function installer(topf: TopfFile, entry: ConfigNode): string {

@@ -1,0 +1,77 @@
+import { describe, expect, test } from "vitest";
+import { chooseCluster } from "../../src/cluster/choose-cluster.ts";
+import { readSettings } from "../../src/cluster/read-settings.ts";
+import { placeholder } from "../../src/config/placeholder.ts";
+import { planChanges } from "../../src/plan/plan-changes.ts";
+import { memoryFiles } from "../support/memory-files.ts";
+import { readFolder, renderFirstNode } from "../support/render-repository.ts";
+
+const { signal } = new AbortController();
+
+const topfFile = (version: string) => `clusterName: garden
+clusterEndpoint: https://192.0.2.10:6443
+talosVersion: ${version}
+kubernetesVersion: v1.35.2
+nodes:
+  - { host: fig, ip: 192.0.2.11, role: control-plane }
+`;
+const sysctl = (value: string) => `machine:\n  sysctls:\n    vm.swappiness: "${value}"\n`;
+const disk = "machine:\n  install:\n    disk: /dev/vda\n";
+const topf = { config: { topf: "topf.yaml" } };
+const generate = {
+  secretsBundle: "secrets.yaml",
+  clusterName: "garden",
+  endpoint: "https://192.0.2.10:6443",
+  talosVersion: "v1.14.1",
+  kubernetesVersion: "v1.35.2",
+  installImage:
+    "factory.talos.dev/metal-installer/376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba:v1.14.1",
+};
+const generated = {
+  config: { generate, patches: ["all/sysctl.yaml"] },
+  nodes: { fig: { role: "controlplane", address: "192.0.2.11" } },
+};
+const topfFiles = { "topf.yaml": topfFile("v1.13.4"), "all/disk.yaml": disk };
+
+const repositories = [
+  { name: "topf without a bundle", main: topf, files: topfFiles },
+  { name: "topf with an unreadable bundle", main: topf, files: { ...topfFiles, "secrets.yaml": "\0GITCRYPT\0: [" } },
+  {
+    name: "topf with a secrets provider",
+    main: topf,
+    files: { ...topfFiles, "topf.yaml": `${topfFile("v1.13.4")}secretsProvider: ./fetch\n` },
+  },
+  { name: "config.generate without a bundle", main: generated, files: {} },
+];
+
+describe.each(repositories)("$name", ({ main, files }) => {
+  const base = memoryFiles({ ...files, "all/sysctl.yaml": sysctl("10") });
+  const head = memoryFiles({ ...files, "all/sysctl.yaml": sysctl("20") });
+
+  test("an offline plan shows only the change, and has no config that an operation could send", async () => {
+    const settings = memoryFiles({ ".github/talos-chatops.yaml": JSON.stringify({ clusters: { main } }) });
+    const cluster = chooseCluster(await readSettings(settings, { nodesFrom: head }), {});
+    const request = { cluster, files: head, base, selectors: ["all"], command: "diff all" };
+
+    const { plan, evidence } = await planChanges(request, {}, { signal });
+
+    const changes = [{ path: ["machine", "sysctls", "vm.swappiness"] }];
+    expect(plan.nodes).toMatchObject([{ kind: "changed", documents: [{ changes }], notes: [] }]);
+    expect(evidence).toEqual([]);
+  });
+
+  test("the config for a node can't be built", async () => {
+    await expect(renderFirstNode(head, main)).rejects.toMatchObject({ name: "UserError" });
+  });
+});
+
+test("a placeholder that is copied into a patch stops the node's config", async () => {
+  const files = { ...readFolder("examples/topf"), "talos/all/99-copied.yaml": sysctl(placeholder("SWAPPINESS")) };
+
+  const rendering = renderFirstNode(memoryFiles(files), { config: { topf: "talos/topf.yaml" } });
+
+  await expect(rendering).rejects.toMatchObject({
+    code: "secret_missing",
+    location: { file: "talos/all/99-copied.yaml" },
+  });
+});
