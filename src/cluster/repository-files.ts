@@ -6,6 +6,8 @@ export interface RepositoryFiles {
   read(path: string, options?: { readonly signal?: AbortSignal }): Promise<string | undefined>;
   /** Every file path below `directory` (recursively), sorted; empty when the folder does not exist. */
   list(directory: string, options?: ListOptions): Promise<readonly string[]>;
+  /** Maps each path, also of links and submodules, to Git's id of its content. Only a commit has them. */
+  ids?(options?: { readonly signal?: AbortSignal }): Promise<ReadonlyMap<string, string>>;
 }
 
 export interface ListOptions {

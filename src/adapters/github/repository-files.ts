@@ -58,6 +58,10 @@ export function openRepositoryFiles(
         .filter(({ kind }) => kind === "file" || (links && kind !== "directory"))
         .map(({ kind, path }) => (kind === "file" ? path : `${path}/`));
     },
+    async ids({ signal } = {}) {
+      const all = await (await entries(signal)).below("");
+      return new Map(all.filter(({ kind }) => kind !== "directory").map(({ path, sha }) => [path, sha]));
+    },
   };
 }
 

@@ -33,28 +33,28 @@ export async function openGitRevision(folder: string, revision: string): Promise
   const sha = (await git(["rev-parse", "--verify", "--quiet", "--end-of-options", `${revision}^{commit}`]))?.trim();
   if (sha === undefined) return undefined;
 
+  const listTree = async (directory: string, signal: AbortSignal | undefined) => {
+    const args = ["ls-tree", "-r", "-z", "--full-tree", sha, "--", `${prefix}${directory}` || "."];
+    const listed = await git(args, maxListBytes, signal);
+    if (listed === undefined) throw cannotList(`the files of ${sha.slice(0, 7)}`);
+    return parseTree(listed, prefix);
+  };
+
   return {
     revision: sha,
     read: (path, { signal } = {}) => git(["cat-file", "blob", `${sha}:${prefix}${path}`], maxBytes, signal),
-    list: async (directory, { signal, links } = {}) => {
-      const args = ["ls-tree", "-r", "-z", "--full-tree", sha, "--", `${prefix}${directory}` || "."];
-      const listed = await git(args, maxListBytes, signal);
-      if (listed === undefined) throw cannotList(`the files of ${sha.slice(0, 7)}`);
-
-      const paths = listed
-        .split("\0")
-        .map((entry) => treeEntryPath(entry, links))
-        .filter((path) => path !== "" && path.startsWith(prefix));
-      return paths.map((path) => path.slice(prefix.length)).sort();
-    },
+    list: async (directory, { signal, links } = {}) =>
+      (await listTree(directory, signal)).map(({ path, isLink }) => (links && isLink ? `${path}/` : path)).sort(),
+    ids: async ({ signal } = {}) => new Map((await listTree("", signal)).map(({ path, id }) => [path, id])),
   };
 }
 
-/** Returns the path in an entry of `git ls-tree`. With `markLinks`, links and submodules end with a slash. */
-function treeEntryPath(entry: string, markLinks: boolean | undefined): string {
-  const path = entry.slice(entry.indexOf("\t") + 1);
-  const isLinkOrSubmodule = /^1[26]0000/.test(entry);
-  return markLinks && isLinkOrSubmodule ? `${path}/` : path;
+/** Returns the entries of `git ls-tree` below a prefix, without it. A submodule counts as a link. */
+function parseTree(listed: string, prefix: string) {
+  return [...listed.matchAll(/(\d+) \w+ (\w+)\t([^\0]+)/g)].flatMap(([, mode = "", id = "", path = ""]) => {
+    const isLink = mode === "120000" || mode === "160000";
+    return path.startsWith(prefix) ? [{ path: path.slice(prefix.length), id, isLink }] : [];
+  });
 }
 
 /** Runs git in the folder, and returns its output. Returns undefined if git exits with an error. */

@@ -1,6 +1,6 @@
-import { createHash } from "node:crypto";
 import { posix } from "node:path";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import { blobId } from "../../shared/blob-id.ts";
 import { UserError } from "../../shared/errors.ts";
 import { isInRepository, runGit } from "./git.ts";
 
@@ -54,10 +54,4 @@ async function readIndex(root: string): Promise<ReadonlyMap<string, IndexEntry>>
 
   const entries = [...listed.matchAll(/(\d+) (\w+) \d\t([^\0]+)/g)];
   return new Map(entries.map(([, mode, blob = "", path = ""]) => [path, { isLink: mode === "120000", blob }]));
-}
-
-function blobId(text: string): string {
-  return createHash("sha1")
-    .update(`blob ${Buffer.byteLength(text)}\0${text}`)
-    .digest("hex");
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { openRepositoryFiles } from "../../../src/adapters/github/repository-files.ts";
+import { findChangedFiles } from "../../../src/cluster/find-changed-files.ts";
 import { calm, startTestGitHub } from "../../support/github.ts";
 
 const files = {
@@ -70,6 +71,16 @@ describe("openRepositoryFiles()", () => {
       "link.yaml/",
       "vendored/",
     ]);
+  });
+
+  it("tells which files differ between two commits, without reading one", async () => {
+    const { opened, world, repository, connect, server } = await open();
+    world.push(repository, "main", { "README.md": null, "binary.yaml": "", "talos/new.yaml": "" });
+    const head = openRepositoryFiles(connect(), repository.branches.get("main") ?? "");
+
+    const changed = await findChangedFiles(opened, head, { includes: () => true });
+    expect(changed).toEqual(["README.md", "binary.yaml", "talos/new.yaml"]);
+    expect(server.requests).toHaveLength(2);
   });
 
   it("refuses to read more files than its limit", async () => {

@@ -3,6 +3,8 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { openGitRevision } from "../../../src/adapters/workspace/git.ts";
+import { findChangedFiles } from "../../../src/cluster/find-changed-files.ts";
+import { memoryFiles } from "../../support/memory-files.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
 async function repository() {
@@ -35,6 +37,15 @@ describe("openRevision()", () => {
     expect(await files?.list("")).toEqual(["a.yaml", "talos/nodes/m 1.yaml", "talos/ä.yaml"]);
     expect(await files?.list("talos/nodes")).toEqual(["talos/nodes/m 1.yaml"]);
     expect(await files?.list("nowhere")).toEqual([]);
+  });
+
+  test("has the ids that tell which files of a folder have changed", async () => {
+    const { folder } = await repository();
+    const base = (await openGitRevision(folder, "HEAD")) ?? memoryFiles({});
+    const head = memoryFiles({ "a.yaml": "new\n", "b.yaml": "", "b.md": "", "talos/nodes/m 1.yaml": "node\n" });
+
+    const changed = await findChangedFiles(base, head, { includes: (path) => path.endsWith(".yaml") });
+    expect(changed).toEqual(["a.yaml", "b.yaml", "talos/ä.yaml"]);
   });
 
   test("resolves paths relative to a subfolder", async () => {
