@@ -1,4 +1,5 @@
 import type { Note } from "../shared/errors.ts";
+import type { FileDiff } from "./file-diff.ts";
 import type { NodeDiff } from "./node-diff.ts";
 
 /** SHA-256 hashes that bind an approval to a plan. None of them allows guessing a secret. */
@@ -18,6 +19,8 @@ export interface Plan {
   readonly mode: "live" | "offline";
   /** In the settings' order; every selected node is here. */
   readonly nodes: readonly NodeDiff[];
+  /** In an offline plan, the changed Talos files that `nodes` doesn't account for. There may be no node at all. */
+  readonly files?: readonly FileDiff[];
   readonly digest: PlanDigest;
   readonly notes: readonly Note[];
 }

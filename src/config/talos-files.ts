@@ -1,0 +1,81 @@
+/** Tells Talos files from the other files of a repository. It parses nothing, because templates aren't valid YAML. */
+import { posix } from "node:path";
+
+/**
+ * - `config`: a machine config, a strategic or JSON patch, or Talos documents
+ * - `schematic`: for the Image Factory
+ * - `secrets`: a secrets bundle or a talosconfig
+ * - `values`: what a tool builds configs from, such as talconfig.yaml, talenv.yaml or topf.yaml
+ * - `terraform`: resources of the Talos provider
+ */
+export type TalosFileKind = "config" | "schematic" | "secrets" | "values" | "terraform";
+
+export const templateEnding = /\.(j2|jinja2?|tpl|tmpl|tftpl|gotmpl|template|envsubst|in)$/;
+const dataEnding = /\.(ya?ml|json|patch|tf)$|(^|\/)talosconfig$/;
+
+const otherFolder = /(^|\/)(\.github|\.forgejo|\.gitea|\.vscode|\.devcontainer|\.renovate|node_modules)\//;
+const otherName =
+  /^(kustomization|ks|helm-?release|helmfile|(oci|helm|git)-?repository|external-?secret|chart|taskfile|(docker-)?compose|package(-lock)?|tsconfig|renovate|mkdocs|talos-chatops|_helpers)\.|^\./i;
+
+/** Checks by its path alone whether a file can be a Talos file. If not, nobody needs to read it. */
+export function mayBeTalosFile(path: string): boolean {
+  const hasEnding = dataEnding.test(path) || templateEnding.test(path);
+  return hasEnding && !otherFolder.test(path) && !otherName.test(posix.basename(path));
+}
+
+/** Checks whether a file is a Talos file, or a template of one. Kubernetes manifests and Helm values aren't. */
+export function isTalosFile(path: string, text: string): boolean {
+  return talosFileKind(path, text) !== undefined;
+}
+
+const toolFile = /^(talconfig|talenv|topf)\b/;
+const secrets = /^["']?trustdinfo["']?:|^contexts:\s*\n(?:.*\n){1,4}?\s+endpoints:/im;
+const schematic = /^customization:\s*(\{\}|\n)|^overlay:\s*\n\s+(image|name):/m;
+const omniTemplate = /^kind: *Cluster\s*\n(?:.*\n){0,20}?talos:/m;
+
+/** Finds out what kind of Talos file this is. Returns undefined for any other file. */
+export function talosFileKind(path: string, text: string): TalosFileKind | undefined {
+  if (!mayBeTalosFile(path)) return undefined;
+  if (path.endsWith(".tf")) return /^(resource|data) +"talos_(machine|image)_/m.test(text) ? "terraform" : undefined;
+
+  const name = posix.basename(path);
+  if (/^(talsecret|talosconfig)\b/.test(name) || secrets.test(text)) return "secrets";
+  if (toolFile.test(name) || omniTemplate.test(text)) return "values";
+  if (isConfig(path, text)) return "config";
+  if (schematic.test(text)) return "schematic";
+  return isAmongTalosFiles(path, text) ? "values" : undefined;
+}
+
+const talosDocument = /^apiVersion: *["']?v1alpha1["']?\s*(#.*)?$/m;
+const jsonPatch = /\bpath["']?: *["']?\/(machine|cluster)(\/|["']|\s*$)/m;
+const section = /^\{?\s{0,4}"(machine|cluster)": *\{|^(machine|cluster):/m;
+
+/** Keys below `machine` or `cluster` that Helm values with such a section are unlikely to have. */
+const talosKey =
+  /\b(kubelet|install|sysctls|certSANs|nodeLabels|registries|nameservers|interfaces|apiServer|controllerManager|controlPlane|inlineManifests|extraManifests|allowSchedulingOn\w+|(pod|service|advertised)Subnets|cni)["']?:/;
+const otherTopKey = /^(?!(machine|cluster|version|debug|persist):)[A-Za-z][\w-]*:/m;
+
+function isConfig(path: string, text: string): boolean {
+  const isManifest = /^apiVersion:/m.test(text);
+  if (talosDocument.test(text) || (jsonPatch.test(text) && !isManifest)) return true;
+  if (!section.test(text) || isHelmValues(path)) return false;
+
+  // A misspelt key at the top must not hide a patch, so other keys alone don't decide.
+  const isOnlySections = !otherTopKey.test(text) && !path.endsWith(".json");
+  const namesTalos = /talos|patch/i.test(path) || /^machine:/m.test(text);
+  return isOnlySections ? namesTalos || talosKey.test(text) : namesTalos && talosKey.test(text);
+}
+
+function isHelmValues(path: string): boolean {
+  return /(^|[-_.])values[-_.]/.test(posix.basename(path)) || /(^|\/)(helm|charts?|values)\//.test(path);
+}
+
+/** Recognises variables, node lists and parts of templates by their folder. */
+function isAmongTalosFiles(path: string, text: string): boolean {
+  const isInFolder = /(^|\/)talos([-_][\w-]+)?\/((nodes?|patches|vars|inventory)\/(.+\/)?)?[^/]+$/i.test(path);
+  const isForOtherTool = /^(apiVersion|tasks|releases|repositories):|^- +(name|hosts):/m.test(text);
+  const isYaml = /\.ya?ml(\.|$)/.test(path) && /^\s*[\w"'-].*:/m.test(text);
+  const isAppFolder = /(^|\/)(apps|charts?|\.taskfiles)\//.test(path);
+  const isOwnValues = /^values\./.test(posix.basename(path));
+  return isInFolder && isYaml && !isForOtherTool && !isAppFolder && (isOwnValues || !isHelmValues(path));
+}

@@ -1,0 +1,25 @@
+import type { Note } from "../shared/errors.ts";
+import type { DocumentDiff } from "./node-diff.ts";
+
+/** The change of one Talos file as it is written. It says nothing about which nodes get it. */
+export interface FileDiff {
+  /** The path in the head, or in the base if the file is removed. */
+  readonly path: string;
+  readonly kind: "added" | "removed" | "changed" | "renamed";
+  /** The path in the base, if the file is renamed. */
+  readonly oldPath?: string;
+  /**
+   * - `fields`: see `documents`
+   * - `same`: at most comments, formatting or SOPS' metadata differ
+   * - `encrypted`: each encrypted value has a new ciphertext, and nothing else differs
+   * - `lines`: the change can't be told field by field, so only `lines` describes it
+   */
+  readonly content: "fields" | "same" | "encrypted" | "lines";
+  /** The base takes the place of the live node. */
+  readonly documents: readonly DocumentDiff[];
+  readonly lines: { readonly added: number; readonly removed: number };
+  /** No value of the file may be shown, whatever its field. */
+  readonly isSecret: boolean;
+  /** The mistakes that the head brings into the file. */
+  readonly notes: readonly Note[];
+}
