@@ -13,7 +13,6 @@ type Context = ShapeOptions["context"] | "public";
 export interface Scrubber {
   /** Puts a placeholder in place of each secret that it finds, and of the ranges in `more`. */
   replace(text: string, context: Context, more?: readonly ValueMatch[]): string;
-  isPublic(token: string): boolean;
 }
 
 /** The values that must not be shown. A form that is visible in Git isn't one: redacting it would confirm a guess. */
@@ -102,13 +101,11 @@ export class KnownSecrets implements Scrubber {
 
   /** Knows no value, and finds only what looks like a secret. */
   readonly byShape: Scrubber = {
-    isPublic: this.isPublic,
     replace: (text, context, more = []) => replaceRanges(text, [...this.findShapes(text, context), ...more]),
   };
 
   /** For text that only a node has. A secret in it stays hidden, even if a pull request has guessed it. */
   readonly forLive: Scrubber = {
-    isPublic: this.isPublic,
     replace: (text, context, more = []) =>
       this.byShape.replace(text, context, [...this.find(text, this.sources.trustedTexts), ...more]),
   };

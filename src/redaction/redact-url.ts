@@ -1,4 +1,3 @@
-import { findShapes } from "./find-shapes.ts";
 import type { Scrubber } from "./known-secrets.ts";
 import type { ValueMatch } from "./match-values.ts";
 
@@ -15,11 +14,7 @@ export function urlSecrets(text: string): readonly string[] {
 
 /** Redacts a setting that may be a URL. */
 export function redactUrl(text: string, secrets: Scrubber): string {
-  const credentials = findCredentials(text);
-  // Base64 has slashes. Once one of its segments is redacted, the rest no longer looks random.
-  const shapes = credentials.length === 0 ? [] : findShapes(text, { context: "setting", isPublic: secrets.isPublic });
-  const random = shapes.map(({ start, end }) => ({ start, end, value: text.slice(start, end) }));
-  return secrets.replace(text, "setting", [...credentials, ...random]);
+  return secrets.replace(text, "setting", findCredentials(text));
 }
 
 /** Finds user and password, tokens in the path, query values and the fragment. */
