@@ -77,6 +77,7 @@ describe("findShapes()", () => {
   it.each([
     ["hex with few changes", "aaaabbbbccccddddeeeeffff00001111"],
     ["lower case with a few digits", "kqvzxn3qjwmxct1yuerpoasd"],
+    ["upper case with a few digits", "KQVZXN3QJWMXCT1YUERPOASD"],
     ["mixed case with a digit", "kqvZXNqjw3mxcTYUerpOASdf"],
     ["letters of both cases", "kQvZnQJwmXcTyUerPoaS"],
     ["many letters with fewer changes", "kqvZXnqjWMxctYUerpOAsdfGHjklZX"],

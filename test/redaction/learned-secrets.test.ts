@@ -47,6 +47,11 @@ describe("redactor.learnValue()", () => {
     expect(knowing(`[hosts]\n${host}`).isClean(host)).toBe(false);
   });
 
+  it("hides a secret before and after a UUID, and the UUID", () => {
+    const text = "summer-2024, 0b5a1f0e-7c3d-4e2b-9a1f-3c5d7e9f1a2b, summer-2024";
+    expect(knowing("summer-2024").text(text)).toBe("<secret>, <secret>, <secret>");
+  });
+
   it("hides a secret that is the start of a longer one", () => {
     const redactor = knowing("summer-2024");
     redactor.learnValue("summer-2024-and-more");
@@ -136,6 +141,15 @@ describe("a pull request's guess", () => {
   it("doesn't uncover a secret if it is in a hidden field itself", async () => {
     const { redactor } = await redactScene({ head: { env: { A: secret } }, live: { token: secret } });
     expect(redactor.text(secret)).toBe("<secret>");
+  });
+
+  it("isn't confirmed by a message that quotes it", async () => {
+    const { redactor } = await redactScene({ head: { certSANs: [secret] }, live: { token: secret } });
+    expect(redactor.text(secret)).toBe(secret);
+  });
+
+  it("hides no message if it is plain text in a field for secrets", async () => {
+    expect((await redactScene({ head: { token: secret } })).redactor.text(secret)).toBe(secret);
   });
 
   it("isn't confirmed by a message that joins its keys", async () => {

@@ -17,6 +17,8 @@ describe("the desired side", () => {
   it.each([
     ["a token", { token: "plum" }, "token: <secret>"],
     ["a number as a token", { token: 7391 }, "token: <secret>"],
+    ["a number with a telling name", { kubelet: { extraConfig: { pin: 7391 } } }, "pin: <secret>"],
+    ["a named value in a file", file("password plum"), "password <secret>"],
     ["a variable", { env: { A: "plum" } }, "A: <secret>"],
     ["a resolved value in a pod", { pods: [{ a: reference }] }, `a: <secret ${reference}>`],
     ["an argument with a telling name", { install: { extraKernelArgs: ["door.pin=7391"] } }, "door.pin=<secret>"],
@@ -34,6 +36,16 @@ describe("the desired side", () => {
     ["a UUID", setting("0b5a1f0e-7c3d-4e2b-9a1f-3c5d7e9f1a2b"), "0b5a1f0e-7c3d-4e2b-9a1f-3c5d7e9f1a2b"],
   ])("shows %s", async (_, head, shown) => {
     expect((await redactScene({ head })).after).toContain(shown);
+  });
+
+  it("shows a right guess like a wrong one", async () => {
+    const scene = { main: { token: reference }, head: { certSANs: [secret] }, live: { token: secret } };
+    const wrong = await redactScene({ ...scene, live: { token: "winter-1999" } });
+    expect((await redactScene(scene)).after).toBe(wrong.after);
+  });
+
+  it("shows a file that has no secret", async () => {
+    expect((await redactScene({ head: file("plum") })).after).toContain("content: plum");
   });
 
   it("keeps two entries whose keys are both hidden", async () => {
@@ -64,6 +76,11 @@ describe("the live side", () => {
   it("shows a value that the default branch has", async () => {
     const scene = { main: setting("plum"), head: setting("pear"), live: setting("plum"), isPublished: true };
     expect((await redactScene(scene)).before).toContain("a: plum");
+  });
+
+  it("hides a value in public that the default branch has only at another key", async () => {
+    const scene = { main: { env: { A: "plum" } }, live: setting("plum"), isPublished: true };
+    expect((await redactScene(scene)).before).toContain("a: <not in Git>");
   });
 
   it("shows a value that Git lacks in private", async () => {
@@ -121,6 +138,19 @@ describe("the live side", () => {
   it("doesn't show whether a value in the place of a reference looks like one", async () => {
     const scene = { main: setting(reference), head: {}, live: setting("op://family/door/pin") };
     expect((await redactScene(scene)).before).toContain("a: <old secret>");
+  });
+
+  it("hides a guessed secret in the path of another document that needs a reboot", () => {
+    const desired = "apiVersion: v1alpha1\nkind: NewConfig\n";
+    const reboot = { kind: "manual", paths: [`NewConfig.${secret}`] } as const;
+    const given = changedNode("a", { live: `${desired}${secret}: 1\n`, desired, reboot });
+
+    const redactor = createRedactor();
+    redactor.learnValue(secret);
+    redactor.addVisible([secret]);
+    expect(redactor.plan(plan([given])).nodes).toMatchObject([
+      { reboot: { paths: [expect.stringContaining("<secret>")] } },
+    ]);
   });
 
   it("hides the name of a removed document in public", () => {
