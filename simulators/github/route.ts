@@ -96,7 +96,8 @@ export function notAccessible(needs: readonly string[]): Refusal {
   });
 }
 
-function isGranted({ permissions }: Token, need: string): boolean {
+/** Tells whether the token has a permission, such as `contents=read`. */
+export function isGranted({ permissions }: Token, need: string): boolean {
   const [name = "", access] = need.split("=");
   const has = permissions[name];
   return has === "write" || (access === "read" && has === "read");

@@ -160,6 +160,7 @@ parent: ak://talos/CLUSTER_ETCD_CA_KEY
     const scene = await start();
     const issue = openPull(scene);
     scene.server.faults.add({ path: /trees/, fault: { kind: "status", status: 502 } });
+    scene.server.faults.add({ path: /graphql/, fault: { kind: "status", status: 502 }, times: 2 });
     scene.server.faults.add({ path: /blobs/, fault: { kind: "drop" } });
     scene.server.faults.add({ method: "POST", path: /comments$/, fault: { kind: "drop-answer" } });
     scene.server.faults.add({
@@ -180,6 +181,8 @@ parent: ak://talos/CLUSTER_ETCD_CA_KEY
     const { objects } = scene.repository;
     const files = objects.walk(objects.commits.get(issue.pull?.headSha ?? "")?.tree ?? "");
     const blob = new RegExp(files.find(({ path }) => path === node)?.sha ?? "");
+    // Without GraphQL, each file has a call of its own.
+    scene.server.faults.add({ path: /graphql/, fault: { kind: "status", status: 404 }, times: 99 });
     scene.server.faults.add({ path: blob, fault: { kind: "slow", delayMs: 600_000 }, times: 99 });
     const run = scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }), { signal: cancel.signal });
     // The check run is there, and the plan waits for a file that will not come.

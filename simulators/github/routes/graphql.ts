@@ -1,7 +1,8 @@
 import { nodeId } from "../present.ts";
 import { type Answer, type Call, type Route, textOf } from "../route.ts";
+import { readRepository } from "./graphql-repository.ts";
 
-/** Supports only the queries below. */
+/** Supports only the queries below, and those about a repository. */
 export const graphqlRoutes: readonly Route[] = [{ method: "POST", path: "/graphql", needs: [], handle: query }];
 
 const queries = new Map([
@@ -12,7 +13,7 @@ const queries = new Map([
 function query(call: Call): Answer {
   const asked = (textOf(call, "query") ?? "").replace(/\s+/g, " ").trim();
   const unknown = { errors: [{ type: "NOT_SUPPORTED", message: "The simulated GitHub doesn't know this query." }] };
-  return { status: 200, body: queries.get(asked)?.(call) ?? unknown };
+  return { status: 200, body: queries.get(asked)?.(call) ?? readRepository(call, asked) ?? unknown };
 }
 
 function readViewer({ token: { actor } }: Call): object {

@@ -7,6 +7,11 @@ export type GitHubClient = Pick<RepositoryClient, "graphql" | "paginate" | "requ
 /** One repository, accessed with one token. */
 export interface GitHub {
   octokit(): Promise<GitHubClient>;
+  /**
+   * Sends a GraphQL query at once, and only once. Octokit's own would wait a second, as it does between writes.
+   * Without it, each file costs a call.
+   */
+  query?<Answer>(text: string, variables: Record<string, unknown>): Promise<Answer>;
   readonly at: { readonly owner: string; readonly repo: string };
 }
 
@@ -19,7 +24,9 @@ export function connectGitHub(connection: GitHubConnection): GitHub {
   const [owner = "", repo = ""] = connection.repository.split("/");
   let client: Promise<GitHubClient> | undefined;
   const load = async () => (await import("./create-client.ts")).createClient(connection);
-  return { octokit: () => (client ??= load()), at: { owner, repo } };
+  const query: GitHub["query"] = async (text, variables) =>
+    (await import("./create-client.ts")).createPlainClient(connection).graphql(text, variables);
+  return { octokit: () => (client ??= load()), query, at: { owner, repo } };
 }
 
 /** Returns the client, and the common parameters to spread into a call. */

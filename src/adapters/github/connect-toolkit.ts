@@ -9,6 +9,7 @@ import type { GitHubConnection } from "./github-connection.ts";
 export function connectToolkit(connection: GitHubConnection): GitHub {
   const [owner = "", repo = ""] = connection.repository.split("/");
   const client = getOctokit(connection.token, clientOptions(connection), retry, throttling);
+  const { graphql: query } = getOctokit(connection.token, clientOptions(connection));
 
-  return { octokit: async () => client, at: { owner, repo } };
+  return { octokit: async () => client, query, at: { owner, repo } };
 }

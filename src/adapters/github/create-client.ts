@@ -18,6 +18,11 @@ export function createClient(connection: GitHubConnection): RepositoryClient {
   return new Client({ auth: connection.token, ...clientOptions(connection) });
 }
 
+/** Creates an Octokit client that neither retries nor waits. */
+export function createPlainClient(connection: GitHubConnection): Octokit {
+  return new Octokit({ auth: connection.token, ...clientOptions(connection) });
+}
+
 /** Returns Octokit's options for a client that has the plugins `retry` and `throttling`. */
 export function clientOptions(connection: GitHubConnection) {
   const { apiUrl, log, retryUnitMs = 1000, paced = true } = connection;

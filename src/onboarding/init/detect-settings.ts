@@ -1,17 +1,15 @@
-/** Settings for a repository that has none, from files that cost one API call each. */
+/** Settings for a repository that has none. */
 import type { Cluster, Settings } from "../../cluster/cluster.ts";
 import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { openRenderContext } from "../../config/open-render-context.ts";
 import { UserError } from "../../shared/errors.ts";
+import { isLikelyFile } from "../../shared/likely-files.ts";
 import { proposeSettings, withSettings } from "./propose-settings.ts";
 import { isCandidate } from "./read-texts.ts";
 
-/** A workflow's token has 1,000 API calls per hour. */
-const maxFiles = 200;
-
-/** Talos files, recipes and whatever is near the root. The rest of a large repository is mostly Kubernetes apps. */
-const isLikely = /talos|tuppr|system-upgrade|just|taskfile|makefile|mise|^[^/]+(\/[^/]+)?$/i;
+/** In a repository with more candidates, only the likely ones are read. */
+const fewFiles = 200;
 
 /**
  * Derives settings from the repository's files, as `init` does. Fails if anything is left for a person to answer.
@@ -24,8 +22,7 @@ export async function detectSettings(
 ): Promise<Settings> {
   const { signal } = options;
   const all = (await files.list("", { signal })).filter(isCandidate);
-  const paths = all.length > maxFiles ? all.filter((path) => isLikely.test(path)) : all;
-  if (paths.length > maxFiles) throw needsSettings("the repository has too many files");
+  const paths = all.length > fewFiles ? all.filter(isLikelyFile) : all;
 
   const text = await proposeSettings(await openRenderContext(files, { signal }), paths);
   const settings = await readSettings(withSettings(text, files), options);

@@ -16,8 +16,9 @@ export async function readTexts(
   paths: readonly string[],
 ): Promise<Texts> {
   // If a layer is too large or not text, rendering reports it.
+  const isOddFile = (error: unknown) => error instanceof UserError && error.code !== "github_failed";
   const read = (path: string) =>
-    files.read(path, { signal }).catch((error) => (error instanceof UserError ? "" : Promise.reject(error)));
+    files.read(path, { signal }).catch((error) => (isOddFile(error) ? "" : Promise.reject(error)));
   const readEntry = async (path: string) => {
     const text = (await read(path)) ?? "";
     return [path, text.replaceAll("\r\n", "\n")] as const;

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
+import type { GitHubServer } from "../../../simulators/github/start-github.ts";
 import { openRepositoryFiles } from "../../../src/adapters/github/repository-files.ts";
 import { findChangedFiles } from "../../../src/cluster/find-changed-files.ts";
-import { calm, startTestGitHub } from "../../support/github.ts";
+import { calm, startTestGitHub, type TestGitHub } from "../../support/github.ts";
 
 const files = {
   "README.md": "# Home\n",
@@ -22,14 +23,87 @@ async function open(limits?: { maxBytes: number; maxFiles: number }) {
   return { ...test, sha, opened: openRepositoryFiles(test.connect(), sha, limits) };
 }
 
+const kindsOfCalls = ({ requests }: GitHubServer) => requests.map(({ path }) => /graphql|trees|blobs/.exec(path)?.[0]);
+
+const numbered = (count: number, pathOf: (index: number) => string) =>
+  Object.fromEntries(Array.from({ length: count }, (_, index) => [pathOf(index), `file: ${pathOf(index)}\n`]));
+
+const nodeFiles = numbered(100, (index) => `metal/hosts/n${index}/config.yaml`);
+const largeRepository = { ...numbered(5000, (index) => `apps/g${index % 50}/a${index}.yaml`), ...nodeFiles };
+
+/** Reads the files one after the other, as a template reads its includes. */
+async function readInTurn({ connect, repository }: TestGitHub, paths: readonly string[]) {
+  const opened = openRepositoryFiles(connect(), repository.branches.get("main") ?? "");
+  const texts: Record<string, string | undefined> = {};
+  for (const path of paths) texts[path] = await opened.read(path);
+  return texts;
+}
+
+describe("openRepositoryFiles() in bulk", () => {
+  it.each([undefined, "/api/v3"] as const)("reads 100 of 5,100 files in one call, below %s", async (prefix) => {
+    const test = await startTestGitHub({ files: largeRepository, prefix });
+
+    expect(await readInTurn(test, Object.keys(nodeFiles))).toEqual(nodeFiles);
+    expect(kindsOfCalls(test.server)).toEqual(["trees", "graphql"]);
+  });
+
+  it("reads all of 5,100 files, 500 in each call", async () => {
+    const test = await startTestGitHub({ files: largeRepository });
+
+    expect(await readInTurn(test, Object.keys(largeRepository))).toEqual(largeRepository);
+    expect(test.server.requests).toHaveLength(1 + 11);
+  });
+
+  it("lists only the folder that it needs of a truncated tree, at once", async () => {
+    const test = await startTestGitHub({ files: largeRepository });
+    test.world.state.treeLimit = 1000;
+
+    expect(await readInTurn(test, Object.keys(nodeFiles))).toEqual(nodeFiles);
+    expect(kindsOfCalls(test.server)).toEqual(["trees", "trees", "trees", "graphql"]);
+  });
+
+  it.each([
+    { name: "cuts", text: "x".repeat(600_000) },
+    { name: "takes to be binary", text: "a: \0\n" },
+  ])("reads a file alone that GraphQL $name", async ({ text }) => {
+    const test = await startTestGitHub({ files: { "a.yaml": text } });
+
+    expect(await readInTurn(test, ["a.yaml"])).toEqual({ "a.yaml": text });
+    expect(kindsOfCalls(test.server)).toEqual(["trees", "graphql", "blobs"]);
+  });
+
+  it("refuses a file whose encoding GraphQL converts", async () => {
+    const test = await startTestGitHub({
+      files: { "a.yaml": { mode: "100644", content: Buffer.from("ü", "latin1") } },
+    });
+    await expect(readInTurn(test, ["a.yaml"])).rejects.toMatchObject({ code: "config_invalid" });
+  });
+
+  it("drops a byte order mark", async () => {
+    const test = await startTestGitHub({ files: { "a.yaml": "\uFEFFa: 1\n" } });
+    expect(await readInTurn(test, ["a.yaml"])).toEqual({ "a.yaml": "a: 1\n" });
+  });
+
+  it.each([
+    { name: "asks again if a query fails", times: 1, calls: ["trees", "graphql", "graphql"] },
+    { name: "reads each file alone if two fail", times: 9, calls: ["trees", "graphql", "graphql", "blobs", "blobs"] },
+  ])("$name", async ({ times, calls }) => {
+    const few = { "a.yaml": "a\n", "b.yaml": "b\n" };
+    const test = await startTestGitHub({ files: few });
+    test.server.faults.add({ path: /graphql/, fault: { kind: "status", status: 502 }, times });
+
+    expect(await readInTurn(test, Object.keys(few))).toEqual(few);
+    expect(kindsOfCalls(test.server)).toEqual(calls);
+  });
+});
+
 describe("openRepositoryFiles()", () => {
   it("reads text, UTF-8 included, and fetches equal content once", async () => {
     const { opened, server, sha } = await open();
     expect(opened.revision).toBe(sha);
     expect(await opened.read("talos/nodes/b.yaml.j2")).toBe("ü: b\n");
     expect(await opened.read("talos/nodes/b.yaml.j2", calm)).toBe("ü: b\n");
-    expect(server.requests.filter(({ path }) => path.includes("/git/blobs/"))).toHaveLength(1);
-    expect(server.requests.filter(({ path }) => path.includes("/git/trees/"))).toHaveLength(1);
+    expect(kindsOfCalls(server)).toEqual(["trees", "graphql"]);
   });
 
   it("lists the files below a folder, sorted, at any depth, without links and submodules", async () => {
@@ -100,8 +174,8 @@ describe("openRepositoryFiles()", () => {
     expect(await opened.read("talos/nodes/deep/c.yaml.j2")).toBe("c: 1\n");
     expect(await opened.read("talos/none/c.yaml.j2")).toBeUndefined();
     await expect(opened.read("link.yaml")).rejects.toMatchObject({ code: "file_missing" });
-    // The truncated tree, the root, talos, talos/nodes, talos/nodes/deep.
-    expect(server.requests.filter(({ path }) => path.includes("/git/trees/"))).toHaveLength(5);
+    // The root, talos and talos/nodes are truncated, so each takes two. Then talos/nodes/deep.
+    expect(server.requests.filter(({ path }) => path.includes("/git/trees/"))).toHaveLength(7);
   });
 
   it("names the permission that is missing", async () => {

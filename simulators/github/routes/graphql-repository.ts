@@ -1,0 +1,57 @@
+/** Answers GraphQL queries about one repository. They can combine the fields below in any order. */
+import { type Call, findRepository, isGranted } from "../route.ts";
+import type { Repository } from "../state.ts";
+
+interface Field {
+  /** Matches the field with its selection. The first group is its name in the answer. */
+  readonly pattern: RegExp;
+  readonly needs: string;
+  resolve(repository: Repository, groups: readonly string[], call: Call): unknown;
+}
+
+const fields: readonly Field[] = [
+  {
+    pattern: /(\w+): object\(oid: "([0-9a-f]{40})"\) \{ \.\.\. on Blob \{ text \} \}/g,
+    needs: "contents=read",
+    resolve: ({ objects }, [sha = ""]) => presentBlob(objects.blobs.get(sha)),
+  },
+];
+
+const frame =
+  /^query \(\$owner: String!, \$repo: String!\) \{ repository\(owner: \$owner, name: \$repo\) \{ (.*) \} \}$/;
+
+/** @returns undefined for a query that the simulator doesn't know */
+export function readRepository(call: Call, query: string): object | undefined {
+  const selection = frame.exec(query)?.[1];
+  const unknown = fields.reduce((rest, { pattern }) => rest?.replaceAll(pattern, ""), selection);
+  if (selection === undefined || unknown?.trim() !== "") return undefined;
+
+  const repository = findRepository({ state: call.state, parameters: Object(call.body["variables"]) });
+  if (repository === undefined || (repository.isPrivate && !call.token.repositories.has(repository.id))) {
+    const error = { type: "NOT_FOUND", path: ["repository"], message: "Could not resolve to a Repository." };
+    return { data: { repository: null }, errors: [error] };
+  }
+
+  const data: Record<string, unknown> = {};
+  const errors: object[] = [];
+  for (const { pattern, needs, resolve } of fields) {
+    const isAllowed = isGranted(call.token, needs);
+    for (const [, name = "", ...groups] of selection.matchAll(pattern)) {
+      data[name] = isAllowed ? resolve(repository, groups, call) : null;
+      if (!isAllowed) errors.push(forbidden(name));
+    }
+  }
+  return { data: { repository: data }, errors: errors.length > 0 ? errors : undefined };
+}
+
+function forbidden(field: string): object {
+  return { type: "FORBIDDEN", path: ["repository", field], message: "Resource not accessible by integration" };
+}
+
+const maxTextBytes = 512_000;
+
+/** Like GitHub, it has no text for a binary file, cuts a long text, and replaces bytes that aren't UTF-8. */
+function presentBlob(content: Buffer | undefined) {
+  if (content === undefined) return null;
+  return { text: content.includes(0) ? null : content.subarray(0, maxTextBytes).toString("utf8") };
+}

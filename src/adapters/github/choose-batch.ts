@@ -1,0 +1,59 @@
+/** Guesses which files are read next. A template names its includes one by one, so waiting would cost a call for each. */
+import { posix } from "node:path";
+import { isLikelyFile } from "../../shared/likely-files.ts";
+import type { TreeEntry } from "./list-tree.ts";
+
+interface Candidates {
+  /** Files that have been asked for. */
+  readonly waiting: readonly TreeEntry[];
+  /** Entries that haven't been read yet. */
+  readonly others: readonly TreeEntry[];
+  /** How many files a batch can have. */
+  readonly size: number;
+}
+
+const maxBatchBytes = 4 * 1024 * 1024;
+
+/** GitHub doesn't return a longer text in full. */
+const maxTextBytes = 512_000;
+
+const noConfig = /\.(md|png|jpe?g|gif|svg|webp|ico|pdf|mp4|woff2?|ttf|zip|t?gz|xz|zst|iso|bin)$/i;
+
+/** Chooses the files for one call: this one, the others that are asked for, then the most promising of the rest. */
+export function chooseBatch(file: TreeEntry, { waiting, others, size }: Candidates): readonly TreeEntry[] {
+  const batch = new Map<string, TreeEntry>();
+  let bytes = 0;
+
+  for (const entry of [file, ...waiting, ...rankAround(file, others, size)]) {
+    if (batch.size === size) break;
+    if (batch.has(entry.sha) || bytes + entry.bytes > maxBatchBytes) continue;
+
+    batch.set(entry.sha, entry);
+    bytes += entry.bytes;
+  }
+  return [...batch.values()];
+}
+
+/** Puts the file's siblings first, then likely files, then the nearest. Those far away count only if all files fit. */
+function rankAround(file: TreeEntry, entries: readonly TreeEntry[], size: number): readonly TreeEntry[] {
+  const texts = entries.filter(
+    ({ kind, path, bytes }) => kind === "file" && bytes <= maxTextBytes && !noConfig.test(path),
+  );
+  const folder = posix.dirname(file.path);
+
+  const ranked = texts.map((entry) => ({
+    entry,
+    sibling: Number(posix.dirname(entry.path) === folder),
+    likely: Number(isLikelyFile(entry.path)),
+    shared: countSharedFolders(entry.path, folder),
+  }));
+  return ranked
+    .filter(({ likely, shared }) => likely + shared > 0 || texts.length <= size)
+    .sort((a, b) => b.sibling - a.sibling || b.likely - a.likely || b.shared - a.shared)
+    .map(({ entry }) => entry);
+}
+
+function countSharedFolders(path: string, folder: string): number {
+  const names = folder.split("/");
+  return path.split("/").findIndex((name, index) => name !== names[index]);
+}

@@ -1,0 +1,112 @@
+/** Lists the files of a commit. That takes one call, unless the commit has more than 100,000 files and folders. */
+import { UserError } from "../../shared/errors.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
+import { awaitApi } from "./github-error.ts";
+
+export interface TreeEntry {
+  readonly path: string;
+  readonly kind: "file" | "directory" | "symlink" | "submodule";
+  readonly sha: string;
+  readonly bytes: number;
+}
+
+export interface Tree {
+  find(path: string, options: GitHubCallOptions): Promise<TreeEntry | undefined>;
+  /** All entries below a directory, at any depth, sorted by path; `""` is the root. */
+  below(directory: string, options: GitHubCallOptions): Promise<readonly TreeEntry[]>;
+  /** The entries that have been listed so far. */
+  known(): readonly TreeEntry[];
+}
+
+interface Listing {
+  /** Their paths start at the listed folder. */
+  readonly entries: readonly TreeEntry[];
+  /** False if it has only the folder's own entries, because GitHub truncated the full listing. */
+  readonly isDeep: boolean;
+}
+
+/** Listings by the id of a commit or folder. Two commits share the folders that didn't change. */
+const listings = new WeakMap<GitHub, Map<string, Promise<Listing>>>();
+
+// Each of them costs one API call.
+const maxFolders = 500;
+
+/** Opens the tree of a commit. If it is too large for one call, its folders are listed when they are needed. */
+export function openTree(github: GitHub, revision: string): Tree {
+  const known = new Map<string, TreeEntry>();
+  const unlisted = new Map([["", revision]]);
+  let listedFolders = 0;
+
+  const listFolder = async (folder: string, sha: string, options: GitHubCallOptions) => {
+    const { entries, isDeep } = await listOnce(github, sha, options);
+    if (!unlisted.delete(folder)) return;
+
+    listedFolders += 1;
+    for (const entry of entries) {
+      const path = `${folder}${entry.path}`;
+      known.set(path, { ...entry, path });
+      if (!isDeep && entry.kind === "directory") unlisted.set(`${path}/`, entry.sha);
+    }
+  };
+
+  const listAll = async (isNeeded: (folder: string) => boolean, options: GitHubCallOptions): Promise<void> => {
+    const needed = [...unlisted].filter(([folder]) => isNeeded(folder));
+    if (needed.length === 0) return;
+    if (listedFolders + needed.length > maxFolders) throw tooManyFolders();
+
+    await Promise.all(needed.map(([folder, sha]) => listFolder(folder, sha, options)));
+    await listAll(isNeeded, options);
+  };
+
+  return {
+    async find(path, options) {
+      await listAll((folder) => path.startsWith(folder), options);
+      return known.get(path);
+    },
+    async below(directory, options) {
+      const prefix = directory === "" ? "" : `${directory}/`;
+      await listAll((folder) => prefix.startsWith(folder) || folder.startsWith(prefix), options);
+      return [...known.values()]
+        .filter(({ path }) => path.startsWith(prefix))
+        .sort((a, b) => (a.path < b.path ? -1 : 1));
+    },
+    known: () => [...known.values()],
+  };
+}
+
+function listOnce(github: GitHub, sha: string, options: GitHubCallOptions): Promise<Listing> {
+  const cache = listings.get(github) ?? new Map<string, Promise<Listing>>();
+  listings.set(github, cache);
+
+  const listing = cache.get(sha) ?? list(github, sha, options);
+  cache.set(sha, listing);
+  // Don't cache a failure.
+  listing.catch(() => cache.delete(sha));
+  return listing;
+}
+
+async function list(github: GitHub, sha: string, options: GitHubCallOptions): Promise<Listing> {
+  const { rest, repo } = await openApi(github, options);
+  const read = async (recursive: "1" | undefined) => {
+    const call = rest.git.getTree({ ...repo, tree_sha: sha, recursive });
+    return (await awaitApi(call, `list the files of ${sha.slice(0, 12)}`, "contents: read")).data;
+  };
+
+  const deep = await read("1");
+  const { tree } = deep.truncated ? await read(undefined) : deep;
+  const entries = tree.map(({ path, mode, sha, size = 0 }) => ({ path, kind: entryKind(mode), sha, bytes: size }));
+  return { entries, isDeep: !deep.truncated };
+}
+
+function entryKind(mode: string): TreeEntry["kind"] {
+  if (mode === "040000") return "directory";
+  if (mode === "120000") return "symlink";
+  return mode === "160000" ? "submodule" : "file";
+}
+
+function tooManyFolders(): UserError {
+  return new UserError("Cannot list the files: the repository has too many folders", {
+    code: "config_invalid",
+    hint: "Narrow the paths in the settings to the folders with the cluster's config.",
+  });
+}

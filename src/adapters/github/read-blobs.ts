@@ -1,0 +1,134 @@
+/**
+ * Reads the contents of files, many in one call: a workflow's token has 1,000 calls an hour.
+ *
+ * It asks GraphQL for blobs by their ids. An archive of the commit could be huge, and would obey the commit's own
+ * `export-ignore` and `export-subst`.
+ */
+import { blobId } from "../../shared/blob-id.ts";
+import { UserError } from "../../shared/errors.ts";
+import { chooseBatch } from "./choose-batch.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
+import { awaitApi } from "./github-error.ts";
+import type { Tree, TreeEntry } from "./list-tree.ts";
+
+/** What one connection has read, by blob id. Two commits of a repository share most of it. */
+interface Blobs {
+  readonly texts: Map<string, Promise<string>>;
+  /** What the bulk calls returned. Undefined if that wasn't the file's exact content. */
+  readonly fetched: Map<string, string | undefined>;
+  /** The files that callers are waiting for. */
+  readonly waiting: Set<TreeEntry>;
+  /** Bulk calls take turns, so that each can skip what the one before it has read. */
+  turn: Promise<unknown>;
+  fetchedBytes: number;
+  failures: number;
+}
+
+const connections = new WeakMap<GitHub, Blobs>();
+
+/** Files per call, after no failure and after one. GitHub ends a query after 10 seconds. */
+const batchSizes = [500, 100];
+
+/** Once this much has been fetched, nothing is read ahead. */
+const maxAheadBytes = 32 * 1024 * 1024;
+
+/**
+ * Reads a file's text, and with it the files of the tree that may be needed next.
+ *
+ * @throws UserError `github_failed`, or `config_invalid` if it isn't UTF-8
+ */
+export function readBlob(github: GitHub, file: TreeEntry, tree: Tree, options: GitHubCallOptions): Promise<string> {
+  const blobs = blobsOf(github);
+  const read = async () => (await readInBulk(github, file, tree, options)) ?? readAlone(github, file, options);
+
+  const text = blobs.texts.get(file.sha) ?? read();
+  blobs.texts.set(file.sha, text);
+  // Don't cache a failure.
+  text.catch(() => blobs.texts.delete(file.sha));
+  return text;
+}
+
+function blobsOf(github: GitHub): Blobs {
+  const blobs = connections.get(github) ?? {
+    texts: new Map(),
+    fetched: new Map(),
+    waiting: new Set(),
+    turn: Promise.resolve(),
+    fetchedBytes: 0,
+    failures: 0,
+  };
+  connections.set(github, blobs);
+  return blobs;
+}
+
+async function readInBulk(github: GitHub, file: TreeEntry, tree: Tree, options: GitHubCallOptions) {
+  const blobs = blobsOf(github);
+  if (github.query === undefined) return undefined;
+
+  if (!blobs.fetched.has(file.sha)) {
+    blobs.waiting.add(file);
+    const done = blobs.turn.then(() => fetchWith(github, file, tree, options));
+    blobs.turn = done.catch(() => undefined);
+    await done.finally(() => blobs.waiting.delete(file));
+  }
+  // Decoding a single blob drops the byte order mark too.
+  return blobs.fetched.get(file.sha)?.replace(/^\uFEFF/, "");
+}
+
+/** Fetches a batch that has this file, unless an earlier one had it or GitHub keeps refusing. */
+async function fetchWith(github: GitHub, file: TreeEntry, tree: Tree, options: GitHubCallOptions): Promise<void> {
+  const blobs = blobsOf(github);
+  const size = batchSizes[blobs.failures];
+  if (size === undefined || blobs.fetched.has(file.sha)) return;
+
+  const isNew = ({ sha }: TreeEntry) => !blobs.fetched.has(sha);
+  const others = blobs.fetchedBytes < maxAheadBytes ? tree.known().filter(isNew) : [];
+  const batch = chooseBatch(file, { waiting: [...blobs.waiting].filter(isNew), others, size });
+
+  const texts = await queryTexts(github, batch, options);
+  if (texts === undefined) {
+    blobs.failures += 1;
+    return fetchWith(github, file, tree, options);
+  }
+
+  for (const [index, { sha, bytes }] of batch.entries()) {
+    // GitHub cuts a text at 512,000 bytes, converts other encodings, and has no text for what it takes to be binary.
+    const text = texts[index];
+    const isExact = typeof text === "string" && blobId(text) === sha;
+    blobs.fetched.set(sha, isExact ? text : undefined);
+    blobs.fetchedBytes += bytes;
+  }
+}
+
+interface TextsAnswer {
+  readonly repository: Readonly<Record<string, { readonly text?: string | null } | null>>;
+}
+
+/** Returns GitHub's text for each file, or undefined if the query fails. Single calls then say what is wrong. */
+async function queryTexts(github: GitHub, files: readonly TreeEntry[], options: GitHubCallOptions) {
+  const fields = files.map(({ sha }, index) => `f${index}: object(oid: "${sha}") { ... on Blob { text } }`);
+  const query = `query ($owner: String!, $repo: String!) { repository(owner: $owner, name: $repo) { ${fields.join(" ")} } }`;
+
+  try {
+    const { repo } = await openApi(github, options);
+    const answer = await github.query?.<TextsAnswer>(query, repo);
+    return answer && files.map((_, index) => answer.repository[`f${index}`]?.text);
+  } catch {
+    options.signal?.throwIfAborted();
+    return undefined;
+  }
+}
+
+async function readAlone(github: GitHub, { path, sha }: TreeEntry, options: GitHubCallOptions): Promise<string> {
+  const { rest, repo } = await openApi(github, options);
+  const { data } = await awaitApi(rest.git.getBlob({ ...repo, file_sha: sha }), `read ${path}`, "contents: read");
+  try {
+    return new TextDecoder("utf-8", { fatal: true }).decode(Buffer.from(data.content, "base64"));
+  } catch (cause) {
+    throw new UserError(`Cannot read ${path}: it is not UTF-8 text`, {
+      code: "config_invalid",
+      location: { file: path },
+      cause,
+    });
+  }
+}
