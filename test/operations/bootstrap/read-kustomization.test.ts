@@ -49,6 +49,10 @@ describe("readKustomization()", () => {
     await expect(read(text)).rejects.toMatchObject({ code: "config_invalid", location: { file, line: 1 } });
   });
 
+  test("refuses a file that the repository doesn't have", async () => {
+    await expect(read("resources: [typo.yaml]")).rejects.toMatchObject({ code: "file_missing", location: { line: 1 } });
+  });
+
   test("passes on only the fields that it has checked", async () => {
     const kustomization = await read(`# note\u2028resources: [${url}]\nsecretGenerator: [{ name: a, env: a.env }]`);
     expect(kustomization?.inputs.get(file)).not.toContain(url);

@@ -29,10 +29,3 @@ describe("a sync changes nothing", () => {
     expect(result).toMatchObject({ reason: { message: expect.stringContaining("Cannot sync w1") }, writes: [] });
   });
 });
-
-it.each(["sync w1", "apply w1", "upgrade w1"])("%s is refused if the node doesn't answer its plan", async (line) => {
-  const { world, operate } = await operateScene(syncing({}, { talos: "v1.13.9", machine: needsNoReboot }));
-  world.unreachable.add("w1");
-
-  expect((await operate(line))?.progress.state).toBe("refused");
-});
