@@ -4,7 +4,7 @@ import { joinPieces, Secret, type SecretPiece } from "../config/tree/secret.ts";
 import { isHidden, type Place } from "./classify-path.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
 import { asOld, joinWritten, piecesOf, placeholder, scalarText, showPieces } from "./placeholders.ts";
-import { placeholderKind, redactText, redactUnknown, redactWritten } from "./redact-scalar.ts";
+import { isAlwaysShown, placeholderKind, redactText, redactUnknown, redactWritten } from "./redact-scalar.ts";
 
 /** Returns the text that a diff shows for the live value. */
 export function redactLive(
@@ -22,7 +22,8 @@ export function redactLive(
   if (sources.hasReferenceAt(place) || desired?.value instanceof Secret) return hidden;
 
   // It may come from a reference that has left Git.
-  const mayBePrivate = secrets.isPublished && !isHidden(place) && !isPlainSetting(live, desired);
+  const isHiddenAnyway = isHidden(place) && !isAlwaysShown(live, place);
+  const mayBePrivate = secrets.isPublished && !isHiddenAnyway && !isPlainSetting(live, desired);
   if (mayBePrivate) return "<not in Git>";
 
   const shown = redactUnknown(live, place, secrets);

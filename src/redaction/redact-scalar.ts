@@ -21,7 +21,8 @@ export function redactUnknown(node: ScalarNode, place: Place, secrets: KnownSecr
   return place.class === "file" && !isReference(text) ? placeholder() : redactText(text, place, secrets.forLive);
 }
 
-function isAlwaysShown({ value }: ScalarNode, place: Place): boolean {
+/** Checks whether a value is shown even in a hidden place: a switch, an empty value, or a number in an opaque structure. */
+export function isAlwaysShown({ value }: ScalarNode, place: Place): boolean {
   if (value instanceof Secret) return false;
   if (typeof value === "string") return value === "";
   return value === null || typeof value === "boolean" || place.class === "opaque";

@@ -25,6 +25,7 @@ describe("redactor.learnValue()", () => {
     ["one setting of several", "[vpn]\nphrase = summer-2024\n", "summer-2024"],
     ["the body of a key", "-----BEGIN KEY-----\naaaa1111\nbbbb2222\n-----END KEY-----", "aaaa1111bbbb2222"],
     ["what hex encodes", hex("summer-2024"), "summer-2024"],
+    ["what base64 of only hex digits encodes", "a2d5b2d5c2d5a2d5c2c", "kgyogysgykgysg"],
     ["a value in Go's JSON", "salt&pepper", "salt\\u0026pepper"],
     ["a value in ASCII JSON", "größe-2024", "gr\\u00f6\\u00dfe-2024"],
     ["a value in HTML", "salt&pepper", "salt&amp;pepper"],

@@ -90,6 +90,7 @@ describe("the live side", () => {
   it.each([
     ["a word", setting("plum"), {}],
     ["a number", setting(7391), {}],
+    ["a number in a pod", { pods: [{ port: 7391 }] }, {}],
     ["a nested kind", { sysctls: { kind: "plum" } }, {}],
     ["an image of a private registry", image("family.example/kubelet:v1.34.3"), image("a.example/kubelet:v1.35.0")],
     ["a guessed image without a release", image("family.example/kubelet"), image("family.example/kubelet:v1.35.0")],
