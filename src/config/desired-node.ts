@@ -26,5 +26,7 @@ export interface DesiredNode {
   readonly schematic?: DesiredSchematic;
   /** The full reference of the install image. */
   readonly image?: string;
+  /** The version that the layout or the settings name, if any. */
+  readonly talosVersion?: string;
   readonly notes: readonly Note[];
 }

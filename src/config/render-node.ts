@@ -52,6 +52,7 @@ async function buildNode(cluster: Cluster, node: Node, context: RenderContext): 
     config: merged.config,
     schematic,
     image: image?.reference,
+    talosVersion,
     notes: [
       ...notes,
       ...checkReferences(merged.config, schemes),

@@ -32,7 +32,8 @@ export function compareImages(desired: DesiredNode, live: LiveNode): ImageCompar
   };
 }
 
-function nameUpgrade({
+/** Names an upgrade after what it changes. */
+export function nameUpgrade({
   version,
   schematic,
   isPending,
@@ -44,14 +45,14 @@ function nameUpgrade({
 
 /** Explains how the schematics differ. This needs the text of the desired schematic, not only its id. */
 function explainSchematics(desired: DesiredNode, desiredId: string, live: LiveNode): readonly string[] {
-  if (live.schematicId === undefined) return ["the booted image isn't from an Image Factory"];
+  if (live.schematicId === undefined) return ["replaces one that isn't from an Image Factory"];
   if (desired.schematic?.id !== desiredId) return [];
   return compareSchematics(live.schematic, desired.schematic.text);
 }
 
 /** Checks the step from a node's current Talos image to the desired one. */
 export function checkImageChange(
-  { node, config }: DesiredNode,
+  { config }: DesiredNode,
   current: Pick<LiveNode, "version" | "secureBoot">,
 ): readonly Note[] {
   const image = readInstallImage(config);
@@ -60,7 +61,7 @@ export function checkImageChange(
     notes.push({
       code: "secureboot_installer_lost",
       severity: "warning",
-      message: `${node.name} booted with secure boot, but its install image is not a secure-boot installer`,
+      message: "The node boots with secure boot, but its install image is not a secure-boot installer",
       hint: "Use the installer whose name ends in -secureboot. Otherwise the command needs `--allow hardware`.",
     });
   }

@@ -8,7 +8,8 @@ import type { Note } from "../shared/errors.ts";
 import { compareConfigs, forecastReboot } from "./compare-configs.ts";
 import { checkImageChange, compareImages } from "./compare-images.ts";
 import { compareKubernetes, describeKubernetesChanges } from "./compare-kubernetes.ts";
-import { warnOfDangers } from "./dangers/find-dangers.ts";
+import { describeDanger } from "./dangers/danger.ts";
+import { findDesiredDangers } from "./dangers/find-dangers.ts";
 import { describeInactive } from "./describe-inactive.ts";
 import { describePending, pendingInstall } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";
@@ -28,13 +29,13 @@ export function compareNode(desired: DesiredNode, live: LiveNode, liveConfig: Li
     image,
     notes: [
       ...desired.notes,
-      ...warnOfDangers(desired, { ...live, config: liveConfig.config }, differs),
+      ...findDesiredDangers(desired, { ...live, config: liveConfig.config }, differs).map(describeDanger),
       ...checkIdentity(desired, live),
       ...checkImageChange(desired, live),
       ...versionNotes,
       ...describeInactive(documents, { role: desired.node.role, version: live.version }),
       ...pendingNote(live),
-      ...stagedNote(desired, liveConfig),
+      ...stagedNote(liveConfig),
     ],
   };
 
@@ -50,13 +51,13 @@ function pendingNote(live: LiveNode): readonly Note[] {
   return [{ code: "staged_upgrade", severity: "warning", message: describePending("The node", pending), hint }];
 }
 
-function stagedNote({ node }: DesiredNode, { config, persistent }: LiveConfig): readonly Note[] {
+function stagedNote({ config, persistent }: LiveConfig): readonly Note[] {
   if (persistent === undefined || compareConfigs(persistent, config).length === 0) return [];
   return [
     {
       code: "config_staged",
       severity: "warning",
-      message: `${node.name} has a config on disk that differs from the active one (staged, or an unconfirmed try)`,
+      message: "The node has a config on disk that differs from the active one (staged, or an unconfirmed try)",
       hint: "It becomes active at the next boot. The diff compares with the active config.",
     },
   ];

@@ -1,14 +1,11 @@
 import type { DesiredNode } from "../config/desired-node.ts";
-import { parseImageReference, readInstallImage } from "../config/images/image-reference.ts";
-import { parseTalosVersion } from "../config/images/talos-version.ts";
 import type { MachineConfig } from "../config/tree/machine-config.ts";
 import { type Note, UserError } from "../shared/errors.ts";
 import { compareConfigs, forecastReboot } from "./compare-configs.ts";
-import { checkImageChange } from "./compare-images.ts";
-import { compareKubernetes, describeKubernetesChanges } from "./compare-kubernetes.ts";
-import { warnOfDangers } from "./dangers/find-dangers.ts";
-import { describeInactive } from "./describe-inactive.ts";
-import type { DocumentDiff, NodeDiff } from "./node-diff.ts";
+import { compareDesiredImages, talosVersionOf } from "./compare-desired-images.ts";
+import { compareSecrets } from "./compare-secrets.ts";
+import type { ChangedNode, DocumentDiff, NodeDiff } from "./node-diff.ts";
+import { noteChanges, withoutOldWarnings } from "./offline-notes.ts";
 
 const nothing: MachineConfig = { documents: [] };
 
@@ -21,60 +18,53 @@ const nothing: MachineConfig = { documents: [] };
 export function compareRevisions(head: DesiredNode | undefined, base: DesiredNode | UserError | undefined): NodeDiff {
   if (head === undefined) {
     if (base === undefined || base instanceof UserError) throw new Error("no revision has the node");
-    return describeWhole(base, compareConfigs(nothing, base.config), [removed]);
+    return { ...describeWhole(base, compareConfigs(nothing, base.config), [removed]), presence: "removed" };
   }
   if (base === undefined || base instanceof UserError) {
     const why = base === undefined ? added : unbuiltBase(base);
-    return describeWhole(head, compareConfigs(head.config, nothing), [...head.notes, why]);
+    const whole = describeWhole(head, compareConfigs(head.config, nothing), [
+      ...withoutOldWarnings(head.notes, []),
+      why,
+    ]);
+    return { ...whole, presence: base === undefined ? "added" : undefined };
   }
 
-  const { node, notes } = head;
-  const documents = compareConfigs(head.config, base.config);
-  if (documents.length === 0) return { kind: "unchanged", node, notes };
+  return compareBoth(head, base);
+}
 
-  // Offline, assume that the node runs the version in the base's install image.
-  const version = readInstallImage(base.config)?.tag;
-  const reboot = version === undefined ? ({ kind: "none" } as const) : forecastReboot(documents, version);
-  const inactive = describeInactive(documents, { role: node.role, version: version ?? "" });
+function compareBoth(head: DesiredNode, base: DesiredNode): NodeDiff {
+  const { node } = head;
+  const secrets = compareSecrets(head.config, base.config);
+  const documents = compareConfigs(head.config, secrets.base);
+  const image = compareDesiredImages(head, base);
+
+  const notes = withoutOldWarnings(head.notes, base.notes);
+  const isSame = documents.length === 0 && image === undefined && secrets.notes.length === 0;
+  if (isSame) return { kind: "unchanged", node, notes };
+
+  // Offline, assume that the node runs the base's version.
+  const version = talosVersionOf(base);
   return {
     kind: "changed",
     node,
     documents,
-    reboot,
-    notes: [...notes, ...inactive, ...checkDangers(head, base), ...checkVersions(head, base.config)],
+    image,
+    reboot: version === undefined ? { kind: "none" } : forecastReboot(documents, version),
+    notes: [...notes, ...secrets.notes, ...noteChanges(head, { ...base, config: secrets.base }, documents)],
   };
 }
 
-function checkDangers(head: DesiredNode, { node, config, image, schematic }: DesiredNode): readonly Note[] {
-  const { tag: version = "", installer } = parseImageReference(image ?? "") ?? {};
-  const booted = {
-    version,
-    platform: installer?.platform,
-    schematicId: installer?.schematic,
-    schematic: schematic?.text,
-  };
-  return warnOfDangers(head, { ...booted, config, hostname: node.name }, { config: true, image: head.image !== image });
-}
-
-function checkVersions(head: DesiredNode, base: MachineConfig): readonly Note[] {
-  const { tag: version = "", reference = "" } = readInstallImage(base) ?? {};
-  const current = { version, secureBoot: reference.includes("-secureboot") };
-  return [
-    ...(parseTalosVersion(version) === undefined ? [] : checkImageChange(head, current)),
-    ...describeKubernetesChanges(compareKubernetes(head, base).filter(({ live }) => live !== undefined)),
-  ];
-}
-
-const added: Note = { code: "node_added", severity: "info", message: "The node is new: the base does not have it" };
+const added: Note = { code: "node_added", severity: "info", message: "Added to the repository" };
 
 const removed: Note = {
   code: "node_removed",
   severity: "info",
-  message: "The node is removed from the repository. This doesn't reset it or shut it down",
+  message: "Removed from the repository",
+  hint: "This doesn't reset the machine or shut it down.",
 };
 
 /** Returns the diff of a node that is added or removed, which reboots nothing. */
-function describeWhole({ node }: DesiredNode, documents: readonly DocumentDiff[], notes: readonly Note[]): NodeDiff {
+function describeWhole({ node }: DesiredNode, documents: readonly DocumentDiff[], notes: readonly Note[]): ChangedNode {
   return { kind: "changed", node, documents, reboot: { kind: "none" }, notes };
 }
 

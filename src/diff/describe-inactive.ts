@@ -15,6 +15,8 @@ export interface InactiveOptions {
   readonly version: string;
   /** What the operation does after it has applied the config. */
   readonly planned?: readonly Trigger[];
+  /** The reader of an offline diff may have none of our commands. */
+  readonly isOffline?: boolean;
 }
 
 const hints: ReadonlyMap<Trigger, string> = new Map([
@@ -26,10 +28,16 @@ const hints: ReadonlyMap<Trigger, string> = new Map([
   ["new-volume", "Wipe the volume if you need it now. Talos doesn't move, shrink or format one that exists."],
 ]);
 
+const offlineHints: ReadonlyMap<Trigger, string> = new Map([
+  ["restart", "Until the node reboots, running services and mounted volumes can keep the old value."],
+  ["manifests", "Talos doesn't change or delete Kubernetes objects that exist. `talosctl upgrade-k8s` updates them."],
+  ["schematic", "Put it in the schematic instead, and upgrade to the new image."],
+]);
+
 /** Returns one note for each thing that the changes wait for. */
 export function describeInactive(
   documents: readonly DocumentDiff[],
-  { role, version, planned = [] }: InactiveOptions,
+  { role, version, planned = [], isOffline }: InactiveOptions,
 ): readonly InactiveNote[] {
   const delays = documents.flatMap((document) =>
     document.changes.flatMap((change) => findDelays(document, change, version)),
@@ -42,6 +50,7 @@ export function describeInactive(
     if (fields.size === 0 || ignored.includes(trigger)) return [];
 
     const message = `Not yet active after the config is applied: ${[...fields].join(", ")}`;
-    return [{ code: "change_not_active", severity: "warning", message, hint }];
+    const offlineHint = isOffline ? offlineHints.get(trigger) : undefined;
+    return [{ code: "change_not_active", severity: "warning", message, hint: offlineHint ?? hint }];
   });
 }

@@ -33,6 +33,7 @@ export type RebootForecast =
   /** The node accepts the changes without a reboot, but they take effect only with one. */
   | { readonly kind: "manual"; readonly paths: readonly string[] };
 
+/** In an offline diff, "live" is the base. */
 export interface ImageComparison {
   readonly liveVersion: string;
   readonly desiredVersion?: string;
@@ -41,7 +42,7 @@ export interface ImageComparison {
   readonly desiredImage?: string;
   /** `discard`: the node runs the desired image, but its next reboot starts another. */
   readonly upgrade: "none" | "discard" | "version" | "schematic" | "version-and-schematic";
-  /** Why the schematics differ: "same content in another order", "siderolabs/i915 added". */
+  /** Why the schematics differ: "adds the extension i915", "has the same content in another order". */
   readonly reasons: readonly string[];
 }
 
@@ -69,7 +70,10 @@ export interface UnchangedNode {
 export interface ChangedNode {
   readonly kind: "changed";
   readonly node: Node;
+  /** In an offline diff, this is empty if only the schematic file or the encryption of secrets changes. */
   readonly documents: readonly DocumentDiff[];
+  /** Set if only one revision of an offline diff has the node. */
+  readonly presence?: "added" | "removed";
   readonly reboot: RebootForecast;
   readonly isUpgradePending?: boolean;
   /** Only in a diff against a live node. */

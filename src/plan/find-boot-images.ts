@@ -6,7 +6,7 @@ import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { desireNodes } from "../config/desire-nodes.ts";
 import type { DesiredNode } from "../config/desired-node.ts";
 import { identifyNodes } from "../config/identify-nodes.ts";
-import { isSchematicId, parseImageReference } from "../config/images/image-reference.ts";
+import { emptySchematic, isSchematicId, parseImageReference } from "../config/images/image-reference.ts";
 import { openRenderContext } from "../config/open-render-context.ts";
 import type { ImageFactory } from "../config/schematic/image-factory.ts";
 import { parseSchematic } from "../config/schematic/parse-schematic.ts";
@@ -46,9 +46,6 @@ export async function findBootImages(
   }
   return [...images.values()];
 }
-
-/** The id of `customization: {}`. */
-const emptySchematic = "376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba";
 
 function bootImageOf(
   { node, image = "", schematic: declared }: DesiredNode,

@@ -87,6 +87,7 @@ function redactNode(node: NodeDiff, secrets: KnownSecrets): SafeNodeDiff {
     ...base,
     ...image,
     documents: node.documents.map((document) => redactDocument(document, secrets)),
+    presence: node.presence,
     reboot: { kind: node.reboot.kind, paths },
   };
 }

@@ -70,6 +70,7 @@ export type SafeNodeDiff =
   | (SafeNode & {
       readonly kind: "changed";
       readonly documents: readonly SafeDocumentDiff[];
+      readonly presence?: "added" | "removed";
       readonly reboot: SafeReboot;
       readonly image?: SafeImage;
     })

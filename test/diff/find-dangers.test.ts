@@ -11,8 +11,8 @@ import {
   type CurrentNode,
   dangerRules,
   findDangers,
+  findDesiredDangers,
   warnOfBootDangers,
-  warnOfDangers,
 } from "../../src/diff/dangers/find-dangers.ts";
 import { createProposalMarker } from "../../src/diff/limit-guesses.ts";
 
@@ -283,14 +283,14 @@ describe("findDangers() for a pull request that guesses a secret", () => {
 test.each([
   { name: "reads the schematic of the image", id: "b", places: [] },
   { name: "doesn't take another schematic for that of the image", id: "c", places: ["rpi_generic → unknown"] },
-])("warnOfDangers() $name", ({ id, places }) => {
+])("findDesiredDangers() $name", ({ id, places }) => {
   const config = parse("");
   const schematic = { id: id.repeat(64), text: pi.schematic, file: "schematic.yaml" };
   const desired = { node, config, image: factory(), schematic, notes: [] };
 
-  const notes = warnOfDangers(desired, { ...running, ...pi, config }, { config: false, image: true });
+  const dangers = findDesiredDangers(desired, { ...running, ...pi, config }, { config: false, image: true });
 
-  expect(notes).toMatchObject(places.map((place) => ({ message: expect.stringContaining(place) })));
+  expect(dangers.map(({ place }) => place)).toEqual(places);
 });
 
 test("warnOfBootDangers() warns only of what can stop a new machine's boot", () => {

@@ -96,7 +96,7 @@ export const cases: Readonly<Record<string, Plan>> = {
         desiredSchematic: schematicB,
         desiredImage: `factory.talos.dev/metal-installer/${schematicB}:v1.11.5`,
         upgrade: "schematic",
-        reasons: ["same content in another order"],
+        reasons: ["has the same content in another order"],
       },
     }),
     unchangedNode("talos-m02", { image }),
@@ -113,10 +113,7 @@ export const cases: Readonly<Record<string, Plan>> = {
         desiredSchematic: schematicB,
         desiredImage: `factory.talos.dev/metal-installer/${schematicB}:v1.12.1`,
         upgrade: "version-and-schematic",
-        reasons: [
-          "siderolabs/nonfree-kmod-nvidia-production added",
-          "siderolabs/nvidia-container-toolkit-production added",
-        ],
+        reasons: ["adds the extensions nonfree-kmod-nvidia-production, nvidia-container-toolkit-production"],
       },
       notes: [
         {

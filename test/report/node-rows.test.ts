@@ -18,7 +18,7 @@ it.each([
     const plan = { ...base, nodes };
 
     const markdown = composeTable(plan)[0]?.text;
-    const terminal = renderTerminal(plan, { color: false, width: 100 }).split("\n")[2];
+    const terminal = /^ *talos-m01 {2}.*/m.exec(renderTerminal(plan, { color: false, width: 100 }))?.[0];
 
     const facts = [markdown, terminal].map((row = "") => ({
       version: row.includes("→"),

@@ -17,7 +17,10 @@ export function writeDiffOutputs(diffs: readonly ClusterDiff[], { log, redactor 
 
   writeOutputs({
     changed: String(diffs.some(({ drift }) => drift === "drifted")),
-    nodes: listNodes(plans, ({ changeCount, image }) => changeCount > 0 || (image?.upgrade ?? "none") !== "none"),
+    nodes: listNodes(
+      plans,
+      ({ state, image }) => ["changed", "withheld"].includes(state) || (image?.upgrade ?? "none") !== "none",
+    ),
     reboot: listNodes(plans, ({ reboot }) => reboot?.kind === "automatic"),
     digest: combineDigests(plans.map(({ digest }) => digest)),
     result: isClean ? json : JSON.stringify({ version: 1, kind: "run", plans: [], errors, omitted: true }),

@@ -56,6 +56,9 @@ export function parseImageReference(reference: string): ImageReference | undefin
   };
 }
 
+/** The id of `customization: {}`. */
+export const emptySchematic = "376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba";
+
 /** Checks whether a text has the form of a schematic id: 64 lowercase hex digits. */
 export function isSchematicId(text: string): boolean {
   return schematicId.test(text);

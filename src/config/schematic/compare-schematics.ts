@@ -2,14 +2,18 @@ import { UserError } from "../../shared/errors.ts";
 import { equalNodes } from "../tree/config-node.ts";
 import { type Overlay, parseSchematic, type Schematic } from "./parse-schematic.ts";
 
-/** Explains why two schematics have different ids. Values that may hold secrets aren't shown. */
+/**
+ * Says what the desired schematic does differently, such as "adds the extension i915".
+ *
+ * Values that may hold secrets aren't shown.
+ */
 export function compareSchematics(live: string | undefined, desired: string): readonly string[] {
-  if (live === undefined) return ["the content of the booted schematic is unknown"];
+  if (live === undefined) return ["replaces a schematic whose content is unknown"];
 
   const from = read(live);
   const to = read(desired);
-  if (from === undefined) return ["the booted schematic has unknown fields"];
-  if (to === undefined) return ["the desired schematic cannot be read"];
+  if (from === undefined) return ["replaces a schematic with unknown fields"];
+  if (to === undefined) return ["has a schematic that can't be read"];
   return explain(from, to);
 }
 
@@ -24,12 +28,12 @@ function read(text: string): Schematic | undefined {
 
 function explain(from: Schematic, to: Schematic): readonly string[] {
   const extensions = compareExtensions(from.officialExtensions, to.officialExtensions);
-  const kernelArguments = compareLists(from.extraKernelArgs, to.extraKernelArgs, describeArgument);
+  const kernelArguments = compareLists(from.extraKernelArgs, to.extraKernelArgs, "kernel argument", describeArgument);
   const hiddenChange = (name: string, key: keyof Schematic) => {
     if (from[key] === to[key]) return [];
-    if (!from[key]) return [`${name} added`];
-    if (!to[key]) return [`${name} removed`];
-    return [`${name} changed`];
+    if (!from[key]) return [`adds the ${name}`];
+    if (!to[key]) return [`removes the ${name}`];
+    return [`changes the ${name}`];
   };
   const others = [
     ...changeOf("owner", from.owner, to.owner),
@@ -48,8 +52,8 @@ function explain(from: Schematic, to: Schematic): readonly string[] {
   if (kernelArguments.moved) moved.push("kernel arguments");
 
   if (moved.length === 0) return sentences;
-  if (sentences.length === 0) return [`same content in another order (${moved.join(" and ")})`];
-  return [...sentences, `${moved.join(" and ")} in another order`];
+  if (sentences.length === 0) return [`has the same content in another order (${moved.join(" and ")})`];
+  return [...sentences, `reorders the ${moved.join(" and ")}`];
 }
 
 interface ListComparison {
@@ -66,16 +70,20 @@ function compareExtensions(from: readonly string[], to: readonly string[]): List
   };
 
   const updated = from.map((name) => (isRenamed(name) ? extensionName(name) : name));
-  const { sentences, moved } = compareLists(updated, to, (name) => name);
+  const { sentences, moved } = compareLists(updated, to, "extension", shortName);
+  const renames = from.filter(isRenamed).map((name) => `${shortName(name)} to ${shortName(extensionName(name))}`);
   return {
-    sentences: [...from.filter(isRenamed).map((name) => `${name} is now called ${extensionName(name)}`), ...sentences],
+    sentences: [...renames.map((rename) => `renames the extension ${rename}`), ...sentences],
     moved,
   };
 }
 
+const shortName = (extension: string) => extension.replace(/^siderolabs\//, "");
+
 function compareLists(
   from: readonly string[],
   to: readonly string[],
+  noun: string,
   describe: (item: string) => string,
 ): ListComparison {
   const added = without(to, from);
@@ -84,13 +92,12 @@ function compareLists(
   const moved = without(to, added).some((item, index) => item !== kept[index]);
 
   const [before, after] = [new Set(from), new Set(to)];
-  return {
-    sentences: [
-      ...added.map((item) => `${describe(item)} added${before.has(item) ? " once more" : ""}`),
-      ...removed.map((item) => `${describe(item)} removed${after.has(item) ? " once" : ""}`),
-    ],
-    moved,
-  };
+  const addedNames = added.map((item) => `${describe(item)}${before.has(item) ? " once more" : ""}`);
+  const removedNames = removed.map((item) => `${describe(item)}${after.has(item) ? " once" : ""}`);
+
+  const sentence = (verb: string, names: readonly string[]) =>
+    names.length === 0 ? [] : [`${verb} the ${noun}${names.length === 1 ? "" : "s"} ${names.join(", ")}`];
+  return { sentences: [...sentence("adds", addedNames), ...sentence("removes", removedNames)], moved };
 }
 
 /** Subtracts `other` from `list`, counting duplicates. */
@@ -109,7 +116,7 @@ function describeArgument(argument: string): string {
   const [name = argument] = argument.split("=", 1);
   const value = argument.slice(name.length + 1);
   const isHarmless = value.length <= 32 && !value.includes("://") && !name.startsWith("talos.config");
-  return `kernel argument ${isHarmless ? argument : `${name}=…`}`;
+  return isHarmless ? argument : `${name}=…`;
 }
 
 function compareOverlays(from: Overlay, to: Overlay): readonly string[] {
@@ -122,20 +129,20 @@ function compareOverlays(from: Overlay, to: Overlay): readonly string[] {
 
   return [
     ...changeOf("overlay", describe(from), describe(to)),
-    ...changed.map((key) => `overlay option ${key} changed`),
+    ...changed.map((key) => `changes the overlay option ${key}`),
   ];
 }
 
 function compareMeta(from: Schematic, to: Schematic): readonly string[] {
   const meta = (schematic: Schematic) => schematic.meta.map(({ key, value }) => `${key}=${value}`);
-  const { sentences, moved } = compareLists(meta(from), meta(to), (item) => `meta value ${item.split("=", 1)[0]}`);
-  return [...sentences, ...(moved ? ["meta values in another order"] : [])];
+  const { sentences, moved } = compareLists(meta(from), meta(to), "meta value", (item) => item.replace(/=.*/s, ""));
+  return [...sentences, ...(moved ? ["reorders the meta values"] : [])];
 }
 
 function changeOf(name: string, from: string, to: string, none = ""): readonly string[] {
   if (from === to) return [];
-  if (from === none) return [`${name} ${to} added`];
-  return to === none ? [`${name} ${from} removed`] : [`${name} changed from ${from} to ${to}`];
+  if (from === none) return [`adds the ${name} ${to}`];
+  return to === none ? [`removes the ${name} ${from}`] : [`changes the ${name} from ${from} to ${to}`];
 }
 
 /** Old extension names that the Image Factory still accepts. */

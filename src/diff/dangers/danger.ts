@@ -18,13 +18,15 @@ export interface Danger {
   readonly origin?: Origin;
 }
 
-/** Turns a danger into a warning for a diff. */
-export function describeDanger({ rule, place, origin }: Danger): Note {
-  return {
-    code: "dangerous_change",
-    severity: "warning",
-    message: `${rule.change} (${place})`,
-    hint: `${rule.reason} The command needs \`--allow ${rule.consent}\`. A merge alone won't apply it.`,
-    location: origin,
-  };
+/** Turns a danger into a warning that names the consent it needs. */
+export function describeDanger(danger: Danger): Note {
+  const { reason, consent } = danger.rule;
+  const hint = `${reason} The command needs \`--allow ${consent}\`. A merge alone won't apply it.`;
+  return { ...explainDanger(danger), hint };
+}
+
+/** Turns a danger into a warning that names no command. */
+export function explainDanger({ rule, place, origin }: Danger): Note {
+  const message = `${rule.change} (${place})`;
+  return { code: "dangerous_change", severity: "warning", message, hint: rule.reason, location: origin };
 }

@@ -10,7 +10,7 @@ import { pairDocuments } from "../compare-configs.ts";
 import { componentsOf } from "../compare-kubernetes.ts";
 import { clusterRules } from "./cluster-rules.ts";
 import type { ConfigPair } from "./config-rule.ts";
-import { type Danger, type DangerRule, describeDanger } from "./danger.ts";
+import { type Danger, type DangerRule, explainDanger } from "./danger.ts";
 import { type ImagePair, imageRules, installerRules } from "./image-rules.ts";
 import { keyRules } from "./key-rules.ts";
 import { machineRules } from "./machine-rules.ts";
@@ -44,26 +44,26 @@ export function findDangers(node: Node, current: CurrentNode, change: NodeConfig
   return [...inConfig, ...inImage.filter(({ rule }) => !inConfig.some((other) => other.rule === rule))];
 }
 
-/** Warns of what a sync to the desired state would need consent for. */
-export function warnOfDangers(
+/** Finds what a sync to the desired state would need consent for. */
+export function findDesiredDangers(
   { node, config, image, schematic }: DesiredNode,
   current: CurrentNode,
   differs: { readonly config: boolean; readonly image: boolean },
-): readonly Note[] {
+): readonly Danger[] {
   const describesImage = parseImageReference(image ?? "")?.installer?.schematic === schematic?.id;
   return findDangers(node, current, {
     config: differs.config ? config : undefined,
     image: differs.image ? image : undefined,
     schematic: describesImage ? schematic?.text : undefined,
     bootConfig: config,
-  }).map(describeDanger);
+  });
 }
 
 /** Warns of what can break a machine's boot, where there is no earlier config to compare with. */
 export function warnOfBootDangers({ node, config }: Pick<DesiredNode, "node" | "config">): readonly Note[] {
   return findInConfig(node, { live: { ...config, documents: [] }, desired: config, hostname: node.name })
     .filter(({ rule }) => rule.consent === "boot")
-    .map((danger) => ({ ...describeDanger(danger), hint: danger.rule.reason }));
+    .map(explainDanger);
 }
 
 function findInConfig({ role }: Node, configs: ConfigPair): readonly Danger[] {

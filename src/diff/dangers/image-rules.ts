@@ -47,8 +47,7 @@ export const installerRules: readonly (ConfigRule & ImageRule)[] = [
   {
     consent: "hardware",
     change: "A custom installer is replaced",
-    reason:
-      "The new one may lack its drivers or its Secure Boot key. To keep it, change only its tag, in Git or with `--image`.",
+    reason: "The new one may lack its drivers or its Secure Boot key. To keep it, change only its tag.",
     find: lost(customInstaller),
     findInUpgrade: ({ live, image }) => {
       if (live.schematicId !== undefined) return undefined;

@@ -60,7 +60,8 @@ interface SharedBlock {
 function collectBlocks(plan: SafePlan): readonly SharedBlock[] {
   const shared = new Map<string, SharedBlock>();
   for (const node of plan.nodes) {
-    if (node.kind !== "changed") continue;
+    // Nobody reviews the config of a node that goes away.
+    if (node.kind !== "changed" || node.presence === "removed") continue;
     for (const document of node.documents) {
       for (const [index, block] of diffDocument(document).entries()) {
         if (isShownElsewhere(block, document)) continue;

@@ -5,7 +5,7 @@ import type { ReportContext } from "../text/markdown.ts";
 import { commentLimits, omissionNotice, type Piece, packPieces } from "../text/pack-pieces.ts";
 import { plural, visibleText } from "../text/plain-text.ts";
 import { composeDiffs } from "./compose-diffs.ts";
-import { composeRemarks, composeTable } from "./compose-plan.ts";
+import { composeOverview } from "./compose-plan.ts";
 import { composeFooter } from "./render-comment.ts";
 import { collectNotes, nameNodes, summarizePlan } from "./summarize-plan.ts";
 
@@ -41,7 +41,7 @@ export function checkRunOutput(plan: SafePlan, context: ReportContext): CheckRun
   return {
     conclusion: conclude(plan),
     title: summarizePlan(plan).headline,
-    summary: pack([...composeTable(plan), ...composeRemarks(plan, context)]) + omitted + composeFooter(plan, context),
+    summary: pack(composeOverview(plan, context)) + omitted + composeFooter(plan, context),
     text: pack(composeDiffs(plan, context)),
     annotations: annotations.slice(0, maxAnnotations),
   };
@@ -68,8 +68,8 @@ function problemAnnotations(plan: SafePlan): readonly Annotation[] {
 const levels = { error: "failure", warning: "warning", info: "notice" } as const;
 
 function noteAnnotations(plan: SafePlan): readonly Annotation[] {
-  return collectNotes(plan).flatMap(({ note }) =>
-    annotate(note.location, levels[note.severity], note.code, withHint(note.message, note.hint)),
+  return collectNotes(plan).flatMap(({ note, locations }) =>
+    locations.flatMap((place) => annotate(place, levels[note.severity], note.code, withHint(note.message, note.hint))),
   );
 }
 

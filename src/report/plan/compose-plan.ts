@@ -1,14 +1,51 @@
-/** The Markdown above a plan's diffs: the node table, problems, notes, reboots and upgrades. */
+/** The Markdown above a plan's diffs: highlights, the node table, problems, notes, reboots and upgrades. */
 
-import type { SafeImage, SafeNodeDiff, SafePlan, SafeText } from "../../redaction/redacted.ts";
+import type { SafeImage, SafeLocation, SafeNodeDiff, SafePlan, SafeText } from "../../redaction/redacted.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
-import { alertBlock, paragraph, type ReportContext, tablePieces } from "../text/markdown.ts";
+import { alertBlock, link, paragraph, type ReportContext, tablePieces } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";
 import { plural, shortList } from "../text/plain-text.ts";
+import { type Highlight, listHighlights } from "./list-highlights.ts";
 import type { ImageChange, NodeRow } from "./node-rows.ts";
 import { nodeRows } from "./node-rows.ts";
 import { linkSource } from "./source-lines.ts";
-import { collectNotes, groupNodes, nameNodes, needsReboot, needsUpgrade, type SharedNote } from "./summarize-plan.ts";
+import {
+  collectNotes,
+  groupNodes,
+  isHighlight,
+  nameNodes,
+  needsReboot,
+  needsUpgrade,
+  type SharedNote,
+} from "./summarize-plan.ts";
+
+/** Writes what a diff means, its node table and its remarks. */
+export function composeOverview(plan: SafePlan, context: ReportContext, pending?: SafePlan): readonly Piece[] {
+  const highlights = listHighlights(plan).map((highlight) => highlightText(highlight, plan, context));
+  const notes = collectNotes(plan).filter(({ note }) => !isHighlight(note));
+  return [
+    ...listItems(highlights, "", "highlights"),
+    ...composeTable(plan, pending),
+    ...composeWarnings(plan, notes, context),
+  ];
+}
+
+function highlightText(highlight: Highlight, plan: SafePlan, context: ReportContext): string {
+  const { title, nodes, effect, details, locations, releaseNotes, image } = highlight;
+  const { short } = nameNodes(nodes, plan, codeSpan);
+  const isNamed = nodes.length < plan.nodes.length && !short.startsWith(`${nodes.length} nodes`);
+  const who = effect === undefined ? short : `${effect}${isNamed ? ` (${short})` : ""}`;
+
+  const sentence = `${bold(title)}: ${who}.${details === undefined ? "" : ` ${hintText(details)}`}`;
+  const links = [releaseNotes && link("Release notes", releaseNotes), linkPlaces(locations, plan, context)];
+  const target = image === undefined ? "" : `<br>Image: ${codeSpan(image)}`;
+  return `${sentence} ${links.filter(Boolean).join(" · ")}`.trimEnd() + target;
+}
+
+function linkPlaces(locations: readonly SafeLocation[], plan: SafePlan, context: ReportContext): string {
+  const links = locations.map((location) => linkSource(location, plan, context));
+  return shortList(links, 3);
+}
 
 /**
  * Writes the node table. An offline plan knows no reboots or images.
@@ -45,26 +82,36 @@ function imageCell(image: ImageChange | undefined): string {
   return `${live} → **${codeSpan(newVersion)}${schematic}**`;
 }
 
-/** Writes the sections below the node table: problems, notes, reboots and upgrades. */
+/** Writes the remarks of an operation's plan: problems, notes, reboots and upgrades. */
 export function composeRemarks(plan: SafePlan, context: ReportContext): readonly Piece[] {
-  const offline = "Compared offline, head against base. No node was contacted and no secret was read.";
+  const upgrades = groupNodes(plan.nodes.filter(needsUpgrade), upgradeText).map((group) => groupText(group, plan));
+  return [...composeWarnings(plan, collectNotes(plan), context), ...listSection("Upgrades", upgrades)];
+}
+
+function composeWarnings(plan: SafePlan, shared: readonly SharedNote[], context: ReportContext): readonly Piece[] {
   const problems = groupNodes(plan.nodes, (node) => problemText(node, plan, context)).map(({ kind, names, text }) =>
     alertBlock(kind === "invalid" ? "CAUTION" : "WARNING", boldNodes(names, plan) + text),
   );
-  const notes = collectNotes(plan).map((note) => noteText(note, plan, context));
-  const item = ({ names, text }: { names: SafeText[]; text: string }) => `${boldNodes(names, plan)}: ${text}`;
+  const notes = shared.map((note) => noteText(note, plan, context));
+  const reboots = groupNodes(plan.nodes.filter(needsReboot), rebootText).map((group) => groupText(group, plan));
   return [
-    ...(plan.mode === "offline" ? [paragraph(alertBlock("NOTE", offline), "a note")] : []),
     ...problems.map((text) => paragraph(text, "a problem")),
     ...listSection("Notes", notes),
-    ...listSection("Reboots", groupNodes(plan.nodes.filter(needsReboot), rebootText).map(item)),
-    ...listSection("Upgrades", groupNodes(plan.nodes.filter(needsUpgrade), upgradeText).map(item)),
+    ...listSection("Reboots", reboots),
   ];
 }
 
+function groupText({ names, text }: { names: SafeText[]; text: string }, plan: SafePlan): string {
+  return `${boldNodes(names, plan)}: ${text}`;
+}
+
 function listSection(title: string, items: readonly string[]): readonly Piece[] {
-  const wrappers = [{ open: `### ${title}\n\n`, close: "\n" }];
-  return items.map((item) => ({ wrappers, text: `- ${item}\n`, name: title.toLowerCase() }));
+  return listItems(items, `### ${title}\n\n`, title.toLowerCase());
+}
+
+function listItems(items: readonly string[], open: string, name: string): readonly Piece[] {
+  const wrappers = [{ open, close: "\n" }];
+  return items.map((item) => ({ wrappers, text: `- ${item}\n`, name }));
 }
 
 /** The table names every node anyway. */
@@ -102,9 +149,9 @@ function problemText(node: SafeNodeDiff, plan: SafePlan, context: ReportContext)
 
 const icons = { error: "🔴", warning: "🟡", info: "🔵" } as const;
 
-function noteText({ note, nodes }: SharedNote, plan: SafePlan, context: ReportContext): string {
+function noteText({ note, nodes, locations }: SharedNote, plan: SafePlan, context: ReportContext): string {
   const who = nodes.length === 0 || nodes.length === plan.nodes.length ? "" : `${boldNodes(nodes, plan)}: `;
-  const place = note.location === undefined ? "" : ` – ${linkSource(note.location, plan, context)}`;
+  const place = locations.length === 0 ? "" : ` – ${linkPlaces(locations, plan, context)}`;
   return `${icons[note.severity]} ${who}${sentences(note.message, place, note.hint)}`;
 }
 

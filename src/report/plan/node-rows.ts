@@ -44,7 +44,7 @@ function configBadge(node: SafeNodeDiff): Badge {
     case "unchanged":
       return { icon: "🟢", text: "unchanged", color: "green" };
     case "changed":
-      return { icon: "🟡", text: plural(countChanges(node), "change"), color: "yellow" };
+      return { icon: "🟡", text: changedText(node), color: "yellow" };
     case "unreachable":
       return { icon: "⚪", text: node.reason, color: "red" };
     case "invalid":
@@ -54,6 +54,12 @@ function configBadge(node: SafeNodeDiff): Badge {
     default:
       return node satisfies never;
   }
+}
+
+function changedText(node: Extract<SafeNodeDiff, { kind: "changed" }>): string {
+  if (node.presence !== undefined) return node.presence;
+  if (countChanges(node) > 0) return plural(countChanges(node), "change");
+  return node.image === undefined ? "secrets may differ" : "new image";
 }
 
 function pendingReboot({ name }: SafeNodeDiff, pending: SafePlan | undefined): NodeRow["reboot"] {

@@ -8,7 +8,7 @@ import { footerLine, link, linkRevision, paragraph, type ReportContext } from ".
 import { commentLimits, isCutOff, type PageLayout, type Piece, paginate, summaryLimits } from "../text/pack-pieces.ts";
 import { composeDiffs } from "./compose-diffs.ts";
 import { composeForecast, composeLosses, type SyncForecast } from "./compose-forecast.ts";
-import { composeRemarks, composeTable } from "./compose-plan.ts";
+import { composeOverview } from "./compose-plan.ts";
 import { splitPlan } from "./split-plan.ts";
 import { summarizePlan } from "./summarize-plan.ts";
 
@@ -57,11 +57,7 @@ function renderPages(
 ): readonly string[] {
   const { forecast, isBehind } = context;
   const { own, pending } = splitPlan(plan);
-  const compose = (part: SafePlan) => [
-    ...composeTable(part, pending),
-    ...composeRemarks(part, context),
-    ...composeDiffs(part, context),
-  ];
+  const compose = (part: SafePlan) => [...composeOverview(part, context, pending), ...composeDiffs(part, context)];
 
   const pieces = [
     ...(forecast ? [composeForecast(forecast, { hasPending: pending !== undefined, isBehind })] : []),
@@ -82,8 +78,10 @@ function collapsePending(pieces: readonly Piece[], pending: SafePlan): readonly 
   return pieces.map((piece) => ({ ...piece, wrappers: [details, ...piece.wrappers] }));
 }
 
-/** Names the plan's revision, command and digest in small print. */
-export function composeFooter({ revision, command, digest }: SafePlan, context: ReportContext): string {
-  const facts = [`command ${codeSpan(command)}`, `digest ${codeSpan(digest.slice(0, 12))}`];
+/** Names the plan's revision, command and digest in small print. Nobody approves an offline plan, so it needs no digest. */
+export function composeFooter({ revision, command, digest, mode }: SafePlan, context: ReportContext): string {
+  const offline = ["Compared offline, head against base. No node was contacted and no secret was read"];
+  const facts =
+    mode === "offline" ? offline : [`command ${codeSpan(command)}`, `digest ${codeSpan(digest.slice(0, 12))}`];
   return footerLine([`Revision ${linkRevision(revision, context)}`, ...facts], context);
 }

@@ -1,8 +1,8 @@
 import { formatDocumentId } from "../../config/tree/machine-config.ts";
-import type { SafeImage, SafeNodeDiff, SafePlan, SafeText } from "../../redaction/redacted.ts";
+import type { SafeImage, SafeLocation, SafeNodeDiff, SafePlan, SafeText } from "../../redaction/redacted.ts";
 import { formatLocation } from "../../shared/errors.ts";
 import { type ChangeGroup, groupChanges, type HunkLine } from "../changes/group-changes.ts";
-import { logText, plural } from "../text/plain-text.ts";
+import { logText, plural, shortList } from "../text/plain-text.ts";
 import {
   alignColumns,
   type Cell,
@@ -15,31 +15,73 @@ import {
   type TerminalOptions,
   wrapText,
 } from "../text/terminal.ts";
+import { type Highlight, listHighlights } from "./list-highlights.ts";
 import type { ImageChange, NodeRow } from "./node-rows.ts";
 import { nodeRows } from "./node-rows.ts";
 import { formatSources, sourceLines } from "./source-lines.ts";
-import { collectNotes, groupNodes, nameNodes, needsReboot, needsUpgrade, summarizePlan } from "./summarize-plan.ts";
+import {
+  collectNotes,
+  groupNodes,
+  isHighlight,
+  nameNodes,
+  needsReboot,
+  needsUpgrade,
+  type SharedNote,
+  summarizePlan,
+} from "./summarize-plan.ts";
 
 /** Renders the plan for a terminal or a log, with diffs in Git's format. */
 export function renderTerminal(plan: SafePlan, options: TerminalOptions): string {
   const title = paint(`${logText(plan.cluster)}: ${summarizePlan(plan).headline}`, "bold", options);
   const table = alignColumns(nodeRows(plan).map(nodeCells), options);
-  return joinSections([title, table, ...terminalChanges(plan, options), paint(footerText(plan), "dim", options)]);
+  const highlights = listHighlights(plan).map((highlight) => highlightText(highlight, plan, options));
+  const notes = collectNotes(plan).filter(({ note }) => !isHighlight(note));
+  return joinSections([
+    title,
+    ...highlights,
+    table,
+    ...warningTexts(plan, notes, options),
+    ...groupChanges(plan).map((group) => groupText(group, plan, options)),
+    paint(footerText(plan), "dim", options),
+  ]);
 }
 
-/** Renders the sections below the node table. */
+/** Renders the remarks and the diffs of an operation's plan. */
 export function terminalChanges(plan: SafePlan, options: TerminalOptions): readonly string[] {
-  const section = ({ names, text }: { names: SafeText[]; text: string }, color?: Color) => {
-    const [first, ...rest] = text.split("\n");
-    return [paint(wrapText(`${listNodes(names, plan)}: ${first}`, options.width), color, options), ...rest].join("\n");
-  };
   return [
-    ...groupNodes(plan.nodes, (node) => problemText(node, options)).map((group) => section(group, "red")),
-    ...noteTexts(plan, options),
-    ...groupNodes(plan.nodes.filter(needsReboot), rebootText).map((group) => section(group)),
-    ...groupNodes(plan.nodes.filter(needsUpgrade), upgradeText).map((group) => section(group)),
+    ...warningTexts(plan, collectNotes(plan), options),
+    ...groupNodes(plan.nodes.filter(needsUpgrade), upgradeText).map((group) => sectionText(group, plan, options)),
     ...groupChanges(plan).map((group) => groupText(group, plan, options)),
   ];
+}
+
+function highlightText(highlight: Highlight, plan: SafePlan, options: TerminalOptions): string {
+  const { title, nodes, effect, details = "", locations, releaseNotes, image } = highlight;
+  const names = listNodes(nodes, plan);
+  const who = effect === undefined ? names : `${effect}${nodes.length < plan.nodes.length ? ` (${names})` : ""}`;
+
+  const text = wrapText(`${logLine(title)}: ${who}${placesText(locations)}. ${logLine(details)}`.trim(), options.width);
+  const links = [image && `image: ${logLine(image)}`, releaseNotes].filter(Boolean);
+  return [text, ...links].join("\n  ");
+}
+
+function warningTexts(plan: SafePlan, notes: readonly SharedNote[], options: TerminalOptions): readonly string[] {
+  const problems = groupNodes(plan.nodes, (node) => problemText(node, options));
+  return [
+    ...problems.map((group) => sectionText(group, plan, options, "red")),
+    ...notes.map((note) => noteText(note, options)),
+    ...groupNodes(plan.nodes.filter(needsReboot), rebootText).map((group) => sectionText(group, plan, options)),
+  ];
+}
+
+function sectionText(
+  { names, text }: { names: SafeText[]; text: string },
+  plan: SafePlan,
+  options: TerminalOptions,
+  color?: Color,
+): string {
+  const [first, ...rest] = text.split("\n");
+  return [paint(wrapText(`${listNodes(names, plan)}: ${first}`, options.width), color, options), ...rest].join("\n");
 }
 
 function nodeCells({ name, role = "", config, reboot, image }: NodeRow): readonly Cell[] {
@@ -65,14 +107,15 @@ function problemText(node: SafeNodeDiff, options: TerminalOptions): string {
   return `${logLine(`${node.message}${place}`)}${hintLine(node.hint, options)}`;
 }
 
-function noteTexts(plan: SafePlan, options: TerminalOptions): readonly string[] {
-  return collectNotes(plan).map(({ note, nodes }) => {
-    const label = paint(`${note.severity}:`, severityColors[note.severity], options);
-    const who = nodes.length === 0 ? "" : `${nodes.map(logText).join(", ")}: `;
-    const place = note.location === undefined ? "" : ` (${logText(formatLocation(note.location))})`;
-    const text = `${label} ${who}${logLine(note.message)}${place}`;
-    return `${wrapText(text, options.width)}${hintLine(note.hint, options)}`;
-  });
+function noteText({ note, nodes, locations }: SharedNote, options: TerminalOptions): string {
+  const label = paint(`${note.severity}:`, severityColors[note.severity], options);
+  const who = nodes.length === 0 ? "" : `${nodes.map(logText).join(", ")}: `;
+  const text = `${label} ${who}${logLine(note.message)}${placesText(locations)}`;
+  return `${wrapText(text, options.width)}${hintLine(note.hint, options)}`;
+}
+
+function placesText(locations: readonly SafeLocation[]): string {
+  return locations.length === 0 ? "" : ` (${logText(shortList(locations.map(formatLocation), 3))})`;
 }
 
 function rebootText({ reboot }: Extract<SafeNodeDiff, { kind: "changed" }>): string {

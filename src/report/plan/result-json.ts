@@ -2,6 +2,7 @@ import { formatPath } from "../../config/tree/config-node.ts";
 import { formatDocumentId } from "../../config/tree/machine-config.ts";
 import type { SafeImage, SafeLocation, SafeNodeDiff, SafeNote, SafePlan } from "../../redaction/redacted.ts";
 import type { Note } from "../../shared/errors.ts";
+import { differs, summarizePlan } from "./summarize-plan.ts";
 
 /** The plan as JSON. Renaming a field or a code requires a new `version`. */
 export interface PlanJson {
@@ -11,6 +12,8 @@ export interface PlanJson {
   readonly revision: string;
   readonly command: string;
   readonly mode: "live" | "offline";
+  /** The title of the check run. Its wording can change. */
+  readonly headline: string;
   /** Whether any node's config or image differs from the desired one. */
   readonly changed: boolean;
   /** Whether Talos reboots a node when the plan is applied. */
@@ -23,6 +26,8 @@ export interface PlanJson {
 export interface NodeResult {
   readonly name: string;
   readonly state: SafeNodeDiff["kind"];
+  /** Set if only one revision of an offline diff has the node. */
+  readonly presence?: "added" | "removed";
   readonly role?: string;
   readonly address?: string;
   /** Why the node is unreachable or invalid. */
@@ -56,9 +61,8 @@ export function resultJson(plan: SafePlan): PlanJson {
     revision,
     command,
     mode,
-    changed: nodes.some(
-      ({ changeCount, image }) => changeCount > 0 || (image !== undefined && image.upgrade !== "none"),
-    ),
+    headline: summarizePlan(plan).headline,
+    changed: plan.nodes.some((node) => differs(node) || node.kind === "withheld"),
     reboot: nodes.some((node) => node.reboot?.kind === "automatic"),
     nodes,
     digest,
@@ -72,6 +76,7 @@ function nodeResult(node: SafeNodeDiff): NodeResult {
   return {
     name: node.name,
     state: node.kind,
+    presence: node.kind === "changed" ? node.presence : undefined,
     notes: node.notes.map(noteResult),
     role: identified?.role,
     address: identified?.address,

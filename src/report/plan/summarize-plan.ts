@@ -1,7 +1,9 @@
 /** The facts about a plan that all output formats share. */
+import { parseTalosVersion } from "../../config/images/talos-version.ts";
 import { isRefusedByTalos } from "../../config/validation/finding.ts";
-import type { SafeImage, SafeNodeDiff, SafeNote, SafePlan, SafeText } from "../../redaction/redacted.ts";
-import { plural } from "../text/plain-text.ts";
+import type { SafeImage, SafeLocation, SafeNodeDiff, SafeNote, SafePlan, SafeText } from "../../redaction/redacted.ts";
+import { formatLocation } from "../../shared/errors.ts";
+import { plural, shortList } from "../text/plain-text.ts";
 
 export interface PlanSummary {
   readonly nodes: number;
@@ -28,7 +30,7 @@ export function summarizePlan(plan: SafePlan): PlanSummary {
     withheld: count((node) => node.kind === "withheld"),
     upgrades: count(needsUpgrade),
   };
-  return { ...counts, headline: headline(counts) };
+  return { ...counts, headline: headline(plan, counts) };
 }
 
 /** Checks whether the node's config can't be built, or Talos would refuse it. */
@@ -46,20 +48,85 @@ export function differs(node: SafeNodeDiff): boolean {
   return node.kind === "changed" || needsUpgrade(node);
 }
 
-function headline(counts: Omit<PlanSummary, "headline">): string {
-  const { nodes, changed, unchanged, upgrades, unreachable, invalid, withheld } = counts;
+type Counts = Omit<PlanSummary, "headline">;
+
+function headline(plan: SafePlan, counts: Counts): string {
+  const { nodes, unreachable, invalid, withheld } = counts;
   if (nodes === 0) return "no nodes selected";
 
-  const parts: string[] = [];
-  if (changed > 0) parts.push(`${changed} of ${plural(nodes, "node")} ${changed === 1 ? "changes" : "change"}`);
-  else if (unchanged === nodes) parts.push(upgrades > 0 ? "no changes to the config" : "no changes");
-  else if (unchanged > 0) parts.push(`no changes on ${unchanged} of ${plural(nodes, "node")}`);
-
-  if (upgrades > 0) parts.push(`${upgrades} ${upgrades === 1 ? "needs" : "need"} an upgrade`);
+  const parts = plan.mode === "offline" ? offlineParts(plan, counts) : liveParts(counts);
+  const unbootable = plan.nodes.filter(({ notes }) => notes.some(breaksBoot)).length;
+  if (unbootable > 0) parts.push(`${unbootable} can't boot`);
   if (invalid > 0) parts.push(`${invalid} invalid`);
   if (unreachable > 0) parts.push(`${unreachable} unreachable`);
   if (withheld > 0) parts.push(`${withheld} withheld`);
   return parts.join(", ");
+}
+
+const breaksBoot = ({ code, severity }: SafeNote) => code === "file_breaks_boot" && severity === "error";
+
+function liveParts(counts: Counts): string[] {
+  const { upgrades } = counts;
+  const needs = upgrades === 0 ? [] : [`${upgrades} ${upgrades === 1 ? "needs" : "need"} an upgrade`];
+  return [...changesText(counts), ...needs];
+}
+
+function changesText({ nodes, changed, unchanged, upgrades }: Counts): string[] {
+  if (changed > 0) return [`${changed} of ${plural(nodes, "node")} ${changed === 1 ? "changes" : "change"}`];
+  if (unchanged === nodes) return [upgrades > 0 ? "no changes to the config" : "no changes"];
+  return unchanged > 0 ? [`no changes on ${unchanged} of ${plural(nodes, "node")}`] : [];
+}
+
+/** An offline plan has only the pull request's changes, so its headline can name them. */
+function offlineParts(plan: SafePlan, counts: Counts): string[] {
+  if (counts.changed === 0) return changesText(counts);
+
+  const changed = plan.nodes.filter((node) => node.kind === "changed");
+  const edited = changed.filter((node) => node.presence === undefined && countChanges(node) > 0);
+  const rebooting = changed.filter(rebootCause);
+  const topics = listTopics(plan);
+  const saysAll = topics.length > 0 && edited.every(needsUpgrade);
+
+  const presences = (["added", "removed"] as const).flatMap((presence) => {
+    const { length } = changed.filter((node) => node.presence === presence);
+    return length === 0 ? [] : [`${plural(length, "node")} ${presence}`];
+  });
+  return [
+    ...(topics.length === 0 ? [] : [shortList(topics, 3)]),
+    ...presences,
+    ...(saysAll || edited.length === 0 ? [] : changesText({ ...counts, changed: edited.length })),
+    ...(rebooting.length === 0 ? [] : [rebootsText(rebooting.length)]),
+  ];
+}
+
+function listTopics(plan: SafePlan): readonly string[] {
+  const upgrades = plan.nodes.filter(needsUpgrade).map(({ image }) => nameUpgrade(image));
+  const notes = collectNotes(plan).filter(({ note }) => topicCodes.includes(note.code));
+  const topics: readonly string[] = [...upgrades, ...notes.map(({ note }) => note.message)];
+  return [...new Set(topics)].map((topic) => topic.replace(/^(?!Talos|Kubernetes)./, (first) => first.toLowerCase()));
+}
+
+/** Writes `1 node reboots` or `3 nodes reboot`. */
+export function rebootsText(count: number): string {
+  return `${plural(count, "node")} ${count === 1 ? "reboots" : "reboot"}`;
+}
+
+/** Names an upgrade in a few words. A headline isn't escaped, so it has no tag that isn't a version. */
+export function nameUpgrade({ upgrade, liveVersion, desiredVersion }: SafeImage): string {
+  if (upgrade === "discard") return "A staged upgrade is discarded";
+  if (upgrade === "schematic") return "New Talos image";
+  return `Talos ${versionText(liveVersion)} → ${versionText(desiredVersion)}`;
+}
+
+function versionText(tag = ""): string {
+  return parseTalosVersion(tag) === undefined ? "unknown" : tag.replace(/^v/, "");
+}
+
+const topicCodes = ["kubernetes_change", "secrets_reencrypted", "secrets_bundle_moved"];
+
+/** Checks whether a note says what the change is. A diff shows such notes first. */
+export function isHighlight({ code }: SafeNote): boolean {
+  return [...topicCodes, "node_added", "node_removed"].includes(code);
 }
 
 /** Counts the changes in all documents of a node. */
@@ -76,22 +143,27 @@ export interface SharedNote {
   readonly note: SafeNote;
   /** Empty for a note on the whole plan. */
   readonly nodes: readonly SafeText[];
+  /** Each node can have the cause in a file of its own. */
+  readonly locations: readonly SafeLocation[];
 }
 
 const severities = ["error", "warning", "info"] as const;
 
 /** Collects all notes, most severe first. A note that several nodes share appears once. */
 export function collectNotes(plan: SafePlan): readonly SharedNote[] {
-  const shared = new Map<string, { note: SafeNote; nodes: SafeText[] }>();
-  const add = (note: SafeNote, node?: SafeText) => {
-    const key = JSON.stringify([note.code, note.severity, note.message, note.hint, note.location]);
-    const entry = shared.get(key) ?? { note, nodes: [] };
-    if (node !== undefined) entry.nodes.push(node);
-    shared.set(key, entry);
-  };
-  for (const note of plan.notes) add(note);
-  for (const node of plan.nodes) for (const note of node.notes) add(note, node.name);
-  return [...shared.values()].sort((a, b) => severities.indexOf(a.note.severity) - severities.indexOf(b.note.severity));
+  const all = [
+    ...plan.notes.map((note) => ({ note, nodes: [] })),
+    ...plan.nodes.flatMap(({ name, notes }) => notes.map((note) => ({ note, nodes: [name] }))),
+  ];
+  const alike = Map.groupBy(all, ({ note }) => JSON.stringify([note.code, note.severity, note.message, note.hint]));
+
+  const shared = [...alike.values()].flatMap((entries) => {
+    const nodes = [...new Set(entries.flatMap((entry) => entry.nodes))];
+    const places = entries.flatMap(({ note }) => note.location ?? []);
+    const locations = [...new Map(places.map((place) => [formatLocation(place), place])).values()];
+    return entries.slice(0, 1).map(({ note }) => ({ note, nodes, locations }));
+  });
+  return shared.sort((a, b) => severities.indexOf(a.note.severity) - severities.indexOf(b.note.severity));
 }
 
 /** Groups the nodes that `describe` gives the same text. Drops those with an empty text. */

@@ -1,0 +1,57 @@
+/** Compares the Talos version and the schematic of one node between two revisions. */
+import type { DesiredNode } from "../config/desired-node.ts";
+import {
+  emptySchematic,
+  isCustomInstaller,
+  isSchematicId,
+  parseImageReference,
+} from "../config/images/image-reference.ts";
+import { compareSchematics } from "../config/schematic/compare-schematics.ts";
+import { nameUpgrade } from "./compare-images.ts";
+import type { ImageComparison } from "./node-diff.ts";
+
+interface KnownSchematic {
+  readonly id: string;
+  readonly text?: string;
+}
+
+/** Names the upgrade from the base's image to the head's. Returns undefined if there is none. */
+export function compareDesiredImages(head: DesiredNode, base: DesiredNode): ImageComparison | undefined {
+  const [from, to] = [talosVersionOf(base), talosVersionOf(head)];
+  const [before, after] = chooseSchematics(base, head);
+
+  const version = from !== undefined && to !== undefined && from !== to;
+  const schematic = before !== undefined && after !== undefined && before.id !== after.id;
+  if (!version && !schematic) return undefined;
+
+  return {
+    liveVersion: from ?? "unknown",
+    desiredVersion: to,
+    liveSchematic: before?.id,
+    desiredSchematic: after?.id,
+    desiredImage: head.image,
+    upgrade: nameUpgrade({ version, schematic, isPending: false }),
+    reasons: schematic && before.text && after.text ? compareSchematics(before.text, after.text) : [],
+  };
+}
+
+/** Returns the tag of the install image, or else the version that the layout names. */
+export function talosVersionOf({ image = "", talosVersion }: DesiredNode): string | undefined {
+  return parseImageReference(image)?.tag ?? talosVersion?.replace(/^(?=\d)/, "v");
+}
+
+/** A changed schematic file counts even if the image doesn't follow it: a recipe may compute the id when it upgrades. */
+function chooseSchematics(base: DesiredNode, head: DesiredNode): readonly (KnownSchematic | undefined)[] {
+  const isFileChanged = base.schematic && head.schematic && base.schematic.id !== head.schematic.id;
+  return isFileChanged ? [base.schematic, head.schematic] : [schematicInImage(base), schematicInImage(head)];
+}
+
+function schematicInImage({ image, schematic }: DesiredNode): KnownSchematic | undefined {
+  if (image === undefined || isCustomInstaller(image)) return schematic;
+
+  // Sidero's stock installer has no extensions.
+  const id = parseImageReference(image)?.installer?.schematic ?? emptySchematic;
+  if (id === schematic?.id) return schematic;
+  if (id === emptySchematic) return { id, text: "customization: {}" };
+  return isSchematicId(id) ? { id } : undefined;
+}

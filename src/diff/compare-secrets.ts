@@ -1,0 +1,124 @@
+/** Sorts out the secrets that two revisions write differently, although their values may be the same. */
+import { hasPlaceholder } from "../config/placeholder.ts";
+import { formatPath, type MapNode, mapScalars, type ScalarNode, scalarsOf } from "../config/tree/config-node.ts";
+import type { MachineConfig } from "../config/tree/machine-config.ts";
+import type { Note } from "../shared/errors.ts";
+import { compareConfigs } from "./compare-configs.ts";
+
+export interface ComparedSecrets {
+  /** The base, with the head's text for each secret that a note stands for. */
+  readonly base: MachineConfig;
+  readonly notes: readonly Note[];
+}
+
+/** A value that both revisions have at the same place. */
+interface Rewrite {
+  readonly field: string;
+  readonly before: ScalarNode;
+  readonly after: ScalarNode;
+}
+
+/** With fewer values, it is likelier that someone has edited them, and their fields are worth naming. */
+const minReencrypted = 3;
+
+const ciphertextHash = /\?version=\w+/g;
+const sopsFile = /(?<=ref\+sops:\/\/)[\w./%-]+(?=\?version=)/g;
+
+/**
+ * Replaces the many lines of a re-encrypted SOPS file, or of a secrets bundle that only one revision has, by one note.
+ *
+ * An edit with SOPS keeps the ciphertext of the other values. So if a file keeps some, the rest stay in the diff.
+ */
+export function compareSecrets(head: MachineConfig, base: MachineConfig): ComparedSecrets {
+  const rewrites = listRewrites(head, base);
+  const encrypted = rewrites.filter((rewrite) => differsOnlyIn(ciphertextHash, rewrite));
+  const moved = rewrites.filter((rewrite) => differsOnlyIn(sopsFile, rewrite));
+  const inBundle = rewrites.filter(({ before, after }) => isStandIn(before) !== isStandIn(after));
+
+  const files = findReencryptedFiles(encrypted, head, base);
+  const isReencrypted = ({ before, after }: Rewrite) =>
+    newReferences(before, after).every((reference) => files.has(fileOf(reference)));
+  const reencrypted = encrypted.filter(isReencrypted);
+  const edited = encrypted.filter((rewrite) => !isReencrypted(rewrite));
+
+  return {
+    base: applyRewrites(base, [...moved, ...reencrypted, ...inBundle]),
+    notes: [...[...files].map(describeReencrypted), ...edited.map(describeEdited), ...describeBundle(inBundle)],
+  };
+}
+
+function listRewrites(head: MachineConfig, base: MachineConfig): readonly Rewrite[] {
+  return compareConfigs(head, base).flatMap(({ id, changes }) =>
+    changes.flatMap(({ path, live, desired }) => {
+      if (live?.kind !== "scalar" || desired?.kind !== "scalar") return [];
+      return [{ field: formatPath(id.kind === undefined ? path : [id.kind, ...path]), before: live, after: desired }];
+    }),
+  );
+}
+
+function differsOnlyIn(part: RegExp, { before, after }: Rewrite): boolean {
+  return referencesIn(after).length > 0 && before.text.replace(part, "") === after.text.replace(part, "");
+}
+
+const isStandIn = ({ text }: ScalarNode) => hasPlaceholder(text) && text.includes("://secrets/");
+
+function referencesIn({ text }: ScalarNode): readonly string[] {
+  return text.match(/ref\+sops:\/\/[\w./%-]+\?version=\w+/g) ?? [];
+}
+
+function newReferences(before: ScalarNode, after: ScalarNode): readonly string[] {
+  return referencesIn(after).filter((reference) => !before.text.includes(reference));
+}
+
+function fileOf(reference: string): string {
+  return reference.slice("ref+sops://".length, reference.indexOf("?"));
+}
+
+/** Finds the files in which every value that the node uses has a new ciphertext. */
+function findReencryptedFiles(encrypted: readonly Rewrite[], head: MachineConfig, base: MachineConfig) {
+  const referencesOf = ({ documents }: MachineConfig) =>
+    new Set(documents.flatMap(({ root }) => scalarsOf(root)).flatMap(referencesIn));
+  const old = referencesOf(base);
+  const keptFiles = new Set([...referencesOf(head)].filter((reference) => old.has(reference)).map(fileOf));
+
+  const renewed = new Set(encrypted.flatMap(({ before, after }) => newReferences(before, after)));
+  const inWholeFiles = [...renewed].map(fileOf).filter((file) => !keptFiles.has(file));
+  return new Set(inWholeFiles.length < minReencrypted ? [] : inWholeFiles);
+}
+
+function applyRewrites({ documents }: MachineConfig, rewrites: readonly Rewrite[]): MachineConfig {
+  const byText = new Map(rewrites.map(({ before, after }) => [before.text, after]));
+  // A map stays a map.
+  const rewrite = (root: MapNode) => mapScalars(root, (node) => byText.get(node.text) ?? node) as MapNode;
+  return { documents: documents.map((document) => ({ ...document, root: rewrite(document.root) })) };
+}
+
+function describeReencrypted(file: string): Note {
+  return {
+    code: "secrets_reencrypted",
+    severity: "warning",
+    message: "Secrets were re-encrypted",
+    hint: "Without the key, this diff can't tell whether their values changed too.",
+    location: { file },
+  };
+}
+
+function describeEdited({ field, after }: Rewrite): Note {
+  const message = `The encrypted value of ${field} changes`;
+  return { code: "secret_edited", severity: "info", message, location: after.origin };
+}
+
+function describeBundle([first]: readonly Rewrite[]): readonly Note[] {
+  if (first === undefined) return [];
+
+  const isAdded = isStandIn(first.before);
+  return [
+    {
+      code: "secrets_bundle_moved",
+      severity: "warning",
+      message: isAdded ? "The secrets bundle is now in Git" : "The secrets bundle is no longer readable in Git",
+      hint: "This diff can't tell whether the cluster's keys stay the same.",
+      location: isAdded && first.after.origin ? { file: first.after.origin.file } : undefined,
+    },
+  ];
+}

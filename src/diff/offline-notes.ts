@@ -1,0 +1,93 @@
+/** The notes of an offline diff. They name none of our commands, because its reader may have only the diff. */
+import type { DesiredNode } from "../config/desired-node.ts";
+import { parseImageReference } from "../config/images/image-reference.ts";
+import { compareTalosVersions, minorDistance, parseTalosVersion } from "../config/images/talos-version.ts";
+import type { Note } from "../shared/errors.ts";
+import { talosVersionOf } from "./compare-desired-images.ts";
+import { checkImageChange } from "./compare-images.ts";
+import { changeText, compareKubernetes, componentsOf, type KubernetesChange } from "./compare-kubernetes.ts";
+import { type Danger, explainDanger } from "./dangers/danger.ts";
+import { findDesiredDangers } from "./dangers/find-dangers.ts";
+import { describeInactive } from "./describe-inactive.ts";
+import type { DocumentDiff } from "./node-diff.ts";
+
+/** Drops the warnings that the base has too, and those about contacting a node. What wasn't checked stays. */
+export function withoutOldWarnings(notes: readonly Note[], old: readonly Note[]): readonly Note[] {
+  const isOld = (note: Note) => note.code !== "talos_newer" && old.some(({ message }) => message === note.message);
+  return notes.filter((note) => note.code !== "address_secret" && !(note.severity === "warning" && isOld(note)));
+}
+
+/** Says what the step from the base to the head means for a node, and warns of its dangers. */
+export function noteChanges(head: DesiredNode, base: DesiredNode, documents: readonly DocumentDiff[]): readonly Note[] {
+  const version = talosVersionOf(base) ?? "";
+  return [
+    ...describeInactive(documents, { role: head.node.role, version, isOffline: true }),
+    ...noteDangers(head, base, version),
+    ...noteTalos(head, base, version),
+    ...noteKubernetes(head, base),
+  ];
+}
+
+function noteDangers(head: DesiredNode, base: DesiredNode, version: string): readonly Note[] {
+  const { platform, schematic: schematicId } = parseImageReference(base.image ?? "")?.installer ?? {};
+  const { config, node, schematic } = base;
+  const current = { version, platform, schematicId, schematic: schematic?.text, config, hostname: node.name };
+  const dangers = findDesiredDangers(head, current, { config: true, image: head.image !== base.image });
+
+  const { keys = [], others = [] } = Object.groupBy(dangers, ({ rule }) =>
+    rule.consent === "keys" ? "keys" : "others",
+  );
+  return [...(keys.length > 2 ? [noteKeys(keys)] : keys.map(explainDanger)), ...others.map(explainDanger)];
+}
+
+/** Many keys change at once if they move to another store, or are replaced. */
+function noteKeys([first]: readonly Danger[]): Note {
+  return {
+    code: "dangerous_change",
+    severity: "warning",
+    message: "The cluster's keys and tokens change, or are read from another place",
+    hint: "Check that their values stay the same. Nodes with different keys reject each other.",
+    location: first?.origin && { file: first.origin.file },
+  };
+}
+
+const talosHints: ReadonlyMap<string, string> = new Map([
+  ["version_downgrade", "Check that the older version knows every field of the config."],
+  ["secureboot_installer_lost", "Use the installer whose name ends in -secureboot."],
+]);
+
+function noteTalos(head: DesiredNode, { image = "" }: DesiredNode, version: string): readonly Note[] {
+  if (parseTalosVersion(version) === undefined) return [];
+
+  const notes = checkImageChange(head, { version, secureBoot: image.includes("-secureboot") });
+  return notes.map((note) => ({ ...note, hint: talosHints.get(note.code) ?? note.hint }));
+}
+
+function noteKubernetes(head: DesiredNode, base: DesiredNode): readonly Note[] {
+  const changes = compareKubernetes(head, base.config).filter(({ live }) => live !== undefined);
+
+  return [...Map.groupBy(changes, changeText)].flatMap(([message, alike]): readonly Note[] => {
+    const isPartial = alike.length < componentsOf(head).length;
+    const hint = isPartial ? `Only for ${alike.map(({ component }) => component).join(", ")}.` : undefined;
+    const change: Note = { code: "kubernetes_change", severity: "info", message, hint, location: alike[0]?.origin };
+    return [change, ...alike.slice(0, 1).flatMap(checkKubernetesStep)];
+  });
+}
+
+/** https://kubernetes.io/releases/version-skew-policy/ */
+function checkKubernetesStep({ live = "", desired = "", origin: location }: KubernetesChange): readonly Note[] {
+  const [from, to] = [live, desired].map(parseTalosVersion);
+  if (from === undefined || to === undefined) return [];
+
+  if (compareTalosVersions(to, from) < 0) {
+    const message = `Kubernetes ${desired} is older than ${live}`;
+    const hint = "Kubernetes doesn't support a downgrade to an older minor version.";
+    const isMinor = minorDistance(from, to) !== 0;
+    return [{ code: "kubernetes_downgrade", severity: "warning", message, hint: isMinor ? hint : undefined, location }];
+  }
+  if ((minorDistance(from, to) ?? 0) <= 1) return [];
+
+  const message = `From Kubernetes ${live} to ${desired} skips a minor version`;
+  const hint = `Upgrade to ${from.major}.${from.minor + 1} first.`;
+  return [{ code: "kubernetes_skips_minor", severity: "warning", message, hint, location }];
+}

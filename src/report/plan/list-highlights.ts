@@ -1,0 +1,76 @@
+/** What a plan means, in a few lines above its table. Markdown and the terminal only format them. */
+import type { SafeImage, SafeLocation, SafePlan, SafeText } from "../../redaction/redacted.ts";
+import { collectNotes, isHighlight, nameUpgrade, needsUpgrade, rebootsText } from "./summarize-plan.ts";
+
+export interface Highlight {
+  /** `Talos 1.13.8 → 1.13.9` */
+  readonly title: string;
+  readonly nodes: readonly SafeText[];
+  /** What happens to the nodes: `3 nodes reboot` */
+  readonly effect?: string;
+  readonly details?: string;
+  readonly locations: readonly SafeLocation[];
+  readonly releaseNotes?: string;
+  /** The image to install, if the diff may not show it. */
+  readonly image?: string;
+}
+
+/** Lists the upgrades of Talos and Kubernetes, added and removed nodes, and re-encrypted secrets. */
+export function listHighlights(plan: SafePlan): readonly Highlight[] {
+  return [...listUpgrades(plan), ...listNotes(plan)];
+}
+
+function listUpgrades(plan: SafePlan): readonly Highlight[] {
+  const describe = ({ image }: { readonly image: SafeImage }) => ({
+    title: nameUpgrade(image),
+    details: describeImage(image),
+    releaseNotes: image.upgrade.startsWith("version") ? talosNotes(image.desiredVersion ?? "") : undefined,
+    image: plan.mode === "live" && image.upgrade !== "discard" ? image.desiredImage : undefined,
+  });
+
+  const groups = Map.groupBy(plan.nodes.filter(needsUpgrade), (node) => JSON.stringify(describe(node)));
+  return [...groups.values()].flatMap((members) => {
+    const nodes = members.map(({ name }) => name);
+    const effect = rebootsText(nodes.length);
+    return members.slice(0, 1).map((first) => ({ ...describe(first), nodes, effect, locations: [] }));
+  });
+}
+
+function describeImage({ upgrade, reasons, liveVersion, liveSchematic, desiredSchematic }: SafeImage) {
+  if (upgrade === "discard") return `Talos ${liveVersion} stays.`;
+  if (upgrade === "version") return undefined;
+  if (reasons.length > 0) return `The new image ${reasons.join("; ")}.`;
+
+  const [from, to] = [liveSchematic, desiredSchematic].map((id) => id?.slice(0, 8) ?? "none");
+  return `The schematic changes from ${from} to ${to}. Only the ids are known, so check the extensions yourself.`;
+}
+
+function listNotes(plan: SafePlan): readonly Highlight[] {
+  const notes = collectNotes(plan).filter(({ note }) => isHighlight(note));
+
+  // Only some nodes may have a hint, such as the control plane nodes.
+  return [...Map.groupBy(notes, ({ note }) => note.message)].map(([title, shared]) => ({
+    title,
+    nodes: plan.nodes.map(({ name }) => name).filter((name) => shared.some(({ nodes }) => nodes.includes(name))),
+    details: shared.find(({ note }) => note.hint !== undefined)?.note.hint,
+    locations: shared[0]?.locations ?? [],
+    releaseNotes: kubernetesNotes(title),
+  }));
+}
+
+/** A custom build has no release notes. */
+const release = /^v?(?<version>(?<minor>\d+\.\d+)\.\d+(-(alpha|beta|rc)\.\d+)?)$/;
+
+function talosNotes(tag: string): string | undefined {
+  const version = release.exec(tag)?.groups?.["version"];
+  return version && `https://github.com/siderolabs/talos/releases/tag/v${version}`;
+}
+
+function kubernetesNotes(title: string): string | undefined {
+  const target = /^Kubernetes .+ → (.+)$/.exec(title)?.[1] ?? "";
+  const { version, minor } = release.exec(target)?.groups ?? {};
+  if (version === undefined) return undefined;
+
+  const anchor = `v${version.replaceAll(".", "")}`;
+  return `https://github.com/kubernetes/kubernetes/blob/master/CHANGELOG/CHANGELOG-${minor}.md#${anchor}`;
+}

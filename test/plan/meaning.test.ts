@@ -1,0 +1,284 @@
+import { describe, expect, test } from "vitest";
+import { chooseCluster } from "../../src/cluster/choose-cluster.ts";
+import { readSettings } from "../../src/cluster/read-settings.ts";
+import { dangerRules } from "../../src/diff/dangers/find-dangers.ts";
+import { planChanges } from "../../src/plan/plan-changes.ts";
+import { checkRunOutput } from "../../src/report/plan/check-run-output.ts";
+import { renderComment } from "../../src/report/plan/render-comment.ts";
+import { renderTerminal } from "../../src/report/plan/render-terminal.ts";
+import { resultJson } from "../../src/report/plan/result-json.ts";
+import { memoryFiles } from "../support/memory-files.ts";
+
+type Files = Readonly<Record<string, string | undefined>>;
+
+const cp = (host: string, ip: number) => ({ host, ip: `192.0.2.${ip}`, role: "control-plane" });
+const nodes = [cp("garden-fig-01", 11), cp("garden-fig-02", 12), { ...cp("garden-pea-01", 21), role: "worker" }];
+
+function topf(values: object = {}): Files {
+  const cluster = { clusterName: "garden", clusterEndpoint: "https://192.0.2.10:6443", nodes };
+  const versions = { talosVersion: "v1.13.8", kubernetesVersion: "v1.35.2", schematicId: "@schematic.yaml" };
+  return { "topf.yaml": JSON.stringify({ ...cluster, ...versions, ...values }, null, 2) };
+}
+
+function schematic(extension: string, more: object = {}): Files {
+  const systemExtensions = { officialExtensions: [`siderolabs/${extension}`] };
+  return { "schematic.yaml": JSON.stringify({ customization: { systemExtensions, ...more } }) };
+}
+
+/** A bundle whose ciphertexts depend on `round`, or on `edits` for single values. */
+function bundle(round: string, edits: Readonly<Record<string, string>> = {}): string {
+  const value = (name: string) =>
+    `ENC[AES256_GCM,data:${btoa(name + (edits[name] ?? round))},iv:aXY=,tag:dA==,type:str]`;
+  const pair = (name: string) => ({ crt: value(`${name}.crt`), key: value(`${name}.key`) });
+  const certs = Object.fromEntries(["os", "etcd", "k8s", "k8saggregator"].map((name) => [name, pair(name)]));
+  return JSON.stringify({
+    cluster: { id: value("id"), secret: value("secret") },
+    secrets: { bootstraptoken: value("bootstrap"), secretboxencryptionsecret: value("secretbox") },
+    trustdinfo: { token: value("token") },
+    certs: { ...certs, k8sserviceaccount: { key: value("account") } },
+    sops: { mac: value("mac") },
+  });
+}
+
+const patch = (machine: object, file = "all/patch.yaml"): Files => ({ [file]: JSON.stringify({ machine }) });
+
+const repository: Files = {
+  ...topf(),
+  ...schematic("zfs"),
+  ...patch({ install: { disk: "/dev/vda" } }, "all/disk.yaml"),
+  "secrets.yaml": bundle("1"),
+};
+
+/** Compares two edits of the repository offline, and renders the plan in every format. */
+async function diff(inHead: Files, inBase: Files = {}, main: object = { config: { topf: "topf.yaml" } }) {
+  const open = (edits: Files) => memoryFiles(JSON.parse(JSON.stringify({ ...repository, ...edits })));
+  const [base, files] = [open(inBase), open({ ...inBase, ...inHead })];
+  const settings = memoryFiles({ ".github/talos-chatops.yaml": JSON.stringify({ clusters: { main } }) });
+  const cluster = chooseCluster(await readSettings(settings, { nodesFrom: files }), {});
+
+  const request = { cluster, files, base, selectors: ["all"], command: "diff all" };
+  const { safe } = await planChanges(request, {}, new AbortController());
+  return {
+    comment: renderComment(safe, {}).join(""),
+    check: checkRunOutput(safe, {}),
+    terminal: renderTerminal(safe, { color: false, width: 200 }),
+    json: resultJson(safe),
+  };
+}
+
+const count = (text: string, part: string) => text.split(part).length - 1;
+
+describe("an upgrade of Talos", () => {
+  test("is named first in every format, with its reboots and release notes", async () => {
+    const { comment, check, terminal, json } = await diff(topf({ talosVersion: "v1.13.9" }));
+
+    const url = "https://github.com/siderolabs/talos/releases/tag/v1.13.9";
+    const line = `- **Talos 1.13.8 → 1.13.9**: 3 nodes reboot. [Release notes](${url})`;
+    expect(comment.split("\n").slice(0, 3)).toEqual([
+      "## Talos plan for `main`: Talos 1.13.8 → 1.13.9, 3 nodes reboot",
+      "",
+      line,
+    ]);
+    expect(check).toMatchObject({ title: "Talos 1.13.8 → 1.13.9, 3 nodes reboot", conclusion: "success" });
+    expect(check.summary).toContain(line);
+    expect(terminal).toContain(`Talos 1.13.8 → 1.13.9: 3 nodes reboot.\n  ${url}`);
+    expect(json.nodes[0]?.image).toMatchObject({ upgrade: "version", liveVersion: "v1.13.8" });
+  });
+
+  test("is named in the documents of Talos 1.14", async () => {
+    const base = { ...topf({ talosVersion: "v1.14.0" }), "all/disk.yaml": undefined };
+
+    const { comment, check } = await diff(topf({ talosVersion: "v1.14.1" }), base);
+
+    expect(comment).toContain("UnattendedInstallConfig");
+    expect(check.title).toContain("Talos 1.14.0 → 1.14.1");
+  });
+
+  test("names the extensions and kernel arguments of the new image", async () => {
+    const { comment, check } = await diff(schematic("iscsi-tools", { extraKernelArgs: ["quiet"] }));
+
+    expect(check.title).toBe("new Talos image, 3 nodes reboot");
+    expect(comment).toContain(
+      "The new image adds the extension iscsi-tools; removes the extension zfs; adds the kernel argument quiet.",
+    );
+  });
+
+  test("names them also if the install image doesn't follow the schematic file", async () => {
+    const pinned = patch({ install: { image: `factory.talos.dev/metal-installer/${"a".repeat(64)}:v1.13.8` } });
+
+    const { comment, json } = await diff(schematic("iscsi-tools"), pinned);
+
+    expect(comment).toContain("adds the extension iscsi-tools");
+    expect(comment).toContain("The install image names schematic aaaaaaaa");
+    expect(json.changed).toBe(true);
+  });
+
+  test("says that only the ids are known, if no file has the schematics", async () => {
+    const [before, after] = ["a", "b"].map((digit) => topf({ schematicId: digit.repeat(64) }));
+
+    const { comment } = await diff({ ...after }, before);
+
+    expect(comment).toContain("The schematic changes from aaaaaaaa to bbbbbbbb. Only the ids are known");
+  });
+
+  test("names the nodes, if only some get it", async () => {
+    const { comment } = await diff(topf({ nodes: [{ ...nodes[0], talosVersion: "v1.13.9" }, ...nodes.slice(1)] }));
+
+    expect(comment).toContain("**Talos 1.13.8 → 1.13.9**: 1 node reboots (`garden-fig-01`).");
+  });
+});
+
+describe("an upgrade of Kubernetes", () => {
+  test("is named once, with its release notes", async () => {
+    const { comment, check } = await diff(topf({ kubernetesVersion: "v1.35.3" }));
+
+    expect(check.title).toBe("Kubernetes 1.35.2 → 1.35.3, 3 of 3 nodes change");
+    expect(count(comment, "CHANGELOG/CHANGELOG-1.35.md#v1353")).toBe(1);
+    expect(comment).not.toContain("### Notes");
+  });
+
+  test("says if it leaves components out", async () => {
+    const { comment } = await diff(patch({ kubelet: { image: "ghcr.io/siderolabs/kubelet:v1.35.3" } }));
+
+    expect(comment).toContain("**Kubernetes 1.35.2 → 1.35.3**: all 3 nodes. Only for kubelet.");
+  });
+});
+
+test.for([
+  { values: { talosVersion: "v1.13.7" }, from: {}, warning: "v1.13.7 is older than" },
+  { values: {}, from: { talosVersion: "v1.11.6", kubernetesVersion: "v1.34.1" }, warning: "skips 1 minor version" },
+  { values: { kubernetesVersion: "v1.34.2" }, from: {}, warning: "Kubernetes v1.34.2 is older than v1.35.2" },
+  { values: {}, from: { kubernetesVersion: "v1.33.2" }, warning: "v1.33.2 to v1.35.2 skips a minor version" },
+])("a doubtful step is warned of once: $warning", async ({ values, from, warning }) => {
+  const { comment } = await diff(topf(values), topf(from));
+
+  expect(count(comment, warning)).toBe(1);
+});
+
+test("added and removed nodes are named, and a removed node's config isn't shown", async () => {
+  const added = await diff(topf({ nodes: [...nodes, cp("garden-fig-03", 13)] }));
+  const removed = await diff(topf({ nodes: nodes.slice(0, 2) }));
+
+  expect(added.check.title).toBe("1 node added");
+  expect(added.comment).toContain("| `garden-fig-03` | control plane | 🟡 **added** |");
+  expect(added.comment).toContain("```diff");
+  expect(removed.check.title).toBe("1 node removed");
+  expect(removed.comment).toContain("- **Removed from the repository**: `garden-pea-01`.");
+  expect(removed.comment).not.toContain("```diff");
+  expect(removed.json.nodes[2]).toMatchObject({ state: "changed", presence: "removed" });
+});
+
+describe("encrypted secrets", () => {
+  test("that are all re-encrypted are one note, and never count as unchanged", async () => {
+    const { comment, check, json } = await diff({ "secrets.yaml": bundle("2") });
+
+    expect(check.title).toBe("secrets were re-encrypted");
+    expect(count(comment, "can't tell whether their values changed")).toBe(1);
+    expect(comment).not.toMatch(/```diff|unchanged|no changes|### Notes|reboot/);
+    expect(json.changed).toBe(true);
+  });
+
+  test("that are re-encrypted hide no other change", async () => {
+    const { comment, check } = await diff({ "secrets.yaml": bundle("2"), ...patch({ sysctls: { "vm.a": "1" } }) });
+
+    expect(check.title).toBe("secrets were re-encrypted, 3 of 3 nodes change");
+    expect(comment).toContain("1 change · +2 −0");
+  });
+
+  test("name the field, and its danger, if only one changes", async () => {
+    const { comment } = await diff({ "secrets.yaml": bundle("1", { token: "2" }) });
+
+    expect(comment).toContain("The encrypted value of machine.token changes");
+    expect(comment).toContain("A join token changes (machine.token)");
+    expect(comment).not.toContain("re-encrypted");
+  });
+
+  test.for([
+    { base: undefined, head: bundle("1"), title: "the secrets bundle is now in Git" },
+    { base: bundle("1"), head: undefined, title: "the secrets bundle is no longer readable in Git" },
+  ])("are one note if $title", async ({ base, head, title }) => {
+    const { comment, check } = await diff({ "secrets.yaml": head }, { "secrets.yaml": base });
+
+    expect(check.title).toBe(title);
+    expect(comment).not.toMatch(/```diff|CA changes/);
+  });
+
+  test("that move to a secret store are one warning", async () => {
+    const inStore = bundle("1").replace(/ENC\[[^\]]+\]/g, (_, at) => `op://home/talos/key${at}`);
+
+    const { comment } = await diff({ "secrets.yaml": inStore.replace('"sops"', '"other"') });
+
+    expect(count(comment, "keys and tokens change, or are read from another place")).toBe(1);
+    expect(comment).not.toContain("CA changes");
+  });
+});
+
+describe("the notes of an offline diff", () => {
+  const ourCommands = /\/talos |--allow|--image|`(sync|reboot|upgrade)/;
+
+  test("name none of our commands", async () => {
+    const install = { disk: "/dev/vdb", wipe: true, extraKernelArgs: ["quiet"] };
+    const edits = JSON.stringify({ machine: { install }, cluster: { proxy: { mode: "ipvs" } } });
+
+    const { comment } = await diff({
+      ...topf({ talosVersion: "v1.13.7", kubernetesVersion: "v1.35.3" }),
+      "all/patch.yaml": edits,
+    });
+
+    expect(comment).toMatch(/The install disk changes.*older than/s);
+    expect(comment).toMatch(/Not yet active.*cluster\.proxy\.mode/);
+    expect(comment).not.toMatch(ourCommands);
+    expect(dangerRules.map(({ reason }) => reason).join()).not.toMatch(ourCommands);
+  });
+
+  test("leave out a warning that the base has too", async () => {
+    const doubtful = patch({ network: { nameservers: ["dns.example"] } }, "all/dns.yaml");
+
+    expect((await diff(doubtful)).comment).toContain("should be");
+    expect((await diff(patch({ sysctls: { "vm.a": "1" } }), doubtful)).comment).not.toContain("should be");
+  });
+
+  test("say nothing about contacting a node", async () => {
+    const { comment } = await diff(topf({ nodes: [...nodes, { ...cp("garden-fig-03", 0), ip: "ref+op://a/b/ip" }] }));
+
+    expect(comment).toContain("1 node added");
+    expect(comment).not.toContain("is contacted by its name");
+  });
+
+  test("have one line for a warning that each node has from its own file, and annotate each file", async () => {
+    const [first, second] = ["garden-fig-01", "garden-fig-02"].map((name) =>
+      patch({ network: { nameservers: ["dns.example"] } }, `node/${name}/dns.yaml`),
+    );
+
+    const { comment, check } = await diff({ ...first, ...second });
+
+    expect(count(comment, "should be")).toBe(1);
+    expect(comment).toContain("**garden-fig-01, garden-fig-02**: machine.network.nameservers");
+    expect(check.annotations.filter(({ level }) => level === "warning")).toHaveLength(2);
+  });
+});
+
+test("the names of nodes stay readable if a redacted field holds them", async () => {
+  const destination =
+    "{ endpoint: 'udp://192.0.2.50:5140', format: json_lines, extraTags: { host: {{ .Node.Host }} } }";
+  const logs = { "all/logs.yaml.tpl": `machine: { logging: { destinations: [${destination}] } }` };
+
+  const { comment, json } = await diff(topf({ nodes: nodes.slice(1) }), logs);
+
+  expect(comment).toContain("| `garden-fig-02` |");
+  expect(comment).toContain("| `garden-fig-01` |");
+  expect(json.nodes[0]).toMatchObject({ name: "garden-fig-02", address: "192.0.2.12" });
+});
+
+test.for([
+  { op: "create", path: "/etc/kubernetes/auth.yaml", conclusion: "failure" },
+  { op: "replace", path: "/var/lib/a", conclusion: "failure" },
+  { op: "create", path: "/var/lib/a", conclusion: "success" },
+  { op: "create", path: "/etc/kubernetes/manifests/a.yaml", conclusion: "success" },
+  { op: "create", path: "/etc/cri/conf.d/20-customization.part", conclusion: "success" },
+])("a file with op $op at $path makes the check a $conclusion", async ({ op, path, conclusion }) => {
+  const { check } = await diff(patch({ files: [{ op, path, content: "a" }] }));
+
+  expect(check.conclusion).toBe(conclusion);
+  expect(check.title.includes("can't boot")).toBe(conclusion === "failure");
+});
