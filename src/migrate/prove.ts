@@ -4,13 +4,13 @@ import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { desireNodes } from "../config/desire-nodes.ts";
 import { identifyNodes } from "../config/identify-nodes.ts";
 import { openRenderContext } from "../config/open-render-context.ts";
+import { type Remarks, refusal } from "../config/remarks.ts";
 import { configuredSchemes } from "../config/secrets/find-references.ts";
 import { formatPath, mapScalars, withText } from "../config/tree/config-node.ts";
 import { documentId, formatDocumentId, type MachineConfig } from "../config/tree/machine-config.ts";
 import { validateConfig } from "../config/validation/validate-config.ts";
 import { compareConfigs } from "../diff/compare-configs.ts";
 import type { Note } from "../shared/errors.ts";
-import { type Remarks, refusal } from "./remarks.ts";
 
 export interface Conversion {
   /** The new text of each file. */

@@ -4,7 +4,19 @@ import { generateConfig } from "../../config/generate/generate-config.ts";
 import type { SecretsBundle } from "../../config/generate/secrets-bundle.ts";
 import { applyPatches } from "../../config/merge/apply-patches.ts";
 import { readPatchDocuments } from "../../config/merge/parse-patch.ts";
+import { refusal } from "../../config/remarks.ts";
 import { adaptReferences } from "../../config/sops/adapt-references.ts";
+import { fieldPatches } from "../../config/talhelper/field-patches.ts";
+import { type TalhelperNode, talosVersion, withNodeValues } from "../../config/talhelper/read-node.ts";
+import { type Patch, type PatchScope, readPatch, topicOf } from "../../config/talhelper/read-patch.ts";
+import {
+  entriesOf,
+  flagAt,
+  type Talconfig,
+  talconfigItemsAt,
+  talconfigPlainAt,
+} from "../../config/talhelper/talconfig.ts";
+import { hasMark } from "../../config/talhelper/variables.ts";
 import { requiredAt } from "../../config/topf/topf-file.ts";
 import { buildMap, type MapData } from "../../config/tree/build-map.ts";
 import {
@@ -17,14 +29,8 @@ import {
   withText,
 } from "../../config/tree/config-node.ts";
 import { documentId, type MachineConfig } from "../../config/tree/machine-config.ts";
-import { refusal } from "../remarks.ts";
 import { checkResult } from "./check-reencoding.ts";
 import { splitComments, startPositionOf } from "./comments.ts";
-import { fieldPatches } from "./field-patches.ts";
-import { type TalhelperNode, talosVersion, withNodeValues } from "./read-node.ts";
-import { type Patch, type PatchScope, readPatch, topicOf } from "./read-patch.ts";
-import { entriesOf, flagAt, type Talconfig, talconfigItemsAt, talconfigPlainAt } from "./talconfig.ts";
-import { hasMark } from "./variables.ts";
 
 export interface ConvertedNode extends TalhelperNode {
   /** In talhelper's order. */

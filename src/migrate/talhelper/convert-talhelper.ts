@@ -4,22 +4,22 @@ import { parseDocument } from "yaml";
 import { readSettings } from "../../cluster/read-settings.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { usableName } from "../../cluster/settings-schema.ts";
-import { nodeAt } from "../../config/tree/config-node.ts";
-import { validateConfig } from "../../config/validation/validate-config.ts";
-import { formatSettings } from "../../onboarding/init/proposal.ts";
-import { proposeTopf } from "../../onboarding/init/propose-topf.ts";
-import { type Conversion, isError, withWrites } from "../prove.ts";
-import { type Remarks, refusal } from "../remarks.ts";
-import { type ConvertedNode, convertNode } from "./convert-node.ts";
-import { readNode, talosVersion } from "./read-node.ts";
-import { checkEncrypted, convertBundle } from "./secrets.ts";
+import { type Remarks, refusal } from "../../config/remarks.ts";
+import { readNode, talosVersion } from "../../config/talhelper/read-node.ts";
 import {
   readTalconfig,
   readTalhelperFile,
   type Talconfig,
   type TalhelperPaths,
   talconfigItemsAt,
-} from "./talconfig.ts";
+} from "../../config/talhelper/talconfig.ts";
+import { nodeAt } from "../../config/tree/config-node.ts";
+import { validateConfig } from "../../config/validation/validate-config.ts";
+import { formatSettings } from "../../onboarding/init/proposal.ts";
+import { proposeTopf } from "../../onboarding/init/propose-topf.ts";
+import { type Conversion, isError, withWrites } from "../prove.ts";
+import { type ConvertedNode, convertNode } from "./convert-node.ts";
+import { checkEncrypted, convertBundle } from "./secrets.ts";
 import { dnsAddress, writeTopf } from "./write-topf.ts";
 
 export interface TalhelperRequest extends TalhelperPaths {

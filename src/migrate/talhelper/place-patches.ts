@@ -2,9 +2,10 @@
  * Gives each patch its folder. talhelper applies global patches last, but topf applies them first.
  * So a patch moves to a narrower folder if it has to follow a patch there.
  */
+
+import type { Patch } from "../../config/talhelper/read-patch.ts";
 import { type ConfigNode, isEmpty, scalarAt } from "../../config/tree/config-node.ts";
 import type { ConvertedNode } from "./convert-node.ts";
-import type { Patch } from "./read-patch.ts";
 
 interface Use {
   readonly patch: Patch;

@@ -1,15 +1,15 @@
 import { posix } from "node:path";
 import { parseSecretsBundle, readSecretsBundle } from "../../config/generate/secrets-bundle.ts";
+import { refusal } from "../../config/remarks.ts";
 import { isReference } from "../../config/secrets/find-references.ts";
 import { decryptSops } from "../../config/sops/decrypt-sops.ts";
 import { parseSopsFile } from "../../config/sops/sops-file.ts";
+import { aescbcVariable } from "../../config/talhelper/field-patches.ts";
+import { isEncrypted, readTalhelperFile, type Talconfig } from "../../config/talhelper/talconfig.ts";
+import { hasMark, replaceMarks, type Variable, type Variables } from "../../config/talhelper/variables.ts";
 import { meaning, type ScalarNode, scalarsOf } from "../../config/tree/config-node.ts";
 import { parseYaml } from "../../config/tree/parse-yaml.ts";
 import { UserError } from "../../shared/errors.ts";
-import { refusal } from "../remarks.ts";
-import { aescbcVariable } from "./field-patches.ts";
-import { isEncrypted, readTalhelperFile, type Talconfig } from "./talconfig.ts";
-import { hasMark, replaceMarks, type Variable, type Variables } from "./variables.ts";
 
 /**
  * Reads the secrets bundle, and refuses it if a plain secret would be copied.

@@ -1,14 +1,14 @@
 /** Converted nodes come in. The texts of topf.yaml, its patches and its schematics go out. */
 import { posix } from "node:path";
 import { isIpAddress } from "../../config/fields/parse-scalar.ts";
+import { imageSettings, talosVersion } from "../../config/talhelper/read-node.ts";
+import type { Talconfig } from "../../config/talhelper/talconfig.ts";
+import { hasMark, replaceMarks } from "../../config/talhelper/variables.ts";
 import { emptySchematic } from "../../config/topf/read-topf-layers.ts";
 import { buildMap, buildScalar, type MapData } from "../../config/tree/build-map.ts";
 import { mapScalars, type ScalarNode, scalarAt, withText } from "../../config/tree/config-node.ts";
 import type { ConvertedNode } from "./convert-node.ts";
 import { placePatches, topfRole } from "./place-patches.ts";
-import { imageSettings, talosVersion } from "./read-node.ts";
-import type { Talconfig } from "./talconfig.ts";
-import { hasMark, replaceMarks } from "./variables.ts";
 
 const contractComment = `# talos-chatops generates the config in the form of this version, which the patches are written for.
 # Keep it when you raise talosVersion: newer versions of Talos accept this form. topf itself ignores it.

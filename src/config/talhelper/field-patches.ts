@@ -1,17 +1,9 @@
 /** The fields of talconfig.yaml come in. Patches that do the same for one node go out. */
-import { atLeast } from "../../config/images/talos-version.ts";
-import { readRequired } from "../../config/sops/read-with-references.ts";
-import { buildMap, type MapData } from "../../config/tree/build-map.ts";
-import {
-  type ConfigNode,
-  isEmpty,
-  mapChildren,
-  mapScalars,
-  nodeAt,
-  scalarAt,
-  withText,
-} from "../../config/tree/config-node.ts";
+import { atLeast } from "../images/talos-version.ts";
 import { refusal } from "../remarks.ts";
+import { readRequired } from "../sops/read-with-references.ts";
+import { buildMap, type MapData } from "../tree/build-map.ts";
+import { type ConfigNode, isEmpty, mapChildren, mapScalars, nodeAt, scalarAt, withText } from "../tree/config-node.ts";
 import { linkDocuments } from "./link-documents.ts";
 import { imageSettings, type TalhelperNode, talosVersion } from "./read-node.ts";
 import { type Patch, type PatchScope, patchPathOf, renderActions } from "./read-patch.ts";

@@ -1,9 +1,10 @@
 /** talhelper ignores unknown keys at any depth. Talos would refuse them, or start to use them. */
-import { type Field, list, object } from "../../config/fields/field.ts";
-import { childField, findField } from "../../config/fields/find-field.ts";
-import { type ConfigNode, isNull, mapChildren } from "../../config/tree/config-node.ts";
+
+import { startPositionOf } from "../../migrate/talhelper/comments.ts";
+import { type Field, list, object } from "../fields/field.ts";
+import { childField, findField } from "../fields/find-field.ts";
 import { type Remarks, refusal } from "../remarks.ts";
-import { startPositionOf } from "./comments.ts";
+import { type ConfigNode, isNull, mapChildren } from "../tree/config-node.ts";
 
 const anything: Field = { kind: "any" };
 const root = (path: string) => findField(undefined, path.split(".")) ?? anything;

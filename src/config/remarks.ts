@@ -1,5 +1,5 @@
-import type { ConfigNode } from "../config/tree/config-node.ts";
 import { type Note, UserError } from "../shared/errors.ts";
+import type { ConfigNode } from "./tree/config-node.ts";
 
 export type RemarkLocation = Pick<ConfigNode, "origin">;
 

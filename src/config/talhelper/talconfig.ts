@@ -1,23 +1,16 @@
 /** Reads talconfig.yaml with its variables and its secrets bundle. Nothing is decrypted. */
 import { posix } from "node:path";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { parseBoolean } from "../../config/fields/parse-scalar.ts";
-import { readRequired } from "../../config/sops/read-with-references.ts";
-import { parseSopsFile, type SopsFile } from "../../config/sops/sops-file.ts";
-import {
-  type ConfigNode,
-  mapChildren,
-  nodeAt,
-  type ScalarNode,
-  scalarAt,
-  withText,
-} from "../../config/tree/config-node.ts";
-import { goScalar } from "../../config/tree/go-scalar.ts";
-import { parseYaml } from "../../config/tree/parse-yaml.ts";
+import { checkSource } from "../../migrate/talhelper/check-reencoding.ts";
+import { Comments } from "../../migrate/talhelper/comments.ts";
 import { print } from "../../templates/go/values.ts";
+import { parseBoolean } from "../fields/parse-scalar.ts";
 import { type Remarks, refusal } from "../remarks.ts";
-import { checkSource } from "./check-reencoding.ts";
-import { Comments } from "./comments.ts";
+import { readRequired } from "../sops/read-with-references.ts";
+import { parseSopsFile, type SopsFile } from "../sops/sops-file.ts";
+import { type ConfigNode, mapChildren, nodeAt, type ScalarNode, scalarAt, withText } from "../tree/config-node.ts";
+import { goScalar } from "../tree/go-scalar.ts";
+import { parseYaml } from "../tree/parse-yaml.ts";
 import { dropIgnored } from "./drop-ignored.ts";
 import { hasMark, Variables } from "./variables.ts";
 

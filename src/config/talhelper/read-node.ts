@@ -1,12 +1,12 @@
 import type { Role } from "../../cluster/cluster.ts";
-import { atLeast } from "../../config/images/talos-version.ts";
-import { schematicId } from "../../config/schematic/schematic-id.ts";
-import { emptySchematic } from "../../config/topf/read-topf-layers.ts";
-import { requiredAt } from "../../config/topf/topf-file.ts";
-import { type ConfigNode, nodeAt, type ScalarNode, scalarAt, withText } from "../../config/tree/config-node.ts";
 import { renderGoTemplate } from "../../templates/go/render-go-template.ts";
 import { Struct } from "../../templates/go/values.ts";
+import { atLeast } from "../images/talos-version.ts";
 import { refusal } from "../remarks.ts";
+import { schematicId } from "../schematic/schematic-id.ts";
+import { emptySchematic } from "../topf/read-topf-layers.ts";
+import { requiredAt } from "../topf/topf-file.ts";
+import { type ConfigNode, nodeAt, type ScalarNode, scalarAt, withText } from "../tree/config-node.ts";
 import { entriesOf, flagAt, type Talconfig, talconfigPlainAt } from "./talconfig.ts";
 import { hasMark, mark, replaceMarks } from "./variables.ts";
 

@@ -1,7 +1,8 @@
 /** `networkInterfaces` come in. The documents that talhelper writes for them from Talos 1.12 on go out. */
-import type { MapData } from "../../config/tree/build-map.ts";
-import { type ConfigNode, nodeAt, scalarAt, withText } from "../../config/tree/config-node.ts";
+
 import type { Remarks } from "../remarks.ts";
+import type { MapData } from "../tree/build-map.ts";
+import { type ConfigNode, nodeAt, scalarAt, withText } from "../tree/config-node.ts";
 import { entriesOf, flagAt, talconfigItemsAt, talconfigPlainAt } from "./talconfig.ts";
 import { hasMark } from "./variables.ts";
 

@@ -1,9 +1,9 @@
 /** talhelper's `${NAME}` becomes a mark. Later, a mark becomes its value for the proof, and a template action in a file. */
 import { posix } from "node:path";
-import type { SopsFile } from "../../config/sops/sops-file.ts";
-import { childrenOf, type Origin } from "../../config/tree/config-node.ts";
+import { splitComments } from "../../migrate/talhelper/comments.ts";
 import { type RemarkLocation, type Remarks, refusal } from "../remarks.ts";
-import { splitComments } from "./comments.ts";
+import type { SopsFile } from "../sops/sops-file.ts";
+import { childrenOf, type Origin } from "../tree/config-node.ts";
 
 export interface Variable {
   readonly kind: "plain" | "encrypted" | "shell";
