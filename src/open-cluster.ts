@@ -8,6 +8,7 @@ import type { SnapshotOptions } from "./adapters/snapshots/open-snapshots.ts";
 import type { TalosConnection, TalosOptions } from "./adapters/talos/connect-talos.ts";
 import type { TalosconfigRequest } from "./adapters/talos/writing/issue-talosconfig.ts";
 import type { Cluster, Node } from "./cluster/cluster.ts";
+import { isGenerated } from "./cluster/layouts.ts";
 import type { RepositoryFiles } from "./cluster/repository-files.ts";
 import { identifyNodes } from "./config/identify-nodes.ts";
 import { openRenderContext } from "./config/open-render-context.ts";
@@ -126,9 +127,8 @@ export async function openStores(
   const configured = createSecretStores(cluster.secrets, options);
 
   // The first store of a scheme is used. vals would read topf's files from the disk instead of the planned revision.
-  const isGenerated = cluster.config.topf !== undefined || cluster.config.generate !== undefined;
   const sops = openSopsStore(files, options.environment);
-  const stores = isGenerated ? [sops, ...configured] : [...configured, sops];
+  const stores = isGenerated(cluster.config) ? [sops, ...configured] : [...configured, sops];
   return stores.map((store) => withListeners(store, options));
 }
 

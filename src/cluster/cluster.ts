@@ -18,6 +18,8 @@ export interface NodeEntry {
   readonly rebootMode?: RebootMode;
   /** What `{node}` stands for in paths (default: the name). */
   readonly fileName?: string;
+  /** The index of its entry in talconfig.yaml. */
+  readonly position?: number;
   /** Replaces the cluster's schematic. */
   readonly schematic?: string;
   readonly variables: Readonly<Record<string, string>>;
@@ -56,9 +58,11 @@ export interface GenerateSettings {
 }
 
 export interface ConfigSources {
-  /** The file that the config starts from: a template, topf.yaml, or the secrets bundle of `generate`. */
+  /** The file that the config starts from: a template, topf.yaml, talconfig.yaml, or the secrets bundle of `generate`. */
   readonly base: string;
   readonly topf?: string;
+  readonly talhelper?: string;
+  readonly envFiles?: readonly string[];
   readonly secretsBundle?: string;
   readonly generate?: GenerateSettings;
   readonly patches: readonly PatchLayer[];
@@ -95,7 +99,7 @@ export interface Cluster {
   readonly nodes: readonly NodeEntry[];
   /** The nodes at the revision of the settings. Unlike `nodes`, a pull request can't change them. */
   readonly defaultBranchNodes: readonly NodeEntry[];
-  /** The nodes come from file names or topf.yaml, because the settings don't list them. */
+  /** The nodes come from file names, topf.yaml or talconfig.yaml, because the settings don't list them. */
   readonly findsNodes: boolean;
   /** Where machines listen until they have a config, by node name. Default: the node's address. */
   readonly maintenanceAddresses?: Readonly<Record<string, string>>;

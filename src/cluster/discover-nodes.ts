@@ -1,24 +1,24 @@
 import { UserError } from "../shared/errors.ts";
 import type { Cluster, ConfigSources, NodeEntry, PatchLayer, Role } from "./cluster.ts";
+import { hasNodeList } from "./layouts.ts";
 import type { RepositoryFiles } from "./repository-files.ts";
 
 export interface DiscoveredNodes {
   readonly nodes: readonly NodeEntry[];
   /** Nodes with a file in the folders of both roles. */
   readonly ambiguous: readonly { readonly name: string; readonly paths: readonly string[] }[];
-  /** Why topf.yaml gives no nodes. It isn't thrown: a broken base revision must not block its fix. */
+  /** Why topf.yaml or talconfig.yaml gives no nodes. It isn't thrown: a broken base revision must not block its fix. */
   readonly problem?: UserError;
 }
 
-/** Reads the nodes from topf.yaml, or finds one for each file that matches a patch path with `{node}`. */
+/** Reads the nodes from topf.yaml or talconfig.yaml, or finds one for each file that matches a patch path with `{node}`. */
 export async function discoverNodes(
   config: ConfigSources,
   files: RepositoryFiles,
   options: { readonly signal?: AbortSignal } = {},
 ): Promise<DiscoveredNodes> {
-  if (config.topf !== undefined) {
-    const { readTopfNodes } = await import("./read-topf-nodes.ts");
-    const nodes = await readTopfNodes(config.topf, files, options);
+  if (hasNodeList(config)) {
+    const nodes = await readListedNodes(config, files, options);
     if (nodes instanceof UserError) return { nodes: [], ambiguous: [], problem: nodes };
     return { nodes, ambiguous: [] };
   }
@@ -42,6 +42,20 @@ export async function discoverNodes(
     nodes: [...found.values()].map(({ entry }) => entry).sort((a, b) => compareNames(a.name, b.name)),
     ambiguous: [...ambiguous].map(([name, paths]) => ({ name, paths: [...paths] })),
   };
+}
+
+async function readListedNodes(
+  config: ConfigSources,
+  files: RepositoryFiles,
+  options: { readonly signal?: AbortSignal },
+) {
+  if (config.talhelper !== undefined) {
+    const { readTalhelperNodes } = await import("./read-talhelper-nodes.ts");
+    return readTalhelperNodes(config.talhelper, config, files, options);
+  }
+
+  const { readTopfNodes } = await import("./read-topf-nodes.ts");
+  return readTopfNodes(config.base, files, options);
 }
 
 /** Returns the deepest folder before the first placeholder. */

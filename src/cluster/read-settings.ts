@@ -1,10 +1,12 @@
 /** Reads the settings file, applies defaults, and discovers nodes that it doesn't list. */
+
 import { isPair, LineCounter, parseDocument, visit } from "yaml";
 import * as z from "zod/mini";
 import { UserError } from "../shared/errors.ts";
 import type { Cluster, ConfigSources, HealthCheck, NodeEntry, PatchLayer, Settings } from "./cluster.ts";
 import { discoverNodes } from "./discover-nodes.ts";
 import { findWrongRule } from "./find-wrong-rule.ts";
+import { hasNodeList } from "./layouts.ts";
 import { toBot, toOperations, toPermissions } from "./operation-settings.ts";
 import type { RepositoryFiles } from "./repository-files.ts";
 import { type SettingsDocument, settingsError, settingsProblem } from "./settings-problem.ts";
@@ -159,15 +161,15 @@ async function completeCluster(
   };
 }
 
-const settingsWithTopf = ["topf", "secretsBundle", "variables", "todo"];
+const settingsWithNodeList = ["secretsBundle", "variables", "todo"];
 
 function toSources(source: SettingsDocument, path: readonly string[], raw: RawCluster["config"]): ConfigSources {
-  const { patches = [], topf, generate, base = topf ?? generate?.secretsBundle } = raw;
+  const { patches = [], topf, talhelper, generate, base = topf ?? talhelper ?? generate?.secretsBundle } = raw;
   if (base === undefined) {
     throw settingsError(source, {
       path: [...path, "base"],
       message: "is missing",
-      hint: "Set base, topf or generate.",
+      hint: "Set base, topf, talhelper or generate.",
     });
   }
 
@@ -182,15 +184,17 @@ function toSources(source: SettingsDocument, path: readonly string[], raw: RawCl
   return { variables: {}, definitions: {}, ...raw, base, roleNames, patches: patches.map(toLayer) };
 }
 
-type Layout = "topf" | "generate" | "base";
+type Layout = "topf" | "talhelper" | "generate" | "base";
 
-function layoutOf({ topf, generate }: RawCluster["config"]): Layout {
+function layoutOf({ topf, talhelper, generate }: RawCluster["config"]): Layout {
   if (topf) return "topf";
+  if (talhelper) return "talhelper";
   return generate ? "generate" : "base";
 }
 
 function isUsedBy(layout: Layout, key: string): boolean {
-  if (layout === "topf") return settingsWithTopf.includes(key);
+  if (key === "envFiles") return layout === "talhelper";
+  if (layout === "topf" || layout === "talhelper") return key === layout || settingsWithNodeList.includes(key);
   if (key === "base") return layout === "base";
   return key !== "secretsBundle";
 }
@@ -212,7 +216,7 @@ async function findNodes(
 ): Promise<readonly NodeEntry[]> {
   const place = ["clusters", cluster, "config", "patches"];
   const patterns = config.patches.map((patch) => patch.path).filter((path) => path.includes("{node}"));
-  if (patterns.length === 0 && config.topf === undefined) {
+  if (patterns.length === 0 && !hasNodeList(config)) {
     throw settingsError(source, {
       path: ["clusters", cluster],
       message: "names no nodes",

@@ -28,7 +28,7 @@ const nodeName = name.check(
   z.refine((text) => !reserved.has(text), "must not be all, controlplane or workers: these words are selectors"),
 );
 
-const addressPattern = /^([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|[0-9A-Fa-f]*:[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*)$/;
+export const addressPattern = /^([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|[0-9A-Fa-f]*:[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*)$/;
 const addressRule = "must be a host name or an IP address, without a port or prefix length";
 const address = matching(addressPattern, addressRule);
 
@@ -67,9 +67,14 @@ const generate = z.strictObject({
 });
 
 const config = z.strictObject({
-  base: optional(path, "Template of the machine config that all nodes share. Set one of base, topf and generate."),
+  base: optional(
+    path,
+    "Template of the machine config that all nodes share. Set one of base, topf, talhelper and generate.",
+  ),
   topf: optional(path, "Path of topf.yaml."),
-  secretsBundle: optional(path, "Replaces secretsPath and secretsProvider of topf.yaml."),
+  talhelper: optional(path, "Path of talconfig.yaml."),
+  envFiles: optional(z.array(path), "Replaces talenv.yaml and talenv.sops.yaml, like talhelper's --env-file."),
+  secretsBundle: optional(path, "Replaces talsecret.sops.yaml, or secretsPath and secretsProvider of topf.yaml."),
   generate: optional(generate, "Options of talosctl gen config. Its result takes the place of base."),
   patches: optional(
     z.array(patchPath),
@@ -321,7 +326,7 @@ const cluster = z.strictObject({
   config: config.check(
     z.meta({
       description: "The files that make up a node's config.",
-      oneOf: ["base", "topf", "generate"].map((key) => ({ required: [key] })),
+      oneOf: ["base", "topf", "talhelper", "generate"].map((key) => ({ required: [key] })),
     }),
   ),
   nodes: optional(

@@ -1,7 +1,9 @@
 /** Reads each node's role and address from its patches, unless the settings have them. */
+
 import pMap from "p-map";
 import type { Cluster, Node, NodeEntry, Role } from "../cluster/cluster.ts";
 import { discoverNodes, layerPath, nodeSources } from "../cluster/discover-nodes.ts";
+import { hasNodeList } from "../cluster/layouts.ts";
 import { UserError } from "../shared/errors.ts";
 import { isIpAddress } from "./fields/parse-scalar.ts";
 import { findAddress } from "./find-address.ts";
@@ -18,9 +20,9 @@ export type IdentifiedNode = Node | { readonly name: string; readonly error: Use
 /** Files may come from the GitHub API, which has rate limits. */
 const concurrency = 16;
 
-/** Determines the role and address of every node: from the settings, its patches or topf.yaml. */
+/** Determines the role and address of every node: from the settings, its patches, topf.yaml or talconfig.yaml. */
 export async function identifyNodes(cluster: Cluster, context: RenderContext): Promise<readonly IdentifiedNode[]> {
-  if (cluster.config.topf !== undefined) return identifyTopfNodes(cluster, context);
+  if (hasNodeList(cluster.config)) return identifyListedNodes(cluster, context);
 
   const isComplete = cluster.nodes.every((node) => node.role !== undefined && node.address !== undefined);
   const shared = isComplete ? [] : await renderShared(cluster, { name: "", variables: {} }, context);
@@ -30,7 +32,7 @@ export async function identifyNodes(cluster: Cluster, context: RenderContext): P
   });
 }
 
-async function identifyTopfNodes(
+async function identifyListedNodes(
   { config, nodes }: Cluster,
   context: RenderContext,
 ): Promise<readonly IdentifiedNode[]> {
@@ -43,7 +45,7 @@ async function identifyTopfNodes(
     const hint = "Add it there, or remove it from the settings.";
     return {
       name,
-      error: found.problem ?? new UserError(`${config.topf} has no node ${name}`, { code: "node_unknown", hint }),
+      error: found.problem ?? new UserError(`${config.base} has no node ${name}`, { code: "node_unknown", hint }),
     };
   });
 }

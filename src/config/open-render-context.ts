@@ -1,4 +1,5 @@
 import type { Cluster } from "../cluster/cluster.ts";
+import { hasNodeList } from "../cluster/layouts.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import {
   Float,
@@ -16,7 +17,7 @@ export interface RenderContext {
   readonly templates: TemplateSettings;
   /** Needed only for a schematic whose id can't be computed offline. */
   readonly factory?: ImageFactory;
-  /** With topf, the running version decides the form of the config (default: the version in Git). */
+  /** With topf and talhelper, the running version decides the form of the config (default: the version in Git). */
   readonly runningVersion?: string;
   /** Placeholders stand for what the repository lacks, such as a secrets bundle. Only an offline diff sets this. */
   readonly allowsPlaceholders?: boolean;
@@ -49,7 +50,7 @@ export async function openRenderContext(
 
 /** Returns the notes about Jinja's settings, if the cluster uses Jinja. */
 export function templateNotes({ config }: Cluster, { templates }: RenderContext): TemplateSettings["notes"] {
-  return config.topf === undefined ? templates.notes : [];
+  return hasNodeList(config) ? [] : templates.notes;
 }
 
 function once<Result>(cache: Map<string, Result>, key: string, compute: () => Result): Result {

@@ -3,13 +3,15 @@ import type { ConfigNode } from "./tree/config-node.ts";
 
 export type RemarkLocation = Pick<ConfigNode, "origin">;
 
-/** Creates the error for something that can't be converted, at its place in the old files. */
+/** Creates the error for something that can't be read or converted, at its file and line. */
 export function refusal({ origin }: RemarkLocation, message: string, hint: string): UserError {
   return new UserError(message, { code: "config_invalid", hint, location: origin });
 }
 
 /** Collects problems, so that one run lists them all. Nodes share files, so each is kept once. */
 export class Remarks {
+  /** The first refusal, for a caller that stops at one. It has a location, if one is known. */
+  firstError: UserError | undefined;
   private readonly notes = new Map<string, Note>();
 
   get all(): readonly Note[] {
@@ -29,7 +31,9 @@ export class Remarks {
   }
 
   refuse({ code, message, hint, location }: UserError, place?: RemarkLocation): void {
-    this.add({ code, severity: "error", message, hint, location: location ?? place?.origin });
+    const problem = { code, hint, location: location ?? place?.origin };
+    this.firstError ??= new UserError(message, problem);
+    this.add({ ...problem, severity: "error", message });
   }
 
   /**
@@ -47,3 +51,7 @@ export class Remarks {
     }
   }
 }
+
+/** Returns where a value starts in its file: for a map or list, at its key if it has one. */
+export const startPositionOf = (node: ConfigNode) =>
+  node.kind === "scalar" ? node.origin : (node.keyOrigin ?? node.origin);

@@ -2,6 +2,7 @@
 
 import type { Cluster, Node, PatchLayer } from "../cluster/cluster.ts";
 import { layerPath, type NodeSources, nodeSources } from "../cluster/discover-nodes.ts";
+import { isGenerated } from "../cluster/layouts.ts";
 import { type Note, UserError } from "../shared/errors.ts";
 import type { RenderedText } from "../templates/jinja/index.ts";
 import type { ConfigLayers, DesiredNode, DesiredSchematic } from "./desired-node.ts";
@@ -46,7 +47,6 @@ async function buildNode(cluster: Cluster, node: Node, context: RenderContext): 
   const image = readInstallImage(merged.config);
 
   const schemes = [...configuredSchemes(cluster.secrets), ...(context.allowsPlaceholders ? [placeholderScheme] : [])];
-  const isGenerated = cluster.config.topf !== undefined || cluster.config.generate !== undefined;
   return {
     node,
     config: merged.config,
@@ -62,7 +62,7 @@ async function buildNode(cluster: Cluster, node: Node, context: RenderContext): 
         role: node.role,
         secretSchemes: schemes,
       })),
-      ...checkNewerTalos(talosVersion ?? image?.tag ?? "", { isGenerated }),
+      ...checkNewerTalos(talosVersion ?? image?.tag ?? "", { isGenerated: isGenerated(cluster.config) }),
       ...checkInstallSchematic(image, schematic),
     ],
   };
@@ -88,7 +88,11 @@ export function refuseUnfinished({ variables, definitions, todo = [] }: NodeSour
 }
 
 async function readLayers(cluster: Cluster, node: Node, context: RenderContext): Promise<ConfigLayers> {
-  const { topf, generate } = cluster.config;
+  const { topf, talhelper, generate } = cluster.config;
+  if (talhelper !== undefined) {
+    const { readTalhelperLayers } = await import("./talhelper/read-talhelper-layers.ts");
+    return readTalhelperLayers(talhelper, cluster, node, context);
+  }
   if (topf !== undefined) {
     const { readTopfLayers } = await import("./topf/read-topf-layers.ts");
     return readTopfLayers(topf, cluster, node, context);
@@ -101,7 +105,7 @@ async function readLayers(cluster: Cluster, node: Node, context: RenderContext):
   if (cluster.config.base.includes("{node}") && (await context.files.read(file, context)) === undefined) {
     throw new UserError(`Cannot find the node's config ${cluster.config.base}`, {
       code: "file_missing",
-      hint: "If a tool generates it, run that first, such as talhelper genconfig.",
+      hint: "Correct config.base in the settings. If a tool generates the file, run that first.",
     });
   }
 

@@ -14,7 +14,7 @@ export async function watchedPaths(
   files: RepositoryFiles,
   settingsPath: string,
 ): Promise<readonly string[]> {
-  const { base, patches, schematic, secretsBundle, topf, definitionFiles = [] } = config;
+  const { base, patches, schematic, secretsBundle, topf, talhelper, envFiles = [], definitionFiles = [] } = config;
   const templates = [base, schematic, ...patches.map(({ path }) => path), ...nodes.map((node) => node.schematic)];
   const values = [config.variables, config.definitions, { ...config.generate }, ...nodes.map((node) => node.variables)];
 
@@ -24,6 +24,8 @@ export async function watchedPaths(
     ...definitionFiles.map((file) => (file.includes("{") ? folderOf(file) : file)),
     ...values.flatMap((definitions) => [...valueFiles({ variables: {}, definitions })]),
     ...(topf === undefined ? [] : await namedByTopf(topf, files)),
+    ...(talhelper === undefined ? [] : await namedByTalconfig(talhelper, files)),
+    ...envFiles,
     secretsBundle,
     settingsPath,
     ".minijinja.toml",
@@ -44,4 +46,13 @@ async function namedByTopf(file: string, files: RepositoryFiles): Promise<readon
   const schematics = [topf.root, ...topf.nodes].map((map) => plainAt(map, "schematicId")?.text.split("@")[1]);
   const named = [...["patchesDir", "secretsPath"].map((key) => plainAt(topf.root, key)?.text), ...schematics];
   return [...used.keys(), ...named.flatMap((text) => (text === undefined ? [] : pathOf(topf, { text })))];
+}
+
+/** Lists the patches and files that a talconfig names outside its folder. A path with a variable ends before it. */
+async function namedByTalconfig(file: string, files: RepositoryFiles): Promise<readonly string[]> {
+  const text = (await files.read(file)) ?? "";
+  const paths = text.match(/(?<=["'@\s])(?:\.\/)?\.\.\/[^\s"',\]]*/g) ?? [];
+  return paths
+    .map((path) => posix.join(posix.dirname(file), path))
+    .map((path) => (path.includes("$") ? posix.dirname(path.replace(/\$.*/, "any")) : path));
 }

@@ -1,7 +1,9 @@
 /** Renders and validates the nodes of a cluster offline, for `validate`, `init` and `setup`. */
+
 import { selectNodes } from "../chatops/select-nodes.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { discoverNodes } from "../cluster/discover-nodes.ts";
+import { hasNodeList } from "../cluster/layouts.ts";
 import { type Desired, desireNodes } from "../config/desire-nodes.ts";
 import { identifyNodes } from "../config/identify-nodes.ts";
 import { templateNotes } from "../config/open-render-context.ts";
@@ -67,7 +69,7 @@ async function strayFiles(cluster: Cluster, { files }: Repository): Promise<read
     .map(({ name }) => ({
       code: "node_unlisted",
       severity: "warning",
-      message: `There is ${cluster.config.topf ? "an entry" : "a patch"} for ${name}, but cluster ${cluster.name} doesn't list that node`,
+      message: `There is ${hasNodeList(cluster.config) ? "an entry" : "a patch"} for ${name}, but cluster ${cluster.name} doesn't list that node`,
       hint: "Add it to nodes, or remove the file.",
     }));
 }

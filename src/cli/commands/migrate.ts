@@ -139,10 +139,11 @@ async function convert(call: CommandCall, { root, files }: Repository, remarks: 
     });
 
   const secretFile = options.text("secretFile");
+  const envFiles = options.list("envFile").map(fromRoot);
   return convertTalhelper(
     {
       file,
-      envFiles: options.list("envFile").map(fromRoot),
+      envFiles: envFiles.length > 0 ? envFiles : undefined,
       secretFile: secretFile && fromRoot(secretFile),
       settingsPath: settingsPath(call, root),
       readAgeKeys: () => readAgeKeys(environment),

@@ -1,5 +1,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
+import type { ConfigSources } from "../../cluster/cluster.ts";
+import { hasNodeList } from "../../cluster/layouts.ts";
 import { compareSchematics } from "../../config/schematic/compare-schematics.ts";
 import { resolveSchematicId } from "../../config/schematic/schematic-id.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -62,12 +64,12 @@ async function readFromNode(call: CommandCall, name: string): Promise<NamedSchem
   const { cluster, rendered } = await renderOneNode(call, name);
   const missing = new UserError(`${name} has no schematic in the settings`, {
     code: "schematic_invalid",
-    hint: `Set ${cluster.config.topf ? 'schematicId to "@FILE" in topf.yaml' : "config.schematic in the settings"}, or pass a schematic file.`,
+    hint: `Set ${schematicSetting(cluster.config)}, or pass a schematic file.`,
   });
 
   // Checked first: without a schematic, rendering fails with a less helpful error.
   const namesNoSchematic = [cluster.config, ...cluster.nodes].every(({ schematic }) => schematic === undefined);
-  if (!cluster.config.topf && namesNoSchematic) throw missing;
+  if (!hasNodeList(cluster.config) && namesNoSchematic) throw missing;
 
   const { schematic, image, notes } = requireBuilt(rendered);
   if (schematic === undefined) throw missing;
@@ -75,6 +77,11 @@ async function readFromNode(call: CommandCall, name: string): Promise<NamedSchem
   const mismatches = notes.filter(({ code }) => code === "image_schematic_mismatch");
   showNotes(mismatches, call.output);
   return { name, ...schematic, image };
+}
+
+function schematicSetting({ topf, talhelper }: ConfigSources): string {
+  if (talhelper) return `schematic in ${talhelper}`;
+  return topf ? 'schematicId to "@FILE" in topf.yaml' : "config.schematic in the settings";
 }
 
 function describe({ name, id, file, image }: NamedSchematic) {

@@ -1,9 +1,8 @@
 /** talhelper ignores unknown keys at any depth. Talos would refuse them, or start to use them. */
 
-import { startPositionOf } from "../../migrate/talhelper/comments.ts";
 import { type Field, list, object } from "../fields/field.ts";
 import { childField, findField } from "../fields/find-field.ts";
-import { type Remarks, refusal } from "../remarks.ts";
+import { type Remarks, refusal, startPositionOf } from "../remarks.ts";
 import { type ConfigNode, isNull, mapChildren } from "../tree/config-node.ts";
 
 const anything: Field = { kind: "any" };
@@ -13,7 +12,7 @@ const keys = (names: string, kind = "") =>
 
 const shared = {
   ...keys(`nodeLabels nodeAnnotations nodeTaints disableSearchDomain nameservers extraManifests certSANs patches
-    talosImageURL noSchematicValidate schematic imageSchematic filenameTmpl`),
+    talosImageURL noSchematicValidate schematic imageSchematic filenameTmpl configPatches inlinePatch extensions`),
   machineSpec: object(keys("mode arch secureboot useUKI bootMethod imageSuffix")),
   machineDisks: root("machine.disks"),
   machineFiles: list(object(keys("content permissions path op skipEnvsubst"))),
@@ -45,9 +44,6 @@ const talconfig = object({
   ),
 });
 
-/** Older versions of talhelper used these, so the nodes may have what they say. */
-const removedKeys = ["configPatches", "inlinePatch", "extensions"];
-
 /**
  * Removes nulls, and the keys that talhelper ignores. Those are reported, unless they start with `x-`, `.` or `_`.
  */
@@ -61,10 +57,8 @@ export function dropIgnored(node: ConfigNode, remarks: Remarks, field: Field = t
     if (known !== undefined) return dropIgnored(child, remarks, known);
 
     if (typeof key === "number") remarks.refuse(refusal(place, "Expected a map, found a list", "Remove the dash."));
-    else if (removedKeys.includes(key))
-      remarks.refuse(refusal(place, `talhelper no longer has ${key}`, "Move it to patches or schematic."));
     else if (!/^(x-|[._])/.test(key))
-      remarks.warn("key_ignored", place, `talhelper ignores ${key}, so it isn't converted`);
+      remarks.warn("key_ignored", place, `talhelper ignores ${key}, so it has no effect`);
     return undefined;
   });
 }

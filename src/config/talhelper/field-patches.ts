@@ -1,14 +1,16 @@
 /** The fields of talconfig.yaml come in. Patches that do the same for one node go out. */
+
 import { atLeast } from "../images/talos-version.ts";
-import { refusal } from "../remarks.ts";
-import { readRequired } from "../sops/read-with-references.ts";
 import { buildMap, type MapData } from "../tree/build-map.ts";
 import { type ConfigNode, isEmpty, mapChildren, mapScalars, nodeAt, scalarAt, withText } from "../tree/config-node.ts";
+import { includeFile } from "./include-file.ts";
 import { linkDocuments } from "./link-documents.ts";
-import { imageSettings, type TalhelperNode, talosVersion } from "./read-node.ts";
-import { type Patch, type PatchScope, patchPathOf, renderActions } from "./read-patch.ts";
-import { entriesOf, flagAt, isEncrypted, type Talconfig, talconfigItemsAt } from "./talconfig.ts";
+import type { TalhelperNode } from "./read-node.ts";
+import type { Patch, PatchScope } from "./read-patch.ts";
+import { renderActions } from "./render-actions.ts";
+import { entriesOf, flagAt, type Talconfig, talconfigItemsAt } from "./talconfig.ts";
 import { mark } from "./variables.ts";
+import { versionContract } from "./versions.ts";
 
 /** @param keys the fields that it comes from */
 type Draft = readonly [name: string, keys: string, ...documents: MapData[]];
@@ -17,14 +19,14 @@ export const aescbcVariable = "aescbcencryptionsecret";
 
 /** Converts the fields of talconfig.yaml that apply to a node into patches. Empty patches are left out. */
 export async function fieldPatches(node: TalhelperNode, talconfig: Talconfig): Promise<readonly Patch[]> {
-  const { root, file, comments } = talconfig;
+  const { root, file } = talconfig;
   const toPatch = ([name, keys, ...data]: Draft, from: ConfigNode, scope: PatchScope): Patch => {
     const sources = keys.split(" ").flatMap((key) => nodeAt(from, key) ?? []);
     const documents = data.flatMap((fields) => {
       if (fields["kind"]) return buildMap({ apiVersion: "v1alpha1", ...fields }, { file });
       return withoutEmpty(buildMap(fields, { file })) ?? [];
     });
-    return { name, scope, documents, text: documents.length > 0 ? comments.encode(documents, sources) : "" };
+    return { name, scope, documents, sources };
   };
   const scopeOf = ([, keys]: Draft) => (keys.split(" ").some((key) => nodeAt(node.declaration, key)) ? "node" : "role");
 
@@ -42,7 +44,7 @@ function withoutEmpty(node: ConfigNode): ConfigNode | undefined {
   return isEmpty(rest) && !isWritten ? undefined : rest;
 }
 
-const hasLinkDocuments = (talconfig: Talconfig) => atLeast(talosVersion(talconfig).text, "1.12");
+const hasLinkDocuments = (talconfig: Talconfig) => atLeast(versionContract(talconfig).text, "1.12");
 
 async function clusterDrafts(node: TalhelperNode, talconfig: Talconfig): Promise<readonly Draft[]> {
   const { root, variables } = talconfig;
@@ -51,8 +53,8 @@ async function clusterDrafts(node: TalhelperNode, talconfig: Talconfig): Promise
   const inlineManifests = await withContents(talconfigItemsAt(root, "inlineManifests"), "contents", talconfig);
   const aescbcEncryptionSecret = variables.known.has(aescbcVariable) ? mark(aescbcVariable) : undefined;
 
-  const written = scalarAt(node.declaration, "hostname")?.text ?? "";
-  const hostname = mark(".Node.Host") + written.slice(node.host.length);
+  const written = scalarAt(node.declaration, "hostname");
+  const hostname = written && withText(written, mark(".Node.Host") + written.text.slice(node.host.length));
   const naming = hasLinkDocuments(talconfig)
     ? { kind: "HostnameConfig", auto: "off", hostname }
     : { machine: { network: { hostname } } };
@@ -63,14 +65,7 @@ async function clusterDrafts(node: TalhelperNode, talconfig: Talconfig): Promise
     ["inline-manifests", "inlineManifests", { cluster: { inlineManifests } }],
     ["etcd-encryption", "", { cluster: { aescbcEncryptionSecret } }],
     ["hostname", "", flagAt(node.declaration, "ignoreHostname") ? {} : naming],
-    ["install-image", "", installImage(node)],
   ];
-}
-
-/** Sets the install image, unless topf's own settings can describe it. */
-function installImage(node: TalhelperNode): MapData {
-  if (imageSettings(node)) return {};
-  return { machine: { install: { image: node.image.replace(node.schematic.id, mark(".SchematicID")) } } };
 }
 
 function controlPlaneDraft(root: ConfigNode): Draft {
@@ -144,7 +139,7 @@ function rendered(key: string, node: TalhelperNode, talconfig: Talconfig): MapDa
 
   const result = mapScalars(map, (value) => {
     if (!value.text.includes("{{")) return value;
-    return withText(value, renderActions(value.text, value.origin ?? talconfig, node, talconfig));
+    return withText(value, renderActions(value.text, value.origin ?? talconfig, node, talconfig).text);
   });
   return entriesOf(result);
 }
@@ -165,7 +160,7 @@ function resolver(fields: ConfigNode, talconfig: Talconfig): MapData {
 }
 
 function links(interfaces: readonly ConfigNode[], talconfig: Talconfig): readonly MapData[] {
-  if (hasLinkDocuments(talconfig)) return linkDocuments(interfaces, talconfig.remarks);
+  if (hasLinkDocuments(talconfig)) return linkDocuments(interfaces, talconfig);
   return [{ machine: { network: { interfaces } } }];
 }
 
@@ -175,17 +170,7 @@ function withContents(items: readonly ConfigNode[], key: string, talconfig: Talc
     const entry = scalarAt(item, key);
     const rest = { ...entriesOf(item), skipEnvsubst: undefined };
     if (!entry?.text.startsWith("@")) return rest;
-
-    const path = patchPathOf(entry, talconfig);
-    talconfig.copied.add(path);
-    const text = await readRequired(path, talconfig.files);
-    if (isEncrypted(text)) throw refusal(entry, "Cannot include an encrypted file", "Move it into an encrypted patch.");
-    if (flagAt(item, "skipEnvsubst")) return { ...rest, [key]: text };
-    throw refusal(
-      entry,
-      "talhelper reformats this file as YAML, so its exact text is unknown",
-      "Set skipEnvsubst: true to use the file as it is. If it has variables, write its text here instead.",
-    );
+    return { ...rest, [key]: await includeFile(entry, { isVerbatim: flagAt(item, "skipEnvsubst") }, talconfig) };
   };
   return Promise.all(items.map(read));
 }

@@ -1,28 +1,27 @@
 /** `networkInterfaces` come in. The documents that talhelper writes for them from Talos 1.12 on go out. */
 
-import type { Remarks } from "../remarks.ts";
 import type { MapData } from "../tree/build-map.ts";
 import { type ConfigNode, nodeAt, scalarAt, withText } from "../tree/config-node.ts";
-import { entriesOf, flagAt, talconfigItemsAt, talconfigPlainAt } from "./talconfig.ts";
+import { entriesOf, flagAt, type Talconfig, talconfigItemsAt, talconfigPlainAt } from "./talconfig.ts";
 import { hasMark } from "./variables.ts";
 
 interface Link {
   readonly name: string;
   readonly device: ConfigNode;
-  readonly remarks: Remarks;
+  readonly talconfig: Talconfig;
 }
 
 const ignored =
   "cidr dummy ignore bridgePort bond.primary bond.adActorSystem vip.hcloud vip.equinixMetal dhcpOptions.duidv6";
 
 /** Converts network interfaces to link documents, and warns of the keys that talhelper ignores. */
-export function linkDocuments(devices: readonly ConfigNode[], remarks: Remarks): readonly MapData[] {
+export function linkDocuments(devices: readonly ConfigNode[], talconfig: Talconfig): readonly MapData[] {
   const used = new Set(devices.map((device) => scalarAt(device, "interface")?.text));
-  const links = devices.map((device) => ({ name: nameOf(device, used), device, remarks }));
+  const links = devices.map((device) => ({ name: nameOf(device, used), device, talconfig }));
 
   for (const path of ignored.split(" "))
     for (const node of devices.flatMap((device) => nodeAt(device, path) ?? []))
-      remarks.warn("key_ignored", node, `talhelper ignores ${path} from Talos 1.12 on, so it isn't converted`);
+      talconfig.remarks.warn("key_ignored", node, `talhelper ignores ${path} from Talos 1.12 on, so it has no effect`);
 
   const steps = [deviceAlias, memberAliases, bond, dhcp, vip, plainLink, vlans, wireguard, bridge];
   return steps.flatMap((step) => links.flatMap(step));
@@ -110,12 +109,12 @@ function plainLink(link: Link): readonly MapData[] {
   return isNeeded ? [{ kind: "LinkConfig", name: link.name, ...settings }] : [];
 }
 
-function vlans({ name: parent, device, remarks }: Link): readonly MapData[] {
+function vlans({ name: parent, device, talconfig }: Link): readonly MapData[] {
   return talconfigItemsAt(device, "vlans").flatMap((vlan) => {
     const vlanID = nonZero(vlan, "vlanId");
     if (!vlanID) return [];
 
-    const link = { name: `${parent}.${vlanID.text}`, device: vlan, remarks };
+    const link = { name: `${parent}.${vlanID.text}`, device: vlan, talconfig };
     return [{ kind: "VLANConfig", name: link.name, vlanID, parent, ...addressing(link) }, ...dhcp(link), ...vip(link)];
   });
 }
@@ -125,9 +124,13 @@ function wireguard(link: Link): readonly MapData[] {
   if (!written) return [];
 
   const peers = talconfigItemsAt(written, "peers").map((peer) => {
-    const endpoint = talconfigPlainAt(peer, "endpoint");
-    if (endpoint === undefined || /^([\d.]+|\[.*\]):\d+$/.test(endpoint.text)) return peer;
-    link.remarks.warn("key_ignored", endpoint, "talhelper ignores an endpoint with a host name, so it isn't converted");
+    const endpoint = talconfigPlainAt(peer, "endpoint", link.talconfig);
+    if (endpoint === undefined || hasMark(endpoint.text) || /^([\d.]+|\[.*\]):\d+$/.test(endpoint.text)) return peer;
+    link.talconfig.remarks.warn(
+      "key_ignored",
+      endpoint,
+      "talhelper ignores an endpoint with a host name, so it has no effect",
+    );
     return { ...entriesOf(peer), endpoint: undefined };
   });
   return [{ kind: "WireguardConfig", name: link.name, ...entriesOf(written), peers, ...addressing(link) }];
@@ -140,8 +143,8 @@ function bridge(link: Link): readonly MapData[] {
   return written ? [{ kind: "BridgeConfig", name: link.name, links, stp, vlan, ...addressing(link) }] : [];
 }
 
-function addressing({ device, remarks }: Link): MapData {
-  const addresses = talconfigItemsAt(device, "addresses").map((node) => ({ address: withLength(node, remarks) }));
+function addressing({ device, talconfig }: Link): MapData {
+  const addresses = talconfigItemsAt(device, "addresses").map((node) => ({ address: withLength(node, talconfig) }));
   const routes = talconfigItemsAt(device, "routes").map((route) => {
     const { network, ...rest } = entriesOf(route);
     const isDefault = ["0.0.0.0/0", "::/0", undefined].includes(scalarAt(route, "network")?.text);
@@ -154,7 +157,7 @@ function addressing({ device, remarks }: Link): MapData {
   return settings;
 }
 
-function withLength(node: ConfigNode, remarks: Remarks): ConfigNode {
+function withLength(node: ConfigNode, { remarks }: Talconfig): ConfigNode {
   if (node.kind !== "scalar" || node.text.includes("/")) return node;
   if (!hasMark(node.text)) return withText(node, `${node.text}/${node.text.includes(":") ? 128 : 32}`);
 
@@ -162,7 +165,7 @@ function withLength(node: ConfigNode, remarks: Remarks): ConfigNode {
     "address_unchecked",
     node,
     "This address is a secret, and Talos needs it with a prefix length",
-    "If the secret has none, add /32 or /128 after it, as talhelper did.",
+    "If the secret has none, add /32 or /128 after it, as talhelper does.",
   );
   return node;
 }

@@ -1,16 +1,18 @@
 import type { Role } from "../../cluster/cluster.ts";
 import { renderGoTemplate } from "../../templates/go/render-go-template.ts";
 import { Struct } from "../../templates/go/values.ts";
-import { atLeast } from "../images/talos-version.ts";
 import { refusal } from "../remarks.ts";
 import { schematicId } from "../schematic/schematic-id.ts";
 import { emptySchematic } from "../topf/read-topf-layers.ts";
 import { requiredAt } from "../topf/topf-file.ts";
-import { type ConfigNode, nodeAt, type ScalarNode, scalarAt, withText } from "../tree/config-node.ts";
+import { type ConfigNode, mapScalars, nodeAt, scalarAt, scalarsOf, withText } from "../tree/config-node.ts";
+import { encodeYaml } from "../tree/encode-yaml.ts";
 import { entriesOf, flagAt, type Talconfig, talconfigPlainAt } from "./talconfig.ts";
 import { hasMark, mark, replaceMarks } from "./variables.ts";
+import { talosVersion } from "./versions.ts";
 
 export interface TalhelperNode {
+  /** Its hostname without a secret domain. Empty if the rest is a secret too. */
   readonly host: string;
   readonly role: Role;
   /** Its entry under `nodes`. */
@@ -21,7 +23,7 @@ export interface TalhelperNode {
   readonly fields: ConfigNode;
   /** The version and a computed schematic id are marks. */
   readonly image: string;
-  readonly schematic: { readonly id: string; readonly text?: string };
+  readonly schematic: { readonly id: string; readonly text?: string; readonly written?: ConfigNode };
 }
 
 /** Reads an entry of `nodes`, with the fields that it inherits from its role's section. */
@@ -33,7 +35,7 @@ export function readNode(declaration: ConfigNode, talconfig: Talconfig): Talhelp
   );
   const fields = { kind: "map", entries: new Map([...Object.entries(entriesOf(section)), ...given]) } as const;
 
-  const url = talconfigPlainAt(fields, "talosImageURL")?.text;
+  const url = talconfigPlainAt(fields, "talosImageURL", talconfig)?.text;
   return {
     host: readHost(declaration),
     role: isControlPlane ? "controlplane" : "worker",
@@ -49,24 +51,15 @@ export function readNode(declaration: ConfigNode, talconfig: Talconfig): Talhelp
 const isZero = (node: ConfigNode) => node.kind === "scalar" && (node.text === "" || node.value === false);
 
 function readHost(declaration: ConfigNode): string {
-  const address = requiredAt(declaration, "ipAddress", scalarAt);
-  if (address.text.includes(","))
-    throw refusal(address, "A node has several addresses", "Write one node for each machine.");
-
-  const hostname = requiredAt(declaration, "hostname", scalarAt);
-  // A secret domain stays out of the node's name.
-  const host = hasMark(hostname.text) ? hostname.text.replace(/\..*/, "") : hostname.text;
-  if (/^\w[\w.-]*$/.test(host)) return host;
-  throw refusal(
-    hostname,
-    "Cannot name a folder after this hostname",
-    "Write the part before the first dot as plain text.",
-  );
+  const { text } = requiredAt(declaration, "hostname", scalarAt);
+  const host = hasMark(text) ? text.replace(/\..*/, "") : text;
+  return hasMark(host) ? "" : host;
 }
 
-function factoryImage(fields: ConfigNode, { root, file }: Talconfig): string {
+function factoryImage(fields: ConfigNode, talconfig: Talconfig): string {
+  const { root, file } = talconfig;
   const values = {
-    RegistryURL: talconfigPlainAt(root, "imageFactory.registryURL")?.text ?? "factory.talos.dev",
+    RegistryURL: talconfigPlainAt(root, "imageFactory.registryURL", talconfig)?.text ?? "factory.talos.dev",
     Mode: talconfigPlainAt(fields, "machineSpec.mode")?.text ?? "metal",
     Secureboot: flagAt(fields, "machineSpec.secureboot"),
     ID: mark(".SchematicID"),
@@ -78,25 +71,19 @@ function factoryImage(fields: ConfigNode, { root, file }: Talconfig): string {
   return `${values.RegistryURL}/${values.Mode}-installer${values.Secureboot ? "-secureboot" : ""}/${values.ID}:${values.Version}`;
 }
 
-/** Returns topf's settings for a node's install image, without defaults. Undefined if topf can't describe it. */
-export function imageSettings({ image, schematic }: TalhelperNode) {
-  const [, factory, platform, secureboot, end] = /^(.+)\/([\w-]+)-installer(-secureboot)?\/([^/]+)$/.exec(image) ?? [];
-  if (![schematic.id, mark(".SchematicID")].some((id) => end === `${id}:${mark(".TalosVersion")}`)) return undefined;
-
-  const settings: { factory?: string; platform?: string; secureboot?: boolean } = {};
-  if (factory !== "factory.talos.dev") settings.factory = factory;
-  if (platform !== "metal") settings.platform = platform;
-  if (secureboot) settings.secureboot = true;
-  return settings;
-}
-
-function readSchematic(fields: ConfigNode, { comments, file }: Talconfig): TalhelperNode["schematic"] {
+function readSchematic(fields: ConfigNode, talconfig: Talconfig): TalhelperNode["schematic"] {
+  const { file, variables, allowsPlaceholders } = talconfig;
   const node = nodeAt(fields, "schematic");
   if (node === undefined) return { id: emptySchematic };
 
-  const text = comments.encode([node], [node]);
+  const needsSecret = scalarsOf(node).some((value) => hasMark(value.text));
+  const filled = mapScalars(node, (value) =>
+    hasMark(value.text) ? withText(value, variables.withStandIns(value.text)) : value,
+  );
+  const text = encodeYaml(filled, { secret: String });
   const computed = schematicId(text, { file, origins: text.split("\n").map(() => node.origin) });
-  if (computed.kind === "computed" && !hasMark(text)) return { id: computed.id, text };
+  if (computed.kind === "computed" && (!needsSecret || allowsPlaceholders))
+    return { id: computed.id, text, written: node };
 
   const reason = computed.kind === "computed" ? "it needs a variable that is encrypted or not set" : computed.reason;
   throw refusal(
@@ -114,15 +101,4 @@ export function withNodeValues(text: string, { host, schematic }: TalhelperNode,
     ".TalosVersion": talosVersion(talconfig).text,
   };
   return replaceMarks(text, (name) => values[name]);
-}
-
-/** Reads `talosVersion`, with a leading `v`. Refuses 1.14 and later. */
-export function talosVersion({ root }: Talconfig): ScalarNode {
-  const node = requiredAt(root, "talosVersion", talconfigPlainAt);
-  if (!atLeast(node.text, "1.14")) return withText(node, node.text.replace(/^v?/, "v"));
-  throw refusal(
-    node,
-    "talhelper has no released form of the config for Talos 1.14",
-    "Set talosVersion to the version that you last generated the configs for. Raise it again after the migration.",
-  );
 }

@@ -1,74 +1,98 @@
 import { posix } from "node:path";
-import { checkSource } from "../../migrate/talhelper/check-reencoding.ts";
-import { splitComments } from "../../migrate/talhelper/comments.ts";
-import { UserError } from "../../shared/errors.ts";
-import { renderGoTemplate } from "../../templates/go/render-go-template.ts";
-import { Struct } from "../../templates/go/values.ts";
 import { refusal } from "../remarks.ts";
 import { readWithReferences } from "../sops/read-with-references.ts";
 import { parseSopsFile } from "../sops/sops-file.ts";
-import { type ConfigNode, meaning, type Origin, type ScalarNode, scalarAt } from "../tree/config-node.ts";
+import { type ConfigNode, mapScalars, type Origin, type ScalarNode, withText } from "../tree/config-node.ts";
 import { parseYaml } from "../tree/parse-yaml.ts";
-import { type TalhelperNode, withNodeValues } from "./read-node.ts";
-import { entriesOf, isEncrypted, readTalhelperFile, type Talconfig } from "./talconfig.ts";
+import type { TalhelperNode } from "./read-node.ts";
+import { renderActions } from "./render-actions.ts";
+import { splitComments } from "./split-comments.ts";
+import { isEncrypted, readTalhelperFile, type Talconfig } from "./talconfig.ts";
 import { hasMark } from "./variables.ts";
 
-/** The widest folder of topf that a patch may go to. */
+/** The nodes that a patch is written for. */
 export type PatchScope = "all" | "role" | "node";
 
 export interface Patch {
-  /** The file's name, without a number and `.yaml`. */
-  readonly name: string;
+  /** Its subject, or its file's name without a number and `.yaml`. */
+  readonly name?: string;
   readonly scope: PatchScope;
-  /** For the new file. Variables are marks. */
-  readonly text: string;
-  /** For the proof, with the lines of the old files. */
+  /** Secret variables are marks. */
   readonly documents: readonly ConfigNode[];
+  /** The parts of the talconfig that it comes from. */
+  readonly sources: readonly ConfigNode[];
+  /** Set if it was written as text. All variables in it are marks, unless it is encrypted. */
+  readonly text?: string;
+  readonly file?: string;
 }
 
-interface PatchEntry {
+export interface PatchEntry {
   readonly entry: ConfigNode;
   readonly scope: PatchScope;
   /** An entry of `extraManifests` is always a path, and its file has no variables. */
   readonly isManifest?: boolean;
 }
 
-/** Reads an inline patch or a patch file, and turns its variables into marks. An encrypted file keeps its text. */
-export async function readPatch(
-  { entry, scope, isManifest }: PatchEntry,
-  node: TalhelperNode,
-  talconfig: Talconfig,
-): Promise<Patch> {
+/** Reads an inline patch or a patch file, renders its template actions, and turns its variables into marks. */
+export async function readPatch(source: PatchEntry, node: TalhelperNode, talconfig: Talconfig): Promise<Patch> {
+  const { entry, scope, isManifest } = source;
   if (entry.kind !== "scalar") throw refusal(entry, "A patch isn't text", "Start it with |- or write @FILE.");
+  if (hasMark(entry.text))
+    throw refusal(entry, "Cannot read a patch that is encrypted as a whole", "Move it to a SOPS file of its own.");
 
-  const { variables, comments } = talconfig;
-  // Talos itself reads a path without @, so that file has no variables.
-  const isVerbatim = isManifest || /^[\w./-]+$/.test(entry.text);
-  const path = isVerbatim || entry.text.startsWith("@") ? patchPathOf(entry, talconfig) : undefined;
-  const name = path && posix.basename(path).replace(/^\d+[-_]|\.(ya?ml|json|tpl)\b/g, "");
-  const source = path ? await readTalhelperFile(path, talconfig.files) : entry.text;
-  if (path && isEncrypted(source))
-    return { name: name ?? "", scope, text: source, documents: await readEncrypted(path, source, talconfig) };
+  const { variables } = talconfig;
+  const patch = { scope, sources: [entry] };
+  // Talos itself reads a path without @, so that file has no variables and no actions.
+  const isVerbatim = /^[\w./-]+$/.test(entry.text) && !isManifest;
+  if (!isVerbatim && !isManifest && !entry.text.startsWith("@")) {
+    const start = startOfText(entry, talconfig);
+    const { text, origins } = render(variables.markYaml(entry.text, start), start, node, talconfig);
+    return { ...patch, text, documents: parseYaml(variables.withPlainValues(text), { file: start.file, origins }) };
+  }
 
-  if (path) talconfig.copied.add(path);
-  const start = path ? { file: path, line: 1 } : { file: talconfig.file, line: (entry.origin?.line ?? 0) + 1 };
-  const mark = (text: string) => (isVerbatim ? text : variables.markYaml(text, start));
-  const render = (text: string) => {
-    if (isVerbatim && !isManifest) return text;
-    const hasActions = splitComments(text).some((part) => !part.isComment && part.text.includes("{{"));
-    return hasActions ? renderActions(text, start, node, talconfig) : text;
-  };
-  const text = path ? mark(render(source)) : render(mark(source));
-  if (path) checkSource(text, path, talconfig.remarks);
+  const file = patchPathOf(entry, talconfig);
+  const name = posix.basename(file).replace(/^\d+[-_]|\.(ya?ml|json|tpl)\b/g, "");
+  const written = await readTalhelperFile(file, talconfig.files);
+  const hasVariables = !isVerbatim && !isManifest;
+  if (isEncrypted(written)) {
+    talconfig.encrypted.set(file, parseSopsFile(written, file));
+    const documents = await readWithReferences(file, talconfig);
+    const expand = (root: ConfigNode) => mapScalars(root, (value) => expandScalar(value, node, talconfig));
+    return { ...patch, name, file, text: written, documents: hasVariables ? documents.map(expand) : documents };
+  }
 
-  const origins = text.split("\n").map((_, index) => ({ ...start, line: start.line + index }));
-  const documents = parseYaml(variables.withPlainValues(text), { file: start.file, origins });
-  return {
-    name: name ?? topicOf(documents[0]),
-    scope,
-    text: comments.encode([], [entry]) + withFinalNewline(text),
-    documents,
-  };
+  talconfig.plain.add(file);
+  const start = { file, line: 1 };
+  const rendered = isVerbatim ? asWritten(written, start) : render(written, start, node, talconfig);
+  const text = hasVariables ? variables.markYaml(rendered.text, start) : rendered.text;
+  const documents = parseYaml(variables.withPlainValues(text), { file, origins: rendered.origins });
+  return { ...patch, name, file, text, documents };
+}
+
+/** A block of text starts below its `|`. */
+function startOfText({ origin }: ScalarNode, { file }: Talconfig): Start {
+  return { file, line: (origin?.line ?? 0) + 1 };
+}
+
+type Start = Origin & { readonly line: number };
+
+function render(text: string, start: Start, node: TalhelperNode, talconfig: Talconfig) {
+  const hasActions =
+    text.includes("{{") && splitComments(text).some((part) => !part.isComment && part.text.includes("{{"));
+  return hasActions ? renderActions(text, start, node, talconfig) : asWritten(text, start);
+}
+
+function asWritten(text: string, { file, line }: Start) {
+  return { text, origins: text.split("\n").map((_, index) => ({ file, line: line + index })) };
+}
+
+/** Expands a value that an encrypted patch has in plain text. */
+function expandScalar(value: ScalarNode, node: TalhelperNode, talconfig: Talconfig): ScalarNode {
+  const { variables } = talconfig;
+  const origin = value.origin ?? { file: talconfig.file };
+  const rendered = value.text.includes("{{") ? renderActions(value.text, origin, node, talconfig) : value;
+  const text = variables.withPlainValues(variables.markText(rendered.text, origin));
+  return text === value.text ? value : withText(value, text);
 }
 
 /** Resolves an entry such as `@FILE` to a path from the repository root. Refuses a path outside of it. */
@@ -77,81 +101,10 @@ export function patchPathOf(entry: ScalarNode, { folder, file, variables }: Talc
     .withPlainValues(variables.markText(entry.text, entry.origin ?? { file }))
     .replace(/^@/, "")
     .trim();
+  if (hasMark(written))
+    throw refusal(entry, "A path needs a variable that is encrypted or not set", "Set the variable in talenv.yaml.");
+
   const path = posix.join(folder, written);
   if (!written.startsWith("/") && !path.startsWith("../")) return path;
   throw refusal(entry, `${written} is outside the repository`, "Move it into the repository, and use a relative path.");
-}
-
-/**
- * Reads an encrypted patch, with references in place of its secrets.
- *
- * The file is copied as it is, because a change would break its MAC.
- */
-function readEncrypted(file: string, source: string, talconfig: Talconfig) {
-  const line = source.split("\n").findIndex((text) => /^[^#]*(\$[\w{$]|\{\{)/.test(text)) + 1;
-  if (line > 0)
-    throw refusal(
-      { origin: { file, line } },
-      "An encrypted patch has a variable or a template",
-      "Move that part to a plain patch.",
-    );
-
-  talconfig.encrypted.set(file, parseSopsFile(source, file));
-  return readWithReferences(file, talconfig);
-}
-
-/** An action that only prints a field or a text. */
-const simpleAction = /\{\{-?\s*(\.[.\w]+|"[^"]*"|`[^`]*`)\s*-?\}\}/g;
-
-/**
- * Renders the Go template actions in a text.
- *
- * talhelper's templates can read the whole config. Only what topf also knows can be converted.
- */
-export function renderActions(
-  text: string,
-  { file, line = 1 }: Origin,
-  node: TalhelperNode,
-  talconfig: Talconfig,
-): string {
-  const place = { origin: { file, line: line + text.slice(0, text.indexOf("{{")).split("\n").length - 1 } };
-  const unsupported = refusal(place, "Cannot convert this template", "Write its result instead.");
-
-  // A function has to compute with values instead of marks.
-  const computes = text.replace(simpleAction, "").includes("{{");
-  const ClusterName = scalarAt(talconfig.root, "clusterName")?.text ?? "";
-  if (computes && (hasMark(text + ClusterName) || /\benv\s+"/.test(text))) throw unsupported;
-
-  const InstallImage = computes ? withNodeValues(node.image, node, talconfig) : node.image;
-  const data = new Struct({
-    MachineConfig: new Struct({ MachineType: node.role, MachineInstall: new Struct({ InstallImage }) }),
-    ClusterConfig: new Struct({ ClusterName }),
-  });
-  try {
-    const rendered = renderGoTemplate(text, { file, data, environment: new Map() }).text;
-    if (computes) talconfig.remarks.warn("template_replaced", place, "This template is replaced by its current result");
-    return rendered;
-  } catch (error) {
-    throw error instanceof UserError ? unsupported : error;
-  }
-}
-
-/**
- * Ends the text with a newline, if its meaning stays the same.
- *
- * A newline after a block of text would become part of it. Its header gets a `-`, which drops the newline again.
- */
-function withFinalNewline(text: string): string {
-  const meaningOf = (candidate: string) => parseYaml(candidate, { file: "" }).map(meaning).join();
-  const candidates = [`${text}\n`, `${text.replace(/^(.*[:-] [|>])\n/s, "$1-\n")}\n`];
-  return text.endsWith("\n")
-    ? text
-    : (candidates.find((candidate) => meaningOf(candidate) === meaningOf(text)) ?? text);
-}
-
-/** Names a patch after its kind, or else the first key of its first section, in kebab-case. */
-export function topicOf(root: ConfigNode | undefined): string {
-  const [section] = Object.values(entriesOf(root));
-  const name = scalarAt(root, "kind")?.text.replace(/Config$/, "") ?? Object.keys(entriesOf(section))[0] ?? "";
-  return name.replace(/(?<=[a-z])(?=[A-Z])|\W+/g, "-").toLowerCase();
 }

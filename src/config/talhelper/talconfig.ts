@@ -1,82 +1,111 @@
-/** Reads talconfig.yaml with its variables and its secrets bundle. Nothing is decrypted. */
+/** Reads talconfig.yaml with its variables. Nothing is decrypted. */
 import { posix } from "node:path";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { checkSource } from "../../migrate/talhelper/check-reencoding.ts";
-import { Comments } from "../../migrate/talhelper/comments.ts";
+import { findBeside } from "../../cluster/talenv.ts";
 import { print } from "../../templates/go/values.ts";
 import { parseBoolean } from "../fields/parse-scalar.ts";
-import { type Remarks, refusal } from "../remarks.ts";
+import type { RenderContext } from "../open-render-context.ts";
+import { type RemarkLocation, type Remarks, refusal } from "../remarks.ts";
 import { readRequired } from "../sops/read-with-references.ts";
-import { parseSopsFile, type SopsFile } from "../sops/sops-file.ts";
-import { type ConfigNode, mapChildren, nodeAt, type ScalarNode, scalarAt, withText } from "../tree/config-node.ts";
+import { parseSopsFile, type SopsFile, sopsVersionOf, withReferences } from "../sops/sops-file.ts";
+import {
+  type ConfigNode,
+  mapChildren,
+  mapScalars,
+  nodeAt,
+  type ScalarNode,
+  scalarAt,
+  withText,
+} from "../tree/config-node.ts";
 import { goScalar } from "../tree/go-scalar.ts";
 import { parseYaml } from "../tree/parse-yaml.ts";
 import { dropIgnored } from "./drop-ignored.ts";
-import { hasMark, Variables } from "./variables.ts";
+import { hasMark, mark, type Shell, Variables } from "./variables.ts";
 
 export interface TalhelperPaths {
   readonly file: string;
-  readonly envFiles: readonly string[];
+  /** Default: the talenv files next to `file`. */
+  readonly envFiles: readonly string[] | undefined;
   readonly secretFile: string | undefined;
 }
 
-export interface Talconfig {
+interface Reading extends Pick<RenderContext, "files" | "allowsPlaceholders" | "runningVersion"> {
+  readonly shell: Shell;
+  readonly remarks: Remarks;
+  /** Applies if the talconfig has no `talosVersion`. */
+  readonly defaultVersion?: string;
+}
+
+export interface Talconfig extends Reading {
   readonly file: string;
   readonly folder: string;
-  readonly files: RepositoryFiles;
   /** Plain variables have their values, and secret ones are marks. Patches are as written. */
   readonly root: ConfigNode;
   readonly written: ConfigNode;
+  /** It may not exist. */
   readonly bundleFile: string;
-  /** Env files and patches, by path. */
-  readonly encrypted: Map<string, SopsFile>;
-  /** Plain files whose content goes into the new files. */
-  readonly copied: Set<string>;
   readonly variables: Variables;
-  readonly comments: Comments;
-  readonly remarks: Remarks;
+  /** The encrypted files that were read so far, by path. */
+  readonly encrypted: Map<string, SopsFile>;
+  /** The plain files that were read so far. */
+  readonly plain: Set<string>;
+  /** The templates so far that do more than print a value. */
+  readonly computed: RemarkLocation[];
 }
 
 /** Reads a talconfig and its env files, substitutes the variables, and finds the secrets bundle. */
 export async function readTalconfig(
   { file, envFiles, secretFile }: TalhelperPaths,
-  files: RepositoryFiles,
-  remarks: Remarks,
+  reading: Reading,
 ): Promise<Talconfig> {
+  const { files, shell, remarks } = reading;
   const folder = posix.dirname(file);
-  const variables = new Variables(folder, remarks);
-  const comments = new Comments();
+  const variables = new Variables(folder, shell, remarks);
   const encrypted = new Map<string, SopsFile>();
+  const plain = new Set<string>();
 
-  const source = await readTalhelperFile(file, files);
-  const [written] = parseYaml(source, { file });
-  if (written?.kind !== "map" || isEncrypted(source))
-    throw refusal({ origin: { file } }, `${file} isn't a plain YAML map`, "Keep secrets in talenv.sops.yaml.");
-  comments.read(file, source);
-  checkSource(source, file, remarks);
+  const source = parseSopsFile(await readTalhelperFile(file, files), file);
+  const written = markEncrypted(source, variables);
+  if (source.metadata) encrypted.set(file, source);
+  else plain.add(file);
 
-  const copied = new Set([file]);
-  const envPaths = envFiles.length > 0 ? envFiles : await findDefaults(folder, "talenv", files);
-  for (const path of envPaths) {
+  for (const path of envFiles ?? (await findBeside(file, "talenv", files))) {
     const text = await readTalhelperFile(path, files);
     if (isEncrypted(text)) {
       const sops = parseSopsFile(text, path);
       encrypted.set(path, sops);
       variables.readEncrypted(sops);
     } else {
-      copied.add(path);
-      comments.read(path, text);
+      plain.add(path);
       variables.readPlain(path, text);
     }
   }
 
   const root = dropIgnored(substitute(written, variables, file), remarks);
-  const bundleFile = secretFile ?? (await findDefaults(folder, "talsecret", files)).at(-1);
-  if (bundleFile !== undefined)
-    return { file, folder, files, root, written, bundleFile, encrypted, copied, variables, comments, remarks };
+  const found = secretFile ?? (await findBeside(file, "talsecret", files)).at(-1);
+  const bundleFile = found ?? posix.join(folder, "talsecret.sops.yaml");
+  return { ...reading, file, folder, root, written, bundleFile, variables, encrypted, plain, computed: [] };
+}
 
-  const hint = "Add the cluster's talsecret.sops.yaml next to this file, or pass its path with --secret-file.";
-  throw refusal(written, "Cannot find the secrets bundle", hint);
+/** Makes each encrypted value of the talconfig a variable of its own. */
+function markEncrypted(source: SopsFile, variables: Variables): ConfigNode {
+  const { file, metadata } = source;
+  const [root] = withReferences(source);
+  if (root?.kind !== "map")
+    throw refusal({ origin: { file } }, `${file} isn't a YAML map`, "Start it with clusterName.");
+  if (metadata === undefined) return root;
+
+  return mapScalars(root, (node, path) => {
+    if (!node.text.startsWith("ref+sops://")) return node;
+    const name = `/${path.join("/")}`;
+    variables.known.set(name, {
+      kind: "encrypted",
+      text: node.text,
+      origin: node.origin,
+      version: sopsVersionOf(node),
+    });
+    return withText(node, mark(name));
+  });
 }
 
 /** Checks whether a file's text is encrypted with SOPS. */
@@ -85,12 +114,6 @@ export const isEncrypted = (text: string): boolean => text.includes("ENC[AES256_
 /** Reads a file that must exist, with Unix line endings. */
 export async function readTalhelperFile(file: string, files: RepositoryFiles): Promise<string> {
   return (await readRequired(file, files)).replaceAll("\r\n", "\n");
-}
-
-async function findDefaults(folder: string, name: string, files: RepositoryFiles): Promise<readonly string[]> {
-  const paths = ["yaml", "sops.yaml", "yml", "sops.yml"].map((ending) => posix.join(folder, `${name}.${ending}`));
-  const texts = await Promise.all(paths.map((path) => files.read(path)));
-  return paths.filter((_, index) => texts[index] !== undefined);
 }
 
 function substitute(node: ConfigNode, variables: Variables, file: string): ConfigNode {
@@ -117,10 +140,18 @@ function respell(node: ConfigNode): ConfigNode {
   return value === null || typeof value === "string" ? node : { ...node, value, text: print(value) };
 }
 
-/** Reads a value that decides what is written. Refuses one that needs an encrypted or unset variable. */
-export function talconfigPlainAt(map: ConfigNode | undefined, key: string): ScalarNode | undefined {
+/**
+ * Reads a value that rendering needs. Refuses one with an encrypted or unset variable.
+ *
+ * Pass the talconfig if a placeholder is good enough for an offline diff.
+ */
+export function talconfigPlainAt(
+  map: ConfigNode | undefined,
+  key: string,
+  { allowsPlaceholders }: Pick<Talconfig, "allowsPlaceholders"> = {},
+): ScalarNode | undefined {
   const node = scalarAt(map, key);
-  if (node === undefined || !hasMark(node.text)) return node;
+  if (node === undefined || !hasMark(node.text) || allowsPlaceholders) return node;
   throw refusal(node, `${key} needs a variable that is encrypted or not set`, "Set the variable in talenv.yaml.");
 }
 

@@ -1,15 +1,26 @@
-/** talhelper's `${NAME}` becomes a mark. Later, a mark becomes its value for the proof, and a template action in a file. */
+/** talhelper's `${NAME}` becomes a mark. Later, a mark becomes a value, a reference, or an action in a template for topf. */
 import { posix } from "node:path";
-import { splitComments } from "../../migrate/talhelper/comments.ts";
+import { parseTalenv } from "../../cluster/talenv.ts";
 import { type RemarkLocation, type Remarks, refusal } from "../remarks.ts";
-import type { SopsFile } from "../sops/sops-file.ts";
-import { childrenOf, type Origin } from "../tree/config-node.ts";
+import { type SopsFile, sopsVersionOf } from "../sops/sops-file.ts";
+import { childrenOf, type Origin, type ScalarNode } from "../tree/config-node.ts";
+import { splitComments } from "./split-comments.ts";
+
+/** Takes the place of the environment that talhelper runs in. The real one is never read while rendering. */
+export interface Shell {
+  /** Env files override these. */
+  readonly variables: ReadonlyMap<string, Variable>;
+  /** Returns the reference that stands for a variable that nothing sets, or throws. */
+  referTo(name: string, place: RemarkLocation): string;
+}
 
 export interface Variable {
   readonly kind: "plain" | "encrypted" | "shell";
   /** The value, or else a secret reference. */
   readonly text: string;
   readonly origin: Origin | undefined;
+  /** Changes with an encrypted value. */
+  readonly version?: string;
 }
 
 /**
@@ -27,14 +38,21 @@ export function replaceMarks(text: string, replace: (name: string) => string | u
   return text.replace(/\uE000(.*?)\uE001/g, (whole, name) => replace(name) ?? whole);
 }
 
+const maxInserted = 8_000_000;
+
 /** Collects talhelper's variables, and converts between `${NAME}`, marks and values. */
 export class Variables {
-  readonly known = new Map<string, Variable>();
-  readonly used = new Set<Variable>();
+  readonly known: Map<string, Variable>;
+  /** Each place so far that reads a variable which is set. */
+  readonly uses: { readonly variable: Variable; readonly origin: Origin }[] = [];
+  private inserted = 0;
   private readonly folder: string;
   private readonly remarks: Remarks;
+  private readonly shell: Shell;
 
-  constructor(folder: string, remarks: Remarks) {
+  constructor(folder: string, shell: Shell, remarks: Remarks) {
+    this.known = new Map(shell.variables);
+    this.shell = shell;
     this.folder = folder;
     this.remarks = remarks;
   }
@@ -48,29 +66,19 @@ export class Variables {
     }
   }
 
-  addEncrypted(name: string, file: string, path: string, { origin }: RemarkLocation): void {
+  addEncrypted(name: string, file: string, path: string, node: ScalarNode): void {
     this.known.set(name, {
       kind: "encrypted",
       text: `ref+sops://${posix.relative(this.folder, file)}#/${path}+`,
-      origin,
+      origin: node.origin,
+      version: sopsVersionOf(node),
     });
   }
 
-  /** Reads a plain env file. talhelper reads the file as dotenv, even if it looks like YAML. */
   readPlain(file: string, source: string): void {
-    const earlier = new Map<string, string>();
-    const expand = (text: string) =>
-      text.replace(/\\\$|\$\{?([A-Z\d_]+)\}?/g, (_, name) => (name ? (earlier.get(name) ?? "") : "$"));
-
-    for (const [index, line] of source.split("\n").entries()) {
-      if (/^\s*(#|$)|^---$/.test(line)) continue;
-      const origin = { file, line: index + 1 };
-      const [, name, single, double, bare] =
-        /^\s*(?:export )?([\w.]+)\s*[:=]\s*(?:'([^']*)'|"([^"\\]*)"|(?!["'\s])(.*?))(?:\s+#.*|\s*)$/.exec(line) ?? [];
+    for (const { name, text, line } of parseTalenv(source)) {
+      const origin = { file, line };
       if (name === undefined) throw notVariable({ origin });
-
-      const text = single ?? expand(double ?? bare ?? "");
-      earlier.set(name, text);
       this.known.set(name, { kind: "plain", text, origin });
     }
   }
@@ -89,43 +97,51 @@ export class Variables {
     });
   }
 
-  withPlainValues(text: string): string {
-    return replaceMarks(text, (name) => {
-      const variable = this.known.get(name);
-      return variable?.kind === "plain" ? variable.text : undefined;
-    });
-  }
-
-  withReferences(text: string): string {
-    return replaceMarks(text, (name) => this.known.get(name)?.text);
-  }
-
-  private markOne(expression: string, origin: Origin): string {
+  /** Marks one variable, given as `NAME` or `NAME:-default`. */
+  markOne(expression: string, origin: Origin): string {
     const [, name, fallback] = /^([A-Za-z_]\w*)(?::?[-=]([^${]*))?$/.exec(expression) ?? [];
     const variable = this.known.get(name ?? "");
-    if (name === undefined || variable?.text === "") {
-      const message = name ? `The variable ${name} is empty` : "Cannot convert this use of $";
+    if (name === undefined || (variable?.text === "" && !fallback)) {
+      const message = name ? `The variable ${name} is empty` : "Cannot read this use of $";
       this.remarks.refuse(refusal({ origin }, message, "Write the value itself. For a dollar sign, write $$."));
       return "";
     }
 
-    if (fallback !== undefined && (variable?.kind ?? "shell") === "shell") {
-      const hint = "If your shell sets it for talhelper, add it to talenv.yaml first.";
+    const isSet = variable !== undefined && (variable.kind !== "shell" || this.shell.variables.has(name));
+    if (fallback !== undefined && (!isSet || variable.text === "")) {
+      const hint = "If your shell sets it for talhelper, add it to talenv.yaml.";
       this.remarks.warn("variable_default", { origin }, `No env file sets ${name}, so its default is used`, hint);
       return fallback;
     }
 
-    if (variable === undefined) {
-      this.known.set(name, { kind: "shell", text: `ref+env://${name}+`, origin });
-      const hint = "Set it wherever talos-chatops runs. If it isn't a secret, add it to talenv.yaml first.";
-      this.remarks.warn(
-        "variable_unset",
-        { origin },
-        `No env file sets ${name}, so it is read from the environment`,
-        hint,
-      );
-    } else this.used.add(variable);
+    if (variable) this.uses.push({ variable, origin });
+    else this.known.set(name, { kind: "shell", text: this.shell.referTo(name, { origin }), origin });
     return mark(name);
+  }
+
+  withPlainValues(text: string): string {
+    return this.expand(text, ({ kind, text: value }) => (kind === "plain" ? value : undefined));
+  }
+
+  withReferences(text: string): string {
+    return this.expand(text, (variable) => variable.text);
+  }
+
+  /** Replaces marks by words such as `unknown-domain`, for places that can't hold a reference. */
+  withStandIns(text: string): string {
+    return this.expand(text, ({ version }, name) =>
+      ["unknown", ...name.toLowerCase().split(/[^a-z\d]+/), version].filter(Boolean).join("-"),
+    );
+  }
+
+  private expand(text: string, replace: (variable: Variable, name: string) => string | undefined): string {
+    return replaceMarks(text, (name) => {
+      const variable = this.known.get(name);
+      const value = variable && replace(variable, name);
+      this.inserted += value?.length ?? 0;
+      if (this.inserted <= maxInserted) return value;
+      throw refusal(variable ?? {}, "The variables insert too much text", "Use a large value less often.");
+    });
   }
 }
 

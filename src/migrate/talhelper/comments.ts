@@ -1,24 +1,8 @@
-import { CST, type Document, isMap, isNode, isScalar, isSeq, Lexer, parseDocument } from "yaml";
+import { type Document, isMap, isNode, isScalar, isSeq, parseDocument } from "yaml";
+import { startPositionOf } from "../../config/remarks.ts";
+import { splitComments } from "../../config/talhelper/split-comments.ts";
 import { type ConfigNode, childrenOf, type Origin } from "../../config/tree/config-node.ts";
 import { encodeYaml } from "../../config/tree/encode-yaml.ts";
-
-/** Splits YAML into comments and the text between them. A `#` inside a value isn't a comment. */
-export function splitComments(source: string) {
-  const parts: { text: string; readonly isComment: boolean; readonly line: number }[] = [];
-  let line = 1;
-  let previous = "";
-  for (const text of new Lexer().lex(source)) {
-    const isComment = text.startsWith("#") && previous !== CST.SCALAR;
-    previous = text;
-    if ([CST.SCALAR, CST.DOCUMENT, CST.FLOW_END].includes(text)) continue;
-
-    const last = parts.at(-1);
-    if (last && !last.isComment && !isComment) last.text += text;
-    else parts.push({ text, isComment, line });
-    line += text.split("\n").length - 1;
-  }
-  return parts;
-}
 
 interface Comment {
   /** Without the `#`. */
@@ -88,9 +72,6 @@ export class Comments {
   }
 }
 
-/** Returns where a value starts in its file: for a map or list, at its key if it has one. */
-export const startPositionOf = (node: ConfigNode) =>
-  node.kind === "scalar" ? node.origin : (node.keyOrigin ?? node.origin);
 const asLines = (comments: readonly Comment[]) => comments.map(({ text }) => `#${text}\n`).join("");
 
 function originsOf(node: ConfigNode): readonly (Origin | undefined)[] {

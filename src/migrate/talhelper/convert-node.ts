@@ -1,125 +1,134 @@
-/** One node of talconfig.yaml comes in. Its patches and the config that talhelper generates for it go out. */
+/** One node of talconfig.yaml comes in. Its patches for topf and the config that they have to produce go out. */
 import { findField } from "../../config/fields/find-field.ts";
-import { generateConfig } from "../../config/generate/generate-config.ts";
 import type { SecretsBundle } from "../../config/generate/secrets-bundle.ts";
-import { applyPatches } from "../../config/merge/apply-patches.ts";
-import { readPatchDocuments } from "../../config/merge/parse-patch.ts";
 import { refusal } from "../../config/remarks.ts";
-import { adaptReferences } from "../../config/sops/adapt-references.ts";
-import { fieldPatches } from "../../config/talhelper/field-patches.ts";
-import { type TalhelperNode, talosVersion, withNodeValues } from "../../config/talhelper/read-node.ts";
-import { type Patch, type PatchScope, readPatch, topicOf } from "../../config/talhelper/read-patch.ts";
-import {
-  entriesOf,
-  flagAt,
-  type Talconfig,
-  talconfigItemsAt,
-  talconfigPlainAt,
-} from "../../config/talhelper/talconfig.ts";
-import { hasMark } from "../../config/talhelper/variables.ts";
+import { buildConfig, type PatchStep } from "../../config/talhelper/build-config.ts";
+import type { TalhelperNode } from "../../config/talhelper/read-node.ts";
+import type { PatchScope } from "../../config/talhelper/read-patch.ts";
+import { splitComments } from "../../config/talhelper/split-comments.ts";
+import { entriesOf, isEncrypted, type Talconfig } from "../../config/talhelper/talconfig.ts";
+import { mark } from "../../config/talhelper/variables.ts";
 import { requiredAt } from "../../config/topf/topf-file.ts";
 import { buildMap, type MapData } from "../../config/tree/build-map.ts";
-import {
-  type ConfigNode,
-  childrenOf,
-  equalNodes,
-  mapScalars,
-  nodeAt,
-  scalarAt,
-  withText,
-} from "../../config/tree/config-node.ts";
-import { documentId, type MachineConfig } from "../../config/tree/machine-config.ts";
-import { checkResult } from "./check-reencoding.ts";
-import { splitComments, startPositionOf } from "./comments.ts";
+import { type ConfigNode, equalNodes, meaning, nodeAt, scalarAt } from "../../config/tree/config-node.ts";
+import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import { parseYaml } from "../../config/tree/parse-yaml.ts";
+import { checkResult, checkSource } from "./check-reencoding.ts";
+import type { Comments } from "./comments.ts";
+
+/** A talconfig, with the comments of its files. */
+export interface Source extends Talconfig {
+  readonly comments: Comments;
+}
+
+export interface TopfPatch {
+  /** The file's name, without a number and `.yaml`. */
+  readonly name: string;
+  /** The widest folder that it may go to. */
+  readonly scope: PatchScope;
+  /** Variables are marks. */
+  readonly text: string;
+  readonly documents: readonly ConfigNode[];
+}
 
 export interface ConvertedNode extends TalhelperNode {
   /** In talhelper's order. */
-  readonly patches: readonly Patch[];
+  readonly patches: readonly TopfPatch[];
   readonly config: MachineConfig;
 }
 
-/** talhelper merges with the Talos library that it was built with. */
-const mergeRules = { talosVersion: "v1.14.0" };
+/** Builds a node's config as talhelper would, and converts its patches. A patch that fails goes to the remarks. */
+export async function convertNode(node: TalhelperNode, bundle: SecretsBundle, source: Source): Promise<ConvertedNode> {
+  const { remarks, comments } = source;
+  checkDeclaration(node);
 
-/** Builds a node's config as talhelper would, and collects its patches. A patch that fails goes to the remarks. */
-export async function convertNode(
-  node: TalhelperNode,
-  bundle: SecretsBundle,
-  talconfig: Talconfig,
-): Promise<ConvertedNode> {
-  const { remarks } = talconfig;
-  const patches: Patch[] = [];
-  let config = generate(node, bundle, talconfig);
-
-  const apply = (patch: Patch) => {
-    patch.documents.forEach(refuseSecretKeys);
-    const parsed = readPatchDocuments(patch.documents, patch.documents[0]?.origin?.file ?? talconfig.file);
-    const others = parsed.kind === "strategic" ? [] : config.documents.slice(1);
-    if (others.length > 0)
-      remarks.warn(
-        "patch_outdated",
-        patch.documents[0] ?? {},
-        "The last talhelper refuses this JSON patch, because the config has several documents. It is applied to the first",
-        "Your nodes have a config from an older talhelper or talosVersion. Read the live diff before you apply.",
-      );
-
-    const target = { documents: config.documents.filter((document) => !others.includes(document)) };
-    const next = { documents: [...applyPatches(target, [parsed], mergeRules).config.documents, ...others] };
-    if (patch.text.trim() !== "") {
-      const strategic = parsed.kind === "strategic" ? patch : toStrategic(patch, config, next, talconfig);
-      patches.push(strategic);
-    }
-    config = next;
-  };
-
-  await remarks.attempt(node.declaration, async () => (await fieldPatches(node, talconfig)).forEach(apply));
-  for (const source of patchEntries(node, talconfig.root))
-    await remarks.attempt(source.entry, async () => apply(await readPatch(source, node, talconfig)));
-
+  const { config, steps } = await buildConfig(node, bundle, source);
   checkResult(config, remarks);
-  return { ...node, patches, config: await withoutMarks(config, node, talconfig) };
+
+  const patches = imagePatches(node, source);
+  for (const step of steps.filter(({ patch }) => patch.text?.trim() !== ""))
+    await remarks.attempt(step.patch.sources[0] ?? {}, () => patches.push(convertPatch(step, source)));
+
+  const { id, written } = node.schematic;
+  const schematic = { id, text: written && comments.encode([written], [written]) };
+  return { ...node, schematic, patches, config };
 }
 
-function refuseSecretKeys(node: ConfigNode): void {
-  for (const [key, child] of childrenOf(node)) {
-    if (hasMark(String(key)))
-      throw refusal(
-        { origin: startPositionOf(child) },
-        "A key needs a variable that is encrypted or not set",
-        "Set the variable in talenv.yaml. Only values can be secrets.",
-      );
-    refuseSecretKeys(child);
-  }
+function checkDeclaration({ declaration, host }: TalhelperNode): void {
+  const address = requiredAt(declaration, "ipAddress", scalarAt);
+  if (address.text.includes(","))
+    throw refusal(address, "A node has several addresses", "Write one node for each machine.");
+
+  if (/^\w[\w.-]*$/.test(host)) return;
+  throw refusal(
+    scalarAt(declaration, "hostname") ?? declaration,
+    "Cannot name a folder after this hostname",
+    "Write the part before the first dot as plain text.",
+  );
 }
 
-function generate({ role, image }: TalhelperNode, bundle: SecretsBundle, talconfig: Talconfig): MachineConfig {
-  const { root, file, variables } = talconfig;
-  const version = talosVersion(talconfig);
-  const endpoint = requiredAt(root, "endpoint", scalarAt);
-  return generateConfig({
-    role,
-    bundle,
-    talosVersion: version,
-    kubernetesVersion: requiredAt(root, "kubernetesVersion", talconfigPlainAt),
-    clusterName: requiredAt(root, "clusterName", scalarAt),
-    endpoint: withText(endpoint, variables.withReferences(endpoint.text)),
-    installImage: withText(version, image),
-    origin: { file },
-  });
+/** Returns topf's settings for a node's install image, without defaults. Undefined if topf can't describe it. */
+export function imageSettings({ image, schematic }: TalhelperNode) {
+  const [, factory, platform, secureboot, end] = /^(.+)\/([\w-]+)-installer(-secureboot)?\/([^/]+)$/.exec(image) ?? [];
+  if (![schematic.id, mark(".SchematicID")].some((id) => end === `${id}:${mark(".TalosVersion")}`)) return undefined;
+
+  const settings: { factory?: string; platform?: string; secureboot?: boolean } = {};
+  if (factory !== "factory.talos.dev") settings.factory = factory;
+  if (platform !== "metal") settings.platform = platform;
+  if (secureboot) settings.secureboot = true;
+  return settings;
 }
 
-function patchEntries({ declaration, section }: TalhelperNode, root: ConfigNode) {
-  const from = (map: ConfigNode | undefined, key: string, scope: PatchScope) =>
-    talconfigItemsAt(map, key).map((entry) => ({ entry, scope, isManifest: key !== "patches" }));
-  const inherited = (key: string, override: string) =>
-    flagAt(declaration, override) && nodeAt(declaration, key) ? [] : from(section, key, "role");
-  return [
-    ...inherited("patches", "overridePatches"),
-    ...from(declaration, "patches", "node"),
-    ...from(root, "patches", "all"),
-    ...from(declaration, "extraManifests", "node"),
-    ...inherited("extraManifests", "overrideExtraManifests"),
-  ];
+/** Sets the install image, unless topf's own settings can describe it. */
+function imagePatches(node: TalhelperNode, { comments, file }: Source): TopfPatch[] {
+  if (imageSettings(node)) return [];
+
+  const image = node.image.replace(node.schematic.id, mark(".SchematicID"));
+  const documents = [buildMap({ machine: { install: { image } } }, { file })];
+  return [{ name: "install-image", scope: "all", documents, text: comments.encode(documents) }];
+}
+
+function convertPatch({ patch, before, after }: PatchStep, source: Source): TopfPatch {
+  const { comments, remarks } = source;
+  const { scope, documents, sources, text, file } = patch;
+  const named = { name: patch.name ?? topicOf(documents[0]), scope, documents };
+  if (text === undefined) return { ...named, text: comments.encode(documents, sources) };
+  if (file && isEncrypted(text)) return { ...named, text: copyEncrypted(text, file) };
+
+  if (file) checkSource(text, file, remarks);
+  const converted = { ...named, text: comments.encode([], sources) + withFinalNewline(text) };
+  return documents[0]?.kind === "list" ? toStrategic(converted, before, after, source) : converted;
+}
+
+/** Returns the text as it is, because a change would break its MAC. So it can't have variables. */
+function copyEncrypted(text: string, file: string): string {
+  const line = text.split("\n").findIndex((written) => /^[^#]*(\$[\w{$]|\{\{)/.test(written)) + 1;
+  if (line === 0) return text;
+  throw refusal(
+    { origin: { file, line } },
+    "An encrypted patch has a variable or a template",
+    "Move that part to a plain patch.",
+  );
+}
+
+/**
+ * Ends the text with a newline, if its meaning stays the same.
+ *
+ * A newline after a block of text would become part of it. Its header gets a `-`, which drops the newline again.
+ */
+function withFinalNewline(text: string): string {
+  const meaningOf = (candidate: string) => parseYaml(candidate, { file: "" }).map(meaning).join();
+  const candidates = [`${text}\n`, `${text.replace(/^(.*[:-] [|>])\n/s, "$1-\n")}\n`];
+  return text.endsWith("\n")
+    ? text
+    : (candidates.find((candidate) => meaningOf(candidate) === meaningOf(text)) ?? text);
+}
+
+/** Names a patch after its kind, or else the first key of its first section, in kebab-case. */
+function topicOf(root: ConfigNode | undefined): string {
+  const [section] = Object.values(entriesOf(root));
+  const name = scalarAt(root, "kind")?.text.replace(/Config$/, "") ?? Object.keys(entriesOf(section))[0] ?? "";
+  return name.replace(/(?<=[a-z])(?=[A-Z])|\W+/g, "-").toLowerCase();
 }
 
 /**
@@ -127,7 +136,12 @@ function patchEntries({ declaration, section }: TalhelperNode, root: ConfigNode)
  *
  * JSON patches don't work with several documents. Their effect is written as deletions, then additions.
  */
-function toStrategic(patch: Patch, before: MachineConfig, after: MachineConfig, { comments, file }: Talconfig): Patch {
+function toStrategic(
+  patch: TopfPatch,
+  before: MachineConfig,
+  after: MachineConfig,
+  { comments, file }: Source,
+): TopfPatch {
   const operations = patch.documents.flatMap((list) => (list.kind === "list" ? list.items : []));
   // These could copy a key of a plain secrets bundle into a patch.
   const copy = operations.find((operation) => nodeAt(operation, "from"));
@@ -180,17 +194,4 @@ function changeOf(
     if (onlyAppends) return [undefined, now.items.slice(old.items.length)];
   }
   return [{ $patch: "delete" }, now];
-}
-
-async function withoutMarks(
-  { documents }: MachineConfig,
-  node: TalhelperNode,
-  talconfig: Talconfig,
-): Promise<MachineConfig> {
-  const expand = (text: string) => talconfig.variables.withReferences(withNodeValues(text, node, talconfig));
-  const roots = documents.map(({ root }) =>
-    mapScalars(root, (value) => (hasMark(value.text) ? withText(value, expand(value.text)) : value)),
-  );
-  const adapted = await adaptReferences(roots, talconfig);
-  return { documents: adapted.flatMap((root) => (root.kind === "map" ? { id: documentId(root), root } : [])) };
 }

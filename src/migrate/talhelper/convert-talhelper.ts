@@ -1,11 +1,14 @@
 /** A talhelper folder comes in. The files of a topf layout go out, with the configs that they have to produce. */
+
 import { posix } from "node:path";
 import { parseDocument } from "yaml";
 import { readSettings } from "../../cluster/read-settings.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { usableName } from "../../cluster/settings-schema.ts";
+import { atLeast } from "../../config/images/talos-version.ts";
 import { type Remarks, refusal } from "../../config/remarks.ts";
-import { readNode, talosVersion } from "../../config/talhelper/read-node.ts";
+import { reformatted } from "../../config/talhelper/include-file.ts";
+import { readNode } from "../../config/talhelper/read-node.ts";
 import {
   readTalconfig,
   readTalhelperFile,
@@ -13,12 +16,16 @@ import {
   type TalhelperPaths,
   talconfigItemsAt,
 } from "../../config/talhelper/talconfig.ts";
+import type { Shell } from "../../config/talhelper/variables.ts";
+import { talosVersion } from "../../config/talhelper/versions.ts";
 import { nodeAt } from "../../config/tree/config-node.ts";
 import { validateConfig } from "../../config/validation/validate-config.ts";
 import { formatSettings } from "../../onboarding/init/proposal.ts";
 import { proposeTopf } from "../../onboarding/init/propose-topf.ts";
 import { type Conversion, isError, withWrites } from "../prove.ts";
-import { type ConvertedNode, convertNode } from "./convert-node.ts";
+import { checkSource } from "./check-reencoding.ts";
+import { Comments } from "./comments.ts";
+import { type ConvertedNode, convertNode, type Source } from "./convert-node.ts";
 import { checkEncrypted, convertBundle } from "./secrets.ts";
 import { dnsAddress, writeTopf } from "./write-topf.ts";
 
@@ -38,7 +45,7 @@ export async function convertTalhelper(
   files: RepositoryFiles,
   remarks: Remarks,
 ): Promise<Conversion | undefined> {
-  const talconfig = await readTalconfig(request, files, remarks);
+  const talconfig = await readSource(request, files, remarks);
   const secrets = await convertBundle(talconfig);
 
   const nodes: ConvertedNode[] = [];
@@ -47,8 +54,9 @@ export async function convertTalhelper(
       nodes.push(await convertNode(readNode(entry, talconfig), secrets.bundle, talconfig)),
     );
 
+  checkInexact(talconfig);
   await checkEncrypted(talconfig, request.readAgeKeys);
-  for (const file of await request.findIgnored([...talconfig.copied]))
+  for (const file of await request.findIgnored([...talconfig.plain]))
     remarks.refuse(
       refusal(
         { origin: { file } },
@@ -75,6 +83,40 @@ export async function convertTalhelper(
 
   const expected = new Map(nodes.map(({ host, config }) => [usableName(host), { config, explained: [] }]));
   return { writes: all, cluster, expected, nextSteps: nextSteps(topf, talconfig) };
+}
+
+async function readSource(paths: TalhelperPaths, files: RepositoryFiles, remarks: Remarks): Promise<Source> {
+  const { file } = paths;
+  const referTo: Shell["referTo"] = (name, place) => {
+    const hint = "Set it wherever talos-chatops runs. If it isn't a secret, add it to talenv.yaml first.";
+    remarks.warn("variable_unset", place, `No env file sets ${name}, so it is read from the environment`, hint);
+    return `ref+env://${name}+`;
+  };
+
+  const talconfig = await readTalconfig(paths, { files, remarks, shell: { variables: new Map(), referTo } });
+  if (talconfig.encrypted.has(file))
+    throw refusal({ origin: { file } }, `${file} isn't a plain YAML map`, "Keep secrets in talenv.sops.yaml.");
+  checkSource(await readTalhelperFile(file, files), file, remarks);
+
+  const version = talosVersion(talconfig);
+  if (atLeast(version.text, "1.14"))
+    throw refusal(
+      version,
+      "talhelper has no released form of the config for Talos 1.14",
+      "Set talosVersion to the version that you last generated the configs for. Raise it again after the migration.",
+    );
+
+  const comments = new Comments();
+  for (const path of talconfig.plain) comments.read(path, await readTalhelperFile(path, files));
+  return { ...talconfig, comments };
+}
+
+/** Reports what renders well, but can't be written down with the same meaning. */
+function checkInexact({ remarks, computed }: Talconfig): void {
+  for (const place of computed)
+    remarks.warn("template_replaced", place, "This template is replaced by its current result");
+  for (const note of remarks.all.filter(({ code }) => code === reformatted))
+    remarks.add({ ...note, severity: "error" });
 }
 
 async function refuseExisting(paths: Iterable<string>, files: RepositoryFiles): Promise<void> {
@@ -109,7 +151,7 @@ function shellVariables({ variables }: Talconfig): readonly string[] {
 /**
  * Returns the text of the settings file with the converted cluster.
  *
- * A cluster that uses talhelper's output keeps its name and its other settings.
+ * A cluster that uses this talconfig keeps its name and its other settings.
  */
 async function writeSettings(
   path: string,
@@ -137,7 +179,7 @@ async function writeSettings(
   const { clusters } = await readSettings(files, { path });
   if (clusters.some(({ config }) => config.topf === topf)) return existing;
 
-  const name = clusters.find(({ config }) => config.base.startsWith(posix.join(folder, "clusterconfig/")))?.name;
+  const name = clusters.find(({ config }) => config.talhelper === talconfig.file)?.name;
   const document = parseDocument(existing);
   if (name === undefined) {
     const isTaken = clusters.some((cluster) => cluster.name === proposal.name);

@@ -3,12 +3,11 @@
  * So a patch moves to a narrower folder if it has to follow a patch there.
  */
 
-import type { Patch } from "../../config/talhelper/read-patch.ts";
 import { type ConfigNode, isEmpty, scalarAt } from "../../config/tree/config-node.ts";
-import type { ConvertedNode } from "./convert-node.ts";
+import type { ConvertedNode, TopfPatch } from "./convert-node.ts";
 
 interface Use {
-  readonly patch: Patch;
+  readonly patch: TopfPatch;
   /** Equal for the same patch of different nodes. */
   readonly key: string;
   readonly paths: readonly string[];
@@ -20,7 +19,7 @@ interface Use {
 export const topfRole = ({ role }: ConvertedNode): string => (role === "worker" ? role : "control-plane");
 
 /** Returns the path of each node's patches, without the file ending. */
-export function placePatches(nodes: readonly ConvertedNode[]): ReadonlyMap<Patch, string> {
+export function placePatches(nodes: readonly ConvertedNode[]): ReadonlyMap<TopfPatch, string> {
   const stacks = nodes.map((node) => ({
     folders: ["all", topfRole(node), `node/${node.host}`],
     uses: node.patches.map(toUse),
@@ -56,8 +55,8 @@ function numberPatches(folders: readonly string[], uses: readonly Use[]) {
   });
 }
 
-function toUse(patch: Patch, index: number, all: readonly Patch[]): Use {
-  const identify = ({ name, scope, text }: Patch) => `${scope} ${name} ${text}`;
+function toUse(patch: TopfPatch, index: number, all: readonly TopfPatch[]): Use {
+  const identify = ({ name, scope, text }: TopfPatch) => `${scope} ${name} ${text}`;
   const repeats = all.slice(0, index).filter((other) => identify(other) === identify(patch)).length;
   return {
     patch,

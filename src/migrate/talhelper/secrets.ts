@@ -1,11 +1,11 @@
 import { posix } from "node:path";
-import { parseSecretsBundle, readSecretsBundle } from "../../config/generate/secrets-bundle.ts";
 import { refusal } from "../../config/remarks.ts";
 import { isReference } from "../../config/secrets/find-references.ts";
 import { decryptSops } from "../../config/sops/decrypt-sops.ts";
 import { parseSopsFile } from "../../config/sops/sops-file.ts";
 import { aescbcVariable } from "../../config/talhelper/field-patches.ts";
-import { isEncrypted, readTalhelperFile, type Talconfig } from "../../config/talhelper/talconfig.ts";
+import { readBundle } from "../../config/talhelper/read-bundle.ts";
+import { isEncrypted, type Talconfig } from "../../config/talhelper/talconfig.ts";
 import { hasMark, replaceMarks, type Variable, type Variables } from "../../config/talhelper/variables.ts";
 import { meaning, type ScalarNode, scalarsOf } from "../../config/tree/config-node.ts";
 import { parseYaml } from "../../config/tree/parse-yaml.ts";
@@ -18,21 +18,17 @@ import { UserError } from "../../shared/errors.ts";
  */
 export async function convertBundle(talconfig: Talconfig) {
   const { bundleFile: file, variables } = talconfig;
-  const source = await readTalhelperFile(file, talconfig.files);
-  const marked = isEncrypted(source) ? "" : variables.markYaml(source, { file });
-  const bundle = hasMark(marked)
-    ? parseSecretsBundle(parseYaml(marked, { file })[0], file)
-    : await readSecretsBundle(file, talconfig);
+  const source = await talconfig.files.read(file);
+  if (source === undefined) {
+    const hint = "Add the cluster's talsecret.sops.yaml next to this file, or pass its path with --secret-file.";
+    throw refusal(talconfig.written, "Cannot find the secrets bundle", hint);
+  }
+
+  const { bundle, marked = "" } = await readBundle(talconfig);
 
   const { aescbc } = bundle;
   if (isEncrypted(source)) talconfig.encrypted.set(file, parseSopsFile(source, file));
   if (aescbc && isEncrypted(source)) variables.addEncrypted(aescbcVariable, file, `secrets/${aescbcVariable}`, aescbc);
-  else if (aescbc)
-    variables.known.set(aescbcVariable, {
-      kind: "plain",
-      text: variables.withReferences(aescbc.text),
-      origin: aescbc.origin,
-    });
 
   // A plain secret may be in a file that Git ignores, so it is never copied.
   let copied: readonly ScalarNode[] = [];
@@ -91,10 +87,10 @@ export async function checkEncrypted(
   }
 }
 
-function isInterpreted({ text, origin }: ScalarNode, { known, used }: Variables): boolean {
+function isInterpreted({ text, origin }: ScalarNode, { known, uses }: Variables): boolean {
   const isInFile = (variable: Variable) => variable.origin?.file === origin?.file;
   if (![...known.values()].some(isInFile)) return /\$[\w{$]|\{\{/.test(text);
 
-  const isUsed = [...used].some((variable) => isInFile(variable) && variable.origin?.line === origin?.line);
+  const isUsed = uses.some(({ variable }) => isInFile(variable) && variable.origin?.line === origin?.line);
   return isUsed && /\$[A-Z\d_{]|[\\\n']|^[[{"&*!#\s]|\s#|\s$/.test(text);
 }

@@ -1,13 +1,13 @@
 /** Converted nodes come in. The texts of topf.yaml, its patches and its schematics go out. */
 import { posix } from "node:path";
 import { isIpAddress } from "../../config/fields/parse-scalar.ts";
-import { imageSettings, talosVersion } from "../../config/talhelper/read-node.ts";
 import type { Talconfig } from "../../config/talhelper/talconfig.ts";
 import { hasMark, replaceMarks } from "../../config/talhelper/variables.ts";
+import { talosVersion } from "../../config/talhelper/versions.ts";
 import { emptySchematic } from "../../config/topf/read-topf-layers.ts";
 import { buildMap, buildScalar, type MapData } from "../../config/tree/build-map.ts";
 import { mapScalars, type ScalarNode, scalarAt, withText } from "../../config/tree/config-node.ts";
-import type { ConvertedNode } from "./convert-node.ts";
+import { type ConvertedNode, imageSettings, type Source } from "./convert-node.ts";
 import { placePatches, topfRole } from "./place-patches.ts";
 
 const contractComment = `# talos-chatops generates the config in the form of this version, which the patches are written for.
@@ -18,7 +18,7 @@ const contractComment = `# talos-chatops generates the config in the form of thi
 export async function writeTopf(
   nodes: readonly ConvertedNode[],
   bundleFile: string,
-  talconfig: Talconfig,
+  talconfig: Source,
 ): Promise<Map<string, string>> {
   const { folder, root, file, comments, variables } = talconfig;
   const patchesDir = await choosePatchesDir(talconfig);

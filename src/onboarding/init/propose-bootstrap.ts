@@ -14,7 +14,7 @@ import { readTexts } from "./read-texts.ts";
 
 /** Adds the `bootstrap` settings to a proposal. A variable whose value is unknown becomes a remark. */
 export async function withBootstrap(proposal: Proposal, texts: Texts, context: RenderContext): Promise<Proposal> {
-  const base = String(proposal.config["base"] ?? proposal.config["topf"]);
+  const base = String(proposal.config["base"] ?? proposal.config["topf"] ?? proposal.config["talhelper"]);
   const layout = await findAppsLayout({ config: { base } }, context.files);
   const paths = await context.files.list(layout.directory);
   const recipes = readRecipes(texts);

@@ -15,8 +15,8 @@ import {
   yamlEnding,
 } from "./find-layouts.ts";
 import type { Proposal } from "./proposal.ts";
-import { generatorInput } from "./propose-generated.ts";
 import { proposeSecrets } from "./propose-secrets.ts";
+import { talconfigName } from "./propose-talhelper.ts";
 import { proposeValues } from "./propose-values.ts";
 
 /** Proposes the settings for one layout. `all` has every layout, so that files of other clusters aren't reported. */
@@ -61,7 +61,7 @@ export function proposeCluster(
     ...values.questions,
     ...(nodePatterns.size > 1 ? ["The nodes are in different folders. Check that they form one cluster."] : []),
     ...others
-      .filter((file) => generatorInput.test(file))
+      .filter((file) => talconfigName.test(file))
       .map((file) => `These settings ignore ${file}. Check that you no longer use it.`),
     ...unknown.map(({ file }) => `Cannot tell which values ${file} uses. Check that the settings have all of them.`),
     ...configs.map((file) => `No node uses ${file}. If it is a patch, add it to patches.`),

@@ -14,8 +14,8 @@ import { findLayouts, folderOf } from "./find-layouts.ts";
 import { formatSettings, type Proposal } from "./proposal.ts";
 import { withBootstrap } from "./propose-bootstrap.ts";
 import { proposeCluster } from "./propose-cluster.ts";
-import { proposeGenerated } from "./propose-generated.ts";
 import { withSafeguards } from "./propose-safeguards.ts";
+import { belongsToTalconfig, findTalconfigs, proposeTalhelper } from "./propose-talhelper.ts";
 import { findTopfFiles, proposeTopf } from "./propose-topf.ts";
 import { isCandidate, readTexts } from "./read-texts.ts";
 
@@ -28,20 +28,24 @@ import { isCandidate, readTexts } from "./read-texts.ts";
 export async function proposeSettings(context: RenderContext, paths?: readonly string[]): Promise<string> {
   const texts = await readTexts(context, paths ?? (await context.files.list("", context)).filter(isCandidate));
   const topfFiles = findTopfFiles(texts);
-  const topfFolders = topfFiles.map((file) => file.replace(/[^/]+$/, ""));
+  const topfFolders = topfFiles.map(folderBefore);
+
+  const talconfigs = findTalconfigs(texts).filter((file) => !topfFolders.includes(folderBefore(file)));
 
   const layouts = findLayouts(texts).filter(
-    ({ nodes }) => !nodes.some(({ file }) => topfFolders.some((folder) => file.startsWith(folder))),
+    (layout) =>
+      !layout.nodes.some(({ file }) => topfFolders.some((folder) => file.startsWith(folder))) &&
+      !talconfigs.some((file) => belongsToTalconfig(layout, file, texts)),
   );
   const rendered = await pMap(layouts, (layout) =>
     shortenNodes(proposeCluster(layout, layouts, texts, context.templates), context),
   );
 
-  const folders = [...topfFolders, ...layouts.flatMap(({ nodes }) => nodes.map(folderOf))];
+  const folders = layouts.flatMap(({ nodes }) => nodes.map(folderOf));
   const proposals = [
     ...topfFiles.map((file) => proposeTopf(file, texts)),
     ...rendered,
-    ...proposeGenerated(texts, folders),
+    ...talconfigs.filter((file) => !folders.includes(folderBefore(file))).map((file) => proposeTalhelper(file, texts)),
   ];
   if (proposals.length === 0) {
     throw new UserError("Cannot find the nodes: no recipe or folder has a Talos config file for each node", {
@@ -56,6 +60,9 @@ export async function proposeSettings(context: RenderContext, paths?: readonly s
   return formatSettings(withUniqueNames(completed));
 }
 
+/** Returns a file's folder with its final slash, or "" for the root. */
+const folderBefore = (file: string) => file.replace(/[^/]+$/, "");
+
 /** Selects the files that belong to a cluster: no other cluster is nearer to them. A tie counts for both. */
 function textsOf(proposal: Proposal, all: readonly Proposal[], texts: Texts): Texts {
   const isOwn = (file: string) => all.every((other) => nearness(other, file) <= nearness(proposal, file));
@@ -67,7 +74,7 @@ function nearness({ name, config }: Proposal, file: string): number {
   const folders = file.split("/");
   if (folders.includes(name)) return Infinity;
 
-  const configFolders = String(config["base"] ?? config["topf"]).split("/");
+  const configFolders = String(config["base"] ?? config["topf"] ?? config["talhelper"]).split("/");
   const shared = folders.findIndex((folder, index) => folder !== configFolders[index]);
   return shared < 0 ? folders.length : shared;
 }

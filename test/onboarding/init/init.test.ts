@@ -61,14 +61,6 @@ describe("talos-chatops init", () => {
     });
   });
 
-  test("asks once for talhelper's generated configs", async () => {
-    const directory = await temporaryFolder({
-      "talconfig.yaml": "clusterName: lab\nnodes: [{ hostname: ash }, { hostname: elm }]",
-    });
-    const { stderr } = await runCli(["init"], { directory });
-    expect(stderr.match(/error: .*\n.*/g)).toEqual([expect.stringMatching(/hint: .*talhelper genconfig/)]);
-  });
-
   test("says what it looked for in a repository of another kind", async () => {
     const directory = await temporaryFolder({ "README.md": "" });
     const { code, stdout } = await runCli(["init", "--json"], { directory });

@@ -287,21 +287,3 @@ describe("proposeSettings() guesses from file names", () => {
     expect(config.todo).toEqual([expect.stringContaining("push in justfile")]);
   });
 });
-
-describe("proposeSettings() uses the generated configs", () => {
-  const generated = `version: v1alpha1\n${layer("generated")}`;
-
-  test.each<[string, Files]>([
-    [
-      "talhelper",
-      {
-        "talconfig.yaml":
-          "clusterName: ${NAME}\nnodes: [{ hostname: controlplane, controlPlane: true, ipAddress: 192.0.2.1 }]",
-        "talenv.yaml": "NAME: lab",
-        "clusterconfig/lab-controlplane.yaml": generated,
-      },
-    ],
-  ])("of %s, also for a node called controlplane", async (_, files) => {
-    expect(await render(files)).toEqual({ "controlplane-node": { certSANs: ["generated"] } });
-  });
-});

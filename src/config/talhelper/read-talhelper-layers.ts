@@ -1,0 +1,110 @@
+/** talconfig.yaml comes in. One node's config goes out, as `talhelper genconfig` would write it. */
+import type { Cluster, Node } from "../../cluster/cluster.ts";
+import { discoverNodes, nodeSources } from "../../cluster/discover-nodes.ts";
+import { type Note, UserError } from "../../shared/errors.ts";
+import type { ConfigLayers } from "../desired-node.ts";
+import { atLeast } from "../images/talos-version.ts";
+import { nodeVariables } from "../node-variables.ts";
+import type { RenderContext } from "../open-render-context.ts";
+import { placeholder } from "../placeholder.ts";
+import { Remarks, refusal } from "../remarks.ts";
+import { type ConfigNode, scalarAt } from "../tree/config-node.ts";
+import { buildConfig } from "./build-config.ts";
+import { readBundle } from "./read-bundle.ts";
+import { readNode } from "./read-node.ts";
+import { readTalconfig, type Talconfig, talconfigItemsAt } from "./talconfig.ts";
+import { traceOrigins } from "./trace-origins.ts";
+import { hasMark, type Shell, type Variable } from "./variables.ts";
+import { isUnknown, talosVersion, versionContract } from "./versions.ts";
+
+/** Builds one node's config from a talconfig. Its patches are already applied, because talhelper has its own rules. */
+export async function readTalhelperLayers(
+  file: string,
+  cluster: Cluster,
+  node: Node,
+  context: RenderContext,
+): Promise<ConfigLayers> {
+  const { envFiles, secretsBundle: secretFile } = cluster.config;
+  const remarks = new Remarks();
+  const shell = await openShell(cluster, node, context, remarks);
+  const reading = { ...context, shell, remarks, defaultVersion: cluster.talosVersion };
+  const talconfig = await readTalconfig({ file, envFiles, secretFile }, reading);
+
+  const entry = readNode(await findDeclaration(cluster, node, talconfig), talconfig);
+  const { bundle } = await readBundle(talconfig);
+  const { config, steps } = await buildConfig(entry, bundle, talconfig);
+  if (remarks.firstError) throw remarks.firstError;
+
+  const { id, text } = entry.schematic;
+  const desired = talosVersion(talconfig);
+  const version = isUnknown(desired) ? versionContract(talconfig) : desired;
+  return {
+    base: traceOrigins(config, talconfig),
+    patches: [],
+    schematic: text === undefined ? undefined : { id, text, file },
+    talosVersion: context.runningVersion ?? version.text,
+    notes: [
+      ...remarks.all,
+      ...steps.flatMap(({ patch, notes }) => (patch.text === undefined ? [] : notes)),
+      ...checkVersion(talconfig),
+      ...checkAddress(entry.declaration, cluster, node, talconfig),
+    ],
+  };
+}
+
+/** Offers only the variables that the settings name, so that a pull request can't read any other. */
+async function openShell(cluster: Cluster, node: Node, context: RenderContext, remarks: Remarks): Promise<Shell> {
+  const scope = { node: { ...node, schematic: "" }, cluster: { name: cluster.name } };
+  const { environment } = await nodeVariables(nodeSources(cluster, node.name), scope, context);
+
+  const variables = new Map<string, Variable>();
+  for (const name of cluster.secrets.environment ?? [])
+    variables.set(name, { kind: "shell", text: `ref+env://${name}+`, origin: undefined });
+  for (const [name, text] of Object.entries(environment))
+    variables.set(name, { kind: "plain", text, origin: undefined });
+
+  const referTo: Shell["referTo"] = (name, place) => {
+    const message = `No env file sets ${name}`;
+    const hint =
+      "Set it in talenv.yaml or talenv.sops.yaml. To read it from the environment, list it under secrets.environment.";
+    if (!context.allowsPlaceholders) throw refusal(place, message, hint);
+
+    remarks.warn("variable_unset", place, `${message}, so a placeholder stands for it`);
+    return placeholder(name);
+  };
+  return { variables, referTo };
+}
+
+async function findDeclaration(
+  cluster: Cluster,
+  { name }: Node,
+  { root, file, files }: Talconfig,
+): Promise<ConfigNode> {
+  const { nodes, problem } = await discoverNodes(cluster.config, files);
+  const { fileName } = nodeSources(cluster, name);
+  const position = nodes.find((node) => node.fileName === fileName)?.position;
+  const declaration = talconfigItemsAt(root, "nodes")[position ?? -1];
+  if (declaration !== undefined) return declaration;
+
+  const hint = "Add it there, or remove it from the settings.";
+  throw problem ?? new UserError(`${file} has no node ${name}`, { code: "node_unknown", hint });
+}
+
+function checkVersion(talconfig: Talconfig): readonly Note[] {
+  const { text, origin: location } = talosVersion(talconfig);
+  if (!atLeast(text, "1.14")) return [];
+
+  const message =
+    "No released talhelper generates configs for Talos 1.14, so they keep the form of 1.13, which it accepts";
+  return [{ code: "form_outdated", severity: "warning", message, location }];
+}
+
+function checkAddress(declaration: ConfigNode, cluster: Cluster, node: Node, talconfig: Talconfig): readonly Note[] {
+  const written = scalarAt(declaration, "ipAddress");
+  const isContactedByName = node.address === nodeSources(cluster, node.name).fileName;
+  if (talconfig.allowsPlaceholders || !isContactedByName || !written || !hasMark(written.text)) return [];
+
+  const message = `The ipAddress of ${node.name} is a secret, so the node is contacted by its name`;
+  const hint = "If DNS doesn't know the name, set the node's address in the settings.";
+  return [{ code: "address_secret", severity: "warning", message, hint, location: written.origin }];
+}
