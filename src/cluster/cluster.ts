@@ -117,6 +117,18 @@ export interface Cluster {
   /** Without any, `sync` may disrupt nodes at any time. */
   readonly windows: readonly MaintenanceWindow[];
   readonly bootstrap?: BootstrapSettings;
+  /** Set if no settings describe the cluster. Nobody has reviewed it, so it is only for an offline diff. */
+  readonly detected?: Detection;
+}
+
+/** What detection knows about a cluster, besides its settings. */
+export interface Detection {
+  /** The open questions that can make a config wrong. */
+  readonly doubts: readonly string[];
+  /** The nodes for which the cluster's `config` gives other layers than the recipe. */
+  readonly misbuilt?: readonly string[];
+  /** The recipe's own settings for minijinja, as the text of a `.minijinja.toml`. */
+  readonly templateSettings?: string;
 }
 
 export interface BucketSettings {

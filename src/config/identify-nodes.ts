@@ -9,6 +9,7 @@ import { isIpAddress } from "./fields/parse-scalar.ts";
 import { findAddress } from "./find-address.ts";
 import { nodeVariables } from "./node-variables.ts";
 import type { RenderContext } from "./open-render-context.ts";
+import { placeholder } from "./placeholder.ts";
 import { refuseUnfinished } from "./render-node.ts";
 import { type ConfigNode, scalarAt } from "./tree/config-node.ts";
 import { parseYaml } from "./tree/parse-yaml.ts";
@@ -59,6 +60,9 @@ async function identify(
   const { name } = entry;
   if (entry.role !== undefined && entry.address !== undefined)
     return { name, role: entry.role, address: entry.address };
+  const hasOwnFile = [cluster.config.base, ...cluster.config.patches.map(({ path }) => path)].join().includes("{node}");
+  if (entry.role !== undefined && !hasOwnFile && source.allowsPlaceholders)
+    return { name, role: entry.role, address: unknownAddress(name) };
 
   const { context, explainError } = watchBlanks(source);
   try {
@@ -66,7 +70,7 @@ async function identify(
     const documents: ConfigNode[] = [];
     const explain = (error: unknown) => {
       // A missing value is the likelier cause of a broken template.
-      refuseUnfinished(nodeSources(cluster, name));
+      if (!context.allowsPlaceholders) refuseUnfinished(nodeSources(cluster, name));
       throw error;
     };
 
@@ -79,7 +83,7 @@ async function identify(
       machineType(documents) ??
       (await sharedRole(cluster, entry, context)) ??
       missingRole(name, layers);
-    return { name, role, address: entry.address ?? readAddress(name, documents, shared, layers) };
+    return { name, role, address: entry.address ?? readAddress(name, documents, shared, layers, context) };
   } catch (error) {
     if (error instanceof UserError) return { name, error: explainError(error) };
     throw error;
@@ -188,10 +192,13 @@ function readAddress(
   documents: readonly ConfigNode[],
   shared: readonly ConfigNode[],
   layers: readonly NodeLayer[],
+  { allowsPlaceholders }: RenderContext,
 ): string {
   const finding = findAddress(documents, shared);
   if (finding.kind === "found") return finding.address;
   if (isIpAddress(name)) return name;
+  if (allowsPlaceholders) return unknownAddress(name);
+
   const reason =
     finding.kind === "none"
       ? `${list(layers)} gives it no static address that the cluster uses`
@@ -201,6 +208,10 @@ function readAddress(
     hint: `Set the IP address or hostname of ${name} in the settings.`,
     location: layers[0] && { file: layers[0].path },
   });
+}
+
+function unknownAddress(name: string): string {
+  return placeholder(`${name}/address`);
 }
 
 function list(layers: readonly NodeLayer[]): string {

@@ -4,6 +4,7 @@ import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { UserError } from "../shared/errors.ts";
 import { type InlineNames, type InlineValue, renderInline } from "../templates/jinja/index.ts";
 import { parseDataFile, parseDefinitions } from "./parse-data-file.ts";
+import { placeholder } from "./placeholder.ts";
 
 /** What the templates of the settings' variables see, besides `files`. */
 export type VariableScope = {
@@ -12,7 +13,11 @@ export type VariableScope = {
 };
 
 type Sources = Pick<ConfigSources, "variables" | "definitions" | "definitionFiles">;
-type Revision = { readonly files: RepositoryFiles; readonly signal?: AbortSignal };
+type Revision = {
+  readonly files: RepositoryFiles;
+  readonly signal?: AbortSignal;
+  readonly allowsPlaceholders?: boolean;
+};
 
 /**
  * Computes the `ENV.*` variables and top-level names for one node's templates.
@@ -29,11 +34,12 @@ export async function nodeVariables(sources: Sources, scope: VariableScope, revi
     data.push(...Object.entries(parseDefinitions(await read(file, revision), file)));
 
   const names = { ...scope, files: Object.fromEntries(files) };
+  const unknown = (name: string) => (revision.allowsPlaceholders ? placeholder(name) : null);
   const variables = Object.entries(sources.variables).map(
-    ([name, text]) => [name, render(name, text ?? "", names)] as const,
+    ([name, text]) => [name, render(name, text ?? unknown(name) ?? "", names)] as const,
   );
   const definitions = Object.entries(sources.definitions).map(
-    ([name, value]) => [name, define(name, value, names)] as const,
+    ([name, value]) => [name, define(name, value ?? unknown(name), names)] as const,
   );
   return { environment: Object.fromEntries(variables), definitions: Object.fromEntries([...data, ...definitions]) };
 }

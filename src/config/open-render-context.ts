@@ -25,10 +25,14 @@ export interface RenderContext {
   render(file: string, values: Pick<RenderOptions, "environment" | "definitions" | "strict">): Promise<RenderedText>;
 }
 
-/** Reads a revision's template settings, and returns a context that caches its reads and renders. */
+/**
+ * Reads a revision's template settings, and returns a context that caches its reads and renders.
+ *
+ * @param options.templateSettings takes the place of the revision's `.minijinja.toml`
+ */
 export async function openRenderContext(
   source: RepositoryFiles,
-  { signal, factory }: Pick<RenderContext, "signal" | "factory">,
+  { signal, factory, templateSettings }: Pick<RenderContext, "signal" | "factory"> & { templateSettings?: string },
 ): Promise<RenderContext> {
   const texts = new Map<string, Promise<string | undefined>>();
   const lists = new Map<string, Promise<readonly string[]>>();
@@ -40,7 +44,8 @@ export async function openRenderContext(
       once(lists, `${options?.links} ${directory}`, () => source.list(directory, { ...options, signal })),
   };
 
-  const templates = await readTemplateSettings(files, { signal });
+  const settingsFiles = templateSettings === undefined ? files : { read: async () => templateSettings };
+  const templates = await readTemplateSettings(settingsFiles, { signal });
   const render: RenderContext["render"] = (file, values) =>
     once(results, JSON.stringify([file, values], withType), () =>
       renderFile(file, { ...values, files, settings: templates, signal }),
@@ -48,9 +53,9 @@ export async function openRenderContext(
   return { files, templates, factory, signal, render };
 }
 
-/** Returns the notes about Jinja's settings, if the cluster uses Jinja. */
-export function templateNotes({ config }: Cluster, { templates }: RenderContext): TemplateSettings["notes"] {
-  return hasNodeList(config) ? [] : templates.notes;
+/** Returns the notes about Jinja's settings, if reviewed settings say that the cluster uses Jinja. */
+export function templateNotes({ config, detected }: Cluster, { templates }: RenderContext): TemplateSettings["notes"] {
+  return hasNodeList(config) || detected ? [] : templates.notes;
 }
 
 function once<Result>(cache: Map<string, Result>, key: string, compute: () => Result): Result {

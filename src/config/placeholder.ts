@@ -17,3 +17,15 @@ export function placeholder(name: string): string {
 export function hasPlaceholder(text: string): boolean {
   return text.includes(`${placeholderScheme}://`);
 }
+
+const bundlePrefix = "secrets/";
+
+/** Returns the placeholder for a value of a secrets bundle, such as `certs.os.crt`. */
+export function standIn(path: string): string {
+  return placeholder(bundlePrefix + path);
+}
+
+/** Checks whether a text stands in for a value of a secrets bundle. */
+export function isStandIn(text: string): boolean {
+  return text.startsWith(`${placeholderScheme}://${bundlePrefix}`);
+}

@@ -23,12 +23,15 @@ import { watchBlanks } from "./watch-blanks.ts";
 /** Its merge rules apply if neither the settings nor the install image have a version. */
 const newestTalos = "v1.14.0";
 
+/** `${NAME}`, `$NAME`, `$(command)`, or `<name>` as the whole value. */
+const filledInLater = /\$[{(A-Z_]|^<[\w:/#. -]+>$/;
+
 /**
  * Builds one node's desired config from its base and patches, and validates it.
  * @throws UserError if the config can't be built. Validation errors are notes instead.
  */
 export async function renderNode(cluster: Cluster, node: Node, context: RenderContext): Promise<DesiredNode> {
-  refuseUnfinished(nodeSources(cluster, node.name));
+  if (!context.allowsPlaceholders) refuseUnfinished(nodeSources(cluster, node.name));
 
   const watch = watchBlanks(context);
   try {
@@ -55,12 +58,14 @@ async function buildNode(cluster: Cluster, node: Node, context: RenderContext): 
     talosVersion,
     notes: [
       ...notes,
-      ...checkReferences(merged.config, schemes),
+      // The repository's own tools fill in its references and shell variables. Only settings say which ones we can.
+      ...(cluster.detected ? [] : checkReferences(merged.config, schemes)),
       ...merged.notes,
       ...(await validateConfig(merged.config, {
         talosVersion: talosVersion ?? image?.tag,
         role: node.role,
         secretSchemes: schemes,
+        ignores: cluster.detected && (({ text }) => filledInLater.test(text)),
       })),
       ...checkNewerTalos(talosVersion ?? image?.tag ?? "", { isGenerated: isGenerated(cluster.config) }),
       ...checkInstallSchematic(image, schematic),

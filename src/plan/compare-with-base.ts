@@ -1,49 +1,59 @@
 /** Compares two revisions without reading any node or secret. */
 
 import { selectNodes } from "../chatops/select-nodes.ts";
+import { clusterAt } from "../cluster/discover-nodes.ts";
+import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { type Desired, desireNodes } from "../config/desire-nodes.ts";
-import { compareRevisions } from "../diff/compare-revisions.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
-import { type Compared, chooseNodes, desireOptions, invalid, type Revision } from "./open-revision.ts";
+import type { Note } from "../shared/errors.ts";
+import { compareSides } from "./compare-sides.ts";
+import { noteGaps, noteUncompared } from "./note-gaps.ts";
+import { type Compared, chooseNodes, desireOptions, openOffline, type Revision } from "./open-revision.ts";
+import { pairNodes } from "./pair-nodes.ts";
 import type { PlanPorts, PlanRequest } from "./plan-request.ts";
 
-/** Renders the selected nodes of both revisions and compares them, including added and removed nodes. */
-export async function compareWithBase(
-  request: PlanRequest,
-  head: Revision,
-  base: Revision,
-  ports: PlanPorts,
-  redactor: Redactor,
-): Promise<readonly Compared[]> {
-  const headNames = new Set(head.nodes.map(({ name }) => name));
-  const known = [...head.nodes, ...base.nodes.filter(({ name }) => !headNames.has(name))];
-  const options = desireOptions(ports, selectNodes(request.cluster.name, known, request.selectors).length);
-
-  const render = async (revision: Revision) => {
-    const { cluster, nodes, context } = chooseNodes(revision, request, known);
-    return new Map((await desireNodes(cluster, nodes, context, options)).map((result) => [result.name, result]));
-  };
-
-  const [now, old] = await Promise.all([render(head), render(base)]);
-  return [...new Set([...now.keys(), ...old.keys()])].map((name) =>
-    compareRevisionsOf(name, now.get(name), old.get(name), redactor),
-  );
+export interface BaseComparison {
+  readonly compared: readonly Compared[];
+  readonly notes: readonly Note[];
+  /** A node is left out, because one of its sides can't be built and the head isn't to blame. */
+  readonly isPartial: boolean;
 }
 
-function compareRevisionsOf(
-  name: string,
-  head: Desired | undefined,
-  base: Desired | undefined,
+/** Renders the selected nodes of both revisions and compares them, including added, removed and renamed nodes. */
+export async function compareWithBase(
+  request: PlanRequest & { readonly base: RepositoryFiles },
+  head: Revision,
+  ports: PlanPorts,
   redactor: Redactor,
-): Compared {
-  if (head?.kind === "failed") return invalid(name, head.error);
-  if (head === undefined && base?.kind === "failed") return invalid(name, base.error);
+): Promise<BaseComparison> {
+  const { signal } = head.context;
+  const baseCluster = request.baseCluster ?? (await clusterAt(request.cluster, request.base, { signal }));
+  const base = await openOffline(baseCluster, request.base, ports, signal);
 
-  for (const result of [head, base]) {
-    if (result?.kind === "built") redactor.addSource(result.desired.config, "trusted");
-  }
+  const headNames = new Set(head.nodes.map(({ name }) => name));
+  const known = [...head.nodes, ...base.nodes.filter(({ name }) => !headNames.has(name))];
+  if (known.length === 0) return { compared: [], notes: noteGaps(head.cluster), isPartial: false };
 
-  const before = base?.kind === "failed" ? base.error : base?.desired;
-  const evidence = head ? { name, desired: head.desired } : { name };
-  return { diff: compareRevisions(head?.desired, before), evidence };
+  const options = desireOptions(ports, selectNodes(request.cluster.name, known, request.selectors).length);
+  const render = (revision: Revision) => {
+    const { cluster, nodes, context } = chooseNodes(revision, request, known);
+    return desireNodes(cluster, nodes, context, options);
+  };
+  const [now, old] = await Promise.all([render(head), render(base)]);
+
+  redactor.addVisible(known.map(({ name }) => name));
+  for (const { config } of [...now, ...old].flatMap(builtOf)) redactor.addSource(config, "trusted");
+
+  const clusters = { head: head.cluster, base: base.cluster, baseNodes: old };
+  const results = pairNodes(now, old).map((sides) => compareSides(sides, clusters));
+  const uncompared = results.filter((result) => "cause" in result);
+  return {
+    compared: results.filter((result) => "diff" in result),
+    notes: [...noteUncompared(uncompared), ...noteGaps(head.cluster)],
+    isPartial: uncompared.length > 0,
+  };
+}
+
+function builtOf(result: Desired) {
+  return result.kind === "built" ? [result.desired] : [];
 }

@@ -7,7 +7,7 @@ import { type IdentifiedNode, identifyNodes } from "../config/identify-nodes.ts"
 import { openRenderContext, type RenderContext } from "../config/open-render-context.ts";
 import type { NodeEvidence } from "../diff/digest-plan.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
-import type { UserError } from "../shared/errors.ts";
+import { UserError } from "../shared/errors.ts";
 import type { PlanPorts, PlanRequest } from "./plan-request.ts";
 
 export interface Revision {
@@ -27,15 +27,35 @@ export async function openRevision(
   return { cluster, context, nodes: await identifyNodes(cluster, context) };
 }
 
-/** Prepares one side of an offline diff. This is the only place that allows placeholders. */
+/**
+ * Prepares one side of an offline diff. This is the only place that allows placeholders.
+ *
+ * If its template settings are broken, every node has that error: the other side decides whose fault it is.
+ */
 export async function openOffline(
   cluster: Cluster,
   files: RepositoryFiles,
   { factory }: PlanPorts,
   signal: AbortSignal,
 ): Promise<Revision> {
-  const context = { ...(await openRenderContext(files, { signal, factory })), allowsPlaceholders: true };
-  return { cluster, context, nodes: await identifyNodes(cluster, context) };
+  const open = async (templateSettings: string | undefined): Promise<RenderContext> => {
+    const options = { signal, factory: cluster.detected ? undefined : factory, templateSettings };
+    return { ...(await openRenderContext(files, options)), allowsPlaceholders: true };
+  };
+
+  let context: RenderContext;
+  try {
+    context = await open(cluster.detected?.templateSettings);
+  } catch (error) {
+    if (!(error instanceof UserError) || error.code === "github_failed") throw error;
+    return { cluster, context: await open(""), nodes: cluster.nodes.map(({ name }) => ({ name, error })) };
+  }
+
+  const error = new UserError("Its recipe combines other files than for the other nodes", { code: "layout_unknown" });
+  const nodes = (await identifyNodes(cluster, context)).map((node) =>
+    cluster.detected?.misbuilt?.includes(node.name) ? { name: node.name, error } : node,
+  );
+  return { cluster, context, nodes };
 }
 
 /** Opens another revision, with its own list of nodes. */

@@ -1,6 +1,5 @@
 /** The plan journey is read-only. It compares desired and live state, and returns a redacted plan with a digest. */
 
-import { clusterAt } from "../cluster/discover-nodes.ts";
 import { templateNotes } from "../config/open-render-context.ts";
 import { digestPlan } from "../diff/digest-plan.ts";
 import type { Plan } from "../diff/plan.ts";
@@ -24,20 +23,16 @@ export async function planChanges(
 ): Promise<PlanResult> {
   const { files, base, command, cluster } = request;
   const redactor = createRedactor(ports);
+  if (cluster.detected && base === undefined) throw new Error("a detected cluster must not reach nodes or secrets");
+
   const open = base === undefined ? openRevision : openOffline;
   const head = await open(cluster, files, ports, signal);
   redactor.addVisible([cluster.name, command, ...head.nodes.map(({ name }) => name)]);
 
-  const compared =
+  const { compared, notes } =
     base === undefined
-      ? await compareWithLive(request, chooseNodes(head, request, head.nodes), ports, redactor)
-      : await compareWithBase(
-          request,
-          head,
-          await open(await clusterAt(cluster, base, { signal }), base, ports, signal),
-          ports,
-          redactor,
-        );
+      ? { compared: await compareWithLive(request, chooseNodes(head, request, head.nodes), ports, redactor), notes: [] }
+      : await compareWithBase({ ...request, base }, head, ports, redactor);
 
   const evidence = compared.map((node) => node.evidence);
   const plan: Plan = {
@@ -47,7 +42,7 @@ export async function planChanges(
     mode: base === undefined ? "live" : "offline",
     nodes: compared.map(({ diff }) => diff),
     digest: digestPlan({ revision: files.revision, command, nodes: evidence }),
-    notes: templateNotes(cluster, head.context),
+    notes: [...templateNotes(cluster, head.context), ...notes],
   };
 
   // An offline plan's configs may hold placeholders, so they don't leave this function.

@@ -14,6 +14,8 @@ export interface PlanRequest {
   readonly files: RepositoryFiles;
   /** Makes the plan offline: it compares `files` with this revision. */
   readonly base?: RepositoryFiles;
+  /** The cluster as `base` has it (default: `cluster`, with the nodes of `base`). */
+  readonly baseCluster?: Cluster;
   /** The trusted revision, if `files` is another one. Live values are redacted wherever it has a secret reference. */
   readonly defaultBranch?: RepositoryFiles;
   /** Marks the changes that `defaultBranch` would make too. */

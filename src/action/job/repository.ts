@@ -61,6 +61,8 @@ export interface Selection {
   readonly hasOthers?: boolean;
   /** The default branch has no settings. Nobody has reviewed detected or proposed ones, so they never reach secrets or nodes. */
   readonly isDetected?: boolean;
+  /** Without any settings: each cluster as the base commit has it, by its name in `clusters`. */
+  readonly baseClusters?: ReadonlyMap<string, Cluster>;
 }
 
 /** Gives access to the repository's files and settings. Each commit is opened once. */
@@ -91,18 +93,15 @@ export function openJobRepository(
 
       // Such as the pull request of `setup`.
       const addsSettings = isDetected && target.trusted && (await files.read(path, { signal })) !== undefined;
-      const readOptions = { path, nodesFrom: files, signal };
-
-      let settings: Settings;
-      if (addsSettings) {
-        settings = await readSettings(files, readOptions);
-      } else if (isDetected) {
-        const { detectSettings } = await import("../../onboarding/init/detect-settings.ts");
-        settings = await detectSettings(settingsFiles, readOptions);
-      } else {
-        settings = await readSettings(settingsFiles, readOptions);
+      if (isDetected && !addsSettings) {
+        const { pairClusters } = await import("../../onboarding/init/pair-clusters.ts");
+        const base = filesAt((await target.readBase()) ?? target.settingsSha);
+        const pairs = await pairClusters({ base, head: files }, { name: cluster, selectors, signal });
+        const baseClusters = new Map(pairs.map((pair) => [pair.cluster.name, pair.baseCluster]));
+        return { target, selectors, files, clusters: pairs.map((pair) => pair.cluster), baseClusters, isDetected };
       }
 
+      const settings = await readSettings(addsSettings ? files : settingsFiles, { path, nodesFrom: files, signal });
       const clusters = chooseClusters(settings, { name: cluster, selectors });
       return { target, selectors, files, clusters, isDetected, hasOthers: settings.clusters.length > 1 };
     },
@@ -117,6 +116,10 @@ export function pullRequestTarget(
   settingsSha: string,
   { github, signal }: JobRepository,
 ): Target {
-  const readBase = () => readMergeBase(github, { base: pull.baseSha, head: pull.headSha }, { signal });
+  let base: Promise<string> | undefined;
+  const readBase = () => {
+    base ??= readMergeBase(github, { base: pull.baseSha, head: pull.headSha }, { signal });
+    return base;
+  };
   return { sha: pull.headSha, settingsSha, pullRequest: pull.number, trusted: !pull.fork, readBase };
 }

@@ -24,7 +24,7 @@ interface DiffRequest extends Omit<Selection, "clusters"> {
  * @throws UserError if there is no plan. Problems with single nodes are part of the plan.
  */
 export async function diffCluster(
-  { cluster, files, selectors, target, isDetected, mustBeLive, onStarted }: DiffRequest,
+  { cluster, files, selectors, target, isDetected, baseClusters, mustBeLive, onStarted }: DiffRequest,
   { filesAt, signal }: JobRepository,
   connector: Connector,
   log: RunLog,
@@ -57,5 +57,7 @@ export async function diffCluster(
 
   const missing = isDetected ? "No settings" : "No talosconfig";
   log.info(`${trusted ? missing : "From a fork"}: comparing with the base commit, without secrets and nodes`);
-  return planChanges({ ...request, base: filesAt(base) }, ports, { signal });
+  return planChanges({ ...request, base: filesAt(base), baseCluster: baseClusters?.get(cluster.name) }, ports, {
+    signal,
+  });
 }

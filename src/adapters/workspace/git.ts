@@ -1,6 +1,6 @@
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { dirname, join, posix, resolve } from "node:path";
 import { promisify } from "node:util";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
@@ -46,6 +46,38 @@ export async function openGitRevision(folder: string, revision: string): Promise
     list: async (directory, { signal, links } = {}) =>
       (await listTree(directory, signal)).map(({ path, isLink }) => (links && isLink ? `${path}/` : path)).sort(),
     ids: async ({ signal } = {}) => new Map((await listTree("", signal)).map(({ path, id }) => [path, id])),
+  };
+}
+
+/**
+ * Opens what a pull request to `revision` would be compared with: the commit where HEAD left it.
+ *
+ * A branch counts together with that of `origin`, because a clone may have only one of them, or one may be behind.
+ * Without a common commit, it opens the revision itself. Returns undefined for an unknown revision.
+ */
+export async function openMergeBase(folder: string, revision: string): Promise<RepositoryFiles | undefined> {
+  const local = await openGitRevision(folder, revision);
+  const isBranchName = revision !== "HEAD" && /^[\w./-]+$/.test(revision);
+  const remote = isBranchName ? await openGitRevision(folder, `${remoteRefs}/${revision}`) : undefined;
+  const tips = [local, remote].filter((files) => files !== undefined);
+  if (tips.length === 0) return undefined;
+
+  const common = await runGit(folder, ["merge-base", "HEAD", ...tips.map((files) => files.revision)]);
+  return common === undefined ? tips[0] : openGitRevision(folder, common.trim());
+}
+
+/** Limits a working tree to what a commit of all changes would have. Ignored files can hold decrypted secrets. */
+export async function withoutIgnored(folder: string, files: RepositoryFiles): Promise<RepositoryFiles> {
+  const listed = await runGit(folder, ["ls-files", "-z", "--cached", "--others", "--exclude-standard"]);
+  if (listed === undefined) throw cannotList("the files of the working tree");
+
+  const paths = new Set(listed.split("\0"));
+  // Git lists a link or a submodule, but not the files below it.
+  const isKept = (path: string): boolean => paths.has(path) || (path.lastIndexOf("/") > 0 && isKept(posix.dirname(path)));
+  return {
+    revision: files.revision,
+    read: async (path, options) => (isKept(posix.normalize(path)) ? files.read(path, options) : undefined),
+    list: async (directory, options) => (await files.list(directory, options)).filter((path) => isKept(path.replace(/\/$/, ""))),
   };
 }
 

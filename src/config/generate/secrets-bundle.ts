@@ -1,6 +1,6 @@
 import { UserError } from "../../shared/errors.ts";
 import type { RenderContext } from "../open-render-context.ts";
-import { placeholder } from "../placeholder.ts";
+import { standIn } from "../placeholder.ts";
 import type { ReferenceBase } from "../sops/adapt-references.ts";
 import { readWithReferences } from "../sops/read-with-references.ts";
 import { buildScalar } from "../tree/build-map.ts";
@@ -32,7 +32,7 @@ export async function readSecretsBundle(
 
 /** Returns a bundle of placeholders, which is the same for every revision. `file` is only the origin of its values. */
 export function standInBundle(file: string): SecretsBundle {
-  const need = (path: string) => buildScalar(placeholder(`secrets/${path}`), { file });
+  const need = (path: string) => buildScalar(standIn(path), { file });
   return pickValues(need, () => undefined);
 }
 

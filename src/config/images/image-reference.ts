@@ -1,4 +1,5 @@
 import { UserError } from "../../shared/errors.ts";
+import { hasPlaceholder } from "../placeholder.ts";
 import type { Origin, ScalarNode } from "../tree/config-node.ts";
 import { scalarAt } from "../tree/config-node.ts";
 import { type MachineConfig, rootDocument } from "../tree/machine-config.ts";
@@ -108,12 +109,20 @@ export function readInstallImage(config: MachineConfig): InstallImage | undefine
   const node = imageNode(config);
   if (node === undefined || typeof node.value !== "string") return undefined;
 
+  if (hasPlaceholder(node.value)) return withUnknownParts(node);
+
   const image = parseImageReference(node.value);
   if (image === undefined) throw invalid(node, "it isn't an image reference");
 
   const schematic = schematicOf(image, node);
   const { registry, path, installer, ...parts } = image;
   return { ...parts, schematic, origin: node.origin };
+}
+
+/** Reads what an offline diff knows of an image with a placeholder: at most its tag. */
+function withUnknownParts({ text: reference, origin }: ScalarNode): InstallImage | undefined {
+  const [, repository, tag] = /^(.*):(v\d[\w.-]*)$/.exec(reference) ?? [];
+  return repository === undefined ? undefined : { reference, repository, tag, origin };
 }
 
 function imageNode(config: MachineConfig): ScalarNode | undefined {

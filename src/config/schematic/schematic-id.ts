@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { UserError } from "../../shared/errors.ts";
 import { isSchematicId } from "../images/image-reference.ts";
+import { placeholder } from "../placeholder.ts";
 import type { ConfigNode, MapNode, ScalarNode } from "../tree/config-node.ts";
 import type { ParseOptions } from "../tree/parse-yaml.ts";
 import type { ImageFactory } from "./image-factory.ts";
@@ -158,6 +159,8 @@ function listLines(items: readonly Tree[], indent: string): readonly string[] {
 
 export interface ResolveSchematicOptions extends ParseOptions {
   readonly factory?: ImageFactory;
+  /** Without a factory, a placeholder that changes with the text stands for an id that can't be computed. */
+  readonly allowsPlaceholders?: boolean;
   readonly signal: AbortSignal;
 }
 
@@ -167,6 +170,9 @@ export async function resolveSchematicId(text: string, options: ResolveSchematic
   const computed = schematicId(text, options);
   if (computed.kind === "computed") return computed.id;
 
+  if (factory === undefined && options.allowsPlaceholders) {
+    return placeholder(`schematic/${createHash("sha256").update(text).digest("hex").slice(0, 8)}`);
+  }
   if (factory === undefined) {
     throw new UserError(`Cannot compute the id of the schematic ${file}: ${computed.reason}`, {
       code: "schematic_invalid",

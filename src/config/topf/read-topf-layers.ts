@@ -9,6 +9,7 @@ import { generateConfig } from "../generate/generate-config.ts";
 import { readSecretsBundle, type SecretsBundle, standInBundle } from "../generate/secrets-bundle.ts";
 import { nodeVariables } from "../node-variables.ts";
 import type { RenderContext } from "../open-render-context.ts";
+import { hasPlaceholder, placeholder } from "../placeholder.ts";
 import { resolveSchematicId } from "../schematic/schematic-id.ts";
 import { sopsValue } from "../secrets/check-references.ts";
 import { readRequired } from "../sops/read-with-references.ts";
@@ -40,8 +41,9 @@ export async function readTopfLayers(
 ): Promise<ConfigLayers> {
   const topf = await readTopfFile(file, context.files);
   const entry = findEntry(topf, nodeSources(cluster, node.name).fileName);
-  const version = desiredVersion(topf, entry, cluster);
-  const talosVersion = context.runningVersion ?? version.text;
+  const version = desiredVersion(topf, entry, cluster, context);
+  const isKnown = !hasPlaceholder(version.text);
+  const talosVersion = context.runningVersion ?? (isKnown ? version.text : assumedTalos);
   const environment = await readEnvironment(cluster, node, context);
 
   const spent = { work: 0 };
@@ -71,7 +73,8 @@ export async function readTopfLayers(
   });
 
   const patches = await readPatches(topf, entry, renderer(schematicId));
-  return { base, patches, schematic, talosVersion, notes: [...checkKeys(topf, entry), ...checkAddress(entry, node)] };
+  const notes = [...checkKeys(topf, entry), ...checkAddress(entry, node), ...(isKnown ? [] : [assumedVersion(file)])];
+  return { base, patches, schematic, talosVersion: isKnown ? talosVersion : undefined, notes };
 }
 
 function findEntry({ nodes, root }: TopfFile, host: string): ConfigNode {
@@ -88,9 +91,18 @@ function inherited({ root }: TopfFile, entry: ConfigNode, key: string): ScalarNo
  * Reads the Talos version from topf.yaml or the settings. There is no default: topf's own depends on which topf is
  * installed.
  */
-function desiredVersion(topf: TopfFile, entry: ConfigNode, { talosVersion }: Cluster): ScalarNode {
-  const fromSettings = talosVersion === undefined ? undefined : buildScalar(talosVersion, { file: topf.file });
-  return inherited(topf, entry, "talosVersion") ?? fromSettings ?? requiredAt(topf.root, "talosVersion");
+function desiredVersion(topf: TopfFile, entry: ConfigNode, cluster: Cluster, context: RenderContext): ScalarNode {
+  const text = cluster.talosVersion ?? (context.allowsPlaceholders ? placeholder("talosVersion") : undefined);
+  const fallback = text === undefined ? undefined : buildScalar(text, { file: topf.file });
+  return inherited(topf, entry, "talosVersion") ?? fallback ?? requiredAt(topf.root, "talosVersion");
+}
+
+/** Decides the form of the config in an offline diff, if nothing names a version. */
+const assumedTalos = "v1.13.0";
+
+function assumedVersion(file: string): Note {
+  const message = `${file} has no talosVersion, so this diff uses the defaults of Talos ${assumedTalos}`;
+  return { code: "layout_gap", severity: "info", message };
 }
 
 async function readEnvironment(cluster: Cluster, node: Node, context: RenderContext) {

@@ -1,5 +1,5 @@
 import { Document, isPair, visit } from "yaml";
-import type { HealthCheck, Role } from "../../cluster/cluster.ts";
+import type { Detection, HealthCheck, Role } from "../../cluster/cluster.ts";
 import { usableName } from "../../cluster/settings-schema.ts";
 import type { ProposedSecrets } from "./propose-secrets.ts";
 
@@ -14,6 +14,13 @@ export interface Proposal {
   readonly operations?: object;
   readonly bootstrap?: object;
   readonly checks?: readonly HealthCheck[];
+  /** What an offline diff assumes where `init` asks. It isn't written. */
+  readonly offline?: OfflineAssumptions;
+}
+
+export interface OfflineAssumptions extends Detection {
+  /** Replaces entries of `config`. */
+  readonly config: Proposal["config"];
 }
 
 export interface ProposedNode {

@@ -1,6 +1,7 @@
 /** Each node's layers in, settings that give the same layers out. What doesn't fit becomes a question. */
 import { posix } from "node:path";
 import { layerPath } from "../../cluster/discover-nodes.ts";
+import { usableName } from "../../cluster/settings-schema.ts";
 import { clusterFolder } from "../../recipes/recipe.ts";
 import type { Layer, Texts } from "../../recipes/trace.ts";
 import { findInputs, type TemplateSettings } from "../../templates/jinja/index.ts";
@@ -18,6 +19,7 @@ import type { Proposal } from "./proposal.ts";
 import { proposeSecrets } from "./propose-secrets.ts";
 import { talconfigName } from "./propose-talhelper.ts";
 import { proposeValues } from "./propose-values.ts";
+import { isFollowedOption, templateSettingsOf } from "./read-template-options.ts";
 
 /** Proposes the settings for one layout. `all` has every layout, so that files of other clusters aren't reported. */
 export function proposeCluster(
@@ -33,7 +35,7 @@ export function proposeCluster(
   );
 
   const nodes = layout.nodes.map((node) => ({ ...node, schematic: findSchematic(node, files) }));
-  const { questions, ...paths } = proposePaths(nodes, texts);
+  const { questions, misbuilt, ...paths } = proposePaths(nodes, texts);
   const values = proposeValues(nodes, { isGuess: !layout.recipe, defined: Object.keys(templates.definitions) });
   const schematic = sharedSchematic(nodes);
 
@@ -54,11 +56,18 @@ export function proposeCluster(
   );
 
   const nodePatterns = new Set(nodes.map((node) => toPattern(node.file, node).replace(yamlEnding, "")));
-  const todo = [
-    ...layout.questions,
-    ...(layout.recipe ? nodes.flatMap((node) => checkSteps(node, templates)) : []),
-    ...questions,
-    ...values.questions,
+  const steps = layout.recipe ? nodes.flatMap(checkSteps) : [];
+  const options = [
+    ...new Set(nodes.flatMap(({ layers }) => layers.flatMap(({ template }) => template?.options ?? []))),
+  ];
+  const { followed = [], unfollowed = [] } = Object.groupBy(checkOptions(nodes, templates), ({ option }) =>
+    isFollowedOption(option, texts) ? "followed" : "unfollowed",
+  );
+
+  const doubts = [
+    ...new Set([...layout.questions, ...steps, ...unfollowed.map(({ question }) => question) ]),
+  ];
+  const leftovers = [
     ...(nodePatterns.size > 1 ? ["The nodes are in different folders. Check that they form one cluster."] : []),
     ...others
       .filter((file) => talconfigName.test(file))
@@ -66,6 +75,8 @@ export function proposeCluster(
     ...unknown.map(({ file }) => `Cannot tell which values ${file} uses. Check that the settings have all of them.`),
     ...configs.map((file) => `No node uses ${file}. If it is a patch, add it to patches.`),
   ];
+
+  const todo = [...doubts, ...questions, ...followed.map(({ question }) => question), ...values.questions, ...leftovers];
 
   const name = /^\s*clusterName: *(?:&\w+ )?["']?([\w.-]+)["']?\s*$/m.exec(text)?.[1];
   const origin = layout.recipe
@@ -84,6 +95,12 @@ export function proposeCluster(
       return { name, role, address, variables, schematic: usesShared ? undefined : nodeSchematic?.file };
     }),
     secrets: proposeSecrets(text),
+    offline: {
+      config: { ...values.assumed, todo: [...new Set([...doubts, ...leftovers])] },
+      doubts,
+      misbuilt,
+      templateSettings: templateSettingsOf(options, texts),
+    },
   };
 }
 
@@ -135,20 +152,21 @@ function proposePaths(nodes: readonly NodeBuild[], texts: Texts) {
   const [base = "", ...rest] = lists.reduce(mergeInOrder);
   const patches = rest.map((path) => (lists.every((list) => list.includes(path)) ? path : `${path}?`));
 
-  const questions = nodes.flatMap(({ name, role = "controlplane", layers }) => {
+  const misbuilt = nodes.filter(({ name, role = "controlplane", layers }) => {
     const files = [base, ...patches]
       .map((path) => layerPath(path, { name, role }, roleNames))
       .filter((path) => !path.endsWith("?") || texts.has(path.slice(0, -1)));
-    const expected = layers.map(({ file }) => file).join(", ");
-    if (files.join(", ").replaceAll("?", "") === expected) return [];
-    return [`${name} is built from ${expected}. Change base and patches to match.`];
+    return files.join().replaceAll("?", "") !== layers.map(({ file }) => file).join();
   });
 
   return {
     base,
     patches,
     roleNames: Object.fromEntries(Object.entries(roleNames).filter(([role, word]) => role !== word)),
-    questions,
+    misbuilt: misbuilt.map(({ name }) => usableName(name)),
+    questions: misbuilt.map(
+      (node) => `${node.name} is built from ${filesOf(node).join(", ")}. Change base and patches to match.`,
+    ),
   };
 }
 
@@ -164,8 +182,8 @@ function mergeInOrder(merged: string[], list: string[]): string[] {
   return result;
 }
 
-/** Finds what the recipe does and talos-chatops wouldn't. */
-function checkSteps({ name, unclear, layers, trace }: NodeBuild, templates: TemplateSettings): readonly string[] {
+/** Finds the options of minijinja-cli that differ from the repository's template settings. */
+function checkOptions(nodes: readonly NodeBuild[], templates: TemplateSettings) {
   const { autoescape, trimBlocks, lstripBlocks } = templates;
   const same = [
     "config-file=.minijinja.toml",
@@ -175,17 +193,25 @@ function checkSteps({ name, unclear, layers, trace }: NodeBuild, templates: Temp
     "py-compat", // only adds methods, which rendering refuses by name
   ];
 
-  const options = layers.flatMap(({ template }) => template?.options ?? []).filter((option) => !same.includes(option));
+  return nodes.flatMap(({ layers, trace }) =>
+    layers
+      .flatMap(({ template }) => template?.options ?? [])
+      .filter((option) => !same.includes(option))
+      .map((option) => ({
+        option,
+        question: `The recipe renders with --${trace.describe(option)}. Set the same in .minijinja.toml at the repository root.`,
+      })),
+  );
+}
+
+/** Finds what the recipe does and talos-chatops wouldn't. */
+function checkSteps({ name, unclear, layers, trace }: NodeBuild): readonly string[] {
   const unrendered = layers.filter(
     ({ file, template }) => !template && /\{[{%#](?! *op:)/.test(trace.texts.get(file) ?? ""),
   );
   const step = unclear?.replaceAll(name, "<node>");
   return [
     ...(step ? [`Cannot follow this part of the recipe: ${step}. Check that the settings give the same config.`] : []),
-    ...options.map(
-      (option) =>
-        `The recipe renders with --${trace.describe(option)}. Set the same in .minijinja.toml at the repository root.`,
-    ),
     ...unrendered.map(
       ({ file }) => `The recipe doesn't render ${file}, but talos-chatops does. Put literal braces in a raw block.`,
     ),

@@ -10,6 +10,7 @@ import { identifyNodes } from "../../config/identify-nodes.ts";
 import type { RenderContext } from "../../config/open-render-context.ts";
 import type { Texts } from "../../recipes/trace.ts";
 import { UserError } from "../../shared/errors.ts";
+import { createTimeLimit } from "../../templates/jinja/index.ts";
 import { findLayouts, folderOf } from "./find-layouts.ts";
 import { formatSettings, type Proposal } from "./proposal.ts";
 import { withBootstrap } from "./propose-bootstrap.ts";
@@ -22,23 +23,43 @@ import { isCandidate, readTexts } from "./read-texts.ts";
 /**
  * Finds the repository's clusters, and returns the text of a settings file for them.
  *
- * @param paths the files to look at (default: all candidates)
  * @throws UserError `layout_unknown`
  */
-export async function proposeSettings(context: RenderContext, paths?: readonly string[]): Promise<string> {
-  const texts = await readTexts(context, paths ?? (await context.files.list("", context)).filter(isCandidate));
+export async function proposeSettings(context: RenderContext): Promise<string> {
+  const texts = await readTexts(context, (await context.files.list("", context)).filter(isCandidate));
+  const proposals = await proposeClusters(texts, context);
+
+  const completed = await pMap(proposals, (proposal) =>
+    withBootstrap(withSafeguards(proposal, textsOf(proposal, proposals, texts)), texts, context),
+  );
+  return formatSettings(completed);
+}
+
+/** A pull request can write recipes that take very long to follow. */
+const followLimitMs = 60_000;
+
+/**
+ * Finds the clusters in a repository's files, and proposes how to build their configs.
+ *
+ * @throws UserError `layout_unknown`, or `template_limit` if following the recipes takes too long
+ */
+export async function proposeClusters(texts: Texts, context: RenderContext): Promise<readonly Proposal[]> {
+  const inTime = createTimeLimit(followLimitMs);
   const topfFiles = findTopfFiles(texts);
   const topfFolders = topfFiles.map(folderBefore);
 
   const talconfigs = findTalconfigs(texts).filter((file) => !topfFolders.includes(folderBefore(file)));
 
-  const layouts = findLayouts(texts).filter(
+  const layouts = inTime(() => findLayouts(texts)).filter(
     (layout) =>
       !layout.nodes.some(({ file }) => topfFolders.some((folder) => file.startsWith(folder))) &&
       !talconfigs.some((file) => belongsToTalconfig(layout, file, texts)),
   );
   const rendered = await pMap(layouts, (layout) =>
-    shortenNodes(proposeCluster(layout, layouts, texts, context.templates), context),
+    shortenNodes(
+      inTime(() => proposeCluster(layout, layouts, texts, context.templates)),
+      context,
+    ),
   );
 
   const folders = layouts.flatMap(({ nodes }) => nodes.map(folderOf));
@@ -54,10 +75,7 @@ export async function proposeSettings(context: RenderContext, paths?: readonly s
     });
   }
 
-  const completed = await pMap(proposals, (proposal) =>
-    withBootstrap(withSafeguards(proposal, textsOf(proposal, proposals, texts)), texts, context),
-  );
-  return formatSettings(withUniqueNames(completed));
+  return withUniqueNames(proposals);
 }
 
 /** Returns a file's folder with its final slash, or "" for the root. */

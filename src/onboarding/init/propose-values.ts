@@ -1,8 +1,10 @@
 /** Gives each name in the templates the value that the recipe passes. A name without a known value stays empty. */
 import { Scalar } from "yaml";
+import type { Definition } from "../../cluster/cluster.ts";
 import { entriesAt, readData } from "../../recipes/read-data.ts";
 import type { Layer } from "../../recipes/trace.ts";
 import { findInputs } from "../../templates/jinja/index.ts";
+import { assumeValue } from "./assume-values.ts";
 import type { NodeBuild } from "./find-layouts.ts";
 
 type Node = NodeBuild & { readonly schematic: Layer | undefined };
@@ -21,7 +23,7 @@ interface Use {
 
 /**
  * Proposes the variables, definitions and data files that the templates need. `byNode` has the variables that differ
- * between nodes. For a guessed layout, shared values come from naming conventions.
+ * between nodes, and `assumed` the values for an offline diff. For a guessed layout, shared values come from naming conventions.
  */
 export function proposeValues(
   nodes: readonly Node[],
@@ -39,6 +41,7 @@ export function proposeValues(
   }
 
   const config = { variables: new Map<string, unknown>(), definitions: new Map<string, unknown>() };
+  const assumed = { variables: new Map<string, unknown>(), definitions: new Map<string, unknown>() };
   const byNode = new Map<string, Record<string, string>>();
   const all = nodes.flatMap((node) =>
     node.layers.concat(node.schematic ?? []).flatMap((layer) => findUses(layer, node, defined)),
@@ -52,7 +55,10 @@ export function proposeValues(
     const value = isGuess ? conventions.find(([pattern]) => pattern.test(name))?.[1] : sharedValue(name, uses);
     if (value === undefined && section === "variables" && dependsOnlyOn("name", uses)) {
       for (const use of uses) byNode.set(use.node.name, { ...byNode.get(use.node.name), [name]: use.value ?? "" });
-    } else config[section].set(name, value ?? missing(uses.find((use) => use.value === undefined) ?? first));
+    } else {
+      config[section].set(name, value ?? missing(uses.find((use) => use.value === undefined) ?? first));
+      assumed[section].set(name, value ?? assume(first, uses));
+    }
 
     if (uses.some((use) => /^v?\d+\.\d+\.\d+$/.test(use.value ?? ""))) {
       questions.push(
@@ -63,7 +69,28 @@ export function proposeValues(
 
   const variables = Object.fromEntries(config.variables);
   const definitions = Object.fromEntries(config.definitions);
-  return { config: { variables, definitions, definitionFiles: [...new Set(dataFiles.flat())] }, byNode, questions };
+  return {
+    config: { variables, definitions, definitionFiles: [...new Set(dataFiles.flat())] },
+    assumed: { variables: withoutUnset(assumed.variables), definitions: withoutUnset(assumed.definitions) },
+    byNode,
+    questions,
+  };
+}
+
+function withoutUnset(values: ReadonlyMap<string, unknown>) {
+  return Object.fromEntries([...values].filter(([, value]) => value !== undefined));
+}
+
+/** Chooses what an offline diff uses for an unknown value: what its name means, or else what the templates need. */
+function assume({ name, section, node }: Use, uses: readonly Use[]): Definition | undefined {
+  const convention = conventions.find(([pattern]) => pattern.test(name))?.[1];
+  const lacksSchematic = convention?.includes("schematic") && uses.some((use) => use.node.schematic === undefined);
+  if (convention !== undefined && !lacksSchematic) return convention;
+
+  const templates = [...new Set(uses.map(({ file }) => file))].map((file) => node.trace.texts.get(file)).join("\n");
+  // Data that is piped in can define any name.
+  const isPassed = uses.some((use) => use.passed !== undefined || (section === "definitions" && use.node.unclear));
+  return assumeValue(name, templates, { isPassed });
 }
 
 function findUses({ file, template }: Layer, node: Node, defined: readonly string[]): readonly Use[] {

@@ -6,7 +6,6 @@ import { parse } from "yaml";
 import { unsealSecret } from "../../../simulators/github/routes/settings.ts";
 import type { Repository } from "../../../simulators/github/state.ts";
 import { openWorkspace } from "../../../src/adapters/workspace/open-workspace.ts";
-import { detectSettings } from "../../../src/onboarding/init/detect-settings.ts";
 import { calm, startTestGitHub } from "../../support/github.ts";
 import { adminPermissions, cloneForSetup } from "../../support/setup-scene.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
@@ -71,15 +70,12 @@ describe("talos-chatops setup", () => {
     expect(writes()).toEqual([]);
   });
 
-  test("doesn't guess the value of a template's variable, and neither does the action", async () => {
+  test("doesn't guess the value of a template's variable", async () => {
     const { setup, world, repository, root, writes } = await start();
     world.push(repository, "main", { [settings]: null });
     rmSync(join(root, settings));
     await expect(setup("--yes")).rejects.toMatchObject({ code: "layout_unknown" });
     expect(writes()).toEqual([]);
-    await expect(detectSettings(example, { nodesFrom: example, ...calm })).rejects.toMatchObject({
-      code: "settings_missing",
-    });
   });
 
   test("warns of another controller that upgrades nodes, unless it sets up only diffs", async () => {

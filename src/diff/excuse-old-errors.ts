@@ -1,0 +1,22 @@
+import type { Note } from "../shared/errors.ts";
+
+const maxShown = 3;
+
+/** Turns the errors that the base has too into a few remarks. One more error of the same kind stays an error. */
+export function excuseOldErrors(notes: readonly Note[], baseNotes: readonly Note[]): readonly Note[] {
+  const isError = ({ severity }: Note) => severity === "error";
+  const unmatched = Map.groupBy(baseNotes.filter(isError), keyOf);
+  const { old = [], others = [] } = Object.groupBy(notes, (note) =>
+    isError(note) && unmatched.get(keyOf(note))?.pop() ? "old" : "others",
+  );
+
+  const remarks = old.slice(0, maxShown).map(({ code, message, location }): Note => {
+    return { code, severity: "info", message: `Already in the base: ${message}`, location };
+  });
+  return [...others, ...remarks];
+}
+
+/** Leaves out what moves with an unrelated change: positions in lists, source lines and patch versions. */
+function keyOf({ code, message }: Note): string {
+  return `${code} ${message.replace(/\[\d+\]| \([^()\s]+:\d+\)|(?<=\b1\.\d+)\.\d+/g, "")}`;
+}

@@ -1,0 +1,54 @@
+/** One revision without settings comes in. Its clusters go out, as far as its files reveal them. */
+import type { Cluster } from "../../cluster/cluster.ts";
+import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import { openRenderContext, type RenderContext } from "../../config/open-render-context.ts";
+import { UserError } from "../../shared/errors.ts";
+import { isLikelyFile } from "../../shared/likely-files.ts";
+import { formatSettings, type Proposal } from "./proposal.ts";
+import { proposeClusters, readProposed } from "./propose-settings.ts";
+import { isCandidate, readTexts } from "./read-texts.ts";
+
+/** In a repository with more candidates, only the likely ones are read. */
+const fewFiles = 200;
+
+/**
+ * Finds a revision's clusters as `init` does, but asks nothing. A layout that can't be read gives no cluster.
+ *
+ * The revision may be a fork's. Its recipes are only read, and the clusters are marked as `detected`.
+ */
+export async function detectClusters(files: RepositoryFiles, signal: AbortSignal): Promise<readonly Cluster[]> {
+  const all = (await files.list("", { signal })).filter(isCandidate);
+  const paths = all.length > fewFiles ? all.filter(isLikelyFile) : all;
+
+  // Rendering reports a broken .minijinja.toml.
+  const context =
+    (await unlessUnreadable(openRenderContext(files, { signal }))) ??
+    (await openRenderContext(files, { signal, templateSettings: "" }));
+  const proposals = await unlessUnreadable(proposeClusters(await readTexts(context, paths), context));
+
+  const clusters = await Promise.all(
+    (proposals ?? []).map((proposal) => unlessUnreadable(toCluster(proposal, context))),
+  );
+  return clusters.filter((cluster) => cluster !== undefined);
+}
+
+async function toCluster({ offline, ...proposal }: Proposal, { files }: RenderContext): Promise<Cluster | undefined> {
+  const config = { ...proposal.config, ...offline?.config };
+  const [cluster] = await readProposed(formatSettings([{ ...proposal, config }]), files);
+  if (cluster === undefined) return undefined;
+
+  const { doubts = config.todo ?? [], templateSettings, misbuilt } = offline ?? {};
+  const detected = { doubts, misbuilt, templateSettings };
+  return { ...cluster, findsNodes: false, secrets: { commands: {} }, detected };
+}
+
+/** Returns undefined if the files are at fault. A recipe can also exhaust the stack, or the length of a string. */
+async function unlessUnreadable<Result>(work: Promise<Result>): Promise<Result | undefined> {
+  try {
+    return await work;
+  } catch (error) {
+    const isAboutFiles = error instanceof UserError && error.code !== "github_failed";
+    if (isAboutFiles || error instanceof RangeError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,66 @@
+/** Short notes on what an offline diff did without. */
+
+import type { Cluster } from "../cluster/cluster.ts";
+import { hasPlaceholder } from "../config/placeholder.ts";
+import type { Note, UserError } from "../shared/errors.ts";
+
+export interface UncomparedNode {
+  readonly name: string;
+  /** `limit`: talos-chatops may be at fault. Otherwise the base is broken, and the head too, no longer, or lacks the node. */
+  readonly cause: "limit" | "both" | "repaired" | "removed";
+  readonly error: UserError;
+}
+
+const maxNames = 6;
+const maxQuestions = 4;
+
+/** Says why nodes weren't compared. Nodes with the same reason share a note. */
+export function noteUncompared(nodes: readonly UncomparedNode[]): readonly Note[] {
+  const groups = Map.groupBy(nodes, ({ cause, error }) => `${cause} ${error.message}`);
+  return [...groups.values()].flatMap((group): Note[] => {
+    const [first] = group;
+    if (first === undefined) return [];
+
+    const { cause, error } = first;
+    const names = listSome(group.map(({ name }) => name));
+    const lead = {
+      limit: `Not compared per node, because talos-chatops can't build ${names}`,
+      both: `Not compared per node, because ${names} can't be built on the base either`,
+      repaired: `This change repairs ${names}, which can't be built on the base`,
+      removed: `This change removes ${names}, which can't be built on the base`,
+    }[cause];
+
+    const message = `${lead}. ${error.message}`;
+    if (cause === "repaired" || cause === "removed") return [{ code: "base_invalid", severity: "info", message }];
+    return [{ code: "node_not_compared", severity: "warning", message, location: error.location }];
+  });
+}
+
+/** Names a cluster's open questions and unknown values. */
+export function noteGaps(cluster: Cluster): readonly Note[] {
+  const questions = (cluster.config.todo ?? []).map(withoutAdvice);
+  const messages = questions.slice(0, maxQuestions);
+  if (questions.length > maxQuestions) messages.push(`Open questions not shown: ${questions.length - maxQuestions}`);
+
+  const names = listUnknownNames(cluster);
+  if (names.length > 0) messages.push(`Placeholders stand for values that aren't in Git: ${listSome(names)}`);
+  return messages.map((message) => ({ code: "layout_gap", severity: "info", message }));
+}
+
+/** Lists the variables and definitions that placeholders stand for. */
+export function listUnknownNames({ config: { variables, definitions } }: Cluster): readonly string[] {
+  return Object.entries({ ...variables, ...definitions })
+    .filter(([, value]) => value === null || hasPlaceholder(JSON.stringify(value)))
+    .map(([name]) => name);
+}
+
+/** Drops a question's last sentence, which says what to change in the settings. */
+function withoutAdvice(question: string): string {
+  const end = question.lastIndexOf(". ");
+  return end < 0 ? question : question.slice(0, end);
+}
+
+function listSome(names: readonly string[]): string {
+  const shown = names.slice(0, maxNames).join(", ");
+  return names.length > maxNames ? `${shown} and ${names.length - maxNames} more` : shown;
+}

@@ -1,0 +1,51 @@
+import type { Desired } from "../config/desire-nodes.ts";
+import type { DesiredNode } from "../config/desired-node.ts";
+import { compareConfigs } from "../diff/compare-configs.ts";
+
+/** One node in two revisions. At least one of them has it. */
+export interface NodeSides {
+  /** The name in the head, or in the base if the node is removed. */
+  readonly name: string;
+  readonly head?: Desired;
+  readonly base?: Desired;
+}
+
+/** Finding a rename compares each new node with each removed one. */
+const maxCandidates = 25;
+
+/** Pairs the nodes of two revisions by name. Of the others, it pairs those that are the same machine. */
+export function pairNodes(heads: readonly Desired[], bases: readonly Desired[]): readonly NodeSides[] {
+  const baseByName = new Map(bases.map((base) => [base.name, base]));
+  const headNames = new Set(heads.map(({ name }) => name));
+  const added = heads.filter(({ name }) => !baseByName.has(name));
+  const removed = bases.filter(({ name }) => !headNames.has(name));
+
+  const renamed = Math.max(added.length, removed.length) > maxCandidates ? new Map() : findRenames(added, removed);
+  const oldOnes = new Set(renamed.values());
+  return [
+    ...heads.map((head) => ({ name: head.name, head, base: baseByName.get(head.name) ?? renamed.get(head) })),
+    ...removed.filter((base) => !oldOnes.has(base)).map((base) => ({ name: base.name, base })),
+  ];
+}
+
+/** Maps a new node to a removed one, if neither of them matches a second node. */
+function findRenames(added: readonly Desired[], removed: readonly Desired[]): ReadonlyMap<Desired, Desired> {
+  const matches = added.flatMap((head) =>
+    removed
+      .filter((base) => head.kind === "built" && base.kind === "built" && isSameMachine(head.desired, base.desired))
+      .map((base) => [head, base] as const),
+  );
+  const countOf = (node: Desired) => matches.filter((match) => match.includes(node)).length;
+  return new Map(matches.filter((match) => match.every((node) => countOf(node) === 1)));
+}
+
+/** Checks for the same address, or for configs that differ only in the hostname. */
+function isSameMachine(head: DesiredNode, base: DesiredNode): boolean {
+  if (head.node.address === base.node.address) return true;
+
+  const hasAddresses = [head, base].every(({ node }) => /^[\d.]+$|^[\da-f]*:[\da-f:]+$/i.test(node.address));
+  if (hasAddresses) return false;
+
+  const changes = compareConfigs(head.config, base.config).flatMap((document) => document.changes);
+  return changes.every(({ path }) => path.at(-1) === "hostname");
+}
