@@ -73,11 +73,13 @@ export async function withoutIgnored(folder: string, files: RepositoryFiles): Pr
 
   const paths = new Set(listed.split("\0"));
   // Git lists a link or a submodule, but not the files below it.
-  const isKept = (path: string): boolean => paths.has(path) || (path.lastIndexOf("/") > 0 && isKept(posix.dirname(path)));
+  const isKept = (path: string): boolean =>
+    paths.has(path) || (path.lastIndexOf("/") > 0 && isKept(posix.dirname(path)));
   return {
     revision: files.revision,
     read: async (path, options) => (isKept(posix.normalize(path)) ? files.read(path, options) : undefined),
-    list: async (directory, options) => (await files.list(directory, options)).filter((path) => isKept(path.replace(/\/$/, ""))),
+    list: async (directory, options) =>
+      (await files.list(directory, options)).filter((path) => isKept(path.replace(/\/$/, ""))),
   };
 }
 

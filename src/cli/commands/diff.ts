@@ -1,7 +1,8 @@
 import { stat } from "node:fs/promises";
 import { isAbsolute, resolve } from "node:path";
-import { openGitRevision } from "../../adapters/workspace/git.ts";
+import { openMergeBase, withoutIgnored } from "../../adapters/workspace/git.ts";
 import { openWorkspace } from "../../adapters/workspace/open-workspace.ts";
+import { defaultSettingsPath } from "../../cluster/read-settings.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { openFactory, openPlanAccess } from "../../open-cluster.ts";
 import { planChanges } from "../../plan/plan-changes.ts";
@@ -17,26 +18,60 @@ import { progressLine } from "../../terminal/output.ts";
 
 /** Prints how the desired configs differ from the live nodes, or from `--base`. */
 export async function run(call: CommandCall): Promise<ExitCode> {
-  const { args, output, signal } = call;
+  const { output } = call;
   const repository = await openRepository(call);
-  const cluster = await readCluster(call, repository, args);
-  const base = await openBase(call, repository);
-  const confirmed = base ? repository : await confirmBranch(call, repository, cluster);
+  const revisions = await openRevisions(call, repository);
+  const plans = revisions ? await planOffline(call, repository, revisions) : [await planLive(call, repository)];
 
+  if (output.json) for (const plan of plans) output.writeJson(resultJson(plan));
+  else output.write(plans.map((plan) => renderTerminal(plan, output.terminal)).join("\n"));
+
+  const codes = plans.map(exitCode);
+  if (codes.includes(1)) return 1;
+  return codes.includes(2) ? 2 : 0;
+}
+
+function selectionOf({ args }: CommandCall) {
   const selectors = args.length === 0 ? ["all"] : args;
-  const spec = { cluster, files: repository.files, selectors, command: `diff ${selectors.join(" ")}` };
-  const ports = {
-    factory: await openFactory(cluster),
-    onProgress: progressLine(output),
-  };
-  const openAccess = () => openPlanAccess(cluster, repository.files, clusterOptions(call, confirmed));
-  const { safe } = base
-    ? await planChanges({ ...spec, base }, ports, { signal })
-    : await planChanges(spec, { ...ports, openAccess }, { signal });
+  return { selectors, command: `diff ${selectors.join(" ")}` };
+}
 
-  if (output.json) output.writeJson(resultJson(safe));
-  else output.write(renderTerminal(safe, output.terminal));
-  return exitCode(safe);
+async function planLive(call: CommandCall, repository: Repository): Promise<SafePlan> {
+  const { files } = repository;
+  const cluster = await readCluster(call, repository, call.args);
+  const confirmed = await confirmBranch(call, repository, cluster);
+
+  const openAccess = () => openPlanAccess(cluster, files, clusterOptions(call, confirmed));
+  const ports = { factory: await openFactory(cluster), onProgress: progressLine(call.output), openAccess };
+  return (await planChanges({ cluster, files, ...selectionOf(call) }, ports, call)).safe;
+}
+
+/** Compares two revisions: the chosen cluster of the settings, or without settings every cluster that they have. */
+async function planOffline(call: CommandCall, repository: Repository, { base, head }: Revisions) {
+  const isUnconfigured =
+    call.options.text("config") === undefined && (await repository.files.read(defaultSettingsPath)) === undefined;
+  const pairs = isUnconfigured
+    ? await detectPairs(call, { base, head })
+    : [{ cluster: await readCluster(call, repository, call.args) }];
+
+  const plans: SafePlan[] = [];
+  for (const pair of pairs) {
+    const ports = { factory: await openFactory(pair.cluster), onProgress: progressLine(call.output) };
+    plans.push((await planChanges({ ...pair, files: head, base, ...selectionOf(call) }, ports, call)).safe);
+  }
+  return plans;
+}
+
+async function detectPairs(call: CommandCall, revisions: Revisions) {
+  const { pairClusters } = await import("../../onboarding/init/pair-clusters.ts");
+  const { selectors } = selectionOf(call);
+  const pairs = await pairClusters(revisions, { name: call.options.text("cluster"), selectors, signal: call.signal });
+  if (pairs.length === 1 || !call.output.json) return pairs;
+
+  throw new UserError(`Cannot write ${pairs.length} clusters as one JSON plan`, {
+    code: "cluster_unknown",
+    hint: `Name one of ${pairs.map(({ cluster }) => cluster.name).join(", ")} with --cluster.`,
+  });
 }
 
 /** Returns 1 if any node can't be compared, 2 if one differs, and 0 otherwise. */
@@ -45,22 +80,28 @@ function exitCode({ nodes }: SafePlan): ExitCode {
   return nodes.some((node) => node.kind !== "unchanged" || needsUpgrade(node)) ? 2 : 0;
 }
 
-/** Opens the files that `--base` or `--offline` selects, if any. */
-async function openBase(call: CommandCall, { root }: Repository): Promise<RepositoryFiles | undefined> {
+interface Revisions {
+  readonly base: RepositoryFiles;
+  readonly head: RepositoryFiles;
+}
+
+/** Opens the two sides that `--base` or `--offline` selects, if any. */
+async function openRevisions(call: CommandCall, { root, files }: Repository): Promise<Revisions | undefined> {
   const given = call.options.text("base") ?? (call.options.flag("offline") ? "HEAD" : undefined);
   if (given === undefined) return undefined;
 
   const folder = resolve(call.directory, given);
   const isFolder = (await stat(folder).catch(() => undefined))?.isDirectory();
   // If a branch and a folder have the same name, the branch wins. Write ./name for the folder.
-  if (isFolder && (isAbsolute(given) || given.startsWith("."))) return openWorkspace(folder);
+  if (isFolder && (isAbsolute(given) || given.startsWith(".")))
+    return { base: await openWorkspace(folder), head: files };
 
-  const revision = await openGitRevision(root, given).catch((error: unknown) => {
+  const revision = await openMergeBase(root, given).catch((error: unknown) => {
     if (isFolder && error instanceof UserError) return undefined;
     throw error;
   });
-  if (revision !== undefined) return revision;
-  if (isFolder) return openWorkspace(folder);
+  if (revision !== undefined) return { base: revision, head: await withoutIgnored(root, files) };
+  if (isFolder) return { base: await openWorkspace(folder), head: files };
   throw new UserError(`Cannot compare with ${JSON.stringify(given)}: it is neither a Git revision nor a folder`, {
     code: "input_invalid",
     hint: "In a shallow clone, fetch the revision first.",

@@ -64,9 +64,7 @@ export function proposeCluster(
     isFollowedOption(option, texts) ? "followed" : "unfollowed",
   );
 
-  const doubts = [
-    ...new Set([...layout.questions, ...steps, ...unfollowed.map(({ question }) => question) ]),
-  ];
+  const doubts = [...new Set([...layout.questions, ...steps, ...unfollowed.map(({ question }) => question)])];
   const leftovers = [
     ...(nodePatterns.size > 1 ? ["The nodes are in different folders. Check that they form one cluster."] : []),
     ...others
@@ -76,7 +74,13 @@ export function proposeCluster(
     ...configs.map((file) => `No node uses ${file}. If it is a patch, add it to patches.`),
   ];
 
-  const todo = [...doubts, ...questions, ...followed.map(({ question }) => question), ...values.questions, ...leftovers];
+  const todo = [
+    ...doubts,
+    ...questions,
+    ...followed.map(({ question }) => question),
+    ...values.questions,
+    ...leftovers,
+  ];
 
   const name = /^\s*clusterName: *(?:&\w+ )?["']?([\w.-]+)["']?\s*$/m.exec(text)?.[1];
   const origin = layout.recipe
