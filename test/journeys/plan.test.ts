@@ -319,10 +319,10 @@ describe("planChanges() offline", () => {
     });
   });
 
-  it("shows the whole config if a node's base can't be built", async () => {
+  it("leaves out a node whose base can't be built, and says that it is repaired", async () => {
     const broken = { ...repository, "talos/nodes/w1.yaml.j2": "machine: {% if %}\n" };
     const result = await plan(undefined, { base: memoryFiles(broken) });
-    expect(kinds(result)).toEqual(["cp unchanged", "w1 changed", "w2 unchanged"]);
-    expect(result.plan.nodes[1]).toMatchObject({ notes: [{ code: "base_invalid", severity: "info" }] });
+    expect(kinds(result)).toEqual(["cp unchanged", "w2 unchanged"]);
+    expect(result.plan.notes).toContainEqual(expect.objectContaining({ code: "base_invalid", severity: "info" }));
   });
 });

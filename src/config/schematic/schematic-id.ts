@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { UserError } from "../../shared/errors.ts";
 import { isSchematicId } from "../images/image-reference.ts";
-import { placeholder } from "../placeholder.ts";
+import { hasPlaceholder, placeholder } from "../placeholder.ts";
 import type { ConfigNode, MapNode, ScalarNode } from "../tree/config-node.ts";
 import type { ParseOptions } from "../tree/parse-yaml.ts";
 import type { ImageFactory } from "./image-factory.ts";
@@ -159,20 +159,20 @@ function listLines(items: readonly Tree[], indent: string): readonly string[] {
 
 export interface ResolveSchematicOptions extends ParseOptions {
   readonly factory?: ImageFactory;
-  /** Without a factory, a placeholder that changes with the text stands for an id that can't be computed. */
+  /** A placeholder then stands for an id that can't be found out. */
   readonly allowsPlaceholders?: boolean;
   readonly signal: AbortSignal;
 }
 
 /** Computes the id offline if possible, and otherwise submits the schematic to the factory. */
 export async function resolveSchematicId(text: string, options: ResolveSchematicOptions): Promise<string> {
-  const { file, factory, signal } = options;
+  const { file, factory, signal, allowsPlaceholders } = options;
+  if (allowsPlaceholders && hasPlaceholder(text)) return unknownId(text);
+
   const computed = schematicId(text, options);
   if (computed.kind === "computed") return computed.id;
 
-  if (factory === undefined && options.allowsPlaceholders) {
-    return placeholder(`schematic/${createHash("sha256").update(text).digest("hex").slice(0, 8)}`);
-  }
+  if (factory === undefined && allowsPlaceholders) return unknownId(text);
   if (factory === undefined) {
     throw new UserError(`Cannot compute the id of the schematic ${file}: ${computed.reason}`, {
       code: "schematic_invalid",
@@ -187,4 +187,10 @@ export async function resolveSchematicId(text: string, options: ResolveSchematic
     code: "factory_failed",
     hint: "Check that the factory setting is the address of an image factory.",
   });
+}
+
+/** Returns a placeholder that changes with the schematic, but not with its comments. */
+function unknownId(text: string): string {
+  const lines = text.split("\n").filter((line) => !/^\s*(#|$)/.test(line));
+  return placeholder(`schematic/${createHash("sha256").update(lines.join("\n")).digest("hex").slice(0, 8)}`);
 }

@@ -6,7 +6,7 @@ import { parse } from "yaml";
 import { unsealSecret } from "../../../simulators/github/routes/settings.ts";
 import type { Repository } from "../../../simulators/github/state.ts";
 import { openWorkspace } from "../../../src/adapters/workspace/open-workspace.ts";
-import { calm, startTestGitHub } from "../../support/github.ts";
+import { startTestGitHub } from "../../support/github.ts";
 import { adminPermissions, cloneForSetup } from "../../support/setup-scene.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
