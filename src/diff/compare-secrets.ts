@@ -43,7 +43,7 @@ export function compareSecrets(head: MachineConfig, base: MachineConfig): Compar
 
   return {
     base: applyRewrites(base, [...moved, ...reencrypted, ...inBundle]),
-    notes: [...[...files].map(describeReencrypted), ...edited.map(describeEdited), ...describeBundle(inBundle)],
+    notes: [...[...files].map(describeReencrypted), ...describeEdited(edited), ...describeBundle(inBundle)],
   };
 }
 
@@ -103,9 +103,12 @@ function describeReencrypted(file: string): Note {
   };
 }
 
-function describeEdited({ field, after }: Rewrite): Note {
-  const message = `The encrypted value of ${field} changes`;
-  return { code: "secret_edited", severity: "info", message, location: after.origin };
+/** The diff shows the fields of several values well enough. */
+function describeEdited([only, another]: readonly Rewrite[]): readonly Note[] {
+  if (only === undefined || another !== undefined) return [];
+
+  const message = `The encrypted value of ${only.field} changes`;
+  return [{ code: "secret_edited", severity: "info", message, location: only.after.origin }];
 }
 
 function describeBundle([first]: readonly Rewrite[]): readonly Note[] {

@@ -8,6 +8,7 @@ import { checkImageChange } from "./compare-images.ts";
 import { changeText, compareKubernetes, componentsOf, type KubernetesChange } from "./compare-kubernetes.ts";
 import { type Danger, explainDanger } from "./dangers/danger.ts";
 import { findDesiredDangers } from "./dangers/find-dangers.ts";
+import type { Trigger } from "./delayed-changes.ts";
 import { describeInactive } from "./describe-inactive.ts";
 import type { DocumentDiff } from "./node-diff.ts";
 
@@ -20,25 +21,39 @@ export function withoutOldWarnings(notes: readonly Note[], old: readonly Note[])
 /** Says what the step from the base to the head means for a node, and warns of its dangers. */
 export function noteChanges(head: DesiredNode, base: DesiredNode, documents: readonly DocumentDiff[]): readonly Note[] {
   const version = talosVersionOf(base) ?? "";
+  const dangers = listDangers(head, base, version);
+  const planned = listExplained(dangers, { isUpgrade: head.image !== base.image });
+
   return [
-    ...describeInactive(documents, { role: head.node.role, version, isOffline: true }),
-    ...noteDangers(head, base, version),
+    ...describeInactive(documents, { role: head.node.role, version, planned, isOffline: true }),
+    ...noteDangers(dangers),
     ...noteTalos(head, base, version),
     ...noteKubernetes(head, base),
   ];
 }
 
-function noteDangers(head: DesiredNode, base: DesiredNode, version: string): readonly Note[] {
+function listDangers(head: DesiredNode, base: DesiredNode, version: string): readonly Danger[] {
   const { platform, schematic: schematicId } = parseImageReference(base.image ?? "")?.installer ?? {};
   const { config, node, schematic } = base;
   const current = { version, platform, schematicId, schematic: schematic?.text, config, hostname: node.name };
-  const dangers = findDesiredDangers(head, current, { config: true, image: head.image !== base.image });
-
-  const { keys = [], others = [] } = Object.groupBy(dangers, ({ rule }) =>
-    rule.consent === "keys" ? "keys" : "others",
-  );
-  return [...(keys.length > 2 ? [noteKeys(keys)] : keys.map(explainDanger)), ...others.map(explainDanger)];
+  return findDesiredDangers(head, current, { config: true, image: head.image !== base.image });
 }
+
+/** Lists what changes may wait for without a note of their own, because a danger or the upgrade says it already. */
+function listExplained(dangers: readonly Danger[], { isUpgrade }: { readonly isUpgrade: boolean }): readonly Trigger[] {
+  const explained: Trigger[] = [];
+  if (isUpgrade) explained.push("upgrade");
+  if (dangers.some(({ rule }) => rule.change.includes("install disk"))) explained.push("first-install");
+  return explained;
+}
+
+function noteDangers(dangers: readonly Danger[]): readonly Note[] {
+  const keys = dangers.filter(({ rule }) => rule.consent === "keys");
+  if (keys.length <= maxKeyWarnings) return dangers.map(explainDanger);
+  return [noteKeys(keys), ...dangers.filter((danger) => !keys.includes(danger)).map(explainDanger)];
+}
+
+const maxKeyWarnings = 2;
 
 /** Many keys change at once if they move to another store, or are replaced. */
 function noteKeys([first]: readonly Danger[]): Note {
@@ -56,11 +71,12 @@ const talosHints: ReadonlyMap<string, string> = new Map([
   ["secureboot_installer_lost", "Use the installer whose name ends in -secureboot."],
 ]);
 
+/** These are only warnings, because the nodes may run another version than the base, or be upgraded in steps. */
 function noteTalos(head: DesiredNode, { image = "" }: DesiredNode, version: string): readonly Note[] {
   if (parseTalosVersion(version) === undefined) return [];
 
   const notes = checkImageChange(head, { version, secureBoot: image.includes("-secureboot") });
-  return notes.map((note) => ({ ...note, hint: talosHints.get(note.code) ?? note.hint }));
+  return notes.map((note) => ({ ...note, severity: "warning", hint: talosHints.get(note.code) ?? note.hint }));
 }
 
 function noteKubernetes(head: DesiredNode, base: DesiredNode): readonly Note[] {

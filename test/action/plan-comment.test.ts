@@ -62,7 +62,7 @@ describe.concurrent("the plan comment", () => {
 });
 
 describe.concurrent("the check run of a Kubernetes update on Talos 1.11", () => {
-  const unsupported = "is Kubernetes 1.35, Talos v1.11.5 supports 1.29 to 1.34";
+  const unsupported = "has Kubernetes 1.35, but Talos v1.11.5 supports 1.29 to 1.34";
   it.each([
     {
       version: "v1.34.4",

@@ -150,9 +150,25 @@ test.for([
   { values: { kubernetesVersion: "v1.34.2" }, from: {}, warning: "Kubernetes v1.34.2 is older than v1.35.2" },
   { values: {}, from: { kubernetesVersion: "v1.33.2" }, warning: "v1.33.2 to v1.35.2 skips a minor version" },
 ])("a doubtful step is warned of once: $warning", async ({ values, from, warning }) => {
-  const { comment } = await diff(topf(values), topf(from));
+  const { comment, check } = await diff(topf(values), topf(from));
 
   expect(count(comment, warning)).toBe(1);
+  expect(check.conclusion).toBe("success");
+});
+
+test("a Kubernetes version that Talos doesn't support is one error, not one for each component", async () => {
+  const { comment, check } = await diff(topf({ kubernetesVersion: "v1.37.0" }));
+
+  expect(count(comment, "but Talos v1.13.8 supports")).toBe(1);
+  expect(check.annotations.filter(({ level }) => level === "failure")).toHaveLength(1);
+});
+
+test("a new node's long diff doesn't collapse another node's short one", async () => {
+  const edit = patch({ sysctls: { "vm.a": "1" } }, "node/garden-pea-01/sysctl.yaml");
+
+  const { comment } = await diff({ ...topf({ nodes: [cp("garden-fig-00", 10), ...nodes] }), ...edit });
+
+  expect(comment).toMatch(/<details><summary><b><code>garden-fig-00.*<details open><summary><b><code>garden-pea-01/s);
 });
 
 test("added and removed nodes are named, and a removed node's config isn't shown", async () => {
@@ -229,6 +245,12 @@ describe("the notes of an offline diff", () => {
     expect(comment).toMatch(/Not yet active.*cluster\.proxy\.mode/);
     expect(comment).not.toMatch(ourCommands);
     expect(dangerRules.map(({ reason }) => reason).join()).not.toMatch(ourCommands);
+  });
+
+  test("don't repeat a danger as a change that isn't active yet", async () => {
+    const { comment } = await diff(patch({ install: { disk: "/dev/vdb" } }));
+
+    expect(count(comment, "machine.install.disk")).toBe(1);
   });
 
   test("leave out a warning that the base has too", async () => {

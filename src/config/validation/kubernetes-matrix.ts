@@ -34,13 +34,16 @@ const imagePaths = new Map<string, readonly string[]>([
  * From Talos 1.11, an unsupported Kubernetes version fails after the reboot. Check the target before an upgrade.
  */
 export function checkKubernetes(talosVersion: string | undefined, config: MachineConfig): readonly Note[] {
-  return config.documents.flatMap(({ id, root }) =>
+  const notes = config.documents.flatMap(({ id, root }) =>
     (imagePaths.get(id.kind ?? "v1alpha1") ?? []).flatMap((path) => {
       const node = scalarAt(root, path);
       const place = id.kind === undefined ? path : `${formatDocumentId(id)} ${path}`;
       return typeof node?.value === "string" ? checkImage(place, node, talosVersion) : [];
     }),
   );
+
+  // One line often sets the version of all components.
+  return [...new Map(notes.map((note) => [JSON.stringify([note.message, note.location]), note])).values()];
 }
 
 function checkImage(place: string, node: ScalarNode, talosVersion: string | undefined): readonly Note[] {
@@ -67,7 +70,7 @@ function checkImage(place: string, node: ScalarNode, talosVersion: string | unde
   const isSupported = major === 1 && minor !== undefined && minor >= range.oldest && minor <= range.newest;
   if (isSupported) return [];
 
-  const message = `${place} is Kubernetes ${major}.${minor}, Talos ${talosVersion} supports 1.${range.oldest} to 1.${range.newest}`;
+  const message = `The config has Kubernetes ${major}.${minor}, but Talos ${talosVersion} supports 1.${range.oldest} to 1.${range.newest}`;
   const hint = "Upgrade Kubernetes and Talos in steps that both support.";
   return [finding("error", "kubernetes_unsupported", message, { written: node, hint })];
 }

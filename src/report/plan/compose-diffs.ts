@@ -19,8 +19,11 @@ export function composeDiffs(plan: SafePlan, context: ReportContext): readonly P
   const groups = groupChanges(plan);
   let shown = 0;
   return groups.flatMap((group) => {
-    shown += group.added + group.removed;
-    const details = detailsOf(group, plan, shown <= maxOpenLines);
+    // A long diff, such as a new node's, doesn't collapse the short ones after it.
+    const isOpen = shown + group.added + group.removed <= maxOpenLines;
+    if (isOpen) shown += group.added + group.removed;
+
+    const details = detailsOf(group, plan, isOpen);
     const name = `the diff of ${nameNodes(group.nodes, plan).short}`;
     return group.documents.flatMap((document) => composeDocument(document, { plan, context, details, name }));
   });
