@@ -5,6 +5,7 @@ import {
   isCustomInstaller,
   isSchematicId,
   parseImageReference,
+  readInstallImage,
 } from "../config/images/image-reference.ts";
 import { compareSchematics } from "../config/schematic/compare-schematics.ts";
 import { nameUpgrade } from "./compare-images.ts";
@@ -36,8 +37,8 @@ export function compareDesiredImages(head: DesiredNode, base: DesiredNode): Imag
 }
 
 /** Returns the tag of the install image, or else the version that the layout names. */
-export function talosVersionOf({ image = "", talosVersion }: DesiredNode): string | undefined {
-  return parseImageReference(image)?.tag ?? talosVersion?.replace(/^(?=\d)/, "v");
+export function talosVersionOf({ config, talosVersion }: DesiredNode): string | undefined {
+  return readInstallImage(config)?.tag ?? talosVersion?.replace(/^(?=\d)/, "v");
 }
 
 /** A changed schematic file counts even if the image doesn't follow it: a recipe may compute the id when it upgrades. */

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { chooseCluster } from "../../src/cluster/choose-cluster.ts";
 import { readSettings } from "../../src/cluster/read-settings.ts";
+import { placeholder } from "../../src/config/placeholder.ts";
 import { dangerRules } from "../../src/diff/dangers/find-dangers.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
 import { checkRunOutput } from "../../src/report/plan/check-run-output.ts";
@@ -111,6 +112,15 @@ describe("an upgrade of Talos", () => {
     expect(comment).toContain("adds the extension iscsi-tools");
     expect(comment).toContain("The install image names schematic aaaaaaaa");
     expect(json.changed).toBe(true);
+  });
+
+  test("is named also if a placeholder stands for the schematic's id", async () => {
+    const image = (tag: string) => `factory.talos.dev/metal-installer/${placeholder("SCHEMATIC")}:${tag}`;
+    const install = (tag: string) => patch({ install: { image: image(tag) } });
+
+    const { check } = await diff(install("v1.13.9"), install("v1.13.8"));
+
+    expect(check.title).toBe("Talos 1.13.8 → 1.13.9, 3 nodes reboot");
   });
 
   test("says that only the ids are known, if no file has the schematics", async () => {

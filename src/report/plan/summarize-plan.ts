@@ -126,7 +126,7 @@ const topicCodes = ["kubernetes_change", "secrets_reencrypted", "secrets_bundle_
 
 /** Checks whether a note says what the change is. A diff shows such notes first. */
 export function isHighlight({ code }: SafeNote): boolean {
-  return [...topicCodes, "node_added", "node_removed"].includes(code);
+  return [...topicCodes, "node_added", "node_removed", "node_renamed"].includes(code);
 }
 
 /** Counts the changes in all documents of a node. */
