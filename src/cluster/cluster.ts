@@ -22,6 +22,8 @@ export interface NodeEntry {
   readonly position?: number;
   /** Replaces the cluster's schematic. */
   readonly schematic?: string;
+  /** Replaces the cluster's patches. */
+  readonly patches?: readonly PatchLayer[];
   readonly variables: Readonly<Record<string, string>>;
 }
 
@@ -35,6 +37,8 @@ export interface PatchLayer {
   readonly path: string;
   /** Marked by a trailing `?`. The file may be missing. */
   readonly optional: boolean;
+  /** The text of a patch that is written in the settings. `path` is then the settings file. */
+  readonly inline?: string;
 }
 
 export type Definition =
@@ -76,6 +80,8 @@ export interface ConfigSources {
   /** Open questions from `init`. No node renders until they are removed. */
   readonly todo?: readonly string[];
   readonly strict?: boolean;
+  /** The patches aren't templates. */
+  readonly plainPatches?: boolean;
 }
 
 export interface Settings {

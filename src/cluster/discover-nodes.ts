@@ -134,6 +134,7 @@ export function nodeSources({ config, nodes }: Cluster, name: string): NodeSourc
   return {
     ...config,
     schematic: entry?.schematic ?? config.schematic,
+    patches: entry?.patches ?? config.patches,
     variables: { ...config.variables, ...entry?.variables },
     fileName: entry?.fileName ?? name,
   };

@@ -134,8 +134,14 @@ async function completeCluster(
 
   const { nodesFrom = files } = options;
   const nodes =
-    raw.nodes === undefined ? await findNodes(source, name, config, nodesFrom, options) : listNodes(raw.nodes);
+    raw.nodes === undefined ? await findNodes(source, name, config, nodesFrom, options) : listNodes(raw.nodes, source);
   if (nodes.length === 0) throw settingsError(source, { path: ["clusters", name, "nodes"], message: "names no node" });
+
+  const patched = nodes.find(({ patches }) => patches !== undefined);
+  if (patched !== undefined && config.topf !== undefined) {
+    const path = ["clusters", name, "nodes", patched.name, "patches"];
+    throw settingsError(source, { path, message: "can't be used together with topf", atKey: true });
+  }
 
   let defaultBranchNodes = nodes;
   if (raw.nodes === undefined && nodesFrom !== files) {
@@ -181,7 +187,14 @@ function toSources(source: SettingsDocument, path: readonly string[], raw: RawCl
   }
 
   const roleNames = { controlplane: "controlplane", worker: "worker", ...raw.roleNames };
-  return { variables: {}, definitions: {}, ...raw, base, roleNames, patches: patches.map(toLayer) };
+  return {
+    variables: {},
+    definitions: {},
+    ...raw,
+    base,
+    roleNames,
+    patches: patches.map((patch) => toLayer(patch, source)),
+  };
 }
 
 type Layout = "topf" | "talhelper" | "generate" | "base";
@@ -199,12 +212,17 @@ function isUsedBy(layout: Layout, key: string): boolean {
   return key !== "secretsBundle";
 }
 
-function toLayer(path: string): PatchLayer {
-  return path.endsWith("?") ? { path: path.slice(0, -1), optional: true } : { path, optional: false };
+function toLayer(patch: string | { readonly inline: string }, source: SettingsDocument): PatchLayer {
+  if (typeof patch !== "string") return { path: source.path, optional: false, inline: patch.inline };
+  return patch.endsWith("?") ? { path: patch.slice(0, -1), optional: true } : { path: patch, optional: false };
 }
 
-function listNodes(raw: NonNullable<RawCluster["nodes"]>): readonly NodeEntry[] {
-  return Object.entries(raw).map(([name, node]) => ({ name, variables: {}, ...node }));
+function listNodes(raw: NonNullable<RawCluster["nodes"]>, source: SettingsDocument): readonly NodeEntry[] {
+  return Object.entries(raw).map(([name, node]) => {
+    const { patches, ...settings } = node ?? {};
+    const entry = { name, variables: {}, ...settings };
+    return patches === undefined ? entry : { ...entry, patches: patches.map((patch) => toLayer(patch, source)) };
+  });
 }
 
 async function findNodes(

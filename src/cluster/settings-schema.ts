@@ -39,6 +39,9 @@ const patchPattern = new RegExp(pathPattern.source.replace(/\$$/, "\\??$"));
 const pathRule = "must be a path below the repository's root; {node} and {role} are its only placeholders";
 const path = matching(pathPattern, pathRule);
 const patchPath = matching(patchPattern, pathRule);
+const patches = z.array(
+  z.union([patchPath, z.strictObject({ inline: nonEmpty.check(described("The patch as text.")) })]),
+);
 
 const texts = z.record(nonEmpty, z.string());
 
@@ -52,6 +55,7 @@ const node = z.strictObject({
   rebootMode: optional(z.enum(rebootModes), "Overrides operations.rebootMode for this node."),
   fileName: optional(name, "What {node} stands for in paths (default: the node's name)."),
   schematic: optional(path, "Overrides config.schematic for this node."),
+  patches: optional(patches, "Overrides config.patches for this node."),
   variables: optional(texts, "Adds to or overrides config.variables for this node."),
 });
 
@@ -77,9 +81,10 @@ const config = z.strictObject({
   secretsBundle: optional(path, "Replaces talsecret.sops.yaml, or secretsPath and secretsProvider of topf.yaml."),
   generate: optional(generate, "Options of talosctl gen config. Its result takes the place of base."),
   patches: optional(
-    z.array(patchPath),
-    "Strategic merge patches or JSON patches, in order. Paths may contain {node} and {role}. A trailing ? marks an optional file.",
+    patches,
+    "Strategic merge patches or JSON patches, in order. Paths may contain {node} and {role}. A trailing ? marks an optional file. An entry with inline has the patch as text.",
   ),
+  plainPatches: optional(z.boolean(), "Read the patches as they are, and not as templates (default: false)."),
   schematic: optional(path, "Template of the image factory schematic."),
   roleNames: optional(
     z.strictObject({

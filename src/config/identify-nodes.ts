@@ -100,7 +100,7 @@ const roles: readonly Role[] = ["controlplane", "worker"];
 
 /** Finds the files that belong to this node alone. Throws `file_missing` if there are none. */
 async function readLayers(cluster: Cluster, entry: NodeEntry, context: RenderContext): Promise<readonly NodeLayer[]> {
-  const { base, patches, roleNames } = cluster.config;
+  const { base, patches, roleNames } = nodeSources(cluster, entry.name);
   const patterns = [base, ...patches.map((patch) => patch.path)].filter((path) => path.includes("{node}"));
   const name = entry.fileName ?? entry.name;
   const candidates = patterns.flatMap((pattern): readonly NodeLayer[] => {
@@ -129,6 +129,9 @@ async function renderLayer(
 ): Promise<readonly ConfigNode[]> {
   const { name, role = "", address = "" } = entry;
   const sources = nodeSources(cluster, name);
+  if (sources.plainPatches && path !== sources.base)
+    return parseYaml((await context.files.read(path, context)) ?? "", { file: path });
+
   const place = { name: sources.fileName, role: role || "controlplane" };
   const definitionFiles = (sources.definitionFiles ?? []).map((file) => layerPath(file, place, sources.roleNames));
   const scope = { node: { name, role, address, schematic: "" }, cluster: { name: cluster.name } };
@@ -150,7 +153,9 @@ async function renderShared(
   context: RenderContext,
 ): Promise<readonly ConfigNode[]> {
   const { base, patches } = cluster.config;
-  const paths = [base, ...patches.map((patch) => patch.path)].filter((path) => !path.includes("{"));
+  const paths = [base, ...patches.flatMap(({ path, inline }) => (inline ? [] : path))].filter(
+    (path) => !path.includes("{"),
+  );
   const documents = paths.map(async (path) => {
     try {
       return await renderLayer(cluster, entry, path, context);

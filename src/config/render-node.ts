@@ -123,7 +123,9 @@ async function readLayers(cluster: Cluster, node: Node, context: RenderContext):
     base = parseBase(file, await render(file));
   }
 
-  const layers = cluster.config.patches.map((layer) => renderLayer(cluster, layer, node, render, context));
+  const layers = nodeSources(cluster, node.name).patches.map((layer) =>
+    renderLayer(cluster, layer, node, render, context),
+  );
   const patches = (await Promise.all(layers)).filter((patch) => patch !== undefined);
   const notes = base.documents.length === 0 ? [emptyBase(file)] : [];
   return { base, patches, schematic, talosVersion: cluster.talosVersion, notes };
@@ -177,7 +179,12 @@ async function renderSchematic(
 
 async function renderLayer(cluster: Cluster, layer: PatchLayer, node: Node, render: Render, context: RenderContext) {
   const file = nodePath(layer.path, cluster, node);
-  if (layer.optional && (await context.files.read(file)) === undefined) return undefined;
+  if (layer.inline !== undefined) return parsePatch(layer.inline, { file });
+
+  const source = await context.files.read(file, context);
+  if (source === undefined && layer.optional) return undefined;
+  if (source !== undefined && cluster.config.plainPatches) return parsePatch(source, { file });
+
   const { text, origins } = await render(file);
   return parsePatch(text, { file, origins });
 }

@@ -15,7 +15,8 @@ export async function watchedPaths(
   settingsPath: string,
 ): Promise<readonly string[]> {
   const { base, patches, schematic, secretsBundle, topf, talhelper, envFiles = [], definitionFiles = [] } = config;
-  const templates = [base, schematic, ...patches.map(({ path }) => path), ...nodes.map((node) => node.schematic)];
+  const layers = [...patches, ...nodes.flatMap((node) => node.patches ?? [])].filter(({ inline }) => !inline);
+  const templates = [base, schematic, ...layers.map(({ path }) => path), ...nodes.map((node) => node.schematic)];
   const values = [config.variables, config.definitions, { ...config.generate }, ...nodes.map((node) => node.variables)];
 
   const paths = [

@@ -202,8 +202,11 @@ function testCondition(words: readonly string[], shell: Shell): ShellResult["ok"
 
   const path = trace.path(shell.folder, second);
   trace.probed.push(path);
-  if (first === "-d") return [...trace.texts.keys()].some((file) => file.startsWith(`${path}/`));
-  return trace.texts.has(path) || trace.written.has(path);
+  const exists =
+    first === "-d"
+      ? [...trace.texts.keys()].some((file) => file.startsWith(`${path}/`))
+      : trace.texts.has(path) || trace.written.has(path);
+  return !exists && trace.mayBeUntracked(path) ? undefined : exists;
 }
 
 function redirect(

@@ -8,6 +8,7 @@ import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { mayBeTalosFile } from "../../config/talos-files.ts";
 import { UserError } from "../../shared/errors.ts";
 import { detectClusters } from "./detect-clusters.ts";
+import { standsForRole } from "./gen-config/propose-gen-config.ts";
 import { formatSettings } from "./proposal.ts";
 import { readProposed } from "./propose-settings.ts";
 
@@ -127,17 +128,18 @@ async function findOtherSide(cluster: Cluster, own: RepositoryFiles, other: Repo
 /** Leaves out the nodes that the other side has the files of, but doesn't list. They are neither new nor removed. */
 async function withoutOverlooked(cluster: Cluster, other: Cluster, otherFiles: RepositoryFiles, signal: AbortSignal) {
   const paths = new Set(await otherFiles.list("", { signal }));
-  const hasOwnFiles = cluster.config.patches.some(({ path, optional }) => !optional && path.includes("{node}"));
+  const hasOwnFiles = ({ patches = cluster.config.patches }: NodeEntry) =>
+    patches.some(({ path, optional }) => !optional && path.includes("{node}"));
   const isOverlooked = (node: NodeEntry) =>
-    hasOwnFiles &&
     !other.nodes.some(({ name }) => name === node.name) &&
-    filesOf(cluster, node).every((path) => paths.has(path));
+    (standsForRole(node) || (hasOwnFiles(node) && filesOf(cluster, node).every((path) => paths.has(path))));
   return { ...cluster, nodes: cluster.nodes.filter((node) => !isOverlooked(node)) };
 }
 
 /** Lists the patches that a node must have. */
-function filesOf({ config }: Cluster, { name, fileName = name, role = "controlplane" }: NodeEntry): readonly string[] {
-  const patterns = config.patches.filter(({ optional }) => !optional).map(({ path }) => path);
+function filesOf({ config }: Cluster, node: NodeEntry): readonly string[] {
+  const { name, fileName = name, role = "controlplane", patches = config.patches } = node;
+  const patterns = patches.filter(({ optional, inline }) => !optional && !inline).map(({ path }) => path);
   const paths = patterns.map((path) => layerPath(path, { name: fileName, role }, config.roleNames));
   return paths.length > 0 ? paths : [config.base];
 }

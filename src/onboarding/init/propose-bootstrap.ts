@@ -9,12 +9,12 @@ import { followRecipe, readRecipes, withoutComments } from "../../recipes/read-r
 import type { Recipe } from "../../recipes/recipe.ts";
 import { root, type Texts, Trace } from "../../recipes/trace.ts";
 import { findInputs } from "../../templates/jinja/index.ts";
-import type { Proposal } from "./proposal.ts";
+import { mainPath, type Proposal } from "./proposal.ts";
 import { readTexts } from "./read-texts.ts";
 
 /** Adds the `bootstrap` settings to a proposal. A variable whose value is unknown becomes a remark. */
 export async function withBootstrap(proposal: Proposal, texts: Texts, context: RenderContext): Promise<Proposal> {
-  const base = String(proposal.config["base"] ?? proposal.config["topf"] ?? proposal.config["talhelper"]);
+  const base = mainPath(proposal);
   const layout = await findAppsLayout({ config: { base } }, context.files);
   const paths = await context.files.list(layout.directory);
   const recipes = readRecipes(texts);

@@ -12,7 +12,8 @@ import type { Texts } from "../../recipes/trace.ts";
 import { UserError } from "../../shared/errors.ts";
 import { createTimeLimit } from "../../templates/jinja/index.ts";
 import { findLayouts, folderOf } from "./find-layouts.ts";
-import { formatSettings, type Proposal } from "./proposal.ts";
+import { proposeGenConfigs } from "./gen-config/propose-gen-config.ts";
+import { formatSettings, mainPath, type Proposal } from "./proposal.ts";
 import { withBootstrap } from "./propose-bootstrap.ts";
 import { proposeCluster } from "./propose-cluster.ts";
 import { withSafeguards } from "./propose-safeguards.ts";
@@ -50,11 +51,13 @@ export async function proposeClusters(texts: Texts, context: RenderContext): Pro
 
   const talconfigs = findTalconfigs(texts).filter((file) => !topfFolders.includes(folderBefore(file)));
 
-  const layouts = inTime(() => findLayouts(texts)).filter(
+  const found = inTime(() => findLayouts(texts)).filter(
     (layout) =>
       !layout.nodes.some(({ file }) => topfFolders.some((folder) => file.startsWith(folder))) &&
       !talconfigs.some((file) => belongsToTalconfig(layout, file, texts)),
   );
+  const toolFolders = [...topfFolders, ...talconfigs.map(folderBefore)];
+  const { genConfigs, layouts } = await proposeGenConfigs(texts, found, { toolFolders, inTime }, context);
   const rendered = await pMap(layouts, (layout) =>
     shortenNodes(
       inTime(() => proposeCluster(layout, layouts, texts, context.templates)),
@@ -66,6 +69,7 @@ export async function proposeClusters(texts: Texts, context: RenderContext): Pro
   const proposals = [
     ...topfFiles.map((file) => proposeTopf(file, texts)),
     ...rendered,
+    ...genConfigs,
     ...talconfigs.filter((file) => !folders.includes(folderBefore(file))).map((file) => proposeTalhelper(file, texts)),
   ];
   if (proposals.length === 0) {
@@ -88,11 +92,11 @@ function textsOf(proposal: Proposal, all: readonly Proposal[], texts: Texts): Te
 }
 
 /** Counts the folders that a file shares with a cluster's config. A folder with the cluster's name outweighs them. */
-function nearness({ name, config }: Proposal, file: string): number {
+function nearness(proposal: Proposal, file: string): number {
   const folders = file.split("/");
-  if (folders.includes(name)) return Infinity;
+  if (folders.includes(proposal.name)) return Infinity;
 
-  const configFolders = String(config["base"] ?? config["topf"] ?? config["talhelper"]).split("/");
+  const configFolders = mainPath(proposal).split("/");
   const shared = folders.findIndex((folder, index) => folder !== configFolders[index]);
   return shared < 0 ? folders.length : shared;
 }

@@ -1,0 +1,112 @@
+/**
+ * The repository's files in, the clusters that `talosctl gen config` builds out, with each node's patches in order.
+ *
+ * A patch on the wrong node is worse than a missing one. So whatever has no evidence for its place is left out.
+ */
+import type { Role } from "../../../cluster/cluster.ts";
+import type { Build } from "../../../recipes/follow-talosctl.ts";
+import { isRecipeFile } from "../../../recipes/read-recipes.ts";
+import type { Texts } from "../../../recipes/trace.ts";
+import { buildRole, completeBuild, type GeneratedNode, guessNode } from "./build-nodes.ts";
+import {
+  collectEvidence,
+  type Evidence,
+  hasCommittedBase,
+  hasPatchFiles,
+  isFromRecipe,
+  mostComplete,
+  ownersOf,
+  patchFilesOf,
+  prefer,
+  roleOf,
+  roles,
+} from "./evidence.ts";
+import { listedRole, mentions, type NodePatches, onlyValue } from "./find-node-patches.ts";
+
+export interface GeneratedCluster {
+  readonly folder: string;
+  readonly nodes: readonly GeneratedNode[];
+  /** The nodes that are left out, because nothing tells their role. */
+  readonly unplaced: readonly string[];
+}
+
+/** Finds the clusters in `folders`. `pages` are Markdown files, whose code blocks count where no recipe says more. */
+export function findGenConfigs(texts: Texts, pages: Texts, folders: readonly string[]): readonly GeneratedCluster[] {
+  return collectEvidence(texts, pages, folders).flatMap((evidence) => findCluster(evidence) ?? []);
+}
+
+function findCluster(evidence: Evidence): GeneratedCluster | undefined {
+  const followed = evidence.nodes.map((node) => ({ node, ...followNode(node, evidence) }));
+  const builds = followed.flatMap(({ build }) => build ?? []);
+  const isCommitted = evidence.builds.some((build) => hasCommittedBase(build, evidence));
+  if (hasSeveralClusters(evidence) || (isCommitted && builds.length === 0)) return undefined;
+
+  const placed = followed.flatMap(({ node, role, build }) => {
+    if (role === undefined) return [];
+    if (build !== undefined) return { ...completeBuild(build, role, evidence), name: node.name };
+
+    // A recipe that builds other nodes leaves this one out on purpose.
+    return builds.some(isFromRecipe) ? [] : guessNode(node, role, builds, evidence);
+  });
+
+  const nodes = [...placed, ...otherRoles(placed, evidence)];
+  if (!nodes.some(({ patches }) => patches.some(({ file }) => file))) return undefined;
+
+  const unplaced = followed.flatMap(({ node, role }) => (role === undefined ? node.name : []));
+  return { folder: evidence.folder, nodes, unplaced };
+}
+
+function hasSeveralClusters({ builds }: Evidence): boolean {
+  const patched = prefer(builds.filter(hasPatchFiles), isFromRecipe);
+  return new Set(patched.flatMap(({ layers }) => layers[0]?.generation?.options["clusterName"] ?? [])).size > 1;
+}
+
+/** Builds one config for each role that has no node. Next to real nodes, workers need a patch that shows they exist. */
+function otherRoles(placed: readonly GeneratedNode[], evidence: Evidence): readonly GeneratedNode[] {
+  const missing = roles.filter((role) => !placed.some((node) => node.role === role));
+  const built = missing.flatMap((role) => buildRole(role, evidence) ?? []);
+  const filesFor = (role: Role) =>
+    [...placed, ...built].flatMap((node) => (node.role === role ? node.patches.flatMap(({ file }) => file || []) : []));
+
+  const hasWorkers = placed.length === 0 || filesFor("worker").some((file) => !filesFor("controlplane").includes(file));
+  const isUnread = (role: Role) =>
+    filesFor(role).length === 0 && evidence.builds.some((build) => roleOf(build) === role && build.unclear.length > 0);
+  return built.filter(({ role }) => (role === "controlplane" || hasWorkers) && !isUnread(role));
+}
+
+/** Finds a node's role, and the build that has its patches and no other node's. */
+function followNode(node: NodePatches, evidence: Evidence): { role: Role | undefined; build: Build | undefined } {
+  const isOwn = (build: Build) => {
+    const files = patchFilesOf(build);
+    return onlyValue(ownersOf(build, evidence.nodes)) === node && new Set(files).size === files.length;
+  };
+
+  const unasked = evidence.builds.filter(isOwn);
+  const stated = node.writtenRole ?? commonRole(unasked) ?? node.namedRole;
+  const likely = stated ?? hintedRole(node, evidence);
+  const builds = [
+    ...unasked,
+    ...evidence.follow({ name: node.name, file: node.files[0] ?? "", role: likely }).filter(isOwn),
+  ];
+
+  const naming = builds.filter((build) => isFromRecipe(build) && mentions(build.recipe.text, node.name));
+  const isAlone = evidence.nodes.length === 1 && unasked.length > 0;
+  const hasNoWorkers = builds.length > 0 && commonRole([...evidence.builds, ...builds]) === "controlplane";
+  const role = stated ?? commonRole(naming) ?? likely ?? (isAlone || hasNoWorkers ? "controlplane" : undefined);
+
+  const fitting = builds.filter((build) => (roleOf(build) ?? role) === role && !hasCommittedBase(build, evidence));
+  return { role, build: mostComplete(prefer(fitting, isFromRecipe, (build) => unasked.includes(build))) };
+}
+
+function commonRole(builds: readonly Build[]): Role | undefined {
+  return onlyValue(prefer(builds, isFromRecipe).flatMap((build) => roleOf(build) ?? []));
+}
+
+/** Reads a role from a list of the nodes, or from a field that only a control plane node can have. */
+function hintedRole({ name, files }: NodePatches, { texts, pages }: Evidence): Role | undefined {
+  const lists = [...texts].flatMap(([file, text]) => (isRecipeFile(file) || /\.(env|nix|tf)$/.test(file) ? text : []));
+  const hasControlPlaneField = files.some((file) =>
+    /^ +(vip|etcd):|^kind: *Layer2VIPConfig/m.test(texts.get(file) ?? ""),
+  );
+  return listedRole(name, [...pages.values(), ...lists]) ?? (hasControlPlaneField ? "controlplane" : undefined);
+}

@@ -1,0 +1,154 @@
+/** The repository's files in, settings for its clusters that `talosctl gen config` builds out. */
+import { posix } from "node:path";
+import type { NodeEntry } from "../../../cluster/cluster.ts";
+import { namePattern } from "../../../cluster/settings-schema.ts";
+import type { RenderContext } from "../../../config/open-render-context.ts";
+import { placeholder } from "../../../config/placeholder.ts";
+import { clusterFolder, type Recipe } from "../../../recipes/recipe.ts";
+import type { Texts } from "../../../recipes/trace.ts";
+import { filesOf, folderOf, type Layout } from "../find-layouts.ts";
+import type { Proposal, ProposedNode } from "../proposal.ts";
+import { proposeSecrets } from "../propose-secrets.ts";
+import { readTexts } from "../read-texts.ts";
+import { listQuestions } from "./list-questions.ts";
+import { type GeneratedNode, hostnameEdit, roleNodeNames } from "./build-nodes.ts";
+import { findGenConfigs, type GeneratedCluster } from "./find-gen-configs.ts";
+import { clusterFolderOf, isPatch, onlyValue } from "./find-node-patches.ts";
+
+interface SearchLimits {
+  /** The folders of topf and talhelper. */
+  readonly toolFolders: readonly string[];
+  /** Ends work that takes too long. */
+  inTime<Result>(work: () => Result): Result;
+}
+
+const maxPages = 20;
+const deleteHostname = { inline: "{apiVersion: v1alpha1, kind: HostnameConfig, $patch: delete}" };
+
+/**
+ * Proposes a cluster for each folder whose patches go to `talosctl gen config`, unless another layout has that folder.
+ *
+ * @returns these clusters, and the `layouts` that remain: a guess that took a patch for the base gives way
+ */
+export async function proposeGenConfigs(texts: Texts, layouts: readonly Layout[], { toolFolders, inTime }: SearchLimits, context: RenderContext) {
+  const isGuess = ({ recipe, nodes }: Layout) =>
+    !recipe && nodes.flatMap(filesOf).every((file) => isPatch(file, texts.get(file)));
+  const taken = [
+    ...toolFolders,
+    ...layouts.flatMap((layout) => (isGuess(layout) ? [] : layout.nodes.map(folderOf))),
+  ];
+
+  const patches = [...texts].flatMap(([file, text]) => (isPatch(file, text) ? file : []));
+  const folders = [...new Set(patches.map(clusterFolderOf))].filter(
+    (folder) => !taken.some((other) => folder.startsWith(other)),
+  );
+  if (folders.length === 0) return { genConfigs: [], layouts };
+
+  const pages = await readTexts(context, selectPages(await context.files.list("", context), folders));
+  const clusters = inTime(() => findGenConfigs(texts, pages, folders));
+  const isReplaced = (layout: Layout) =>
+    isGuess(layout) && layout.nodes.some(({ file }) => clusters.some(({ folder }) => folder === clusterFolderOf(file)));
+
+  return {
+    genConfigs: inTime(() => clusters.map((cluster) => proposeCluster(cluster, texts))),
+    layouts: layouts.filter((layout) => !isReplaced(layout)),
+  };
+}
+
+/** Selects the Markdown pages that may explain the patches: those next to them, the main README, and pages on Talos. */
+function selectPages(paths: readonly string[], folders: readonly string[]): readonly string[] {
+  const pages = paths.filter((path) => /\.md$/i.test(path) && !/(^|\/)(\.|_?archive)/.test(path));
+  const near = pages.filter((path) => folders.includes(path.replace(/[^/]+$/, "")));
+  const others = pages.filter((path) => /^readme\.md$|talos|(bootstrap|install|setup)[^/]*$/i.test(path));
+  return [...new Set([...near, ...others])].slice(0, maxPages);
+}
+
+function proposeCluster(cluster: GeneratedCluster, texts: Texts): Proposal {
+  const { folder } = cluster;
+  const files = [...new Set(cluster.nodes.flatMap(({ patches }) => patches.flatMap(({ file }) => file || [])))];
+  const recipes = [...new Set(cluster.nodes.flatMap((node) => node.recipes))];
+
+  const editsHostname = recipes.some((recipe) => hostnameEdit.test(recipe.text));
+  const nodes = cluster.nodes.map((node) => proposeNode(node, editsHostname && !deletesHostname(node, texts)));
+  const shared = onlyValue(nodes.map(({ patches }) => JSON.stringify(patches))) ? nodes[0]?.patches : undefined;
+
+  const text = files.map((file) => texts.get(file)).join("\n");
+  const inlines = nodes.flatMap(({ patches }) => patches.flatMap((patch) => (typeof patch === "string" ? [] : patch.inline)));
+  const generate = proposeOptions(cluster, texts, [text, ...inlines].join("\n"));
+  const { todo, notes, doubts } = listQuestions(cluster, generate, texts);
+
+  return {
+    name: namePattern.exec(generate.clusterName)?.[0] ?? clusterFolder(folder) ?? "main",
+    folder,
+    remarks: [describeOrigin(recipes)],
+    config: { generate, patches: shared, plainPatches: /\{[{%#](?! *op:)/.test(text), todo },
+    nodes: nodes.map((node) => ({ ...node, patches: shared ? undefined : node.patches })),
+    secrets: proposeSecrets(`${text}\n${texts.get(generate.secretsBundle)}`),
+    offline: { config: { todo: notes }, doubts },
+  };
+}
+
+function describeOrigin(recipes: readonly Recipe[]): string {
+  const titles = recipes.map(({ tool, name, file }) => (tool === "script" || tool === "page" ? file : `${name} in ${file}`));
+  return titles.length > 0 ? `Follows ${titles.join(", ")}.` : "Guessed from the file names.";
+}
+
+/** Checks whether a node only stands for its role. Its address never resolves, so no command can reach a machine. */
+export const standsForRole = ({ address }: NodeEntry) => address?.endsWith(".invalid") === true;
+
+function deletesHostname({ patches }: GeneratedNode, texts: Texts): boolean {
+  return patches.some(({ file }) => /HostnameConfig\s+\$patch: *delete/.test(texts.get(file) ?? ""));
+}
+
+function proposeNode({ name, role, patches: layers }: GeneratedNode, withoutHostname: boolean) {
+  const own = new RegExp(`(?<![a-z\\d])${name?.replaceAll(".", "\\.")}(?![a-z\\d])(?=[^/]*(/[^/]+)?$)`, "i");
+  const patches: NonNullable<ProposedNode["patches"]> = [
+    ...(withoutHostname ? [deleteHostname] : []),
+    ...layers.map(({ file, inline }) => {
+      if (inline !== undefined) return { inline };
+      return name !== undefined && own.exec(file)?.[0] === name ? file.replace(own, "{node}") : file;
+    }),
+  ];
+
+  if (name === undefined) return { name: roleNodeNames[role], role, address: `${role}.invalid`, patches };
+  return { name, role, address: undefined, patches };
+}
+
+/** Proposes `config.generate`. What the recipes don't say becomes a placeholder, which only an offline diff accepts. */
+function proposeOptions({ folder, nodes }: GeneratedCluster, texts: Texts, patches: string) {
+  const option = (name: string, fallback = placeholder(name)) => {
+    const byNode = nodes.map(
+      (node) => [node.name ?? roleNodeNames[node.role], node.options[name] ?? fallback] as const,
+    );
+    const same = onlyValue(byNode.map(([, value]) => value));
+    if (same !== undefined) return same;
+    return byNode.map(([node, value]) => `{% if node.name == '${node}' %}${value}{% endif %}`).join("");
+  };
+
+  const bundles = [...texts].filter(([file, text]) => file.startsWith(folder) && /^trustdinfo:/m.test(text));
+  const bundle = nodes[0]?.options["secretsBundle"] ?? onlyValue(bundles.map(([file]) => file));
+  const installDisk = option("installDisk", "/dev/sda");
+  return {
+    secretsBundle: bundle ?? posix.join(folder, "secrets.sops.yaml"),
+    clusterName: option("clusterName"),
+    endpoint: option("endpoint", `https://${placeholder("endpoint")}:6443`),
+    talosVersion: option("talosVersion", guessContract(patches)),
+    kubernetesVersion: option("kubernetesVersion"),
+    installImage: option("installImage"),
+    installDisk: installDisk === "/dev/sda" ? undefined : installDisk,
+    additionalSans: onlyValue(nodes.map(({ options }) => options["additionalSans"]))?.split(","),
+  };
+}
+
+/**
+ * Guesses the form of the generated config from the patches that have to fit it.
+ *
+ * Without --talos-version, it depends on the talosctl that you have installed.
+ */
+function guessContract(patches: string): string {
+  if (/^kind: *(Kube(?!Span)\w+|UnattendedInstall)Config/m.test(patches)) return "v1.14";
+
+  const needsOneDocument = /^ {2,}hostname:|\bop"?: *"?(add|replace|remove)/m.test(patches);
+  return needsOneDocument && !patches.includes("HostnameConfig") ? "v1.11" : "v1.13";
+}
+

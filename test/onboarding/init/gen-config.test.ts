@@ -1,0 +1,304 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the recipes are shell scripts
+import { describe, expect, test } from "vitest";
+import { parse, parseAllDocuments } from "yaml";
+import { openRenderContext } from "../../../src/config/open-render-context.ts";
+import { renderNode } from "../../../src/config/render-node.ts";
+import { encodeMachineConfig } from "../../../src/config/tree/machine-config.ts";
+import { proposeSettings, readProposed } from "../../../src/onboarding/init/propose-settings.ts";
+import { memoryFiles } from "../../support/memory-files.ts";
+
+type Files = Record<string, string>;
+
+const { signal } = new AbortController();
+const open = (files: Files) => openRenderContext(memoryFiles(files), { signal });
+const propose = async (files: Files) => proposeSettings(await open(files));
+const configOf = async (files: Files) => parse(await propose(files)).clusters.orchard.config;
+
+/** Renders each node's documents, as an offline diff does. */
+async function render(files: Files) {
+  const context = { ...(await open(files)), allowsPlaceholders: true };
+  const clusters = await readProposed(await propose(files), context.files);
+  const rendered = clusters.flatMap((cluster) =>
+    cluster.nodes.map(async ({ name, role = "worker" }) => {
+      const { config } = await renderNode(cluster, { name, role, address: "192.0.2.1" }, context);
+      const documents = parseAllDocuments(encodeMachineConfig(config, { secrets: "reveal" }));
+      return [name, documents.map((document) => document.toJS())] as const;
+    }),
+  );
+  return Object.fromEntries(await Promise.all(rendered));
+}
+
+/** Each patch appends its name to a list. So the result has each node's role, then its patches in order. */
+async function layersOf(files: Files) {
+  const nodes = Object.entries(await render(files));
+  return Object.fromEntries(
+    nodes.map(([name, [{ machine }]]) => [name, [machine.type, ...(machine.certSANs ?? [])].join(" ")]),
+  );
+}
+
+const patch = (name: string) => `machine:\n  certSANs: [${name}]\n`;
+const patches = (...paths: string[]) =>
+  Object.fromEntries(paths.map((path) => [`talos/patches/${path}.yaml`, patch(path.replace(/.*\//, ""))]));
+const script = (...lines: string[]) => ({ "talos/generate.sh": ["#!/bin/bash", ...lines].join("\n") });
+const fenced = (...lines: string[]) => ["Run this:", "```sh", ...lines, "```", ""].join("\n");
+
+const gen = "talosctl gen config orchard https://192.0.2.10:6443";
+const genAll = `${gen} --config-patch @patches/all.yaml`;
+const twoNodes = patches("all", "nodes/cp1", "nodes/w1");
+const twoNodeLayers = { cp1: "controlplane all cp1", w1: "worker all w1" };
+const byRole = { "control-plane": "controlplane all", worker: "worker all" };
+
+describe("proposeSettings() places the patches of talosctl gen config", () => {
+  test.each<[string, Files, Files]>([
+    ["by role, if no node has a file", { ...patches("all"), ...script(genAll) }, byRole],
+    [
+      "shared patches first, whatever the order of the flags",
+      {
+        ...patches("all", "oidc", "gpu"),
+        ...script(
+          `${gen} --config-patch-control-plane @patches/oidc.yaml --config-patch-worker=@patches/gpu.yaml -p --config-patch @patches/all.yaml`,
+        ),
+      },
+      { "control-plane": "controlplane all oidc", worker: "worker all gpu" },
+    ],
+    [
+      "only for the types that it writes",
+      { ...patches("all"), ...script(`${genAll} -t controlplane,talosconfig`) },
+      { "control-plane": "controlplane all" },
+    ],
+    [
+      "although the script stops without its keys",
+      { ...patches("all"), ...script("[ -f secrets.yaml ] || exit 1", genAll) },
+      byRole,
+    ],
+    [
+      "from a loop with a glob",
+      {
+        ...patches("all/a", "all/b"),
+        ...script(
+          "args=()",
+          'for f in patches/all/*.yaml; do args+=(--config-patch "@$f"); done',
+          `${gen} "\${args[@]}"`,
+        ),
+      },
+      { "control-plane": "controlplane a b", worker: "worker a b" },
+    ],
+    [
+      "with the role that a loop gives, whatever the node's name",
+      {
+        ...patches("all", "nodes/ash", "nodes/cp-old", "nodes/retired-worker"),
+        ...script(
+          genAll,
+          "talosctl machineconfig patch controlplane.yaml -p @patches/nodes/ash.yaml -o ash.yaml",
+          "for n in cp-old; do talosctl mc patch worker.yaml -p @patches/nodes/$n.yaml -o $n.yaml; done",
+        ),
+      },
+      { ash: "controlplane all ash", "cp-old": "worker all cp-old" },
+    ],
+    [
+      "through renamed files",
+      {
+        ...patches("all", "dns", "nodes/cp1"),
+        ...script(
+          genAll,
+          "talosctl mc patch controlplane.yaml -p @patches/dns.yaml -o next.yaml && mv next.yaml controlplane.yaml",
+          "talosctl apply-config -f controlplane.yaml -p @patches/nodes/cp1.yaml",
+        ),
+      },
+      { cp1: "controlplane all dns cp1" },
+    ],
+    [
+      "for a node that is an option of the script",
+      {
+        ...twoNodes,
+        ...script(
+          "while getopts n:t: flag; do case $flag in n) NODE=$OPTARG;; t) TYPE=$OPTARG;; esac; done",
+          `${gen} -t $TYPE -o $NODE.yaml --config-patch @patches/nodes/$NODE.yaml --config-patch @patches/all.yaml`,
+        ),
+      },
+      { cp1: "controlplane cp1 all", w1: "worker w1 all" },
+    ],
+    ["behind a subcommand", { ...patches("all"), ...script("case $1 in", `  generate) ${genAll};;`, "esac") }, byRole],
+    [
+      "across two recipes of just",
+      {
+        ...twoNodes,
+        "talos/justfile": `generate:\n  ${genAll} -o out\napply node role:\n  talosctl apply-config -f out/{{role}}.yaml -p @patches/nodes/{{node}}.yaml\n`,
+      },
+      twoNodeLayers,
+    ],
+    [
+      "with the role of the task that names the node",
+      {
+        ...patches("all", "nodes/ash", "nodes/elm"),
+        "talos/Taskfile.yaml": JSON.stringify({
+          tasks: {
+            generate: { cmd: genAll },
+            a: { desc: "For ash", cmd: "talosctl apply-config -f controlplane.yaml -p @patches/nodes/{{.HOST}}.yaml" },
+            b: { desc: "For elm", cmd: "talosctl apply-config -f worker.yaml -p @patches/nodes/{{.HOST}}.yaml" },
+          },
+        }),
+      },
+      { ash: "controlplane all ash", elm: "worker all elm" },
+    ],
+    [
+      "from a Makefile",
+      { ...patches("all"), "talos/Makefile": `P := patches\nconfig:\n\t${gen} --config-patch @$(P)/all.yaml\n` },
+      byRole,
+    ],
+    [
+      "from a README, with the roles of its table",
+      {
+        ...patches("all", "nodes/ash", "nodes/elm"),
+        "README.md": `| ash | control plane |\n| elm | worker |\n${fenced("$ cd talos", `$ ${genAll}`)}${fenced("talosctl apply-config -n <ip> -f <role>.yaml -p @patches/nodes/<node>.yaml")}`,
+      },
+      { ash: "controlplane all ash", elm: "worker all elm" },
+    ],
+    [
+      "by the script, if the README differs",
+      {
+        ...patches("all", "old"),
+        ...script(genAll),
+        "README.md": fenced(`${genAll} --config-patch @patches/old.yaml`),
+      },
+      byRole,
+    ],
+    [
+      "without a patch that only some machines of a role get",
+      {
+        ...patches("all", "gpu"),
+        ...script(
+          genAll,
+          "talosctl apply-config -n a -f worker.yaml -p @patches/gpu.yaml",
+          "talosctl apply-config -n b -f worker.yaml",
+        ),
+      },
+      byRole,
+    ],
+    [
+      "without a node whose role is unknown",
+      { ...patches("all", "nodes/cp1", "nodes/elm"), ...script(genAll) },
+      { cp1: "controlplane all cp1" },
+    ],
+    [
+      "without an encrypted patch",
+      {
+        ...patches("all"),
+        "talos/patches/vpn.yaml": `${patch("vpn")}sops: {}\n`,
+        ...script(`${genAll} --config-patch @patches/vpn.yaml`),
+      },
+      byRole,
+    ],
+    [
+      "by their names, if there is no command",
+      { ...twoNodes, ...patches("controlplane", "gpu") },
+      { cp1: "controlplane all controlplane cp1", w1: "worker all w1" },
+    ],
+    [
+      "with an inline patch",
+      { ...patches("all"), ...script(`${genAll} --config-patch-worker '{"machine":{"certSANs":["inline"]}}'`) },
+      { ...byRole, worker: "worker all inline" },
+    ],
+    [
+      "with braces that aren't a template",
+      { "talos/patches/all.yaml": patch('"{{ .Name }}"'), ...script(`${genAll} -t worker -o worker.yaml`) },
+      { worker: "worker {{ .Name }}" },
+    ],
+  ])("%s", async (_, files, expected) => {
+    expect(await layersOf(files)).toEqual(expected);
+  });
+});
+
+test("proposeSettings() takes the options of talosctl gen config from the script", async () => {
+  const config = await configOf({
+    ...patches("all"),
+    "talos/keys.sops.yaml": "trustdinfo: {}\n",
+    "talos/versions.env": "KUBERNETES=1.35.2\n",
+    ...script(
+      'cd "$(dirname "$0")" && source versions.env',
+      "TALOS=v1.12.6",
+      `${genAll} --with-secrets <(sops -d keys.sops.yaml) --talos-version $TALOS --kubernetes-version=$KUBERNETES \\`,
+      "  --install-image ghcr.io/siderolabs/installer:$TALOS --install-disk /dev/vda --additional-sans a,b --additional-sans c",
+    ),
+  });
+
+  expect(config.generate).toEqual({
+    secretsBundle: "talos/keys.sops.yaml",
+    clusterName: "orchard",
+    endpoint: "https://192.0.2.10:6443",
+    talosVersion: "v1.12.6",
+    kubernetesVersion: "{{ files['talos/versions.env'].KUBERNETES }}",
+    installImage: "ghcr.io/siderolabs/installer:v1.12.6",
+    installDisk: "/dev/vda",
+    additionalSans: ["a", "b", "c"],
+  });
+});
+
+test("proposeSettings() keeps an option that differs between nodes", async () => {
+  const nodes = await render({
+    ...twoNodes,
+    ...script(
+      `${gen} -t controlplane --install-disk /dev/vda --config-patch @patches/nodes/cp1.yaml`,
+      `${gen} -t worker --config-patch @patches/nodes/w1.yaml`,
+    ),
+  });
+
+  expect(Object.values(nodes).map(([root]) => root.machine.install.disk)).toEqual(["/dev/vda", "/dev/sda"]);
+});
+
+test("proposeSettings() deletes the generated host name if the script does", async () => {
+  const { cp1 } = await render({
+    "talos/patches/cp1.yaml": "apiVersion: v1alpha1\nkind: HostnameConfig\nhostname: cp1\n",
+    ...script(
+      gen,
+      `yq -i 'select(.kind != "HostnameConfig")' controlplane.yaml`,
+      "talosctl apply-config -f controlplane.yaml -p @patches/cp1.yaml",
+    ),
+  });
+
+  expect(cp1?.at(-1)).toEqual({ apiVersion: "v1alpha1", kind: "HostnameConfig", hostname: "cp1" });
+});
+
+test("proposeSettings() generates a single document for a JSON patch", async () => {
+  const { worker } = await render({
+    "talos/worker.patch.json": '[{"op": "add", "path": "/machine/install/wipe", "value": true}]',
+    ...script(`${gen} --config-patch-worker @worker.patch.json`),
+  });
+
+  expect(worker).toMatchObject([{ machine: { install: { wipe: true } } }]);
+});
+
+test("proposeSettings() says what it guessed and what it left out", async () => {
+  const { todo } = await configOf({
+    ...twoNodes,
+    ...patches("gpu", "nodes/elm"),
+    ...script(`${genAll} --with-kubespan`),
+  });
+
+  expect(todo).toEqual(
+    expect.arrayContaining([
+      expect.stringContaining("Guessed from the file names which nodes get talos/patches/nodes/cp1.yaml"),
+      expect.stringContaining("Cannot tell the role of elm"),
+      expect.stringContaining("--with-kubespan"),
+      expect.stringContaining("No node uses talos/patches/gpu.yaml"),
+    ]),
+  );
+});
+
+test("proposeSettings() never lets a role pass for a machine", async () => {
+  const files = { ...patches("all"), ...script(genAll) };
+  const context = await open(files);
+  const [cluster] = await readProposed(await propose(files), context.files);
+  const node = { name: "worker", role: "worker", address: "worker.invalid" } as const;
+
+  expect(cluster?.nodes).toContainEqual(expect.objectContaining(node));
+  await expect(cluster && renderNode(cluster, node, context)).rejects.toThrow(/roles, not nodes/);
+});
+
+test.each<[string, Files]>([
+  ["two clusters share a folder", { ...patches("all"), ...script(genAll, genAll.replace("orchard", "meadow")) }],
+  ["the command has no patches", { ...patches("all"), ...script(gen) }],
+  ["nothing points to talosctl", patches("common")],
+])("proposeSettings() proposes nothing if %s", async (_, files) => {
+  await expect(propose(files)).rejects.toMatchObject({ code: "layout_unknown" });
+});
