@@ -138,9 +138,10 @@ async function completeCluster(
   if (nodes.length === 0) throw settingsError(source, { path: ["clusters", name, "nodes"], message: "names no node" });
 
   const patched = nodes.find(({ patches }) => patches !== undefined);
-  if (patched !== undefined && config.topf !== undefined) {
+  const layout = layoutOf(raw.config);
+  if (patched !== undefined && !isUsedBy(layout, "patches")) {
     const path = ["clusters", name, "nodes", patched.name, "patches"];
-    throw settingsError(source, { path, message: "can't be used together with topf", atKey: true });
+    throw settingsError(source, { path, message: `can't be used together with ${layout}`, atKey: true });
   }
 
   let defaultBranchNodes = nodes;

@@ -60,7 +60,8 @@ async function identify(
   const { name } = entry;
   if (entry.role !== undefined && entry.address !== undefined)
     return { name, role: entry.role, address: entry.address };
-  const hasOwnFile = [cluster.config.base, ...cluster.config.patches.map(({ path }) => path)].join().includes("{node}");
+  const { base, patches } = nodeSources(cluster, name);
+  const hasOwnFile = [base, ...patches.map(({ path }) => path)].join().includes("{node}");
   if (entry.role !== undefined && !hasOwnFile && source.allowsPlaceholders)
     return { name, role: entry.role, address: unknownAddress(name) };
 

@@ -10,10 +10,10 @@ import { filesOf, folderOf, type Layout } from "../find-layouts.ts";
 import type { Proposal, ProposedNode } from "../proposal.ts";
 import { proposeSecrets } from "../propose-secrets.ts";
 import { readTexts } from "../read-texts.ts";
-import { listQuestions } from "./list-questions.ts";
 import { type GeneratedNode, hostnameEdit, roleNodeNames } from "./build-nodes.ts";
 import { findGenConfigs, type GeneratedCluster } from "./find-gen-configs.ts";
 import { clusterFolderOf, isPatch, onlyValue } from "./find-node-patches.ts";
+import { listQuestions } from "./list-questions.ts";
 
 interface SearchLimits {
   /** The folders of topf and talhelper. */
@@ -30,13 +30,15 @@ const deleteHostname = { inline: "{apiVersion: v1alpha1, kind: HostnameConfig, $
  *
  * @returns these clusters, and the `layouts` that remain: a guess that took a patch for the base gives way
  */
-export async function proposeGenConfigs(texts: Texts, layouts: readonly Layout[], { toolFolders, inTime }: SearchLimits, context: RenderContext) {
+export async function proposeGenConfigs(
+  texts: Texts,
+  layouts: readonly Layout[],
+  { toolFolders, inTime }: SearchLimits,
+  context: RenderContext,
+) {
   const isGuess = ({ recipe, nodes }: Layout) =>
     !recipe && nodes.flatMap(filesOf).every((file) => isPatch(file, texts.get(file)));
-  const taken = [
-    ...toolFolders,
-    ...layouts.flatMap((layout) => (isGuess(layout) ? [] : layout.nodes.map(folderOf))),
-  ];
+  const taken = [...toolFolders, ...layouts.flatMap((layout) => (isGuess(layout) ? [] : layout.nodes.map(folderOf)))];
 
   const patches = [...texts].flatMap(([file, text]) => (isPatch(file, text) ? file : []));
   const folders = [...new Set(patches.map(clusterFolderOf))].filter(
@@ -73,7 +75,9 @@ function proposeCluster(cluster: GeneratedCluster, texts: Texts): Proposal {
   const shared = onlyValue(nodes.map(({ patches }) => JSON.stringify(patches))) ? nodes[0]?.patches : undefined;
 
   const text = files.map((file) => texts.get(file)).join("\n");
-  const inlines = nodes.flatMap(({ patches }) => patches.flatMap((patch) => (typeof patch === "string" ? [] : patch.inline)));
+  const inlines = nodes.flatMap(({ patches }) =>
+    patches.flatMap((patch) => (typeof patch === "string" ? [] : patch.inline)),
+  );
   const generate = proposeOptions(cluster, texts, [text, ...inlines].join("\n"));
   const { todo, notes, doubts } = listQuestions(cluster, generate, texts);
 
@@ -89,7 +93,9 @@ function proposeCluster(cluster: GeneratedCluster, texts: Texts): Proposal {
 }
 
 function describeOrigin(recipes: readonly Recipe[]): string {
-  const titles = recipes.map(({ tool, name, file }) => (tool === "script" || tool === "page" ? file : `${name} in ${file}`));
+  const titles = recipes.map(({ tool, name, file }) =>
+    tool === "script" || tool === "page" ? file : `${name} in ${file}`,
+  );
   return titles.length > 0 ? `Follows ${titles.join(", ")}.` : "Guessed from the file names.";
 }
 
@@ -151,4 +157,3 @@ function guessContract(patches: string): string {
   const needsOneDocument = /^ {2,}hostname:|\bop"?: *"?(add|replace|remove)/m.test(patches);
   return needsOneDocument && !patches.includes("HostnameConfig") ? "v1.11" : "v1.13";
 }
-
