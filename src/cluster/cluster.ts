@@ -109,6 +109,8 @@ export interface Cluster {
   readonly findsNodes: boolean;
   /** Where machines listen until they have a config, by node name. Default: the node's address. */
   readonly maintenanceAddresses?: Readonly<Record<string, string>>;
+  /** Where the repository's other clusters keep their configs. */
+  readonly neighborPaths?: readonly string[];
   readonly factory: string;
   readonly secrets: SecretSettings;
   readonly checks: readonly HealthCheck[];

@@ -7,6 +7,7 @@ import type { Cluster, ConfigSources, HealthCheck, NodeEntry, PatchLayer, Settin
 import { discoverNodes } from "./discover-nodes.ts";
 import { findWrongRule } from "./find-wrong-rule.ts";
 import { hasNodeList } from "./layouts.ts";
+import { withNeighbors } from "./neighbors.ts";
 import { toBot, toOperations, toPermissions } from "./operation-settings.ts";
 import type { RepositoryFiles } from "./repository-files.ts";
 import { type SettingsDocument, settingsError, settingsProblem } from "./settings-problem.ts";
@@ -49,8 +50,8 @@ export async function readSettings(files: RepositoryFiles, options: ReadSettings
   }
   if (clusters.length === 0) throw settingsError(source, { path: ["clusters"], message: "names no cluster" });
 
-  if (raw.bot === undefined) return { path, clusters };
-  return { path, clusters, bot: toBot(raw.bot) };
+  if (raw.bot === undefined) return { path, clusters: withNeighbors(clusters) };
+  return { path, clusters: withNeighbors(clusters), bot: toBot(raw.bot) };
 }
 
 function parse(path: string, text: string): SettingsDocument {

@@ -29,7 +29,7 @@ export function isTalosFile(path: string, text: string): boolean {
 }
 
 const toolFile = /^(talconfig|talenv|topf)\b/;
-const secrets = /^["']?trustdinfo["']?:|^contexts:\s*\n(?:.*\n){1,4}?\s+endpoints:/im;
+const secrets = /^trustdinfo:|"trustdinfo":|^contexts:\s*\n(?:.*\n){1,4}?\s+endpoints:/im;
 const schematic = /^customization:\s*(\{\}|\n)|^overlay:\s*\n\s+(image|name):/m;
 const omniTemplate = /^kind: *Cluster\s*\n(?:.*\n){0,20}?talos:/m;
 

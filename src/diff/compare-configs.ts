@@ -62,7 +62,7 @@ function removedDocument(document: ConfigDocument): DocumentDiff {
 }
 
 /** Orders the keys as in `model`, so that a text diff shows no moves. */
-function orderLike(map: MapNode, model: MapNode): MapNode {
+export function orderLike(map: MapNode, model: MapNode): MapNode {
   const entries = new Map<string, ConfigNode>();
   for (const key of new Set([...model.entries.keys(), ...map.entries.keys()])) {
     const value = map.entries.get(key);

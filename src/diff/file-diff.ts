@@ -13,10 +13,13 @@ export interface FileDiff {
    * - `same`: at most comments, formatting or SOPS' metadata differ
    * - `encrypted`: each encrypted value has a new ciphertext, and nothing else differs
    * - `lines`: the change can't be told field by field, so only `lines` describes it
+   * - `unreadable`: a link, or a file that is too large or not text
    */
-  readonly content: "fields" | "same" | "encrypted" | "lines";
+  readonly content: "fields" | "same" | "encrypted" | "lines" | "unreadable";
   /** The base takes the place of the live node. */
   readonly documents: readonly DocumentDiff[];
+  /** The changes of a template's statements, such as `{% if … %}`. */
+  readonly logic?: DocumentDiff;
   readonly lines: { readonly added: number; readonly removed: number };
   /** No value of the file may be shown, whatever its field. */
   readonly isSecret: boolean;

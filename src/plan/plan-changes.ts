@@ -1,9 +1,11 @@
 /** The plan journey is read-only. It compares desired and live state, and returns a redacted plan with a digest. */
 
+import { recordReads } from "../cluster/repository-files.ts";
 import { templateNotes } from "../config/open-render-context.ts";
 import { digestPlan } from "../diff/digest-plan.ts";
 import type { Plan } from "../diff/plan.ts";
 import { createRedactor } from "../redaction/create-redactor.ts";
+import { compareByFile } from "./compare-by-file.ts";
 import { compareWithBase } from "./compare-with-base.ts";
 import { compareWithLive } from "./compare-with-live.ts";
 import { chooseNodes, openOffline, openRevision } from "./open-revision.ts";
@@ -21,7 +23,10 @@ export async function planChanges(
   ports: PlanPorts,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<PlanResult> {
-  const { files, base, command, cluster } = request;
+  const { command, cluster } = request;
+  const reads = new Map<string, string | undefined>();
+  const files = recordReads(request.files, reads);
+  const base = request.base && recordReads(request.base, reads);
   const redactor = createRedactor(ports);
   if (cluster.detected && base === undefined) throw new Error("a detected cluster must not reach nodes or secrets");
 
@@ -29,18 +34,25 @@ export async function planChanges(
   const head = await open(cluster, files, ports, signal);
   redactor.addVisible([cluster.name, command, ...head.nodes.map(({ name }) => name)]);
 
-  const { compared, notes } =
+  const { compared, notes, isPartial } =
     base === undefined
-      ? { compared: await compareWithLive(request, chooseNodes(head, request, head.nodes), ports, redactor), notes: [] }
+      ? {
+          compared: await compareWithLive(request, chooseNodes(head, request, head.nodes), ports, redactor),
+          notes: [],
+          isPartial: false,
+        }
       : await compareWithBase({ ...request, base }, head, ports, redactor);
 
   const evidence = compared.map((node) => node.evidence);
+  const nodes = compared.map(({ diff }) => diff);
+  const read = new Set(reads.keys());
   const plan: Plan = {
     cluster: cluster.name,
     revision: files.revision,
     command,
     mode: base === undefined ? "live" : "offline",
-    nodes: compared.map(({ diff }) => diff),
+    nodes,
+    files: await compareByFile(request, { nodes, read, isPartial }, { signal }),
     digest: digestPlan({ revision: files.revision, command, nodes: evidence }),
     notes: [...templateNotes(cluster, head.context), ...notes],
   };

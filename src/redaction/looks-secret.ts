@@ -91,7 +91,8 @@ export function isOrdinary(value: string): boolean {
   });
 }
 
-function isOrdinaryPart(part: string): boolean {
+/** Recognises one switch, number, path, address, hostname or plain URL. */
+export function isOrdinaryPart(part: string): boolean {
   if (part.length > 200 || looksRandom(part)) return false;
   return isHarmless(part) || places.some((pattern) => pattern.test(part));
 }

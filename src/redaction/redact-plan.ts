@@ -1,13 +1,16 @@
 import { type ConfigPath, formatPath, scalarAt } from "../config/tree/config-node.ts";
+import type { FileDiff } from "../diff/file-diff.ts";
 import type { Change, DocumentDiff, NodeDiff } from "../diff/node-diff.ts";
 import type { Plan } from "../diff/plan.ts";
 import { type Note, type SourceLocation, UserError } from "../shared/errors.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
 import { redactData } from "./redact-data.ts";
+import { redactFileDocuments } from "./redact-file.ts";
 import { redactKey, redactLiveKey, redactLiveTree, redactTree } from "./redact-tree.ts";
 import type {
   SafeDocumentDiff,
   SafeError,
+  SafeFileDiff,
   SafeLocation,
   SafeMessage,
   SafeNodeDiff,
@@ -37,10 +40,24 @@ export function redactPlan(plan: Plan, secrets: KnownSecrets): SafePlan {
     command: text(plan.command),
     mode: plan.mode,
     nodes: plan.nodes.map(redact),
+    files: plan.files?.map((file) => redactFile(file, secrets)),
     digest: plan.digest.value,
     digestParts: plan.digest.parts,
     notes: plan.notes.map((note) => redactNote(note, text)),
   };
+}
+
+function redactFile(file: FileDiff, secrets: KnownSecrets): SafeFileDiff {
+  const { text } = secrets;
+  const { kind, content, lines } = file;
+  const notes = file.notes.map((note) => redactNote(note, text));
+  const facts = { path: text(file.path), oldPath: redactData(file.oldPath, text), kind, lines, notes };
+  try {
+    return { ...facts, content, documents: redactFileDocuments(file, secrets) };
+  } catch {
+    // The error may quote a secret.
+    return { ...facts, content: "lines", documents: [] };
+  }
 }
 
 const documentsOf = (node: NodeDiff) => (node.kind === "changed" ? node.documents : []);

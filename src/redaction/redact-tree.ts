@@ -69,7 +69,8 @@ function redactPair(live: ScalarNode, desired: ScalarNode | undefined, place: Pl
   return looksUnchanged ? toScalar(live, `<old> ${shown.text}`) : shown;
 }
 
-function toScalar(node: ScalarNode, shown: string): ScalarNode {
+/** Copies a scalar with the text that is shown of it. */
+export function toScalar(node: ScalarNode, shown: string): ScalarNode {
   const { value, text, quoted } = node;
   const isUnredacted = !(value instanceof Secret) && shown === scalarText(node);
   if (isUnredacted) return { kind: "scalar", value, text, quoted };
@@ -77,7 +78,10 @@ function toScalar(node: ScalarNode, shown: string): ScalarNode {
 }
 
 /** Numbers the keys that redaction has made equal, so that no entry is lost. */
-function toMap(map: MapNode, redact: (key: string, value: ConfigNode) => readonly [string, ConfigNode]): MapNode {
+export function toMap(
+  map: MapNode,
+  redact: (key: string, value: ConfigNode) => readonly [string, ConfigNode],
+): MapNode {
   const entries = new Map<string, ConfigNode>();
   for (const entry of map.entries) {
     let [key, value] = redact(...entry);

@@ -2,6 +2,7 @@
 
 import type { MapNode } from "../config/tree/config-node.ts";
 import type { DocumentId } from "../config/tree/machine-config.ts";
+import type { FileDiff } from "../diff/file-diff.ts";
 import type { ImageComparison, RebootForecast } from "../diff/node-diff.ts";
 import type { ErrorCode, SourceLocation } from "../shared/errors.ts";
 import type { Safe, SafeText } from "./redact-data.ts";
@@ -79,12 +80,20 @@ export type SafeNodeDiff =
   /** Redaction failed, so only the number of changes is shown. */
   | (SafeNodeBase & { readonly kind: "withheld"; readonly changes: number });
 
+export interface SafeFileDiff extends Pick<FileDiff, "kind" | "content" | "lines"> {
+  readonly path: SafeText;
+  readonly oldPath?: SafeText;
+  readonly documents: readonly SafeDocumentDiff[];
+  readonly notes: readonly SafeNote[];
+}
+
 export interface SafePlan {
   readonly cluster: SafeText;
   readonly revision: SafeText;
   readonly command: SafeText;
   readonly mode: "live" | "offline";
   readonly nodes: readonly SafeNodeDiff[];
+  readonly files?: readonly SafeFileDiff[];
   readonly digest: string;
   readonly digestParts: Readonly<Record<string, string>>;
   readonly notes: readonly SafeNote[];

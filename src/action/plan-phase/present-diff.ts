@@ -46,8 +46,8 @@ export function presentDiff(
   { isClean, links }: Publisher,
 ): ClusterDiff {
   const { safe, redactor } = result;
-  const { changed, invalid, unreachable, upgrades, headline, withheld } = summarizePlan(safe);
-  const differs = changed + withheld + upgrades > 0;
+  const { changed, invalid, unreachable, upgrades, headline, withheld, files, invalidFiles } = summarizePlan(safe);
+  const differs = changed + withheld + upgrades + files > 0;
   const mustFail = (failOnChanges && differs) || (failOnUnreachable && unreachable > 0);
   const comment = renderComment(safe, { ...links, ...review });
   const check = checkRunOutput(safe, links);
@@ -66,7 +66,7 @@ export function presentDiff(
   if (differs) drift = "drifted";
   else if (unreachable + invalid > 0) drift = "unknown";
 
-  const failure = mustFail || invalid > 0 ? `${safe.cluster}: ${headline}` : undefined;
+  const failure = mustFail || invalid + invalidFiles > 0 ? `${safe.cluster}: ${headline}` : undefined;
   return { kind: "planned", result, showsDetails, ...shownTexts, drift, failure };
 }
 

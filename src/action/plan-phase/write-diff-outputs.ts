@@ -34,7 +34,11 @@ const maxResultLength = 800_000;
 function encodeResult(plans: readonly PlanJson[], errors: readonly unknown[]): string {
   const whole = JSON.stringify({ version: 1, kind: "run", plans, errors });
   if (whole.length <= maxResultLength) return whole;
-  const short = plans.map((plan) => ({ ...plan, nodes: plan.nodes.map((node) => ({ ...node, changes: [] })) }));
+  const short = plans.map((plan) => ({
+    ...plan,
+    nodes: plan.nodes.map((node) => ({ ...node, changes: [] })),
+    files: plan.files?.map((file) => ({ ...file, changes: [] })),
+  }));
   return JSON.stringify({ version: 1, kind: "run", plans: short, errors, shortened: true });
 }
 

@@ -23,6 +23,8 @@ export interface ParseOptions {
   readonly origins?: readonly (Origin | undefined)[];
   /** Default: 4 MiB. */
   readonly maxBytes?: number;
+  /** Reads a repeated key as `key (2)`, instead of refusing it. */
+  readonly numbersDuplicates?: boolean;
 }
 
 const maxDocuments = 1000;
@@ -161,17 +163,20 @@ class Reader {
   private convertMap(map: YAMLMap.Parsed, depth: number): MapNode {
     const entries = new Map<string, ConfigNode>();
     const merged = new Set<string>();
+    const counts = new Map<string, number>();
 
     for (const { key, value } of map.items) {
       if (key === null || !isScalar(key)) throw this.invalid("a key must be a plain value", (key ?? map).range[0]);
-      const name = scalarText(key as Scalar.Parsed);
+      let name = scalarText(key as Scalar.Parsed);
       if (name === "<<" && key.type === "PLAIN") {
         this.mergeInto(entries, merged, value, depth, key.range[0]);
         continue;
       }
 
       if (entries.has(name) && !merged.delete(name)) {
-        throw this.invalid("a key occurs twice in one map", key.range[0]);
+        if (!this.options.numbersDuplicates) throw this.invalid("a key occurs twice in one map", key.range[0]);
+        counts.set(name, (counts.get(name) ?? 1) + 1);
+        name = `${name} (${counts.get(name)})`;
       }
       const node = value === null ? { ...empty, origin: this.originAt(key.range[0]) } : this.convert(value, depth + 1);
       entries.set(name, this.withKeyOrigin(node, key.range[0]));

@@ -4,6 +4,7 @@ import { hasNodes } from "../../cluster/choose-cluster.ts";
 import type { Cluster, NodeEntry } from "../../cluster/cluster.ts";
 import { layerPath } from "../../cluster/discover-nodes.ts";
 import { findChangedFiles } from "../../cluster/find-changed-files.ts";
+import { withNeighbors } from "../../cluster/neighbors.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { mayBeTalosFile } from "../../config/talos-files.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -53,7 +54,14 @@ export async function pairClusters(revisions: Revisions, options: PairOptions): 
       pairs.push({ ...pair, cluster: { ...pair.cluster, name } });
   }
 
-  return pairs.length > 0 ? choosePairs(pairs, options) : [await withoutLayout(revisions.head)];
+  if (pairs.length === 0) return [await withoutLayout(revisions.head)];
+
+  // A file may be left only to a cluster that gets a diff.
+  const clusters = withNeighbors(pairs.map(({ cluster }) => cluster));
+  return choosePairs(
+    pairs.map((pair, index) => ({ ...pair, cluster: clusters[index] ?? pair.cluster })),
+    options,
+  );
 }
 
 type Match =

@@ -46,6 +46,12 @@ function findGroups(plan: SafePlan): readonly ChangeGroup[] {
   return [...groups.values()].map(describeGroup).sort((a, b) => b.nodes.length - a.nodes.length);
 }
 
+/** Splits the diff of a single document into hunks. */
+export function hunksOf(document: SafeDocumentDiff): DocumentHunks {
+  const blocks = diffDocument(document).map((block, index) => ({ ...block, document, nodes: [], index, block }));
+  return { id: document.id, kind: document.kind, hunks: joinNeighbors(blocks).map(describeHunk) };
+}
+
 interface SharedBlock {
   readonly document: SafeDocumentDiff;
   readonly nodes: SafeText[];

@@ -1,32 +1,47 @@
 import { formatDocumentId } from "../../config/tree/machine-config.ts";
-import type { SafePlan } from "../../redaction/redacted.ts";
+import type { SafeFileDiff, SafePlan } from "../../redaction/redacted.ts";
 import {
   type ChangeGroup,
   type DocumentHunks,
   groupChanges,
   type Hunk,
   type HunkLine,
+  hunksOf,
 } from "../changes/group-changes.ts";
 import { codeSpan, htmlText } from "../text/escape-markdown.ts";
 import { codeFence, type ReportContext } from "../text/markdown.ts";
 import type { Piece, Wrapper } from "../text/pack-pieces.ts";
 import { cutText, plural, visibleText } from "../text/plain-text.ts";
+import { describeFile } from "./describe-file.ts";
 import { formatSources, linkSources, sourceLines } from "./source-lines.ts";
 import { nameNodes } from "./summarize-plan.ts";
 
-/** Writes one collapsible diff for each group of nodes with the same changes. */
+/** Writes one collapsible diff for each group of nodes with the same changes, and one for each file. */
 export function composeDiffs(plan: SafePlan, context: ReportContext): readonly Piece[] {
   const groups = groupChanges(plan);
   let shown = 0;
-  return groups.flatMap((group) => {
-    // A long diff, such as a new node's, doesn't collapse the short ones after it.
-    const isOpen = shown + group.added + group.removed <= maxOpenLines;
-    if (isOpen) shown += group.added + group.removed;
 
-    const details = detailsOf(group, plan, isOpen);
+  // A long diff, such as a new node's, doesn't collapse the short ones after it.
+  const opens = (changedLines: number) => {
+    const isOpen = shown + changedLines <= maxOpenLines;
+    if (isOpen) shown += changedLines;
+    return isOpen;
+  };
+
+  const ofNodes = groups.flatMap((group) => {
+    const details = detailsOf(group, plan, opens(group.added + group.removed));
     const name = `the diff of ${nameNodes(group.nodes, plan).short}`;
     return group.documents.flatMap((document) => composeDocument(document, { plan, context, details, name }));
   });
+
+  const ofFiles = (plan.files ?? []).flatMap((file) => {
+    const documents = file.documents.map(hunksOf);
+    const lines = documents.flatMap(({ hunks }) => hunks).flatMap((hunk) => hunk.lines);
+    const details = fileDetails(file, opens(lines.filter(({ sign }) => sign !== " ").length));
+    const options = { plan, context, details, name: `the diff of ${file.path}`, isFile: true };
+    return documents.flatMap((document) => composeDocument(document, options));
+  });
+  return [...ofNodes, ...ofFiles];
 }
 
 /** Diffs are collapsed after this many changed lines. */
@@ -37,6 +52,19 @@ interface DocumentOptions {
   readonly context: ReportContext;
   readonly details: Wrapper;
   readonly name: string;
+  /** A file's document without a kind needn't be a machine config, so it gets no title. */
+  readonly isFile?: boolean;
+}
+
+function fileDetails(file: SafeFileDiff, isOpen: boolean): Wrapper {
+  const code = (path: string) => `<code>${htmlText(path)}</code>`;
+  const title = `<b>${code(file.path)}</b> · ${describeFile(file, code)}`;
+  const start = isOpen ? "<details open>" : "<details>";
+  return {
+    open: `${start}<summary>${title}</summary>\n\n`,
+    reopen: `${start}<summary>${title} (continued)</summary>\n\n`,
+    close: "</details>\n\n",
+  };
 }
 
 function detailsOf(group: ChangeGroup, plan: SafePlan, isOpen: boolean): Wrapper {
@@ -57,7 +85,10 @@ function composeDocument(document: DocumentHunks, options: DocumentOptions): rea
   const { plan, context, details, name } = options;
   const action = actions[document.kind];
   const title = `**${codeSpan(formatDocumentId(document.id))}**${action === "" ? "" : ` – ${action}`}`;
-  const heading: Wrapper = { open: `${title}\n\n`, reopen: `${title} (continued)\n\n`, close: "" };
+  const heading: Wrapper =
+    options.isFile && document.id.kind === undefined
+      ? { open: "", close: "" }
+      : { open: `${title}\n\n`, reopen: `${title} (continued)\n\n`, close: "" };
 
   const chunks = document.hunks.flatMap((hunk) => hunkChunks(hunk, document.kind));
   const fence = codeFence(chunks.join(""), "diff");

@@ -5,6 +5,7 @@ import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdow
 import { alertBlock, link, paragraph, type ReportContext, tablePieces } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";
 import { plural, shortList } from "../text/plain-text.ts";
+import { describeFile, perFileNotice } from "./describe-file.ts";
 import { type Highlight, listHighlights } from "./list-highlights.ts";
 import type { ImageChange, NodeRow } from "./node-rows.ts";
 import { nodeRows } from "./node-rows.ts";
@@ -27,6 +28,7 @@ export function composeOverview(plan: SafePlan, context: ReportContext, pending?
     ...listItems(highlights, "", "highlights"),
     ...composeTable(plan, pending),
     ...composeWarnings(plan, notes, context),
+    ...composeFiles(plan),
   ];
 }
 
@@ -103,6 +105,16 @@ function composeWarnings(plan: SafePlan, shared: readonly SharedNote[], context:
 
 function groupText({ names, text }: { names: SafeText[]; text: string }, plan: SafePlan): string {
   return `${boldNodes(names, plan)}: ${text}`;
+}
+
+function composeFiles({ files = [], nodes }: SafePlan): readonly Piece[] {
+  const why = nodes.length === 0 ? "" : "The diff of the nodes doesn't cover these files. ";
+  const wrappers = [{ open: `### Changed files\n\n${why}${perFileNotice}\n\n`, close: "\n" }];
+  return files.map((file) => ({
+    wrappers,
+    text: `- ${codeSpan(file.path)}: ${describeFile(file, codeSpan)}\n`,
+    name: "changed files",
+  }));
 }
 
 function listSection(title: string, items: readonly string[]): readonly Piece[] {

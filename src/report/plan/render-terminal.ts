@@ -1,7 +1,20 @@
 import { formatDocumentId } from "../../config/tree/machine-config.ts";
-import type { SafeImage, SafeLocation, SafeNodeDiff, SafePlan, SafeText } from "../../redaction/redacted.ts";
+import type {
+  SafeFileDiff,
+  SafeImage,
+  SafeLocation,
+  SafeNodeDiff,
+  SafePlan,
+  SafeText,
+} from "../../redaction/redacted.ts";
 import { formatLocation } from "../../shared/errors.ts";
-import { type ChangeGroup, groupChanges, type HunkLine } from "../changes/group-changes.ts";
+import {
+  type ChangeGroup,
+  type DocumentHunks,
+  groupChanges,
+  type HunkLine,
+  hunksOf,
+} from "../changes/group-changes.ts";
 import { logText, plural, shortList } from "../text/plain-text.ts";
 import {
   alignColumns,
@@ -15,6 +28,7 @@ import {
   type TerminalOptions,
   wrapText,
 } from "../text/terminal.ts";
+import { describeFile, perFileNotice } from "./describe-file.ts";
 import { type Highlight, listHighlights } from "./list-highlights.ts";
 import type { ImageChange, NodeRow } from "./node-rows.ts";
 import { nodeRows } from "./node-rows.ts";
@@ -42,6 +56,8 @@ export function renderTerminal(plan: SafePlan, options: TerminalOptions): string
     table,
     ...warningTexts(plan, notes, options),
     ...groupChanges(plan).map((group) => groupText(group, plan, options)),
+    ...(plan.files?.length ? [wrapText(perFileNotice, options.width)] : []),
+    ...(plan.files ?? []).map((file) => fileText(file, options)),
     paint(footerText(plan), "dim", options),
   ]);
 }
@@ -140,18 +156,36 @@ function listNodes(names: readonly SafeText[], plan: SafePlan): string {
 
 function groupText(group: ChangeGroup, plan: SafePlan, options: TerminalOptions): string {
   const title = `${listNodes(group.nodes, plan)} · ${plural(group.changes, "change")} · +${group.added} −${group.removed}`;
-  const lines = [paint(title, "bold", options)];
-  for (const document of group.documents) {
-    const action = { added: " (new document)", removed: " (document removed)", changed: "" }[document.kind];
-    lines.push(paint(`--- ${logText(formatDocumentId(document.id))}${action}`, "bold", options));
-    for (const hunk of document.hunks) {
-      const sources = formatSources(sourceLines(hunk.changes));
-      const place = hunk.breadcrumb === "" ? "" : ` ${hunk.breadcrumb}`;
-      lines.push(paint(logText(`@@${place} @@${sources === "" ? "" : ` ${sources}`}`), "cyan", options));
-      lines.push(...hunk.lines.map((line) => hunkLine(line, options)));
-    }
-  }
-  return lines.join("\n");
+  const lines = group.documents.flatMap((document) => [
+    documentTitle(document, options),
+    ...hunkLines(document, options),
+  ]);
+  return [paint(title, "bold", options), ...lines].join("\n");
+}
+
+function fileText(file: SafeFileDiff, options: TerminalOptions): string {
+  const title = `${logText(file.path)} · ${describeFile(file, logText)}`;
+  const lines = file.documents
+    .map(hunksOf)
+    .flatMap((document) => [
+      ...(document.id.kind === undefined ? [] : [documentTitle(document, options)]),
+      ...hunkLines(document, options),
+    ]);
+  return [paint(title, "bold", options), ...lines].join("\n");
+}
+
+function documentTitle({ id, kind }: DocumentHunks, options: TerminalOptions): string {
+  const action = { added: " (new document)", removed: " (document removed)", changed: "" }[kind];
+  return paint(`--- ${logText(formatDocumentId(id))}${action}`, "bold", options);
+}
+
+function hunkLines({ hunks }: DocumentHunks, options: TerminalOptions): readonly string[] {
+  return hunks.flatMap((hunk) => {
+    const sources = formatSources(sourceLines(hunk.changes));
+    const place = hunk.breadcrumb === "" ? "" : ` ${hunk.breadcrumb}`;
+    const header = paint(logText(`@@${place} @@${sources === "" ? "" : ` ${sources}`}`), "cyan", options);
+    return [header, ...hunk.lines.map((line) => hunkLine(line, options))];
+  });
 }
 
 function hunkLine({ sign, text }: HunkLine, options: TerminalOptions): string {

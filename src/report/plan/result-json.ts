@@ -1,6 +1,14 @@
 import { formatPath } from "../../config/tree/config-node.ts";
 import { formatDocumentId } from "../../config/tree/machine-config.ts";
-import type { SafeImage, SafeLocation, SafeNodeDiff, SafeNote, SafePlan } from "../../redaction/redacted.ts";
+import type {
+  SafeDocumentDiff,
+  SafeFileDiff,
+  SafeImage,
+  SafeLocation,
+  SafeNodeDiff,
+  SafeNote,
+  SafePlan,
+} from "../../redaction/redacted.ts";
 import type { Note } from "../../shared/errors.ts";
 import { differs, summarizePlan } from "./summarize-plan.ts";
 
@@ -14,11 +22,13 @@ export interface PlanJson {
   readonly mode: "live" | "offline";
   /** The title of the check run. Its wording can change. */
   readonly headline: string;
-  /** Whether any node's config or image differs from the desired one. */
+  /** Whether any node's config or image differs from the desired one, or `files` has an entry. */
   readonly changed: boolean;
   /** Whether Talos reboots a node when the plan is applied. */
   readonly reboot: boolean;
   readonly nodes: readonly NodeResult[];
+  /** Changed Talos files that `nodes` doesn't cover. Absent if there are none. */
+  readonly files?: readonly FileResult[];
   readonly digest: string;
   readonly notes: readonly Note[];
 }
@@ -43,6 +53,13 @@ export interface NodeResult {
   readonly notes: readonly Note[];
 }
 
+export interface FileResult extends Pick<SafeFileDiff, "kind" | "content" | "lines"> {
+  readonly path: string;
+  readonly oldPath?: string;
+  readonly changes: readonly ChangeResult[];
+  readonly notes: readonly Note[];
+}
+
 export interface ChangeResult {
   readonly kind: "added" | "removed" | "changed";
   readonly document: string;
@@ -54,6 +71,7 @@ export interface ChangeResult {
 export function resultJson(plan: SafePlan): PlanJson {
   const { cluster, revision, command, mode, digest } = plan;
   const nodes = plan.nodes.map(nodeResult);
+  const files = plan.files?.length ? plan.files.map(fileResult) : undefined;
   return {
     version: 1,
     kind: "plan",
@@ -62,9 +80,10 @@ export function resultJson(plan: SafePlan): PlanJson {
     command,
     mode,
     headline: summarizePlan(plan).headline,
-    changed: plan.nodes.some((node) => differs(node) || node.kind === "withheld"),
+    changed: files !== undefined || plan.nodes.some((node) => differs(node) || node.kind === "withheld"),
     reboot: nodes.some((node) => node.reboot?.kind === "automatic"),
     nodes,
+    files,
     digest,
     notes: plan.notes.map(noteResult),
   };
@@ -72,7 +91,7 @@ export function resultJson(plan: SafePlan): PlanJson {
 
 function nodeResult(node: SafeNodeDiff): NodeResult {
   const identified = "role" in node ? node : undefined;
-  const changes = node.kind === "changed" ? changeResults(node) : [];
+  const changes = node.kind === "changed" ? changeResults(node.documents) : [];
   return {
     name: node.name,
     state: node.kind,
@@ -94,8 +113,12 @@ function failureOf(node: SafeNodeDiff) {
   return {};
 }
 
-function changeResults(node: Extract<SafeNodeDiff, { kind: "changed" }>): readonly ChangeResult[] {
-  return node.documents.flatMap((document) =>
+function fileResult({ path, oldPath, kind, content, lines, documents, notes }: SafeFileDiff): FileResult {
+  return { path, oldPath, kind, content, lines, changes: changeResults(documents), notes: notes.map(noteResult) };
+}
+
+function changeResults(documents: readonly SafeDocumentDiff[]): readonly ChangeResult[] {
+  return documents.flatMap((document) =>
     document.changes.map(({ kind, path, origin }) => ({
       kind,
       document: formatDocumentId(document.id),

@@ -14,12 +14,17 @@ export interface PlanSummary {
   readonly withheld: number;
   /** Nodes whose image differs from the desired one. */
   readonly upgrades: number;
+  /** Changed Talos files that the nodes' diffs don't cover. */
+  readonly files: number;
+  /** Those of them that the head breaks. */
+  readonly invalidFiles: number;
   /** "2 of 3 nodes change, 1 needs an upgrade" */
   readonly headline: string;
 }
 
 /** Counts the nodes by their result, and writes the headline. */
 export function summarizePlan(plan: SafePlan): PlanSummary {
+  const { files = [] } = plan;
   const count = (matches: (node: SafeNodeDiff) => boolean) => plan.nodes.filter(matches).length;
   const counts = {
     nodes: plan.nodes.length,
@@ -29,6 +34,8 @@ export function summarizePlan(plan: SafePlan): PlanSummary {
     invalid: count(isInvalid),
     withheld: count((node) => node.kind === "withheld"),
     upgrades: count(needsUpgrade),
+    files: files.length,
+    invalidFiles: files.filter(({ notes }) => notes.some(({ severity }) => severity === "error")).length,
   };
   return { ...counts, headline: headline(plan, counts) };
 }
@@ -51,8 +58,8 @@ export function differs(node: SafeNodeDiff): boolean {
 type Counts = Omit<PlanSummary, "headline">;
 
 function headline(plan: SafePlan, counts: Counts): string {
-  const { nodes, unreachable, invalid, withheld } = counts;
-  if (nodes === 0) return "no nodes selected";
+  const { nodes, unreachable, invalid, withheld, files } = counts;
+  if (nodes + files === 0) return plan.files ? "no Talos file differs" : "no nodes selected";
 
   const parts = plan.mode === "offline" ? offlineParts(plan, counts) : liveParts(counts);
   const unbootable = plan.nodes.filter(({ notes }) => notes.some(breaksBoot)).length;
@@ -60,7 +67,13 @@ function headline(plan: SafePlan, counts: Counts): string {
   if (invalid > 0) parts.push(`${invalid} invalid`);
   if (unreachable > 0) parts.push(`${unreachable} unreachable`);
   if (withheld > 0) parts.push(`${withheld} withheld`);
+  if (files > 0) parts.push(describeFiles(counts));
   return parts.join(", ");
+}
+
+function describeFiles({ files, invalidFiles, changed }: Counts): string {
+  const count = `${plural(files, changed > 0 ? "more file" : "file")} ${files === 1 ? "changes" : "change"}`;
+  return invalidFiles === 0 ? count : `${count}, ${invalidFiles} invalid`;
 }
 
 const breaksBoot = ({ code, severity }: SafeNote) => code === "file_breaks_boot" && severity === "error";
@@ -71,8 +84,9 @@ function liveParts(counts: Counts): string[] {
   return [...changesText(counts), ...needs];
 }
 
-function changesText({ nodes, changed, unchanged, upgrades }: Counts): string[] {
+function changesText({ nodes, changed, unchanged, upgrades, files }: Counts): string[] {
   if (changed > 0) return [`${changed} of ${plural(nodes, "node")} ${changed === 1 ? "changes" : "change"}`];
+  if (files > 0) return [];
   if (unchanged === nodes) return [upgrades > 0 ? "no changes to the config" : "no changes"];
   return unchanged > 0 ? [`no changes on ${unchanged} of ${plural(nodes, "node")}`] : [];
 }
@@ -152,7 +166,7 @@ const severities = ["error", "warning", "info"] as const;
 /** Collects all notes, most severe first. A note that several nodes share appears once. */
 export function collectNotes(plan: SafePlan): readonly SharedNote[] {
   const all = [
-    ...plan.notes.map((note) => ({ note, nodes: [] })),
+    ...[...plan.notes, ...(plan.files ?? []).flatMap(({ notes }) => notes)].map((note) => ({ note, nodes: [] })),
     ...plan.nodes.flatMap(({ name, notes }) => notes.map((note) => ({ note, nodes: [name] }))),
   ];
   const alike = Map.groupBy(all, ({ note }) => JSON.stringify([note.code, note.severity, note.message, note.hint]));

@@ -1,0 +1,31 @@
+/** In a repository with several clusters, a file that no node reads belongs to the cluster whose files are nearest. */
+import type { Cluster } from "./cluster.ts";
+
+/** Tells each cluster where the others keep their configs. */
+export function withNeighbors(clusters: readonly Cluster[]): readonly Cluster[] {
+  return clusters.map(({ neighborPaths: _, ...cluster }, index) => {
+    const others = clusters.toSpliced(index, 1);
+    return others.length === 0 ? cluster : { ...cluster, neighborPaths: others.flatMap(configPaths) };
+  });
+}
+
+/** Checks whether another cluster's files are nearer to a path than this cluster's. */
+export function belongsToNeighbor(cluster: Cluster, path: string): boolean {
+  const nearness = (paths: readonly string[]) =>
+    paths.reduce((most, other) => Math.max(most, sharedSteps(path, other)), 0);
+  return nearness(cluster.neighborPaths ?? []) > nearness(configPaths(cluster));
+}
+
+function configPaths({ config, nodes }: Cluster): readonly string[] {
+  const patterns = [config.base, config.schematic ?? [], ...config.patches.map(({ path }) => path)].flat();
+  const paths = patterns.flatMap((pattern) =>
+    nodes.map(({ name, fileName = name }) => pattern.replaceAll("{node}", fileName)),
+  );
+  return [...new Set([...patterns, ...paths])];
+}
+
+function sharedSteps(path: string, other: string): number {
+  const [steps, otherSteps] = [path.split("/"), other.split("/")];
+  const differs = steps.findIndex((step, index) => step !== otherSteps[index]);
+  return differs < 0 ? steps.length : differs;
+}

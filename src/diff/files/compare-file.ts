@@ -1,0 +1,122 @@
+/** Compares the two revisions of one Talos file. Each value counts as written, because a patch may override with it. */
+import { posix } from "node:path";
+import { diffArrays } from "diff";
+import { parseEncrypted } from "../../config/sops/sops-file.ts";
+import type { TalosFileKind } from "../../config/talos-files.ts";
+import { scalarsOf } from "../../config/tree/config-node.ts";
+import { type ConfigDocument, documentKey } from "../../config/tree/machine-config.ts";
+import { orderLike } from "../compare-configs.ts";
+import { compareTrees } from "../compare-trees.ts";
+import type { FileDiff } from "../file-diff.ts";
+import type { DocumentDiff } from "../node-diff.ts";
+import { findNewFileErrors } from "./find-file-errors.ts";
+import { readTalosFile, type WrittenFile } from "./read-talos-file.ts";
+
+export interface FileVersion {
+  readonly path: string;
+  readonly text: string;
+  /** Undefined if only the other revision's text shows that it is a Talos file. */
+  readonly kind: TalosFileKind | undefined;
+}
+
+/** At least one revision has the file. */
+export interface FileChange {
+  readonly head?: FileVersion;
+  readonly base?: FileVersion;
+}
+
+const absent: WrittenFile = { documents: [], isTemplate: false, isEncrypted: false };
+
+/** Compares a file field by field if it can, and otherwise by counting lines. */
+export async function compareFile(change: FileChange): Promise<FileDiff> {
+  const { head, base } = change;
+  const [now, old] = [read(head), read(base)];
+  const isReadable = now.documents !== undefined && old.documents !== undefined;
+  const documents = isReadable ? compareDocuments(now.documents, old.documents) : [];
+  const [logic] = isReadable ? compareDocuments(now.logic ? [now.logic] : [], old.logic ? [old.logic] : []) : [];
+
+  const content = isReadable ? describeContent(logic ? [...documents, logic] : documents, now, change) : "lines";
+  const isPlainPatch = head !== undefined && (head.kind ?? base?.kind) === "config" && !now.isTemplate;
+  const kind = kindOf(change);
+  return {
+    path: head?.path ?? base?.path ?? "",
+    kind,
+    oldPath: kind === "renamed" ? base?.path : undefined,
+    content,
+    documents: content === "fields" ? documents : [],
+    logic,
+    lines: countLines(head?.text, base?.text),
+    isSecret: holdsSecrets(head, now, old) || holdsSecrets(base, old, now),
+    notes: isPlainPatch && !now.isEncrypted ? await findNewFileErrors(head.path, head.text, base?.text) : [],
+  };
+}
+
+function read(version: FileVersion | undefined): WrittenFile {
+  if (version === undefined) return absent;
+  return version.path.endsWith(".tf") ? { ...absent, documents: undefined } : readTalosFile(version.path, version.text);
+}
+
+function kindOf({ head, base }: FileChange): FileDiff["kind"] {
+  if (base === undefined) return "added";
+  if (head === undefined) return "removed";
+  return head.path === base.path ? "changed" : "renamed";
+}
+
+/** Recognises a secrets bundle, and a file that should be encrypted but isn't. */
+function holdsSecrets(version: FileVersion | undefined, file: WrittenFile, other: WrittenFile): boolean {
+  if (version === undefined) return false;
+  const shouldBeEncrypted = other.isEncrypted || /secret|\bsops\b|\benc\b/i.test(posix.basename(version.path));
+  return version.kind === "secrets" || (shouldBeEncrypted && !file.isEncrypted);
+}
+
+/** Pairs the documents by kind and name, in their order: a patch can have several with the same. */
+function compareDocuments(head: readonly ConfigDocument[], base: readonly ConfigDocument[]): readonly DocumentDiff[] {
+  const unpaired = Map.groupBy(base, ({ id }) => documentKey(id));
+  const kept = head.flatMap(({ id, root: desired }): readonly DocumentDiff[] => {
+    const live = unpaired.get(documentKey(id))?.shift()?.root;
+    if (live === undefined) {
+      return [{ id, kind: "added", desired, changes: [{ kind: "added", path: [], desired, origin: desired.origin }] }];
+    }
+    const changes = compareTrees(desired, live);
+    return changes.length === 0 ? [] : [{ id, kind: "changed", desired, live: orderLike(live, desired), changes }];
+  });
+
+  const removed = [...unpaired.values()].flat().map(({ id, root: live }): DocumentDiff => {
+    return { id, kind: "removed", live, changes: [{ kind: "removed", path: [], live }] };
+  });
+  return [...kept, ...removed];
+}
+
+function describeContent(documents: readonly DocumentDiff[], now: WrittenFile, change: FileChange) {
+  if (documents.length > 0) return isReencrypted(documents, now) ? "encrypted" : "fields";
+
+  // Moving a line across `{% endif %}` changes no field and no statement. Nor does the order of a JSON patch.
+  const dependsOnOrder = now.logic !== undefined || /\bop["']?:/.test(change.head?.text ?? "");
+  return dependsOnOrder && withoutComments(change.head) !== withoutComments(change.base) ? "lines" : "same";
+}
+
+function withoutComments(version: FileVersion | undefined): string {
+  const lines = (version?.text ?? "").split("\n").map((line) => line.trim());
+  return lines.filter((line) => line !== "" && !/^#(?![%{])/.test(line)).join("\n");
+}
+
+/** An edit with SOPS keeps the ciphertext of the other values, and SOPS doesn't hide their lengths. */
+function isReencrypted(documents: readonly DocumentDiff[], now: WrittenFile): boolean {
+  const changes = documents.flatMap((document) => document.changes);
+  const encrypted = now.documents?.flatMap(({ root }) => scalarsOf(root)).filter((node) => parseEncrypted(node)) ?? [];
+  const keepsLengths = changes.every(({ live, desired }) => {
+    const length = parseEncrypted(desired)?.data.length;
+    return length !== undefined && length === parseEncrypted(live)?.data.length;
+  });
+  return keepsLengths && changes.length > 1 && changes.length === encrypted.length;
+}
+
+/** `diffArrays` is quadratic in the number of edits. With more, all lines count as changed. */
+const maxEditLength = 2000;
+
+function countLines(head = "", base = ""): FileDiff["lines"] {
+  const [now, old] = [head.match(/.*\n|.+/g) ?? [], base.match(/.*\n|.+/g) ?? []];
+  const parts = diffArrays([...old], [...now], { maxEditLength }) ?? [];
+  const equal = parts.reduce((sum, part) => (part.added || part.removed ? sum : sum + part.count), 0);
+  return { added: now.length - equal, removed: old.length - equal };
+}

@@ -1,0 +1,72 @@
+/** Finds what is wrong with a plain patch, whichever config it is applied to. */
+import { talosPatches } from "../../config/fields/find-field.ts";
+import { parsePatch } from "../../config/merge/parse-patch.ts";
+import type { ConfigDocument } from "../../config/tree/machine-config.ts";
+import { parseDocuments, parseYaml } from "../../config/tree/parse-yaml.ts";
+import type { ConfigValue } from "../../config/validation/config-value.ts";
+import { validateConfig } from "../../config/validation/validate-config.ts";
+import { type Note, UserError } from "../../shared/errors.ts";
+
+/** A patch is only a part of a config, so missing and conflicting values say nothing. */
+const certainCodes = ["document_kind_unknown", "key_unknown", "type_wrong", "value_invalid", "file_breaks_boot"];
+
+/** With this version, an unknown name is only a warning unless it resembles a known one: a newer Talos may have it. */
+const laterRelease = `v1.${Object.keys(talosPatches).at(-1)}.999`;
+
+/** What scripts replace with sed: `NODE_IP`, `<ip>`, `__ip__`, `@ip@`, `$ip`. */
+const blank = /[A-Z]{2}[A-Z_]{2}|^[A-Z_]+$|<.*>|__|[@%$]/;
+
+/** Returns the mistakes that the head has and the base hasn't. Nothing is new in a file that was broken already. */
+export async function findNewFileErrors(file: string, head: string, base = ""): Promise<readonly Note[]> {
+  if (findSyntaxError(file, base) !== undefined) return [];
+
+  const syntaxError = findSyntaxError(file, head);
+  if (syntaxError !== undefined) return [syntaxError];
+
+  // An item that is inserted above a mistake changes its position.
+  const keyOf = ({ message }: Note) => message.replace(/\[\d+\]/g, "[]");
+  const known = new Set((await validatePatch(file, base)).map(keyOf));
+  return (await validatePatch(file, head)).filter((note) => !known.has(keyOf(note)));
+}
+
+/** An unknown tag, or a limit of our parser, is no mistake in the file. */
+function findSyntaxError(file: string, text: string): Note | undefined {
+  try {
+    parseYaml(text, { file });
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    if (error.location?.line === undefined) return undefined;
+
+    const isBroken = parseDocuments(text).documents.some(({ errors }) => errors.length > 0);
+    if (!isBroken && !/occurs twice|has no anchor/.test(error.message)) return undefined;
+    return { code: error.code, severity: "error", message: error.message, hint: error.hint, location: error.location };
+  }
+}
+
+async function validatePatch(file: string, text: string): Promise<readonly Note[]> {
+  const config = { documents: mergedDocuments(file, text) };
+  const ignores = (value: ConfigValue) => value.field !== undefined && blank.test(value.text);
+  const [inAnyVersion, inLaterRelease] = await Promise.all([
+    validateConfig(config, { talosVersion: undefined, ignores }),
+    validateConfig(config, { talosVersion: laterRelease, ignores }),
+  ]);
+
+  const isRefusedLater = ({ message }: Note) =>
+    inLaterRelease.some((note) => note.severity === "error" && note.message === message);
+  return inAnyVersion
+    .filter(({ code, severity }) => severity === "error" && certainCodes.includes(code))
+    .map((note) => (isRefusedLater(note) ? note : { ...note, severity: "warning" }));
+}
+
+/** Returns what a strategic patch merges. Other tools' files, and JSON patches, have no such documents. */
+function mergedDocuments(file: string, text: string): readonly ConfigDocument[] {
+  try {
+    const patch = parsePatch(text, { file });
+    if (patch.kind !== "strategic") return [];
+    return patch.documents.flatMap(({ id, root }) => (root && !id.apiVersion?.match(/^v1$|\//) ? [{ id, root }] : []));
+  } catch (error) {
+    if (error instanceof UserError) return [];
+    throw error;
+  }
+}

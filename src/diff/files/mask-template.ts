@@ -1,0 +1,43 @@
+/** Turns a template into YAML without evaluating it. It knows Jinja, makejinja, Go, Terraform and shell variables. */
+
+export interface MaskedTemplate {
+  /** Has the template's line numbers. A mark stands for each expression. */
+  readonly yaml: string;
+  /** The lines that have only template syntax, such as `{% if … %}`. `yaml` lacks them. */
+  readonly statements: readonly { readonly text: string; readonly line: number }[];
+  /** The template has text that goes elsewhere, so its place in the YAML says nothing about it. */
+  readonly hasMacros: boolean;
+  /** Puts the expressions back in place of their marks. */
+  unmask(text: string): string;
+}
+
+/** The limits prevent quadratic search time. */
+const comment = /\{#[\s\S]{0,4000}?#\}|\{\{-? *\/\*[\s\S]{0,4000}?\*\/ *-?\}\}/g;
+const expression =
+  /\{\{[\s\S]{0,2000}?\}\}|\{%[\s\S]{0,4000}?%\}|#%[^\n]{0,500}?%#|#\{[^\n]{0,500}?\}#|[$%]\{[^\n}]{0,500}\}|\$[A-Z_][A-Z\d_]+|\$\$/g;
+const macro = /(\{%|#%)[-+]? *(macro |endset|call )|\{\{-? *define /;
+
+const mark = /\uE000(\d+)\uE001/g;
+const onlyMarks = /^\s*(\uE000\d+\uE001\s*)+$/;
+
+/** Replaces the template syntax in a text. Plain YAML stays as it is. */
+export function maskTemplate(template: string): MaskedTemplate {
+  const expressions: string[] = [];
+  const unmask = (text: string) => text.replace(mark, (whole, index) => expressions[Number(index)] ?? whole);
+  const lineBreaks = (text: string) => text.replace(/[^\n]/g, "");
+  const mask = (found: string) => `\uE000${expressions.push(found.replace(/\s*\n\s*/g, " ")) - 1}\uE001`;
+
+  const lines = template
+    .replace(comment, lineBreaks)
+    .replace(expression, (found) => mask(found) + lineBreaks(found))
+    .split("\n");
+
+  return {
+    yaml: lines.map((line) => (onlyMarks.test(line) ? "" : line)).join("\n"),
+    statements: lines.flatMap((line, index) =>
+      onlyMarks.test(line) ? [{ text: unmask(line).trim(), line: index + 1 }] : [],
+    ),
+    hasMacros: macro.test(template),
+    unmask,
+  };
+}

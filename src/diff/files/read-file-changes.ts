@@ -1,0 +1,77 @@
+import { posix } from "node:path";
+import pMap from "p-map";
+import { findChangedFiles } from "../../cluster/find-changed-files.ts";
+import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import { mayBeTalosFile, talosFileKind } from "../../config/talos-files.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { FileChange, FileVersion } from "./compare-file.ts";
+
+export interface Revisions {
+  readonly head: RepositoryFiles;
+  readonly base: RepositoryFiles;
+}
+
+export interface FileChanges {
+  readonly changes: readonly FileChange[];
+  /** Changed files that can't be read, such as links, and whose path suggests Talos. */
+  readonly unreadable: readonly string[];
+}
+
+/**
+ * Reads both revisions of each changed Talos file. It reads no file that is unchanged, or can't be one.
+ *
+ * @param used files that configs are built from. They count, whatever they look like.
+ */
+export async function readFileChanges(
+  { head, base }: Revisions,
+  used: ReadonlySet<string>,
+  { signal }: { readonly signal: AbortSignal },
+): Promise<FileChanges> {
+  const readVersion = async (files: RepositoryFiles, path: string): Promise<FileVersion | undefined> => {
+    const text = (await files.read(path, { signal }))?.replaceAll("\r\n", "\n");
+    if (text === undefined) return undefined;
+    return { path, text, kind: talosFileKind(path, text) ?? (used.has(path) ? "values" : undefined) };
+  };
+
+  const unreadable: string[] = [];
+  const read = async (path: string): Promise<FileChange> => {
+    try {
+      const [now, old] = await Promise.all([readVersion(head, path), readVersion(base, path)]);
+      return { head: now, base: old };
+    } catch (error) {
+      if (!(error instanceof UserError) || error.code === "github_failed") throw error;
+      if (/talos/i.test(path) || talosFileKind(path, "") !== undefined) unreadable.push(path);
+      return {};
+    }
+  };
+
+  const paths = await findChangedFiles(base, head, {
+    includes: (path) => mayBeTalosFile(path) || used.has(path),
+    signal,
+  });
+  const all = await pMap(paths, read, { concurrency: 64, signal });
+  const changes = all.filter(({ head, base }) => (head?.kind ?? base?.kind) && head?.text !== base?.text);
+  return {
+    changes: pairRenames(
+      pairRenames(changes, ({ text }) => text),
+      stemOf,
+    ),
+    unreadable: unreadable.sort(),
+  };
+}
+
+const stemOf = ({ path }: FileVersion) => posix.basename(path).replace(/(\.[a-z]\w*)+$/, "");
+
+/** Joins a removed and an added file if they, and no others, have the same key. */
+function pairRenames(changes: readonly FileChange[], keyOf: (version: FileVersion) => string): readonly FileChange[] {
+  const groups = Map.groupBy(changes, (change) => {
+    const version = change.head ?? change.base;
+    return version && !(change.head && change.base) ? keyOf(version) : change;
+  });
+
+  return [...groups.values()].flatMap((group) => {
+    const head = group.find((change) => change.head)?.head;
+    const base = group.find((change) => change.base)?.base;
+    return group.length === 2 && head && base ? [{ head, base }] : group;
+  });
+}

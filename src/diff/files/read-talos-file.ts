@@ -1,0 +1,128 @@
+/** A file's text comes in. Its documents go out as they are written: nothing is rendered, merged or decrypted. */
+import { parseSopsFile } from "../../config/sops/sops-file.ts";
+import { templateEnding } from "../../config/talos-files.ts";
+import {
+  type ConfigNode,
+  type ListNode,
+  type MapNode,
+  nodeAt,
+  type ScalarNode,
+  scalarAt,
+  withText,
+} from "../../config/tree/config-node.ts";
+import { type ConfigDocument, documentId } from "../../config/tree/machine-config.ts";
+import { parseYaml } from "../../config/tree/parse-yaml.ts";
+import { UserError } from "../../shared/errors.ts";
+import { needsQuotes } from "../compare-trees.ts";
+import { type MaskedTemplate, maskTemplate } from "./mask-template.ts";
+
+export interface WrittenFile {
+  /** Undefined if the file isn't made of maps and JSON patches. */
+  readonly documents: readonly ConfigDocument[] | undefined;
+  /** The template's statements, as one document. */
+  readonly logic?: ConfigDocument;
+  /** Some program rewrites the text before it is read as YAML. */
+  readonly isTemplate: boolean;
+  readonly isEncrypted: boolean;
+}
+
+/** Reads a Talos file, or a template of one. A JSON patch becomes a map with keys like `add /machine/type`. */
+export function readTalosFile(file: string, text: string): WrittenFile {
+  const template = maskTemplate(text);
+  const isTemplate = templateEnding.test(file) || template.yaml !== text;
+  const isEncrypted = /ENC\[AES256_GCM,/.test(text);
+
+  const parsed = template.hasMacros ? undefined : attempt(() => parseMasked(template.yaml, file, isEncrypted));
+  const roots = parsed?.map((root) => restore(root, template));
+  const documents = roots?.every((root) => root.kind === "map") ? roots.map(toDocument) : undefined;
+  return { documents, logic: logicOf(template, file), isTemplate, isEncrypted };
+}
+
+function attempt<Result>(parse: () => Result): Result | undefined {
+  try {
+    return parse();
+  } catch (error) {
+    if (error instanceof UserError) return undefined;
+    throw error;
+  }
+}
+
+function parseMasked(yaml: string, file: string, isEncrypted: boolean): readonly ConfigNode[] {
+  // The branches of a condition often set the same key.
+  return isEncrypted ? parseSopsFile(yaml, file).documents : parseYaml(yaml, { file, numbersDuplicates: true });
+}
+
+function toDocument(root: MapNode): ConfigDocument {
+  return { id: documentId(root), root, origin: root.origin };
+}
+
+/** Puts the expressions back, and opens the patches that a file such as talconfig.yaml holds as text. */
+function restore(node: ConfigNode, template: MaskedTemplate, key = ""): ConfigNode {
+  if (node.kind === "map") {
+    const entries = [...node.entries].map(
+      ([name, value]) => [template.unmask(name), restore(value, template, name)] as const,
+    );
+    return { ...node, entries: numberKeys(entries) };
+  }
+  if (node.kind === "list") {
+    const list = { ...node, items: node.items.map((item) => restore(item, template, key)) };
+    return isJsonPatch(list) ? byOperation(list) : list;
+  }
+
+  const patch = /patch(es)?$/i.test(key) ? parseInlinePatch(node) : undefined;
+  if (patch !== undefined) return restore(patch, template);
+
+  const plain = { ...node, quoted: node.quoted && needsQuotes(node.text) };
+  return typeof node.value === "string" ? withText(plain, template.unmask(node.text)) : plain;
+}
+
+function numberKeys(entries: readonly (readonly [string, ConfigNode])[]): MapNode["entries"] {
+  const numbered = new Map<string, ConfigNode>();
+  const counts = new Map<string, number>();
+  for (const [key, value] of entries) {
+    let name = key;
+    while (numbered.has(name)) {
+      counts.set(key, (counts.get(key) ?? 1) + 1);
+      name = `${key} (${counts.get(key)})`;
+    }
+    numbered.set(name, value);
+  }
+  return numbered;
+}
+
+function parseInlinePatch({ text, origin }: ScalarNode): ConfigNode | undefined {
+  const origins = text.split("\n").map(() => origin);
+  const documents = attempt(() => parseYaml(text, { file: origin?.file ?? "", origins, numbersDuplicates: true }));
+
+  const [first, second] = documents ?? [];
+  if (documents === undefined || first?.kind === "scalar") return undefined;
+  return second === undefined ? first : { kind: "list", items: documents, origin };
+}
+
+function isJsonPatch({ items }: ListNode): boolean {
+  const isOperation = (item: ConfigNode) =>
+    item.kind === "map" &&
+    [...item.entries.keys()].every((key) => ["op", "path", "value", "from"].includes(key)) &&
+    /^(add|remove|replace|move|copy|test)$/.test(scalarAt(item, "op")?.text ?? "") &&
+    scalarAt(item, "path") !== undefined;
+  return items.length > 0 && items.every(isOperation);
+}
+
+function byOperation({ items, origin }: ListNode): MapNode {
+  const entries = items.map((item) => {
+    const nothing: ScalarNode = { kind: "scalar", value: null, text: "", quoted: false, origin: item.origin };
+    const key = `${scalarAt(item, "op")?.text} ${scalarAt(item, "path")?.text}`;
+    return [key, nodeAt(item, "value") ?? nodeAt(item, "from") ?? nothing] as const;
+  });
+  return { kind: "map", entries: numberKeys(entries), origin };
+}
+
+function logicOf({ statements }: MaskedTemplate, file: string): ConfigDocument | undefined {
+  if (statements.length === 0) return undefined;
+
+  const items = statements.map(
+    ({ text, line }): ScalarNode => ({ kind: "scalar", value: text, text, quoted: false, origin: { file, line } }),
+  );
+  const entries = new Map<string, ConfigNode>([["statements", { kind: "list", items }]]);
+  return { id: { kind: "Template" }, root: { kind: "map", entries } };
+}

@@ -1,0 +1,92 @@
+/** Shows the changed Talos files that the nodes' diffs don't account for, so that no edit passes for "no changes". */
+import type { Cluster } from "../cluster/cluster.ts";
+import { belongsToNeighbor } from "../cluster/neighbors.ts";
+import { templateEnding } from "../config/talos-files.ts";
+import type { FileDiff } from "../diff/file-diff.ts";
+import { compareFile, type FileChange } from "../diff/files/compare-file.ts";
+import { readFileChanges } from "../diff/files/read-file-changes.ts";
+import type { NodeDiff } from "../diff/node-diff.ts";
+import type { PlanRequest } from "./plan-request.ts";
+
+/** What a comparison of nodes has covered. */
+export interface Coverage {
+  readonly nodes: readonly NodeDiff[];
+  /** The files that were read to build the nodes, in either revision. */
+  readonly read: ReadonlySet<string>;
+  /** A node is missing from `nodes`, because it can't be built. */
+  readonly isPartial?: boolean;
+}
+
+/**
+ * Compares each changed Talos file that no node has read, or whose edit the nodes' diffs would hide.
+ *
+ * Returns nothing for a live plan, or if only some nodes are selected.
+ */
+export async function compareByFile(
+  { cluster, files: head, base, selectors }: PlanRequest,
+  coverage: Coverage,
+  { signal }: { readonly signal: AbortSignal },
+): Promise<readonly FileDiff[] | undefined> {
+  if (base === undefined || base === head || !selectsAll(cluster, selectors)) return undefined;
+  const { changes, unreadable } = await readFileChanges({ head, base }, coverage.read, { signal });
+
+  // What a failed node has read is in no diff.
+  const traced = tracedFiles(coverage.nodes);
+  const hasFailed = coverage.isPartial || coverage.nodes.some(({ kind }) => kind === "invalid");
+  const read = hasFailed ? traced : coverage.read;
+  const isUnread = (path: string) => !read.has(path) && (coverage.read.has(path) || !belongsToNeighbor(cluster, path));
+
+  const diffs: FileDiff[] = [];
+  for (const change of changes) {
+    const paths = [change.head, change.base].flatMap((version) => version?.path ?? []);
+    const mayBeLost =
+      paths.some((path) => read.has(path) && !traced.has(path)) && mayChangeNoNode(change, coverage.nodes, cluster);
+    if (!paths.some(isUnread) && !mayBeLost) continue;
+
+    const diff = await compareFile(change);
+    if (paths.some(isUnread) || diff.content !== "same") diffs.push(withoutRepeatedNotes(diff, coverage.nodes));
+  }
+  return [...diffs, ...unreadable.filter(isUnread).map(unreadableFile)];
+}
+
+function selectsAll({ name }: Cluster, selectors: readonly string[]): boolean {
+  return selectors.some((selector) => ["all", "*"].includes(selector.replace(`${name}/`, "")));
+}
+
+/** Lists the files that a node's change or a note on its secrets points to. */
+function tracedFiles(nodes: readonly NodeDiff[]): ReadonlySet<string | undefined> {
+  const changes = nodes.flatMap((node) => (node.kind === "changed" ? node.documents : [])).flatMap((d) => d.changes);
+  const notes = nodes.flatMap((node) => ("notes" in node ? node.notes : []));
+  return new Set([
+    ...changes.flatMap(({ origin, live }) => [origin?.file, live?.origin?.file]),
+    ...notes.filter(({ code }) => code.startsWith("secret")).map(({ location }) => location?.file),
+  ]);
+}
+
+/**
+ * Checks whether an edit of a file that was read can matter although no node's config shows it.
+ *
+ * A schematic or an address needn't be in the config. Without settings, values are guesses, so a template may have
+ * taken another branch than it really does. With settings, a config's edit that changes no node is a refactoring.
+ */
+function mayChangeNoNode({ head, base }: FileChange, nodes: readonly NodeDiff[], { detected }: Cluster): boolean {
+  const { path = "", text = "", kind = base?.kind } = head ?? base ?? {};
+  const hasBranches = templateEnding.test(path) && /\b(if|for|range|with) /.test(text);
+  const changesNoNode = nodes.every((node) => node.kind === "unchanged");
+
+  if (kind !== "config") return changesNoNode;
+  return detected !== undefined && (changesNoNode || hasBranches);
+}
+
+/** A node that has read the file reports its mistakes, and knows more than the file alone tells. */
+function withoutRepeatedNotes(diff: FileDiff, nodes: readonly NodeDiff[]): FileDiff {
+  const reports = nodes.flatMap((node) =>
+    node.kind === "invalid" ? [node.error.location] : node.notes.map((note) => note.location),
+  );
+  return reports.some((location) => location?.file === diff.path) ? { ...diff, notes: [] } : diff;
+}
+
+function unreadableFile(path: string): FileDiff {
+  const lines = { added: 0, removed: 0 };
+  return { path, kind: "changed", content: "unreadable", documents: [], lines, isSecret: false, notes: [] };
+}

@@ -1,0 +1,66 @@
+/** Finds the places of the field table in a file as it is written. Whatever the table doesn't cover is unknown. */
+import { type MapNode, scalarAt } from "../config/tree/config-node.ts";
+import { documentPlace, isHidden, type Place, placeBelow } from "./classify-path.ts";
+import { namesSecret } from "./looks-secret.ts";
+
+export const unknownPlace: Place = { class: undefined, key: "", path: "", field: undefined };
+export const secretPlace: Place = { ...unknownPlace, class: "secret" };
+
+/** Checks whether the table says nothing about a single value at this place, and nothing above it hides it. */
+export function isUnknown(place: Place): boolean {
+  const expectsValue = place.field !== undefined && !["object", "list", "map"].includes(place.field.kind);
+  return !expectsValue && !isHidden(place) && place.class !== "opaque";
+}
+
+/** Returns the place of a map. A Talos document can start anywhere, such as among the patches in talconfig.yaml. */
+export function placeOfMap(map: MapNode, place: Place): Place {
+  const [apiVersion, kind] = ["apiVersion", "kind"].map((key) => scalarAt(map, key)?.text);
+  if (place.field !== undefined || !isUnknown(place) || apiVersion === undefined || kind === undefined) return place;
+
+  const start = documentPlace({ apiVersion, kind });
+  if (start.field !== undefined) return start;
+  return kind === "Secret" ? secretPlace : unknownPlace;
+}
+
+/** Keys of schematics, talconfig.yaml and topf.yaml whose values end up in these fields, or are as public. */
+const aliases: ReadonlyMap<string, string> = new Map([
+  ["machine", "/machine"],
+  ["cluster", "/cluster"],
+  ["extraKernelArgs", "/machine/install/extraKernelArgs"],
+  ["endpoint", "/cluster/controlPlane/endpoint"],
+  ["clusterEndpoint", "/cluster/controlPlane/endpoint"],
+  ["match", "/machine/install/disk"],
+  ["installDisk", "/machine/install/disk"],
+  ["installDiskSelector", "/machine/install/diskSelector"],
+  ["talosImageURL", "/machine/install/image"],
+  ["schematicId", "/machine/install/image"],
+  ["networkInterfaces", "/machine/network/interfaces"],
+  ["kernelModules", "/machine/kernel/modules"],
+  ["machineFiles", "/machine/files"],
+  ["nodeAnnotations", "/machine/nodeAnnotations"],
+  ["nodeLabels", "/machine/nodeLabels"],
+  ["nodeTaints", "/machine/nodeTaints"],
+]);
+
+/** Returns the place of a map's key or a list's item. A key may be numbered, or an operation of a JSON patch. */
+export function placeInFile(place: Place, step: string | number): Place {
+  if (typeof step === "number") return placeBelow(place, step);
+
+  const key = step.replace(/ \(\d+\)$/, "");
+  const mayStartConfig = place.field === undefined && isUnknown(place);
+  const pointer = mayStartConfig ? (aliases.get(key) ?? /^[a-z]+ (\/.*)/s.exec(key)?.[1]) : undefined;
+  if (pointer === undefined) return placeOfKey(place, key);
+
+  const steps = pointer.split("/").slice(1);
+  return steps.reduce(
+    (above, name) => (above.field?.kind === "list" ? placeBelow(above, 0) : placeOfKey(above, name)),
+    documentPlace({}),
+  );
+}
+
+function placeOfKey(place: Place, key: string): Place {
+  // A list that is written as a map would pass its items' fields on to any key.
+  const below = placeBelow(place.field?.kind === "list" ? { ...place, field: undefined } : place, key);
+  const isUnchecked = below.field === undefined || below.class === "opaque";
+  return isUnchecked && namesSecret(key) ? secretPlace : below;
+}

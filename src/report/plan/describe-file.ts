@@ -1,0 +1,34 @@
+/** The words about a file's diff that Markdown and the terminal share. */
+import type { SafeFileDiff } from "../../redaction/redacted.ts";
+import { plural } from "../text/plain-text.ts";
+
+export const perFileNotice =
+  "This diff is per file, not per node. It shows what is written, not which nodes get it or whether they reboot.";
+
+/**
+ * Says what happens to a file: "renamed from a.yaml, 2 changes".
+ *
+ * @param write escapes a path for the output format
+ */
+export function describeFile(file: SafeFileDiff, write: (path: string) => string): string {
+  const action = file.oldPath === undefined ? file.kind : `renamed from ${write(file.oldPath)}`;
+  return [file.kind === "changed" ? "" : action, describeContent(file)].filter((part) => part !== "").join(", ");
+}
+
+function describeContent({ kind, content, documents, lines }: SafeFileDiff): string {
+  const isWhole = kind === "added" || kind === "removed";
+  switch (content) {
+    case "fields":
+      return isWhole ? "" : plural(documents.flatMap(({ changes }) => changes).length, "change");
+    case "same":
+      return isWhole || lines.added + lines.removed === 0 ? "" : "only comments, formatting or metadata differ";
+    case "encrypted":
+      return "secrets were re-encrypted, so their values may have changed too";
+    case "lines":
+      return `+${lines.added} −${lines.removed} lines, which can't be shown field by field`;
+    case "unreadable":
+      return "can't be read, because it is a link, too large or not text";
+    default:
+      return content satisfies never;
+  }
+}

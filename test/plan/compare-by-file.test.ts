@@ -1,0 +1,247 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { readSettings } from "../../src/cluster/read-settings.ts";
+import { planChanges } from "../../src/plan/plan-changes.ts";
+import { checkRunOutput } from "../../src/report/plan/check-run-output.ts";
+import { renderComment, renderSummary } from "../../src/report/plan/render-comment.ts";
+import { renderTerminal } from "../../src/report/plan/render-terminal.ts";
+import { resultJson } from "../../src/report/plan/result-json.ts";
+import { memoryFiles } from "../support/memory-files.ts";
+
+type Texts = Readonly<Record<string, string>>;
+
+const { signal } = new AbortController();
+const sysctl = (value: string) => `machine:\n  sysctls:\n    vm.swappiness: "${value}"\n`;
+const topf = (address: string) => `clusterName: garden
+clusterEndpoint: https://192.0.2.10:6443
+talosVersion: v1.13.4
+kubernetesVersion: v1.35.2
+nodes:
+  - { host: fig, ip: ${address}, role: control-plane }
+`;
+const garden = { config: { topf: "garden/topf.yaml" } };
+const repository: Texts = {
+  "talos-chatops.yaml": JSON.stringify({ clusters: { garden } }),
+  "garden/topf.yaml": topf("192.0.2.11"),
+  "garden/all/disk.yaml": "machine:\n  install:\n    disk: /dev/vda\n",
+};
+
+async function diff(before: Texts, after: Texts) {
+  const [base, files] = [memoryFiles({ ...repository, ...before }), memoryFiles({ ...repository, ...after })];
+  const [cluster] = (await readSettings(files, { path: "talos-chatops.yaml", signal })).clusters;
+  if (cluster === undefined) throw new Error("no cluster");
+
+  const { safe } = await planChanges({ cluster, files, base, selectors: ["all"], command: "diff all" }, {}, { signal });
+  const check = checkRunOutput(safe, {});
+  const comments = renderComment(safe, {});
+  const terminal = renderTerminal(safe, { color: false, width: 200 });
+  const json = resultJson(safe);
+  const everything = JSON.stringify([check, comments, renderSummary(safe, {}), terminal, json]);
+  return { check, comments, terminal, json, everything };
+}
+
+const edit = (path: string, before: string, after: string) => diff({ [path]: before }, { [path]: after });
+const changedLines = (terminal: string) => terminal.split("\n").filter((line) => /^[-+](?!--)/.test(line));
+const encrypted = (data: string) => `ENC[AES256_GCM,data:${data},iv:aXY=,tag:dGFn,type:str]`;
+const sops = (a: string, b: string) =>
+  `one: ${encrypted(a)}\ntwo: ${encrypted(b)}\nsops:\n  mac: ${encrypted(a + b)}\n  version: 3.9.0\n`;
+
+describe("an offline plan", () => {
+  test("shows a patch that no node reads in every format, and stays green", async () => {
+    const { check, comments, terminal, json, everything } = await edit("extra/a.yaml", sysctl("10"), sysctl("20"));
+
+    expect(check).toMatchObject({ conclusion: "success", title: "1 file changes" });
+    for (const text of [comments.join(""), check.summary + check.text, terminal]) {
+      expect(text).toContain("per file, not per node");
+      expect(text).toContain('-vm.swappiness: "10"\n+vm.swappiness: "20"');
+    }
+    expect(json).toMatchObject({
+      changed: true,
+      files: [{ path: "extra/a.yaml", changes: [{ kind: "changed", path: 'machine.sysctls."vm.swappiness"' }] }],
+    });
+    expect(everything).not.toContain("no changes");
+  });
+
+  test.each([
+    ["a patch that a node reads", "garden/all/a.yaml", sysctl("10"), sysctl("20"), "1 of 1 node changes"],
+    ["a comment in a patch that a node reads", "garden/all/a.yaml", sysctl("1"), `# a\n${sysctl("1")}`, "no changes"],
+    ["a Kubernetes manifest", "apps/a.yaml", "apiVersion: v1\nkind: A\n", "apiVersion: v1\nkind: B\n", "no changes"],
+  ])("lists no file for %s", async (_, path, before, after, title) => {
+    const { check, json } = await edit(path, before, after);
+    expect([check.title, json.files]).toEqual([title, undefined]);
+  });
+
+  test("shows an edit that was read but is in no config", async () => {
+    const { terminal } = await edit("garden/topf.yaml", topf("192.0.2.11"), topf("192.0.2.12"));
+    expect(changedLines(terminal).join("\n")).toMatch(/^-.*192\.0\.2\.11\n\+.*192\.0\.2\.12$/);
+  });
+
+  test("shows the files of a node that can't be built, and its error once", async () => {
+    const { check, json } = await diff({}, { "garden/all/a.yaml": sysctl("1"), "garden/all/b.yaml": "machine: [\n" });
+
+    expect(check.conclusion).toBe("failure");
+    expect(json.files).toMatchObject([
+      { path: "garden/all/a.yaml", content: "fields" },
+      { path: "garden/all/b.yaml", content: "lines", notes: [] },
+    ]);
+  });
+
+  test("leaves a file to the cluster that is nearer", async () => {
+    const clusters = { garden, orchard: { config: { topf: "orchard/topf.yaml" } } };
+    const both = { "talos-chatops.yaml": JSON.stringify({ clusters }), "orchard/topf.yaml": topf("::1") };
+    const { json } = await diff(both, { ...both, "orchard/all/a.yaml": sysctl("1"), "shared/a.yaml": sysctl("2") });
+
+    expect(json.files?.map(({ path }) => path)).toEqual(["shared/a.yaml"]);
+  });
+
+  test("tells added, removed and renamed files apart", async () => {
+    const before = { "x/gone.yaml": sysctl("1"), "x/old.yaml": sysctl("2"), "x/edited.yaml": sysctl("3") };
+    const after = { "x/fresh.yaml": sysctl("4"), "x/new.yaml": sysctl("2"), "y/edited.yaml.j2": sysctl("5") };
+    const { terminal } = await diff(before, after);
+
+    expect(terminal.match(/^[xy]\/.*/gm)?.sort()).toEqual([
+      "x/fresh.yaml · added",
+      "x/gone.yaml · removed",
+      "x/new.yaml · renamed from x/old.yaml",
+      "y/edited.yaml.j2 · renamed from x/edited.yaml, 1 change",
+    ]);
+  });
+
+  test("keeps a huge file within the size of comments", async () => {
+    const labels = Array.from(
+      { length: 1200 },
+      (_, index) => `    example.org/label-${index}: ${"word ".repeat(50)}end\n`,
+    );
+    const { comments, check } = await diff({}, { "x/a.yaml": `machine:\n  nodeLabels:\n${labels.join("")}` });
+
+    expect(comments).toHaveLength(4);
+    expect(Math.max(...[...comments, check.text].map(({ length }) => length))).toBeLessThan(65_536);
+  });
+});
+
+describe("the diff of a file", () => {
+  // Each text has OLD in the base, and NEW in the head.
+  test.each([
+    [
+      "a.yaml.j2",
+      "machine:\n{% if a %}\n  type: {{ b }}\n{% else %}\n  type: @\n{% endif %}\n",
+      "init",
+      "worker",
+      "type (2): @",
+    ],
+    ["a.yaml.j2", '{% if role == "@" %}\nmachine: {}\n{% endif %}\n', "init", "worker", `- '{% if role == "@" %}'`],
+    ["a.yaml.tpl", "machine:\n  {{- with .A }}\n  type: x{{ .@ }}\n  {{- end }}\n", "A", "B", "type: x{{ .@ }}"],
+    ["a.tftpl", "machine:\n%{ if a ~}\n  type: $\u007b@}\n%{ endif ~}\n", "a", "b", "type: $\u007b@}"],
+    [
+      "a.json",
+      '[{"op":"add","path":"/machine/install/disk","value":"/dev/@"}]',
+      "sda",
+      "sdb",
+      "add /machine/install/disk: /dev/@",
+    ],
+    ["a.yaml", "machine: {}\n---\napiVersion: v1alpha1\nkind: HostnameConfig\nhostname: @\n", "a", "b", "hostname: @"],
+    ["a.yaml", "machine:\n  install:\n    wipe: @\n", "true", "false", "wipe: @"],
+    [
+      "a.yaml",
+      "customization:\n  systemExtensions:\n    officialExtensions:\n      - siderolabs/@\n",
+      "a",
+      "b",
+      "- siderolabs/@",
+    ],
+    ["talenv.yaml", "talosVersion: @\n", "v1.13.8", "v1.13.9", "talosVersion: @"],
+    ["talconfig.yaml", "patches:\n  - |\n    machine:\n      type: @\n", "init", "worker", "type: @"],
+  ])("shows the field that changes in %s: %j", async (name, text, old, now, line) => {
+    const { terminal, check } = await edit(`x/${name}`, text.replace("@", old), text.replace("@", now));
+
+    expect(changedLines(terminal)).toEqual([`-${line.replace("@", old)}`, `+${line.replace("@", now)}`]);
+    expect(check.conclusion).toBe("success");
+  });
+
+  const [open, close, time] = ["{% if a %}\n", "{% endif %}\n", "  time: {}\n"];
+  test.each([
+    ["a.yaml", sysctl("1"), `# why\n${sysctl("1")}`, "only comments, formatting or metadata differ"],
+    ["talenv.sops.yaml", sops("AAAA", "BBBB"), sops("CCCC", "DDDD"), "secrets were re-encrypted"],
+    ["talenv.sops.yaml", sops("AAAA", "BBBB"), sops("AAAA", "DDDD"), "-two: <old secret>\n+two: <secret>"],
+    ["a.yaml.j2", `machine:\n${open}${time}${close}`, `machine:\n${open}${close}${time}`, "+1 −1 lines"],
+    ["a.yaml.j2", "machine:\n  a: {{ b }}\n c\n", "machine:\n  a: {{ d }}\n c\n", "+1 −1 lines"],
+    [
+      "main.tf",
+      'data "talos_machine_configuration" "a" {\n}\n',
+      'data "talos_machine_configuration" "b" {\n}\n',
+      "+1 −1 lines",
+    ],
+  ])("describes %s with %j", async (name, before, after, words) => {
+    const { terminal, check } = await edit(`x/${name}`, before, after);
+
+    expect(terminal).toContain(words);
+    expect(check).toMatchObject({ conclusion: "success", title: "1 file changes" });
+  });
+
+  test.each([
+    ["new broken YAML", sysctl("1"), "machine:\n  a: [\n", "failure"],
+    ["a new repeated key", sysctl("1"), `${sysctl("1")}  sysctls: {}\n`, "failure"],
+    ["a new misspelt key", sysctl("1"), "machine:\n  sysctl: {}\n", "failure"],
+    ["a new wrong type", sysctl("1"), "machine:\n  certSANs: a\n", "failure"],
+    ["YAML that was broken", "machine:\n  a: [\n", "machine:\n  b: [\n", "success"],
+    ["a key that was misspelt", "machine:\n  sysctl: {}\n", "machine:\n  sysctl: {}\n  type: worker\n", "success"],
+    ["a key that a newer Talos may have", sysctl("1"), "machine:\n  quantumLink: {}\n", "success"],
+    ["a deletion", sysctl("1"), "machine:\n  certSANs:\n    $patch: delete\n", "success"],
+    ["an escaped deletion", sysctl("1"), "machine:\n  certSANs:\n    $$patch: delete\n", "success"],
+    ["a blank that a script fills", sysctl("1"), "machine:\n  type: NODE_TYPE\n", "success"],
+    ["a tag that we don't know", sysctl("1"), "machine:\n  type: !env TYPE\n", "success"],
+  ])("with %s concludes the check", async (_, before, after, conclusion) => {
+    expect((await edit("x/a.yaml", before, after)).check.conclusion).toBe(conclusion);
+  });
+});
+
+describe("no secret survives in the diff of a file", () => {
+  // Plain words, so that no rule for random text can catch them.
+  const word = fc.stringMatching(/^[g-z]{8}$/).map((text) => `qx${text}`);
+
+  test.each([
+    ["controlplane.yaml", "machine:\n  token: @\n  ca:\n    key: @\ncluster:\n  secret: @\n"],
+    ["a.yaml", "machine:\n  ca: @\n  key: @\n  unheard:\n    image: @\n  files:\n    a: { path: @ }\n"],
+    ["a.yaml", "cluster:\n  inlineManifests:\n    - name: a\n      contents: |\n        a: @\n"],
+    ["a.yaml", "machine:\n  install: {}\n---\napiVersion: v1\nkind: Secret\nstringData:\n  name: @\n"],
+    ["a.yaml", "apiVersion: v1alpha1\nkind: FutureConfig\nphrase: @\nlogin:\n  name: @\n"],
+    ["a.yaml", "machine:\n  token: [@\n"],
+    [
+      "a.yaml",
+      "- { op: add, path: /machine/token, value: @ }\n- { op: add, path: /machine, value: { ca: { key: @ } } }\n",
+    ],
+    [
+      "a.yaml",
+      "- { op: add, path: /cluster/inlineManifests/-, value: { contents: @ } }\n- { op: add, path: /a, value: @ }\n",
+    ],
+    ["a.yaml", "- { op: put, path: /machine/token, value: @ }\n"],
+    ["a.yaml.j2", 'machine:\n{% if a %}\n  token: @\n{% else %}\n  token: {{ a or "@" }}\n{% endif %}\n'],
+    ["a.yaml.j2", '{% set a = "@" %}\n{% if password == "@" %}\n{{ b("@") }}\n$\u007bC:-@}\nmachine: {}\n'],
+    ["a.yaml.j2", "machine:\n  network:\n    hostname: a\n{% set b %}\n      @\n{% endset %}\n"],
+    ["bundle.yaml", "cluster:\n  id: @\ntrustdinfo:\n  token: @\ncerts:\n  os:\n    name: @\n"],
+    ["talosconfig", "context: a\ncontexts:\n  a:\n    endpoints: []\n    key: @\n"],
+    ["talenv.yaml", "WIFI: @\nsecrets:\n  host: @.example.org\n"],
+    ["talenv.sops.yaml", "host: @.example.org\n"],
+    [
+      "talconfig.yaml",
+      "patches:\n  - |\n    machine:\n      token: @\n  - 'a: [@'\nextensionServices:\n  - environment: [A=@]\n",
+    ],
+    ["schematic.yaml", "customization:\n  extraKernelArgs: [a.token=@]\n  meta: [{ key: 10, value: @ }]\n"],
+    ["main.tf", 'resource "talos_machine_secrets" "a" {\n  b = "@"\n}\n'],
+  ])("%s with %j", async (name, text) => {
+    const survives = async (old: string, now: string) => {
+      const [before, after] = [old, now].map((secret) => ({ [`x/${name}`]: text.replaceAll("@", secret) }));
+      for (const { everything, json } of [await diff(before ?? {}, after ?? {}), await diff(before ?? {}, {})]) {
+        expect(json.files).toHaveLength(1);
+        expect(everything).not.toMatch(new RegExp(`${old}|${now}`));
+      }
+    };
+    await fc.assert(
+      fc.asyncProperty(
+        word,
+        word.map((other) => `${other}z`),
+        survives,
+      ),
+      { numRuns: 2 },
+    );
+  });
+});
