@@ -15,10 +15,15 @@ export async function findBeside(
   name: "talenv" | "talsecret",
   files: RepositoryFiles,
 ): Promise<readonly string[]> {
-  const endings = ["yaml", "sops.yaml", "yml", "sops.yml"];
-  const paths = endings.map((ending) => posix.join(posix.dirname(talconfig), `${name}.${ending}`));
+  const paths = defaultPaths(talconfig, name);
   const texts = await Promise.all(paths.map((path) => files.read(path)));
   return paths.filter((_, index) => texts[index] !== undefined);
+}
+
+/** Lists the paths that `findBeside` tries. */
+export function defaultPaths(talconfig: string, name: "talenv" | "talsecret"): readonly string[] {
+  const endings = ["yaml", "sops.yaml", "yml", "sops.yml"];
+  return endings.map((ending) => posix.join(posix.dirname(talconfig), `${name}.${ending}`));
 }
 
 /** Each line can double the one before it. */

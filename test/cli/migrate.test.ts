@@ -18,16 +18,12 @@ import { calm, startTestGitHub } from "../support/github.ts";
 import { readFolder } from "../support/render-repository.ts";
 import { runCli } from "../support/run-cli.ts";
 import { cloneForSetup, textsOf } from "../support/setup-scene.ts";
+import { talhelperFixture as fixture } from "../support/talhelper-repository.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 import { watchCluster } from "../support/watch-cluster.ts";
 
 const [settings, talconfig, talenv] = [".github/talos-chatops.yaml", "talos/talconfig.yaml", "talos/talenv.yaml"];
 const withKey = { SOPS_AGE_KEY_FILE: resolve("examples/secrets/age.txt") };
-/** v1.11/ and v1.13/ have what talhelper 3.1.16 generates, without the lines from the secrets bundle. */
-const fixture: Record<string, string> = {
-  ...readFolder("test/fixtures/talhelper"),
-  "talos/talsecret.sops.yaml": readFileSync("examples/topf/talos/secrets.sops.yaml", "utf8"),
-};
 const edited = (path: string, from: string | RegExp, to: string) => ({
   ...fixture,
   [path]: `${fixture[path]}`.replace(from, () => to),

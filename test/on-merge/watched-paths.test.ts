@@ -24,10 +24,12 @@ it.each([
   [{ generate: { ...generate, kubernetesVersion: version } }, ["apps/upgrade.yaml"]],
   [{ base, definitionFiles: ["hosts/{node}.yaml"] }, ["hosts"]],
   [{ topf: "talos/topf.yaml", secretsBundle: "keys.yaml" }, ["values.yaml", "patches", "image.yaml", "keys.yaml"]],
+  [{ talhelper: "talos/talconfig.yaml", envFiles: ["env.yaml"] }, ["shared/time.yaml", "sites", "env.yaml"]],
 ])("watchedPaths() includes what the config reads outside its folder (%#)", async (config, outside) => {
   const files = memoryFiles({
     [defaultSettingsPath]: JSON.stringify({ clusters: { main: { config, nodes: { n1: { address: "192.0.2.1" } } } } }),
     "talos/topf.yaml": topf,
+    "talos/talconfig.yaml": 'patches: ["@./own.yaml", "@../shared/time.yaml", "@../sites/$SITE.yaml"]',
     "values.yaml": readFileSync("examples/topf/talos/values.sops.yaml", "utf8"),
   });
   const cluster = chooseCluster(await readSettings(files), {});

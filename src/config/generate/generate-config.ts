@@ -24,7 +24,7 @@ export interface GeneratorInput {
   readonly origin: Origin;
 }
 
-/** Generates a node's config like `talosctl gen config`. Throws `config_invalid` unless Talos is v1.8 or a later v1. */
+/** Generates a node's config like `talosctl gen config`. Throws `config_invalid` unless Talos is v1.4 or a later v1. */
 export function generateConfig(input: GeneratorInput): MachineConfig {
   const minor = contractOf(input.talosVersion);
   const [root, ...others] = minor < 14 ? singleDocumentForm(input, minor) : multiDocumentForm(input);
@@ -37,10 +37,10 @@ export function generateConfig(input: GeneratorInput): MachineConfig {
 
 function contractOf({ text, origin }: ScalarNode): number {
   const version = parseTalosVersion(text);
-  if (version?.major === 1 && version.minor >= 8) return version.minor;
+  if (version?.major === 1 && version.minor >= 4) return version.minor;
   throw new UserError(`Cannot generate a config for Talos ${text}`, {
     code: "config_invalid",
-    hint: "Use Talos v1.8 or a later v1 release.",
+    hint: "Use Talos v1.4 or a later v1 release.",
     location: origin,
   });
 }
@@ -87,11 +87,11 @@ function singleDocumentForm(input: GeneratorInput, minor: number): readonly MapD
     },
     features: {
       ...(minor < 12 && { rbac: true, stableHostname: true, apidCheckExtKeyUsage: true }),
-      diskQuotaSupport: true,
-      kubePrism: { enabled: true, port: 7445 },
-      hostDNS,
+      diskQuotaSupport: minor >= 5 ? true : undefined,
+      kubePrism: minor >= 6 ? { enabled: true, port: 7445 } : undefined,
+      hostDNS: minor >= 7 ? { ...hostDNS, forwardKubeDNSToHost: minor >= 8 || undefined } : undefined,
     },
-    nodeLabels: role === "controlplane" ? noLoadBalancers : undefined,
+    nodeLabels: role === "controlplane" && minor >= 8 ? noLoadBalancers : undefined,
   };
 
   const cluster = {

@@ -8,7 +8,15 @@ import { refusal, startPositionOf } from "../remarks.ts";
 import { adaptReferences } from "../sops/adapt-references.ts";
 import { requiredAt } from "../topf/topf-file.ts";
 import { buildMap } from "../tree/build-map.ts";
-import { type ConfigNode, mapChildren, mapScalars, nodeAt, scalarAt, withText } from "../tree/config-node.ts";
+import {
+  type ConfigNode,
+  type ConfigPath,
+  mapChildren,
+  mapScalars,
+  nodeAt,
+  scalarAt,
+  withText,
+} from "../tree/config-node.ts";
 import { documentId, type MachineConfig } from "../tree/machine-config.ts";
 import { fieldPatches } from "./field-patches.ts";
 import { type TalhelperNode, withNodeValues } from "./read-node.ts";
@@ -142,9 +150,16 @@ async function withoutMarks(
   node: TalhelperNode,
   talconfig: Talconfig,
 ): Promise<MachineConfig> {
-  const expand = (text: string) => talconfig.variables.withReferences(withNodeValues(text, node, talconfig));
+  const { variables, allowsPlaceholders } = talconfig;
+  const expand = (text: string, path: ConfigPath) => {
+    const known = withNodeValues(text, node, talconfig);
+    // The install image is read before secrets are resolved, so it can't have a reference.
+    const isImage = path.join(".") === "machine.install.image";
+    return isImage && allowsPlaceholders ? variables.withPlaceholders(known) : variables.withReferences(known);
+  };
+
   const roots = documents.map(({ root }) =>
-    mapScalars(root, (value) => (hasMark(value.text) ? withText(value, expand(value.text)) : value)),
+    mapScalars(root, (value, path) => (hasMark(value.text) ? withText(value, expand(value.text, path)) : value)),
   );
   const adapted = await adaptReferences(roots, talconfig);
   return { documents: adapted.flatMap((root) => (root.kind === "map" ? { id: documentId(root), root } : [])) };

@@ -127,7 +127,8 @@ async function nodeDrafts(node: TalhelperNode, talconfig: Talconfig): Promise<re
 
 /** Converts a node's labels. `nodeLabels` replaces the generated label of a control plane node. */
 function labels(node: TalhelperNode, talconfig: Talconfig): MapData {
-  const isReplaced = node.role === "controlplane" && nodeAt(node.fields, "nodeLabels") !== undefined;
+  const hasGenerated = node.role === "controlplane" && atLeast(versionContract(talconfig).text, "1.8");
+  const isReplaced = hasGenerated && nodeAt(node.fields, "nodeLabels") !== undefined;
   const deletion = { "node.kubernetes.io/exclude-from-external-load-balancers": { $patch: "delete" } };
   const nodeLabels = rendered("nodeLabels", node, talconfig);
   return isReplaced ? { ...deletion, ...nodeLabels } : nodeLabels;

@@ -6,7 +6,7 @@ import { sopsVersionOf } from "../sops/sops-file.ts";
 import { buildScalar } from "../tree/build-map.ts";
 import type { ScalarNode } from "../tree/config-node.ts";
 import { parseDocuments } from "../tree/parse-yaml.ts";
-import { patchPathOf } from "./read-patch.ts";
+import { isLeftOut, patchPathOf } from "./read-patch.ts";
 import { isEncrypted, type Talconfig } from "./talconfig.ts";
 
 /** The code of the warning that an included text may not be exactly talhelper's. */
@@ -25,8 +25,9 @@ export async function includeFile(
   const { files, variables, remarks, allowsPlaceholders } = talconfig;
   const file = patchPathOf(entry, talconfig);
   const origin = { file, line: 1 };
-  const written = buildScalar(await readRequired(file, files), origin);
+  if (await isLeftOut(file, talconfig)) return buildScalar(placeholder(file), entry.origin);
 
+  const written = buildScalar(await readRequired(file, files), origin);
   // A working tree may hold keys that aren't in Git.
   if (written.text.includes("AGE-SECRET-KEY-"))
     throw refusal(entry, `Cannot include ${file}: it holds an age key`, "Move the key into an encrypted patch.");

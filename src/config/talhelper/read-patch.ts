@@ -4,6 +4,7 @@ import { readWithReferences } from "../sops/read-with-references.ts";
 import { parseSopsFile } from "../sops/sops-file.ts";
 import { type ConfigNode, mapScalars, type Origin, type ScalarNode, withText } from "../tree/config-node.ts";
 import { parseYaml } from "../tree/parse-yaml.ts";
+import { isIgnored } from "./is-ignored.ts";
 import type { TalhelperNode } from "./read-node.ts";
 import { renderActions } from "./render-actions.ts";
 import { splitComments } from "./split-comments.ts";
@@ -51,6 +52,8 @@ export async function readPatch(source: PatchEntry, node: TalhelperNode, talconf
   }
 
   const file = patchPathOf(entry, talconfig);
+  if (await isLeftOut(file, talconfig)) return { ...patch, documents: [] };
+
   const name = posix.basename(file).replace(/^\d+[-_]|\.(ya?ml|json|tpl)\b/g, "");
   const written = await readTalhelperFile(file, talconfig.files);
   const hasVariables = !isVerbatim && !isManifest;
@@ -67,6 +70,19 @@ export async function readPatch(source: PatchEntry, node: TalhelperNode, talconf
   const text = hasVariables ? variables.markYaml(rendered.text, start) : rendered.text;
   const documents = parseYaml(variables.withPlainValues(text), { file, origins: rendered.origins });
   return { ...patch, name, file, text, documents };
+}
+
+/** Checks whether an offline diff can do without a file: it isn't there because Git ignores it. Adds a note then. */
+export async function isLeftOut(file: string, { files, remarks, allowsPlaceholders }: Talconfig): Promise<boolean> {
+  const isMissing = allowsPlaceholders && (await files.read(file)) === undefined;
+  if (!isMissing || !(await isIgnored(file, files))) return false;
+
+  remarks.add({
+    code: "file_ignored",
+    severity: "info",
+    message: `Git ignores ${file}, so the configs are compared without it`,
+  });
+  return true;
 }
 
 /** A block of text starts below its `|`. */

@@ -6,12 +6,12 @@ import type { ConfigLayers } from "../desired-node.ts";
 import { atLeast } from "../images/talos-version.ts";
 import { nodeVariables } from "../node-variables.ts";
 import type { RenderContext } from "../open-render-context.ts";
-import { placeholder } from "../placeholder.ts";
+import { hasPlaceholder, placeholder } from "../placeholder.ts";
 import { Remarks, refusal } from "../remarks.ts";
 import { type ConfigNode, scalarAt } from "../tree/config-node.ts";
 import { buildConfig } from "./build-config.ts";
 import { readBundle } from "./read-bundle.ts";
-import { readNode } from "./read-node.ts";
+import { readNode, type TalhelperNode } from "./read-node.ts";
 import { readTalconfig, type Talconfig, talconfigItemsAt } from "./talconfig.ts";
 import { traceOrigins } from "./trace-origins.ts";
 import { hasMark, type Shell, type Variable } from "./variables.ts";
@@ -26,7 +26,7 @@ export async function readTalhelperLayers(
 ): Promise<ConfigLayers> {
   const { envFiles, secretsBundle: secretFile } = cluster.config;
   const remarks = new Remarks();
-  const shell = await openShell(cluster, node, context, remarks);
+  const shell = await openShell(cluster, node, context);
   const reading = { ...context, shell, remarks, defaultVersion: cluster.talosVersion };
   const talconfig = await readTalconfig({ file, envFiles, secretFile }, reading);
 
@@ -46,14 +46,15 @@ export async function readTalhelperLayers(
     notes: [
       ...remarks.all,
       ...steps.flatMap(({ patch, notes }) => (patch.text === undefined ? [] : notes)),
+      ...listPlaceholders(talconfig),
       ...checkVersion(talconfig),
-      ...checkAddress(entry.declaration, cluster, node, talconfig),
+      ...checkAddress(entry, cluster, node, talconfig),
     ],
   };
 }
 
 /** Offers only the variables that the settings name, so that a pull request can't read any other. */
-async function openShell(cluster: Cluster, node: Node, context: RenderContext, remarks: Remarks): Promise<Shell> {
+async function openShell(cluster: Cluster, node: Node, context: RenderContext): Promise<Shell> {
   const scope = { node: { ...node, schematic: "" }, cluster: { name: cluster.name } };
   const { environment } = await nodeVariables(nodeSources(cluster, node.name), scope, context);
 
@@ -63,14 +64,13 @@ async function openShell(cluster: Cluster, node: Node, context: RenderContext, r
   for (const [name, text] of Object.entries(environment))
     variables.set(name, { kind: "plain", text, origin: undefined });
 
-  const referTo: Shell["referTo"] = (name, place) => {
-    const message = `No env file sets ${name}`;
-    const hint =
-      "Set it in talenv.yaml or talenv.sops.yaml. To read it from the environment, list it under secrets.environment.";
-    if (!context.allowsPlaceholders) throw refusal(place, message, hint);
-
-    remarks.warn("variable_unset", place, `${message}, so a placeholder stands for it`);
-    return placeholder(name);
+  const referTo: Shell["referTo"] = (name, place, source) => {
+    if (context.allowsPlaceholders) return placeholder(source ? `${name}/${source.version ?? source.text}` : name);
+    throw refusal(
+      place,
+      `No env file sets ${name}`,
+      "Set it in talenv.yaml or talenv.sops.yaml. To read it from the environment, list it under secrets.environment.",
+    );
   };
   return { variables, referTo };
 }
@@ -90,19 +90,35 @@ async function findDeclaration(
   throw problem ?? new UserError(`${file} has no node ${name}`, { code: "node_unknown", hint });
 }
 
-function checkVersion(talconfig: Talconfig): readonly Note[] {
-  const { text, origin: location } = talosVersion(talconfig);
-  if (!atLeast(text, "1.14")) return [];
+function listPlaceholders({ variables }: Talconfig): readonly Note[] {
+  const names = [...variables.known].filter(([, { text }]) => hasPlaceholder(text)).map(([name]) => name);
+  if (names.length === 0) return [];
 
-  const message =
-    "No released talhelper generates configs for Talos 1.14, so they keep the form of 1.13, which it accepts";
+  const message = `No env file sets ${names.join(", ")}. Placeholders stand for them`;
+  return [{ code: "variable_unset", severity: "info", message }];
+}
+
+function checkVersion(talconfig: Talconfig): readonly Note[] {
+  const version = talosVersion(talconfig);
+  const location = version.origin;
+  if (isUnknown(version)) {
+    const message = "talosVersion is unknown, so the configs have the form of Talos 1.13";
+    return [{ code: "form_assumed", severity: "info", message, location }];
+  }
+  if (!atLeast(version.text, "1.14")) return [];
+
+  const message = "talhelper doesn't support Talos 1.14. The configs keep the form of 1.13, which 1.14 accepts";
   return [{ code: "form_outdated", severity: "warning", message, location }];
 }
 
-function checkAddress(declaration: ConfigNode, cluster: Cluster, node: Node, talconfig: Talconfig): readonly Note[] {
-  const written = scalarAt(declaration, "ipAddress");
+/** Warns if a node is contacted by its hostname. Refuses a name that was made up, which might be another machine's. */
+function checkAddress(entry: TalhelperNode, cluster: Cluster, node: Node, talconfig: Talconfig): readonly Note[] {
+  const written = scalarAt(entry.declaration, "ipAddress");
   const isContactedByName = node.address === nodeSources(cluster, node.name).fileName;
   if (talconfig.allowsPlaceholders || !isContactedByName || !written || !hasMark(written.text)) return [];
+
+  if (node.address !== entry.host)
+    throw refusal(written, `The address of ${node.name} is a secret`, "Set the node's address in the settings.");
 
   const message = `The ipAddress of ${node.name} is a secret, so the node is contacted by its name`;
   const hint = "If DNS doesn't know the name, set the node's address in the settings.";

@@ -1,6 +1,8 @@
 /** talhelper's `${NAME}` becomes a mark. Later, a mark becomes a value, a reference, or an action in a template for topf. */
+
 import { posix } from "node:path";
 import { parseTalenv } from "../../cluster/talenv.ts";
+import { placeholder } from "../placeholder.ts";
 import { type RemarkLocation, type Remarks, refusal } from "../remarks.ts";
 import { type SopsFile, sopsVersionOf } from "../sops/sops-file.ts";
 import { childrenOf, type Origin, type ScalarNode } from "../tree/config-node.ts";
@@ -10,8 +12,11 @@ import { splitComments } from "./split-comments.ts";
 export interface Shell {
   /** Env files override these. */
   readonly variables: ReadonlyMap<string, Variable>;
-  /** Returns the reference that stands for a variable that nothing sets, or throws. */
-  referTo(name: string, place: RemarkLocation): string;
+  /**
+   * Returns the reference that stands for a variable that nothing sets, or throws.
+   * @param source the variable that it is probably derived from
+   */
+  referTo(name: string, place: RemarkLocation, source: Variable | undefined): string;
 }
 
 export interface Variable {
@@ -115,8 +120,14 @@ export class Variables {
     }
 
     if (variable) this.uses.push({ variable, origin });
-    else this.known.set(name, { kind: "shell", text: this.shell.referTo(name, { origin }), origin });
+    else this.addUnset(name, origin);
     return mark(name);
+  }
+
+  /** TrueCharts' clustertool derives NAME_IP, NAME_CIDR and NAME_NETMASK from NAME, so they change with it. */
+  private addUnset(name: string, origin: Origin): void {
+    const source = this.known.get(name.replace(/_(IP|CIDR|NETMASK)$/, ""));
+    this.known.set(name, { kind: "shell", text: this.shell.referTo(name, { origin }, source), origin });
   }
 
   withPlainValues(text: string): string {
@@ -125,6 +136,10 @@ export class Variables {
 
   withReferences(text: string): string {
     return this.expand(text, (variable) => variable.text);
+  }
+
+  withPlaceholders(text: string): string {
+    return this.expand(text, ({ version }, name) => placeholder(version ? `${name}/${version}` : name));
   }
 
   /** Replaces marks by words such as `unknown-domain`, for places that can't hold a reference. */

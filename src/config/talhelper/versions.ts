@@ -9,7 +9,7 @@ import { hasMark } from "./variables.ts";
 /** The last released talhelper generates configs up to this version. */
 const newestForm = "v1.13.0";
 /** The generator starts here. */
-const oldestForm = "v1.8.0";
+const oldestForm = "v1.4.0";
 
 /** Reads `talosVersion`, with a leading `v`. In an offline diff, it may be unknown. */
 export function talosVersion(talconfig: Talconfig): ScalarNode {
@@ -46,6 +46,6 @@ export function versionContract(talconfig: Talconfig): ScalarNode {
   const version = isBehind ? runningVersion : desired.text;
   if (atLeast(version, "1.14")) return withText(desired, newestForm);
 
-  const isTooOld = /^v1\.[0-7]\./.test(version);
+  const isTooOld = /^v1\.[0-3]\./.test(version);
   return withText(desired, isTooOld && allowsPlaceholders ? oldestForm : version);
 }

@@ -1,6 +1,6 @@
 import { posix } from "node:path";
 import { namePattern } from "../../cluster/settings-schema.ts";
-import { parseTalenv } from "../../cluster/talenv.ts";
+import { defaultPaths, parseTalenv } from "../../cluster/talenv.ts";
 import { clusterFolder } from "../../recipes/recipe.ts";
 import type { Texts } from "../../recipes/trace.ts";
 import type { Layout } from "./find-layouts.ts";
@@ -27,24 +27,27 @@ export function belongsToTalconfig({ nodes, recipe }: Layout, talconfig: string,
   });
 }
 
-/** Proposes a cluster for a talconfig, with the secret stores that its files refer to. */
+/** Proposes a cluster for a talconfig, with its env files, its bundle and the secret stores that they refer to. */
 export function proposeTalhelper(file: string, texts: Texts): Proposal {
   const talconfig = texts.get(file) ?? "";
-  const near = (path: string) => posix.join(posix.dirname(file), path);
-  const textsOf = (pattern: RegExp) =>
-    [...texts].flatMap(([path, text]) => (path === near(posix.basename(path)) && pattern.test(path) ? text : []));
+  const folder = posix.dirname(file);
+  const read = (paths: readonly string[]) =>
+    paths
+      .map((path) => texts.get(path) ?? "")
+      .join("\n")
+      .replace(/(^|\s)#.*/g, "");
+  const beside = (name: "talenv" | "talsecret") => defaultPaths(file, name).filter((path) => texts.has(path));
 
-  const envFiles = textsOf(/(^|\/)talenv(\.sops)?\.ya?ml$/);
-  const patches = talconfig.match(/(?<=@)[\w./-]+/g)?.map((path) => texts.get(near(path)) ?? "") ?? [];
-  const text = [talconfig, ...envFiles, ...textsOf(/(^|\/)talsecret(\.sops)?\.ya?ml$/), ...patches]
-    .join("\n")
-    .replace(/(^|\s)#.*/g, "");
+  const patches = talconfig.match(/(?<=@)[\w./-]+/g)?.map((path) => posix.join(folder, path)) ?? [];
+  const otherBundle = beside("talsecret").length === 0 ? findOtherBundle(folder, texts) : undefined;
+  const inputs = [file, ...patches, ...(otherBundle ? [otherBundle] : beside("talsecret"))];
+
+  const otherEnvFile = findOtherEnvFile(folder, unsetIn(read(inputs), read(beside("talenv"))), texts);
+  const envFiles = [...beside("talenv"), ...(otherEnvFile ? [otherEnvFile] : [])];
 
   // A variable may be a secret, so it counts as one until you move it to config.variables.
-  const known = new Set(envFiles.flatMap(parseTalenv).map(({ name }) => name));
-  const fromShell = [...text.matchAll(/\$\$|\$([A-Z_]\w*)|\$\{([A-Za-z_]\w*)\}|\benv "(\w+)"/g)]
-    .map(([, bare, braced, called]) => bare ?? braced ?? called)
-    .flatMap((name) => (name === undefined || known.has(name) ? [] : `env://${name}`));
+  const fromShell = unsetIn(read(inputs), read(envFiles)).map((name) => `env://${name}`);
+  const text = [read(inputs), read(envFiles), ...fromShell].join("\n");
 
   const clusterName = /^clusterName: *(?:&\S+ +)?["']?([^\s"']+)/m.exec(talconfig)?.[1] ?? "";
   return {
@@ -53,8 +56,39 @@ export function proposeTalhelper(file: string, texts: Texts): Proposal {
       `Nodes, versions and patches come from ${file}.`,
       ...(text.includes("ENC[") ? ["To compare with live nodes, set SOPS_AGE_KEY or SOPS_AGE_KEY_FILE."] : []),
     ],
-    config: { talhelper: file },
+    config: { talhelper: file, envFiles: otherEnvFile && envFiles, secretsBundle: otherBundle },
     nodes: [],
-    secrets: proposeSecrets([text, ...fromShell].join("\n")),
+    secrets: proposeSecrets(text),
   };
+}
+
+/** Lists the variables that a text uses and the env text doesn't set. */
+function unsetIn(text: string, env: string): readonly string[] {
+  const known = new Set(parseTalenv(env).map(({ name }) => name));
+  return [...text.matchAll(/\$\$|\$([A-Z_]\w*)|\$\{([A-Za-z_]\w*)\}|\benv "(\w+)"/g)]
+    .flatMap(([, bare, braced, called]) => bare ?? braced ?? called ?? [])
+    .filter((name) => !known.has(name));
+}
+
+/** Finds the file for `--secret-file`, such as generated/talsecret.yaml. With several, it doesn't guess. */
+function findOtherBundle(folder: string, texts: Texts): string | undefined {
+  const isBelow = (path: string) => !posix.relative(folder, path).startsWith("../");
+  const found = [...texts].filter(
+    ([path, text]) => /\.ya?ml$/.test(path) && isBelow(path) && /^trustdinfo:/m.test(text),
+  );
+  return found.length === 1 ? found[0]?.[0] : undefined;
+}
+
+/** Finds the file for `--env-file`, such as ../clusterenv.yaml, by the variables that it sets. */
+function findOtherEnvFile(folder: string, unset: readonly string[], texts: Texts): string | undefined {
+  const found = [...texts].filter(([path, text]) => {
+    const isNear = [folder, posix.dirname(folder)].includes(posix.dirname(path));
+    if (!isNear || !/env[^/]*\.ya?ml$/.test(path) || /sample|example/.test(path)) return false;
+
+    const body = text.replace(/^sops:.*/ms, "");
+    const names = parseTalenv(body).map(({ name }) => name);
+    const isFlat = !names.includes(undefined) && !/^ +[^\s#]/m.test(body);
+    return isFlat && unset.some((name) => names.includes(name));
+  });
+  return found.length === 1 ? found[0]?.[0] : undefined;
 }

@@ -40,6 +40,17 @@ describe("config.generate", () => {
     });
   });
 
+  test.each([
+    ["1.7", { diskQuotaSupport: true, kubePrism: { enabled: true, port: 7445 }, hostDNS: { enabled: true } }],
+    ["1.6", { diskQuotaSupport: true, kubePrism: { enabled: true, port: 7445 } }],
+    ["1.5", { diskQuotaSupport: true }],
+    ["1.4", {}],
+  ])("gives Talos %s only the features that it has", async (version, newer) => {
+    const [{ machine }] = await render(version, "controlplane");
+    expect(machine.features).toEqual({ rbac: true, stableHostname: true, apidCheckExtKeyUsage: true, ...newer });
+    expect(machine).not.toHaveProperty("nodeLabels");
+  });
+
   test.each(["env://KEY", "ref+envsubst://$KEY"])("decodes a key from %s for Talos 1.14", async (reference) => {
     const { key } = parse(bundle).certs.k8s;
     expect(await render("1.14", "controlplane", bundle.replace(key, reference), { KEY: key })).toEqual(
@@ -47,7 +58,7 @@ describe("config.generate", () => {
     );
   });
 
-  test.each(["1.7", "2.0", "latest"])("refuses Talos %s", async (version) => {
+  test.each(["1.3", "2.0", "latest"])("refuses Talos %s", async (version) => {
     await expect(render(version, "worker")).rejects.toMatchObject({ code: "config_invalid" });
   });
 

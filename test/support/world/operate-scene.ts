@@ -36,6 +36,8 @@ export interface SceneOptions extends WorldOptions {
   readonly nodeSettings?: Readonly<Record<string, string>>;
   /** The desired config of every node. */
   readonly desired?: string;
+  /** Takes the place of `desired` and the settings. Its nodes must be the world's. */
+  readonly repository?: { readonly cluster: Cluster; readonly files: Readonly<Record<string, string>> };
   /** Rules that this test may break. Any other violation fails it. */
   readonly violations?: readonly WorldRule[];
 }
@@ -50,6 +52,7 @@ export interface RunOptions {
   readonly onOperation?: (progress: OperationProgress) => void;
   readonly workflow?: { isPublic(): Promise<boolean> };
   readonly revision?: string;
+  readonly stores?: OperatePorts["access"]["stores"];
   readonly kubeconfigFile?: OperatePorts["kubeconfigFile"];
   readonly reasonToPause?: OperatePorts["reasonToPause"];
 }
@@ -66,8 +69,9 @@ export interface Scene {
 
 export async function operateScene(options: SceneOptions = {}): Promise<Scene> {
   const world = new World(options);
-  const cluster = await readCluster(world, options);
-  const filesAt = (revision = "0".repeat(40)) => memoryFiles({ "talos/base.yaml": desiredText(options) }, revision);
+  const cluster = options.repository?.cluster ?? (await readCluster(world, options));
+  const texts = options.repository?.files ?? { "talos/base.yaml": desiredText(options) };
+  const filesAt = (revision = "0".repeat(40)) => memoryFiles(texts, revision);
   const request = (line: string, revision?: string): OperationSpec => {
     const command = operationOf(line);
     return { cluster, files: filesAt(revision), command, commandText: formatCommand(command), requester: "octocat" };
@@ -131,7 +135,7 @@ export function portsOf(world: World, process: Process, options: RunOptions): Op
       machines,
       kubernetes,
       lock,
-      stores: [],
+      stores: options.stores ?? [],
       helmVersions: async () => undefined,
       kustomize: async () => undefined,
       registry: { architecturesOf: async () => [], hasImage: async () => true },

@@ -1,0 +1,226 @@
+import { describe, expect, test } from "vitest";
+import { formatPath } from "../../src/config/tree/config-node.ts";
+import { formatDocumentId } from "../../src/config/tree/machine-config.ts";
+import { pairClusters } from "../../src/onboarding/init/pair-clusters.ts";
+import { planChanges } from "../../src/plan/plan-changes.ts";
+import { renderTerminal } from "../../src/report/plan/render-terminal.ts";
+import { formatLocation } from "../../src/shared/errors.ts";
+import { memoryFiles } from "../support/memory-files.ts";
+import {
+  encryptedEnv,
+  replacing,
+  smallTalhelper,
+  type Texts,
+  talconfig,
+  talenv,
+  talhelperFixture,
+  talsecret,
+  without,
+} from "../support/talhelper-repository.ts";
+
+const { signal } = new AbortController();
+
+/** Compares two revisions without settings and without a key. */
+async function diff(before: Texts, after: Texts) {
+  const [base, head] = [memoryFiles(before), memoryFiles(after, "1".repeat(40))];
+  const [pair, ...others] = await pairClusters({ base, head }, { selectors: ["all"], signal });
+  if (pair === undefined || others.length > 0) throw new Error("expected one cluster");
+
+  const request = { ...pair, files: head, base, selectors: ["all"], command: "diff all" };
+  const { plan, safe } = await planChanges(request, {}, { signal });
+  const changes = plan.nodes.flatMap((result) => {
+    if (result.kind !== "changed") return [];
+    return result.documents.flatMap(({ id, changes: all }) =>
+      all.map(
+        ({ path, origin }) =>
+          `${result.node.name} ${formatPath(path) || formatDocumentId(id)} ${origin ? formatLocation(origin) : "-"}`,
+      ),
+    );
+  });
+  const errors = plan.nodes.flatMap((result) => {
+    if (result.kind === "invalid") return result.error.message;
+    return "notes" in result
+      ? result.notes.filter(({ severity }) => severity === "error").map(({ message }) => message)
+      : [];
+  });
+  return { changes, errors, plan, text: renderTerminal(safe, { color: false, width: 200 }) };
+}
+
+const small = smallTalhelper();
+const edited = (from: string, to: string) => replacing(small, talconfig, from, to);
+const reencrypted = (files: Texts, path: string = encryptedEnv) => replacing(files, path, "data:Kq", "data:AA");
+const encrypted = (data: string, type = "str") => `ENC[AES256_GCM,data:${btoa(data)},iv:AAAA,tag:AAAA,type:${type}]`;
+const sopsFile = (text: string) => `${text}sops:\n  mac: ${encrypted("mac")}\n`;
+
+describe("an offline diff of a talhelper repository", () => {
+  test("names an update of Talos, at its line in talenv.yaml", async () => {
+    const { changes, text } = await diff(small, replacing(small, talenv, "v1.11.5", "v1.11.6"));
+
+    expect(changes).toEqual([
+      "m1 machine.install.image talos/talenv.yaml:1",
+      "w1 machine.install.image talos/talenv.yaml:1",
+    ]);
+    expect(text).toMatch(/Talos v?1\.11\.5 → v?1\.11\.6/);
+  });
+
+  test("names the first extension", async () => {
+    const schematic =
+      "worker: { schematic: { customization: { systemExtensions: { officialExtensions: [siderolabs/zfs] } } } }";
+
+    expect((await diff(small, smallTalhelper(schematic))).text).toMatch(/adds the extension \S*zfs/);
+  });
+
+  test("points a generated document to its field", async () => {
+    const newer = replacing(small, talenv, "v1.11.5", "v1.13.5");
+
+    const { changes } = await diff(replacing(newer, talconfig, /^ +nameservers.*/ms, ""), newer);
+
+    expect(changes).toEqual(["w1 ResolverConfig talos/talconfig.yaml:14"]);
+  });
+
+  test("points a template's result to its line in the patch", async () => {
+    const patch = (key: string) =>
+      `machine:\n  sysctls:\n{{- if true }}\n    a: b\n{{- end }}\n    c: {{ .MachineConfig.${key} | upper }}\n`;
+    const files = (key: string) => ({
+      ...smallTalhelper("worker: { patches: ['@./patches/w1.yaml'] }"),
+      "talos/patches/w1.yaml": patch(key),
+    });
+
+    const { changes } = await diff(files("MachineType"), files("MachineNetwork.NetworkHostname"));
+
+    expect(changes).toEqual(["w1 machine.sysctls.c talos/patches/w1.yaml:6"]);
+  });
+
+  test("has a node for each address of a group", async () => {
+    const group = (addresses: string) => edited("10.0.0.2", `${addresses}\n    ignoreHostname: true`);
+
+    const { plan } = await diff(group("10.0.0.2, 10.0.0.3"), group("10.0.0.2, 10.0.0.4"));
+
+    expect(Object.fromEntries(plan.nodes.map(({ node, kind }) => [node.name, kind]))).toEqual({
+      m1: "unchanged",
+      "w1-10.0.0.2": "unchanged",
+      "w1-10.0.0.3": "changed",
+      "w1-10.0.0.4": "changed",
+    });
+  });
+
+  const bundleOfVariables = `${small[talsecret]}`.replace(/^sops:.*/ms, "").replace(/(\w+): ENC.*/g, "$1: $$MY_$1");
+  test.each<[string, Texts]>([
+    ["no bundle", without(small, talsecret)],
+    ["a bundle of unset variables", { ...small, [talsecret]: bundleOfVariables }],
+    ["no env file", without(small, talenv, encryptedEnv)],
+    ["no versions", replacing(small, talconfig, /^talosVersion.*\n.*/m, "#\n#")],
+    ["encrypted versions", replacing(edited("$talosVersion", "$DOMAIN"), talconfig, "$kubernetesVersion", "$VPN_KEY")],
+    ["an old Talos", replacing(small, talenv, /.*/s, "talosVersion: v1.7.6\nkubernetesVersion: v1.30.1")],
+    ["an encrypted address and endpoint", replacing(edited("10.0.0.1:", "$DOMAIN:"), talconfig, "10.0.0.2", "$DOMAIN")],
+    ["an unset image", smallTalhelper("worker: { talosImageURL: factory.talos.dev/installer/$SCHEMATIC }")],
+    ["a JSON patch", smallTalhelper("patches: ['[{ op: add, path: /machine/env, value: { A: b } }]']")],
+    [
+      "a patch that Git ignores",
+      { ...smallTalhelper("patches: ['@./patches/own.yaml']"), ".gitignore": "*patches/own.*" },
+    ],
+  ])("shows only the change, with %s", async (_, files) => {
+    const result = await diff(files, replacing(files, talconfig, "/dev/sdb", "/dev/sdc"));
+
+    expect(result).toMatchObject({ changes: ["w1 machine.install.disk talos/talconfig.yaml:12"], errors: [] });
+  });
+
+  test.each<[string, string, string]>([
+    ["a value", "worker: { nodeLabels: { a: x.$DOMAIN } }", "w1 machine.nodeLabels.a talos/talenv.sops.yaml:1"],
+    ["a key", "worker: { nodeLabels: { $DOMAIN: a } }", "w1 machine.nodeLabels.unknown-domain-"],
+    [
+      "a schematic",
+      "worker: { schematic: { customization: { meta: [{ key: 12, value: $DOMAIN }] } } }",
+      "w1 machine.install.image",
+    ],
+    ["an image", "worker: { talosImageURL: $DOMAIN/installer }", "w1 machine.install.image"],
+  ])("shows a changed secret in %s", async (_, more, change) => {
+    const { changes, errors } = await diff(smallTalhelper(more), reencrypted(smallTalhelper(more)));
+
+    expect(changes).toContainEqual(expect.stringContaining(change));
+    expect(errors).toEqual([]);
+  });
+
+  test("shows a changed secret in a patch that also has a variable", async () => {
+    const patch = (secret: string) => sopsFile(`machine:\n  env:\n    A: ${encrypted(secret)}\n    B: $talosVersion\n`);
+    const files = (secret: string) => ({
+      ...smallTalhelper("worker: { patches: ['@env.sops.yaml'] }"),
+      "talos/env.sops.yaml": patch(secret),
+    });
+
+    const { changes } = await diff(files("old"), replacing(files("new"), talenv, "v1.11.5", "v1.11.6"));
+
+    expect(changes).toEqual(
+      expect.arrayContaining(["w1 machine.env.A talos/env.sops.yaml:3", "w1 machine.env.B talos/talenv.yaml:1"]),
+    );
+  });
+
+  test("shows a change of an encrypted file that is included", async () => {
+    const files = {
+      ...smallTalhelper("inlineManifests: [{ name: a, contents: '@a.sops.yaml' }]"),
+      "talos/a.sops.yaml": talhelperFixture[encryptedEnv] ?? "",
+    };
+
+    const { changes } = await diff(files, reencrypted(files, "talos/a.sops.yaml"));
+
+    expect(changes).toContain("m1 cluster.inlineManifests[0].contents talos/a.sops.yaml:1");
+  });
+
+  test("reads an encrypted talconfig", async () => {
+    const files = (disk: string) => ({
+      [talconfig]: sopsFile(
+        `${small[talconfig]}`.replace(/(?<=: )(m1|10.0.0.1|true|\/dev\/sda)$/gm, (value) =>
+          value === "true" ? encrypted(value, "bool") : encrypted(value.replace("sda", disk)),
+        ),
+      ),
+    });
+
+    const { changes, errors, plan } = await diff(files("sda"), files("sdz"));
+
+    expect({ changes, errors }).toEqual({
+      changes: ["node-1 machine.install.disk talos/talconfig.yaml:9"],
+      errors: [],
+    });
+    expect(plan.nodes[0]?.node).toMatchObject({ role: "controlplane" });
+  });
+
+  test("finds an env file and a bundle in other places, and follows a derived variable", async () => {
+    const files = {
+      ...without(smallTalhelper("worker: { nodeLabels: { a: $DOMAIN, b: $DOMAIN_IP } }"), encryptedEnv, talsecret),
+      "clusterenv.yaml": small[encryptedEnv] ?? "",
+      "talos/generated/talsecret.yaml": small[talsecret] ?? "",
+    };
+    const after = replacing(
+      reencrypted(files, "clusterenv.yaml"),
+      "talos/generated/talsecret.yaml",
+      "id: ENC[AES256_GCM,data:",
+      "id: ENC[AES256_GCM,data:AAAA",
+    );
+
+    const { changes } = await diff(files, after);
+
+    expect(changes.map((change) => change.split(" ")[1])).toEqual([
+      "cluster.id",
+      "machine.nodeLabels.a",
+      "machine.nodeLabels.b",
+      "cluster.id",
+    ]);
+  });
+
+  test("applies the fields of an older talhelper", async () => {
+    const more =
+      "worker:\n  inlinePatch: { machine: { env: { A: b } } }\n  configPatches: [{ op: replace, path: /debug, value: true }]";
+
+    expect((await diff(small, smallTalhelper(more))).changes.toSorted()).toEqual([
+      "w1 debug talos/talconfig.yaml:17",
+      "w1 machine.env talos/talconfig.yaml:16",
+    ]);
+  });
+
+  test.each([
+    ["a missing patch", "worker: { patches: ['@gone.yaml'] }", "talos/gone.yaml: there is no such file"],
+    ["a misspelt field in a patch", "worker: { patches: ['machine: { sysctl: {} }'] }", "sysctl"],
+  ])("reports %s", async (_, more, message) => {
+    expect((await diff(small, smallTalhelper(more))).errors).toEqual([expect.stringContaining(message)]);
+  });
+});
