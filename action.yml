@@ -69,7 +69,7 @@ inputs:
 
 outputs:
   changed:
-    description: "`true` if a node has changes."
+    description: "`true` if a node has changes, or an offline plan lists a changed file."
   nodes:
     description: The nodes with changes, as a JSON array of `<cluster>/<node>`.
   reboot:

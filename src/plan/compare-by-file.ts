@@ -1,11 +1,12 @@
 /** Shows the changed Talos files that the nodes' diffs don't account for, so that no edit passes for "no changes". */
 import type { Cluster } from "../cluster/cluster.ts";
 import { belongsToNeighbor } from "../cluster/neighbors.ts";
-import { templateEnding } from "../config/talos-files.ts";
+import { isTalosFile, mayBeTalosFile, templateEnding } from "../config/talos-files.ts";
 import type { FileDiff } from "../diff/file-diff.ts";
 import { compareFile, type FileChange } from "../diff/files/compare-file.ts";
 import { readFileChanges } from "../diff/files/read-file-changes.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
+import { type Note, UserError } from "../shared/errors.ts";
 import type { PlanRequest } from "./plan-request.ts";
 
 /** What a comparison of nodes has covered. */
@@ -47,6 +48,31 @@ export async function compareByFile(
     if (paths.some(isUnread) || diff.content !== "same") diffs.push(withoutRepeatedNotes(diff, coverage.nodes));
   }
   return [...diffs, ...unreadable.filter(isUnread).map(unreadableFile)];
+}
+
+/** Names the changed Talos files that a live plan hasn't read. Its diff is exact, so they reach no node. */
+export async function noteUnusedFiles(
+  { cluster, files, base, selectors, changedPaths = [] }: PlanRequest,
+  { nodes, read }: Coverage,
+  { signal }: { readonly signal: AbortSignal },
+): Promise<readonly Note[]> {
+  // A node that fails may not have got to its files.
+  if (base !== undefined || !selectsAll(cluster, selectors) || nodes.some(({ kind }) => kind === "invalid")) return [];
+
+  const noteFile = async (file: string): Promise<readonly Note[]> => {
+    const text = await files.read(file, { signal }).catch((error: unknown) => {
+      if (!(error instanceof UserError)) throw error;
+      return "";
+    });
+    if (text === undefined || !isTalosFile(file, text)) return [];
+
+    const message = "No node reads this changed file, so the plan doesn't show it";
+    const hint = "If the nodes should get it, add it to the settings on the default branch.";
+    return [{ code: "file_unused", severity: "warning", message, hint, location: { file } }];
+  };
+
+  const unread = changedPaths.filter((path) => !read.has(path) && !belongsToNeighbor(cluster, path));
+  return (await Promise.all(unread.filter(mayBeTalosFile).map(noteFile))).flat();
 }
 
 function selectsAll({ name }: Cluster, selectors: readonly string[]): boolean {

@@ -5,7 +5,7 @@ import { templateNotes } from "../config/open-render-context.ts";
 import { digestPlan } from "../diff/digest-plan.ts";
 import type { Plan } from "../diff/plan.ts";
 import { createRedactor } from "../redaction/create-redactor.ts";
-import { compareByFile } from "./compare-by-file.ts";
+import { compareByFile, noteUnusedFiles } from "./compare-by-file.ts";
 import { compareWithBase } from "./compare-with-base.ts";
 import { compareWithLive } from "./compare-with-live.ts";
 import { chooseNodes, openOffline, openRevision } from "./open-revision.ts";
@@ -45,16 +45,20 @@ export async function planChanges(
 
   const evidence = compared.map((node) => node.evidence);
   const nodes = compared.map(({ diff }) => diff);
-  const read = new Set(reads.keys());
+  const coverage = { nodes, read: new Set(reads.keys()), isPartial };
   const plan: Plan = {
     cluster: cluster.name,
     revision: files.revision,
     command,
     mode: base === undefined ? "live" : "offline",
     nodes,
-    files: await compareByFile(request, { nodes, read, isPartial }, { signal }),
+    files: await compareByFile(request, coverage, { signal }),
     digest: digestPlan({ revision: files.revision, command, nodes: evidence }),
-    notes: [...templateNotes(cluster, head.context), ...notes],
+    notes: [
+      ...templateNotes(cluster, head.context),
+      ...notes,
+      ...(await noteUnusedFiles(request, coverage, { signal })),
+    ],
   };
 
   // An offline plan's configs may hold placeholders, so they don't leave this function.

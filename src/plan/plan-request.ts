@@ -20,6 +20,8 @@ export interface PlanRequest {
   readonly defaultBranch?: RepositoryFiles;
   /** Marks the changes that `defaultBranch` would make too. */
   readonly marksPending?: boolean;
+  /** The files that a pull request changes. A live plan names the Talos files among them that no node reads. */
+  readonly changedPaths?: readonly string[];
   /** Names, globs, `all`, `controlplane`, `workers`. */
   readonly selectors: readonly string[];
   /** The command in its canonical form, `diff all`; part of the digest. */

@@ -52,6 +52,15 @@ describe.concurrent("action settings and inputs", () => {
     expect(issue.comments[0]?.body).toContain("default branch");
   });
 
+  it("names a changed patch that no node reads in a live plan", async () => {
+    const scene = await start();
+    const issue = openPull(scene, { path: "extra/time.yaml", change: () => "machine:\n  time:\n    disabled: true\n" });
+    const run = await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }));
+    expect(JSON.parse(run.outputs["result"] ?? "")).toMatchObject({
+      plans: [{ mode: "live", notes: [{ code: "file_unused", location: { file: "extra/time.yaml" } }] }],
+    });
+  });
+
   it("shows one comment for each cluster", async () => {
     const scene = await start();
     scene.world.push(scene.repository, "main", { [settings]: twoClusters(scene) });

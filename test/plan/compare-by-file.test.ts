@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { readSettings } from "../../src/cluster/read-settings.ts";
+import { pairClusters } from "../../src/onboarding/init/pair-clusters.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
 import { checkRunOutput } from "../../src/report/plan/check-run-output.ts";
 import { renderComment, renderSummary } from "../../src/report/plan/render-comment.ts";
@@ -116,6 +117,38 @@ describe("an offline plan", () => {
 
     expect(comments).toHaveLength(4);
     expect(Math.max(...[...comments, check.text].map(({ length }) => length))).toBeLessThan(65_536);
+  });
+});
+
+describe("an offline plan without settings", () => {
+  async function plansOf(before: Texts, after: Texts) {
+    const [base, head] = [memoryFiles(before), memoryFiles({ ...before, ...after })];
+    const selectors = ["all"];
+    const pairs = await pairClusters({ base, head }, { selectors, signal });
+    const requests = pairs.map((pair) => ({ ...pair, files: head, base, selectors, command: "diff all" }));
+    return Promise.all(requests.map(async (request) => resultJson((await planChanges(request, {}, { signal })).safe)));
+  }
+
+  test("is only the files if the layout is unknown", async () => {
+    expect(await plansOf({ "a.yaml": sysctl("1") }, { "a.yaml": sysctl("2") })).toMatchObject([
+      { headline: "1 file changes", changed: true, nodes: [], files: [{ path: "a.yaml" }] },
+    ]);
+  });
+
+  test("shows an edit in a branch that no node takes, also if another file changes the nodes", async () => {
+    const branch = (value: string) => `{{ if eq .Node.Host "pear" }}\n${sysctl(value)}{{ end }}\n`;
+    const before = { "topf.yaml": topf("192.0.2.11"), "all/a.yaml.tpl": branch("1"), "all/b.yaml": sysctl("3") };
+
+    expect(await plansOf(before, { "all/a.yaml.tpl": branch("2"), "all/b.yaml": sysctl("4") })).toMatchObject([
+      { headline: "1 of 1 node changes, 1 more file changes", files: [{ path: "all/a.yaml.tpl" }] },
+    ]);
+  });
+
+  test("lists a file for the nearer of two clusters", async () => {
+    const before = { "a/topf.yaml": topf("192.0.2.11"), "b/topf.yaml": topf("192.0.2.12").replace("garden", "yard") };
+    const plans = await plansOf(before, { "b/unused.yaml": sysctl("1") });
+
+    expect(plans.map(({ headline }) => headline)).toEqual(["no changes", "1 file changes"]);
   });
 });
 

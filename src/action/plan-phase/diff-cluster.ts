@@ -14,6 +14,8 @@ interface DiffRequest extends Omit<Selection, "clusters"> {
   readonly cluster: Cluster;
   /** An offline diff says nothing about drift. */
   readonly mustBeLive: boolean;
+  /** The files that the pull request changes, if it is open. */
+  readonly changedPaths: readonly string[];
   /** Called when a node has been read, or rendered in an offline diff. */
   onStarted(): void;
 }
@@ -24,7 +26,7 @@ interface DiffRequest extends Omit<Selection, "clusters"> {
  * @throws UserError if there is no plan. Problems with single nodes are part of the plan.
  */
 export async function diffCluster(
-  { cluster, files, selectors, target, isDetected, baseClusters, mustBeLive, onStarted }: DiffRequest,
+  { cluster, files, selectors, target, isDetected, baseClusters, mustBeLive, changedPaths, onStarted }: DiffRequest,
   { filesAt, signal }: JobRepository,
   connector: Connector,
   log: RunLog,
@@ -43,6 +45,7 @@ export async function diffCluster(
   if (isLive) {
     const live = {
       ...request,
+      changedPaths,
       marksPending: target.pullRequest !== undefined,
       defaultBranch: sha === settingsSha ? undefined : filesAt(settingsSha),
     };

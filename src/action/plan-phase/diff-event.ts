@@ -123,16 +123,17 @@ function defaultPlaces(
 
 async function diffClusters(selection: Selection, placesOf: (cluster: string) => DiffPlaces, job: Job) {
   const { connector, inputs, publisher, repository } = job;
+  const changedPaths = await listChanges(selection, repository, publisher.log);
   const notes = selection.isDetected
     ? noteDetectedSettings(repository, publisher.log)
-    : await noteChangedSettings(selection.target, repository, publisher.log);
+    : noteChangedSettings(changedPaths, repository, publisher.log);
   const diffs: ClusterDiff[] = [];
 
   for (const cluster of selection.clusters) {
     const places = placesOf(cluster.name);
     const diff = async (onStarted: () => void) => {
       try {
-        const request = { ...selection, cluster, mustBeLive: places.driftIssue !== undefined, onStarted };
+        const request = { ...selection, cluster, changedPaths, mustBeLive: places.driftIssue !== undefined, onStarted };
         const result = await diffCluster(request, repository, connector, publisher.log);
         const safe = { ...result.safe, notes: [...result.safe.notes, ...notes] };
 
@@ -175,21 +176,23 @@ function noteDetectedSettings({ settingsPath }: JobRepository, log: RunLog) {
   return [{ code: "settings_detected", severity: "info", message: log.redactor.text(message) } as const];
 }
 
-async function noteChangedSettings(
-  { pullRequest, isMerged }: Target,
-  { github, settingsPath, signal }: JobRepository,
-  log: RunLog,
-) {
-  if (pullRequest === undefined || isMerged) return [];
+/** Lists the files that an open pull request changes, if its diff uses the default branch's settings. */
+async function listChanges({ target, isDetected }: Selection, { github, signal }: JobRepository, log: RunLog) {
+  const { pullRequest, isMerged } = target;
+  if (pullRequest === undefined || isMerged || isDetected) return [];
 
   try {
-    if (!(await listChangedFiles(github, pullRequest, { signal })).includes(settingsPath)) return [];
+    return await listChangedFiles(github, pullRequest, { signal });
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
-    // The diff is correct without the note.
-    log.info(`Cannot check whether the settings changed: ${error.message}`);
+    // The diff is correct without the notes.
+    log.info(`Cannot check which files changed: ${error.message}`);
     return [];
   }
+}
+
+function noteChangedSettings(changedPaths: readonly string[], { settingsPath }: JobRepository, log: RunLog) {
+  if (!changedPaths.includes(settingsPath)) return [];
 
   const message = `This pull request changes ${settingsPath}. Until it is merged, plans use the default branch's settings.`;
   return [{ code: "settings_changed", severity: "info", message: log.redactor.text(message) } as const];
