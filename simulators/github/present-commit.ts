@@ -59,20 +59,42 @@ export function presentChanges(place: RepositoryContext, before: string, after: 
   const changed = [...new Set([...old.keys(), ...now.keys()])]
     .toSorted()
     .filter((path) => old.get(path) !== now.get(path));
-  return changed.map((filename) => {
-    const path = encodeURI(filename);
-    return {
-      sha: (now.get(filename) ?? old.get(filename) ?? "").split(" ")[1] ?? null,
-      filename,
-      status: old.has(filename) ? (now.has(filename) ? "modified" : "removed") : "added",
-      additions: 0,
-      deletions: 0,
-      changes: 0,
-      blob_url: `${repositoryWebUrl(place)}/blob/${after}/${path}`,
-      raw_url: `${repositoryWebUrl(place)}/raw/${after}/${path}`,
-      contents_url: `${repositoryUrl(place)}/contents/${path}?ref=${after}`,
-    };
-  });
+  const renames = findRenames(old, now);
+  const formerPaths = new Set(renames.values());
+
+  return changed
+    .filter((path) => !formerPaths.has(path))
+    .map((filename) => {
+      const path = encodeURI(filename);
+      const newStatus = renames.has(filename) ? "renamed" : "added";
+      const oldStatus = now.has(filename) ? "modified" : "removed";
+      return {
+        sha: (now.get(filename) ?? old.get(filename) ?? "").split(" ")[1] ?? null,
+        filename,
+        status: old.has(filename) ? oldStatus : newStatus,
+        previous_filename: renames.get(filename),
+        additions: 0,
+        deletions: 0,
+        changes: 0,
+        blob_url: `${repositoryWebUrl(place)}/blob/${after}/${path}`,
+        raw_url: `${repositoryWebUrl(place)}/raw/${after}/${path}`,
+        contents_url: `${repositoryUrl(place)}/contents/${path}?ref=${after}`,
+      };
+    });
+}
+
+/** Maps the new path of each moved file to its old one. GitHub also finds files that were moved and edited. */
+function findRenames(old: ReadonlyMap<string, string>, now: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+  const removed = new Map([...old].filter(([path]) => !now.has(path)).map(([path, content]) => [content, path]));
+  const renames = new Map<string, string>();
+  for (const [path, content] of now) {
+    const former = removed.get(content);
+    if (former === undefined || old.has(path)) continue;
+
+    renames.set(path, former);
+    removed.delete(content);
+  }
+  return renames;
 }
 
 /** Maps each path to its mode and object id. */

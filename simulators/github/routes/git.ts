@@ -4,6 +4,7 @@ import { type Answer, type Call, Refusal, type Route, repositoryOf } from "../ro
 import type { Repository } from "../state.ts";
 
 const needs = ["contents=read"];
+const maxComparedFiles = 300;
 
 /** Git objects and commit comparisons. */
 export const gitRoutes: readonly Route[] = [
@@ -100,7 +101,7 @@ function compare(call: Call): Answer {
       behind_by: behind.length,
       total_commits: ahead.length,
       commits: ahead.map((sha) => presentCommit(place, sha)),
-      files: presentChanges(place, mergeBase, after[0] ?? ""),
+      files: presentChanges(place, mergeBase, after[0] ?? "").slice(0, maxComparedFiles),
     },
   };
 }

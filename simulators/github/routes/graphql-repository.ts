@@ -6,7 +6,7 @@ interface Field {
   /** Matches the field with its selection. The first group is its name in the answer. */
   readonly pattern: RegExp;
   readonly needs: string;
-  resolve(repository: Repository, groups: readonly string[], call: Call): unknown;
+  resolve(repository: Repository, groups: readonly string[]): unknown;
 }
 
 const fields: readonly Field[] = [
@@ -14,6 +14,21 @@ const fields: readonly Field[] = [
     pattern: /(\w+): object\(oid: "([0-9a-f]{40})"\) \{ \.\.\. on Blob \{ text \} \}/g,
     needs: "contents=read",
     resolve: ({ objects }, [sha = ""]) => presentBlob(objects.blobs.get(sha)),
+  },
+  {
+    pattern: /(\w+): object\(expression: ("(?:[^"\\]|\\.)*")\) \{ \.\.\. on Blob \{ oid text \} \}/g,
+    needs: "contents=read",
+    resolve: (repository, [expression = ""]) => findBlob(repository, JSON.parse(expression)),
+  },
+  {
+    pattern: /(defaultBranchRef) \{ target \{ oid \} \}/g,
+    needs: "contents=read",
+    resolve: ({ branches, defaultBranch }) => ({ target: { oid: branches.get(defaultBranch) } }),
+  },
+  {
+    pattern: /(pullRequest)\(number: (\d+)\) \{ comments\(first: 100\) \{ totalCount nodes \{ body \} \} \}/g,
+    needs: "pull_requests=read",
+    resolve: ({ issues }, [number]) => presentComments(issues.get(Number(number))?.comments ?? []),
   },
 ];
 
@@ -37,7 +52,7 @@ export function readRepository(call: Call, query: string): object | undefined {
   for (const { pattern, needs, resolve } of fields) {
     const isAllowed = isGranted(call.token, needs);
     for (const [, name = "", ...groups] of selection.matchAll(pattern)) {
-      data[name] = isAllowed ? resolve(repository, groups, call) : null;
+      data[name] = isAllowed ? resolve(repository, groups) : null;
       if (!isAllowed) errors.push(forbidden(name));
     }
   }
@@ -46,6 +61,21 @@ export function readRepository(call: Call, query: string): object | undefined {
 
 function forbidden(field: string): object {
   return { type: "FORBIDDEN", path: ["repository", field], message: "Resource not accessible by integration" };
+}
+
+function presentComments(all: readonly { readonly body: string }[]) {
+  return { comments: { totalCount: all.length, nodes: all.slice(0, 100).map(({ body }) => ({ body })) } };
+}
+
+/** Resolves `<commit>:<path>`, where `HEAD` is the default branch. A folder has none of a blob's fields. */
+function findBlob({ objects, branches, defaultBranch }: Repository, expression: string) {
+  const [, revision = "", path = ""] = /^([^:]*):(.*)$/s.exec(expression) ?? [];
+  const commit = objects.commits.get(branches.get(revision === "HEAD" ? defaultBranch : revision) ?? revision);
+
+  let oid = commit?.tree;
+  for (const part of path.split("/")) oid = objects.trees.get(oid ?? "")?.find(({ name }) => name === part)?.sha;
+  if (oid === undefined) return null;
+  return objects.blobs.has(oid) ? { oid, ...presentBlob(objects.blobs.get(oid)) } : {};
 }
 
 const maxTextBytes = 512_000;

@@ -20,6 +20,7 @@ import type { ClusterDiff } from "./present-diff.ts";
 import { presentDiff, presentFailure } from "./present-diff.ts";
 import type { DiffPlaces } from "./publish-diff.ts";
 import { publishDiff } from "./publish-diff.ts";
+import { screenPullRequest } from "./screen-pull-request.ts";
 import { writeDiffOutputs } from "./write-diff-outputs.ts";
 
 export type DiffTask = CommitTask | (PullRequestCommits & { readonly kind: "pull-request" });
@@ -40,7 +41,10 @@ interface CommitTask {
  */
 export async function diffEvent(task: DiffTask, job: Job): Promise<void> {
   const { inputs, publisher, repository } = job;
-  const target = await pinCommits(task, repository);
+  const screening = task.kind === "pull-request" ? await screenPullRequest(task, job) : undefined;
+  if (screening?.kind === "answered") return;
+
+  const target = await pinCommits(task, repository, screening?.defaultSha);
   const isScheduled = task.kind === "commit" && task.trigger === "schedule";
   const isDrift = inputs.mode === "drift" || (inputs.mode === "auto" && isScheduled);
 
@@ -90,10 +94,10 @@ export async function diffCommand(selection: Selection, job: Job): Promise<Comma
   return { diffs, summary: summaryOf(diffs) };
 }
 
-async function pinCommits(task: DiffTask, repository: JobRepository): Promise<Target> {
+async function pinCommits(task: DiffTask, repository: JobRepository, defaultSha?: string): Promise<Target> {
   const { github, signal } = repository;
   const isDefaultHead = task.kind === "commit" && task.onDefaultBranch;
-  const settingsSha = isDefaultHead ? task.sha : (await readDefaultBranch(github, { signal })).sha;
+  const settingsSha = isDefaultHead ? task.sha : (defaultSha ?? (await readDefaultBranch(github, { signal })).sha);
   if (task.kind === "pull-request") return pullRequestTarget(task, settingsSha, repository);
 
   const readBase = async () => {

@@ -27,15 +27,55 @@ export async function readBranchHead(github: GitHub, name: string, options: GitH
  *
  * @returns `base` if the two histories have no common commit
  */
-export async function readMergeBase(
+export async function readMergeBase(github: GitHub, commits: Commits, options: GitHubCallOptions): Promise<string> {
+  return (await compareCommits(github, commits, options)).mergeBase;
+}
+
+interface Commits {
+  readonly base: string;
+  readonly head: string;
+}
+
+export interface Comparison {
+  readonly mergeBase: string;
+  /** The changed files that the merge base has, and those that the head has. Undefined if GitHub didn't list all. */
+  readonly changed?: { readonly before: readonly string[]; readonly after: readonly string[] };
+}
+
+// GitHub's limit: https://docs.github.com/en/rest/commits/commits#compare-two-commits
+const maxComparedFiles = 300;
+
+const comparisons = new WeakMap<GitHub, Map<string, Comparison>>();
+
+/** Compares the commit `head` with its merge base. Commits never change, so it asks once for each pair. */
+export async function compareCommits(
   github: GitHub,
-  { base, head }: { readonly base: string; readonly head: string },
+  commits: Commits,
   options: GitHubCallOptions,
-): Promise<string> {
+): Promise<Comparison> {
+  const known = comparisons.get(github) ?? new Map<string, Comparison>();
+  comparisons.set(github, known);
+
+  const key = `${commits.base} ${commits.head}`;
+  const comparison = known.get(key) ?? (await readComparison(github, commits, options));
+  // A branch can move, and a commit that GitHub doesn't know yet has no list of files.
+  if (/^[0-9a-f]{40} [0-9a-f]{40}$/.test(key) && comparison.changed) known.set(key, comparison);
+  return comparison;
+}
+
+async function readComparison(github: GitHub, { base, head }: Commits, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.compareCommitsWithBasehead({ ...repo, basehead: `${base}...${head}`, per_page: 1 });
   const response = await awaitApi(call.catch(ignoreStatus(404)), "find the merge base", "contents: read");
-  return response === undefined ? base : response.data.merge_base_commit.sha;
+  if (response === undefined) return { mergeBase: base };
+
+  const { files, merge_base_commit: commit } = response.data;
+  if (files === undefined || files.length >= maxComparedFiles) return { mergeBase: commit.sha };
+
+  const existed = files.filter(({ status }) => status !== "added" && status !== "copied");
+  const before = existed.map(({ filename, previous_filename: previous }) => previous ?? filename);
+  const after = files.filter(({ status }) => status !== "removed").map(({ filename }) => filename);
+  return { mergeBase: commit.sha, changed: { before, after } };
 }
 
 /**

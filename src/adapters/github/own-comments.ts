@@ -70,6 +70,11 @@ export async function hasHiddenComment(
   return ids.some((_, index) => nodes?.[index]?.isMinimized !== false);
 }
 
+/** Returns the key in a comment's marker. That says nothing about who wrote the comment. */
+export function markedKey(body: string): string | undefined {
+  return /^<!-- talos-chatops ((?:[\w.-]|%20)+) \d+ -->/.exec(body)?.[1]?.replaceAll("%20", " ");
+}
+
 function markerStart(key: string): string {
   // Percent-encoding leaves no ">" that could end the HTML comment.
   return `<!-- talos-chatops ${encodeURIComponent(key)} `;

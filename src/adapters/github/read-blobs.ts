@@ -4,12 +4,12 @@
  * It asks GraphQL for blobs by their ids. An archive of the commit could be huge, and would obey the commit's own
  * `export-ignore` and `export-subst`.
  */
-import { blobId } from "../../shared/blob-id.ts";
 import { UserError } from "../../shared/errors.ts";
 import { chooseBatch } from "./choose-batch.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 import type { Tree, TreeEntry } from "./list-tree.ts";
+import { exactText, type QueriedBlob, queryRepository } from "./query-repository.ts";
 
 /** What one connection has read, by blob id. Two commits of a repository share most of it. */
 interface Blobs {
@@ -71,8 +71,7 @@ async function readInBulk(github: GitHub, file: TreeEntry, tree: Tree, options: 
     blobs.turn = done.catch(() => undefined);
     await done.finally(() => blobs.waiting.delete(file));
   }
-  // Decoding a single blob drops the byte order mark too.
-  return blobs.fetched.get(file.sha)?.replace(/^\uFEFF/, "");
+  return blobs.fetched.get(file.sha);
 }
 
 /** Fetches a batch that has this file, unless an earlier one had it or GitHub keeps refusing. */
@@ -85,37 +84,16 @@ async function fetchWith(github: GitHub, file: TreeEntry, tree: Tree, options: G
   const others = blobs.fetchedBytes < maxAheadBytes ? tree.known().filter(isNew) : [];
   const batch = chooseBatch(file, { waiting: [...blobs.waiting].filter(isNew), others, size });
 
-  const texts = await queryTexts(github, batch, options);
-  if (texts === undefined) {
+  const fields = batch.map(({ sha }, index) => `f${index}: object(oid: "${sha}") { ... on Blob { text } }`);
+  const answer = await queryRepository<Readonly<Record<string, QueriedBlob>>>(github, fields, options);
+  if (answer === undefined) {
     blobs.failures += 1;
     return fetchWith(github, file, tree, options);
   }
 
   for (const [index, { sha, bytes }] of batch.entries()) {
-    // GitHub cuts a text at 512,000 bytes, converts other encodings, and has no text for what it takes to be binary.
-    const text = texts[index];
-    const isExact = typeof text === "string" && blobId(text) === sha;
-    blobs.fetched.set(sha, isExact ? text : undefined);
+    blobs.fetched.set(sha, exactText(answer[`f${index}`], sha));
     blobs.fetchedBytes += bytes;
-  }
-}
-
-interface TextsAnswer {
-  readonly repository: Readonly<Record<string, { readonly text?: string | null } | null>>;
-}
-
-/** Returns GitHub's text for each file, or undefined if the query fails. Single calls then say what is wrong. */
-async function queryTexts(github: GitHub, files: readonly TreeEntry[], options: GitHubCallOptions) {
-  const fields = files.map(({ sha }, index) => `f${index}: object(oid: "${sha}") { ... on Blob { text } }`);
-  const query = `query ($owner: String!, $repo: String!) { repository(owner: $owner, name: $repo) { ${fields.join(" ")} } }`;
-
-  try {
-    const { repo } = await openApi(github, options);
-    const answer = await github.query?.<TextsAnswer>(query, repo);
-    return answer && files.map((_, index) => answer.repository[`f${index}`]?.text);
-  } catch {
-    options.signal?.throwIfAborted();
-    return undefined;
   }
 }
 

@@ -3,13 +3,12 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { openRenderContext, type RenderContext } from "../../config/open-render-context.ts";
 import { UserError } from "../../shared/errors.ts";
-import { isLikelyFile } from "../../shared/likely-files.ts";
 import { formatSettings, type Proposal } from "./proposal.ts";
 import { proposeClusters, readProposed } from "./propose-settings.ts";
-import { isCandidate, readTexts } from "./read-texts.ts";
+import { readLikelyTexts } from "./read-likely-texts.ts";
 
-/** In a repository with more candidates, only the likely ones are read. */
-const fewFiles = 200;
+/** The cluster's name in a diff if no layout is found. */
+export const unknownLayoutName = "main";
 
 /**
  * Finds a revision's clusters as `init` does, but asks nothing. A layout that can't be read gives no cluster.
@@ -17,14 +16,11 @@ const fewFiles = 200;
  * The revision may be a fork's. Its recipes are only read, and the clusters are marked as `detected`.
  */
 export async function detectClusters(files: RepositoryFiles, signal: AbortSignal): Promise<readonly Cluster[]> {
-  const all = (await files.list("", { signal })).filter(isCandidate);
-  const paths = all.length > fewFiles ? all.filter(isLikelyFile) : all;
-
   // Rendering reports a broken .minijinja.toml.
   const context =
     (await unlessUnreadable(openRenderContext(files, { signal }))) ??
     (await openRenderContext(files, { signal, templateSettings: "" }));
-  const proposals = await unlessUnreadable(proposeClusters(await readTexts(context, paths), context));
+  const proposals = await unlessUnreadable(proposeClusters(await readLikelyTexts(context), context));
 
   const clusters = await Promise.all(
     (proposals ?? []).map((proposal) => unlessUnreadable(toCluster(proposal, context))),

@@ -8,7 +8,7 @@ import { withNeighbors } from "../../cluster/neighbors.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { mayBeTalosFile } from "../../config/talos-files.ts";
 import { UserError } from "../../shared/errors.ts";
-import { detectClusters } from "./detect-clusters.ts";
+import { detectClusters, unknownLayoutName } from "./detect-clusters.ts";
 import { standsForRole } from "./gen-config/propose-gen-config.ts";
 import { formatSettings } from "./proposal.ts";
 import { readProposed } from "./propose-settings.ts";
@@ -170,7 +170,7 @@ async function withoutLayout(files: RepositoryFiles): Promise<ClusterPair> {
   // Settings must name a base and a node. Neither is ever read.
   const nodes = [{ name: "none", role: undefined, address: undefined }];
   const [read] = await readProposed(
-    formatSettings([{ name: "main", remarks: [], config: { base: "none" }, nodes }]),
+    formatSettings([{ name: unknownLayoutName, remarks: [], config: { base: "none" }, nodes }]),
     files,
   );
   if (read === undefined) throw new Error("the settings lost their cluster");

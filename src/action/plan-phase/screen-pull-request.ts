@@ -1,0 +1,117 @@
+/**
+ * Answers a pull request that changes nothing for Talos, such as most of Renovate's, with five API calls.
+ *
+ * They are the comparison, one overview, the tree, one batch of files and the check run.
+ */
+import { recordCheckRun } from "../../adapters/github/check-run.ts";
+import { compareCommits } from "../../adapters/github/commits.ts";
+import { listOwnComments, markedKey } from "../../adapters/github/own-comments.ts";
+import { type Overview, readOverview } from "../../adapters/github/read-overview.ts";
+import { publishStickyComment } from "../../adapters/github/sticky-comment.ts";
+import { defaultSettingsPath } from "../../cluster/read-settings.ts";
+import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import type { Job } from "../job/open-job.ts";
+import { writeSummary } from "../job/outputs.ts";
+import type { PullRequestCommits } from "../job/repository.ts";
+import { type Changes, findUnaffected, isBelow } from "./find-unaffected.ts";
+import { writeDiffOutputs } from "./write-diff-outputs.ts";
+
+export type Screening =
+  | { readonly kind: "answered" }
+  /** `defaultSha` is the head of the default branch, if that has been read. */
+  | { readonly kind: "needs-diff"; readonly defaultSha?: string };
+
+/** Gives an unrelated pull request its green check. In any doubt, the pull request needs a diff. */
+export async function screenPullRequest(pull: PullRequestCommits, job: Job): Promise<Screening> {
+  const { github, settingsPath, signal } = job.repository;
+  if (!isOfflinePlan(pull, job)) return { kind: "needs-diff" };
+
+  const { mergeBase, changed } = await compareCommits(github, { base: pull.baseSha, head: pull.headSha }, { signal });
+  if (changed === undefined) return { kind: "needs-diff" };
+
+  const files = [...changed.before.map(inCommit(mergeBase)), ...changed.after.map(inCommit(pull.headSha))];
+  const overview = await readOverview(github, { number: pull.number, settingsPath, files }, { signal });
+  if (overview === undefined) return { kind: "needs-diff" };
+
+  const needsDiff = { kind: "needs-diff", defaultSha: overview.defaultSha } as const;
+  const lacksSettings = overview.settings === undefined && settingsPath !== defaultSettingsPath;
+  if (lacksSettings) return needsDiff;
+
+  const sides = openSides({ ...changed, mergeBase, headSha: pull.headSha }, overview, job);
+  const clusters = await findUnaffected({ ...changed, ...sides, settings: overview.settings }, job.inputs, signal);
+  if (clusters === undefined) return needsDiff;
+
+  await answerUnrelated(pull, clusters, overview, job);
+  return { kind: "answered" };
+}
+
+/** A live diff also shows what the nodes lack, whatever the pull request changes. Earlier steps can change `root`. */
+function isOfflinePlan({ fork }: PullRequestCommits, { connector, inputs }: Job): boolean {
+  const mayBeLive = !fork && connector.hasTalosconfig;
+  return !mayBeLive && inputs.mode !== "drift" && inputs.root === undefined;
+}
+
+const inCommit = (sha: string) => (path: string) => `${sha}:${path}`;
+
+/** Opens both commits with the tree of the head alone. The overview has the files in which they differ. */
+function openSides(
+  { before, after, mergeBase, headSha }: Pick<Changes, "before" | "after"> & Record<"mergeBase" | "headSha", string>,
+  { texts }: Overview,
+  { repository: { filesAt } }: Job,
+): Pick<Changes, "base" | "head"> {
+  const head = filesAt(headSha);
+  const readChanged = (sha: string): RepositoryFiles["read"] => {
+    return async (path, options) => texts.get(inCommit(sha)(path)) ?? filesAt(sha).read(path, options);
+  };
+
+  const base: RepositoryFiles = {
+    revision: mergeBase,
+    async read(path, options) {
+      if (before.includes(path)) return readChanged(mergeBase)(path, options);
+      return after.includes(path) ? undefined : head.read(path, options);
+    },
+    async list(directory, options) {
+      const kept = (await head.list(directory, options)).filter(
+        (path) => before.includes(path) || !after.includes(path),
+      );
+      const removed = before.filter((path) => !after.includes(path) && isBelow(directory, path));
+      return [...kept, ...removed].sort();
+    },
+  };
+  return { base, head: { ...head, read: readChanged(headSha) } };
+}
+
+async function answerUnrelated(pull: PullRequestCommits, clusters: readonly string[], overview: Overview, job: Job) {
+  const { inputs, publisher } = job;
+  const title = "No changes for Talos";
+  const summary = `As of ${pull.headSha.slice(0, 7)}, this pull request changes no file that the machine configs are built from.`;
+  publisher.log.info(summary);
+
+  const planKeys = findPlanKeys(overview, clusters);
+  for (const key of inputs.comment ? planKeys : []) {
+    const comment = { number: pull.number, key, parts: [`## ${title}\n\n${summary}\n`] };
+    await publisher.post(async (github, abortable) => {
+      // Anyone can write our marker into a comment.
+      const isOurs = (await listOwnComments(github, comment, abortable)).length > 0;
+      if (isOurs) await publishStickyComment(github, comment, abortable);
+    });
+  }
+
+  // A branch rule can require a cluster's check, so each gets the name that a diff would give it.
+  const names = clusters.length === 0 ? ["talos plan"] : clusters.map((cluster) => `talos plan / ${cluster}`);
+  for (const name of inputs.check ? names : []) {
+    const check = { name, sha: pull.headSha, conclusion: "success", title, summary } as const;
+    await publisher.post((github, abortable) => recordCheckRun(github, check, abortable));
+  }
+
+  await writeSummary(summary);
+  writeDiffOutputs([], publisher);
+  publisher.conclude([]);
+}
+
+/** Lists the plans that earlier commits got. With settings, other jobs may be in charge of other clusters. */
+function findPlanKeys({ comments, settings }: Overview, clusters: readonly string[]): readonly string[] {
+  const keys = new Set(comments.flatMap((body) => markedKey(body) ?? []));
+  const isOwnCluster = (key: string) => settings === undefined || clusters.includes(key.slice("plan ".length));
+  return [...keys].filter((key) => key === "plan" || (key.startsWith("plan ") && isOwnCluster(key)));
+}

@@ -1,0 +1,36 @@
+import { blobId } from "../../shared/blob-id.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
+
+/** A file in a GraphQL answer. It is null if there is none. */
+export type QueriedBlob = { readonly oid?: string; readonly text?: string | null } | null;
+
+/**
+ * Asks GraphQL for fields of the repository, to save REST calls.
+ *
+ * @returns undefined if any part of the query fails. The REST calls then say what is wrong.
+ */
+export async function queryRepository<Fields>(
+  github: GitHub,
+  fields: readonly string[],
+  options: GitHubCallOptions,
+): Promise<Fields | undefined> {
+  const { repo } = await openApi(github, options);
+  const query = `query ($owner: String!, $repo: String!) { repository(owner: $owner, name: $repo) { ${fields.join(" ")} } }`;
+
+  try {
+    return (await github.query?.<{ readonly repository: Fields | null }>(query, repo))?.repository ?? undefined;
+  } catch {
+    options.signal?.throwIfAborted();
+    return undefined;
+  }
+}
+
+/**
+ * Returns a blob's text if it is the exact content for this id, without a byte order mark.
+ *
+ * GitHub cuts a text at 512,000 bytes, converts other encodings, and has no text for what it takes to be binary.
+ */
+export function exactText(blob: QueriedBlob | undefined, id = blob?.oid): string | undefined {
+  const text = blob?.text;
+  return typeof text === "string" && blobId(text) === id ? text.replace(/^\uFEFF/, "") : undefined;
+}

@@ -1,0 +1,58 @@
+/** Reads in one call what it takes to tell whether a pull request needs a diff. */
+import type { GitHub, GitHubCallOptions } from "./connect-github.ts";
+import { exactText, type QueriedBlob, queryRepository } from "./query-repository.ts";
+
+export interface OverviewRequest {
+  readonly number: number;
+  readonly settingsPath: string;
+  /** Files to read, as `<commit>:<path>`. */
+  readonly files: readonly string[];
+}
+
+export interface Overview {
+  /** The head of the default branch. */
+  readonly defaultSha: string;
+  /** The text of the settings in that commit, if it has any. */
+  readonly settings: string | undefined;
+  /** The texts of all comments on the pull request, whoever wrote them. */
+  readonly comments: readonly string[];
+  /** The files that were asked for, unless GitHub didn't return their exact content. */
+  readonly texts: ReadonlyMap<string, string>;
+}
+
+interface Answer {
+  readonly [file: `f${number}`]: QueriedBlob;
+  readonly defaultBranchRef: { readonly target: { readonly oid: string } };
+  readonly settings: QueriedBlob;
+  readonly pullRequest: { readonly comments: { readonly totalCount: number; readonly nodes: { body: string }[] } };
+}
+
+/** Reads the default branch, the comments and some files. Returns undefined if one call can't tell all of it. */
+export async function readOverview(
+  github: GitHub,
+  { number, settingsPath, files }: OverviewRequest,
+  options: GitHubCallOptions,
+): Promise<Overview | undefined> {
+  const blob = (name: string, file: string) =>
+    `${name}: object(expression: ${JSON.stringify(file)}) { ... on Blob { oid text } }`;
+  const fields = [
+    "defaultBranchRef { target { oid } }",
+    `pullRequest(number: ${number}) { comments(first: 100) { totalCount nodes { body } } }`,
+    blob("settings", `HEAD:${settingsPath}`),
+    ...files.map((file, index) => blob(`f${index}`, file)),
+  ];
+
+  const answer = await queryRepository<Answer>(github, fields, options);
+  if (answer === undefined) return undefined;
+
+  const { totalCount, nodes } = answer.pullRequest.comments;
+  const settings = exactText(answer.settings);
+  if (nodes.length < totalCount || (answer.settings !== null && settings === undefined)) return undefined;
+
+  const texts = new Map<string, string>();
+  for (const [index, file] of files.entries()) {
+    const text = exactText(answer[`f${index}`]);
+    if (text !== undefined) texts.set(file, text);
+  }
+  return { defaultSha: answer.defaultBranchRef.target.oid, settings, comments: nodes.map(({ body }) => body), texts };
+}

@@ -1,0 +1,21 @@
+import { isDeepStrictEqual } from "node:util";
+import type { RepositoryFiles } from "../cluster/repository-files.ts";
+import { entriesAt, readData } from "./read-data.ts";
+import { isRecipeFile } from "./read-recipes.ts";
+
+/** Checks whether a changed file has recipes or variables for Talos. The versions of mise's tools don't count. */
+export async function changesTalosRecipe(
+  file: string,
+  { base, head }: Readonly<Record<"base" | "head", RepositoryFiles>>,
+  signal: AbortSignal,
+): Promise<boolean> {
+  if (!isRecipeFile(file)) return false;
+
+  const [before = "", after = ""] = await Promise.all([base.read(file, { signal }), head.read(file, { signal })]);
+  const namesTalos = [file, before, after].some((text) => /talos|talhelper|topf/i.test(text));
+  if (!namesTalos || !file.endsWith(".toml")) return namesTalos;
+
+  const withoutTools = (text: string) =>
+    entriesAt(readData(new Map([[file, text]]), file)).filter(([key]) => key !== "tools");
+  return !isDeepStrictEqual(withoutTools(before), withoutTools(after));
+}
