@@ -133,6 +133,8 @@ export interface Cluster {
 export interface Detection {
   /** The open questions that can make a config wrong. */
   readonly doubts: readonly string[];
+  /** The names that templates use, and that count as unset because the recipe doesn't pass them. */
+  readonly unset?: readonly string[];
   /** The nodes for which the cluster's `config` gives other layers than the recipe. */
   readonly misbuilt?: readonly string[];
   /** The recipe's own settings for minijinja, as the text of a `.minijinja.toml`. */

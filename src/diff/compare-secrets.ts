@@ -1,5 +1,5 @@
 /** Sorts out the secrets that two revisions write differently, although their values may be the same. */
-import { hasPlaceholder } from "../config/placeholder.ts";
+import { isStandIn } from "../config/placeholder.ts";
 import { formatPath, type MapNode, mapScalars, type ScalarNode, scalarsOf } from "../config/tree/config-node.ts";
 import type { MachineConfig } from "../config/tree/machine-config.ts";
 import type { Note } from "../shared/errors.ts";
@@ -33,7 +33,7 @@ export function compareSecrets(head: MachineConfig, base: MachineConfig): Compar
   const rewrites = listRewrites(head, base);
   const encrypted = rewrites.filter((rewrite) => differsOnlyIn(ciphertextHash, rewrite));
   const moved = rewrites.filter((rewrite) => differsOnlyIn(sopsFile, rewrite));
-  const inBundle = rewrites.filter(({ before, after }) => isStandIn(before) !== isStandIn(after));
+  const inBundle = rewrites.filter(({ before, after }) => isStandIn(before.text) !== isStandIn(after.text));
 
   const files = findReencryptedFiles(encrypted, head, base);
   const isReencrypted = ({ before, after }: Rewrite) =>
@@ -59,8 +59,6 @@ function listRewrites(head: MachineConfig, base: MachineConfig): readonly Rewrit
 function differsOnlyIn(part: RegExp, { before, after }: Rewrite): boolean {
   return referencesIn(after).length > 0 && before.text.replace(part, "") === after.text.replace(part, "");
 }
-
-const isStandIn = ({ text }: ScalarNode) => hasPlaceholder(text) && text.includes("://secrets/");
 
 function referencesIn({ text }: ScalarNode): readonly string[] {
   return text.match(/ref\+sops:\/\/[\w./%-]+\?version=\w+/g) ?? [];
@@ -114,7 +112,7 @@ function describeEdited([only, another]: readonly Rewrite[]): readonly Note[] {
 function describeBundle([first]: readonly Rewrite[]): readonly Note[] {
   if (first === undefined) return [];
 
-  const isAdded = isStandIn(first.before);
+  const isAdded = isStandIn(first.before.text);
   return [
     {
       code: "secrets_bundle_moved",

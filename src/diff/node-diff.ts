@@ -73,7 +73,7 @@ export interface ChangedNode {
   /** In an offline diff, this is empty if only the schematic file or the encryption of secrets changes. */
   readonly documents: readonly DocumentDiff[];
   /** Set if only one revision of an offline diff has the node. */
-  readonly presence?: "added" | "removed";
+  readonly presence?: "added" | "removed" | "renamed";
   readonly reboot: RebootForecast;
   readonly isUpgradePending?: boolean;
   /** Only in a diff against a live node. */

@@ -3,9 +3,12 @@
 import type { Cluster } from "../cluster/cluster.ts";
 import type { Desired } from "../config/desire-nodes.ts";
 import type { DesiredNode } from "../config/desired-node.ts";
+import { isStandIn } from "../config/placeholder.ts";
+import { scalarsOf } from "../config/tree/config-node.ts";
+import { alignUnknown } from "../diff/align-unknown.ts";
 import { compareRevisions } from "../diff/compare-revisions.ts";
 import { excuseOldErrors } from "../diff/excuse-old-errors.ts";
-import { alignSecrets, alignUnknown, findStandIn } from "../diff/unknown-values.ts";
+import type { NodeDiff } from "../diff/node-diff.ts";
 import type { ErrorCode, Note, UserError } from "../shared/errors.ts";
 import { listUnknownNames, type UncomparedNode } from "./note-gaps.ts";
 import { type Compared, invalid } from "./open-revision.ts";
@@ -28,7 +31,9 @@ export function compareSides({ name, head, base }: NodeSides, clusters: ClusterS
   if (base?.kind === "failed") {
     const { error } = base;
     if (head === undefined) return { name, cause: "removed", error };
-    return { name, cause: isOwnLimit(error, clusters.base) ? "limit" : "repaired", error };
+
+    const mayBeOurs = isOwnLimit(error, clusters.base) || hasMoreGaps(clusters.base, clusters.head);
+    return { name, cause: mayBeOurs ? "limit" : "repaired", error };
   }
 
   if (head === undefined) return { diff: compareRevisions(undefined, base?.desired), evidence: { name } };
@@ -52,14 +57,14 @@ function isHeadsFault(error: UserError, builtBase: Desired | undefined, clusters
 
   // Only a base that builds shows that the layout was understood.
   const wasUnderstood = baseNodes.some(({ kind }) => kind === "built");
-  return wasUnderstood && !hasNewGaps(head, base);
+  return wasUnderstood && !hasMoreGaps(head, base);
 }
 
-/** Checks whether the head has an unknown value or an open question that the base doesn't have. */
-function hasNewGaps(head: Cluster, base: Cluster): boolean {
+/** Checks whether one side has an unknown value or an open question that the other doesn't have. */
+function hasMoreGaps(side: Cluster, other: Cluster): boolean {
   const gapsOf = (cluster: Cluster) => [...listUnknownNames(cluster), ...(cluster.detected?.doubts ?? [])];
-  const old = gapsOf(base);
-  return gapsOf(head).some((gap) => !old.includes(gap));
+  const shared = gapsOf(other);
+  return gapsOf(side).some((gap) => !shared.includes(gap));
 }
 
 /** A new node isn't to blame for an error that the other nodes had, or if no node shows that the layout is right. */
@@ -74,30 +79,26 @@ function withoutError(note: Note): Note {
   return note.severity === "error" ? { ...note, severity: "warning" } : note;
 }
 
-function compareBoth(written: DesiredNode, oldNode: DesiredNode, cluster: Cluster) {
-  const head = { ...written, notes: excuseOldErrors(written.notes, oldNode.notes) };
-  const base = { ...oldNode, config: alignSecrets(oldNode.config, head.config) };
+function compareBoth(written: DesiredNode, base: DesiredNode, cluster: Cluster): NodeDiff {
+  const head = { ...written, notes: excuseOldErrors(written.notes, base.notes) };
   const diff = compareRevisions(head, base);
   if (diff.kind === "invalid") return diff;
 
   // Whether a value differs from an unknown one is unknown too, so no danger follows from that.
   const known = alignUnknown(base.config, head.config);
   const judged = known === base.config ? diff : compareRevisions(head, { ...base, config: known });
-  const notes = [...("notes" in judged ? judged.notes : []), ...noteBundle(head, oldNode, cluster)];
-  if (head.node.name === base.node.name) return { ...diff, notes };
-
-  const renamed: Note = { code: "node_renamed", severity: "info", message: `Renamed from ${base.node.name}` };
-  return { ...diff, notes: [renamed, ...notes] };
+  const notes = "notes" in judged ? judged.notes : [];
+  return { ...diff, notes: [...notes, ...noteLostBundle(head, base, cluster)] };
 }
 
-/** Reports a secrets bundle that only one side has. Reviewed settings need it for every other command. */
-function noteBundle(head: DesiredNode, base: DesiredNode, { detected }: Cluster): readonly Note[] {
-  const [lost, gained] = [findStandIn(head.config), findStandIn(base.config)];
-  if (Boolean(lost) === Boolean(gained)) return [];
+/** Reviewed settings need the secrets bundle for every other command. Without settings, it may have left Git on purpose. */
+function noteLostBundle(head: DesiredNode, base: DesiredNode, { detected }: Cluster): readonly Note[] {
+  const findStandIn = ({ config }: DesiredNode) =>
+    config.documents.flatMap(({ root }) => scalarsOf(root)).find(({ text }) => isStandIn(text));
+  const standIn = detected || findStandIn(base) ? undefined : findStandIn(head);
+  if (standIn === undefined) return [];
 
-  const code = "bundle_unknown";
-  if (gained) return [{ code, severity: "info", message: "The secrets bundle is new, so secrets weren't compared" }];
-
-  const message = "The secrets bundle is now missing or unreadable, so secrets weren't compared";
-  return [{ code, severity: detected ? "warning" : "error", message, location: lost?.origin }];
+  const message = "Without its secrets bundle, the node's config can't be built";
+  const hint = "Restore the file, or change the settings first.";
+  return [{ code: "secret_missing", severity: "error", message, hint, location: standIn.origin }];
 }

@@ -44,6 +44,9 @@ export function noteGaps(cluster: Cluster): readonly Note[] {
 
   const names = listUnknownNames(cluster);
   if (names.length > 0) messages.push(`Placeholders stand for values that aren't in Git: ${listSome(names)}`);
+
+  const unset = cluster.detected?.unset ?? [];
+  if (unset.length > 0) messages.push(`No value was found for ${listSome(unset)}, so templates see none`);
   return messages.map((message) => ({ code: "layout_gap", severity: "info", message }));
 }
 

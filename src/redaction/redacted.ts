@@ -71,7 +71,7 @@ export type SafeNodeDiff =
   | (SafeNode & {
       readonly kind: "changed";
       readonly documents: readonly SafeDocumentDiff[];
-      readonly presence?: "added" | "removed";
+      readonly presence?: "added" | "removed" | "renamed";
       readonly reboot: SafeReboot;
       readonly image?: SafeImage;
     })

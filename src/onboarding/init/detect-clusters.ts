@@ -29,13 +29,10 @@ export async function detectClusters(files: RepositoryFiles, signal: AbortSignal
 }
 
 async function toCluster({ offline, ...proposal }: Proposal, { files }: RenderContext): Promise<Cluster | undefined> {
-  const config = { ...proposal.config, ...offline?.config };
+  const { config: assumed, ...detected } = offline ?? { config: {}, doubts: proposal.config.todo ?? [] };
+  const config = { ...proposal.config, ...assumed };
   const [cluster] = await readProposed(formatSettings([{ ...proposal, config }]), files);
-  if (cluster === undefined) return undefined;
-
-  const { doubts = config.todo ?? [], templateSettings, misbuilt } = offline ?? {};
-  const detected = { doubts, misbuilt, templateSettings };
-  return { ...cluster, findsNodes: false, secrets: { commands: {} }, detected };
+  return cluster && { ...cluster, findsNodes: false, secrets: { commands: {} }, detected };
 }
 
 /** Returns undefined if the files are at fault. A recipe can also exhaust the stack, or the length of a string. */

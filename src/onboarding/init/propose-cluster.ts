@@ -102,6 +102,7 @@ export function proposeCluster(
     offline: {
       config: { ...values.assumed, todo: [...new Set([...doubts, ...leftovers])] },
       doubts,
+      unset: values.unset,
       misbuilt,
       templateSettings: templateSettingsOf(options, texts),
     },

@@ -72,6 +72,7 @@ export function proposeValues(
   return {
     config: { variables, definitions, definitionFiles: [...new Set(dataFiles.flat())] },
     assumed: { variables: withoutUnset(assumed.variables), definitions: withoutUnset(assumed.definitions) },
+    unset: [...assumed.variables, ...assumed.definitions].flatMap(([name, value]) => (value === undefined ? name : [])),
     byNode,
     questions,
   };

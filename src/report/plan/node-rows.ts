@@ -57,6 +57,7 @@ function configBadge(node: SafeNodeDiff): Badge {
 }
 
 function changedText(node: Extract<SafeNodeDiff, { kind: "changed" }>): string {
+  if (node.presence === "renamed" && countChanges(node) > 0) return `renamed, ${plural(countChanges(node), "change")}`;
   if (node.presence !== undefined) return node.presence;
   if (countChanges(node) > 0) return plural(countChanges(node), "change");
   return node.image === undefined ? "secrets may differ" : "new image";

@@ -37,7 +37,7 @@ export interface NodeResult {
   readonly name: string;
   readonly state: SafeNodeDiff["kind"];
   /** Set if only one revision of an offline diff has the node. */
-  readonly presence?: "added" | "removed";
+  readonly presence?: "added" | "removed" | "renamed";
   readonly role?: string;
   readonly address?: string;
   /** Why the node is unreachable or invalid. */

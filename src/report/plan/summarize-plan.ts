@@ -96,12 +96,13 @@ function offlineParts(plan: SafePlan, counts: Counts): string[] {
   if (counts.changed === 0) return changesText(counts);
 
   const changed = plan.nodes.filter((node) => node.kind === "changed");
-  const edited = changed.filter((node) => node.presence === undefined && countChanges(node) > 0);
+  const isWhole = ({ presence }: (typeof changed)[number]) => presence === "added" || presence === "removed";
+  const edited = changed.filter((node) => !isWhole(node) && countChanges(node) > 0);
   const rebooting = changed.filter(rebootCause);
   const topics = listTopics(plan);
   const saysAll = topics.length > 0 && edited.every(needsUpgrade);
 
-  const presences = (["added", "removed"] as const).flatMap((presence) => {
+  const presences = (["added", "removed", "renamed"] as const).flatMap((presence) => {
     const { length } = changed.filter((node) => node.presence === presence);
     return length === 0 ? [] : [`${plural(length, "node")} ${presence}`];
   });

@@ -1,0 +1,33 @@
+import { hasPlaceholder, isStandIn } from "../config/placeholder.ts";
+import { type ConfigNode, type ConfigPath, mapScalars, type ScalarNode } from "../config/tree/config-node.ts";
+import type { MachineConfig } from "../config/tree/machine-config.ts";
+import { pairDocuments } from "./compare-configs.ts";
+
+/** Gives the base the head's value wherever one of them is unknown. Returns `base` itself if that changes nothing. */
+export function alignUnknown(base: MachineConfig, head: MachineConfig): MachineConfig {
+  const pairs = pairDocuments(base, head);
+  let isChanged = false;
+
+  const documents = base.documents.map((document) => {
+    const root = mapScalars(document.root, (old, path) => {
+      const now = nodeBelow(pairs.get(document)?.root, path);
+      if (now?.kind !== "scalar" || now.text === old.text || ![old, now].some(isUnknown)) return old;
+
+      isChanged = true;
+      return now;
+    });
+    return root.kind === "map" ? { ...document, root } : document;
+  });
+  return isChanged ? { documents } : base;
+}
+
+/** A missing secrets bundle is left to `compareSecrets`. */
+function isUnknown({ text }: ScalarNode): boolean {
+  return hasPlaceholder(text) && !isStandIn(text);
+}
+
+function nodeBelow(node: ConfigNode | undefined, [step, ...rest]: ConfigPath): ConfigNode | undefined {
+  if (step === undefined) return node;
+  if (node?.kind === "list") return nodeBelow(node.items[Number(step)], rest);
+  return node?.kind === "map" ? nodeBelow(node.entries.get(String(step)), rest) : undefined;
+}

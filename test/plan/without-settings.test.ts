@@ -1,0 +1,326 @@
+import { describe, expect, test } from "vitest";
+import { formatPath } from "../../src/config/tree/config-node.ts";
+import { pairClusters } from "../../src/onboarding/init/pair-clusters.ts";
+import { planChanges } from "../../src/plan/plan-changes.ts";
+import { checkRunOutput } from "../../src/report/plan/check-run-output.ts";
+import { renderComment } from "../../src/report/plan/render-comment.ts";
+import { collectNotes } from "../../src/report/plan/summarize-plan.ts";
+import { memoryFiles } from "../support/memory-files.ts";
+
+type Files = Readonly<Record<string, string>>;
+
+const { signal } = new AbortController();
+const selectors = ["all"];
+
+/** Diffs two revisions as the action and the CLI do, and sums up each cluster's plan. */
+async function diffAll(baseTexts: Files, headTexts: Files) {
+  const [base, files] = [memoryFiles(baseTexts, "a".repeat(40)), memoryFiles(headTexts, "b".repeat(40))];
+  const pairs = await pairClusters({ base, head: files }, { selectors, signal });
+
+  const plans = pairs.map((pair) =>
+    planChanges({ ...pair, files, base, selectors, command: "diff all" }, {}, { signal }),
+  );
+  return (await Promise.all(plans)).map(({ safe }) => ({
+    cluster: safe.cluster,
+    conclusion: checkRunOutput(safe, {}).conclusion,
+    comment: renderComment(safe, {}).join(),
+    notes: collectNotes(safe).map(({ note }) => `${note.severity}: ${note.message}`),
+    files: safe.files?.map(({ path }) => path),
+    nodes: safe.nodes.map((node) => {
+      if (node.kind !== "changed") return `${node.name} ${node.kind}`;
+      const paths = node.documents.flatMap(({ changes }) => changes.map(({ path }) => formatPath(path)));
+      return [node.name, node.presence ?? [], paths.filter(Boolean)].flat().join(" ");
+    }),
+  }));
+}
+
+async function diff(base: Files, head: Files) {
+  const [only, ...others] = await diffAll(base, head);
+  expect(others).toEqual([]);
+  if (only === undefined) throw new Error("there is no plan");
+  return only;
+}
+
+function edit(files: Files, path: string, from: string, to: string): Files {
+  expect(files[path]).toContain(from);
+  return { ...files, [path]: files[path]?.replace(from, to) ?? "" };
+}
+
+const without = (files: Files, gone: string): Files =>
+  Object.fromEntries(Object.entries(files).filter(([path]) => path !== gone));
+const moved = (files: Files, from: string, to: string): Files =>
+  Object.fromEntries(Object.entries(files).map(([path, text]) => [path.replace(from, to), text.replaceAll(from, to)]));
+
+const template = "talos/machineconfig.yaml.j2";
+const workerFile = (name: string, address?: string) =>
+  `machine:\n  type: worker\n  network:\n    hostname: ${name}\n` +
+  (address ? `    interfaces: [{ interface: eth0, addresses: [${address}/24] }]\n` : "");
+
+/** Its nodes use DHCP. */
+const jinja: Files = {
+  ".minijinja.toml": 'autoescape = "none"\n',
+  justfile: `apply-node node:
+    minijinja-cli --env ${template} | talosctl apply-config -n {{ node }} -f /dev/stdin -p @talos/nodes/{{ node }}.yaml
+`,
+  [template]: `version: v1alpha1
+machine:
+  token: op://garden/talos/token
+  ca: { crt: op://garden/talos/crt }
+  install:
+    disk: /dev/vda
+    image: ghcr.io/siderolabs/installer:v1.13.4
+  sysctls:
+    swappiness: "10"
+cluster:
+  clusterName: garden
+  controlPlane:
+    endpoint: https://192.0.2.10:6443
+`,
+  "talos/nodes/fig.yaml": workerFile("fig"),
+};
+const withSysctl = (files: Files, path = template) => edit(files, path, 'swappiness: "10"', 'swappiness: "20"');
+const sysctlChange = "fig machine.sysctls.swappiness";
+
+const topfIn = (folder: string, name = "garden"): Files => ({
+  [`${folder}/topf.yaml`]: `clusterName: ${name}
+clusterEndpoint: https://192.0.2.10:6443
+talosVersion: v1.13.4
+kubernetesVersion: v1.35.2
+nodes:
+  - { host: fig, ip: 192.0.2.11, role: control-plane }
+`,
+  [`${folder}/all/base.yaml`]: 'machine:\n  install: { disk: /dev/vda }\n  sysctls:\n    swappiness: "10"\n',
+});
+const topf = topfIn("talos");
+
+describe("a diff without settings asks for nothing that it doesn't need", () => {
+  const withToken = (token: string) => edit(jinja, template, "op://garden/talos/token", token);
+  const withPipe = (files: Files) =>
+    edit(files, "justfile", `minijinja-cli --env ${template}`, `safe get | minijinja-cli ${template} -`);
+  const placeholders = "info: Placeholders stand for values that aren't in Git:";
+  const unfollowed = "info: Cannot follow this part of the recipe: safe get";
+
+  test.each([
+    { name: "an address", base: jinja, notes: [] },
+    {
+      name: "a secret that is piped in",
+      base: withPipe(withToken("{{ join_token }}")),
+      notes: [unfollowed, `${placeholders} join_token`],
+    },
+    {
+      name: "a secret inside piped data",
+      base: withPipe(withToken("{{ vault.machine['join-token'] }}")),
+      notes: [unfollowed, `${placeholders} vault`],
+    },
+    { name: "a variable for envsubst", base: edit(jinja, template, "https://192.0.2.10:6443", "$ENDPOINT"), notes: [] },
+    {
+      name: "a version from the shell",
+      base: edit(jinja, template, "v1.13.4", "{{ ENV.RELEASE }}"),
+      notes: [`${placeholders} RELEASE`],
+    },
+    {
+      name: "a flag that nobody sets",
+      base: edit(jinja, template, "cluster:", "{% if ENV.DEBUG %}\nnonsense: 1\n{% endif %}\ncluster:"),
+      notes: ["info: No value was found for DEBUG, so templates see none"],
+    },
+    {
+      name: "a use for each patch",
+      base: { ...jinja, "talos/spare.yaml": "machine:\n  time: { disabled: true }\n" },
+      notes: ["info: No node uses talos/spare.yaml"],
+    },
+  ])("such as $name", async ({ base, notes }) => {
+    expect(await diff(base, withSysctl(base))).toMatchObject({ conclusion: "success", nodes: [sysctlChange], notes });
+  });
+
+  test("such as topf's talosVersion and secrets bundle", async () => {
+    const base = edit(topf, "talos/topf.yaml", "talosVersion: v1.13.4\n", "");
+    expect(await diff(base, withSysctl(base, "talos/all/base.yaml"))).toMatchObject({
+      conclusion: "success",
+      nodes: [sysctlChange],
+      notes: [expect.stringContaining("has no talosVersion")],
+    });
+  });
+
+  test("it infers a role flag that a program computes", async () => {
+    const computed = edit(jinja, "justfile", "minijinja-cli", "IS_WORKER=$(inventory {{ node }}) minijinja-cli");
+    const branches = '{% if ENV.IS_WORKER == "true" %}\n    swappiness: "10"\n{% endif %}';
+    const base = edit(computed, template, '    swappiness: "10"', branches);
+    expect(await diff(base, withSysctl(base))).toMatchObject({ nodes: [sysctlChange], notes: [] });
+  });
+
+  test("it honours --autoescape", async () => {
+    const recipe = edit(without(jinja, ".minijinja.toml"), "justfile", "--env", "--autoescape none -D disk=vda");
+    const base = edit(recipe, template, "/dev/vda", "/dev/{{ disk }}");
+    const { comment, notes } = await diff(base, edit(base, "justfile", "disk=vda", "disk=vdb"));
+    expect(comment).toMatch(/\n\+ +disk: \/dev\/vdb\n/);
+    expect(notes.join()).not.toContain("autoescape");
+  });
+
+  test("a value that becomes unknown is a change, but no danger", async () => {
+    const { nodes, notes } = await diff(jinja, edit(jinja, template, "192.0.2.10", "{{ ENV.VIP }}"));
+    expect(nodes).toEqual(["fig cluster.controlPlane.endpoint"]);
+    expect(notes.filter((note) => !note.startsWith("info"))).toEqual([]);
+  });
+
+  test.each(["ENV.GPU", "not ENV.GPU"])("an edit behind `if %s` is shown, whichever branch is taken", async (flag) => {
+    const branch = `{% if ${flag} %}\n    hugepages: "1"\n{% endif %}\n    swappiness`;
+    const base = edit(jinja, template, "    swappiness", branch);
+    const { comment } = await diff(base, withSysctl(edit(base, template, 'hugepages: "1"', 'hugepages: "2"')));
+    expect(comment).toMatch(/\n\+.*hugepages: "2"/);
+  });
+});
+
+describe("each side is understood on its own", () => {
+  const two = { ...jinja, "talos/nodes/plum.yaml": workerFile("plum") };
+  const placed = { ...jinja, "talos/nodes/fig.yaml": workerFile("fig", "192.0.2.11") };
+  const withPlum = (files: Files, text: string) => ({
+    ...without(files, "talos/nodes/fig.yaml"),
+    "talos/nodes/plum.yaml": text,
+  });
+  const withPatch = {
+    ...edit(jinja, "justfile", "-p @", "-p @talos/time.yaml -p @"),
+    "talos/time.yaml": "machine:\n  time: { disabled: true }\n",
+  };
+
+  test.each([
+    { name: "an added node", base: jinja, head: two, nodes: ["fig unchanged", "plum added"] },
+    { name: "a removed node", base: two, head: jinja, nodes: ["fig unchanged", "plum removed"] },
+    { name: "a renamed file", base: jinja, head: withPlum(jinja, workerFile("fig")), nodes: ["plum renamed"] },
+    {
+      name: "a new hostname",
+      base: placed,
+      head: withPlum(placed, workerFile("plum", "192.0.2.11")),
+      nodes: ["plum renamed machine.network.hostname"],
+    },
+    {
+      name: "a replaced node",
+      base: placed,
+      head: withPlum(placed, workerFile("plum", "192.0.2.12")),
+      nodes: ["plum added", "fig removed"],
+    },
+    { name: "a new patch in the recipe", base: jinja, head: withPatch, nodes: ["fig machine.time"] },
+    {
+      name: "a moved folder",
+      base: jinja,
+      head: moved(withSysctl(jinja), "talos/", "infra/os/"),
+      nodes: [sysctlChange],
+    },
+    { name: "a renamed cluster", base: topf, head: topfIn("talos", "orchard"), nodes: ["fig cluster.clusterName"] },
+    { name: "the first Talos commit", base: { "README.md": "" }, head: jinja, nodes: ["fig added"] },
+    { name: "a removed cluster", base: topf, head: { "README.md": "" }, nodes: ["fig removed"] },
+  ])("$name shows as what it is", async ({ base, head, nodes }) => {
+    expect(await diff(base, head)).toMatchObject({ conclusion: "success", nodes });
+  });
+
+  test("a move from talhelper to topf compares the nodes' configs", async () => {
+    const talconfig = `clusterName: garden
+endpoint: https://192.0.2.10:6443
+talosVersion: v1.13.4
+kubernetesVersion: v1.35.2
+nodes: [{ hostname: fig, ipAddress: 192.0.2.11, controlPlane: true, installDisk: /dev/vda }]
+`;
+    const { nodes, conclusion } = await diff({ "talos/talconfig.yaml": talconfig }, topf);
+    expect(conclusion).toBe("success");
+    expect(nodes).toEqual([expect.stringMatching(/^fig (?!added).*machine\.sysctls/)]);
+  });
+
+  test("clusters with the same node names keep their own sides", async () => {
+    const base = { ...topfIn("east", "east"), ...topfIn("west", "west") };
+    const head = {
+      ...topfIn("north", "north"),
+      ...withSysctl(topfIn("sunset", "west"), "sunset/all/base.yaml"),
+      ...topfIn("east", "east"),
+    };
+    expect(await diffAll(base, head)).toMatchObject([
+      { cluster: "east", nodes: ["fig unchanged"], files: [] },
+      { cluster: "north", nodes: ["fig added"], files: [] },
+      { cluster: "west", nodes: [sysctlChange], files: [] },
+    ]);
+  });
+
+  test("a move to an unknown layout doesn't pass for a removal", async () => {
+    const head = { "tofu/talos.tf": 'resource "talos_machine_secrets" "garden" {}\n' };
+    expect(await diff(topf, head)).toMatchObject({ nodes: [], files: expect.arrayContaining(["tofu/talos.tf"]) });
+  });
+
+  test("without a known layout, the files are compared", async () => {
+    const base = { "os/talos-patch.yaml": 'machine:\n  sysctls:\n    swappiness: "10"\n' };
+    expect(await diff(base, withSysctl(base, "os/talos-patch.yaml"))).toMatchObject({
+      conclusion: "success",
+      nodes: [],
+      files: ["os/talos-patch.yaml"],
+    });
+  });
+
+  test("a recipe that doubles a text without end is survived", async () => {
+    const script = `a=x\n${'a="$a$a$a$a$a$a$a$a"\n'.repeat(12)}talosctl apply-config -f "$a"\n`;
+    const { conclusion, comment } = await diff(jinja, { ...withSysctl(jinja), "apply.sh": script });
+    expect(conclusion).toBe("success");
+    expect(comment).toMatch(/\n\+.*swappiness: "20"/);
+  });
+
+  test("a detected cluster never gets a live plan", async () => {
+    const files = memoryFiles(topf);
+    const pairs = await pairClusters({ base: files, head: files }, { selectors, signal });
+    const plans = pairs.map(({ cluster }) =>
+      planChanges({ cluster, files, selectors, command: "diff all" }, {}, { signal }),
+    );
+    await expect(Promise.all(plans)).rejects.toThrow("detected cluster");
+  });
+});
+
+describe("red means that the pull request breaks something", () => {
+  const withTypo = (files: Files, key = "sysctl") => edit(files, template, "  install:", `  ${key}: {}\n  install:`);
+  const unparsable = edit(jinja, template, "/dev/vda", "{{ 1 +");
+  const brokenTopf = edit(topf, "talos/topf.yaml", "nodes:", "nodes: [");
+
+  test.each([
+    { name: "a new typo", base: jinja, head: withTypo(jinja) },
+    { name: "a second typo", base: withTypo(jinja), head: withTypo(withTypo(jinja), "kublet") },
+    { name: "a broken template", base: jinja, head: edit(jinja, template, "/dev/vda", "[") },
+    { name: "broken Jinja syntax", base: jinja, head: unparsable },
+    {
+      name: "a broken new node",
+      base: jinja,
+      head: { ...jinja, "talos/nodes/plum.yaml": `${workerFile("plum")}  x: [` },
+    },
+    { name: "a broken topf.yaml", base: topf, head: brokenTopf },
+    { name: "broken template settings", base: jinja, head: { ...jinja, ".minijinja.toml": "autoescape =" } },
+  ])("such as $name", async ({ base, head }) => {
+    expect(await diff(base, head)).toMatchObject({ conclusion: "failure" });
+  });
+
+  test("an error of the base is only a note, also for a new node", async () => {
+    const base = withTypo(jinja);
+    expect(await diff(base, { ...withSysctl(base), "talos/nodes/plum.yaml": workerFile("plum") })).toMatchObject({
+      conclusion: "success",
+      nodes: [sysctlChange, "plum added"],
+      notes: expect.arrayContaining(["info: Already in the base: machine.sysctl is an unknown key"]),
+    });
+  });
+
+  test.each([
+    { name: "both sides are broken", base: unparsable, head: withSysctl(unparsable), note: "on the base either" },
+    { name: "a template is repaired", base: unparsable, head: jinja, note: "This change repairs fig" },
+    { name: "topf.yaml is repaired", base: brokenTopf, head: topf, note: "This change repairs fig" },
+    {
+      name: "a feature of Jinja is missing",
+      base: jinja,
+      head: edit(jinja, template, "version:", "{% macro disk() %}vda{% endmacro %}\nversion:"),
+      note: "talos-chatops can't build fig",
+    },
+    {
+      name: "an unknown value is calculated with",
+      base: jinja,
+      head: edit(jinja, template, '"10"', '"{{ ENV.PAGES | int * 2 }}"'),
+      note: "talos-chatops can't build fig",
+    },
+  ])("the files are compared instead if $name", async ({ base, head, note }) => {
+    expect(await diff(base, head)).toMatchObject({
+      conclusion: "success",
+      nodes: [],
+      files: [expect.stringMatching(/^talos\//)],
+      notes: expect.arrayContaining([expect.stringContaining(note)]),
+    });
+  });
+});
