@@ -77,7 +77,7 @@ export interface ConfigSources {
   readonly definitions: Readonly<Record<string, Definition>>;
   /** Data files of the rendered revision. Their top-level keys are names in templates. */
   readonly definitionFiles?: readonly string[];
-  /** Open questions from `init`. No node renders until they are removed. */
+  /** Open questions from `init`. Until they are removed, only an offline diff works. */
   readonly todo?: readonly string[];
   readonly strict?: boolean;
   /** The patches aren't templates. */

@@ -105,7 +105,7 @@ const config = z.strictObject({
     z.array(path),
     "YAML, JSON, TOML or dotenv files whose top-level keys become names in templates.",
   ),
-  todo: optional(z.array(z.string()), "Open questions from init. No node renders until you remove them."),
+  todo: optional(z.array(z.string()), "Open questions from init. Until you remove them, only an offline diff works."),
   strict: optional(
     z.boolean(),
     "Refuse undefined names in templates (default: from .minijinja.toml, otherwise false).",

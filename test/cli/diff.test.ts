@@ -1,11 +1,12 @@
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { writeFile } from "node:fs/promises";
+import { cp, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { startExampleCluster } from "../../playground/example-cluster.ts";
 import { type ExampleRepository, editFile, exampleRepository } from "../support/example-repository.ts";
 import { runCli, startCli } from "../support/run-cli.ts";
+import { temporaryFolder } from "../support/temporary-folder.ts";
 
 /** A cluster that matches the repository, with a talosconfig on disk. */
 async function startMatching({ root }: ExampleRepository) {
@@ -111,6 +112,32 @@ describe("talos-chatops diff", () => {
       expect(code).toBe(2);
       expect(stdout).toMatch(/-\s*mtu: "?9000"?\n\+\s*mtu: "?8000"?\n/);
     }
+  });
+
+  test("compares a clone without settings as a pull request would", async () => {
+    const root = await temporaryFolder();
+    const git = (...args: string[]) =>
+      execFileSync("git", ["-C", root, "-c", "user.name=t", "-c", "user.email=t@example.com", ...args]);
+    const writePatch = (name: string) =>
+      writeFile(join(root, `talos/all/${name}.yaml`), `machine:\n  sysctls:\n    ${name}: "1"\n`);
+    await cp("examples/topf/talos", join(root, "talos"), { recursive: true });
+    await writeFile(join(root, ".gitignore"), "ignored.yaml\n");
+    git("init", "-q", "-b", "work");
+    git("add", "-A");
+    git("commit", "-qm", "first");
+
+    // Only origin has main, and it is ahead.
+    await writePatch("later");
+    git("add", "-A");
+    git("commit", "-qm", "later");
+    git("update-ref", "refs/remotes/origin/main", "HEAD");
+    git("reset", "-q", "--hard", "HEAD~");
+    await Promise.all(["untracked", "ignored"].map(writePatch));
+
+    const { code, stdout } = await runCli(["diff", "--base", "main"], { directory: root });
+    expect(code).toBe(2);
+    expect(stdout).toMatch(/\+\s*untracked: "1"\n/);
+    expect(stdout).not.toMatch(/later|ignored/);
   });
 
   test("compares with another folder", async () => {

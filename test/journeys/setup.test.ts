@@ -97,6 +97,20 @@ test("diffs only: setup finds the layout, and needs no secret", async () => {
   expect((await changeConfig(scene)).comment).toMatch(shows("mtu", 9000, 1400));
 });
 
+test("diffs only: a fork's new node is detected in the fork's own files", async () => {
+  const scene = await start();
+  const { world, repository } = scene;
+  removeSettings(scene);
+  const workflow = readFileSync("examples/workflows/diff-only.yaml", "utf8");
+  world.push(repository, "main", { ".github/workflows/talos-diff.yaml": workflow });
+
+  const change = () => "machine:\n  type: worker\n  network:\n    hostname: talos-w09\n";
+  const issue = openPull(scene, { head: world.fork(repository, "mallory"), path: "talos/nodes/talos-w09.yaml.j2", change });
+  await trigger(scene, "talos-diff", pullRequestEvent(scene.from, { issue, action: "opened" }));
+  expect(issue.comments[0]?.body).toContain("1 node added");
+  expect(calls(scene)).toBe(0);
+});
+
 test("diffs only: one copied file is enough in a large repository, and reaches no node", async () => {
   const scene = await start();
   removeSettings(scene);

@@ -259,6 +259,11 @@ nodes: [{ hostname: fig, ipAddress: 192.0.2.11, controlPlane: true, installDisk:
     expect(comment).toMatch(/\n\+.*swappiness: "20"/);
   });
 
+  test("a flood of clusters gets one plan", async () => {
+    const head = Object.assign({}, ...Array.from({ length: 21 }, (_, index) => topfIn(`site-${index}`, `site-${index}`)));
+    expect(await diffAll({}, head)).toMatchObject([{ nodes: [] }]);
+  });
+
   test("a detected cluster never gets a live plan", async () => {
     const files = memoryFiles(topf);
     const pairs = await pairClusters({ base: files, head: files }, { selectors, signal });

@@ -10,6 +10,9 @@ import { readLikelyTexts } from "./read-likely-texts.ts";
 /** The cluster's name in a diff if no layout is found. */
 export const unknownLayoutName = "main";
 
+/** Each cluster gets a check and a comment, and a fork can add any number. */
+const maxClusters = 20;
+
 /**
  * Finds a revision's clusters as `init` does, but asks nothing. A layout that can't be read gives no cluster.
  *
@@ -21,10 +24,9 @@ export async function detectClusters(files: RepositoryFiles, signal: AbortSignal
     (await unlessUnreadable(openRenderContext(files, { signal }))) ??
     (await openRenderContext(files, { signal, templateSettings: "" }));
   const proposals = await unlessUnreadable(proposeClusters(await readLikelyTexts(context), context));
+  if (proposals === undefined || proposals.length > maxClusters) return [];
 
-  const clusters = await Promise.all(
-    (proposals ?? []).map((proposal) => unlessUnreadable(toCluster(proposal, context))),
-  );
+  const clusters = await Promise.all(proposals.map((proposal) => unlessUnreadable(toCluster(proposal, context))));
   return clusters.filter((cluster) => cluster !== undefined);
 }
 
