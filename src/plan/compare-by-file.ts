@@ -7,6 +7,7 @@ import { compareFile, type FileChange } from "../diff/files/compare-file.ts";
 import { readFileChanges } from "../diff/files/read-file-changes.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
 import { type Note, UserError } from "../shared/errors.ts";
+import { editsGuessedBranch } from "./edits-guessed-branch.ts";
 import type { PlanRequest } from "./plan-request.ts";
 
 /** What a comparison of nodes has covered. */
@@ -40,8 +41,10 @@ export async function compareByFile(
   const diffs: FileDiff[] = [];
   for (const change of changes) {
     const paths = [change.head, change.base].flatMap((version) => version?.path ?? []);
+    const isUntraced = paths.some((path) => read.has(path) && !traced.has(path));
     const mayBeLost =
-      paths.some((path) => read.has(path) && !traced.has(path)) && mayChangeNoNode(change, coverage.nodes, cluster);
+      (isUntraced && mayChangeNoNode(change, coverage.nodes, cluster)) ||
+      (paths.some((path) => read.has(path)) && editsGuessedBranch(change, cluster));
     if (!paths.some(isUnread) && !mayBeLost) continue;
 
     const diff = await compareFile(change);

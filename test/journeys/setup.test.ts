@@ -105,7 +105,11 @@ test("diffs only: a fork's new node is detected in the fork's own files", async 
   world.push(repository, "main", { ".github/workflows/talos-diff.yaml": workflow });
 
   const change = () => "machine:\n  type: worker\n  network:\n    hostname: talos-w09\n";
-  const issue = openPull(scene, { head: world.fork(repository, "mallory"), path: "talos/nodes/talos-w09.yaml.j2", change });
+  const issue = openPull(scene, {
+    head: world.fork(repository, "mallory"),
+    path: "talos/nodes/talos-w09.yaml.j2",
+    change,
+  });
   await trigger(scene, "talos-diff", pullRequestEvent(scene.from, { issue, action: "opened" }));
   expect(issue.comments[0]?.body).toContain("1 node added");
   expect(calls(scene)).toBe(0);

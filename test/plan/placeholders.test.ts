@@ -8,6 +8,9 @@ import { readFolder, renderFirstNode } from "../support/render-repository.ts";
 
 const { signal } = new AbortController();
 
+const settingsOf = (main: object) =>
+  memoryFiles({ ".github/talos-chatops.yaml": JSON.stringify({ clusters: { main } }) });
+
 const topfFile = (version: string) => `clusterName: garden
 clusterEndpoint: https://192.0.2.10:6443
 talosVersion: ${version}
@@ -49,8 +52,7 @@ describe.each(repositories)("$name", ({ main, files }) => {
   const head = memoryFiles({ ...files, "all/sysctl.yaml": sysctl("20") });
 
   test("an offline plan shows only the change, and has no config that an operation could send", async () => {
-    const settings = memoryFiles({ ".github/talos-chatops.yaml": JSON.stringify({ clusters: { main } }) });
-    const cluster = chooseCluster(await readSettings(settings, { nodesFrom: head }), {});
+    const cluster = chooseCluster(await readSettings(settingsOf(main), { nodesFrom: head }), {});
     const request = { cluster, files: head, base, selectors: ["all"], command: "diff all" };
 
     const { plan, evidence } = await planChanges(request, {}, { signal });
@@ -63,6 +65,36 @@ describe.each(repositories)("$name", ({ main, files }) => {
   test("the config for a node can't be built", async () => {
     await expect(renderFirstNode(head, main)).rejects.toMatchObject({ name: "UserError" });
   });
+});
+
+test("an offline plan fails if the head loses the secrets bundle that the settings need", async () => {
+  const { "talos/secrets.sops.yaml": _, ...others } = readFolder("examples/topf");
+  const [base, files] = [memoryFiles(readFolder("examples/topf")), memoryFiles(others)];
+  const cluster = chooseCluster(
+    await readSettings(settingsOf({ config: { topf: "talos/topf.yaml" } }), { nodesFrom: files }),
+    {},
+  );
+
+  const { safe } = await planChanges({ cluster, files, base, selectors: ["all"], command: "diff all" }, {}, { signal });
+
+  expect(safe.nodes[0]?.notes).toContainEqual(expect.objectContaining({ code: "secret_missing", severity: "error" }));
+});
+
+test("an offline plan needs no answer to the open questions of the settings, unlike a node's config", async () => {
+  const config = { generate, patches: ["sysctl.yaml.j2"], variables: { LEVEL: null }, todo: ["Who uses spare.yaml?"] };
+  const main = { ...generated, config };
+  const files = memoryFiles({ ".minijinja.toml": 'autoescape = "none"', "sysctl.yaml.j2": sysctl("{{ ENV.LEVEL }}") });
+  const cluster = chooseCluster(await readSettings(settingsOf(main)), {});
+
+  const { plan } = await planChanges(
+    { cluster, files, base: files, selectors: ["all"], command: "diff all" },
+    {},
+    { signal },
+  );
+
+  expect(plan.nodes).toMatchObject([{ kind: "unchanged", notes: [] }]);
+  expect(plan.notes.map(({ message }) => message)).toEqual(["Who uses spare.yaml?", expect.stringContaining("LEVEL")]);
+  await expect(renderFirstNode(files, main)).rejects.toMatchObject({ code: "settings_invalid" });
 });
 
 test("a placeholder that is copied into a patch stops the node's config", async () => {

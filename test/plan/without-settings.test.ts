@@ -4,7 +4,7 @@ import { pairClusters } from "../../src/onboarding/init/pair-clusters.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
 import { checkRunOutput } from "../../src/report/plan/check-run-output.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
-import { collectNotes } from "../../src/report/plan/summarize-plan.ts";
+import { collectNotes, isBroken } from "../../src/report/plan/summarize-plan.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 
 type Files = Readonly<Record<string, string>>;
@@ -23,6 +23,7 @@ async function diffAll(baseTexts: Files, headTexts: Files) {
   return (await Promise.all(plans)).map(({ safe }) => ({
     cluster: safe.cluster,
     conclusion: checkRunOutput(safe, {}).conclusion,
+    isBroken: isBroken(safe),
     comment: renderComment(safe, {}).join(),
     notes: collectNotes(safe).map(({ note }) => `${note.severity}: ${note.message}`),
     files: safe.files?.map(({ path }) => path),
@@ -64,8 +65,8 @@ const jinja: Files = {
 `,
   [template]: `version: v1alpha1
 machine:
-  token: op://garden/talos/token
-  ca: { crt: op://garden/talos/crt }
+  token: op://garden/keys/token
+  ca: { crt: op://garden/keys/crt }
   install:
     disk: /dev/vda
     image: ghcr.io/siderolabs/installer:v1.13.4
@@ -94,7 +95,7 @@ nodes:
 const topf = topfIn("talos");
 
 describe("a diff without settings asks for nothing that it doesn't need", () => {
-  const withToken = (token: string) => edit(jinja, template, "op://garden/talos/token", token);
+  const withToken = (token: string) => edit(jinja, template, "op://garden/keys/token", token);
   const withPipe = (files: Files) =>
     edit(files, "justfile", `minijinja-cli --env ${template}`, `safe get | minijinja-cli ${template} -`);
   const placeholders = "info: Placeholders stand for values that aren't in Git:";
@@ -152,7 +153,7 @@ describe("a diff without settings asks for nothing that it doesn't need", () => 
     const recipe = edit(without(jinja, ".minijinja.toml"), "justfile", "--env", "--autoescape none -D disk=vda");
     const base = edit(recipe, template, "/dev/vda", "/dev/{{ disk }}");
     const { comment, notes } = await diff(base, edit(base, "justfile", "disk=vda", "disk=vdb"));
-    expect(comment).toMatch(/\n\+ +disk: \/dev\/vdb\n/);
+    expect(comment).toMatch(/\n\+disk: \/dev\/vdb\n/);
     expect(notes.join()).not.toContain("autoescape");
   });
 
@@ -167,6 +168,7 @@ describe("a diff without settings asks for nothing that it doesn't need", () => 
     const base = edit(jinja, template, "    swappiness", branch);
     const { comment } = await diff(base, withSysctl(edit(base, template, 'hugepages: "1"', 'hugepages: "2"')));
     expect(comment).toMatch(/\n\+.*hugepages: "2"/);
+    expect(await diff(base, withSysctl(base))).toMatchObject({ files: [] });
   });
 });
 
@@ -260,7 +262,10 @@ nodes: [{ hostname: fig, ipAddress: 192.0.2.11, controlPlane: true, installDisk:
   });
 
   test("a flood of clusters gets one plan", async () => {
-    const head = Object.assign({}, ...Array.from({ length: 21 }, (_, index) => topfIn(`site-${index}`, `site-${index}`)));
+    const head = Object.assign(
+      {},
+      ...Array.from({ length: 21 }, (_, index) => topfIn(`site-${index}`, `site-${index}`)),
+    );
     expect(await diffAll({}, head)).toMatchObject([{ nodes: [] }]);
   });
 
@@ -289,16 +294,22 @@ describe("red means that the pull request breaks something", () => {
       base: jinja,
       head: { ...jinja, "talos/nodes/plum.yaml": `${workerFile("plum")}  x: [` },
     },
+    {
+      name: "a file that stops the boot",
+      base: jinja,
+      head: edit(jinja, template, "  install:", "  files: [{ op: create, path: /etc/motd, content: hi }]\n  install:"),
+    },
     { name: "a broken topf.yaml", base: topf, head: brokenTopf },
     { name: "broken template settings", base: jinja, head: { ...jinja, ".minijinja.toml": "autoescape =" } },
   ])("such as $name", async ({ base, head }) => {
-    expect(await diff(base, head)).toMatchObject({ conclusion: "failure" });
+    expect(await diff(base, head)).toMatchObject({ conclusion: "failure", isBroken: true });
   });
 
   test("an error of the base is only a note, also for a new node", async () => {
     const base = withTypo(jinja);
     expect(await diff(base, { ...withSysctl(base), "talos/nodes/plum.yaml": workerFile("plum") })).toMatchObject({
       conclusion: "success",
+      isBroken: false,
       nodes: [sysctlChange, "plum added"],
       notes: expect.arrayContaining(["info: Already in the base: machine.sysctl is an unknown key"]),
     });

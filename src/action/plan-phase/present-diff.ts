@@ -8,7 +8,7 @@ import {
   renderDriftIssue,
   renderSummary,
 } from "../../report/plan/render-comment.ts";
-import { summarizePlan } from "../../report/plan/summarize-plan.ts";
+import { isBroken, summarizePlan } from "../../report/plan/summarize-plan.ts";
 import { renderErrorComment } from "../../report/render-error.ts";
 import type { Inputs } from "../job/inputs.ts";
 import { internalError } from "../job/outputs.ts";
@@ -46,7 +46,7 @@ export function presentDiff(
   { isClean, links }: Publisher,
 ): ClusterDiff {
   const { safe, redactor } = result;
-  const { changed, invalid, unreachable, upgrades, headline, withheld, files, invalidFiles } = summarizePlan(safe);
+  const { changed, invalid, unreachable, upgrades, headline, withheld, files } = summarizePlan(safe);
   const differs = changed + withheld + upgrades + files > 0;
   const mustFail = (failOnChanges && differs) || (failOnUnreachable && unreachable > 0);
   const comment = renderComment(safe, { ...links, ...review });
@@ -66,7 +66,7 @@ export function presentDiff(
   if (differs) drift = "drifted";
   else if (unreachable + invalid > 0) drift = "unknown";
 
-  const failure = mustFail || invalid + invalidFiles > 0 ? `${safe.cluster}: ${headline}` : undefined;
+  const failure = mustFail || isBroken(safe) ? `${safe.cluster}: ${headline}` : undefined;
   return { kind: "planned", result, showsDetails, ...shownTexts, drift, failure };
 }
 

@@ -9,7 +9,7 @@ import { planChanges } from "../../plan/plan-changes.ts";
 import type { SafePlan } from "../../redaction/redacted.ts";
 import { renderTerminal } from "../../report/plan/render-terminal.ts";
 import { resultJson } from "../../report/plan/result-json.ts";
-import { isInvalid, needsUpgrade, summarizePlan } from "../../report/plan/summarize-plan.ts";
+import { isBroken, needsUpgrade, summarizePlan } from "../../report/plan/summarize-plan.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { confirmBranch } from "../../terminal/confirm-branch.ts";
@@ -74,11 +74,11 @@ async function detectPairs(call: CommandCall, revisions: Revisions) {
   });
 }
 
-/** Returns 1 if any node can't be compared or a file is invalid, 2 if one differs, and 0 otherwise. */
+/** Returns 1 if any node can't be compared or something is broken, 2 if one differs, and 0 otherwise. */
 function exitCode(plan: SafePlan): ExitCode {
   const { nodes } = plan;
-  const { files, invalidFiles } = summarizePlan(plan);
-  if (invalidFiles > 0 || nodes.some((node) => node.kind === "unreachable" || isInvalid(node))) return 1;
+  const { files } = summarizePlan(plan);
+  if (isBroken(plan) || nodes.some((node) => node.kind === "unreachable")) return 1;
   return files > 0 || nodes.some((node) => node.kind !== "unchanged" || needsUpgrade(node)) ? 2 : 0;
 }
 

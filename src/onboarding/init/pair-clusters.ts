@@ -4,7 +4,7 @@ import { hasNodes } from "../../cluster/choose-cluster.ts";
 import type { Cluster, NodeEntry } from "../../cluster/cluster.ts";
 import { layerPath } from "../../cluster/discover-nodes.ts";
 import { findChangedFiles } from "../../cluster/find-changed-files.ts";
-import { withNeighbors } from "../../cluster/neighbors.ts";
+import { configPaths } from "../../cluster/neighbors.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { mayBeTalosFile } from "../../config/talos-files.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -57,12 +57,17 @@ export async function pairClusters(revisions: Revisions, options: PairOptions): 
   if (pairs.length === 0) return [await withoutLayout(revisions.head)];
 
   // A file may be left only to a cluster that gets a diff.
-  const clusters = withNeighbors(pairs.map(({ cluster }) => cluster));
-  return choosePairs(
-    pairs.map((pair, index) => ({ ...pair, cluster: clusters[index] ?? pair.cluster })),
-    options,
-  );
+  const withNeighbors = (pair: ClusterPair) => {
+    const neighborPaths = pairs
+      .filter((other) => other !== pair)
+      .flatMap(sidesOf)
+      .flatMap(configPaths);
+    return { ...pair, cluster: { ...pair.cluster, neighborPaths } };
+  };
+  return choosePairs(pairs.map(withNeighbors), options);
 }
+
+const sidesOf = ({ cluster, baseCluster }: ClusterPair) => [cluster, baseCluster];
 
 type Match =
   | { readonly head: Cluster; readonly base?: Cluster }
@@ -153,7 +158,6 @@ function filesOf({ config }: Cluster, node: NodeEntry): readonly string[] {
 }
 
 function choosePairs(pairs: readonly ClusterPair[], { name, selectors }: PairOptions): readonly ClusterPair[] {
-  const sidesOf = ({ cluster, baseCluster }: ClusterPair) => [cluster, baseCluster];
   const named = pairs.filter((pair) => name === undefined || sidesOf(pair).some((side) => side.name === name));
   if (named.length === 0) {
     throw new UserError(`Cannot find cluster ${JSON.stringify(name)} in the repository`, {

@@ -45,6 +45,13 @@ export function isInvalid(node: SafeNodeDiff): boolean {
   return node.kind === "invalid" || (node.kind === "changed" && node.notes.some(isRefusedByTalos));
 }
 
+/** Checks whether a plan fails the job and the CLI. Offline, only what the change breaks is an error, so each one counts. */
+export function isBroken(plan: SafePlan): boolean {
+  const { invalid, invalidFiles } = summarizePlan(plan);
+  const hasError = collectNotes(plan).some(({ note }) => note.severity === "error");
+  return invalid + invalidFiles > 0 || (plan.mode === "offline" && hasError);
+}
+
 /** Checks whether the node's Talos has to be upgraded, or a staged upgrade discarded. */
 export function needsUpgrade(node: SafeNodeDiff): node is SafeNodeDiff & { readonly image: SafeImage } {
   return "image" in node && node.image !== undefined && node.image.upgrade !== "none";

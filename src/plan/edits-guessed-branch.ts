@@ -1,0 +1,31 @@
+import type { Cluster } from "../cluster/cluster.ts";
+import type { FileChange } from "../diff/files/compare-file.ts";
+import { listUnknownNames } from "./note-gaps.ts";
+
+/** Checks whether a template's edit is in an `if` or `for` that an unknown value decides. No node may show it then. */
+export function editsGuessedBranch({ head, base }: FileChange, cluster: Cluster): boolean {
+  const names = new Set([...listUnknownNames(cluster), ...(cluster.detected?.unset ?? [])]);
+  return names.size > 0 && guessedText(head?.text ?? "", names) !== guessedText(base?.text ?? "", names);
+}
+
+/** Joins the blocks whose conditions use one of the names, with all their branches. */
+function guessedText(template: string, names: ReadonlySet<string>): string {
+  const guessed = new Set(names);
+  const usesName = (tag: string) => tag.match(/\w+/g)?.some((word) => guessed.has(word)) ?? false;
+  const open: { readonly start: number; isGuessed: boolean }[] = [];
+  let text = "";
+
+  for (const { 0: tag, 1: word, 2: target = "", index } of template.matchAll(/\{%[-+]?\s*(\w+) *(\w*)[^%]*/g)) {
+    if (word === "set" && usesName(tag)) guessed.add(target);
+    if (word === "if" || word === "for") open.push({ start: index, isGuessed: false });
+
+    const block = open.at(-1);
+    if (block === undefined) continue;
+    if (word === "if" || word === "elif" || word === "for") block.isGuessed ||= usesName(tag);
+    if (word !== "endif" && word !== "endfor") continue;
+
+    open.pop();
+    if (block.isGuessed && !open.some(({ isGuessed }) => isGuessed)) text += template.slice(block.start, index);
+  }
+  return text;
+}
