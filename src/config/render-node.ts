@@ -205,7 +205,7 @@ export function checkInstallSchematic(
       severity: "warning",
       // A full id would be redacted, because it looks like a secret.
       message: `The install image names schematic ${image.schematic.slice(0, 8)}…, but ${schematic.file} gives ${schematic.id.slice(0, 8)}…`,
-      hint: "Write the image with the variable that holds the schematic id.",
+      hint: "Write the new id into the image, or a variable that holds it.",
       location: image.origin ?? { file: schematic.file },
     },
   ];

@@ -16,7 +16,7 @@ const maxQuestions = 4;
 
 /** Says why nodes weren't compared. Nodes with the same reason share a note. */
 export function noteUncompared(nodes: readonly UncomparedNode[]): readonly Note[] {
-  const groups = Map.groupBy(nodes, ({ cause, error }) => `${cause} ${error.message}`);
+  const groups = Map.groupBy(nodes, ({ name, cause, error }) => `${cause} ${error.message.replaceAll(name, "")}`);
   return [...groups.values()].flatMap((group): Note[] => {
     const [first] = group;
     if (first === undefined) return [];

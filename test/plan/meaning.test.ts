@@ -86,6 +86,12 @@ describe("an upgrade of Talos", () => {
     expect(json.nodes[0]?.image).toMatchObject({ upgrade: "version", liveVersion: "v1.13.8" });
   });
 
+  test("doesn't pass for the only change if there are others", async () => {
+    const { check } = await diff({ ...topf({ talosVersion: "v1.13.9" }), ...patch({ sysctls: { "vm.a": "1" } }) });
+
+    expect(check.title).toBe("Talos 1.13.8 → 1.13.9, 3 of 3 nodes change, 3 nodes reboot");
+  });
+
   test("is named in the documents of Talos 1.14", async () => {
     const base = { ...topf({ talosVersion: "v1.14.0" }), "all/disk.yaml": undefined };
 

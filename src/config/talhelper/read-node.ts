@@ -1,9 +1,9 @@
 import type { Role } from "../../cluster/cluster.ts";
 import { renderGoTemplate } from "../../templates/go/render-go-template.ts";
 import { Struct } from "../../templates/go/values.ts";
+import { emptySchematic } from "../images/image-reference.ts";
 import { refusal } from "../remarks.ts";
 import { schematicId } from "../schematic/schematic-id.ts";
-import { emptySchematic } from "../topf/read-topf-layers.ts";
 import { requiredAt } from "../topf/topf-file.ts";
 import { type ConfigNode, mapScalars, nodeAt, scalarAt, scalarsOf, withText } from "../tree/config-node.ts";
 import { encodeYaml } from "../tree/encode-yaml.ts";

@@ -1,4 +1,5 @@
 /** topf.yaml comes in. One node's generated config and its patches go out. */
+
 import type { Cluster, Node } from "../../cluster/cluster.ts";
 import { nodeSources } from "../../cluster/discover-nodes.ts";
 import type { Note } from "../../shared/errors.ts";
@@ -7,6 +8,7 @@ import { type GoValue, Placeholder } from "../../templates/go/values.ts";
 import type { ConfigLayers, DesiredSchematic } from "../desired-node.ts";
 import { generateConfig } from "../generate/generate-config.ts";
 import { readSecretsBundle, type SecretsBundle, standInBundle } from "../generate/secrets-bundle.ts";
+import { emptySchematic } from "../images/image-reference.ts";
 import { nodeVariables } from "../node-variables.ts";
 import type { RenderContext } from "../open-render-context.ts";
 import { hasPlaceholder, placeholder } from "../placeholder.ts";
@@ -29,8 +31,6 @@ import {
   type TopfFile,
   topfError,
 } from "./topf-file.ts";
-
-export const emptySchematic = "376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba";
 
 /** Generates one node's base config from topf.yaml, and reads its schematic and patches. */
 export async function readTopfLayers(

@@ -1,10 +1,10 @@
 /** Converted nodes come in. The texts of topf.yaml, its patches and its schematics go out. */
 import { posix } from "node:path";
 import { isIpAddress } from "../../config/fields/parse-scalar.ts";
+import { emptySchematic } from "../../config/images/image-reference.ts";
 import type { Talconfig } from "../../config/talhelper/talconfig.ts";
 import { hasMark, replaceMarks } from "../../config/talhelper/variables.ts";
 import { talosVersion } from "../../config/talhelper/versions.ts";
-import { emptySchematic } from "../../config/topf/read-topf-layers.ts";
 import { buildMap, buildScalar, type MapData } from "../../config/tree/build-map.ts";
 import { mapScalars, type ScalarNode, scalarAt, withText } from "../../config/tree/config-node.ts";
 import { type ConvertedNode, imageSettings, type Source } from "./convert-node.ts";

@@ -107,7 +107,8 @@ function offlineParts(plan: SafePlan, counts: Counts): string[] {
   const edited = changed.filter((node) => !isWhole(node) && countChanges(node) > 0);
   const rebooting = changed.filter(rebootCause);
   const topics = listTopics(plan);
-  const saysAll = topics.length > 0 && edited.every(needsUpgrade);
+  // An upgrade accounts for one change, that of the install image.
+  const saysAll = edited.every((node) => needsUpgrade(node) && countChanges(node) === 1);
 
   const presences = (["added", "removed", "renamed"] as const).flatMap((presence) => {
     const { length } = changed.filter((node) => node.presence === presence);
