@@ -276,6 +276,16 @@ describe("the notes of an offline diff", () => {
     expect((await diff(patch({ sysctls: { "vm.a": "1" } }), doubtful)).comment).not.toContain("should be");
   });
 
+  test("say once why several nodes weren't compared", async () => {
+    const config = { base: "all/disk.yaml", patches: ["nodes/{node}.yaml"] };
+    const withoutRoles = { "fig-1": { address: "192.0.2.11" }, "fig-2": { address: "192.0.2.12" } };
+
+    const { comment } = await diff({}, {}, { config, nodes: withoutRoles });
+
+    expect(count(comment, "Not compared per node")).toBe(1);
+    expect(comment).toContain("fig-1, fig-2");
+  });
+
   test("say nothing about contacting a node", async () => {
     const { comment } = await diff(topf({ nodes: [...nodes, { ...cp("garden-fig-03", 0), ip: "ref+op://a/b/ip" }] }));
 
