@@ -114,6 +114,7 @@ describe("an offline diff of a talhelper repository", () => {
     ["an old Talos", replacing(small, talenv, /.*/s, "talosVersion: v1.7.6\nkubernetesVersion: v1.30.1")],
     ["an encrypted address and endpoint", replacing(edited("10.0.0.1:", "$DOMAIN:"), talconfig, "10.0.0.2", "$DOMAIN")],
     ["an unset image", smallTalhelper("worker: { talosImageURL: factory.talos.dev/installer/$SCHEMATIC }")],
+    ["a reference for op inject", smallTalhelper(`patches: ['machine: { env: { A: "{{ op://a/b/c }}" } }']`)],
     ["a JSON patch", smallTalhelper("patches: ['[{ op: add, path: /machine/env, value: { A: b } }]']")],
     [
       "a patch that Git ignores",
@@ -139,6 +140,17 @@ describe("an offline diff of a talhelper repository", () => {
 
     expect(changes).toContainEqual(expect.stringContaining(change));
     expect(errors).toEqual([]);
+  });
+
+  test("shows a changed secret in an env file that is a Kubernetes Secret", async () => {
+    const files = (secret: string) => ({
+      ...smallTalhelper("worker: { nodeLabels: { a: $SITE } }"),
+      [encryptedEnv]: sopsFile(`kind: Secret\nstringData:\n  SITE: ${encrypted(secret)}\n`),
+    });
+
+    expect((await diff(files("old"), files("new"))).changes).toEqual([
+      "w1 machine.nodeLabels.a talos/talenv.sops.yaml:3",
+    ]);
   });
 
   test("shows a changed secret in a patch that also has a variable", async () => {

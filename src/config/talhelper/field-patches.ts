@@ -7,7 +7,7 @@ import { includeFile } from "./include-file.ts";
 import { linkDocuments } from "./link-documents.ts";
 import type { TalhelperNode } from "./read-node.ts";
 import type { Patch, PatchScope } from "./read-patch.ts";
-import { renderActions } from "./render-actions.ts";
+import { hasAction, renderActions } from "./render-actions.ts";
 import { entriesOf, flagAt, type Talconfig, talconfigItemsAt } from "./talconfig.ts";
 import { mark } from "./variables.ts";
 import { versionContract } from "./versions.ts";
@@ -139,7 +139,7 @@ function rendered(key: string, node: TalhelperNode, talconfig: Talconfig): MapDa
   if (map === undefined) return {};
 
   const result = mapScalars(map, (value) => {
-    if (!value.text.includes("{{")) return value;
+    if (!hasAction(value.text)) return value;
     return withText(value, renderActions(value.text, value.origin ?? talconfig, node, talconfig).text);
   });
   return entriesOf(result);

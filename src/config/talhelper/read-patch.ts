@@ -6,7 +6,7 @@ import { type ConfigNode, mapScalars, type Origin, type ScalarNode, withText } f
 import { parseYaml } from "../tree/parse-yaml.ts";
 import { isIgnored } from "./is-ignored.ts";
 import type { TalhelperNode } from "./read-node.ts";
-import { renderActions } from "./render-actions.ts";
+import { hasAction, renderActions } from "./render-actions.ts";
 import { splitComments } from "./split-comments.ts";
 import { isEncrypted, readTalhelperFile, type Talconfig } from "./talconfig.ts";
 import { hasMark } from "./variables.ts";
@@ -93,8 +93,7 @@ function startOfText({ origin }: ScalarNode, { file }: Talconfig): Start {
 type Start = Origin & { readonly line: number };
 
 function render(text: string, start: Start, node: TalhelperNode, talconfig: Talconfig) {
-  const hasActions =
-    text.includes("{{") && splitComments(text).some((part) => !part.isComment && part.text.includes("{{"));
+  const hasActions = hasAction(text) && splitComments(text).some((part) => !part.isComment && hasAction(part.text));
   return hasActions ? renderActions(text, start, node, talconfig) : asWritten(text, start);
 }
 
@@ -106,7 +105,7 @@ function asWritten(text: string, { file, line }: Start) {
 function expandScalar(value: ScalarNode, node: TalhelperNode, talconfig: Talconfig): ScalarNode {
   const { variables } = talconfig;
   const origin = value.origin ?? { file: talconfig.file };
-  const rendered = value.text.includes("{{") ? renderActions(value.text, origin, node, talconfig) : value;
+  const rendered = hasAction(value.text) ? renderActions(value.text, origin, node, talconfig) : value;
   const text = variables.withPlainValues(variables.markText(rendered.text, origin));
   return text === value.text ? value : withText(value, text);
 }

@@ -10,6 +10,9 @@ import { hasMark } from "./variables.ts";
 /** An action that only prints a field or a text. */
 const simpleAction = /\{\{-?\s*(\.[.\w]+|(env\s+)?"[^"]*"|`[^`]*`)\s*-?\}\}/g;
 
+/** Checks whether a text has a template action. 1Password's `{{ op://… }}` is a secret reference instead. */
+export const hasAction = (text: string): boolean => /\{\{(?! *op:\/\/)/.test(text);
+
 /**
  * Renders the Go template actions in a text, and returns the origin of each line.
  *

@@ -5,7 +5,7 @@ import { parseTalenv } from "../../cluster/talenv.ts";
 import { placeholder } from "../placeholder.ts";
 import { type RemarkLocation, type Remarks, refusal } from "../remarks.ts";
 import { type SopsFile, sopsVersionOf } from "../sops/sops-file.ts";
-import { childrenOf, type Origin, type ScalarNode } from "../tree/config-node.ts";
+import type { ConfigNode, Origin, ScalarNode } from "../tree/config-node.ts";
 import { splitComments } from "./split-comments.ts";
 
 /** Takes the place of the environment that talhelper runs in. The real one is never read while rendering. */
@@ -62,13 +62,16 @@ export class Variables {
     this.remarks = remarks;
   }
 
+  /** Reads an encrypted env file. As dotenv has no nesting, a key at any depth is a variable. */
   readEncrypted({ file, documents }: SopsFile): void {
-    for (const [name, node] of documents.flatMap((root) => [...childrenOf(root)])) {
-      if (node.kind !== "scalar" || !/^[\w.]+$/.test(String(name))) throw notVariable(node);
-      const isPlain = !/^ENC\[|[$\\]/.test(node.text);
-      if (isPlain) this.known.set(String(name), { kind: "plain", text: node.text, origin: node.origin });
-      else this.addEncrypted(String(name), file, String(name), node);
-    }
+    const read = (node: ConfigNode, path: readonly string[]): void => {
+      const name = path.at(-1) ?? "";
+      if (node.kind === "map") for (const [key, child] of node.entries) read(child, [...path, key]);
+      else if (node.kind === "list" || !/^[\w./]+$/.test(path.join("/"))) throw notVariable(node);
+      else if (/^ENC\[|[$\\]/.test(node.text)) this.addEncrypted(name, file, path.join("/"), node);
+      else this.known.set(name, { kind: "plain", text: node.text, origin: node.origin });
+    };
+    for (const root of documents) read(root, []);
   }
 
   addEncrypted(name: string, file: string, path: string, node: ScalarNode): void {

@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { runCli } from "../../support/run-cli.ts";
+import { smallTalhelper, talconfig } from "../../support/talhelper-repository.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
 const path = ".github/talos-chatops.yaml";
@@ -59,6 +60,18 @@ describe("talos-chatops init", () => {
       code: 1,
       stdout: expect.stringContaining("SITE"),
     });
+  });
+
+  test("proposes a talconfig as it is, and lists only the variables that no env file sets", async () => {
+    const patch = "machine: { env: { A: $DOMAIN, B: $PROXY_TOKEN } } # not $OTHER";
+    const directory = await temporaryFolder({ ...smallTalhelper("patches: ['@./env.yaml']"), "talos/env.yaml": patch });
+
+    const { stdout } = await runCli(["init", "--json"], { directory });
+
+    expect(JSON.parse(stdout)).toMatchObject({ complete: true });
+    expect(await readFile(join(directory, ".github/talos-chatops.yaml"), "utf8")).toContain(
+      `config:\n      talhelper: ${talconfig}\n    secrets:\n      environment: [ PROXY_TOKEN ]\n`,
+    );
   });
 
   test("says what it looked for in a repository of another kind", async () => {
