@@ -139,6 +139,8 @@ export interface Detection {
   readonly misbuilt?: readonly string[];
   /** The recipe's own settings for minijinja, as the text of a `.minijinja.toml`. */
   readonly templateSettings?: string;
+  /** The file that calls `talosctl gen config`. Its options and inline patches are shown as coming from there. */
+  readonly recipeFile?: string;
 }
 
 export interface BucketSettings {

@@ -18,7 +18,8 @@ export function belongsToNeighbor(cluster: Cluster, path: string): boolean {
 
 /** Lists the files and patterns that a cluster's settings name. */
 export function configPaths({ config, nodes }: Cluster): readonly string[] {
-  const patterns = [config.base, config.schematic ?? [], ...config.patches.map(({ path }) => path)].flat();
+  const patches = [...config.patches, ...nodes.flatMap((node) => node.patches ?? [])];
+  const patterns = [config.base, config.schematic ?? [], ...patches.map(({ path }) => path)].flat();
   const paths = patterns.flatMap((pattern) =>
     nodes.map(({ name, fileName = name }) => pattern.replaceAll("{node}", fileName)),
   );

@@ -118,7 +118,7 @@ async function readLayers(cluster: Cluster, node: Node, context: RenderContext):
   if (generate) {
     const scope = { node: { ...node, schematic: schematic?.id ?? "" }, cluster: { name: cluster.name } };
     const { generateBase } = await import("./generate/generate-base.ts");
-    base = await generateBase(generate, scope, context);
+    base = await generateBase(generate, scope, context, cluster.detected?.recipeFile);
   } else {
     base = parseBase(file, await render(file));
   }
@@ -179,7 +179,7 @@ async function renderSchematic(
 
 async function renderLayer(cluster: Cluster, layer: PatchLayer, node: Node, render: Render, context: RenderContext) {
   const file = nodePath(layer.path, cluster, node);
-  if (layer.inline !== undefined) return parsePatch(layer.inline, { file });
+  if (layer.inline !== undefined) return parseInline(layer.inline, cluster.detected?.recipeFile ?? file);
 
   const source = await context.files.read(file, context);
   if (source === undefined && layer.optional) return undefined;
@@ -187,6 +187,11 @@ async function renderLayer(cluster: Cluster, layer: PatchLayer, node: Node, rend
 
   const { text, origins } = await render(file);
   return parsePatch(text, { file, origins });
+}
+
+/** Parses an inline patch. Its line numbers aren't those of the file, so it keeps none. */
+function parseInline(text: string, file: string) {
+  return parsePatch(text, { file, origins: text.split("\n").map(() => ({ file })) });
 }
 
 /**

@@ -8,15 +8,16 @@ import type { MachineConfig } from "../tree/machine-config.ts";
 import { generateConfig } from "./generate-config.ts";
 import { readSecretsBundle } from "./secrets-bundle.ts";
 
-/** Generates a node's base config from `config.generate`, after rendering the templates in its options. */
+/** Generates a node's base config from `config.generate`, after rendering the templates in its options. `file` has these options. */
 export async function generateBase(
   { secretsBundle, additionalSans, ...options }: GenerateSettings,
   scope: VariableScope & { readonly node: { readonly role: Role } },
   context: RenderContext,
+  file = defaultSettingsPath,
 ): Promise<MachineConfig> {
   const variables = { installDisk: "/dev/sda", ...options };
   const { environment: values } = await nodeVariables({ variables, definitions: {} }, scope, context);
-  const origin = { file: defaultSettingsPath };
+  const origin = { file };
   const option = (name: keyof typeof variables) => buildScalar(values[name] ?? "", origin);
 
   return generateConfig({

@@ -9,7 +9,7 @@ import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { mayBeTalosFile } from "../../config/talos-files.ts";
 import { UserError } from "../../shared/errors.ts";
 import { detectClusters, unknownLayoutName } from "./detect-clusters.ts";
-import { standsForRole } from "./gen-config/propose-gen-config.ts";
+import { keepComparable } from "./gen-config/keep-comparable.ts";
 import { formatSettings } from "./proposal.ts";
 import { readProposed } from "./propose-settings.ts";
 
@@ -47,7 +47,7 @@ export async function pairClusters(revisions: Revisions, options: PairOptions): 
 
   const pairs: ClusterPair[] = [];
   for (const match of matchClusters(heads, bases)) {
-    const pair = await completePair(match, revisions, signal);
+    const pair = await withComparableNodes(await completePair(match, revisions, signal), revisions, signal);
     const isTaken = pairs.some(({ cluster }) => cluster.name === pair.cluster.name);
     const name = isTaken ? `${pair.cluster.name}-${pairs.length + 1}` : pair.cluster.name;
     if (pair.cluster.nodes.length + pair.baseCluster.nodes.length > 0)
@@ -121,6 +121,12 @@ async function completePair(match: Match, revisions: Revisions, signal: AbortSig
   return { cluster, baseCluster };
 }
 
+async function withComparableNodes(pair: ClusterPair, revisions: Revisions, signal: AbortSignal): Promise<ClusterPair> {
+  const head = { cluster: pair.cluster, paths: new Set(await revisions.head.list("", { signal })) };
+  const base = { cluster: pair.baseCluster, paths: new Set(await revisions.base.list("", { signal })) };
+  return { cluster: keepComparable(head, base), baseCluster: keepComparable(base, head) };
+}
+
 /** Finds out why the other revision lacks a cluster: it is broken there, not understood, or really absent. */
 async function findOtherSide(cluster: Cluster, own: RepositoryFiles, other: RepositoryFiles, signal: AbortSignal) {
   const { config } = cluster;
@@ -144,8 +150,9 @@ async function withoutOverlooked(cluster: Cluster, other: Cluster, otherFiles: R
   const hasOwnFiles = ({ patches = cluster.config.patches }: NodeEntry) =>
     patches.some(({ path, optional }) => !optional && path.includes("{node}"));
   const isOverlooked = (node: NodeEntry) =>
+    hasOwnFiles(node) &&
     !other.nodes.some(({ name }) => name === node.name) &&
-    (standsForRole(node) || (hasOwnFiles(node) && filesOf(cluster, node).every((path) => paths.has(path))));
+    filesOf(cluster, node).every((path) => paths.has(path));
   return { ...cluster, nodes: cluster.nodes.filter((node) => !isOverlooked(node)) };
 }
 

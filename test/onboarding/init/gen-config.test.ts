@@ -4,7 +4,11 @@ import { parse, parseAllDocuments } from "yaml";
 import { openRenderContext } from "../../../src/config/open-render-context.ts";
 import { renderNode } from "../../../src/config/render-node.ts";
 import { encodeMachineConfig } from "../../../src/config/tree/machine-config.ts";
+import { pairClusters } from "../../../src/onboarding/init/pair-clusters.ts";
 import { proposeSettings, readProposed } from "../../../src/onboarding/init/propose-settings.ts";
+import { planChanges } from "../../../src/plan/plan-changes.ts";
+import { checkRunOutput } from "../../../src/report/plan/check-run-output.ts";
+import { renderComment } from "../../../src/report/plan/render-comment.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
 
 type Files = Record<string, string>;
@@ -299,6 +303,101 @@ test.each<[string, Files]>([
   ["two clusters share a folder", { ...patches("all"), ...script(genAll, genAll.replace("orchard", "meadow")) }],
   ["the command has no patches", { ...patches("all"), ...script(gen) }],
   ["nothing points to talosctl", patches("common")],
+  [
+    "the patches are for kustomize",
+    { "apps/web/patches/common.yaml": "- {op: remove, path: /spec/a}", ...script(gen) },
+  ],
 ])("proposeSettings() proposes nothing if %s", async (_, files) => {
   await expect(propose(files)).rejects.toMatchObject({ code: "layout_unknown" });
+});
+
+test("proposeSettings() guesses no second cluster from patches next to another layout", async () => {
+  const text = await propose({ ...twoNodes, "cluster/talconfig.yaml": "clusterName: meadow\n" });
+
+  expect(Object.keys(parse(text).clusters)).toEqual(["meadow"]);
+});
+
+describe("a diff without settings", () => {
+  async function diff(baseTexts: Files, changes: Files) {
+    const base = memoryFiles(baseTexts, "a".repeat(40));
+    const files = memoryFiles({ ...baseTexts, ...changes }, "b".repeat(40));
+    const [pair] = await pairClusters({ base, head: files }, { selectors: ["all"], signal });
+    if (pair === undefined) throw new Error("there is no cluster");
+
+    const { safe } = await planChanges(
+      { ...pair, files, base, selectors: ["all"], command: "diff all" },
+      {},
+      { signal },
+    );
+    return {
+      conclusion: checkRunOutput(safe, {}).conclusion,
+      comment: renderComment(safe, {}).join(),
+      nodes: safe.nodes.map((node) => `${node.name} ${(node.kind === "changed" && node.presence) || node.kind}`),
+      files: safe.files?.map(({ path }) => path) ?? [],
+    };
+  }
+
+  const swappiness = (value: number) => ({
+    "talos/patches/all.yaml": `machine:\n  sysctls:\n    vm.swappiness: "${value}"\n`,
+  });
+
+  test("shows a changed patch for each role, and asks for no secrets bundle", async () => {
+    const result = await diff(
+      { ...swappiness(10), ...script(`${genAll} --with-secrets secrets.yaml`) },
+      swappiness(20),
+    );
+
+    expect(result).toMatchObject({
+      conclusion: "success",
+      nodes: ["control-plane changed", "worker changed"],
+      files: [],
+    });
+    expect(result.comment).toContain('+vm.swappiness: "20"');
+    expect(result.comment).not.toMatch(/bundle|\.invalid/);
+  });
+
+  test("shows a version bump in the script, with the script as its source", async () => {
+    const bump = (version: string) => script(`${genAll} --kubernetes-version ${version}`);
+    const { comment } = await diff({ ...twoNodes, ...bump("1.35.1") }, bump("1.35.2"));
+
+    expect(comment).toContain("kubelet:v1.35.2");
+    expect(comment).toContain("@@ talos/generate.sh");
+  });
+
+  test("shows a patch that the script now passes", async () => {
+    const head = script(`${genAll} --config-patch-worker @patches/gpu.yaml`);
+    const { nodes } = await diff({ ...twoNodes, ...patches("gpu"), ...script(genAll) }, head);
+
+    expect(nodes).toEqual(["cp1 unchanged", "w1 changed"]);
+  });
+
+  test("adds no nodes for the first patch of a role", async () => {
+    const result = await diff(script(gen), { ...swappiness(10), ...script(genAll) });
+
+    expect(result).toMatchObject({ nodes: [], files: ["talos/patches/all.yaml"] });
+  });
+
+  test("doesn't add a node just because its role is now known", async () => {
+    const { nodes } = await diff(
+      { ...twoNodes, ...patches("nodes/elm"), ...script(genAll) },
+      { ...patches("gpu"), ...script(`${genAll} --config-patch @patches/gpu.yaml`, "WORKERS=elm") },
+    );
+
+    expect(nodes).toEqual(["cp1 changed", "w1 changed"]);
+  });
+
+  test("doesn't remove a patch's fields because it is now encrypted", async () => {
+    const result = await diff(
+      { ...patches("all", "vpn"), ...script(`${genAll} --config-patch @patches/vpn.yaml`) },
+      { "talos/patches/vpn.yaml": `${patch("secret")}sops: {}\n` },
+    );
+
+    expect(result).toMatchObject({ nodes: [], files: ["talos/patches/vpn.yaml"] });
+  });
+});
+
+test("readSettings() refuses a node's patches together with topf", async () => {
+  const text = "clusters: {main: {config: {topf: topf.yaml}, nodes: {ash: {patches: [a.yaml]}}}}";
+
+  await expect(readProposed(text, memoryFiles({}))).rejects.toThrow(/together with topf/);
 });

@@ -3,9 +3,10 @@ import { posix } from "node:path";
 import type { Role } from "../../../cluster/cluster.ts";
 import { compareNames } from "../../../cluster/discover-nodes.ts";
 import { namePattern } from "../../../cluster/settings-schema.ts";
+import { talosFileKind } from "../../../config/talos-files.ts";
 import { isReadable } from "../../../recipes/follow-talosctl.ts";
 import { type Texts, writtenRole } from "../../../recipes/trace.ts";
-import { isLayer, stemOf } from "../find-layouts.ts";
+import { stemOf } from "../find-layouts.ts";
 
 export interface NodePatches {
   readonly name: string;
@@ -34,11 +35,11 @@ export function roleIn(text: string): Role | undefined {
 /** Checks whether a file is a patch that talosctl can read: not a template, an example or a complete config. */
 export function isPatch(file: string, text = ""): boolean {
   if (/example|sample|template/i.test(posix.basename(file))) return false;
-  if (file.endsWith(".json")) return /"path": *"\/(machine|cluster)\/|^\{\s*"(machine|cluster)":/.test(text);
+  if (!/\.(ya?ml|json)$/.test(file) || talosFileKind(file, text) !== "config") return false;
 
   const isComplete = /^ +(ca|token):/m.test(text) && /^version: *["']?v1alpha1/m.test(text);
   const isTemplate = /^\s*(%\{|\{%|\{\{)/m.test(text) && !/^\s*contents?: *[|>]/m.test(text);
-  return /\.ya?ml$/.test(file) && isLayer(file, text) && isReadable(text) && !isComplete && !isTemplate;
+  return isReadable(text) && !isComplete && !isTemplate;
 }
 
 /** Returns a patch's name without the word "patch": `cp1` for `cp1.patch.yaml`. */

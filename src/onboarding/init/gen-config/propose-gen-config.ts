@@ -1,11 +1,11 @@
 /** The repository's files in, settings for its clusters that `talosctl gen config` builds out. */
 import { posix } from "node:path";
-import type { NodeEntry } from "../../../cluster/cluster.ts";
 import { namePattern } from "../../../cluster/settings-schema.ts";
 import type { RenderContext } from "../../../config/open-render-context.ts";
 import { placeholder } from "../../../config/placeholder.ts";
 import { clusterFolder, type Recipe } from "../../../recipes/recipe.ts";
 import type { Texts } from "../../../recipes/trace.ts";
+import { isLikelyFile } from "../../../shared/likely-files.ts";
 import { filesOf, folderOf, type Layout } from "../find-layouts.ts";
 import type { Proposal, ProposedNode } from "../proposal.ts";
 import { proposeSecrets } from "../propose-secrets.ts";
@@ -47,7 +47,10 @@ export async function proposeGenConfigs(
   if (folders.length === 0) return { genConfigs: [], layouts };
 
   const pages = await readTexts(context, selectPages(await context.files.list("", context), folders));
-  const clusters = inTime(() => findGenConfigs(texts, pages, folders));
+  // Next to another layout, patches that no command names are more likely to belong to that one.
+  const isCertain = ({ nodes }: GeneratedCluster) =>
+    taken.length === 0 || nodes.some(({ recipes }) => recipes.length > 0);
+  const clusters = inTime(() => findGenConfigs(texts, pages, folders)).filter(isCertain);
   const isReplaced = (layout: Layout) =>
     isGuess(layout) && layout.nodes.some(({ file }) => clusters.some(({ folder }) => folder === clusterFolderOf(file)));
 
@@ -59,7 +62,7 @@ export async function proposeGenConfigs(
 
 /** Selects the Markdown pages that may explain the patches: those next to them, the main README, and pages on Talos. */
 function selectPages(paths: readonly string[], folders: readonly string[]): readonly string[] {
-  const pages = paths.filter((path) => /\.md$/i.test(path) && !/(^|\/)(\.|_?archive)/.test(path));
+  const pages = paths.filter((path) => /\.md$/i.test(path) && isLikelyFile(path) && !/(^|\/)(\.|_?archive)/.test(path));
   const near = pages.filter((path) => folders.includes(path.replace(/[^/]+$/, "")));
   const others = pages.filter((path) => /^readme\.md$|talos|(bootstrap|install|setup)[^/]*$/i.test(path));
   return [...new Set([...near, ...others])].slice(0, maxPages);
@@ -88,7 +91,7 @@ function proposeCluster(cluster: GeneratedCluster, texts: Texts): Proposal {
     config: { generate, patches: shared, plainPatches: /\{[{%#](?! *op:)/.test(text), todo },
     nodes: nodes.map((node) => ({ ...node, patches: shared ? undefined : node.patches })),
     secrets: proposeSecrets(`${text}\n${texts.get(generate.secretsBundle)}`),
-    offline: { config: { todo: notes }, doubts },
+    offline: { config: { todo: notes }, doubts, recipeFile: recipes[0]?.file },
   };
 }
 
@@ -98,9 +101,6 @@ function describeOrigin(recipes: readonly Recipe[]): string {
   );
   return titles.length > 0 ? `Follows ${titles.join(", ")}.` : "Guessed from the file names.";
 }
-
-/** Checks whether a node only stands for its role. Its address never resolves, so no command can reach a machine. */
-export const standsForRole = ({ address }: NodeEntry) => address?.endsWith(".invalid") === true;
 
 function deletesHostname({ patches }: GeneratedNode, texts: Texts): boolean {
   return patches.some(({ file }) => /HostnameConfig\s+\$patch: *delete/.test(texts.get(file) ?? ""));
@@ -116,6 +116,7 @@ function proposeNode({ name, role, patches: layers }: GeneratedNode, withoutHost
     }),
   ];
 
+  // The domain .invalid never resolves, so no command can take a role for a machine.
   if (name === undefined) return { name: roleNodeNames[role], role, address: `${role}.invalid`, patches };
   return { name, role, address: undefined, patches };
 }
