@@ -1,6 +1,7 @@
 /** What talosctl would build in a recipe that starts from `talosctl gen config`. */
 import { posix } from "node:path";
 import type { Role } from "../cluster/cluster.ts";
+import { placeholder } from "../config/placeholder.ts";
 import { followProgram, readOptions } from "./follow-program.ts";
 import { type Shell, type ShellResult, success, write } from "./follow-shell.ts";
 import { readData } from "./read-data.ts";
@@ -151,7 +152,10 @@ function readOption(name: string, value: string, call: Call): string | undefined
   const { trace } = call.shell;
   if (name === "secretsBundle") return findFile(value, call);
   if (name === "additionalSans") return trace.known(value);
-  return trace.replace(value, (mark) => (mark.kind === "lookup" ? `{{ ${mark.expression} }}` : undefined));
+
+  // An image's version is worth showing, even if its schematic is unknown.
+  const unknown = name === "installImage" ? placeholder(name) : undefined;
+  return trace.replace(value, (mark) => (mark.kind === "lookup" ? `{{ ${mark.expression} }}` : unknown));
 }
 
 function patch(args: readonly string[], call: Call): ShellResult {
@@ -167,8 +171,14 @@ function patch(args: readonly string[], call: Call): ShellResult {
   const read = /^(-|\/dev\/stdin)$/.test(file) ? call.input : trace.written.get(trace.path(folder, file));
   const from = read !== undefined && trace.layers(read).length > 0 ? read : unwritten;
 
-  const config = [from, ...values("patch", "config-patch").map((value) => readPatch(value, call))].join("");
-  if (!applies) return record({ config, from, output: values("output")[0] }, call);
+  const [output] = values("output");
+  const isOptional = call.shell.uncertain && output !== undefined && fillIn(output, trace) === file;
+  const patches = values("patch", "config-patch").map((value) =>
+    isOptional ? trace.unknown(`the optional patch ${value}`) : readPatch(value, call),
+  );
+
+  const config = [from, ...patches].join("");
+  if (!applies) return record({ config, from, output }, call);
 
   // The empty mark tells this step from the one that wrote the same config.
   call.steps.push({ config: trace.mark({ kind: "config", layers: [] }) + config, from });
@@ -208,14 +218,14 @@ export function isReadable(text = ""): boolean {
 
 /** Fills in the unknown values that are named like a node or a role, such as `$NODE_NAME`. */
 function fillIn(value: string, trace: Trace): string {
-  return value.replace(/\uE000\d+\uE001/g, (placeholder) => {
-    const [mark] = trace.marks(placeholder);
-    if (mark?.kind !== "unknown") return placeholder;
+  return value.replace(/\uE000\d+\uE001/g, (unknown) => {
+    const [mark] = trace.marks(unknown);
+    if (mark?.kind !== "unknown") return unknown;
 
     const name = mark.source.replace(/=.*/, "");
-    if (/cluster|dir|path|file|patch|\//i.test(name)) return placeholder;
-    if (/role|type/i.test(name)) return trace.node.role ?? placeholder;
-    return /(node|host|name)\W*$/i.test(name) ? trace.node.name : placeholder;
+    if (/cluster|dir|path|file|patch|\//i.test(name)) return unknown;
+    if (/role|type/i.test(name)) return trace.node.role ?? unknown;
+    return /(node|host|name)\W*$/i.test(name) ? trace.node.name : unknown;
   });
 }
 

@@ -96,7 +96,7 @@ function findCall([tool, ...words]: readonly string[], recipes: readonly Recipe[
 
 function readMakefile(texts: Texts, file: string): readonly Recipe[] {
   const source = `${texts.get(file)}\n`;
-  return [...source.matchAll(/^([\w%./-]+) *:(?!=).*\n((?:\t(?:.*\\\n)*.*\n|\n)+)/gm)].map(
+  return [...source.matchAll(/^([\w%./-]+|\$\(\w+\)[\w./-]+) *:(?!=).*\n((?:\t(?:.*\\\n)*.*\n|\n)+)/gm)].map(
     ([, name = "", text = ""]) => ({
       tool: "make",
       file,

@@ -180,6 +180,47 @@ describe("proposeSettings() places the patches of talosctl gen config", () => {
       byRole,
     ],
     [
+      "without a patch that only one of two recipes gives a node",
+      {
+        ...patches("all", "gpu", "nodes/cp1", "nodes/w1"),
+        "talos/justfile": [
+          `generate:\n  ${genAll}`,
+          "apply node role:\n  talosctl apply-config -f {{role}}.yaml -p @patches/nodes/{{node}}.yaml",
+          "apply-gpu node:\n  talosctl apply-config -f worker.yaml -p @patches/gpu.yaml -p @patches/nodes/{{node}}.yaml",
+        ].join("\n"),
+      },
+      twoNodeLayers,
+    ],
+    [
+      "without a patch that depends on the environment",
+      {
+        ...patches("all", "gpu"),
+        ...script(genAll, '[ -z "$GPU" ] || talosctl mc patch worker.yaml -p @patches/gpu.yaml -o worker.yaml'),
+      },
+      byRole,
+    ],
+    [
+      "for the nodes that the output files name",
+      {
+        ...patches("all", "gpu"),
+        "talos/Makefile": [
+          "OUT := out",
+          `$(OUT)/ash1.yaml:\n\t${genAll} -t controlplane -o $(OUT)/ash1.yaml`,
+          `$(OUT)/elm1.yaml:\n\t${genAll} --config-patch @patches/gpu.yaml -t worker -o $(OUT)/elm1.yaml`,
+        ].join("\n"),
+      },
+      { ash1: "controlplane all", elm1: "worker all gpu" },
+    ],
+    [
+      "from several folders",
+      {
+        ...patches("all"),
+        "talos/disks/data.yaml": patch("data"),
+        ...script(`${genAll} --config-patch-worker @disks/data.yaml`),
+      },
+      { ...byRole, worker: "worker all data" },
+    ],
+    [
       "without a node whose role is unknown",
       { ...patches("all", "nodes/cp1", "nodes/elm"), ...script(genAll) },
       { cp1: "controlplane all cp1" },
@@ -364,6 +405,14 @@ describe("a diff without settings", () => {
     expect(comment).toContain("@@ talos/generate.sh");
   });
 
+  test("shows a new Talos version, although only the factory knows the schematic", async () => {
+    const bump = (version: string) =>
+      script(`${genAll} --install-image factory.talos.dev/installer/$(./upload):${version}`);
+    const { comment } = await diff({ ...twoNodes, ...bump("v1.12.5") }, bump("v1.12.6"));
+
+    expect(comment).toContain("Talos 1.12.5 → 1.12.6");
+  });
+
   test("shows a patch that the script now passes", async () => {
     const head = script(`${genAll} --config-patch-worker @patches/gpu.yaml`);
     const { nodes } = await diff({ ...twoNodes, ...patches("gpu"), ...script(genAll) }, head);
@@ -375,6 +424,10 @@ describe("a diff without settings", () => {
     const result = await diff(script(gen), { ...swappiness(10), ...script(genAll) });
 
     expect(result).toMatchObject({ nodes: [], files: ["talos/patches/all.yaml"] });
+  });
+
+  test("adds no cluster that only file names suggest", async () => {
+    expect(await diff({}, twoNodes)).toMatchObject({ nodes: [], files: Object.keys(twoNodes) });
   });
 
   test("doesn't add a node just because its role is now known", async () => {

@@ -9,6 +9,7 @@ import {
   hasCommittedBase,
   hasPatchFiles,
   isFromRecipe,
+  isGenerated,
   mostComplete,
   ownersOf,
   prefer,
@@ -36,7 +37,7 @@ const namesForAll = /^(common|all|global|shared)$/;
 const namesForRole = { controlplane: /^(control[-_]?planes?|cp)$/, worker: /^workers?$/ };
 
 /** Turns a build into a node. If it starts from a file that another recipe generates, that recipe's patches come first. */
-export function completeBuild(build: Build, role: Role, evidence: Evidence): GeneratedNode {
+function completeBuild(build: Build, role: Role, evidence: Evidence): GeneratedNode {
   const [base, ...patches] = build.layers;
   const own = { patches, recipes: [build.recipe], unclear: build.unclear, guessed: [] };
   if (base?.generation) return { ...base.generation, ...own };
@@ -54,7 +55,7 @@ export function completeBuild(build: Build, role: Role, evidence: Evidence): Gen
 
 /** Finds what the recipes write to a role's file. If they don't say, it guesses the patches from their names. */
 function generatedBase(role: Role, file: string | undefined, evidence: Evidence): GeneratedNode {
-  const written = sharedBuilds(role, evidence).filter(({ layers, output }) => layers[0]?.generation && output);
+  const written = sharedBuilds(role, evidence).filter((build) => isGenerated(build) && build.output);
   const hasName = ({ output = "" }: Build) => posix.basename(output) === posix.basename(file ?? `${role}.yaml`);
   const build = mostComplete(prefer(written, hasPatchFiles, isFromRecipe, ({ output }) => output === file, hasName));
 
@@ -62,7 +63,7 @@ function generatedBase(role: Role, file: string | undefined, evidence: Evidence)
     ? completeBuild(build, role, evidence)
     : { role, options: {}, patches: [], recipes: [], unclear: [] };
   const hasNoDoubt = build !== undefined && isFromRecipe(build) && build.unclear.length === 0;
-  const isFollowed = hasNoDoubt || evidence.builds.some((other) => other.layers[0]?.generation && hasPatchFiles(other));
+  const isFollowed = hasNoDoubt || evidence.builds.some((other) => isGenerated(other) && hasPatchFiles(other));
   const guessed = isFollowed ? [] : [namesForAll, namesForRole[role]].flatMap((names) => patchesNamed(names, evidence));
   return { ...start, patches: [...guessed.map((path) => ({ file: path })), ...start.patches], guessed };
 }
@@ -110,17 +111,33 @@ export function buildRole(role: Role, evidence: Evidence): GeneratedNode | undef
   if (isSkipped && evidence.builds.some(hasPatchFiles)) return undefined;
 
   const final = sharedBuilds(role, evidence).filter(({ isIntermediate }) => !isIntermediate);
-  const recipe = mostComplete(final.filter(hasPatchFiles))?.recipe;
-  const builds = prefer(
-    final.filter((build) => build.recipe === recipe),
-    ({ unclear }) => unclear.length === 0,
-  );
+  const patched = prefer(final.filter(hasPatchFiles), isFromRecipe, isGenerated);
+  const recipes = patched.filter(isFromRecipe).map(({ recipe }) => recipe);
+  const page = mostComplete(patched)?.recipe;
 
-  // A page may show the bare command first. A script that applies a bare config has a node without patches.
-  const meant = recipe?.tool === "page" ? builds.filter(hasPatchFiles) : builds;
-  const nodes = meant.map((build) => completeBuild(build, role, evidence));
-  const model = nodes[0] ?? generatedBase(role, undefined, evidence);
-  return { ...model, patches: sharedBy(nodes, model.patches) };
+  // A script that applies a bare config has a node without patches. A page may just show the bare command first.
+  const meant =
+    recipes.length > 0
+      ? final.filter(({ recipe }) => recipes.includes(recipe))
+      : patched.filter(({ recipe }) => recipe === page);
+  const certain = prefer(meant, ({ unclear }) => unclear.length === 0);
+  return agreeOn(certain, role, evidence) ?? generatedBase(role, undefined, evidence);
+}
+
+/** Builds a node from the patches that all of its possible builds have. Undefined without builds. */
+export function agreeOn(builds: readonly Build[], role: Role, evidence: Evidence): GeneratedNode | undefined {
+  const longest = mostComplete(builds);
+  if (longest === undefined) return undefined;
+
+  const model = completeBuild(longest, role, evidence);
+  const patches = sharedBy(
+    builds.map((build) => completeBuild(build, role, evidence)),
+    model.patches,
+  );
+  const disputed = model.patches.flatMap((layer) =>
+    patches.includes(layer) ? [] : `which nodes get ${layer.file || "an inline patch"}`,
+  );
+  return { ...model, patches, unclear: [...model.unclear, ...disputed] };
 }
 
 /** Keeps the layers that each of the nodes has. */

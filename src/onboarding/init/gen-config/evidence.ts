@@ -40,10 +40,11 @@ export function collectEvidence(texts: Texts, pages: Texts, folders: readonly st
   const allNodes = findNodePatches(texts);
   const allBuilds = follow(noNode);
   const isMentioned = [...texts.values(), ...pages.values()].some((text) => generates.test(text));
+  const known = { nodes: allNodes, folders, isOneCluster: clusterNamesOf(allBuilds).length <= 1 };
 
   return folders.flatMap((folder) => {
     const nodes = allNodes.filter((node) => node.folder === folder);
-    const builds = allBuilds.filter((build) => (folderOf(build, allNodes, folders) ?? folder) === folder);
+    const builds = allBuilds.filter((build) => (folderOf(build, known) ?? folder) === folder);
     const foreign = allBuilds.filter((build) => !builds.includes(build)).flatMap(patchFilesOf);
     const patches = [...texts].flatMap(([file, text]) =>
       clusterFolderOf(file) === folder && isPatch(file, text) && !foreign.includes(file) ? file : [],
@@ -66,10 +67,26 @@ function argumentsFor({ tool, text }: Recipe, { name, role }: Candidate): readon
   return (role ? [role] : roles).map((word) => [name].toSpliced(Number(rolePosition) - 1, 0, word));
 }
 
-/** Finds a build's cluster: by its node, its last patch, or where it is written. Undefined if it may be any. */
-function folderOf(build: Build, nodes: readonly NodePatches[], folders: readonly string[]): string | undefined {
-  const patch = ownersOf(build, nodes)[0]?.files[0] ?? patchFilesOf(build).at(-1);
-  if (patch !== undefined) return clusterFolderOf(patch);
+/** Lists the names that the builds with patches give their clusters. */
+export function clusterNamesOf(builds: readonly Build[]): readonly string[] {
+  const patched = prefer(builds.filter(hasPatchFiles), isFromRecipe);
+  return [...new Set(patched.flatMap(({ layers }) => layers[0]?.generation?.options["clusterName"] ?? []))];
+}
+
+/** Finds a build's cluster: by its node, its patches, or where it is written. Undefined if it may be any. */
+function folderOf(
+  build: Build,
+  {
+    nodes,
+    folders,
+    isOneCluster,
+  }: { nodes: readonly NodePatches[]; folders: readonly string[]; isOneCluster: boolean },
+): string | undefined {
+  // Several clusters may share the first patches. The patches of one cluster may be in several folders.
+  const ofPatches = patchFilesOf(build).map(clusterFolderOf);
+  const byPatch = isOneCluster ? ofPatches.toSorted((a, b) => a.length - b.length)[0] : ofPatches.at(-1);
+  const found = ownersOf(build, nodes)[0]?.folder ?? byPatch;
+  if (found !== undefined) return found;
 
   const places = [build.output ?? "", build.recipe.file];
   const around = folders.filter((folder) => folder !== "" && places.some((place) => place.startsWith(folder)));
@@ -82,6 +99,8 @@ export const patchFilesOf = ({ layers }: Build) => layers.slice(1).flatMap(({ fi
 export const hasPatchFiles = (build: Build) => patchFilesOf(build).length > 0;
 /** Checks whether a build comes from something that you run. A page has examples, which may be out of date. */
 export const isFromRecipe = ({ recipe }: Build) => recipe.tool !== "page";
+/** Checks whether a build starts with `gen config`, and not with a file. */
+export const isGenerated = ({ layers }: Build) => layers[0]?.generation !== undefined;
 /** Returns the role that a build's base is generated for, or named after. */
 export const roleOf = ({ layers: [base] }: Build) => base?.generation?.role ?? roleIn(posix.basename(base?.file ?? ""));
 
@@ -104,6 +123,6 @@ export function prefer(builds: readonly Build[], ...tests: readonly ((build: Bui
 
 /** Picks the most complete build: from a recipe rather than a page, then with the most layers. */
 export function mostComplete(builds: readonly Build[]): Build | undefined {
-  const generated = prefer(builds, isFromRecipe, ({ layers }) => layers[0]?.generation !== undefined);
+  const generated = prefer(builds, isFromRecipe, isGenerated);
   return generated.toSorted((a, b) => b.layers.length - a.layers.length || a.unclear.length - b.unclear.length)[0];
 }

@@ -7,12 +7,12 @@ import type { Role } from "../../../cluster/cluster.ts";
 import type { Build } from "../../../recipes/follow-talosctl.ts";
 import { isRecipeFile } from "../../../recipes/read-recipes.ts";
 import type { Texts } from "../../../recipes/trace.ts";
-import { buildRole, completeBuild, type GeneratedNode, guessNode } from "./build-nodes.ts";
+import { agreeOn, buildRole, type GeneratedNode, guessNode } from "./build-nodes.ts";
 import {
+  clusterNamesOf,
   collectEvidence,
   type Evidence,
   hasCommittedBase,
-  hasPatchFiles,
   isFromRecipe,
   mostComplete,
   ownersOf,
@@ -37,18 +37,20 @@ export function findGenConfigs(texts: Texts, pages: Texts, folders: readonly str
 
 function findCluster(evidence: Evidence): GeneratedCluster | undefined {
   const followed = evidence.nodes.map((node) => ({ node, ...followNode(node, evidence) }));
-  const builds = followed.flatMap(({ build }) => build ?? []);
-  const isCommitted = evidence.builds.some((build) => hasCommittedBase(build, evidence));
-  if (hasSeveralClusters(evidence) || (isCommitted && builds.length === 0)) return undefined;
+  const examples = followed.flatMap(({ builds }) => mostComplete(builds) ?? []);
+  const isCommitted = examples.length === 0 && evidence.builds.some((build) => hasCommittedBase(build, evidence));
+  if (isCommitted || clusterNamesOf(evidence.builds).length > 1) return undefined;
 
-  const placed = followed.flatMap(({ node, role, build }) => {
+  const withPatches = followed.flatMap(({ node, role, builds }) => {
     if (role === undefined) return [];
-    if (build !== undefined) return { ...completeBuild(build, role, evidence), name: node.name };
+    const built = agreeOn(builds, role, evidence);
+    if (built !== undefined) return { ...built, name: node.name };
 
     // A recipe that builds other nodes leaves this one out on purpose.
-    return builds.some(isFromRecipe) ? [] : guessNode(node, role, builds, evidence);
+    return examples.some(isFromRecipe) ? [] : guessNode(node, role, examples, evidence);
   });
 
+  const placed = [...withPatches, ...nodesByOutput(evidence)];
   const nodes = [...placed, ...otherRoles(placed, evidence)];
   if (!nodes.some(({ patches }) => patches.some(({ file }) => file))) return undefined;
 
@@ -56,9 +58,20 @@ function findCluster(evidence: Evidence): GeneratedCluster | undefined {
   return { folder: evidence.folder, nodes, unplaced };
 }
 
-function hasSeveralClusters({ builds }: Evidence): boolean {
-  const patched = prefer(builds.filter(hasPatchFiles), isFromRecipe);
-  return new Set(patched.flatMap(({ layers }) => layers[0]?.generation?.options["clusterName"] ?? [])).size > 1;
+/** Finds the nodes that have no patch of their own, but a numbered file that a recipe writes: `out/worker-1.yaml`. */
+function nodesByOutput(evidence: Evidence): readonly GeneratedNode[] {
+  const final = evidence.builds.filter(
+    (build) => isFromRecipe(build) && !build.isIntermediate && ownersOf(build, evidence.nodes).length === 0,
+  );
+  const byName = Map.groupBy(final, ({ output = "" }) => /(?:^|\/)([a-z][\w-]*\d)\.ya?ml$/i.exec(output)?.[1]);
+
+  return [...byName].flatMap(([name, builds]) => {
+    const role = commonRole(builds);
+    if (name === undefined || role === undefined || evidence.nodes.some((node) => node.name === name)) return [];
+
+    const built = agreeOn(builds, role, evidence);
+    return built ? { ...built, name } : [];
+  });
 }
 
 /** Builds one config for each role that has no node. Next to real nodes, workers need a patch that shows they exist. */
@@ -74,8 +87,8 @@ function otherRoles(placed: readonly GeneratedNode[], evidence: Evidence): reado
   return built.filter(({ role }) => (role === "controlplane" || hasWorkers) && !isUnread(role));
 }
 
-/** Finds a node's role, and the build that has its patches and no other node's. */
-function followNode(node: NodePatches, evidence: Evidence): { role: Role | undefined; build: Build | undefined } {
+/** Finds a node's role, and the builds that have its patches and no other node's. */
+function followNode(node: NodePatches, evidence: Evidence): { role: Role | undefined; builds: readonly Build[] } {
   const isOwn = (build: Build) => {
     const files = patchFilesOf(build);
     return onlyValue(ownersOf(build, evidence.nodes)) === node && new Set(files).size === files.length;
@@ -95,7 +108,9 @@ function followNode(node: NodePatches, evidence: Evidence): { role: Role | undef
   const role = stated ?? commonRole(naming) ?? likely ?? (isAlone || hasNoWorkers ? "controlplane" : undefined);
 
   const fitting = builds.filter((build) => (roleOf(build) ?? role) === role && !hasCommittedBase(build, evidence));
-  return { role, build: mostComplete(prefer(fitting, isFromRecipe, (build) => unasked.includes(build))) };
+  const isAmong = (others: readonly Build[]) => (build: Build) => others.includes(build);
+  const isFinal = ({ isIntermediate }: Build) => !isIntermediate;
+  return { role, builds: prefer(fitting, isFromRecipe, isAmong(unasked), isAmong(naming), isFinal) };
 }
 
 function commonRole(builds: readonly Build[]): Role | undefined {

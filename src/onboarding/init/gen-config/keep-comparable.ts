@@ -13,6 +13,9 @@ export function keepComparable(own: Side, other: Side): Cluster {
   const { cluster } = own;
   if (cluster.config.generate === undefined) return cluster;
 
+  // File names alone don't show that a whole cluster is new or gone.
+  if (other.cluster.nodes.length === 0 && cluster.detected?.recipeFile === undefined) return { ...cluster, nodes: [] };
+
   const isOnBothSides = ({ name }: NodeEntry) => other.cluster.nodes.some((node) => node.name === name);
   const nodes = cluster.nodes.filter((node) =>
     isOnBothSides(node) ? !isMisread(node, own, other) : isReallyAbsent(node, cluster, other),
