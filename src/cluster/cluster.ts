@@ -141,6 +141,8 @@ export interface Detection {
   readonly templateSettings?: string;
   /** The file that calls `talosctl gen config`. Its options and inline patches are shown as coming from there. */
   readonly recipeFile?: string;
+  /** The recipes with steps that detection can't follow. An edit there may change the nodes unseen. */
+  readonly partlyFollowed?: readonly string[];
 }
 
 export interface BucketSettings {

@@ -45,7 +45,8 @@ export async function planChanges(
 
   const evidence = compared.map((node) => node.evidence);
   const nodes = compared.map(({ diff }) => diff);
-  const coverage = { nodes, read: new Set(reads.keys()), isPartial };
+  const read = new Set([...reads.keys(), ...(cluster.detected?.partlyFollowed ?? [])]);
+  const coverage = { nodes, read, isPartial };
   const plan: Plan = {
     cluster: cluster.name,
     revision: files.revision,

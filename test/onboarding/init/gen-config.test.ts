@@ -420,6 +420,20 @@ describe("a diff without settings", () => {
     expect(nodes).toEqual(["cp1 unchanged", "w1 changed"]);
   });
 
+  test("names the script if an edit is in a part that it can't follow", async () => {
+    const writing = (disk: string) =>
+      script(
+        "cat > disk.yaml <<EOF",
+        `machine: {install: {disk: ${disk}}}`,
+        "EOF",
+        `${genAll} --config-patch @disk.yaml`,
+      );
+    const { files, comment } = await diff({ ...patches("all"), ...writing("/dev/sda") }, writing("/dev/sdb"));
+
+    expect(files).toEqual(["talos/generate.sh"]);
+    expect(comment).not.toMatch(/^## .*no changes/m);
+  });
+
   test("adds no nodes for the first patch of a role", async () => {
     const result = await diff(script(gen), { ...swappiness(10), ...script(genAll) });
 

@@ -83,6 +83,7 @@ function proposeCluster(cluster: GeneratedCluster, texts: Texts): Proposal {
   );
   const generate = proposeOptions(cluster, texts, [text, ...inlines].join("\n"));
   const { todo, notes, doubts } = listQuestions(cluster, generate, texts);
+  const partlyFollowed = doubts.length > 0 ? recipes.flatMap(({ tool, file }) => (tool === "page" ? [] : file)) : [];
 
   return {
     name: namePattern.exec(generate.clusterName)?.[0] ?? clusterFolder(folder) ?? "main",
@@ -91,7 +92,7 @@ function proposeCluster(cluster: GeneratedCluster, texts: Texts): Proposal {
     config: { generate, patches: shared, plainPatches: /\{[{%#](?! *op:)/.test(text), todo },
     nodes: nodes.map((node) => ({ ...node, patches: shared ? undefined : node.patches })),
     secrets: proposeSecrets(`${text}\n${texts.get(generate.secretsBundle)}`),
-    offline: { config: { todo: notes }, doubts, recipeFile: recipes[0]?.file },
+    offline: { config: { todo: notes }, doubts, recipeFile: recipes[0]?.file, partlyFollowed },
   };
 }
 
