@@ -18,5 +18,5 @@ export function excuseOldErrors(notes: readonly Note[], baseNotes: readonly Note
 
 /** Leaves out what moves with an unrelated change: positions in lists, source lines and patch versions. */
 function keyOf({ code, message }: Note): string {
-  return `${code} ${message.replace(/\[\d+\]| \([^()\s]+:\d+\)|(?<=\b1\.\d+)\.\d+/g, "")}`;
+  return `${code} ${message.replace(/\[\d+\]| \([^()\s]+:\d+\)|(?<=\bv?1\.\d+)\.\d+/g, "")}`;
 }

@@ -36,7 +36,11 @@ function listDangers(head: DesiredNode, base: DesiredNode, version: string): rea
   const { platform, schematic: schematicId } = parseImageReference(base.image ?? "")?.installer ?? {};
   const { config, node, schematic } = base;
   const current = { version, platform, schematicId, schematic: schematic?.text, config, hostname: node.name };
-  return findDesiredDangers(head, current, { config: true, image: head.image !== base.image });
+  const dangers = findDesiredDangers(head, current, { config: true, image: head.image !== base.image });
+
+  // Each role has other keys, and the new role is a danger of its own.
+  const keepsRole = head.node.role === node.role;
+  return dangers.filter(({ rule }) => keepsRole || rule.consent !== "keys");
 }
 
 /** Lists what changes may wait for without a note of their own, because a danger or the upgrade says it already. */

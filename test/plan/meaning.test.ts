@@ -179,6 +179,21 @@ test("a Kubernetes version that Talos doesn't support is one error, not one for 
   expect(check.annotations.filter(({ level }) => level === "failure")).toHaveLength(1);
 });
 
+test("a patch release of Talos isn't to blame for a Kubernetes version that was unsupported before", async () => {
+  const unsupported = { kubernetesVersion: "v1.37.0" };
+
+  const { check } = await diff(topf({ ...unsupported, talosVersion: "v1.13.9" }), topf(unsupported));
+
+  expect(check.conclusion).toBe("success");
+});
+
+test("a node's new role isn't taken for a change of the cluster's keys", async () => {
+  const { comment } = await diff(topf({ nodes: nodes.map((node) => ({ ...node, role: "control-plane" })) }));
+
+  expect(comment).toContain("role changes");
+  expect(comment).not.toMatch(/keys and tokens change|CA changes/);
+});
+
 test("a new node's long diff doesn't collapse another node's short one", async () => {
   const edit = patch({ sysctls: { "vm.a": "1" } }, "node/garden-pea-01/sysctl.yaml");
 

@@ -50,7 +50,8 @@ export const clusterRules: readonly ConfigRule[] = [
   {
     consent: "identity",
     change: "The node's hostname changes",
-    reason: "Kubernetes sees a new Node. Local volumes stay bound to the old one. Rename the node in the settings too.",
+    reason:
+      "Kubernetes sees a new Node. Local volumes stay bound to the old one. If the settings list the node, rename it there too.",
     find: findRename,
   },
   {
