@@ -10,6 +10,8 @@ interface Candidates {
   readonly others: readonly TreeEntry[];
   /** How many files a batch can have. */
   readonly size: number;
+  /** Whether files without any sign of being needed fill the rest of the batch. */
+  readonly fillsUp: boolean;
 }
 
 const maxBatchBytes = 4 * 1024 * 1024;
@@ -17,14 +19,15 @@ const maxBatchBytes = 4 * 1024 * 1024;
 /** GitHub doesn't return a longer text in full. */
 const maxTextBytes = 512_000;
 
-const noConfig = /\.(md|png|jpe?g|gif|svg|webp|ico|pdf|mp4|woff2?|ttf|zip|t?gz|xz|zst|iso|bin)$/i;
+const noConfig = /\.(png|jpe?g|gif|svg|webp|ico|pdf|mp4|woff2?|ttf|zip|t?gz|xz|zst|iso|bin)$/i;
 
 /** Chooses the files for one call: this one, the others that are asked for, then the most promising of the rest. */
-export function chooseBatch(file: TreeEntry, { waiting, others, size }: Candidates): readonly TreeEntry[] {
+export function chooseBatch(file: TreeEntry, candidates: Candidates): readonly TreeEntry[] {
+  const { waiting, size } = candidates;
   const batch = new Map<string, TreeEntry>();
   let bytes = 0;
 
-  for (const entry of [file, ...waiting, ...rankAround(file, others, size)]) {
+  for (const entry of [file, ...waiting, ...rankAround(file, candidates)]) {
     if (batch.size === size) break;
     if (batch.has(entry.sha) || bytes + entry.bytes > maxBatchBytes) continue;
 
@@ -34,9 +37,9 @@ export function chooseBatch(file: TreeEntry, { waiting, others, size }: Candidat
   return [...batch.values()];
 }
 
-/** Puts the file's siblings first, then likely files, then the nearest. Those far away count only if all files fit. */
-function rankAround(file: TreeEntry, entries: readonly TreeEntry[], size: number): readonly TreeEntry[] {
-  const texts = entries.filter(
+/** Puts the file's siblings first, then likely files, then those that are nearest to it and to the root. */
+function rankAround(file: TreeEntry, { others, fillsUp }: Candidates): readonly TreeEntry[] {
+  const texts = others.filter(
     ({ kind, path, bytes }) => kind === "file" && bytes <= maxTextBytes && !noConfig.test(path),
   );
   const folder = posix.dirname(file.path);
@@ -46,10 +49,11 @@ function rankAround(file: TreeEntry, entries: readonly TreeEntry[], size: number
     sibling: Number(posix.dirname(entry.path) === folder),
     likely: Number(isLikelyFile(entry.path)),
     shared: countSharedFolders(entry.path, folder),
+    depth: entry.path.split("/").length,
   }));
   return ranked
-    .filter(({ likely, shared }) => likely + shared > 0 || texts.length <= size)
-    .sort((a, b) => b.sibling - a.sibling || b.likely - a.likely || b.shared - a.shared)
+    .filter(({ likely, shared }) => likely + shared > 0 || fillsUp)
+    .sort((a, b) => b.sibling - a.sibling || b.likely - a.likely || b.shared - a.shared || a.depth - b.depth)
     .map(({ entry }) => entry);
 }
 

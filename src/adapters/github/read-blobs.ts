@@ -82,7 +82,9 @@ async function fetchWith(github: GitHub, file: TreeEntry, tree: Tree, options: G
 
   const isNew = ({ sha }: TreeEntry) => !blobs.fetched.has(sha);
   const others = blobs.fetchedBytes < maxAheadBytes ? tree.known().filter(isNew) : [];
-  const batch = chooseBatch(file, { waiting: [...blobs.waiting].filter(isNew), others, size });
+  const waiting = [...blobs.waiting].filter(isNew);
+  // The first batch is often the only one. Later ones mostly fetch what another commit has changed.
+  const batch = chooseBatch(file, { waiting, others, size, fillsUp: blobs.fetched.size === 0 });
 
   const fields = batch.map(({ sha }, index) => `f${index}: object(oid: "${sha}") { ... on Blob { text } }`);
   const answer = await queryRepository<Readonly<Record<string, QueriedBlob>>>(github, fields, options);

@@ -21,7 +21,7 @@ export async function readLikelyTexts(context: RenderContext): Promise<Texts> {
   );
 }
 
-/** Lists the paths in a Talos recipe, without any variable at their start. What goes to Kubernetes doesn't count. */
+/** Lists the paths in a Talos recipe, without any variable at their start. It leaves out manifests and secrets. */
 function findNamedPaths(file: string, text: string): readonly string[] {
   if (!isRecipeFile(file) || !/talosctl|talhelper|topf/.test(text)) return [];
 
@@ -29,5 +29,7 @@ function findNamedPaths(file: string, text: string): readonly string[] {
   const words = lines
     .filter((line) => !/\b(helm|helmfile|kubectl|kustomize)\b/.test(line))
     .flatMap((line) => line.split(/[^\w./$-]+/));
-  return words.map((word) => word.replace(/^(\$\w*|\.*\/)+/, "")).filter((path) => path.includes("/"));
+  return words
+    .map((word) => word.replace(/^(\$\w*|\.*\/)+/, ""))
+    .filter((path) => path.includes("/") && !path.includes(".sops."));
 }
