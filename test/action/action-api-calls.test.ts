@@ -41,7 +41,7 @@ async function openPull(files: FileTree, edits: Edits) {
       comments: issue.comments.map(({ body }) => body),
     };
   };
-  return { world, issue, push, run };
+  return { world, server, issue, push, run };
 }
 
 describe.concurrent("an unrelated pull request", () => {
@@ -62,6 +62,17 @@ describe.concurrent("an unrelated pull request", () => {
     expect(result).toMatchObject({ exitCode: 0, comments: [], outputs: { changed: "false", nodes: "[]" } });
     expect(result.checks).toEqual([`talos plan / ${cluster}: success`]);
     expect(result.calls).toBeLessThanOrEqual(5);
+  });
+
+  it.each([
+    { name: "for five calls", refusedCalls: 0, calls: 5 },
+    { name: "one by one if GraphQL refuses", refusedCalls: 1, calls: 8 },
+  ])("gets the check of each cluster, $name", async ({ refusedCalls, calls }) => {
+    const { server, run } = await openPull({ ...orchard, [settings]: orchardSettings("a", "b", "c") }, appUpdate);
+    server.faults.add({ path: /graphql/, fault: { kind: "status", status: 403 }, after: 2, times: refusedCalls });
+
+    const checks = ["a", "b", "c"].map((cluster) => `talos plan / ${cluster}: success`);
+    expect(await run()).toMatchObject({ exitCode: 0, checks, calls });
   });
 
   it("corrects our earlier comment, and leaves a forged one alone", async () => {

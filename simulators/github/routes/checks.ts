@@ -26,7 +26,8 @@ function placeOf(call: Call) {
   return { apiUrl: call.apiUrl, repository: repositoryOf(call) };
 }
 
-function createRun(call: Call): Answer {
+/** Creates a check run, for REST and for GraphQL. */
+export function createRun(call: Call): Answer {
   const place = placeOf(call);
   const headSha = requiredText(call, "head_sha", "CheckRun");
   if (!place.repository.objects.commits.has(headSha)) {

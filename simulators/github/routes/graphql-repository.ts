@@ -1,11 +1,12 @@
 /** Answers GraphQL queries about one repository. They can combine the fields below in any order. */
+import { nodeId } from "../present.ts";
 import { type Call, findRepository, isGranted } from "../route.ts";
 import type { Repository } from "../state.ts";
 
 interface Field {
   /** Matches the field with its selection. The first group is its name in the answer. */
   readonly pattern: RegExp;
-  readonly needs: string;
+  readonly needs?: string;
   resolve(repository: Repository, groups: readonly string[]): unknown;
 }
 
@@ -20,6 +21,7 @@ const fields: readonly Field[] = [
     needs: "contents=read",
     resolve: (repository, [expression = ""]) => findBlob(repository, JSON.parse(expression)),
   },
+  { pattern: /(?<=^| )(id)(?= |$)/g, resolve: ({ id }) => nodeId("Repository", id) },
   {
     pattern: /(defaultBranchRef) \{ target \{ oid \} \}/g,
     needs: "contents=read",
@@ -50,7 +52,7 @@ export function readRepository(call: Call, query: string): object | undefined {
   const data: Record<string, unknown> = {};
   const errors: object[] = [];
   for (const { pattern, needs, resolve } of fields) {
-    const isAllowed = isGranted(call.token, needs);
+    const isAllowed = needs === undefined || isGranted(call.token, needs);
     for (const [, name = "", ...groups] of selection.matchAll(pattern)) {
       data[name] = isAllowed ? resolve(repository, groups) : null;
       if (!isAllowed) errors.push(forbidden(name));

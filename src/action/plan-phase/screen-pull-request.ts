@@ -1,9 +1,9 @@
 /**
  * Answers a pull request that changes nothing for Talos, such as most of Renovate's, with five API calls.
  *
- * They are the comparison, one overview, the tree, one batch of files and the check run.
+ * They are the comparison, one overview, the tree, one batch of files and the check runs.
  */
-import { recordCheckRun } from "../../adapters/github/check-run.ts";
+import { recordSuccesses } from "../../adapters/github/check-run.ts";
 import { compareCommits } from "../../adapters/github/commits.ts";
 import { listOwnComments, markedKey } from "../../adapters/github/own-comments.ts";
 import { type Overview, readOverview } from "../../adapters/github/read-overview.ts";
@@ -84,7 +84,7 @@ function openSides(
 async function answerUnrelated(pull: PullRequestCommits, clusters: readonly string[], overview: Overview, job: Job) {
   const { inputs, publisher } = job;
   const title = "No changes for Talos";
-  const summary = `As of ${pull.headSha.slice(0, 7)}, this pull request changes no file that the machine configs are built from.`;
+  const summary = `As of ${pull.headSha.slice(0, 7)}, this pull request changes no Talos file, and no file that talos-chatops builds the configs from.`;
   publisher.log.info(summary);
 
   const planKeys = findPlanKeys(overview, clusters);
@@ -99,10 +99,8 @@ async function answerUnrelated(pull: PullRequestCommits, clusters: readonly stri
 
   // A branch rule can require a cluster's check, so each gets the name that a diff would give it.
   const names = clusters.length === 0 ? ["talos plan"] : clusters.map((cluster) => `talos plan / ${cluster}`);
-  for (const name of inputs.check ? names : []) {
-    const check = { name, sha: pull.headSha, conclusion: "success", title, summary } as const;
-    await publisher.post((github, abortable) => recordCheckRun(github, check, abortable));
-  }
+  const checks = { names, repositoryId: overview.repositoryId, sha: pull.headSha, title, summary };
+  if (inputs.check) await publisher.post((github, abortable) => recordSuccesses(github, checks, abortable));
 
   await writeSummary(summary);
   writeDiffOutputs([], publisher);

@@ -86,6 +86,40 @@ export async function recordCheckRun(
   );
 }
 
+/**
+ * Creates successful check runs that differ only in their names. Several take one call too, unless GraphQL fails.
+ *
+ * @param repositoryId its id in the GraphQL API
+ */
+export async function recordSuccesses(
+  github: GitHub,
+  { names, repositoryId, sha, title, summary }: Successes,
+  options: GitHubCallOptions,
+): Promise<void> {
+  const common = { repositoryId, headSha: sha, status: "COMPLETED", conclusion: "SUCCESS", output: { title, summary } };
+  const inputs = names.map((name) => ({ ...common, name }));
+  if (names.length > 1 && (await createAll(github, inputs, options))) return;
+
+  for (const name of names) await recordCheckRun(github, { name, sha, conclusion: "success", title, summary }, options);
+}
+
+interface Successes extends Pick<CheckResult, "title" | "summary"> {
+  readonly names: readonly string[];
+  readonly repositoryId: string;
+  readonly sha: string;
+}
+
+/** Tells whether all check runs were created. If not, creating one a second time does no harm. */
+async function createAll(github: GitHub, inputs: readonly object[], options: GitHubCallOptions): Promise<boolean> {
+  const { request } = await openApi(github, options);
+  const variables = Object.fromEntries(inputs.map((input, index) => [`c${index}`, input]));
+  const parameters = Object.keys(variables).map((name) => `$${name}: CreateCheckRunInput!`);
+  const fields = Object.keys(variables).map((name) => `${name}: createCheckRun(input: $${name}) { checkRun { id } }`);
+
+  const call = github.query?.(`mutation (${parameters.join(", ")}) { ${fields.join(" ")} }`, { ...variables, request });
+  return (await call?.catch(() => options.signal?.throwIfAborted())) !== undefined;
+}
+
 /** Lists the summaries of all the commit's check runs with this name, from any App. */
 export async function listCheckSummaries(
   github: GitHub,

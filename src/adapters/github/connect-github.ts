@@ -8,7 +8,7 @@ export type GitHubClient = Pick<RepositoryClient, "graphql" | "paginate" | "requ
 export interface GitHub {
   octokit(): Promise<GitHubClient>;
   /**
-   * Sends a GraphQL query at once, and only once. Octokit's own would wait a second, as it does between writes.
+   * Sends a GraphQL request at once, and only once. Octokit's own would wait a second, as it does between writes.
    * Without it, each file costs a call.
    */
   query?<Answer>(text: string, variables: Record<string, unknown>): Promise<Answer>;

@@ -43,10 +43,12 @@ export function readBlob(github: GitHub, file: TreeEntry, tree: Tree, options: G
 
   const text = blobs.texts.get(file.sha) ?? read();
   blobs.texts.set(file.sha, text);
-  // Don't cache a failure.
-  text.catch(() => blobs.texts.delete(file.sha));
+  // Only a refusal of the content would be the same next time.
+  text.catch((error) => isAboutContent(error) || blobs.texts.delete(file.sha));
   return text;
 }
+
+const isAboutContent = (error: unknown) => error instanceof UserError && error.code === "config_invalid";
 
 function blobsOf(github: GitHub): Blobs {
   const blobs = connections.get(github) ?? {

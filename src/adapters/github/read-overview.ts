@@ -10,6 +10,8 @@ export interface OverviewRequest {
 }
 
 export interface Overview {
+  /** In the GraphQL API. */
+  readonly repositoryId: string;
   /** The head of the default branch. */
   readonly defaultSha: string;
   /** The text of the settings in that commit, if it has any. */
@@ -22,6 +24,7 @@ export interface Overview {
 
 interface Answer {
   readonly [file: `f${number}`]: QueriedBlob;
+  readonly id: string;
   readonly defaultBranchRef: { readonly target: { readonly oid: string } };
   readonly settings: QueriedBlob;
   readonly pullRequest: { readonly comments: { readonly totalCount: number; readonly nodes: { body: string }[] } };
@@ -36,6 +39,7 @@ export async function readOverview(
   const blob = (name: string, file: string) =>
     `${name}: object(expression: ${JSON.stringify(file)}) { ... on Blob { oid text } }`;
   const fields = [
+    "id",
     "defaultBranchRef { target { oid } }",
     `pullRequest(number: ${number}) { comments(first: 100) { totalCount nodes { body } } }`,
     blob("settings", `HEAD:${settingsPath}`),
@@ -54,5 +58,7 @@ export async function readOverview(
     const text = exactText(answer[`f${index}`]);
     if (text !== undefined) texts.set(file, text);
   }
-  return { defaultSha: answer.defaultBranchRef.target.oid, settings, comments: nodes.map(({ body }) => body), texts };
+
+  const comments = nodes.map(({ body }) => body);
+  return { repositoryId: answer.id, defaultSha: answer.defaultBranchRef.target.oid, settings, comments, texts };
 }
