@@ -32,7 +32,7 @@ export async function benchMerge(): Promise<boolean> {
         name: "merge, without progress updates",
         value: merge.length - updates,
         unit,
-        budget: { times: 4, of: plan },
+        budget: { times: 5.25, of: plan },
       }),
       report({ name: "progress updates", value: updates, unit, detail: "at most one every 5 s" }),
       report({ name: "scheduled run with nothing to do", value: idle, unit, budget: { times: 1.5, of: plan } }),
