@@ -115,6 +115,10 @@ describe("an offline diff of a talhelper repository", () => {
     ["an encrypted address and endpoint", replacing(edited("10.0.0.1:", "$DOMAIN:"), talconfig, "10.0.0.2", "$DOMAIN")],
     ["an unset image", smallTalhelper("worker: { talosImageURL: factory.talos.dev/installer/$SCHEMATIC }")],
     ["a reference for op inject", smallTalhelper(`patches: ['machine: { env: { A: "{{ op://a/b/c }}" } }']`)],
+    [
+      "a schematic whose id only the factory knows",
+      smallTalhelper("worker: { schematic: { overlay: { name: a, image: b, options: { c_1: d } } } }"),
+    ],
     ["a JSON patch", smallTalhelper("patches: ['[{ op: add, path: /machine/env, value: { A: b } }]']")],
     [
       "a patch that Git ignores",

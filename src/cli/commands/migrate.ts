@@ -146,6 +146,7 @@ async function convert(call: CommandCall, { root, files }: Repository, remarks: 
       envFiles: envFiles.length > 0 ? envFiles : undefined,
       secretFile: secretFile && fromRoot(secretFile),
       settingsPath: settingsPath(call, root),
+      signal: call.signal,
       readAgeKeys: () => readAgeKeys(environment),
       findIgnored: (copied) => findIgnored(root, copied),
     },

@@ -3,7 +3,7 @@ import { renderGoTemplate } from "../../templates/go/render-go-template.ts";
 import { Struct } from "../../templates/go/values.ts";
 import { emptySchematic } from "../images/image-reference.ts";
 import { refusal } from "../remarks.ts";
-import { schematicId } from "../schematic/schematic-id.ts";
+import { resolveSchematicId } from "../schematic/schematic-id.ts";
 import { requiredAt } from "../topf/topf-file.ts";
 import { type ConfigNode, mapScalars, nodeAt, scalarAt, scalarsOf, withText } from "../tree/config-node.ts";
 import { encodeYaml } from "../tree/encode-yaml.ts";
@@ -27,7 +27,7 @@ export interface TalhelperNode {
 }
 
 /** Reads an entry of `nodes`, with the fields that it inherits from its role's section. */
-export function readNode(declaration: ConfigNode, talconfig: Talconfig): TalhelperNode {
+export async function readNode(declaration: ConfigNode, talconfig: Talconfig): Promise<TalhelperNode> {
   const isControlPlane = flagAt(declaration, "controlPlane");
   const section = nodeAt(talconfig.root, isControlPlane ? "controlPlane" : "worker");
   const given = Object.entries(entriesOf(declaration)).filter(([key, node]) =>
@@ -43,7 +43,7 @@ export function readNode(declaration: ConfigNode, talconfig: Talconfig): Talhelp
     section,
     fields,
     image: url ? `${url}:${mark(".TalosVersion")}` : factoryImage(fields, talconfig),
-    schematic: url ? { id: /[\da-f]{64}$/.exec(url)?.[0] ?? emptySchematic } : readSchematic(fields, talconfig),
+    schematic: url ? { id: /[\da-f]{64}$/.exec(url)?.[0] ?? emptySchematic } : await readSchematic(fields, talconfig),
   };
 }
 
@@ -71,26 +71,25 @@ function factoryImage(fields: ConfigNode, talconfig: Talconfig): string {
   return `${values.RegistryURL}/${values.Mode}-installer${values.Secureboot ? "-secureboot" : ""}/${values.ID}:${values.Version}`;
 }
 
-function readSchematic(fields: ConfigNode, talconfig: Talconfig): TalhelperNode["schematic"] {
+async function readSchematic(fields: ConfigNode, talconfig: Talconfig): Promise<TalhelperNode["schematic"]> {
   const { file, variables, allowsPlaceholders } = talconfig;
   const node = nodeAt(fields, "schematic");
   if (node === undefined) return { id: emptySchematic };
 
   const needsSecret = scalarsOf(node).some((value) => hasMark(value.text));
+  if (needsSecret && !allowsPlaceholders)
+    throw refusal(
+      node,
+      "Cannot compute the schematic's id: it needs a variable that is encrypted or not set",
+      "Set talosImageURL to the image without its tag.",
+    );
+
   const filled = mapScalars(node, (value) =>
     hasMark(value.text) ? withText(value, variables.withStandIns(value.text)) : value,
   );
   const text = encodeYaml(filled, { secret: String });
-  const computed = schematicId(text, { file, origins: text.split("\n").map(() => node.origin) });
-  if (computed.kind === "computed" && (!needsSecret || allowsPlaceholders))
-    return { id: computed.id, text, written: node };
-
-  const reason = computed.kind === "computed" ? "it needs a variable that is encrypted or not set" : computed.reason;
-  throw refusal(
-    node,
-    `Cannot compute the schematic's id: ${reason}`,
-    "Set talosImageURL to the image without its tag.",
-  );
+  const origins = text.split("\n").map(() => node.origin);
+  return { id: await resolveSchematicId(text, { ...talconfig, file, origins }), text, written: node };
 }
 
 /** Replaces the marks for the node's host, schematic id and Talos version by their values. */

@@ -30,7 +30,7 @@ export async function readTalhelperLayers(
   const reading = { ...context, shell, remarks, defaultVersion: cluster.talosVersion };
   const talconfig = await readTalconfig({ file, envFiles, secretFile }, reading);
 
-  const entry = readNode(await findDeclaration(cluster, node, talconfig), talconfig);
+  const entry = await readNode(await findDeclaration(cluster, node, talconfig), talconfig);
   const { bundle } = await readBundle(talconfig);
   const { config, steps } = await buildConfig(entry, bundle, talconfig);
   if (remarks.firstError) throw remarks.firstError;

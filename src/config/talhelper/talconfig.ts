@@ -29,7 +29,8 @@ export interface TalhelperPaths {
   readonly secretFile: string | undefined;
 }
 
-interface Reading extends Pick<RenderContext, "files" | "allowsPlaceholders" | "runningVersion"> {
+interface Reading
+  extends Pick<RenderContext, "files" | "signal" | "factory" | "allowsPlaceholders" | "runningVersion"> {
   readonly shell: Shell;
   readonly remarks: Remarks;
   /** Applies if the talconfig has no `talosVersion`. */

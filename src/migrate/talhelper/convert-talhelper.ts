@@ -31,6 +31,7 @@ import { dnsAddress, writeTopf } from "./write-topf.ts";
 
 export interface TalhelperRequest extends TalhelperPaths {
   readonly settingsPath: string;
+  readonly signal: AbortSignal;
   readAgeKeys(): Promise<string>;
   findIgnored(paths: readonly string[]): Promise<readonly string[]>;
 }
@@ -51,7 +52,7 @@ export async function convertTalhelper(
   const nodes: ConvertedNode[] = [];
   for (const entry of talconfigItemsAt(talconfig.root, "nodes"))
     await remarks.attempt(entry, async () =>
-      nodes.push(await convertNode(readNode(entry, talconfig), secrets.bundle, talconfig)),
+      nodes.push(await convertNode(await readNode(entry, talconfig), secrets.bundle, talconfig)),
     );
 
   checkInexact(talconfig);
@@ -85,15 +86,15 @@ export async function convertTalhelper(
   return { writes: all, cluster, expected, nextSteps: nextSteps(topf, talconfig) };
 }
 
-async function readSource(paths: TalhelperPaths, files: RepositoryFiles, remarks: Remarks): Promise<Source> {
-  const { file } = paths;
+async function readSource(request: TalhelperRequest, files: RepositoryFiles, remarks: Remarks): Promise<Source> {
+  const { file, signal } = request;
   const referTo: Shell["referTo"] = (name, place) => {
     const hint = "Set it wherever talos-chatops runs. If it isn't a secret, add it to talenv.yaml first.";
     remarks.warn("variable_unset", place, `No env file sets ${name}, so it is read from the environment`, hint);
     return `ref+env://${name}+`;
   };
 
-  const talconfig = await readTalconfig(paths, { files, remarks, shell: { variables: new Map(), referTo } });
+  const talconfig = await readTalconfig(request, { files, signal, remarks, shell: { variables: new Map(), referTo } });
   if (talconfig.encrypted.has(file))
     throw refusal({ origin: { file } }, `${file} isn't a plain YAML map`, "Keep secrets in talenv.sops.yaml.");
   checkSource(await readTalhelperFile(file, files), file, remarks);
