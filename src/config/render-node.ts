@@ -11,7 +11,7 @@ import { applyPatches } from "./merge/apply-patches.ts";
 import { parsePatch } from "./merge/parse-patch.ts";
 import { nodeVariables } from "./node-variables.ts";
 import type { RenderContext } from "./open-render-context.ts";
-import { placeholderScheme } from "./placeholder.ts";
+import { placeholder, placeholderScheme } from "./placeholder.ts";
 import { resolveSchematicId } from "./schematic/schematic-id.ts";
 import { checkReferences } from "./secrets/check-references.ts";
 import { configuredSchemes } from "./secrets/find-references.ts";
@@ -159,7 +159,19 @@ async function renderer(cluster: Cluster, node: Node, context: RenderContext, sc
   const values = await nodeVariables({ ...sources, definitionFiles }, scope, context);
 
   const options = strict === undefined ? values : { ...values, strict };
-  return (path) => context.render(path, options);
+  const mayHaveShellVariables = cluster.detected !== undefined && context.allowsPlaceholders;
+  return async (path) => {
+    const rendered = await context.render(path, options);
+    return mayHaveShellVariables ? withUnknownImages(rendered) : rendered;
+  };
+}
+
+/** Replaces the shell variables in images by placeholders. Unlike other values, an image is parsed to build the node. */
+function withUnknownImages(rendered: RenderedText): RenderedText {
+  const replace = (line: string) =>
+    line.replace(/\$\{(\w+)\}|\$(\w+)/g, (_, braced, bare) => placeholder(braced ?? bare));
+  const text = rendered.text.replace(/^ *image: .*/gm, replace);
+  return text === rendered.text ? rendered : { ...rendered, text };
 }
 
 async function renderSchematic(

@@ -114,6 +114,7 @@ describe("a diff without settings asks for nothing that it doesn't need", () => 
       notes: [unfollowed, `${placeholders} vault`],
     },
     { name: "a variable for envsubst", base: edit(jinja, template, "https://192.0.2.10:6443", "$ENDPOINT"), notes: [] },
+    { name: "a variable for envsubst in an image", base: edit(jinja, template, "v1.13.4", "$RELEASE"), notes: [] },
     {
       name: "a version from the shell",
       base: edit(jinja, template, "v1.13.4", "{{ ENV.RELEASE }}"),
@@ -155,6 +156,12 @@ describe("a diff without settings asks for nothing that it doesn't need", () => 
     const { comment, notes } = await diff(base, edit(base, "justfile", "disk=vda", "disk=vdb"));
     expect(comment).toMatch(/\n\+disk: \/dev\/vdb\n/);
     expect(notes.join()).not.toContain("autoescape");
+  });
+
+  test("without a recipe or settings for minijinja, values are printed as they are", async () => {
+    const base = without(without(jinja, "justfile"), ".minijinja.toml");
+    const { comment } = await diff(base, edit(base, template, "/dev/vda", "/dev/{{ node_name }}"));
+    expect(comment).toContain("+disk: /dev/fig\n");
   });
 
   test("a value that becomes unknown is a change, but no danger", async () => {

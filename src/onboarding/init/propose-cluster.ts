@@ -86,6 +86,9 @@ export function proposeCluster(
   const origin = layout.recipe
     ? `Follows the recipe ${layout.recipe}.`
     : `Guessed from the file names in ${folder || "the repository root"}.`;
+
+  // Only minijinja-cli writes values with quotes by default.
+  const isRendererUnknown = !layout.recipe && !texts.has(".minijinja.toml");
   return {
     name: (all.length > 1 ? (nodes[0]?.trace.cluster ?? clusterFolder(folder)) : name) ?? "main",
     remarks: [
@@ -104,7 +107,7 @@ export function proposeCluster(
       doubts,
       unset: values.unset,
       misbuilt,
-      templateSettings: templateSettingsOf(options, texts),
+      templateSettings: templateSettingsOf(isRendererUnknown ? ["autoescape=none"] : options, texts),
     },
   };
 }
