@@ -6,9 +6,9 @@ import { posix } from "node:path";
  * - `schematic`: for the Image Factory
  * - `secrets`: a secrets bundle or a talosconfig
  * - `values`: what a tool builds configs from, such as talconfig.yaml, talenv.yaml or topf.yaml
- * - `terraform`: resources of the Talos provider
+ * - `program`: Terraform code with resources of the Talos provider, or a script
  */
-export type TalosFileKind = "config" | "schematic" | "secrets" | "values" | "terraform";
+export type TalosFileKind = "config" | "schematic" | "secrets" | "values" | "program";
 
 export const templateEnding = /\.(j2|jinja2?|tpl|tmpl|tftpl|gotmpl|template|envsubst|in)$/;
 const dataEnding = /\.(ya?ml|json|patch|tf)$|(^|\/)talosconfig$/;
@@ -28,6 +28,20 @@ export function isTalosFile(path: string, text: string): boolean {
   return talosFileKind(path, text) !== undefined;
 }
 
+const scriptName = /\.(sh|bash|just|mk|tfvars|env)$|(^|\/)(\.?justfile|makefile|taskfile\.ya?ml|\.envrc)$/i;
+
+/** Checks by its path whether a file is a script, or has variables for one. */
+export function isScript(path: string): boolean {
+  return scriptName.test(path) && !otherFolder.test(path);
+}
+
+/** Checks whether a script may decide what is in a machine config. */
+export function mayBuildConfigs(path: string, text: string): boolean {
+  const isVariables = /\.(tfvars|env|envrc)$/.test(path);
+  if (isVariables) return /talos/i.test(path) || /talos_?version/i.test(text);
+  return /gen config|genconfig|apply-config|(machineconfig|mc) patch|patch (machineconfig|mc)\b/.test(text);
+}
+
 const toolFile = /^(talconfig|talenv|topf)\b/;
 const secrets = /^trustdinfo:|"trustdinfo":|^contexts:\s*\n(?:.*\n){1,4}?\s+endpoints:/im;
 const schematic = /^customization:\s*(\{\}|\n)|^overlay:\s*\n\s+(image|name):/m;
@@ -36,7 +50,7 @@ const omniTemplate = /^kind: *Cluster\s*\n(?:.*\n){0,20}?talos:/m;
 /** Finds out what kind of Talos file this is. Returns undefined for any other file. */
 export function talosFileKind(path: string, text: string): TalosFileKind | undefined {
   if (!mayBeTalosFile(path)) return undefined;
-  if (path.endsWith(".tf")) return /^(resource|data) +"talos_(machine|image)_/m.test(text) ? "terraform" : undefined;
+  if (path.endsWith(".tf")) return /^(resource|data) +"talos_(machine|image)_/m.test(text) ? "program" : undefined;
 
   const name = posix.basename(path);
   if (/^(talsecret|talosconfig)\b/.test(name) || secrets.test(text)) return "secrets";
@@ -74,7 +88,7 @@ function isHelmValues(path: string): boolean {
 function isAmongTalosFiles(path: string, text: string): boolean {
   const isInFolder = /(^|\/)talos([-_][\w-]+)?\/((nodes?|patches|vars|inventory)\/(.+\/)?)?[^/]+$/i.test(path);
   const isForOtherTool = /^(apiVersion|tasks|releases|repositories):|^- +(name|hosts):/m.test(text);
-  const isYaml = /\.ya?ml(\.|$)/.test(path) && /^\s*[\w"'-].*:/m.test(text);
+  const isYaml = /\.ya?ml(\.|$)/.test(path) && /^ *[\w"'-].*:/m.test(text);
   const isAppFolder = /(^|\/)(apps|charts?|\.taskfiles)\//.test(path);
   const isOwnValues = /^values\./.test(posix.basename(path));
   return isInFolder && isYaml && !isForOtherTool && !isAppFolder && (isOwnValues || !isHelmValues(path));

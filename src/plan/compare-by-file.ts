@@ -8,6 +8,7 @@ import { readFileChanges } from "../diff/files/read-file-changes.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
 import { type Note, UserError } from "../shared/errors.ts";
 import { editsGuessedBranch } from "./edits-guessed-branch.ts";
+import { listUnknownNames } from "./note-gaps.ts";
 import type { PlanRequest } from "./plan-request.ts";
 
 /** What a comparison of nodes has covered. */
@@ -30,7 +31,9 @@ export async function compareByFile(
   { signal }: { readonly signal: AbortSignal },
 ): Promise<readonly FileDiff[] | undefined> {
   if (base === undefined || base === head || !selectsAll(cluster, selectors)) return undefined;
-  const { changes, unreadable } = await readFileChanges({ head, base }, coverage.read, { signal });
+
+  const inputs = { used: coverage.read, mayMissScript: (text: string) => mayMissScript(text, cluster, coverage) };
+  const { changes, unreadable } = await readFileChanges({ head, base }, inputs, { signal });
 
   // What a failed node has read is in no diff.
   const traced = tracedFiles(coverage.nodes);
@@ -80,6 +83,15 @@ export async function noteUnusedFiles(
 
 function selectsAll({ name }: Cluster, selectors: readonly string[]): boolean {
   return selectors.some((selector) => ["all", "*"].includes(selector.replace(`${name}/`, "")));
+}
+
+/** Detection follows scripts. It has missed this one's change if it failed, or lacks a value that the script names. */
+function mayMissScript(text: string, cluster: Cluster, { nodes, isPartial = false }: Coverage): boolean {
+  if (cluster.detected === undefined) return false;
+  if (nodes.length === 0 || isPartial) return true;
+  return (
+    nodes.every(({ kind }) => kind === "unchanged") && listUnknownNames(cluster).some((name) => text.includes(name))
+  );
 }
 
 /** Lists the files that a node's change or a note on its secrets points to. */

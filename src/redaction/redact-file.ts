@@ -82,7 +82,7 @@ function isVariable(text: string): boolean {
   return /^(\{\{-? *[.$]?[A-Za-z_][\w.]* *-?\}\}|\$\{[A-Za-z_][\w.]*\}|#\{ *[A-Za-z_][\w.]* *\}#)$/.test(text);
 }
 
-const condition = /^(\{\{|\{%|#%|%\{)[-+~]? *(if|elif|else|for|range|include|template)\b[^{]*$/;
+const condition = /^(\{\{|\{%|#%|%\{)[-+~]? *(if|elif|else|include|template)\b[^{]*$/;
 const literal = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`|["'`].*|(?<=\$\{\w+:?[-=+?])[^}]+|\b\d{4,}\b/g;
 
 /** Hides the literals of a statement, except in a condition: an assignment may hold a secret. */

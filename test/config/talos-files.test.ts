@@ -16,7 +16,7 @@ describe("talosFileKind()", () => {
     ["talsecret.sops.yaml", "", "secrets"],
     ["a/talconfig.yaml", "nodes: []\n", "values"],
     ["talos/nodes/a.yaml", "disk: /dev/sda\n", "values"],
-    ["main.tf", 'data "talos_machine_configuration" "a" {}\n', "terraform"],
+    ["main.tf", 'data "talos_machine_configuration" "a" {}\n', "program"],
     ["dns.tf", 'resource "dns_record" "a" {}\n', undefined],
     ["talos/upgrade.yaml", "apiVersion: tuppr.home-operations.com/v1alpha1\nkind: TalosUpgrade\n", undefined],
     ["talos/cilium-values.yaml", "cluster:\n  name: a\ncni:\n  exclusive: false\n", undefined],

@@ -144,6 +144,19 @@ describe("an offline plan without settings", () => {
     ]);
   });
 
+  test("names a script that builds configs in an unknown way, and shows its variables", async () => {
+    const texts = (value: string) => ({
+      "talos/build.sh": `for n in $(list-${value}); do fetch $n | talosctl apply-config -f -; done\n`,
+      "talos/versions.env": `export TALOS="v1.13.${value}"\n`,
+      "tools/lint.sh": `lint ${value}\n`,
+    });
+
+    expect((await plansOf(texts("1"), texts("2")))[0]?.files).toMatchObject([
+      { path: "talos/build.sh", content: "lines" },
+      { path: "talos/versions.env", changes: [{ path: "TALOS" }] },
+    ]);
+  });
+
   test("lists a file for the nearer of two clusters", async () => {
     const before = { "a/topf.yaml": topf("192.0.2.11"), "b/topf.yaml": topf("192.0.2.12").replace("garden", "yard") };
     const plans = await plansOf(before, { "b/unused.yaml": sysctl("1") });
@@ -221,6 +234,8 @@ describe("the diff of a file", () => {
     ["a deletion", sysctl("1"), "machine:\n  certSANs:\n    $patch: delete\n", "success"],
     ["an escaped deletion", sysctl("1"), "machine:\n  certSANs:\n    $$patch: delete\n", "success"],
     ["a blank that a script fills", sysctl("1"), "machine:\n  type: NODE_TYPE\n", "success"],
+    ["a shell variable", sysctl("1"), "machine:\n  certSANs: $NAMES\n", "success"],
+    ["a blank that isn't YAML", sysctl("1"), "machine:\n  type: @TYPE@\n", "success"],
     ["a tag that we don't know", sysctl("1"), "machine:\n  type: !env TYPE\n", "success"],
   ])("with %s concludes the check", async (_, before, after, conclusion) => {
     expect((await edit("x/a.yaml", before, after)).check.conclusion).toBe(conclusion);
@@ -250,6 +265,8 @@ describe("no secret survives in the diff of a file", () => {
     ["a.yaml.j2", 'machine:\n{% if a %}\n  token: @\n{% else %}\n  token: {{ a or "@" }}\n{% endif %}\n'],
     ["a.yaml.j2", '{% set a = "@" %}\n{% if password == "@" %}\n{{ b("@") }}\n$\u007bC:-@}\nmachine: {}\n'],
     ["a.yaml.j2", "machine:\n  network:\n    hostname: a\n{% set b %}\n      @\n{% endset %}\n"],
+    ["a.yaml.j2", "machine:\n  type: {{ a }\n  token: @ }}\n"],
+    ["a.yaml.j2", 'machine: {}\n{% for a in ["@"] %}\n{% endfor %}\n'],
     ["bundle.yaml", "cluster:\n  id: @\ntrustdinfo:\n  token: @\ncerts:\n  os:\n    name: @\n"],
     ["talosconfig", "context: a\ncontexts:\n  a:\n    endpoints: []\n    key: @\n"],
     ["talenv.yaml", "WIFI: @\nsecrets:\n  host: @.example.org\n"],

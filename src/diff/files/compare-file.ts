@@ -53,7 +53,21 @@ export async function compareFile(change: FileChange): Promise<FileDiff> {
 
 function read(version: FileVersion | undefined): WrittenFile {
   if (version === undefined) return absent;
-  return version.path.endsWith(".tf") ? { ...absent, documents: undefined } : readTalosFile(version.path, version.text);
+
+  const { path, text, kind } = version;
+  const variables = path.endsWith(".env") ? variablesAsYaml(text) : undefined;
+  if (variables !== undefined) return readTalosFile(path, variables);
+  return kind === "program" || path.endsWith(".tf") ? { ...absent, documents: undefined } : readTalosFile(path, text);
+}
+
+/** Rewrites lines like `NAME=value`. Returns undefined if the text has any other. */
+function variablesAsYaml(text: string): string | undefined {
+  const lines = text.split("\n").map((line) => {
+    const [, name, , value] = /^(?:export )?(\w+)=(["']?)([^"']*)\2$/.exec(line) ?? [];
+    if (name !== undefined) return `${name}: '${value}'`;
+    return /^(#|$)/.test(line) ? "" : undefined;
+  });
+  return lines.includes(undefined) ? undefined : lines.join("\n");
 }
 
 function kindOf({ head, base }: FileChange): FileDiff["kind"] {

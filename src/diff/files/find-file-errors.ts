@@ -16,12 +16,15 @@ const laterRelease = `v1.${Object.keys(talosPatches).at(-1)}.999`;
 /** What scripts replace with sed: `NODE_IP`, `<ip>`, `__ip__`, `@ip@`, `$ip`. */
 const blank = /[A-Z]{2}[A-Z_]{2}|^[A-Z_]+$|<.*>|__|[@%$]/;
 
+/** Blanks that are broken YAML until a script has filled them. */
+const brokenBlank = /@\w+@|%\w+%|<%|^ *\$\w+$/m;
+
 /** Returns the mistakes that the head has and the base hasn't. Nothing is new in a file that was broken already. */
 export async function findNewFileErrors(file: string, head: string, base = ""): Promise<readonly Note[]> {
   if (findSyntaxError(file, base) !== undefined) return [];
 
   const syntaxError = findSyntaxError(file, head);
-  if (syntaxError !== undefined) return [syntaxError];
+  if (syntaxError !== undefined) return brokenBlank.test(head) ? [] : [syntaxError];
 
   // An item that is inserted above a mistake changes its position.
   const keyOf = ({ message }: Note) => message.replace(/\[\d+\]/g, "[]");

@@ -11,10 +11,19 @@ export interface MaskedTemplate {
   unmask(text: string): string;
 }
 
-/** The limits prevent quadratic search time. */
-const comment = /\{#[\s\S]{0,4000}?#\}|\{\{-? *\/\*[\s\S]{0,4000}?\*\/ *-?\}\}/g;
-const expression =
-  /\{\{[\s\S]{0,2000}?\}\}|\{%[\s\S]{0,4000}?%\}|#%[^\n]{0,500}?%#|#\{[^\n]{0,500}?\}#|[$%]\{[^\n}]{0,500}\}|\$[A-Z_][A-Z\d_]+|\$\$/g;
+/** A bracket that isn't closed must not swallow the next field, which may hold a secret. Nor is the search quadratic. */
+const inside = String.raw`(?:(?!\{[{%]|\n[ \t-]{0,80}[\w./-]{1,80}:\s)[\s\S]){0,4000}?`;
+const expression = new RegExp(
+  [
+    String.raw`\{\{${inside}\}\}|\{%${inside}%\}`,
+    // makejinja
+    String.raw`#%[^\n#]{0,500}%#|#\{[^\n#]{0,500}\}#`,
+    // Terraform and envsubst
+    String.raw`[$%]\{[^\n{}]{0,500}\}|\$\$`,
+  ].join("|"),
+  "g",
+);
+const comment = /(?<!\$)\{#(?:(?!\{#)[\s\S]){0,4000}?#\}|\{\{-? *\/\*(?:(?!\/\*)[\s\S]){0,4000}?\*\/ *-?\}\}/g;
 const macro = /(\{%|#%)[-+]? *(macro |endset|call )|\{\{-? *define /;
 
 const mark = /\uE000(\d+)\uE001/g;

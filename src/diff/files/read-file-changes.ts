@@ -2,7 +2,7 @@ import { posix } from "node:path";
 import pMap from "p-map";
 import { findChangedFiles } from "../../cluster/find-changed-files.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { mayBeTalosFile, talosFileKind } from "../../config/talos-files.ts";
+import { isScript, mayBeTalosFile, mayBuildConfigs, talosFileKind } from "../../config/talos-files.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { FileChange, FileVersion } from "./compare-file.ts";
 
@@ -17,20 +17,27 @@ export interface FileChanges {
   readonly unreadable: readonly string[];
 }
 
-/**
- * Reads both revisions of each changed Talos file. It reads no file that is unchanged, or can't be one.
- *
- * @param used files that configs are built from. They count, whatever they look like.
- */
+/** What counts as a Talos file, besides those that look like one. */
+export interface OtherInputs {
+  /** The files that configs are built from. */
+  readonly used: ReadonlySet<string>;
+  /** Whether the change of a script with this text can be missing from the configs. */
+  readonly mayMissScript: (text: string) => boolean;
+}
+
+/** Reads both revisions of each changed Talos file. It reads no file that is unchanged, or can't be one. */
 export async function readFileChanges(
   { head, base }: Revisions,
-  used: ReadonlySet<string>,
+  { used, mayMissScript }: OtherInputs,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<FileChanges> {
   const readVersion = async (files: RepositoryFiles, path: string): Promise<FileVersion | undefined> => {
     const text = (await files.read(path, { signal }))?.replaceAll("\r\n", "\n");
     if (text === undefined) return undefined;
-    return { path, text, kind: talosFileKind(path, text) ?? (used.has(path) ? "values" : undefined) };
+
+    const isMissed = isScript(path) && mayBuildConfigs(path, text) && mayMissScript(text);
+    const otherKind = isMissed ? "program" : undefined;
+    return { path, text, kind: talosFileKind(path, text) ?? (used.has(path) ? "values" : otherKind) };
   };
 
   const unreadable: string[] = [];
@@ -46,7 +53,7 @@ export async function readFileChanges(
   };
 
   const paths = await findChangedFiles(base, head, {
-    includes: (path) => mayBeTalosFile(path) || used.has(path),
+    includes: (path) => mayBeTalosFile(path) || isScript(path) || used.has(path),
     signal,
   });
   const all = await pMap(paths, read, { concurrency: 64, signal });

@@ -437,7 +437,7 @@ describe("a diff without settings", () => {
   test("adds no nodes for the first patch of a role", async () => {
     const result = await diff(script(gen), { ...swappiness(10), ...script(genAll) });
 
-    expect(result).toMatchObject({ nodes: [], files: ["talos/patches/all.yaml"] });
+    expect(result).toMatchObject({ nodes: [], files: ["talos/generate.sh", "talos/patches/all.yaml"] });
   });
 
   test("adds no cluster that only file names suggest", async () => {
