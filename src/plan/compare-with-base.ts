@@ -41,6 +41,11 @@ export async function compareWithBase(
   };
   const [now, old] = await Promise.all([render(head), render(base)]);
 
+  // A file that couldn't be fetched says nothing about its revision, so it must not excuse a node.
+  for (const result of [...now, ...old]) {
+    if (result.kind === "failed" && result.error.code === "github_failed") throw result.error;
+  }
+
   redactor.addVisible(known.map(({ name }) => name));
   for (const { config } of [...now, ...old].flatMap(builtOf)) redactor.addSource(config, "trusted");
 

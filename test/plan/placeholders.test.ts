@@ -3,6 +3,7 @@ import { chooseCluster } from "../../src/cluster/choose-cluster.ts";
 import { readSettings } from "../../src/cluster/read-settings.ts";
 import { placeholder } from "../../src/config/placeholder.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
+import { UserError } from "../../src/shared/errors.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 import { readFolder, renderFirstNode } from "../support/render-repository.ts";
 
@@ -95,6 +96,24 @@ test("an offline plan needs no answer to the open questions of the settings, unl
   expect(plan.nodes).toMatchObject([{ kind: "unchanged", notes: [] }]);
   expect(plan.notes.map(({ message }) => message)).toEqual(["Who uses spare.yaml?", expect.stringContaining("LEVEL")]);
   await expect(renderFirstNode(files, main)).rejects.toMatchObject({ code: "settings_invalid" });
+});
+
+test("an offline plan takes a file that GitHub fails to send neither for missing nor for broken", async () => {
+  const texts = memoryFiles(topfFiles);
+  const failure = new UserError("Cannot read a file", { code: "github_failed" });
+  const files = {
+    ...texts,
+    read: (path: string) => (path === "secrets.yaml" ? Promise.reject(failure) : texts.read(path)),
+  };
+  const cluster = chooseCluster(await readSettings(settingsOf(topf), { nodesFrom: files }), {});
+
+  const planning = planChanges(
+    { cluster, files, base: files, selectors: ["all"], command: "diff all" },
+    {},
+    { signal },
+  );
+
+  await expect(planning).rejects.toBe(failure);
 });
 
 test("a placeholder that is copied into a patch stops the node's config", async () => {
