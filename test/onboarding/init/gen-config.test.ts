@@ -1,4 +1,5 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the recipes are shell scripts
+import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
 import { openRenderContext } from "../../../src/config/open-render-context.ts";
@@ -323,7 +324,7 @@ test("proposeSettings() says what it guessed and what it left out", async () => 
   expect(todo).toEqual(
     expect.arrayContaining([
       expect.stringContaining("Guessed from the file names which nodes get talos/patches/nodes/cp1.yaml"),
-      expect.stringContaining("Cannot tell the role of elm"),
+      expect.stringContaining("Left out elm"),
       expect.stringContaining("--with-kubespan"),
       expect.stringContaining("No node uses talos/patches/gpu.yaml"),
     ]),
@@ -338,6 +339,35 @@ test("proposeSettings() never lets a role pass for a machine", async () => {
 
   expect(cluster?.nodes).toContainEqual(expect.objectContaining(node));
   await expect(cluster && renderNode(cluster, node, context)).rejects.toThrow(/roles, not nodes/);
+});
+
+test.each([
+  ["none", false],
+  ["clusterName", true],
+  ["endpoint", true],
+  ["kubernetesVersion", true],
+  ["installImage", true],
+])("renderNode() outside an offline diff, with the unknown option %s, has errors: %s", async (name, hasErrors) => {
+  const options = {
+    clusterName: "orchard",
+    endpoint: "https://192.0.2.10:6443",
+    kubernetesVersion: "--kubernetes-version=1.36.2",
+    installImage: "--install-image=ghcr.io/siderolabs/installer:v1.13.2",
+  };
+  const args = Object.entries(options).map(([key, value]) => (key === name ? "$UNKNOWN" : value));
+  const files = {
+    ...patches("all"),
+    ...script(`talosctl gen config ${args.join(" ")} --config-patch @patches/all.yaml`),
+    "talos/secrets.yaml": readFileSync("test/config/generate/secrets.yaml", "utf8"),
+  };
+  const context = await open(files);
+  const clusters = await readProposed(await propose(files), context.files);
+
+  const answered = clusters.map((cluster) => ({ ...cluster, config: { ...cluster.config, todo: [] } }));
+  const node = { name: "worker", role: "worker", address: "192.0.2.1" } as const;
+  const [rendered] = await Promise.all(answered.map((cluster) => renderNode(cluster, node, context)));
+
+  expect(rendered?.notes.some(({ severity }) => severity === "error")).toBe(hasErrors);
 });
 
 test.each<[string, Files]>([

@@ -23,7 +23,7 @@ export function listQuestions(cluster: GeneratedCluster, generate: Options, text
   ];
   const notes = [
     ...doubts,
-    ...ask(unplaced, (names) => `Cannot tell the role of ${names}. Set machine.type in the node's patch.`),
+    ...ask(unplaced, (names) => `Left out ${names}: nothing tells the role. Set machine.type in the node's patch.`),
   ];
 
   const todo = [

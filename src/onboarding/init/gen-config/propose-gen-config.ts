@@ -3,6 +3,7 @@ import { posix } from "node:path";
 import { namePattern } from "../../../cluster/settings-schema.ts";
 import type { RenderContext } from "../../../config/open-render-context.ts";
 import { placeholder } from "../../../config/placeholder.ts";
+import { isRecipeFile } from "../../../recipes/read-recipes.ts";
 import { clusterFolder, type Recipe } from "../../../recipes/recipe.ts";
 import type { Texts } from "../../../recipes/trace.ts";
 import { isLikelyFile } from "../../../shared/likely-files.ts";
@@ -73,7 +74,8 @@ function proposeCluster(cluster: GeneratedCluster, texts: Texts): Proposal {
   const files = [...new Set(cluster.nodes.flatMap(({ patches }) => patches.flatMap(({ file }) => file || [])))];
   const recipes = [...new Set(cluster.nodes.flatMap((node) => node.recipes))];
 
-  const editsHostname = recipes.some((recipe) => hostnameEdit.test(recipe.text));
+  const nearby = [...texts].flatMap(([file, text]) => (file.startsWith(folder) && isRecipeFile(file) ? text : []));
+  const editsHostname = [...recipes.map(({ text }) => text), ...nearby].some((text) => hostnameEdit.test(text));
   const nodes = cluster.nodes.map((node) => proposeNode(node, editsHostname && !deletesHostname(node, texts)));
   const shared = onlyValue(nodes.map(({ patches }) => JSON.stringify(patches))) ? nodes[0]?.patches : undefined;
 
