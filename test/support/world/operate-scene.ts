@@ -70,8 +70,9 @@ export interface Scene {
 export async function operateScene(options: SceneOptions = {}): Promise<Scene> {
   const world = new World(options);
   const cluster = options.repository?.cluster ?? (await readCluster(world, options));
-  const texts = options.repository?.files ?? { "talos/base.yaml": desiredText(options) };
-  const filesAt = (revision = "0".repeat(40)) => memoryFiles(texts, revision);
+  // A test may change `options.desired` between two operations.
+  const texts = () => options.repository?.files ?? { "talos/base.yaml": desiredText(options) };
+  const filesAt = (revision = "0".repeat(40)) => memoryFiles(texts(), revision);
   const request = (line: string, revision?: string): OperationSpec => {
     const command = operationOf(line);
     return { cluster, files: filesAt(revision), command, commandText: formatCommand(command), requester: "octocat" };
