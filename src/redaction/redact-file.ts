@@ -32,12 +32,16 @@ function redactDocument(document: DocumentDiff, root: Place, show: ShowScalar, s
     return asOld(shown) === shown ? `<old> ${shown}` : asOld(shown);
   };
 
+  const strayKeys = new Set<string>();
+  const showKey = (key: string) => redactKey(strayKeys.has(key) ? "(key without a value)" : key, secrets);
+
   const redact = (node: ConfigNode, place: Place): ConfigNode => {
     if (node.kind === "scalar") return toScalar(node, label(node, show(node, place)));
     if (node.kind === "list")
       return { kind: "list", items: node.items.map((item) => redact(item, placeInFile(place, 0))) };
     const own = placeOfMap(node, place);
-    return toMap(node, (key, value) => [redactKey(key, secrets), redact(value, placeInFile(own, key))]);
+    for (const [key, value] of node.entries) if (isStrayText(key, value, own)) strayKeys.add(key);
+    return toMap(node, (key, value) => [showKey(key), redact(value, placeInFile(own, key))]);
   };
   const redactRoot = (tree: MapNode | undefined) => tree && (redact(tree, root) as SafeTree);
 
@@ -48,19 +52,34 @@ function redactDocument(document: DocumentDiff, root: Place, show: ShowScalar, s
   };
   const changes = document.changes.map(({ kind, path, origin }) => ({
     kind,
-    path: path.map((step) => (typeof step === "number" ? step : redactKey(step, secrets))),
+    path: path.map((step) => (typeof step === "number" ? step : showKey(step))),
     origin: origin && { file: secrets.text(origin.file), line: origin.line },
   }));
   return { id: { kind: idPart("kind"), name: idPart("name") }, kind: document.kind, desired, live, changes };
 }
 
+/** In `{password: a,b}` or `{password:a}`, YAML reads a part of the password as a key without a value. */
+function isStrayText(key: string, value: ConfigNode, parent: Place): boolean {
+  const isOperation = /^remove \//.test(key);
+  if (value.kind !== "scalar" || value.value !== null || isOperation) return false;
+
+  const isInKnownPlace = parent.field !== undefined || !isUnknown(parent);
+  return /[:=]/.test(key) || (isInKnownPlace && placeInFile(parent, key).field === undefined);
+}
+
 function redactValue(node: ScalarNode, place: Place, secrets: KnownSecrets): string {
   if (node.text.includes("ENC[")) return placeholder();
-  if (!isUnknown(place)) return redactWritten(node, place, secrets);
+  if (!isUnknown(place)) return redactWritten(node, computesWithSecret(node.text) ? secretPlace : place, secrets);
 
-  const isShown = namingKey.test(place.key) ? /^\S{1,100}$/.test(node.text) : isPlain(node.text);
+  const isShown = namingKey.test(place.key) ? /^[^\s@=]{1,100}$/.test(node.text) : isPlain(node.text);
   if (isShown || isVariable(node.text)) return secrets.byShape.replace(node.text, "setting");
   return redactWritten(node, secretPlace, secrets);
+}
+
+/** Recognises an expression that has a literal next to the name of a secret, such as `${PASSWORD:-a}`. */
+function computesWithSecret(text: string): boolean {
+  const expressions = text.match(/(\{\{|[$#]\{)[^{}]*/g) ?? [];
+  return expressions.some((found) => /["'`]|\w:?[-=]/.test(found) && (found.match(/\w+/g) ?? []).some(namesSecret));
 }
 
 const namingKey =
