@@ -26,7 +26,7 @@ export interface Coverage {
  * Returns nothing for a live plan, or if only some nodes are selected.
  */
 export async function compareByFile(
-  { cluster, files: head, base, selectors }: PlanRequest,
+  { cluster, files, committed: head = files, base, selectors }: PlanRequest,
   coverage: Coverage,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<readonly FileDiff[] | undefined> {

@@ -12,6 +12,8 @@ export interface PlanRequest {
   readonly cluster: Cluster;
   /** The desired state. */
   readonly files: RepositoryFiles;
+  /** The commit, if `files` is a folder that may also hold keys. Only its files are shown one by one. */
+  readonly committed?: RepositoryFiles;
   /** Makes the plan offline: it compares `files` with this revision. */
   readonly base?: RepositoryFiles;
   /** The cluster as `base` has it (default: `cluster`, with the nodes of `base`). */

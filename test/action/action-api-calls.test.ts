@@ -1,4 +1,6 @@
 /** A workflow's token has 1,000 API calls an hour, and Renovate opens pull requests by the dozen. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
 import type { FileTree } from "../../simulators/github/git-objects.ts";
@@ -7,6 +9,7 @@ import { defaultInputs } from "../support/action-scene.ts";
 import { main, settings } from "../support/drive-action.ts";
 import { allPermissions, startTestGitHub } from "../support/github.ts";
 import { nodeFile, orchard, orchardSettings, release } from "../support/orchard.ts";
+import { temporaryFolder } from "../support/temporary-folder.ts";
 
 type Edits = Readonly<Record<string, string | null>>;
 
@@ -27,8 +30,9 @@ async function openPull(files: FileTree, edits: Edits) {
   push(edits);
   const issue = world.openPullRequest({ base: repository, branch: "change", author: "alice" });
 
-  const run = async () => {
-    const inputs = { ...defaultInputs(), "github-token": world.addWorkflowToken(repository, allPermissions).value };
+  const run = async (more: Readonly<Record<string, string>> = {}) => {
+    const token = world.addWorkflowToken(repository, allPermissions).value;
+    const inputs = { ...defaultInputs(), "github-token": token, ...more };
     const event = pullRequestEvent(from, { issue, action: "synchronize" });
     const before = server.requests.length;
     const result = await runAction({ main, event, repository: "acme/home-ops", apiUrl: server.url, inputs });
@@ -106,4 +110,17 @@ describe.concurrent("an offline diff", () => {
     expect(comments).toEqual(Array(clusters).fill(expect.stringContaining("vm.swappiness")));
     expect(calls).toBeLessThanOrEqual(25);
   });
+});
+
+it("a diff for each file counts as a change, and leaves out what only the folder `root` has", async () => {
+  const patch = (disk: string) => `machine:\n  install:\n    disk: /dev/${disk}\n`;
+  const root = await temporaryFolder();
+  await writeFile(join(root, "patch.yaml"), patch("vdb"));
+  await writeFile(join(root, "talenv.yaml"), "decrypted: true\n");
+  const { run } = await openPull({ "patch.yaml": patch("vda") }, { "patch.yaml": patch("vdb") });
+
+  const { exitCode, outputs } = await run({ root });
+
+  expect([exitCode, outputs["changed"]]).toEqual([0, "true"]);
+  expect(JSON.parse(outputs["result"] ?? "")).toMatchObject({ plans: [{ files: [{ path: "patch.yaml" }] }] });
 });

@@ -114,6 +114,18 @@ describe("talos-chatops diff", () => {
     }
   });
 
+  test.each([
+    ["machine:\n  type: worker\n", 0],
+    ["machine:\n  type: controlplane\n", 2],
+    ["machine:\n  type: [\n", 1],
+  ])("without a known layout, %j exits with %i", async (text, code) => {
+    const [base, root] = [await temporaryFolder(), await temporaryFolder()];
+    await writeFile(join(base, "patch.yaml"), "machine:\n  type: worker\n");
+    await writeFile(join(root, "patch.yaml"), text);
+
+    expect(await runCli(["diff", "--root", root, "--base", base])).toMatchObject({ code });
+  });
+
   test("compares a clone without settings as a pull request would", async () => {
     const root = await temporaryFolder();
     const git = (...args: string[]) =>

@@ -60,7 +60,6 @@ export async function diffCluster(
 
   const missing = isDetected ? "No settings" : "No talosconfig";
   log.info(`${trusted ? missing : "From a fork"}: comparing with the base commit, without secrets and nodes`);
-  return planChanges({ ...request, base: filesAt(base), baseCluster: baseClusters?.get(cluster.name) }, ports, {
-    signal,
-  });
+  const sides = { committed: filesAt(sha), base: filesAt(base), baseCluster: baseClusters?.get(cluster.name) };
+  return planChanges({ ...request, ...sides }, ports, { signal });
 }
