@@ -29,7 +29,8 @@ export function defaultPaths(talconfig: string, name: "talenv" | "talsecret"): r
 /** Each line can double the one before it. */
 const maxLength = 1_000_000;
 
-const assignment = /^\s*(?:export )?([\w.]+)\s*[:=]\s*(?:'([^']*)'|"([^"\\]*)"|(?!["'\s])(.*?))(?:\s+#.*|\s*)$/;
+/** A bare value doesn't end in a space, so that a run of spaces is searched only once. */
+const assignment = /^\s*(?:export )?([\w.]+)\s*[:=]\s*(?:'([^']*)'|"([^"\\]*)"|(?!["'\s])(|.*?\S))(?:\s+#.*|\s*)$/;
 
 /** Parses an env file. talhelper reads it as dotenv, even if it looks like YAML. */
 export function parseTalenv(source: string): readonly EnvLine[] {

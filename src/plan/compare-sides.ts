@@ -1,6 +1,6 @@
 /** Decides what the two sides of a node amount to. Only what the head breaks is an error. */
 
-import type { Cluster } from "../cluster/cluster.ts";
+import type { Cluster, Node } from "../cluster/cluster.ts";
 import type { Desired } from "../config/desire-nodes.ts";
 import type { DesiredNode } from "../config/desired-node.ts";
 import { isStandIn } from "../config/placeholder.ts";
@@ -18,6 +18,8 @@ interface ClusterSides {
   readonly head: Cluster;
   readonly base: Cluster;
   readonly baseNodes: readonly Desired[];
+  /** The head's errors that don't depend on any value. */
+  readonly writtenErrors: ReadonlySet<UserError>;
 }
 
 /** Compares a node's head with its base, or says why that isn't possible. */
@@ -50,14 +52,14 @@ function isOwnLimit({ code, location }: UserError, { detected }: Cluster): boole
 }
 
 function isHeadsFault(error: UserError, builtBase: Desired | undefined, clusters: ClusterSides): boolean {
-  const { head, base, baseNodes } = clusters;
+  const { head, base, baseNodes, writtenErrors } = clusters;
   const isOldError = baseNodes.some((node) => node.kind === "failed" && node.error.message === error.message);
   if (builtBase === undefined && isOldError) return false;
   if (head.detected === undefined) return true;
 
   // Only a base that builds shows that the layout was understood.
   const wasUnderstood = baseNodes.some(({ kind }) => kind === "built");
-  return wasUnderstood && !hasMoreGaps(head, base);
+  return wasUnderstood && (writtenErrors.has(error) || !hasMoreGaps(head, base));
 }
 
 /** Checks whether one side has an unknown value or an open question that the other doesn't have. */
@@ -88,7 +90,16 @@ function compareBoth(written: DesiredNode, base: DesiredNode, cluster: Cluster):
   const known = alignUnknown(base.config, head.config);
   const judged = known === base.config ? diff : compareRevisions(head, { ...base, config: known });
   const notes = "notes" in judged ? judged.notes : [];
-  return { ...diff, notes: [...notes, ...noteLostBundle(head, base, cluster)] };
+  return { ...diff, notes: [...notes, ...noteAddress(head.node, base.node), ...noteLostBundle(head, base, cluster)] };
+}
+
+/** The address that commands go to needn't be in the config. A node without one is contacted by its name. */
+function noteAddress(head: Node, base: Node): readonly Note[] {
+  const hasNone = [head, base].every(({ name, address }) => address === name);
+  if (hasNone || head.address === base.address) return [];
+
+  const message = `The address of ${head.name} changes from ${base.address} to ${head.address}`;
+  return [{ code: "address_changed", severity: "info", message }];
 }
 
 /** Reviewed settings need the secrets bundle for every other command. Without settings, it may have left Git on purpose. */

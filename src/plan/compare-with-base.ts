@@ -4,8 +4,9 @@ import { selectNodes } from "../chatops/select-nodes.ts";
 import { clusterAt } from "../cluster/discover-nodes.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { type Desired, desireNodes } from "../config/desire-nodes.ts";
+import { isBrokenAt } from "../diff/files/find-file-errors.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
-import type { Note } from "../shared/errors.ts";
+import type { Note, UserError } from "../shared/errors.ts";
 import { compareSides } from "./compare-sides.ts";
 import { noteGaps, noteUncompared } from "./note-gaps.ts";
 import { type Compared, chooseNodes, desireOptions, openOffline, type Revision } from "./open-revision.ts";
@@ -49,7 +50,12 @@ export async function compareWithBase(
   redactor.addVisible(known.map(({ name }) => name));
   for (const { config } of [...now, ...old].flatMap(builtOf)) redactor.addSource(config, "trusted");
 
-  const clusters = { head: head.cluster, base: base.cluster, baseNodes: old };
+  const clusters = {
+    head: head.cluster,
+    base: base.cluster,
+    baseNodes: old,
+    writtenErrors: await findWrittenErrors(now, head),
+  };
   const results = pairNodes(now, old).map((sides) => compareSides(sides, clusters));
   const uncompared = results.filter((result) => "cause" in result);
   return {
@@ -57,6 +63,17 @@ export async function compareWithBase(
     notes: [...noteUncompared(uncompared), ...noteGaps(head.cluster)],
     isPartial: uncompared.length > 0,
   };
+}
+
+/** Finds the errors that a file has as it is written, so that no unknown value can have caused them. */
+async function findWrittenErrors(results: readonly Desired[], { context }: Revision): Promise<ReadonlySet<UserError>> {
+  const written = new Set<UserError>();
+  for (const error of results.flatMap((result) => (result.kind === "failed" ? result.error : []))) {
+    const { file, line } = error.location ?? {};
+    if (error.code !== "config_invalid" || file === undefined || line === undefined) continue;
+    if (isBrokenAt(line, file, (await context.files.read(file)) ?? "")) written.add(error);
+  }
+  return written;
 }
 
 function builtOf(result: Desired) {

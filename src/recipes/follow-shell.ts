@@ -184,6 +184,8 @@ function loop({ name, wordlist, body }: For, shell: Shell): ShellResult {
     const { jump } = shell;
     if (jump === "continue" || jump === "break") shell.jump = undefined;
     if (jump !== undefined && jump !== "continue") break;
+    // Nested loops would go on for ever, although no command is followed any more.
+    if (shell.trace.commandsLeft < 0) break;
   }
   return result;
 }

@@ -63,6 +63,12 @@ describe("an offline diff of a talhelper repository", () => {
     expect(text).toMatch(/Talos v?1\.11\.5 → v?1\.11\.6/);
   });
 
+  test("names a new address, which is in no config, next to another change", async () => {
+    const { text } = await diff(small, replacing(edited("10.0.0.2", "10.0.0.9"), talenv, "v1.11.5", "v1.11.6"));
+
+    expect(text).toContain("The address of w1 changes from 10.0.0.2 to 10.0.0.9");
+  });
+
   test("names the first extension", async () => {
     const schematic =
       "worker: { schematic: { customization: { systemExtensions: { officialExtensions: [siderolabs/zfs] } } } }";
@@ -238,5 +244,23 @@ describe("an offline diff of a talhelper repository", () => {
     ["a misspelt field in a patch", "worker: { patches: ['machine: { sysctl: {} }'] }", "sysctl"],
   ])("reports %s", async (_, more, message) => {
     expect((await diff(small, smallTalhelper(more))).errors).toEqual([expect.stringContaining(message)]);
+  });
+});
+
+// With a search that is quadratic, each of these takes minutes.
+describe("an offline diff survives", () => {
+  const many = (text: string) => text.repeat(500_000);
+  const including = (text: string) => ({
+    ...smallTalhelper("inlineManifests: [{ name: a, contents: '@a.txt' }]"),
+    "talos/a.txt": text,
+  });
+
+  test.each<[string, Texts]>([
+    ["spaces in a variable", { ...small, [talenv]: `${small[talenv]}A: a${many(" ")}b\n` }],
+    ["marks that don't end", including(many("\uE000"))],
+    ["empty lines", { ...small, "x/a.yaml": `machine:\n  type: worker\n${"\n".repeat(200_000)}` }],
+    ["brackets that don't end", { ...small, "x/a.yaml": `machine:\n  type: ${many("<")}\n` }],
+  ])("%s", async (_, files) => {
+    expect((await diff(small, files)).errors).toEqual([]);
   });
 });

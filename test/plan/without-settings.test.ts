@@ -268,6 +268,12 @@ nodes: [{ hostname: fig, ipAddress: 192.0.2.11, controlPlane: true, installDisk:
     expect(comment).toMatch(/\n\+.*swappiness: "20"/);
   });
 
+  test("a recipe with nested loops still gets its diff for each node", async () => {
+    const loops = "for a in 1 2 3 4 5 6 7 8 9; do\n".repeat(12);
+    const script = `${loops}talosctl apply-config -f "$a"\n${"done\n".repeat(12)}`;
+    expect(await diff(jinja, { ...withSysctl(jinja), "apply.sh": script })).toMatchObject({ nodes: [sysctlChange] });
+  });
+
   test("a flood of clusters gets one plan", async () => {
     const head = Object.assign(
       {},
@@ -295,6 +301,16 @@ describe("red means that the pull request breaks something", () => {
     { name: "a new typo", base: jinja, head: withTypo(jinja) },
     { name: "a second typo", base: withTypo(jinja), head: withTypo(withTypo(jinja), "kublet") },
     { name: "a broken template", base: jinja, head: edit(jinja, template, "/dev/vda", "[") },
+    {
+      name: "a repeated key next to a new unknown value",
+      base: jinja,
+      head: edit(jinja, template, '"10"', '"{{ ENV.NEW }}"\n    swappiness: "20"'),
+    },
+    {
+      name: "a wrong indentation next to a new unknown value",
+      base: jinja,
+      head: edit(jinja, template, '"10"', '"{{ ENV.NEW }}"\n   pages: "20"'),
+    },
     { name: "broken Jinja syntax", base: jinja, head: unparsable },
     {
       name: "a broken new node",
@@ -330,6 +346,12 @@ describe("red means that the pull request breaks something", () => {
       name: "a feature of Jinja is missing",
       base: jinja,
       head: edit(jinja, template, "version:", "{% macro disk() %}vda{% endmacro %}\nversion:"),
+      note: "talos-chatops can't build fig",
+    },
+    {
+      name: "an unknown value decides whether a key is repeated",
+      base: jinja,
+      head: edit(jinja, template, '"10"', '"{{ ENV.A }}"\n{% if ENV.B != "a" %}\n    swappiness: "20"\n{% endif %}'),
       note: "talos-chatops can't build fig",
     },
     {

@@ -110,7 +110,8 @@ function markEncrypted(source: SopsFile, variables: Variables): ConfigNode {
 }
 
 /** Checks whether a file's text is encrypted with SOPS. */
-export const isEncrypted = (text: string): boolean => text.includes("ENC[AES256_GCM,") && /^\s*"?sops["_:]/m.test(text);
+export const isEncrypted = (text: string): boolean =>
+  text.includes("ENC[AES256_GCM,") && /^[ \t]*"?sops["_:]/m.test(text);
 
 /** Reads a file that must exist, with Unix line endings. */
 export async function readTalhelperFile(file: string, files: RepositoryFiles): Promise<string> {

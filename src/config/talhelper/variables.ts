@@ -40,7 +40,7 @@ export const hasMark = (text: string): boolean => text.includes("\uE000");
 
 /** Replaces each mark for which `replace` returns a text. The others stay. */
 export function replaceMarks(text: string, replace: (name: string) => string | undefined): string {
-  return text.replace(/\uE000(.*?)\uE001/g, (whole, name) => replace(name) ?? whole);
+  return text.replace(/\uE000([^\uE000\uE001]*)\uE001/g, (whole, name) => replace(name) ?? whole);
 }
 
 const maxInserted = 8_000_000;
@@ -99,9 +99,10 @@ export class Variables {
   }
 
   markText(text: string, { file, line = 1 }: Origin): string {
+    let previous = { offset: 0, line };
     return text.replace(/\$\$|\$(?!_\b)([\p{L}\d_]+)|\$\{([^}\n]*)\}?/gu, (whole, bare, braced, offset) => {
-      const origin = { file, line: line + text.slice(0, offset).split("\n").length - 1 };
-      return whole === "$$" ? "$" : this.markOne(bare ?? braced, origin);
+      previous = { offset, line: previous.line + text.slice(previous.offset, offset).split("\n").length - 1 };
+      return whole === "$$" ? "$" : this.markOne(bare ?? braced, { file, line: previous.line });
     });
   }
 

@@ -6,6 +6,7 @@ import { parseDocuments, parseYaml } from "../../config/tree/parse-yaml.ts";
 import type { ConfigValue } from "../../config/validation/config-value.ts";
 import { validateConfig } from "../../config/validation/validate-config.ts";
 import { type Note, UserError } from "../../shared/errors.ts";
+import { unconditionalYaml } from "./mask-template.ts";
 
 /** A patch is only a part of a config, so missing and conflicting values say nothing. */
 const certainCodes = ["document_kind_unknown", "key_unknown", "type_wrong", "value_invalid", "file_breaks_boot"];
@@ -14,7 +15,7 @@ const certainCodes = ["document_kind_unknown", "key_unknown", "type_wrong", "val
 const laterRelease = `v1.${Object.keys(talosPatches).at(-1)}.999`;
 
 /** What scripts replace with sed: `NODE_IP`, `<ip>`, `__ip__`, `@ip@`, `$ip`. */
-const blank = /[A-Z]{2}[A-Z_]{2}|^[A-Z_]+$|<.*>|__|[@%$]/;
+const blank = /[A-Z]{2}[A-Z_]{2}|^[A-Z_]+$|<[^<>]*>|__|[@%$]/;
 
 /** Blanks that are broken YAML until a script has filled them. */
 const brokenBlank = /@\w+@|%\w+%|<%|^ *\$\w+$/m;
@@ -30,6 +31,11 @@ export async function findNewFileErrors(file: string, head: string, base = ""): 
   const keyOf = ({ message }: Note) => message.replace(/\[\d+\]/g, "[]");
   const known = new Set((await validatePatch(file, base)).map(keyOf));
   return (await validatePatch(file, head)).filter((note) => !known.has(keyOf(note)));
+}
+
+/** Checks whether the YAML of a template is broken at this line, whichever values it gets. */
+export function isBrokenAt(line: number, file: string, template: string): boolean {
+  return !brokenBlank.test(template) && findSyntaxError(file, unconditionalYaml(template))?.location?.line === line;
 }
 
 /** An unknown tag, or a limit of our parser, is no mistake in the file. */

@@ -34,7 +34,7 @@ export function maskTemplate(template: string): MaskedTemplate {
   const expressions: string[] = [];
   const unmask = (text: string) => text.replace(mark, (whole, index) => expressions[Number(index)] ?? whole);
   const lineBreaks = (text: string) => text.replace(/[^\n]/g, "");
-  const mask = (found: string) => `\uE000${expressions.push(found.replace(/\s*\n\s*/g, " ")) - 1}\uE001`;
+  const mask = (found: string) => `\uE000${expressions.push(found.replace(/(?<!\s)\s*\n\s*/g, " ")) - 1}\uE001`;
 
   const lines = template
     .replace(comment, lineBreaks)
@@ -49,4 +49,21 @@ export function maskTemplate(template: string): MaskedTemplate {
     hasMacros: macro.test(template),
     unmask,
   };
+}
+
+const blockStart = /(\{%|#%|\{\{|%\{)[-+~]? *(if|for|range|with|block|define|macro|filter|raw)\b/g;
+const blockEnd = /(\{%|#%|\{\{|%\{)[-+~]? *end(if|for|with|block|macro|filter|raw)?\b/g;
+
+/** Masks a template, and empties the lines that are inside a condition or a loop. */
+export function unconditionalYaml(template: string): string {
+  const { yaml, statements } = maskTemplate(template);
+  const count = (text: string, pattern: RegExp) => text.match(pattern)?.length ?? 0;
+  const steps = new Map(statements.map(({ text, line }) => [line, count(text, blockStart) - count(text, blockEnd)]));
+
+  let depth = 0;
+  const lines = yaml.split("\n").map((line, index) => {
+    depth += steps.get(index + 1) ?? 0;
+    return depth === 0 ? line : "";
+  });
+  return lines.join("\n");
 }

@@ -82,7 +82,7 @@ export function proposeCluster(
     ...leftovers,
   ];
 
-  const name = /^\s*clusterName: *(?:&\w+ )?["']?([\w.-]+)["']?\s*$/m.exec(text)?.[1];
+  const name = /^[ \t]*clusterName: *(?:&\w+ )?["']?([\w.-]+)["']?\s*$/m.exec(text)?.[1];
   const origin = layout.recipe
     ? `Follows the recipe ${layout.recipe}.`
     : `Guessed from the file names in ${folder || "the repository root"}.`;

@@ -38,7 +38,7 @@ export function isPatch(file: string, text = ""): boolean {
   if (!/\.(ya?ml|json)$/.test(file) || talosFileKind(file, text) !== "config") return false;
 
   const isComplete = /^ +(ca|token):/m.test(text) && /^version: *["']?v1alpha1/m.test(text);
-  const isTemplate = /^\s*(%\{|\{%|\{\{)/m.test(text) && !/^\s*contents?: *[|>]/m.test(text);
+  const isTemplate = /^[ \t]*(%\{|\{%|\{\{)/m.test(text) && !/^[ \t]*contents?: *[|>]/m.test(text);
   return isReadable(text) && !isComplete && !isTemplate;
 }
 
