@@ -150,6 +150,13 @@ describe("talos-chatops diff", () => {
     expect(code).toBe(2);
     expect(stdout).toMatch(/\+\s*untracked: "1"\n/);
     expect(stdout).not.toMatch(/later|ignored/);
+
+    // Now origin has all the work, and only the local main lacks it.
+    git("branch", "main");
+    git("add", "-A");
+    git("commit", "-qm", "merged");
+    git("update-ref", "refs/remotes/origin/main", "HEAD");
+    expect((await runCli(["diff", "--base", "main"], { directory: root })).stdout).toMatch(/\+\s*untracked: "1"\n/);
   });
 
   test("compares with another folder", async () => {

@@ -62,8 +62,15 @@ export async function openMergeBase(folder: string, revision: string): Promise<R
   const tips = [local, remote].filter((files) => files !== undefined);
   if (tips.length === 0) return undefined;
 
-  const common = await runGit(folder, ["merge-base", "HEAD", ...tips.map((files) => files.revision)]);
-  return common === undefined ? tips[0] : openGitRevision(folder, common.trim());
+  // If origin has all the work already, it would leave nothing to compare. Then the local branch is meant.
+  const [head, newest] = await Promise.all([readHead(folder), findMergeBase(folder, tips)]);
+  const isMerged = head !== undefined && head.commit === newest && !head.isChanged;
+  const common = isMerged ? await findMergeBase(folder, tips.slice(0, 1)) : newest;
+  return common === undefined ? tips[0] : openGitRevision(folder, common);
+}
+
+async function findMergeBase(folder: string, tips: readonly RepositoryFiles[]): Promise<string | undefined> {
+  return (await runGit(folder, ["merge-base", "HEAD", ...tips.map(({ revision }) => revision)]))?.trim();
 }
 
 /** Limits a working tree to what a commit of all changes would have. Ignored files can hold decrypted secrets. */
