@@ -143,6 +143,8 @@ export interface Detection {
   readonly recipeFile?: string;
   /** The recipes with steps that detection can't follow. An edit there may change the nodes unseen. */
   readonly partlyFollowed?: readonly string[];
+  /** Without `--talos-version`: the versions whose form the patches fit, the most likely one first. */
+  readonly guessedForms?: readonly string[];
 }
 
 export interface BucketSettings {

@@ -9,7 +9,7 @@ import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { mayBeTalosFile } from "../../config/talos-files.ts";
 import { UserError } from "../../shared/errors.ts";
 import { detectClusters, unknownLayoutName } from "./detect-clusters.ts";
-import { keepComparable } from "./gen-config/keep-comparable.ts";
+import { keepComparable, withSharedForm } from "./gen-config/keep-comparable.ts";
 import { formatSettings } from "./proposal.ts";
 import { readProposed } from "./propose-settings.ts";
 
@@ -124,7 +124,10 @@ async function completePair(match: Match, revisions: Revisions, signal: AbortSig
 async function withComparableNodes(pair: ClusterPair, revisions: Revisions, signal: AbortSignal): Promise<ClusterPair> {
   const head = { cluster: pair.cluster, paths: new Set(await revisions.head.list("", { signal })) };
   const base = { cluster: pair.baseCluster, paths: new Set(await revisions.base.list("", { signal })) };
-  return { cluster: keepComparable(head, base), baseCluster: keepComparable(base, head) };
+  return {
+    cluster: withSharedForm(keepComparable(head, base), base.cluster),
+    baseCluster: withSharedForm(keepComparable(base, head), head.cluster),
+  };
 }
 
 /** Finds out why the other revision lacks a cluster: it is broken there, not understood, or really absent. */

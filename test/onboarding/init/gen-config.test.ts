@@ -427,6 +427,19 @@ describe("a diff without settings", () => {
     expect(result.comment).not.toMatch(/bundle|\.invalid/);
   });
 
+  test.each([
+    ["a host name", "machine:\n  network:\n    hostname: quince\n"],
+    ["a document of Talos 1.14", "apiVersion: v1alpha1\nkind: KubeNodeConfig\nlabels: { site: cellar }\n"],
+  ])("shows no changed defaults if only the head has %s", async (_, text) => {
+    const files = { ...swappiness(10), ...script(`${genAll} --config-patch @patches/more.yaml`) };
+    const more = "talos/patches/more.yaml";
+
+    const { comment } = await diff({ ...files, [more]: patch("more") }, { [more]: text });
+
+    expect(comment).toMatch(/^\+.*(quince|cellar)/m);
+    expect(comment).not.toMatch(/^[-+].*(stableHostname|kubePrism|KubePrismConfig|HostnameConfig)/m);
+  });
+
   test("shows a version bump in the script, with the script as its source", async () => {
     const bump = (version: string) => script(`${genAll} --kubernetes-version ${version}`);
     const { comment } = await diff({ ...twoNodes, ...bump("1.35.1") }, bump("1.35.2"));

@@ -23,6 +23,14 @@ export function keepComparable(own: Side, other: Side): Cluster {
   return { ...cluster, nodes };
 }
 
+/** Gives a cluster the guessed form that fits both sides. If none does, the form really changes. */
+export function withSharedForm(cluster: Cluster, other: Cluster): Cluster {
+  const { generate } = cluster.config;
+  const talosVersion = cluster.detected?.guessedForms?.find((form) => other.detected?.guessedForms?.includes(form));
+  if (generate === undefined || talosVersion === undefined) return cluster;
+  return { ...cluster, config: { ...cluster.config, generate: { ...generate, talosVersion } } };
+}
+
 /** A role is never added or removed, and neither is a node whose own patch is on both sides. */
 function isReallyAbsent(node: NodeEntry, cluster: Cluster, other: Side): boolean {
   const standsForRole = node.address?.endsWith(".invalid");

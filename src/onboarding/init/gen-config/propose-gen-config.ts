@@ -83,7 +83,9 @@ function proposeCluster(cluster: GeneratedCluster, texts: Texts): Proposal {
   const inlines = nodes.flatMap(({ patches }) =>
     patches.flatMap((patch) => (typeof patch === "string" ? [] : patch.inline)),
   );
-  const generate = proposeOptions(cluster, texts, [text, ...inlines].join("\n"));
+  const forms = guessForms([text, ...inlines].join("\n"));
+  const generate = proposeOptions(cluster, texts, forms[0]);
+  const guessedForms = cluster.nodes.some(({ options }) => options["talosVersion"]) ? undefined : forms;
   const { todo, notes, doubts } = listQuestions(cluster, generate, texts);
   const partlyFollowed = doubts.length > 0 ? recipes.flatMap(({ tool, file }) => (tool === "page" ? [] : file)) : [];
 
@@ -94,7 +96,7 @@ function proposeCluster(cluster: GeneratedCluster, texts: Texts): Proposal {
     config: { generate, patches: shared, plainPatches: /\{[{%#](?! *op:)/.test(text), todo },
     nodes: nodes.map((node) => ({ ...node, patches: shared ? undefined : node.patches })),
     secrets: proposeSecrets(`${text}\n${texts.get(generate.secretsBundle)}`),
-    offline: { config: { todo: notes }, doubts, recipeFile: recipes[0]?.file, partlyFollowed },
+    offline: { config: { todo: notes }, doubts, recipeFile: recipes[0]?.file, partlyFollowed, guessedForms },
   };
 }
 
@@ -125,7 +127,7 @@ function proposeNode({ name, role, patches: layers }: GeneratedNode, withoutHost
 }
 
 /** Proposes `config.generate`. What the recipes don't say becomes a placeholder, which only an offline diff accepts. */
-function proposeOptions({ folder, nodes }: GeneratedCluster, texts: Texts, patches: string) {
+function proposeOptions({ folder, nodes }: GeneratedCluster, texts: Texts, form: string) {
   const option = (name: string, fallback = placeholder(name)) => {
     const byNode = nodes.map(
       (node) => [node.name ?? roleNodeNames[node.role], node.options[name] ?? fallback] as const,
@@ -142,7 +144,7 @@ function proposeOptions({ folder, nodes }: GeneratedCluster, texts: Texts, patch
     secretsBundle: bundle ?? posix.join(folder, "secrets.sops.yaml"),
     clusterName: option("clusterName"),
     endpoint: option("endpoint", `https://${placeholder("endpoint")}:6443`),
-    talosVersion: option("talosVersion", guessContract(patches)),
+    talosVersion: option("talosVersion", form),
     kubernetesVersion: option("kubernetesVersion"),
     installImage: option("installImage"),
     installDisk: installDisk === "/dev/sda" ? undefined : installDisk,
@@ -151,13 +153,14 @@ function proposeOptions({ folder, nodes }: GeneratedCluster, texts: Texts, patch
 }
 
 /**
- * Guesses the form of the generated config from the patches that have to fit it.
+ * Lists the forms of the generated config that the patches fit, the most likely one first.
  *
  * Without --talos-version, it depends on the talosctl that you have installed.
  */
-function guessContract(patches: string): string {
-  if (/^kind: *(Kube(?!Span)\w+|UnattendedInstall)Config/m.test(patches)) return "v1.14";
+function guessForms(patches: string): readonly [string, ...string[]] {
+  if (/^kind: *(Kube(?!Span)\w+|UnattendedInstall)Config/m.test(patches)) return ["v1.14"];
+  if (patches.includes("HostnameConfig")) return ["v1.13", "v1.14"];
 
   const needsOneDocument = /^ {2,}hostname:|\bop"?: *"?(add|replace|remove)/m.test(patches);
-  return needsOneDocument && !patches.includes("HostnameConfig") ? "v1.11" : "v1.13";
+  return needsOneDocument ? ["v1.11"] : ["v1.13", "v1.11", "v1.14"];
 }
