@@ -1,3 +1,4 @@
+import { showPlaceholders } from "../config/placeholder.ts";
 import { type ConfigPath, formatPath, scalarAt } from "../config/tree/config-node.ts";
 import type { FileDiff } from "../diff/file-diff.ts";
 import type { Change, DocumentDiff, NodeDiff } from "../diff/node-diff.ts";
@@ -16,6 +17,7 @@ import type {
   SafeNodeDiff,
   SafeNote,
   SafePlan,
+  SafeText,
 } from "./redacted.ts";
 import { warnOfHidden } from "./warn-of-hidden.ts";
 
@@ -164,7 +166,7 @@ export function redactError(error: unknown, text: RedactText): SafeError {
 
 function redactMessage({ message, hint, location }: Omit<Note, "code" | "severity">, text: RedactText): SafeMessage {
   return {
-    message: text(message),
+    message: showPlaceholders(text(message)) as SafeText,
     hint: redactData(hint, text),
     location: location && redactLocation(location, text),
   };

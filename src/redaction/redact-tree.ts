@@ -1,4 +1,5 @@
 /** Copies documents with redacted keys and values, and without origins. */
+import { showPlaceholders } from "../config/placeholder.ts";
 import type { ConfigNode, ConfigPath, ListNode, MapNode, ScalarNode } from "../config/tree/config-node.ts";
 import type { DocumentId } from "../config/tree/machine-config.ts";
 import { Secret } from "../config/tree/secret.ts";
@@ -70,8 +71,9 @@ function redactPair(live: ScalarNode, desired: ScalarNode | undefined, place: Pl
 }
 
 /** Copies a scalar with the text that is shown of it. */
-export function toScalar(node: ScalarNode, shown: string): ScalarNode {
+export function toScalar(node: ScalarNode, redacted: string): ScalarNode {
   const { value, text, quoted } = node;
+  const shown = showPlaceholders(redacted);
   const isUnredacted = !(value instanceof Secret) && shown === scalarText(node);
   if (isUnredacted) return { kind: "scalar", value, text, quoted };
   return { kind: "scalar", value: shown, text: shown, quoted: false };
