@@ -69,6 +69,24 @@ describe("an offline diff of a talhelper repository", () => {
     expect(text).toContain("The address of w1 changes from 10.0.0.2 to 10.0.0.9");
   });
 
+  test.each([
+    ["changes", "{ apiVersion: v1alpha1, kind: KubeProxyConfig, enabled: false }"],
+    ["deletes", "{ apiVersion: v1alpha1, kind: KubeFlannelCNIConfig, $$patch: delete }"],
+  ])("doesn't blame a patch that %s a document of the form of Talos 1.14", async (_, patch) => {
+    const head = replacing(smallTalhelper(`controlPlane: { patches: ["${patch}"] }`), talenv, "v1.11.5", "v1.14.0");
+
+    const { errors, text } = await diff(small, head);
+
+    expect(errors).toEqual([]);
+    expect(text).toMatch(/Not compared per node.* A patch uses Kube\w+ of Talos 1\.14/);
+  });
+
+  test("shows an unknown value by its name", async () => {
+    const { text } = await diff(small, smallTalhelper("worker: { nodeLabels: { site: in-$SITE } }"));
+
+    expect(text).toContain("site: in-<unknown SITE>");
+  });
+
   test("names the first extension", async () => {
     const schematic =
       "worker: { schematic: { customization: { systemExtensions: { officialExtensions: [siderolabs/zfs] } } } }";

@@ -9,7 +9,7 @@ import type { RenderContext } from "../open-render-context.ts";
 import { hasPlaceholder, placeholder } from "../placeholder.ts";
 import { Remarks, refusal } from "../remarks.ts";
 import { type ConfigNode, scalarAt } from "../tree/config-node.ts";
-import { buildConfig } from "./build-config.ts";
+import { buildConfig, type PatchStep } from "./build-config.ts";
 import { readBundle } from "./read-bundle.ts";
 import { readNode, type TalhelperNode } from "./read-node.ts";
 import { readTalconfig, type Talconfig, talconfigItemsAt } from "./talconfig.ts";
@@ -33,6 +33,7 @@ export async function readTalhelperLayers(
   const entry = await readNode(await findDeclaration(cluster, node, talconfig), talconfig);
   const { bundle } = await readBundle(talconfig);
   const { config, steps } = await buildConfig(entry, bundle, talconfig);
+  refuseNewerForm(steps, talconfig);
   if (remarks.firstError) throw remarks.firstError;
 
   const { id, text } = entry.schematic;
@@ -107,8 +108,32 @@ function checkVersion(talconfig: Talconfig): readonly Note[] {
   }
   if (!atLeast(version.text, "1.14")) return [];
 
-  const message = "talhelper doesn't support Talos 1.14. The configs keep the form of 1.13, which 1.14 accepts";
+  const message =
+    "talhelper knows only an alpha of Talos 1.14. Here, the configs keep the form of 1.13, which 1.14 accepts";
   return [{ code: "form_outdated", severity: "warning", message, location }];
+}
+
+/** The documents that take the place of generated fields in the form of Talos 1.14. */
+const newerKind = /\b(Kube(?!Span|StaticPod|\w+Manifest)\w+|Discovery\w+|UnattendedInstall)Config\b/;
+
+/**
+ * Ends a node's offline diff if a patch changes or deletes a document that only the form of Talos 1.14 has.
+ *
+ * talhelper generates the form of an alpha of 1.14, so such a patch may work there although it conflicts here.
+ */
+function refuseNewerForm(steps: readonly PatchStep[], talconfig: Talconfig): void {
+  const version = talosVersion(talconfig);
+  const isOlder = !isUnknown(version) && !atLeast(version.text, "1.14");
+  if (isOlder || !talconfig.allowsPlaceholders) return;
+
+  const kinds = steps.flatMap(({ patch }) => patch.documents.map((root) => scalarAt(root, "kind")?.text));
+  const kind = newerKind.exec([...kinds, talconfig.remarks.firstError?.message].join(" "))?.[0];
+  if (kind === undefined) return;
+
+  throw new UserError(`A patch uses ${kind} of Talos 1.14, but a talconfig gets the form of 1.13`, {
+    code: "layout_unknown",
+    location: version.origin,
+  });
 }
 
 /** Warns if a node is contacted by its hostname. Refuses a name that was made up, which might be another machine's. */
