@@ -36,7 +36,7 @@ export async function readSettings(files: RepositoryFiles, options: ReadSettings
   if (text === undefined) {
     throw new UserError(`Cannot find the settings: there is no ${path}`, {
       code: "settings_missing",
-      hint: "Run talos-chatops init in the repository to create the file.",
+      hint: "Run talos-chatops init in the repository to create the file. diff --base main works without it.",
       location: { file: path },
     });
   }

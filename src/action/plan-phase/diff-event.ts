@@ -129,7 +129,7 @@ async function diffClusters(selection: Selection, placesOf: (cluster: string) =>
   const { connector, inputs, publisher, repository } = job;
   const changedPaths = await listChanges(selection, repository, publisher.log);
   const notes = selection.isDetected
-    ? noteDetectedSettings(repository, publisher.log)
+    ? noteDetectedSettings(selection, repository, publisher.log)
     : noteChangedSettings(changedPaths, repository, publisher.log);
   const diffs: ClusterDiff[] = [];
 
@@ -175,8 +175,10 @@ async function prepareReview(
   return { forecast, isBehind: missing.length > 0 };
 }
 
-function noteDetectedSettings({ settingsPath }: JobRepository, log: RunLog) {
-  const message = `The default branch has no ${settingsPath}, so this diff uses the one in this branch, or else the detected layout. talos-chatops init writes that file.`;
+function noteDetectedSettings({ baseClusters }: Selection, { settingsPath }: JobRepository, log: RunLog) {
+  const message = baseClusters
+    ? "The repository has no settings, so this diff uses the detected layout."
+    : `The default branch has no ${settingsPath}, so this diff uses the one in this branch.`;
   return [{ code: "settings_detected", severity: "info", message: log.redactor.text(message) } as const];
 }
 
