@@ -18,11 +18,6 @@ export function hasPlaceholder(text: string): boolean {
   return text.includes(`${placeholderScheme}://`);
 }
 
-/** Writes each placeholder in a text as reports show it: `<unknown NAME>`. */
-export function showPlaceholders(text: string): string {
-  return text.replace(/ref\+unknown:\/\/([\w./-]+)\+/g, "<unknown $1>");
-}
-
 const bundlePrefix = "secrets/";
 
 /** Returns the placeholder for a value of a secrets bundle, such as `certs.os.crt`. */

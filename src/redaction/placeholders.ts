@@ -19,6 +19,11 @@ export function asOld(text: string): string {
   return text.replace(/<(secret|certificate)>/g, "<old $1>");
 }
 
+/** Shows each value that an offline diff doesn't know as `<unknown NAME>`. `config/placeholder.ts` makes them. */
+export function showUnknown(text: string): string {
+  return text.replace(/ref\+unknown:\/\/([\w./-]+)\+/g, "<unknown $1>");
+}
+
 /** Redacts the text around references, and shows each as `<secret ak://talos/TOKEN>`. It reads no resolved value. */
 export function showPieces(pieces: readonly SecretPiece[], redact: (text: string) => string): string {
   const marked = pieces.map(({ text, reference }, index) =>

@@ -1,10 +1,10 @@
-import { showPlaceholders } from "../config/placeholder.ts";
 import { type ConfigPath, formatPath, scalarAt } from "../config/tree/config-node.ts";
 import type { FileDiff } from "../diff/file-diff.ts";
 import type { Change, DocumentDiff, NodeDiff } from "../diff/node-diff.ts";
 import type { Plan } from "../diff/plan.ts";
 import { type Note, type SourceLocation, UserError } from "../shared/errors.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
+import { showUnknown } from "./placeholders.ts";
 import { redactData } from "./redact-data.ts";
 import { redactFileDocuments } from "./redact-file.ts";
 import { redactKey, redactLiveKey, redactLiveTree, redactTree } from "./redact-tree.ts";
@@ -166,7 +166,7 @@ export function redactError(error: unknown, text: RedactText): SafeError {
 
 function redactMessage({ message, hint, location }: Omit<Note, "code" | "severity">, text: RedactText): SafeMessage {
   return {
-    message: showPlaceholders(text(message)) as SafeText,
+    message: showUnknown(text(message)) as SafeText,
     hint: redactData(hint, text),
     location: location && redactLocation(location, text),
   };

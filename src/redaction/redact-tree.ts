@@ -1,5 +1,4 @@
 /** Copies documents with redacted keys and values, and without origins. */
-import { showPlaceholders } from "../config/placeholder.ts";
 import type { ConfigNode, ConfigPath, ListNode, MapNode, ScalarNode } from "../config/tree/config-node.ts";
 import type { DocumentId } from "../config/tree/machine-config.ts";
 import { Secret } from "../config/tree/secret.ts";
@@ -7,7 +6,7 @@ import { canonicalText } from "../diff/compare-trees.ts";
 import type { DocumentDiff } from "../diff/node-diff.ts";
 import { documentPlace, type Place, placeBelow } from "./classify-path.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
-import { asOld, scalarText } from "./placeholders.ts";
+import { asOld, scalarText, showUnknown } from "./placeholders.ts";
 import { redactLive } from "./redact-live.ts";
 import { redactUnknown, redactWritten } from "./redact-scalar.ts";
 import type { SafeText, SafeTree } from "./redacted.ts";
@@ -73,7 +72,7 @@ function redactPair(live: ScalarNode, desired: ScalarNode | undefined, place: Pl
 /** Copies a scalar with the text that is shown of it. */
 export function toScalar(node: ScalarNode, redacted: string): ScalarNode {
   const { value, text, quoted } = node;
-  const shown = showPlaceholders(redacted);
+  const shown = showUnknown(redacted);
   const isUnredacted = !(value instanceof Secret) && shown === scalarText(node);
   if (isUnredacted) return { kind: "scalar", value, text, quoted };
   return { kind: "scalar", value: shown, text: shown, quoted: false };
