@@ -128,9 +128,13 @@ function wrapLine({ sign, text }: HunkLine): readonly string[] {
   return rows.map((row, index) => (index === 0 ? `${sign}${row}` : `${sign}↪${row}`));
 }
 
+/** Names the place of a hunk in its document. */
+export function placeOf({ breadcrumb }: Hunk, kind: DocumentHunks["kind"]): string {
+  return breadcrumb || (kind === "changed" ? "top level" : "whole document");
+}
+
 function hunkHeader(hunk: Hunk, kind: DocumentHunks["kind"]): string {
-  const root = kind === "changed" ? "top level" : "whole document";
-  const place = hunk.breadcrumb || root;
+  const place = placeOf(hunk, kind);
   const sources = formatSources(sourceLines(hunk.changes));
   const source = sources === "" ? "" : ` ${sources}`;
   return cutText(visibleText(`${place} @@${source}`).replaceAll("\n", " "), 300);

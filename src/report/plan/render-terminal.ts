@@ -28,6 +28,7 @@ import {
   type TerminalOptions,
   wrapText,
 } from "../text/terminal.ts";
+import { placeOf } from "./compose-diffs.ts";
 import { describeFile, perFileNotice } from "./describe-file.ts";
 import { type Highlight, listHighlights } from "./list-highlights.ts";
 import type { ImageChange, NodeRow } from "./node-rows.ts";
@@ -179,11 +180,14 @@ function documentTitle({ id, kind }: DocumentHunks, options: TerminalOptions): s
   return paint(`--- ${logText(formatDocumentId(id))}${action}`, "bold", options);
 }
 
-function hunkLines({ hunks }: DocumentHunks, options: TerminalOptions): readonly string[] {
+function hunkLines({ hunks, kind }: DocumentHunks, options: TerminalOptions): readonly string[] {
   return hunks.flatMap((hunk) => {
     const sources = formatSources(sourceLines(hunk.changes));
-    const place = hunk.breadcrumb === "" ? "" : ` ${hunk.breadcrumb}`;
-    const header = paint(logText(`@@${place} @@${sources === "" ? "" : ` ${sources}`}`), "cyan", options);
+    const header = paint(
+      logText(`@@ ${placeOf(hunk, kind)} @@${sources === "" ? "" : ` ${sources}`}`),
+      "cyan",
+      options,
+    );
     return [header, ...hunk.lines.map((line) => hunkLine(line, options))];
   });
 }
