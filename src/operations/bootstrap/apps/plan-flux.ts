@@ -14,7 +14,7 @@ export async function planFlux({ cluster, context: { files } }: StageSource): Pr
   const installsFlux = releases.some(({ name }) => /\bflux(2|cd)?\b/.test(name));
 
   return {
-    summary: "wait until Flux has applied the repository",
+    summary: installsFlux ? "wait until Flux has applied the repository" : "wait for Flux, if the cluster has it",
     digestText: String(installsFlux),
     timeoutSeconds: timeoutOf(cluster) ?? 600,
     async whyDone(view) {
