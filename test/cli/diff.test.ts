@@ -156,6 +156,7 @@ describe("talos-chatops diff", () => {
     git("add", "-A");
     git("commit", "-qm", "merged");
     git("update-ref", "refs/remotes/origin/main", "HEAD");
+    await writePatch("uncommitted");
     expect((await runCli(["diff", "--base", "main"], { directory: root })).stdout).toMatch(/\+\s*untracked: "1"\n/);
   });
 

@@ -52,25 +52,15 @@ export async function openGitRevision(folder: string, revision: string): Promise
 /**
  * Opens what a pull request to `revision` would be compared with: the commit where HEAD left it.
  *
- * A branch counts together with that of `origin`, because a clone may have only one of them, or one may be behind.
- * Without a common commit, it opens the revision itself. Returns undefined for an unknown revision.
+ * If the clone lacks the branch, it takes that of `origin`. Without a common commit, it opens the revision itself.
+ * Returns undefined for an unknown revision.
  */
 export async function openMergeBase(folder: string, revision: string): Promise<RepositoryFiles | undefined> {
-  const local = await openGitRevision(folder, revision);
-  const isBranchName = revision !== "HEAD" && /^[\w./-]+$/.test(revision);
-  const remote = isBranchName ? await openGitRevision(folder, `${remoteRefs}/${revision}`) : undefined;
-  const tips = [local, remote].filter((files) => files !== undefined);
-  if (tips.length === 0) return undefined;
+  const tip = (await openGitRevision(folder, revision)) ?? (await openGitRevision(folder, `${remoteRefs}/${revision}`));
+  if (tip === undefined) return undefined;
 
-  // If origin has all the work already, it would leave nothing to compare. Then the local branch is meant.
-  const [head, newest] = await Promise.all([readHead(folder), findMergeBase(folder, tips)]);
-  const isMerged = head !== undefined && head.commit === newest && !head.isChanged;
-  const common = isMerged ? await findMergeBase(folder, tips.slice(0, 1)) : newest;
-  return common === undefined ? tips[0] : openGitRevision(folder, common);
-}
-
-async function findMergeBase(folder: string, tips: readonly RepositoryFiles[]): Promise<string | undefined> {
-  return (await runGit(folder, ["merge-base", "HEAD", ...tips.map(({ revision }) => revision)]))?.trim();
+  const common = await runGit(folder, ["merge-base", "HEAD", tip.revision]);
+  return common === undefined ? tip : openGitRevision(folder, common.trim());
 }
 
 /** Limits a working tree to what a commit of all changes would have. Ignored files can hold decrypted secrets. */
