@@ -21,6 +21,9 @@ interface Rewrite {
 /** With fewer values, it is likelier that someone has edited them, and their fields are worth naming. */
 const minReencrypted = 3;
 
+/** A bundle gives each node more values. Fewer come from a patch that overrides them. */
+const minInBundle = 4;
+
 const ciphertextHash = /\?version=\w+/g;
 const sopsFile = /(?<=ref\+sops:\/\/)[\w./%-]+(?=\?version=)/g;
 
@@ -33,7 +36,8 @@ export function compareSecrets(head: MachineConfig, base: MachineConfig): Compar
   const rewrites = listRewrites(head, base);
   const encrypted = rewrites.filter((rewrite) => differsOnlyIn(ciphertextHash, rewrite));
   const moved = rewrites.filter((rewrite) => differsOnlyIn(sopsFile, rewrite));
-  const inBundle = rewrites.filter(({ before, after }) => isStandIn(before.text) !== isStandIn(after.text));
+  const standIns = rewrites.filter(({ before, after }) => isStandIn(before.text) !== isStandIn(after.text));
+  const inBundle = standIns.length < minInBundle ? [] : standIns;
 
   const files = findReencryptedFiles(encrypted, head, base);
   const isReencrypted = ({ before, after }: Rewrite) =>

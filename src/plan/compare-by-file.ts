@@ -1,7 +1,7 @@
 /** Shows the changed Talos files that the nodes' diffs don't account for, so that no edit passes for "no changes". */
 import type { Cluster } from "../cluster/cluster.ts";
 import { belongsToNeighbor } from "../cluster/neighbors.ts";
-import { isTalosFile, mayBeTalosFile, templateEnding } from "../config/talos-files.ts";
+import { isTalosFile, mayBeTalosFile, mayBuildConfigs, templateEnding } from "../config/talos-files.ts";
 import type { FileDiff } from "../diff/file-diff.ts";
 import { compareFile, type FileChange } from "../diff/files/compare-file.ts";
 import { readFileChanges } from "../diff/files/read-file-changes.ts";
@@ -26,13 +26,16 @@ export interface Coverage {
  * Returns nothing for a live plan, or if only some nodes are selected.
  */
 export async function compareByFile(
-  { cluster, files, committed: head = files, base, selectors }: PlanRequest,
+  { cluster, baseCluster = cluster, files, committed: head = files, base, selectors }: PlanRequest,
   coverage: Coverage,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<readonly FileDiff[] | undefined> {
   if (base === undefined || base === head || !selectsAll(cluster, selectors)) return undefined;
 
-  const inputs = { used: coverage.read, mayMissScript: (text: string) => mayMissScript(text, cluster, coverage) };
+  const inputs = {
+    used: coverage.read,
+    mayMissScript: (text: string, other: string) => mayMissScript([text, other], [cluster, baseCluster], coverage),
+  };
   const { changes, unreadable } = await readFileChanges({ head, base }, inputs, { signal });
 
   // What a failed node has read is in no diff.
@@ -85,13 +88,31 @@ function selectsAll({ name }: Cluster, selectors: readonly string[]): boolean {
   return selectors.some((selector) => ["all", "*"].includes(selector.replace(`${name}/`, "")));
 }
 
-/** Detection follows scripts. It has missed this one's change if it failed, or lacks a value that the script names. */
-function mayMissScript(text: string, cluster: Cluster, { nodes, isPartial = false }: Coverage): boolean {
+/**
+ * Detection follows scripts. It has missed this one's change if it failed, or lacks a value that the script names.
+ * It may have if a command that builds configs is edited, and no node shows that or a step couldn't be followed.
+ */
+function mayMissScript(
+  [text, other]: readonly [string, string],
+  [cluster, baseCluster]: readonly [Cluster, Cluster],
+  { nodes, isPartial = false }: Coverage,
+): boolean {
   if (cluster.detected === undefined) return false;
   if (nodes.length === 0 || isPartial) return true;
-  return (
-    nodes.every(({ kind }) => kind === "unchanged") && listUnknownNames(cluster).some((name) => text.includes(name))
-  );
+
+  const changesNoNode = nodes.every(({ kind }) => kind === "unchanged");
+  if (changesNoNode && listUnknownNames(cluster).some((name) => text.includes(name))) return true;
+
+  const [doubts = [], oldDoubts = []] = [cluster, baseCluster].map(({ detected }) => detected?.doubts);
+  if (String(doubts) !== String(oldDoubts)) return true;
+  return (changesNoNode || doubts.length > 0) && buildCommands(text) !== buildCommands(other);
+}
+
+/** Returns the pipelines of a script that build or apply configs, without their spacing. */
+function buildCommands(script: string): string {
+  const lines = script.replace(/\\\n|(?<=\|)\n/g, " ").split("\n");
+  const commands = lines.map((line) => line.replace(/\s+/g, " ").trim());
+  return commands.filter((command) => !command.startsWith("#") && mayBuildConfigs("", command)).join("\n");
 }
 
 /** Lists the files that a node's change or a note on its secrets points to. */

@@ -38,7 +38,7 @@ export function noteUncompared(nodes: readonly UncomparedNode[]): readonly Note[
 
 /** Names a cluster's open questions and unknown values. */
 export function noteGaps(cluster: Cluster): readonly Note[] {
-  const questions = (cluster.config.todo ?? []).map(withoutAdvice);
+  const questions = (cluster.config.todo ?? []).map(withoutAdvice).map(withoutEdits);
   const messages = questions.slice(0, maxQuestions);
   if (questions.length > maxQuestions) messages.push(`Open questions not shown: ${questions.length - maxQuestions}`);
 
@@ -61,6 +61,11 @@ export function listUnknownNames({ config: { variables, definitions } }: Cluster
 function withoutAdvice(question: string): string {
   const end = question.lastIndexOf(". ");
   return end < 0 ? question : question.slice(0, end);
+}
+
+/** Drops the arguments of a program that edits text, because scripts fill in their secrets with it. */
+function withoutEdits(question: string): string {
+  return question.replace(/(?<= )(sed|perl|awk) .*/s, "$1 …");
 }
 
 function listSome(names: readonly string[]): string {

@@ -87,6 +87,26 @@ describe("an offline diff of a talhelper repository", () => {
     expect(text).toContain("site: in-<unknown SITE>");
   });
 
+  test("follows a variable that is derived from a plain one, without showing that", async () => {
+    const files = (value: string) => ({
+      ...smallTalhelper("patches: ['machine: { token: $WORD_IP }']"),
+      [talenv]: `${small[talenv]}WORD: ${value}\n`,
+    });
+
+    const { changes, text } = await diff(files("quince"), files("medlar"));
+
+    expect(changes).toHaveLength(2);
+    expect(text).not.toMatch(/quince|medlar/);
+  });
+
+  test("shows a patch that overrides a value of a bundle that Git lacks", async () => {
+    const files = (more: string) => without(smallTalhelper(more), talsecret);
+
+    const { changes } = await diff(files(""), files("worker: { patches: ['machine: { token: a.b }'] }"));
+
+    expect(changes).toEqual([expect.stringContaining("w1 machine.token")]);
+  });
+
   test("names the first extension", async () => {
     const schematic =
       "worker: { schematic: { customization: { systemExtensions: { officialExtensions: [siderolabs/zfs] } } } }";

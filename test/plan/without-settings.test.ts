@@ -274,6 +274,24 @@ nodes: [{ hostname: fig, ipAddress: 192.0.2.11, controlPlane: true, installDisk:
     expect(await diff(jinja, { ...withSysctl(jinja), "apply.sh": script })).toMatchObject({ nodes: [sysctlChange] });
   });
 
+  test.each(["sed s/KEY/@/", "yq '.machine.token = \"@\"'"])(
+    "an edit of the step %s is shown, without its text",
+    async (step) => {
+      const files = (word: string) => edit(jinja, "justfile", "| talosctl", `| ${step.replace("@", word)} | talosctl`);
+
+      for (const head of [files("medlar"), withSysctl(files("medlar"))]) {
+        const result = await diff(files("quince"), head);
+        expect(result.files).toEqual(["justfile"]);
+        expect(result.comment).not.toMatch(/quince|medlar/);
+      }
+    },
+  );
+
+  test("an edit of another recipe is no change", async () => {
+    const head = { ...jinja, justfile: `${jinja["justfile"]}\nlint:\n    yamllint .\n` };
+    expect(await diff(jinja, head)).toMatchObject({ files: [] });
+  });
+
   test("a flood of clusters gets one plan", async () => {
     const head = Object.assign(
       {},

@@ -1,6 +1,7 @@
 /** talconfig.yaml comes in. One node's config goes out, as `talhelper genconfig` would write it. */
 import type { Cluster, Node } from "../../cluster/cluster.ts";
 import { discoverNodes, nodeSources } from "../../cluster/discover-nodes.ts";
+import { blobId } from "../../shared/blob-id.ts";
 import { type Note, UserError } from "../../shared/errors.ts";
 import type { ConfigLayers } from "../desired-node.ts";
 import { atLeast } from "../images/talos-version.ts";
@@ -66,7 +67,9 @@ async function openShell(cluster: Cluster, node: Node, context: RenderContext): 
     variables.set(name, { kind: "plain", text, origin: undefined });
 
   const referTo: Shell["referTo"] = (name, place, source) => {
-    if (context.allowsPlaceholders) return placeholder(source ? `${name}/${source.version ?? source.text}` : name);
+    // A placeholder is shown in any field, so it must not hold the value itself.
+    const version = source && (source.version ?? blobId(source.text).slice(0, 8));
+    if (context.allowsPlaceholders) return placeholder(version ? `${name}/${version}` : name);
     throw refusal(
       place,
       `No env file sets ${name}`,

@@ -21,8 +21,8 @@ export interface FileChanges {
 export interface OtherInputs {
   /** The files that configs are built from. */
   readonly used: ReadonlySet<string>;
-  /** Whether the change of a script with this text can be missing from the configs. */
-  readonly mayMissScript: (text: string) => boolean;
+  /** Whether the change of a script can be missing from the configs. `other` is its text in the other revision. */
+  readonly mayMissScript: (text: string, other: string) => boolean;
 }
 
 /** Reads both revisions of each changed Talos file. It reads no file that is unchanged, or can't be one. */
@@ -31,11 +31,12 @@ export async function readFileChanges(
   { used, mayMissScript }: OtherInputs,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<FileChanges> {
-  const readVersion = async (files: RepositoryFiles, path: string): Promise<FileVersion | undefined> => {
-    const text = (await files.read(path, { signal }))?.replaceAll("\r\n", "\n");
+  const readText = async (files: RepositoryFiles, path: string) =>
+    (await files.read(path, { signal }))?.replaceAll("\r\n", "\n");
+  const toVersion = (path: string, text: string | undefined, other = ""): FileVersion | undefined => {
     if (text === undefined) return undefined;
 
-    const isMissed = isScript(path) && mayBuildConfigs(path, text) && mayMissScript(text);
+    const isMissed = isScript(path) && mayBuildConfigs(path, text) && mayMissScript(text, other);
     const otherKind = isMissed ? "program" : undefined;
     return { path, text, kind: talosFileKind(path, text) ?? (used.has(path) ? "values" : otherKind) };
   };
@@ -43,8 +44,8 @@ export async function readFileChanges(
   const unreadable: string[] = [];
   const read = async (path: string): Promise<FileChange> => {
     try {
-      const [now, old] = await Promise.all([readVersion(head, path), readVersion(base, path)]);
-      return { head: now, base: old };
+      const [now, old] = await Promise.all([readText(head, path), readText(base, path)]);
+      return { head: toVersion(path, now, old), base: toVersion(path, old, now) };
     } catch (error) {
       if (!(error instanceof UserError) || error.code === "github_failed") throw error;
       if (/talos/i.test(path) || talosFileKind(path, "") !== undefined) unreadable.push(path);
