@@ -1,3 +1,4 @@
+import { groupOf } from "../cluster/node-group.ts";
 import type { DesiredNode } from "../config/desired-node.ts";
 import type { MachineConfig } from "../config/tree/machine-config.ts";
 import type { Note } from "../shared/errors.ts";
@@ -31,7 +32,7 @@ function compareBoth(head: DesiredNode, base: DesiredNode): NodeDiff {
   const documents = compareConfigs(head.config, secrets.base);
   const image = compareDesiredImages(head, base);
 
-  const isRenamed = node.name !== base.node.name;
+  const isRenamed = (groupOf(node) ?? node.name) !== (groupOf(base.node) ?? base.node.name);
   const notes = [...(isRenamed ? [renamedFrom(base)] : []), ...withoutOldWarnings(head.notes, base.notes)];
   const isSame = documents.length === 0 && image === undefined && secrets.notes.length === 0;
   if (isSame && !isRenamed) return { kind: "unchanged", node, notes };

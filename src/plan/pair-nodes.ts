@@ -1,3 +1,4 @@
+import { groupOf } from "../cluster/node-group.ts";
 import type { Desired } from "../config/desire-nodes.ts";
 import type { DesiredNode } from "../config/desired-node.ts";
 import { compareConfigs } from "../diff/compare-configs.ts";
@@ -20,7 +21,9 @@ export function pairNodes(heads: readonly Desired[], bases: readonly Desired[]):
   const added = heads.filter(({ name }) => !baseByName.has(name));
   const removed = bases.filter(({ name }) => !headNames.has(name));
 
-  const renamed = Math.max(added.length, removed.length) > maxCandidates ? new Map() : findRenames(added, removed);
+  const moved = Math.max(added.length, removed.length) > maxCandidates ? [] : [...findRenames(added, removed)];
+  const renumbered = findRenumbered(heads, bases).filter((pair) => !moved.flat().some((node) => pair.includes(node)));
+  const renamed = new Map([...moved, ...renumbered]);
   const oldOnes = new Set(renamed.values());
   return [
     ...heads.map((head) => ({ name: head.name, head, base: baseByName.get(head.name) ?? renamed.get(head) })),
@@ -37,6 +40,21 @@ function findRenames(added: readonly Desired[], removed: readonly Desired[]): Re
   );
   const countOf = (node: Desired) => matches.filter((match) => match.includes(node)).length;
   return new Map(matches.filter((match) => match.every((node) => countOf(node) === 1)));
+}
+
+/** Pairs the members of a group in their order, if it keeps its size but none of its addresses. */
+function findRenumbered(heads: readonly Desired[], bases: readonly Desired[]) {
+  const byGroup = (nodes: readonly Desired[]) =>
+    Map.groupBy(nodes, (one) => (one.kind === "built" ? groupOf(one.desired.node) : undefined));
+  const oldGroups = byGroup(bases);
+  const oldNames = new Set(bases.map(({ name }) => name));
+
+  return [...byGroup(heads)].flatMap(([group, members]) => {
+    const old = oldGroups.get(group) ?? [];
+    if (group === undefined || old.length !== members.length || members.some(({ name }) => oldNames.has(name)))
+      return [];
+    return members.map((head, index) => [head, old[index] ?? head] as const);
+  });
 }
 
 /** Checks for the same address, or for configs that differ only in the hostname. */
