@@ -73,7 +73,7 @@ outputs:
   nodes:
     description: The nodes with changes, as a JSON array of `<cluster>/<node>`.
   reboot:
-    description: The nodes that would reboot, as a JSON array of `<cluster>/<node>`.
+    description: The nodes that would reboot, as a JSON array of `<cluster>/<node>`. In an offline diff, a Talos upgrade counts.
   digest:
     description: The digest of the plan. With several clusters, one digest covers all plans.
   result:

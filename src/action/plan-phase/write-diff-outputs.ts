@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { resultJson } from "../../report/plan/result-json.ts";
+import { listRebooting, resultJson } from "../../report/plan/result-json.ts";
 import { writeOutputs } from "../job/outputs.ts";
 import type { Publisher } from "../job/publisher.ts";
 import type { ClusterDiff } from "./present-diff.ts";
@@ -21,7 +21,7 @@ export function writeDiffOutputs(diffs: readonly ClusterDiff[], { log, redactor 
       plans,
       ({ state, image }) => ["changed", "withheld"].includes(state) || (image?.upgrade ?? "none") !== "none",
     ),
-    reboot: listNodes(plans, ({ reboot }) => reboot?.kind === "automatic"),
+    reboot: JSON.stringify(results.flatMap(({ safe }) => listRebooting(safe).map((name) => `${safe.cluster}/${name}`))),
     digest: combineDigests(plans.map(({ digest }) => digest)),
     result: isClean ? json : JSON.stringify({ version: 1, kind: "run", plans: [], errors, omitted: true }),
   });

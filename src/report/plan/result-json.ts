@@ -10,7 +10,7 @@ import type {
   SafePlan,
 } from "../../redaction/redacted.ts";
 import type { Note } from "../../shared/errors.ts";
-import { differs, summarizePlan } from "./summarize-plan.ts";
+import { differs, rebootCause, summarizePlan } from "./summarize-plan.ts";
 
 /** The plan as JSON. Renaming a field or a code requires a new `version`. */
 export interface PlanJson {
@@ -24,7 +24,7 @@ export interface PlanJson {
   readonly headline: string;
   /** Whether any node's config or image differs from the desired one, or `files` has an entry. */
   readonly changed: boolean;
-  /** Whether Talos reboots a node when the plan is applied. */
+  /** Whether Talos reboots a node when the plan is applied. Offline, any reboot that the change needs counts. */
   readonly reboot: boolean;
   readonly nodes: readonly NodeResult[];
   /** Changed Talos files that `nodes` doesn't cover. Absent if there are none. */
@@ -81,12 +81,18 @@ export function resultJson(plan: SafePlan): PlanJson {
     mode,
     headline: summarizePlan(plan).headline,
     changed: files !== undefined || plan.nodes.some((node) => differs(node) || node.kind === "withheld"),
-    reboot: nodes.some((node) => node.reboot?.kind === "automatic"),
+    reboot: listRebooting(plan).length > 0,
     nodes,
     files,
     digest,
     notes: plan.notes.map(noteResult),
   };
+}
+
+/** Names the nodes that reboot. An offline plan has no command that leaves out the upgrade, so that counts too. */
+export function listRebooting({ mode, nodes }: SafePlan): readonly string[] {
+  const rebootsOnApply = (node: SafeNodeDiff) => node.kind === "changed" && node.reboot.kind === "automatic";
+  return nodes.filter(mode === "offline" ? rebootCause : rebootsOnApply).map(({ name }) => name);
 }
 
 function nodeResult(node: SafeNodeDiff): NodeResult {
