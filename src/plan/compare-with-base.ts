@@ -7,6 +7,7 @@ import { type Desired, desireNodes } from "../config/desire-nodes.ts";
 import { isBrokenAt } from "../diff/files/find-file-errors.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
 import type { Note, UserError } from "../shared/errors.ts";
+import { renderInFittingForm } from "./choose-topf-form.ts";
 import { compareSides } from "./compare-sides.ts";
 import { noteGaps, noteUncompared } from "./note-gaps.ts";
 import { type Compared, chooseNodes, desireOptions, openOffline, type Revision } from "./open-revision.ts";
@@ -40,7 +41,7 @@ export async function compareWithBase(
     const { cluster, nodes, context } = chooseNodes(revision, request, known);
     return desireNodes(cluster, nodes, context, options);
   };
-  const [now, old] = await Promise.all([render(head), render(base)]);
+  const { now, old, notes } = await renderInFittingForm(head, base, render);
 
   // A file that couldn't be fetched says nothing about its revision, so it must not excuse a node.
   for (const result of [...now, ...old]) {
@@ -60,7 +61,7 @@ export async function compareWithBase(
   const uncompared = results.filter((result) => "cause" in result);
   return {
     compared: results.filter((result) => "diff" in result),
-    notes: [...noteUncompared(uncompared), ...noteGaps(head.cluster)],
+    notes: [...notes, ...noteUncompared(uncompared), ...noteGaps(head.cluster)],
     isPartial: uncompared.length > 0,
   };
 }

@@ -9,6 +9,7 @@ import type { ConfigLayers, DesiredSchematic } from "../desired-node.ts";
 import { generateConfig } from "../generate/generate-config.ts";
 import { readSecretsBundle, type SecretsBundle, standInBundle } from "../generate/secrets-bundle.ts";
 import { emptySchematic } from "../images/image-reference.ts";
+import { atLeast } from "../images/talos-version.ts";
 import { nodeVariables } from "../node-variables.ts";
 import type { RenderContext } from "../open-render-context.ts";
 import { hasPlaceholder, placeholder } from "../placeholder.ts";
@@ -61,10 +62,11 @@ export async function readTopfLayers(
   }
   const schematicId = schematic?.id ?? written?.text ?? emptySchematic;
 
+  const form = context.hasOlderTopf && atLeast(talosVersion, "1.14") ? "v1.13.0" : talosVersion;
   const base = generateConfig({
     role: requiredAt(entry, "role").text === "worker" ? "worker" : "controlplane",
     bundle: await readBundle(topf, cluster, context),
-    talosVersion: plainAt(topf.root, "versionContract") ?? withText(version, talosVersion),
+    talosVersion: plainAt(topf.root, "versionContract") ?? withText(version, form),
     kubernetesVersion: requiredAt(topf.root, "kubernetesVersion"),
     clusterName: requiredAt(topf.root, "clusterName", scalarAt),
     endpoint: requiredAt(topf.root, "clusterEndpoint", scalarAt),
