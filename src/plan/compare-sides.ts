@@ -6,6 +6,7 @@ import type { DesiredNode } from "../config/desired-node.ts";
 import { isStandIn } from "../config/placeholder.ts";
 import { scalarsOf } from "../config/tree/config-node.ts";
 import { alignUnknown } from "../diff/align-unknown.ts";
+import { talosVersionOf } from "../diff/compare-desired-images.ts";
 import { compareRevisions } from "../diff/compare-revisions.ts";
 import { excuseOldErrors } from "../diff/excuse-old-errors.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
@@ -57,6 +58,10 @@ function isHeadsFault(error: UserError, builtBase: Desired | undefined, clusters
   if (builtBase === undefined && isOldError) return false;
   if (head.detected === undefined) return true;
 
+  // A talconfig names its files, so nothing was guessed.
+  const isNewTalconfig = baseNodes.length === 0 && head.config.talhelper !== undefined;
+  if (isNewTalconfig && error.code === "file_missing") return true;
+
   // Only a base that builds shows that the layout was understood.
   const wasUnderstood = baseNodes.some(({ kind }) => kind === "built");
   return wasUnderstood && (writtenErrors.has(error) || !hasMoreGaps(head, base));
@@ -82,7 +87,8 @@ function withoutError(note: Note): Note {
 }
 
 function compareBoth(written: DesiredNode, base: DesiredNode, cluster: Cluster): NodeDiff {
-  const head = { ...written, notes: excuseOldErrors(written.notes, base.notes) };
+  const newNotes = excuseOldErrors(written.notes, base.notes);
+  const head = { ...written, notes: mayRunNewerTalos(written, base, cluster) ? newNotes.map(doubtVersion) : newNotes };
   const diff = compareRevisions(head, base);
   if (diff.kind === "invalid") return diff;
 
@@ -91,6 +97,18 @@ function compareBoth(written: DesiredNode, base: DesiredNode, cluster: Cluster):
   const judged = known === base.config ? diff : compareRevisions(head, { ...base, config: known });
   const notes = "notes" in judged ? judged.notes : [];
   return { ...diff, notes: [...notes, ...noteAddress(head.node, base.node), ...noteLostBundle(head, base, cluster)] };
+}
+
+/** An upgrade doesn't need a new install image in the config, so an image that stays may be out of date. */
+function mayRunNewerTalos(head: DesiredNode, base: DesiredNode, { detected }: Cluster): boolean {
+  return detected !== undefined && head.talosVersion === undefined && talosVersionOf(head) === talosVersionOf(base);
+}
+
+function doubtVersion(note: Note): Note {
+  if (note.severity !== "error" || !["talos_too_old", "kubernetes_unsupported"].includes(note.code)) return note;
+
+  const hint = "This Talos version is the install image's. Check what the nodes run, and update the image.";
+  return { ...note, severity: "warning", hint };
 }
 
 /** The address that commands go to needn't be in the config. A node without one is contacted by its name. */

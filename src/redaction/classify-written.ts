@@ -15,7 +15,10 @@ export function isUnknown(place: Place): boolean {
 /** Returns the place of a map. A Talos document can start anywhere, such as among the patches in talconfig.yaml. */
 export function placeOfMap(map: MapNode, place: Place): Place {
   const [apiVersion, kind] = ["apiVersion", "kind"].map((key) => scalarAt(map, key)?.text);
-  if (place.field !== undefined || !isUnknown(place) || apiVersion === undefined || kind === undefined) return place;
+  if (place.field !== undefined || !isUnknown(place)) return place;
+  if (scalarAt(map, "version")?.text === "v1alpha1" && map.entries.has("machine") && kind === undefined)
+    return documentPlace({});
+  if (apiVersion === undefined || kind === undefined) return place;
 
   const start = documentPlace({ apiVersion, kind });
   if (start.field !== undefined) return start;

@@ -84,6 +84,13 @@ describe("an upgrade of Talos", () => {
     expect(check.summary).toContain(line);
     expect(terminal).toContain(`Talos 1.13.8 → 1.13.9: 3 nodes reboot.\n  ${url}`);
     expect(json.nodes[0]?.image).toMatchObject({ upgrade: "version", liveVersion: "v1.13.8" });
+    expect(json.reboot).toBe(true);
+  });
+
+  test("to the empty schematic says that the extensions go", async () => {
+    const { comment } = await diff(topf({ schematicId: undefined }), topf({ schematicId: "a".repeat(64) }));
+
+    expect(comment).toContain("The new image has no extensions");
   });
 
   test("doesn't pass for the only change if there are others", async () => {

@@ -63,6 +63,43 @@ describe("an offline diff of a talhelper repository", () => {
     expect(text).toMatch(/Talos v?1\.11\.5 → v?1\.11\.6/);
   });
 
+  test("compares the members of a group that gets new addresses", async () => {
+    const base = edited("10.0.0.2", "10.0.0.2, 10.0.0.3, 10.0.0.4");
+    const head = replacing(edited("10.0.0.2", "10.0.1.2, 10.0.1.3, 10.0.1.4"), talconfig, "/dev/sdb", "/dev/sdc");
+
+    const { changes, text } = await diff(base, head);
+
+    expect(changes.map((change) => change.split(" ", 2).join(" "))).toEqual(
+      ["10.0.1.2", "10.0.1.3", "10.0.1.4"].map((address) => `w1-${address} machine.install.disk`),
+    );
+    expect(text).toContain("changes from 10.0.0.4 to 10.0.1.4");
+    expect(text).not.toMatch(/added|removed|renamed/i);
+  });
+
+  test("doesn't guess which members stay if a group also shrinks", async () => {
+    const base = edited("10.0.0.2", "10.0.0.2, 10.0.0.3, 10.0.0.4");
+    const { text } = await diff(base, edited("10.0.0.2", "10.0.1.2, 10.0.1.4"));
+
+    expect(text).toContain("2 nodes added, 3 nodes removed");
+  });
+
+  test("fails a new talconfig that names a missing patch", async () => {
+    const { errors } = await diff({}, smallTalhelper('patches: ["@./lost.yaml"]\n'));
+
+    expect(errors).toContain("Cannot read talos/lost.yaml: there is no such file");
+  });
+
+  test("shows no made-up id for a schematic with an unknown value", async () => {
+    const withArguments = (list: string) =>
+      smallTalhelper(`worker:\n  schematic:\n    customization:\n      extraKernelArgs: [${list}]\n`);
+
+    const { text, errors } = await diff(withArguments("log=$SINK"), withArguments("log=$SINK, quiet"));
+
+    expect(errors).toEqual([]);
+    expect(text).toContain("adds the kernel argument quiet");
+    expect(text).not.toMatch(/installer\/[\da-f]{64}/);
+  });
+
   test("names a new address, which is in no config, next to another change", async () => {
     const { text } = await diff(small, replacing(edited("10.0.0.2", "10.0.0.9"), talenv, "v1.11.5", "v1.11.6"));
 

@@ -261,6 +261,14 @@ nodes: [{ hostname: fig, ipAddress: 192.0.2.11, controlPlane: true, installDisk:
     });
   });
 
+  test("a whole config in a file shows its version, but not its token", async () => {
+    const config = "version: v1alpha1\nmachine:\n  type: worker\n  token: k3j4h5.a8s7d6f5g4h3j2k1\n";
+    const { comment } = await diff({}, { "talos/worker.yaml": config });
+
+    expect(comment).toContain("+version: v1alpha1");
+    expect(comment).not.toContain("k3j4h5");
+  });
+
   test("a recipe that doubles a text without end is survived", async () => {
     const script = `a=x\n${'a="$a$a$a$a$a$a$a$a"\n'.repeat(12)}talosctl apply-config -f "$a"\n`;
     const { conclusion, comment } = await diff(jinja, { ...withSysctl(jinja), "apply.sh": script });
@@ -344,6 +352,61 @@ describe("red means that the pull request breaks something", () => {
     { name: "broken template settings", base: jinja, head: { ...jinja, ".minijinja.toml": "autoescape =" } },
   ])("such as $name", async ({ base, head }) => {
     expect(await diff(base, head)).toMatchObject({ conclusion: "failure", isBroken: true });
+  });
+
+  describe("if only the install image names the Talos version", () => {
+    const onOldImage = edit(jinja, template, "v1.13.4", "v1.11.3");
+    const withOom = (files: Files) => ({
+      ...files,
+      [template]: `${files[template]}---\napiVersion: v1alpha1\nkind: OOMConfig\nsampleInterval: 5s\n`,
+    });
+    const kubelet = "  kubelet: { image: ghcr.io/siderolabs/kubelet:v1.36.0 }\n  install:";
+
+    test.each([
+      { head: withOom(onOldImage), note: "warning: OOMConfig needs Talos 1.12" },
+      { head: edit(onOldImage, template, "  install:", kubelet), note: "warning: The config has Kubernetes 1.36" },
+    ])("the nodes may be newer: $note", async ({ head, note }) => {
+      expect(await diff(onOldImage, head)).toMatchObject({
+        conclusion: "success",
+        notes: expect.arrayContaining([expect.stringContaining(note)]),
+      });
+    });
+
+    test("an image that the pull request sets is believed", async () => {
+      expect(await diff(withOom(jinja), withOom(onOldImage))).toMatchObject({ conclusion: "failure" });
+    });
+  });
+
+  describe("with topf and Talos 1.14", () => {
+    const upgraded = (files: Files) => edit(files, "talos/topf.yaml", "v1.13.4", "v1.14.0");
+    const warning = expect.stringContaining("warning: The patches don't fit the config that Talos 1.14 generates");
+
+    test("patches in the older form get a warning, and a diff in that form", async () => {
+      expect(await diff(topf, upgraded(topf))).toMatchObject({
+        conclusion: "success",
+        nodes: ["fig machine.install.image"],
+        notes: expect.arrayContaining([warning]),
+      });
+    });
+
+    test("a later change keeps that form, and doesn't repeat the warning", async () => {
+      const { nodes, notes } = await diff(upgraded(topf), withSysctl(upgraded(topf), "talos/all/base.yaml"));
+
+      expect(nodes).toEqual([sysctlChange]);
+      expect(notes).toEqual([]);
+    });
+
+    test("a typo is still red", async () => {
+      const head = edit(upgraded(topf), "talos/all/base.yaml", "sysctls", "sysctl");
+      expect(await diff(topf, head)).toMatchObject({ conclusion: "failure" });
+    });
+
+    test("an older patch is red if the base has the new form", async () => {
+      const install = "apiVersion: v1alpha1\nkind: UnattendedInstallConfig\n$patch: delete\n";
+      const base = { ...upgraded(topf), "talos/all/base.yaml": install };
+      const head = { ...base, "talos/all/base.yaml": "machine:\n  nodeLabels: { bed: north }\n" };
+      expect(await diff(base, head)).toMatchObject({ conclusion: "failure" });
+    });
   });
 
   test("an error of the base is only a note, also for a new node", async () => {

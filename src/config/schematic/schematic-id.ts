@@ -190,7 +190,7 @@ export async function resolveSchematicId(text: string, options: ResolveSchematic
 }
 
 /** Returns a placeholder that changes with the schematic, but not with its comments. */
-function unknownId(text: string): string {
+export function unknownId(text: string): string {
   const lines = text.split("\n").filter((line) => !/^\s*(#|$)/.test(line));
   return placeholder(`schematic/${createHash("sha256").update(lines.join("\n")).digest("hex").slice(0, 8)}`);
 }

@@ -3,7 +3,7 @@ import { renderGoTemplate } from "../../templates/go/render-go-template.ts";
 import { Struct } from "../../templates/go/values.ts";
 import { emptySchematic } from "../images/image-reference.ts";
 import { refusal } from "../remarks.ts";
-import { resolveSchematicId } from "../schematic/schematic-id.ts";
+import { resolveSchematicId, unknownId } from "../schematic/schematic-id.ts";
 import { requiredAt } from "../topf/topf-file.ts";
 import { type ConfigNode, mapScalars, nodeAt, scalarAt, scalarsOf, withText } from "../tree/config-node.ts";
 import { encodeYaml } from "../tree/encode-yaml.ts";
@@ -89,7 +89,10 @@ async function readSchematic(fields: ConfigNode, talconfig: Talconfig): Promise<
   );
   const text = encodeYaml(filled, { secret: String });
   const origins = text.split("\n").map(() => node.origin);
-  return { id: await resolveSchematicId(text, { ...talconfig, file, origins }), text, written: node };
+  const id = await resolveSchematicId(text, { ...talconfig, file, origins });
+
+  // The id of a schematic with stand-ins names no real image.
+  return { id: needsSecret ? unknownId(text) : id, text, written: node };
 }
 
 /** Replaces the marks for the node's host, schematic id and Talos version by their values. */

@@ -217,7 +217,7 @@ function checkSteps({ name, unclear, layers, trace }: NodeBuild): readonly strin
   const unrendered = layers.filter(
     ({ file, template }) => !template && /\{[{%#](?! *op:)/.test(trace.texts.get(file) ?? ""),
   );
-  const step = unclear?.replaceAll(name, "<node>");
+  const step = unclear?.replaceAll(name, "<node>").replace(/\/tmp\/\d+\b/g, "<temporary file>");
   return [
     ...(step ? [`Cannot follow this part of the recipe: ${step}. Check that the settings give the same config.`] : []),
     ...unrendered.map(

@@ -1,4 +1,5 @@
 /** What a plan means, in a few lines above its table. Markdown and the terminal only format them. */
+import { emptySchematic } from "../../config/images/image-reference.ts";
 import type { SafeImage, SafeLocation, SafePlan, SafeText } from "../../redaction/redacted.ts";
 import { collectNotes, isHighlight, nameUpgrade, needsUpgrade, rebootsText } from "./summarize-plan.ts";
 
@@ -40,6 +41,8 @@ function describeImage({ upgrade, reasons, liveVersion, liveSchematic, desiredSc
   if (upgrade === "discard") return `Talos ${liveVersion} stays.`;
   if (upgrade === "version") return undefined;
   if (reasons.length > 0) return `The new image ${reasons.join("; ")}.`;
+
+  if (desiredSchematic === emptySchematic) return "The new image has no extensions and no extra kernel arguments.";
 
   const [from, to] = [liveSchematic, desiredSchematic].map((id) => id?.slice(0, 8) ?? "none");
   return `The schematic changes from ${from} to ${to}. Only the ids are known, so check the extensions yourself.`;
