@@ -145,6 +145,8 @@ export interface Detection {
   readonly partlyFollowed?: readonly string[];
   /** Without `--talos-version`: the versions whose form the patches fit, the most likely one first. */
   readonly guessedForms?: readonly string[];
+  /** Some patches are placed by their names alone. */
+  readonly guessesPatches?: boolean;
 }
 
 export interface BucketSettings {

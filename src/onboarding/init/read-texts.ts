@@ -5,7 +5,7 @@ import { UserError } from "../../shared/errors.ts";
 
 /** Checks whether a file may be a config or a recipe. */
 export function isCandidate(path: string): boolean {
-  const isText = /\.(ya?ml|tpl|j2|jinja2?|json|toml|env|just|justfile|mk|sh|py|go|nu|tf|nix)$|(^|\/)[^./]+$/i;
+  const isText = /\.(ya?ml|tpl|j2|jinja2?|json|toml|env|just|justfile|mk|sh|ps1|py|go|nu|tf|nix)$|(^|\/)[^./]+$/i;
   const isSetAside = /(^|\/)([._]?archived?|clusterconfig|\.(?!talos|task|mise|just|config|bin|scripts)[^/]*)\//i;
   return isText.test(path) && !isSetAside.test(path);
 }

@@ -23,16 +23,20 @@ export interface ImageChange {
   readonly changesSchematic: boolean;
 }
 
+/** Nothing tells which nodes get a file that is compared on its own. */
+const uncertainBadge: Badge = { icon: "⚪", text: "unchanged, unless a changed file applies", color: "dim" };
+
 /**
  * Describes each node of the plan in one row.
  *
  * @param pending the collapsed part of the plan. Its reboots are named here too.
  */
 export function nodeRows(plan: SafePlan, pending?: SafePlan): readonly NodeRow[] {
+  const hasMoreChanges = plan.files?.some(({ kind, content }) => kind !== "changed" || content !== "same");
   return plan.nodes.map((node) => ({
     name: node.name,
     role: "role" in node ? roleText(node.role) : undefined,
-    config: configBadge(node),
+    config: hasMoreChanges && node.kind === "unchanged" ? uncertainBadge : configBadge(node),
     isChanged: node.kind === "changed",
     reboot: rebootCause(node) ?? pendingReboot(node, pending),
     image: "image" in node && node.image ? imageChange(node.image) : undefined,

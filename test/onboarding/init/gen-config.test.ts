@@ -67,6 +67,70 @@ describe("proposeSettings() places the patches of talosctl gen config", () => {
       { "control-plane": "controlplane all oidc", worker: "worker all gpu" },
     ],
     [
+      "from a list of arguments in PowerShell, with a variable for the node",
+      {
+        ...patches("dns", "oidc", "nodes/cp1", "nodes/w1"),
+        "talos/build.ps1": [
+          "$arguments = @(",
+          '  "gen", "config", $Name, $Url,',
+          '  "--config-patch-control-plane=@$Root/talos/patches/oidc.yaml",',
+          '  "--config-patch", "@$Root/talos/patches/dns.yaml",',
+          '  "--config-patch=@$Root/talos/patches/nodes/$NodeName.yaml"',
+          ")",
+        ].join("\n"),
+      },
+      { cp1: "controlplane dns cp1 oidc", w1: "worker dns w1" },
+    ],
+    [
+      "from a Python script, without a flag that it adds only sometimes",
+      {
+        ...patches("dns", "gpu"),
+        "tools/build.py": [
+          'command = (f"talosctl gen config {name} {url} "',
+          '  f"--config-patch @{root}/talos/patches/dns.yaml")',
+          "if has_gpu:",
+          '  command += " --config-patch @talos/patches/gpu.yaml"',
+        ].join("\n"),
+      },
+      { "control-plane": "controlplane dns", worker: "worker dns" },
+    ],
+    [
+      "from a playbook",
+      {
+        ...patches("gpu"),
+        "ansible/site.yaml": `- command: >\n    ${gen}\n    --config-patch-worker @{{ root }}/talos/patches/gpu.yaml\n`,
+      },
+      { worker: "worker gpu" },
+    ],
+    [
+      "by names such as all-nodes and worker-patches",
+      { ...patches("all-nodes", "worker-patches"), "README.md": fenced(gen) },
+      { "control-plane": "controlplane all-nodes", worker: "worker all-nodes worker-patches" },
+    ],
+    [
+      "on workers, if only the control plane has its role in its names",
+      { ...patches("all", "nodes/cp1", "nodes/cp2", "nodes/cp3", "nodes/elm"), ...script(genAll) },
+      { cp1: "controlplane all cp1", cp2: "controlplane all cp2", cp3: "controlplane all cp3", elm: "worker all elm" },
+    ],
+    [
+      "from a node's folder, with the role of the file that is written for it",
+      {
+        ...patches("servers/m-1-east/disks", "servers/m-1-east/links/lan", "servers/m-1-west/disks"),
+        ...script(
+          `${gen} -t controlplane -o out/m-1-east.yaml $(east)`,
+          `${gen} -t worker -o out/m-1-west.yaml $(west)`,
+        ),
+      },
+      { "m-1-east": "controlplane disks lan", "m-1-west": "worker disks" },
+    ],
+    ...["nodes:\n  w1:\n    patches: [gpu.yaml, gone.yaml]\n", "nodes:\n  - name: w1\n    patches: [gpu]\n"].map(
+      (list): [string, Files, Files] => [
+        `from the list ${JSON.stringify(list)}`,
+        { ...twoNodes, ...patches("gpu"), ...script(genAll), "talos/inventory.yaml": list },
+        { ...twoNodeLayers, w1: "worker all gpu w1" },
+      ],
+    ),
+    [
       "only for the types that it writes",
       { ...patches("all"), ...script(`${genAll} -t controlplane,talosconfig`) },
       { "control-plane": "controlplane all" },
@@ -305,6 +369,15 @@ test("proposeSettings() deletes the generated host name if the script does", asy
   expect(cp1?.at(-1)).toEqual({ apiVersion: "v1alpha1", kind: "HostnameConfig", hostname: "cp1" });
 });
 
+test("proposeSettings() assumes no generated host name in a base that no command generates", async () => {
+  const { cp1 } = await render({
+    "talos/patches/cp1.yaml": "apiVersion: v1alpha1\nkind: HostnameConfig\nhostname: cp1\n",
+    ...script("talosctl apply-config -f controlplane.yaml -p @patches/cp1.yaml"),
+  });
+
+  expect(cp1?.at(-1)).toEqual({ apiVersion: "v1alpha1", kind: "HostnameConfig", hostname: "cp1" });
+});
+
 test("proposeSettings() generates a single document for a JSON patch", async () => {
   const { worker } = await render({
     "talos/worker.patch.json": '[{"op": "add", "path": "/machine/install/wipe", "value": true}]',
@@ -389,9 +462,9 @@ test("proposeSettings() guesses no second cluster from patches next to another l
 });
 
 describe("a diff without settings", () => {
-  async function diff(baseTexts: Files, changes: Files) {
+  async function diff(baseTexts: Files, changes: Files, kept = baseTexts) {
     const base = memoryFiles(baseTexts, "a".repeat(40));
-    const files = memoryFiles({ ...baseTexts, ...changes }, "b".repeat(40));
+    const files = memoryFiles({ ...kept, ...changes }, "b".repeat(40));
     const [pair] = await pairClusters({ base, head: files }, { selectors: ["all"], signal });
     if (pair === undefined) throw new Error("there is no cluster");
 
@@ -475,6 +548,29 @@ describe("a diff without settings", () => {
 
     expect(files).toEqual(["talos/generate.sh"]);
     expect(comment).not.toMatch(/^## .*no changes/m);
+  });
+
+  test("names a script in another language if an edit is outside its flags", async () => {
+    const build = (version: string) => ({
+      "talos/build.ps1": `$version = "${version}"\n${genAll} --kubernetes-version $version\n`,
+    });
+
+    expect((await diff({ ...patches("all"), ...build("1.35.1") }, build("1.35.2"))).files).toEqual(["talos/build.ps1"]);
+  });
+
+  test("doesn't call a node unchanged next to a patch that it can't place", async () => {
+    const files = { ...twoNodes, ...patches("gpu"), ...script(genAll) };
+    const { comment } = await diff(files, { "talos/patches/gpu.yaml": patch("other") });
+
+    expect(comment).toContain("| `w1` | worker | ⚪ unchanged, unless a changed file applies |");
+    expect(comment).not.toContain("🟢");
+  });
+
+  test("compares no guessed patches with those that a script passes", async () => {
+    const base = { ...patches("dns"), ...script(`${gen} --config-patch @patches/dns.yaml`) };
+    const head = { ...patches("all"), ...script(`${gen} $(./flags)`) };
+
+    expect((await diff(base, head, {})).nodes).toEqual([]);
   });
 
   test("adds no nodes for the first patch of a role", async () => {

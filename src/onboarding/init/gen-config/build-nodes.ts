@@ -15,6 +15,7 @@ import {
   prefer,
   roleOf,
 } from "./evidence.ts";
+import { findListedPatches } from "./find-listed-patches.ts";
 import { type NodePatches, patchName } from "./find-node-patches.ts";
 
 export interface GeneratedNode extends Generation {
@@ -33,7 +34,7 @@ export const roleNodeNames = { controlplane: "control-plane", worker: "worker" }
 /** Matches a command that edits the generated HostnameConfig, which conflicts with a node's own host name. */
 export const hostnameEdit = /\b(g?sed|yq|awk|perl|grep)\b.*(HostnameConfig|auto: stable)/;
 
-const namesForAll = /^(common|all|global|shared)$/;
+const namesForAll = /^(common|all([-_]nodes)?|global|shared)$/;
 const namesForRole = { controlplane: /^(control[-_]?planes?|cp)$/, worker: /^workers?$/ };
 
 /** Turns a build into a node. If it starts from a file that another recipe generates, that recipe's patches come first. */
@@ -99,8 +100,10 @@ export function guessNode(node: NodePatches, role: Role, others: readonly Build[
   const before = position < 0 ? model.patches : model.patches.slice(0, position);
   const after = model.patches.slice(before.length).filter((layer) => !isOfNode(layer));
 
-  const own = node.files.map((file) => ({ file }));
-  const patches = [...sharedBy(siblings, before), ...own, ...sharedBy(siblings, after)];
+  const [first, last] = [sharedBy(siblings, before), sharedBy(siblings, after)];
+  const placed = [...first, ...last].map(({ file }) => file).concat(node.files);
+  const listed = findListedPatches(node.name, evidence).filter((file) => !placed.includes(file));
+  const patches = [...first, ...[...listed, ...node.files].map((file) => ({ file })), ...last];
   return { ...model, name: node.name, patches, guessed: [...model.guessed, ...node.files] };
 }
 

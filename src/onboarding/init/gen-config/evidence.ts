@@ -1,6 +1,7 @@
 /** What the recipes and pages of a repository say about the configs of one folder. */
 import { posix } from "node:path";
 import { type Build, followBuilds } from "../../../recipes/follow-talosctl.ts";
+import { readCommands } from "../../../recipes/read-commands.ts";
 import { readPage } from "../../../recipes/read-page.ts";
 import { readRecipes, withoutComments } from "../../../recipes/read-recipes.ts";
 import type { Recipe } from "../../../recipes/recipe.ts";
@@ -22,14 +23,16 @@ export interface Evidence {
 
 export const roles = ["controlplane", "worker"] as const;
 
-const generates = /\bgen\s+config\b/;
+/** Matches the command that generates configs. */
+export const generates = /\bgen\s+config\b/;
 const appliesPatches = /apply-config|(machineconfig|mc) patch|talosctl .*\bapply /;
 const noNode = { name: "another-node", file: "", role: undefined };
 
 /** Follows the recipes and pages, and sorts what they build into `folders`. Skips a folder with no sign of talosctl. */
 export function collectEvidence(texts: Texts, pages: Texts, folders: readonly string[]): readonly Evidence[] {
   const recipes = readRecipes(texts);
-  const entries = [...recipes, ...[...pages].map(([file, text]) => readPage(file, text))].filter(({ text }) =>
+  const written = [...readCommands(texts), ...[...pages].map(([file, text]) => readPage(file, text))];
+  const entries = [...recipes, ...written].filter(({ text }) =>
     [generates, appliesPatches].some((pattern) => pattern.test(withoutComments(text))),
   );
   const follow = (node: Candidate) =>
@@ -39,7 +42,8 @@ export function collectEvidence(texts: Texts, pages: Texts, folders: readonly st
 
   const allNodes = findNodePatches(texts);
   const allBuilds = follow(noNode);
-  const isMentioned = [...texts.values(), ...pages.values()].some((text) => generates.test(text));
+  const isMentioned =
+    allBuilds.some(isGenerated) || [...texts.values(), ...pages.values()].some((text) => generates.test(text));
   const known = { nodes: allNodes, folders, isOneCluster: clusterNamesOf(allBuilds).length <= 1 };
 
   return folders.flatMap((folder) => {

@@ -7,6 +7,7 @@ import type { Role } from "../../../cluster/cluster.ts";
 import type { Build } from "../../../recipes/follow-talosctl.ts";
 import { isRecipeFile } from "../../../recipes/read-recipes.ts";
 import type { Texts } from "../../../recipes/trace.ts";
+import { stemOf } from "../find-layouts.ts";
 import { agreeOn, buildRole, type GeneratedNode, guessNode } from "./build-nodes.ts";
 import {
   clusterNamesOf,
@@ -95,7 +96,8 @@ function followNode(node: NodePatches, evidence: Evidence): { role: Role | undef
   };
 
   const unasked = evidence.builds.filter(isOwn);
-  const stated = node.writtenRole ?? commonRole(unasked) ?? node.namedRole;
+  const written = evidence.builds.filter(({ output = "" }) => stemOf(output) === node.name);
+  const stated = node.writtenRole ?? commonRole(unasked) ?? commonRole(written) ?? node.namedRole;
   const likely = stated ?? hintedRole(node, evidence);
   const builds = [
     ...unasked,
@@ -105,12 +107,19 @@ function followNode(node: NodePatches, evidence: Evidence): { role: Role | undef
   const naming = builds.filter((build) => isFromRecipe(build) && mentions(build.recipe.text, node.name));
   const isAlone = evidence.nodes.length === 1 && unasked.length > 0;
   const hasNoWorkers = builds.length > 0 && commonRole([...evidence.builds, ...builds]) === "controlplane";
-  const role = stated ?? commonRole(naming) ?? likely ?? (isAlone || hasNoWorkers ? "controlplane" : undefined);
+  const remaining = isAlone || hasNoWorkers ? "controlplane" : unnamedRole(evidence);
+  const role = stated ?? commonRole(naming) ?? likely ?? remaining;
 
   const fitting = builds.filter((build) => (roleOf(build) ?? role) === role && !hasCommittedBase(build, evidence));
   const isAmong = (others: readonly Build[]) => (build: Build) => others.includes(build);
   const isFinal = ({ isIntermediate }: Build) => !isIntermediate;
   return { role, builds: prefer(fitting, isFromRecipe, isAmong(unasked), isAmong(naming), isFinal) };
+}
+
+/** If a full control plane has its role in its names, and no other node does, the others are workers. */
+function unnamedRole({ nodes }: Evidence): Role | undefined {
+  const named = nodes.flatMap(({ namedRole }) => namedRole ?? []);
+  return named.length >= 3 && onlyValue(named) === "controlplane" ? "worker" : undefined;
 }
 
 function commonRole(builds: readonly Build[]): Role | undefined {

@@ -23,7 +23,8 @@ const roleWords = {
   worker: /(?<![a-z])(workers?|wk|wrk|w(?=-?\d))(?![a-z])/i,
 };
 
-const sharedName = /^(common|all|global|base|shared|cluster|machine|patch|control[-_]?planes?|cp|workers?)$/;
+const sharedName =
+  /^(common|all|all[-_]nodes|global|base|shared|cluster|machine|patch|control[-_]?planes?|cp|workers?)$/;
 const hostName = /^(?: +|(?=hostname))hostname: *["']?([\w.-]+)|\/network\/hostname\s+value: *["']?([\w.-]+)/m;
 
 /** Returns the role that a text names, unless it names both. */
@@ -46,12 +47,12 @@ export function isPatch(file: string, text = ""): boolean {
 export const patchName = (file: string) =>
   stemOf(file)
     .replace(/\.json$/, "")
-    .replace(/^patch[._-]|[._-]patch$/, "");
+    .replace(/^patch[._-]|[._-]patch(es)?$/, "");
 
 /** Returns the folder of a patch's cluster. It ends in `/`, or is empty for the root. */
 export function clusterFolderOf(file: string): string {
   return file.replace(
-    /(?<=^|\/)(([\w-]*patch(es)?|nodes?|hosts|machines|roles|common|all|global|shared|cp|control-?planes?|workers?)\/.*|[^/]+)$/,
+    /(?<=^|\/)(([\w-]*patch(es)?|nodes?|hosts|machines|servers|roles|common|all|global|shared|cp|control-?planes?|workers?)\/.*|[^/]+)$/,
     "",
   );
 }
@@ -63,14 +64,15 @@ export function findNodePatches(texts: Texts): readonly NodePatches[] {
     return name !== undefined && namePattern.test(name) ? { name, file, folder: clusterFolderOf(file) } : [];
   });
 
-  // `cp1-disks.yaml` belongs to `cp1`, if another file starts with that name too.
+  // `cp1-disks.yaml` belongs to `cp1`, if another file starts with that name too. A folder or a host name is never cut.
   const prefixOf = (name: string) => name.replace(/(?<=\d)[._-][a-z-]+$/i, "");
   const named = owned.map((patch) => {
     const prefix = prefixOf(patch.name);
     const isShared = owned.some(
       (other) => other !== patch && other.folder === patch.folder && prefixOf(other.name) === prefix,
     );
-    return isShared ? { ...patch, name: prefix } : patch;
+    const isFullName = patchName(patch.file) !== patch.name || hostNameIn(texts.get(patch.file) ?? "") === patch.name;
+    return isShared && !isFullName ? { ...patch, name: prefix } : patch;
   });
 
   const nodes = [...Map.groupBy(named, ({ name, folder }) => folder + name).values()].map((patches) => {
@@ -90,10 +92,10 @@ function hostNameIn(text: string): string | undefined {
 /** Names the node that a patch belongs to: by its place among the nodes, or because it gives the node its identity. */
 function ownerOf(file: string, text: string): string | undefined {
   const name = patchName(file);
-  const [, inFolder] = /(?:^|\/)(?:nodes?|hosts|machines)\/([^/]+)\/[^/]+$/.exec(file) ?? [];
+  const [, inFolder] = /(?:^|\/)(?:nodes?|hosts|machines|servers)\/([^/]+)\/(?:[^/]+\/)?[^/]+$/.exec(file) ?? [];
   if (inFolder !== undefined && !sharedName.test(inFolder)) return inFolder;
   if (sharedName.test(name)) return undefined;
-  if (/(^|\/)(nodes?|hosts|machines)\//.test(file)) return name;
+  if (/(^|\/)(nodes?|hosts|machines|servers)\//.test(file)) return name;
 
   const host = hostNameIn(text);
   if (host !== undefined && (host.includes(name) || name.includes(host))) return name;

@@ -38,14 +38,16 @@ function isReallyAbsent(node: NodeEntry, cluster: Cluster, other: Side): boolean
   return !standsForRole && !own.some(({ file }) => other.paths.has(file));
 }
 
-/** Checks whether only one side places a patch that both have, and they have different doubts. */
+/** Checks whether the sides' doubts differ, and only one places a patch: one that both have, or where only one guesses. */
 function isMisread(node: NodeEntry, own: Side, other: Side): boolean {
   const hasSameDoubts = String(own.cluster.detected?.doubts) === String(other.cluster.detected?.doubts);
   if (hasSameDoubts || other.cluster.config.generate === undefined) return false;
 
   const [ours = [], theirs = []] = [own, other].map(({ cluster }) => patchesOf(node, cluster).map(({ file }) => file));
   const isPlacedOnce = (file: string) => ours.includes(file) !== theirs.includes(file);
-  return [...ours, ...theirs].some((file) => isPlacedOnce(file) && own.paths.has(file) && other.paths.has(file));
+  const isOnBothSides = (file: string) => own.paths.has(file) && other.paths.has(file);
+  const isGuessedOnce = own.cluster.detected?.guessesPatches !== other.cluster.detected?.guessesPatches;
+  return [...ours, ...theirs].some((file) => isPlacedOnce(file) && (isOnBothSides(file) || isGuessedOnce));
 }
 
 function patchesOf({ name, role = "controlplane" }: NodeEntry, cluster: Cluster) {

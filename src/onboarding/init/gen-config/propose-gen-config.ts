@@ -12,6 +12,7 @@ import type { Proposal, ProposedNode } from "../proposal.ts";
 import { proposeSecrets } from "../propose-secrets.ts";
 import { readTexts } from "../read-texts.ts";
 import { type GeneratedNode, hostnameEdit, roleNodeNames } from "./build-nodes.ts";
+import { generates } from "./evidence.ts";
 import { findGenConfigs, type GeneratedCluster } from "./find-gen-configs.ts";
 import { clusterFolderOf, isPatch, onlyValue } from "./find-node-patches.ts";
 import { listQuestions } from "./list-questions.ts";
@@ -76,7 +77,9 @@ function proposeCluster(cluster: GeneratedCluster, texts: Texts): Proposal {
 
   const nearby = [...texts].flatMap(([file, text]) => (file.startsWith(folder) && isRecipeFile(file) ? text : []));
   const editsHostname = [...recipes.map(({ text }) => text), ...nearby].some((text) => hostnameEdit.test(text));
-  const nodes = cluster.nodes.map((node) => proposeNode(node, editsHostname && !deletesHostname(node, texts)));
+  const nodes = cluster.nodes.map((node) =>
+    proposeNode(node, (editsHostname || needsEditedBase(node, texts)) && !deletesHostname(node, texts)),
+  );
   const shared = onlyValue(nodes.map(({ patches }) => JSON.stringify(patches))) ? nodes[0]?.patches : undefined;
 
   const text = files.map((file) => texts.get(file)).join("\n");
@@ -86,6 +89,7 @@ function proposeCluster(cluster: GeneratedCluster, texts: Texts): Proposal {
   const forms = guessForms([text, ...inlines].join("\n"));
   const generate = proposeOptions(cluster, texts, forms[0]);
   const guessedForms = cluster.nodes.some(({ options }) => options["talosVersion"]) ? undefined : forms;
+  const guessesPatches = cluster.nodes.some(({ guessed }) => guessed.length > 0);
   const { todo, notes, doubts } = listQuestions(cluster, generate, texts);
   const partlyFollowed = doubts.length > 0 ? recipes.flatMap(({ tool, file }) => (tool === "page" ? [] : file)) : [];
 
@@ -96,7 +100,14 @@ function proposeCluster(cluster: GeneratedCluster, texts: Texts): Proposal {
     config: { generate, patches: shared, plainPatches: /\{[{%#](?! *op:)/.test(text), todo },
     nodes: nodes.map((node) => ({ ...node, patches: shared ? undefined : node.patches })),
     secrets: proposeSecrets(`${text}\n${texts.get(generate.secretsBundle)}`),
-    offline: { config: { todo: notes }, doubts, recipeFile: recipes[0]?.file, partlyFollowed, guessedForms },
+    offline: {
+      config: { todo: notes },
+      doubts,
+      recipeFile: recipes[0]?.file,
+      partlyFollowed,
+      guessedForms,
+      guessesPatches,
+    },
   };
 }
 
@@ -105,6 +116,13 @@ function describeOrigin(recipes: readonly Recipe[]): string {
     tool === "script" || tool === "page" ? file : `${name} in ${file}`,
   );
   return titles.length > 0 ? `Follows ${titles.join(", ")}.` : "Guessed from the file names.";
+}
+
+/** Checks whether a node's host name conflicts with a default of a base that no known command generates. */
+function needsEditedBase({ patches, recipes }: GeneratedNode, texts: Texts): boolean {
+  const text = patches.map(({ file }) => texts.get(file)).join("\n");
+  const conflicts = /^hostname:/m.test(text) && !/^auto: *["']?off/m.test(text);
+  return conflicts && !recipes.some((recipe) => generates.test(recipe.text));
 }
 
 function deletesHostname({ patches }: GeneratedNode, texts: Texts): boolean {
