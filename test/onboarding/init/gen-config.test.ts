@@ -513,6 +513,14 @@ describe("a diff without settings", () => {
     expect(comment).not.toMatch(/^[-+].*(stableHostname|kubePrism|KubePrismConfig|HostnameConfig)/m);
   });
 
+  test("finds no conflict of stableHostname with a form that it only guesses", async () => {
+    const files = { "talos/patches/all.yaml": "machine:\n  features:\n    stableHostname: true\n", ...script(genAll) };
+    const { comment } = await diff(files, script(`${genAll} --install-disk /dev/vda`));
+
+    expect(comment).toContain("+disk: /dev/vda");
+    expect(comment).not.toContain("can't be used together");
+  });
+
   test("shows a version bump in the script, with the script as its source", async () => {
     const bump = (version: string) => script(`${genAll} --kubernetes-version ${version}`);
     const { comment } = await diff({ ...twoNodes, ...bump("1.35.1") }, bump("1.35.2"));

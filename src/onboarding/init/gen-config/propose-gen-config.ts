@@ -179,6 +179,6 @@ function guessForms(patches: string): readonly [string, ...string[]] {
   if (/^kind: *(Kube(?!Span)\w+|UnattendedInstall)Config/m.test(patches)) return ["v1.14"];
   if (patches.includes("HostnameConfig")) return ["v1.13", "v1.14"];
 
-  const needsOneDocument = /^ {2,}hostname:|\bop"?: *"?(add|replace|remove)/m.test(patches);
+  const needsOneDocument = /^ {2,}(hostname|stableHostname):|\bop"?: *"?(add|replace|remove)/m.test(patches);
   return needsOneDocument ? ["v1.11"] : ["v1.13", "v1.11", "v1.14"];
 }
