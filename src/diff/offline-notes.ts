@@ -3,7 +3,7 @@ import type { DesiredNode } from "../config/desired-node.ts";
 import { parseImageReference } from "../config/images/image-reference.ts";
 import { compareTalosVersions, minorDistance, parseTalosVersion } from "../config/images/talos-version.ts";
 import type { Note } from "../shared/errors.ts";
-import { talosVersionOf } from "./compare-desired-images.ts";
+import { compareDesiredImages, talosVersionOf } from "./compare-desired-images.ts";
 import { checkImageChange } from "./compare-images.ts";
 import { changeText, compareKubernetes, componentsOf, type KubernetesChange } from "./compare-kubernetes.ts";
 import { type Danger, explainDanger } from "./dangers/danger.ts";
@@ -22,7 +22,7 @@ export function withoutOldWarnings(notes: readonly Note[], old: readonly Note[])
 export function noteChanges(head: DesiredNode, base: DesiredNode, documents: readonly DocumentDiff[]): readonly Note[] {
   const version = talosVersionOf(base) ?? "";
   const dangers = listDangers(head, base, version);
-  const planned = listExplained(dangers, { isUpgrade: head.image !== base.image });
+  const planned = listExplained(dangers, head, base);
 
   return [
     ...describeInactive(documents, { role: head.node.role, version, planned, isOffline: true }),
@@ -44,9 +44,11 @@ function listDangers(head: DesiredNode, base: DesiredNode, version: string): rea
 }
 
 /** Lists what changes may wait for without a note of their own, because a danger or the upgrade says it already. */
-function listExplained(dangers: readonly Danger[], { isUpgrade }: { readonly isUpgrade: boolean }): readonly Trigger[] {
+function listExplained(dangers: readonly Danger[], head: DesiredNode, base: DesiredNode): readonly Trigger[] {
   const explained: Trigger[] = [];
-  if (isUpgrade) explained.push("upgrade");
+  const reasons = compareDesiredImages(head, base)?.reasons ?? [];
+  if (head.image !== base.image) explained.push("upgrade");
+  if (reasons.some((reason) => reason.includes("kernel argument"))) explained.push("schematic");
   if (dangers.some(({ rule }) => rule.change.includes("install disk"))) explained.push("first-install");
   return explained;
 }

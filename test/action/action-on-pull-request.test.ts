@@ -32,6 +32,15 @@ describe.concurrent("action on pull_request", () => {
     expect(issue.comments[0]?.body).toContain(issue.pull?.headSha.slice(0, 7));
   });
 
+  it("lists the nodes that an offline upgrade reboots", async () => {
+    const scene = await start();
+    const fork = scene.world.fork(scene.repository, "bob");
+    const image = "  install:\n    image: ghcr.io/siderolabs/installer:v1.13.99\n";
+    const issue = openPull(scene, { head: fork, change: () => `machine:\n  type: controlplane\n${image}` });
+    const run = await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }));
+    expect(run.outputs["reboot"]).toBe('["main/talos-m02"]');
+  });
+
   it("compares a fork offline: no secret store, no node, no settings of the fork", async () => {
     const scene = await start({ drift: drifted });
     const fork = scene.world.fork(scene.repository, "mallory");

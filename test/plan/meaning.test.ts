@@ -117,6 +117,16 @@ describe("an upgrade of Talos", () => {
     );
   });
 
+  test("doesn't advise the schematic for kernel arguments that go there too", async () => {
+    const inConfig = patch({ install: { extraKernelArgs: ["quiet"] } });
+    const advice = "Put it in the schematic instead";
+
+    expect((await diff(inConfig)).comment).toContain(advice);
+    expect((await diff({ ...inConfig, ...schematic("zfs", { extraKernelArgs: ["quiet"] }) })).comment).not.toContain(
+      advice,
+    );
+  });
+
   test("names them also if the install image doesn't follow the schematic file", async () => {
     const pinned = patch({ install: { image: `factory.talos.dev/metal-installer/${"a".repeat(64)}:v1.13.8` } });
 

@@ -111,7 +111,7 @@ export const clusterRules: readonly ConfigRule[] = [
   },
   {
     consent: "network",
-    change: "A virtual IP is removed",
+    change: "A virtual IP is removed or replaced",
     reason: "It works until the last node drops it, so the first node shows no harm.",
     find: lost(
       at(
