@@ -5,9 +5,9 @@ import { templateNotes } from "../config/open-render-context.ts";
 import { digestPlan } from "../diff/digest-plan.ts";
 import type { Plan } from "../diff/plan.ts";
 import { createRedactor } from "../redaction/create-redactor.ts";
-import { compareByFile, noteUnusedFiles } from "./compare-by-file.ts";
-import { compareWithBase } from "./compare-with-base.ts";
 import { compareWithLive } from "./compare-with-live.ts";
+import { compareByFile, noteUnusedFiles } from "./offline/compare-by-file.ts";
+import { compareWithBase } from "./offline/compare-with-base.ts";
 import { chooseNodes, openOffline, openRevision } from "./open-revision.ts";
 import type { PlanPorts, PlanRequest, PlanResult } from "./plan-request.ts";
 

@@ -6,7 +6,6 @@ import { buildMap, buildScalar } from "../../src/config/tree/build-map.ts";
 import { mapScalars, type ScalarNode } from "../../src/config/tree/config-node.ts";
 import { type MachineConfig, parseMachineConfig } from "../../src/config/tree/machine-config.ts";
 import { Secret } from "../../src/config/tree/secret.ts";
-import { compareRevisions } from "../../src/diff/compare-revisions.ts";
 import {
   type CurrentNode,
   dangerRules,
@@ -15,6 +14,7 @@ import {
   warnOfBootDangers,
 } from "../../src/diff/dangers/find-dangers.ts";
 import { createProposalMarker } from "../../src/diff/limit-guesses.ts";
+import { compareRevisions } from "../../src/diff/offline/compare-revisions.ts";
 
 const node = { name: "m1", role: "controlplane", address: "192.0.2.1" } as const;
 const origin = { file: "base.yaml" };

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { parseMachineConfig } from "../../../src/config/tree/machine-config.ts";
 import { compareKubernetes } from "../../../src/diff/compare-kubernetes.ts";
-import { compareRevisions } from "../../../src/diff/compare-revisions.ts";
+import { compareRevisions } from "../../../src/diff/offline/compare-revisions.ts";
 import { gateKubernetesChange } from "../../../src/health/gates/gate-kubernetes.ts";
 import { codesOf, node, observedCluster, silentKubernetes } from "../../support/observed-cluster.ts";
 

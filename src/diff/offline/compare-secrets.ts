@@ -1,9 +1,9 @@
 /** Sorts out the secrets that two revisions write differently, although their values may be the same. */
-import { isStandIn } from "../config/placeholder.ts";
-import { formatPath, type MapNode, mapScalars, type ScalarNode, scalarsOf } from "../config/tree/config-node.ts";
-import type { MachineConfig } from "../config/tree/machine-config.ts";
-import type { Note } from "../shared/errors.ts";
-import { compareConfigs } from "./compare-configs.ts";
+import { isStandIn } from "../../config/placeholder.ts";
+import { formatPath, type MapNode, mapScalars, type ScalarNode, scalarsOf } from "../../config/tree/config-node.ts";
+import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import type { Note } from "../../shared/errors.ts";
+import { compareConfigs } from "../compare-configs.ts";
 
 export interface ComparedSecrets {
   /** The base, with the head's text for each secret that a note stands for. */

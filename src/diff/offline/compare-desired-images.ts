@@ -1,15 +1,15 @@
 /** Compares the Talos version and the schematic of one node between two revisions. */
-import type { DesiredNode } from "../config/desired-node.ts";
+import type { DesiredNode } from "../../config/desired-node.ts";
 import {
   emptySchematic,
   isCustomInstaller,
   isSchematicId,
   parseImageReference,
   readInstallImage,
-} from "../config/images/image-reference.ts";
-import { compareSchematics } from "../config/schematic/compare-schematics.ts";
-import { nameUpgrade } from "./compare-images.ts";
-import type { ImageComparison } from "./node-diff.ts";
+} from "../../config/images/image-reference.ts";
+import { compareSchematics } from "../../config/schematic/compare-schematics.ts";
+import { nameUpgrade } from "../compare-images.ts";
+import type { ImageComparison } from "../node-diff.ts";
 
 interface KnownSchematic {
   readonly id: string;

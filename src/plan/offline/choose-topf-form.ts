@@ -1,8 +1,8 @@
 /** Without settings, nothing says which topf a repository uses. Only a newer one generates the form of Talos 1.14. */
-import type { Desired } from "../config/desire-nodes.ts";
-import { atLeast } from "../config/images/talos-version.ts";
-import type { Note } from "../shared/errors.ts";
-import type { Revision } from "./open-revision.ts";
+import type { Desired } from "../../config/desire-nodes.ts";
+import { atLeast } from "../../config/images/talos-version.ts";
+import type { Note } from "../../shared/errors.ts";
+import type { Revision } from "../open-revision.ts";
 
 type Render = (revision: Revision) => Promise<readonly Desired[]>;
 

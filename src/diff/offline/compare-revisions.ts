@@ -1,12 +1,12 @@
-import { groupOf } from "../cluster/node-group.ts";
-import type { DesiredNode } from "../config/desired-node.ts";
-import type { MachineConfig } from "../config/tree/machine-config.ts";
-import type { Note } from "../shared/errors.ts";
-import { compareConfigs, forecastReboot } from "./compare-configs.ts";
+import { groupOf } from "../../cluster/node-group.ts";
+import type { DesiredNode } from "../../config/desired-node.ts";
+import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import type { Note } from "../../shared/errors.ts";
+import { compareConfigs, forecastReboot } from "../compare-configs.ts";
+import type { ChangedNode, DocumentDiff, NodeDiff } from "../node-diff.ts";
 import { compareDesiredImages, talosVersionOf } from "./compare-desired-images.ts";
 import { compareSecrets } from "./compare-secrets.ts";
-import type { ChangedNode, DocumentDiff, NodeDiff } from "./node-diff.ts";
-import { noteChanges, withoutOldWarnings } from "./offline-notes.ts";
+import { noteChanges, withoutOldWarnings } from "./note-changes.ts";
 
 const nothing: MachineConfig = { documents: [] };
 

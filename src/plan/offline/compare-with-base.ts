@@ -1,18 +1,18 @@
 /** Compares two revisions without reading any node or secret. */
 
-import { selectNodes } from "../chatops/select-nodes.ts";
-import { clusterAt } from "../cluster/discover-nodes.ts";
-import type { RepositoryFiles } from "../cluster/repository-files.ts";
-import { type Desired, desireNodes } from "../config/desire-nodes.ts";
-import { isBrokenAt } from "../diff/files/find-file-errors.ts";
-import type { Redactor } from "../redaction/create-redactor.ts";
-import type { Note, UserError } from "../shared/errors.ts";
+import { selectNodes } from "../../chatops/select-nodes.ts";
+import { clusterAt } from "../../cluster/discover-nodes.ts";
+import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import { type Desired, desireNodes } from "../../config/desire-nodes.ts";
+import { isBrokenAt } from "../../diff/files/find-file-errors.ts";
+import type { Redactor } from "../../redaction/create-redactor.ts";
+import type { Note, UserError } from "../../shared/errors.ts";
+import { type Compared, chooseNodes, desireOptions, openOffline, type Revision } from "../open-revision.ts";
+import type { PlanPorts, PlanRequest } from "../plan-request.ts";
 import { renderInFittingForm } from "./choose-topf-form.ts";
 import { compareSides } from "./compare-sides.ts";
 import { noteGaps, noteUncompared } from "./note-gaps.ts";
-import { type Compared, chooseNodes, desireOptions, openOffline, type Revision } from "./open-revision.ts";
 import { pairNodes } from "./pair-nodes.ts";
-import type { PlanPorts, PlanRequest } from "./plan-request.ts";
 
 export interface BaseComparison {
   readonly compared: readonly Compared[];

@@ -1,7 +1,7 @@
-import { groupOf } from "../cluster/node-group.ts";
-import type { Desired } from "../config/desire-nodes.ts";
-import type { DesiredNode } from "../config/desired-node.ts";
-import { compareConfigs } from "../diff/compare-configs.ts";
+import { groupOf } from "../../cluster/node-group.ts";
+import type { Desired } from "../../config/desire-nodes.ts";
+import type { DesiredNode } from "../../config/desired-node.ts";
+import { compareConfigs } from "../../diff/compare-configs.ts";
 
 /** One node in two revisions. At least one of them has it. */
 export interface NodeSides {

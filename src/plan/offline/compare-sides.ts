@@ -1,18 +1,18 @@
 /** Decides what the two sides of a node amount to. Only what the head breaks is an error. */
 
-import type { Cluster, Node } from "../cluster/cluster.ts";
-import type { Desired } from "../config/desire-nodes.ts";
-import type { DesiredNode } from "../config/desired-node.ts";
-import { isStandIn } from "../config/placeholder.ts";
-import { scalarsOf } from "../config/tree/config-node.ts";
-import { alignUnknown } from "../diff/align-unknown.ts";
-import { talosVersionOf } from "../diff/compare-desired-images.ts";
-import { compareRevisions } from "../diff/compare-revisions.ts";
-import { excuseOldErrors } from "../diff/excuse-old-errors.ts";
-import type { NodeDiff } from "../diff/node-diff.ts";
-import type { ErrorCode, Note, UserError } from "../shared/errors.ts";
+import type { Cluster, Node } from "../../cluster/cluster.ts";
+import type { Desired } from "../../config/desire-nodes.ts";
+import type { DesiredNode } from "../../config/desired-node.ts";
+import { isStandIn } from "../../config/placeholder.ts";
+import { scalarsOf } from "../../config/tree/config-node.ts";
+import type { NodeDiff } from "../../diff/node-diff.ts";
+import { alignUnknown } from "../../diff/offline/align-unknown.ts";
+import { talosVersionOf } from "../../diff/offline/compare-desired-images.ts";
+import { compareRevisions } from "../../diff/offline/compare-revisions.ts";
+import { excuseOldErrors } from "../../diff/offline/excuse-old-errors.ts";
+import type { ErrorCode, Note, UserError } from "../../shared/errors.ts";
+import { type Compared, invalid } from "../open-revision.ts";
 import { listUnknownNames, type UncomparedNode } from "./note-gaps.ts";
-import { type Compared, invalid } from "./open-revision.ts";
 import type { NodeSides } from "./pair-nodes.ts";
 
 interface ClusterSides {

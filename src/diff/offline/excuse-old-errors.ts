@@ -1,4 +1,4 @@
-import type { Note } from "../shared/errors.ts";
+import type { Note } from "../../shared/errors.ts";
 
 const maxShown = 3;
 

@@ -1,15 +1,15 @@
 /** Shows the changed Talos files that the nodes' diffs don't account for, so that no edit passes for "no changes". */
-import type { Cluster } from "../cluster/cluster.ts";
-import { belongsToNeighbor } from "../cluster/neighbors.ts";
-import { isTalosFile, mayBeTalosFile, mayBuildConfigs, templateEnding } from "../config/talos-files.ts";
-import type { FileDiff } from "../diff/file-diff.ts";
-import { compareFile, type FileChange } from "../diff/files/compare-file.ts";
-import { readFileChanges } from "../diff/files/read-file-changes.ts";
-import type { NodeDiff } from "../diff/node-diff.ts";
-import { type Note, UserError } from "../shared/errors.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
+import { belongsToNeighbor } from "../../cluster/neighbors.ts";
+import { isTalosFile, mayBeTalosFile, mayBuildConfigs, templateEnding } from "../../config/talos-files.ts";
+import type { FileDiff } from "../../diff/file-diff.ts";
+import { compareFile, type FileChange } from "../../diff/files/compare-file.ts";
+import { readFileChanges } from "../../diff/files/read-file-changes.ts";
+import type { NodeDiff } from "../../diff/node-diff.ts";
+import { type Note, UserError } from "../../shared/errors.ts";
+import type { PlanRequest } from "../plan-request.ts";
 import { editsGuessedBranch } from "./edits-guessed-branch.ts";
 import { listUnknownNames } from "./note-gaps.ts";
-import type { PlanRequest } from "./plan-request.ts";
 
 /** What a comparison of nodes has covered. */
 export interface Coverage {

@@ -1,5 +1,5 @@
-import type { Cluster } from "../cluster/cluster.ts";
-import type { FileChange } from "../diff/files/compare-file.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
+import type { FileChange } from "../../diff/files/compare-file.ts";
 import { listUnknownNames } from "./note-gaps.ts";
 
 /** Checks whether a template's edit is in an `if` or `for` that an unknown value decides. No node may show it then. */

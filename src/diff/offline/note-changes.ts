@@ -1,16 +1,16 @@
 /** The notes of an offline diff. They name none of our commands, because its reader may have only the diff. */
-import type { DesiredNode } from "../config/desired-node.ts";
-import { parseImageReference } from "../config/images/image-reference.ts";
-import { compareTalosVersions, minorDistance, parseTalosVersion } from "../config/images/talos-version.ts";
-import type { Note } from "../shared/errors.ts";
+import type { DesiredNode } from "../../config/desired-node.ts";
+import { parseImageReference } from "../../config/images/image-reference.ts";
+import { compareTalosVersions, minorDistance, parseTalosVersion } from "../../config/images/talos-version.ts";
+import type { Note } from "../../shared/errors.ts";
+import { checkImageChange } from "../compare-images.ts";
+import { changeText, compareKubernetes, componentsOf, type KubernetesChange } from "../compare-kubernetes.ts";
+import { type Danger, explainDanger } from "../dangers/danger.ts";
+import { findDesiredDangers } from "../dangers/find-dangers.ts";
+import type { Trigger } from "../delayed-changes.ts";
+import { describeInactive } from "../describe-inactive.ts";
+import type { DocumentDiff } from "../node-diff.ts";
 import { compareDesiredImages, talosVersionOf } from "./compare-desired-images.ts";
-import { checkImageChange } from "./compare-images.ts";
-import { changeText, compareKubernetes, componentsOf, type KubernetesChange } from "./compare-kubernetes.ts";
-import { type Danger, explainDanger } from "./dangers/danger.ts";
-import { findDesiredDangers } from "./dangers/find-dangers.ts";
-import type { Trigger } from "./delayed-changes.ts";
-import { describeInactive } from "./describe-inactive.ts";
-import type { DocumentDiff } from "./node-diff.ts";
 
 /** Drops the warnings that the base has too, and those about contacting a node. What wasn't checked stays. */
 export function withoutOldWarnings(notes: readonly Note[], old: readonly Note[]): readonly Note[] {

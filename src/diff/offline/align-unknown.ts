@@ -1,7 +1,7 @@
-import { hasPlaceholder, isStandIn } from "../config/placeholder.ts";
-import { type ConfigNode, type ConfigPath, mapScalars, type ScalarNode } from "../config/tree/config-node.ts";
-import type { MachineConfig } from "../config/tree/machine-config.ts";
-import { pairDocuments } from "./compare-configs.ts";
+import { hasPlaceholder, isStandIn } from "../../config/placeholder.ts";
+import { type ConfigNode, type ConfigPath, mapScalars, type ScalarNode } from "../../config/tree/config-node.ts";
+import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import { pairDocuments } from "../compare-configs.ts";
 
 /** Gives the base the head's value wherever one of them is unknown. Returns `base` itself if that changes nothing. */
 export function alignUnknown(base: MachineConfig, head: MachineConfig): MachineConfig {
