@@ -10,6 +10,12 @@ export interface RepositoryFiles {
   ids?(options?: { readonly signal?: AbortSignal }): Promise<ReadonlyMap<string, string>>;
 }
 
+/** The two sides of an offline diff. */
+export interface Revisions {
+  readonly base: RepositoryFiles;
+  readonly head: RepositoryFiles;
+}
+
 export interface ListOptions {
   readonly signal?: AbortSignal;
   /** Also lists the symbolic links and submodules that can't be read as files, each with a final `/`. */

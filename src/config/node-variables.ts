@@ -13,7 +13,7 @@ export type VariableScope = {
 };
 
 type Sources = Pick<ConfigSources, "variables" | "definitions" | "definitionFiles">;
-type Revision = {
+type FileAccess = {
   readonly files: RepositoryFiles;
   readonly signal?: AbortSignal;
   readonly allowsPlaceholders?: boolean;
@@ -24,7 +24,7 @@ type Revision = {
  *
  * Each value is a small template: `{{ node.role }}`, `{{ files['talos/version.yaml'].talos }}`.
  */
-export async function nodeVariables(sources: Sources, scope: VariableScope, revision: Revision) {
+export async function nodeVariables(sources: Sources, scope: VariableScope, revision: FileAccess) {
   const files = new Map<string, InlineValue>();
   for (const file of valueFiles(sources))
     files.set(file, parseDataFile(await read(file, revision), file, { asText: true }));
@@ -52,7 +52,7 @@ export function valueFiles({ variables, definitions }: Sources): ReadonlySet<str
   return new Set(texts.flatMap((text) => text.match(/(?<=\bfiles\[\s*["'])[^"']+/g) ?? []));
 }
 
-async function read(file: string, revision: Revision): Promise<string> {
+async function read(file: string, revision: FileAccess): Promise<string> {
   const text = await revision.files.read(file, revision);
   if (text !== undefined) return text;
 

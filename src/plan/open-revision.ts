@@ -7,7 +7,7 @@ import { type IdentifiedNode, identifyNodes } from "../config/identify-nodes.ts"
 import { openRenderContext, type RenderContext } from "../config/open-render-context.ts";
 import type { NodeEvidence } from "../diff/digest-plan.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
-import { UserError } from "../shared/errors.ts";
+import { isAboutFiles, UserError } from "../shared/errors.ts";
 import type { PlanPorts, PlanRequest } from "./plan-request.ts";
 
 export interface Revision {
@@ -47,7 +47,7 @@ export async function openOffline(
   try {
     context = await open(cluster.detected?.templateSettings);
   } catch (error) {
-    if (!(error instanceof UserError) || error.code === "github_failed") throw error;
+    if (!isAboutFiles(error)) throw error;
     return { cluster, context: await open(""), nodes: cluster.nodes.map(({ name }) => ({ name, error })) };
   }
 
@@ -75,6 +75,11 @@ export function chooseNodes(
 ): Revision {
   const chosen = new Set(selectNodes(cluster.name, known, selectors).map(({ name }) => name));
   return { ...revision, nodes: revision.nodes.filter(({ name }) => chosen.has(name)) };
+}
+
+/** Checks whether the selectors ask for every node of the cluster. */
+export function selectsAll({ name }: Cluster, selectors: readonly string[]): boolean {
+  return selectors.some((selector) => ["all", "*"].includes(selector.replace(`${name}/`, "")));
 }
 
 export interface Compared {

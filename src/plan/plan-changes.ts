@@ -1,14 +1,15 @@
 /** The plan journey is read-only. It compares desired and live state, and returns a redacted plan with a digest. */
 
-import { recordReads } from "../cluster/repository-files.ts";
+import { type RepositoryFiles, recordReads } from "../cluster/repository-files.ts";
 import { templateNotes } from "../config/open-render-context.ts";
 import { digestPlan } from "../diff/digest-plan.ts";
 import type { Plan } from "../diff/plan.ts";
-import { createRedactor } from "../redaction/create-redactor.ts";
+import { createRedactor, type Redactor } from "../redaction/create-redactor.ts";
 import { compareWithLive } from "./compare-with-live.ts";
-import { compareByFile, noteUnusedFiles } from "./offline/compare-by-file.ts";
+import { noteUnusedFiles } from "./note-unused-files.ts";
+import { compareByFile } from "./offline/compare-by-file.ts";
 import { compareWithBase } from "./offline/compare-with-base.ts";
-import { chooseNodes, openOffline, openRevision } from "./open-revision.ts";
+import { type Compared, chooseNodes, openOffline, openRevision, type Revision } from "./open-revision.ts";
 import type { PlanPorts, PlanRequest, PlanResult } from "./plan-request.ts";
 
 export type { PlanAccess, PlanPorts, PlanProgress, PlanRequest, PlanResult } from "./plan-request.ts";
@@ -34,34 +35,50 @@ export async function planChanges(
   const head = await open(cluster, files, ports, signal);
   redactor.addVisible([cluster.name, command, ...head.nodes.map(({ name }) => name)]);
 
-  const { compared, notes, isPartial } =
-    base === undefined
-      ? {
-          compared: await compareWithLive(request, chooseNodes(head, request, head.nodes), ports, redactor),
-          notes: [],
-          isPartial: false,
-        }
-      : await compareWithBase({ ...request, base }, head, ports, redactor);
+  const planning = { request, head, ports, redactor, reads };
+  const comparison = await (base === undefined ? compareLive(planning) : compareOffline(planning, base));
 
-  const evidence = compared.map((node) => node.evidence);
-  const nodes = compared.map(({ diff }) => diff);
-  const read = new Set([...reads.keys(), ...(cluster.detected?.partlyFollowed ?? [])]);
-  const coverage = { nodes, read, isPartial };
+  const evidence = comparison.compared.map((node) => node.evidence);
   const plan: Plan = {
     cluster: cluster.name,
     revision: files.revision,
     command,
     mode: base === undefined ? "live" : "offline",
-    nodes,
-    files: await compareByFile(request, coverage, { signal }),
+    nodes: comparison.compared.map(({ diff }) => diff),
+    files: comparison.files,
     digest: digestPlan({ revision: files.revision, command, nodes: evidence }),
-    notes: [
-      ...templateNotes(cluster, head.context),
-      ...notes,
-      ...(await noteUnusedFiles(request, coverage, { signal })),
-    ],
+    notes: [...templateNotes(cluster, head.context), ...comparison.notes],
   };
 
   // An offline plan's configs may hold placeholders, so they don't leave this function.
   return { plan, safe: redactor.plan(plan), evidence: base === undefined ? evidence : [], redactor };
+}
+
+interface Planning {
+  readonly request: PlanRequest;
+  readonly head: Revision;
+  readonly ports: PlanPorts;
+  readonly redactor: Redactor;
+  /** The files of both revisions that have been read so far. It grows while the nodes are rendered. */
+  readonly reads: ReadonlyMap<string, unknown>;
+}
+
+interface Comparison extends Pick<Plan, "files" | "notes"> {
+  readonly compared: readonly Compared[];
+}
+
+async function compareLive({ request, head, ports, redactor, reads }: Planning): Promise<Comparison> {
+  const compared = await compareWithLive(request, chooseNodes(head, request, head.nodes), ports, redactor);
+
+  const coverage = { nodes: compared.map(({ diff }) => diff), read: new Set(reads.keys()) };
+  return { compared, notes: await noteUnusedFiles(request, coverage, head.context) };
+}
+
+async function compareOffline(planning: Planning, base: RepositoryFiles): Promise<Comparison> {
+  const { request, head, ports, redactor, reads } = planning;
+  const { compared, notes, isPartial } = await compareWithBase({ ...request, base }, head, ports, redactor);
+
+  const read = new Set([...reads.keys(), ...(request.cluster.detected?.partlyFollowed ?? [])]);
+  const coverage = { nodes: compared.map(({ diff }) => diff), read, isPartial };
+  return { compared, notes, files: await compareByFile(request, coverage, head.context) };
 }

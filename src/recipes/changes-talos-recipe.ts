@@ -1,12 +1,12 @@
 import { isDeepStrictEqual } from "node:util";
-import type { RepositoryFiles } from "../cluster/repository-files.ts";
+import type { Revisions } from "../cluster/repository-files.ts";
 import { entriesAt, readData } from "./read-data.ts";
 import { isRecipeFile } from "./read-recipes.ts";
 
 /** Checks whether a changed file has recipes or variables for Talos. The versions of mise's tools don't count. */
 export async function changesTalosRecipe(
   file: string,
-  { base, head }: Readonly<Record<"base" | "head", RepositoryFiles>>,
+  { base, head }: Revisions,
   signal: AbortSignal,
 ): Promise<boolean> {
   if (!isRecipeFile(file)) return false;

@@ -111,6 +111,16 @@ export class UnreadableFileError extends UserError {
   }
 }
 
+/** Turns a `UserError` into undefined, as the handler of a `catch`. Any other error is thrown again. */
+export function ignoreUserError(error: unknown): undefined {
+  if (!(error instanceof UserError)) throw error;
+}
+
+/** Checks whether an error comes from a revision's files, and not from a bug or a failed call to GitHub. */
+export function isAboutFiles(error: unknown): error is UserError {
+  return error instanceof UserError && error.code !== "github_failed";
+}
+
 /** Formats a location as `file:line:column`, as editors and compilers write it. */
 export function formatLocation(location: SourceLocation): string {
   return [location.file, location.line, location.column].filter((part) => part !== undefined).join(":");

@@ -6,7 +6,7 @@ import { readSettings } from "../cluster/read-settings.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { sha256 } from "../diff/digest-plan.ts";
 import { logText } from "../report/text/plain-text.ts";
-import { UserError } from "../shared/errors.ts";
+import { ignoreUserError, UserError } from "../shared/errors.ts";
 import type { CommandCall } from "./command.ts";
 import { confirm } from "./confirm.ts";
 import { type Repository, settingsPath } from "./open-repository.ts";
@@ -124,9 +124,4 @@ async function identifyFile(path: string, files: RepositoryFiles): Promise<strin
     if (!(error instanceof UserError)) throw error;
     return `can't be compared in ${files.revision}`;
   }
-}
-
-function ignoreUserError(error: unknown): undefined {
-  if (error instanceof UserError) return undefined;
-  throw error;
 }

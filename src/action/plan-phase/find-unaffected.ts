@@ -3,15 +3,13 @@ import { isDeepStrictEqual } from "node:util";
 import { chooseClusters } from "../../cluster/choose-cluster.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { readSettings } from "../../cluster/read-settings.ts";
-import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import type { RepositoryFiles, Revisions } from "../../cluster/repository-files.ts";
 import { desireNodes } from "../../config/desire-nodes.ts";
 import { isTalosFile, mayBeTalosFile } from "../../config/talos-files.ts";
 import { desireOptions, openOffline } from "../../plan/open-revision.ts";
-import { UserError } from "../../shared/errors.ts";
+import { ignoreUserError, UserError } from "../../shared/errors.ts";
 
-export interface Changes {
-  readonly base: RepositoryFiles;
-  readonly head: RepositoryFiles;
+export interface Changes extends Revisions {
   /** The changed files that the base has. */
   readonly before: readonly string[];
   /** The changed files that the head has. */
@@ -42,7 +40,7 @@ interface Build {
 }
 
 /**
- * Names the clusters, if the changes affect none of them. That is no name if the settings are broken.
+ * Returns the names of the clusters if the changes affect none of them. With broken settings, the list is empty.
  *
  * If the head's configs read no changed file, the base's read the same texts. So one side is enough.
  * @returns undefined if the changes need a diff
@@ -91,7 +89,7 @@ async function buildFromSettings({ head, settings }: Changes, used: Used, choice
   return buildClusters(chooseClusters(read, { name, selectors }), watched, signal);
 }
 
-/** Detection reads nearly every file, so it counts what it makes of them. */
+/** Builds the detected clusters. Detection reads nearly every file, so its results are compared instead of its reads. */
 async function buildDetected(changes: Changes, used: Used, choice: Choice, signal: AbortSignal) {
   const { base, head } = changes;
   const { settingsPath: path, cluster: name, selectors } = choice;
@@ -124,10 +122,6 @@ async function buildClusters(clusters: readonly Cluster[], files: RepositoryFile
     if (results.some(({ kind }) => kind === "failed")) isComplete = false;
   }
   return { clusters: clusters.map(({ name }) => name), isComplete } satisfies Build;
-}
-
-function ignoreUserError(error: unknown): undefined {
-  if (!(error instanceof UserError)) throw error;
 }
 
 function watch(files: RepositoryFiles, used: Used): RepositoryFiles {

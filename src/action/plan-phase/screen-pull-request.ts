@@ -9,7 +9,7 @@ import { listOwnComments, markedKey } from "../../adapters/github/own-comments.t
 import { type Overview, readOverview } from "../../adapters/github/read-overview.ts";
 import { publishStickyComment } from "../../adapters/github/sticky-comment.ts";
 import { defaultSettingsPath } from "../../cluster/read-settings.ts";
-import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import type { RepositoryFiles, Revisions } from "../../cluster/repository-files.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeSummary } from "../job/outputs.ts";
 import type { PullRequestCommits } from "../job/repository.ts";
@@ -45,7 +45,11 @@ export async function screenPullRequest(pull: PullRequestCommits, job: Job): Pro
   return { kind: "answered" };
 }
 
-/** A live diff also shows what the nodes lack, whatever the pull request changes. Earlier steps can change `root`. */
+/**
+ * Checks whether only the two commits decide the diff.
+ *
+ * A live diff also shows what the nodes lack, and earlier steps can change the files in `root`.
+ */
 function isOfflinePlan({ fork }: PullRequestCommits, { connector, inputs }: Job): boolean {
   const mayBeLive = !fork && connector.hasTalosconfig;
   return !mayBeLive && inputs.mode !== "drift" && inputs.root === undefined;
@@ -58,7 +62,7 @@ function openSides(
   { before, after, mergeBase, headSha }: Pick<Changes, "before" | "after"> & Record<"mergeBase" | "headSha", string>,
   { texts }: Overview,
   { repository: { filesAt } }: Job,
-): Pick<Changes, "base" | "head"> {
+): Revisions {
   const head = filesAt(headSha);
   const readChanged = (sha: string): RepositoryFiles["read"] => {
     return async (path, options) => texts.get(inCommit(sha)(path)) ?? filesAt(sha).read(path, options);

@@ -3,7 +3,7 @@ import { isAbsolute, resolve } from "node:path";
 import { openMergeBase, withoutIgnored } from "../../adapters/workspace/git.ts";
 import { openWorkspace } from "../../adapters/workspace/open-workspace.ts";
 import { defaultSettingsPath } from "../../cluster/read-settings.ts";
-import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import type { Revisions } from "../../cluster/repository-files.ts";
 import { openFactory, openPlanAccess } from "../../open-cluster.ts";
 import { planChanges } from "../../plan/plan-changes.ts";
 import type { SafePlan } from "../../redaction/redacted.ts";
@@ -80,11 +80,6 @@ function exitCode(plan: SafePlan): ExitCode {
   const { files } = summarizePlan(plan);
   if (isBroken(plan) || nodes.some((node) => node.kind === "unreachable")) return 1;
   return files > 0 || nodes.some((node) => node.kind !== "unchanged" || needsUpgrade(node)) ? 2 : 0;
-}
-
-interface Revisions {
-  readonly base: RepositoryFiles;
-  readonly head: RepositoryFiles;
 }
 
 /** Opens the two sides that `--base` or `--offline` selects, if any. */

@@ -8,7 +8,11 @@ import type { MachineConfig } from "../tree/machine-config.ts";
 import { generateConfig } from "./generate-config.ts";
 import { readSecretsBundle } from "./secrets-bundle.ts";
 
-/** Generates a node's base config from `config.generate`, after rendering the templates in its options. `file` has these options. */
+/**
+ * Generates a node's base config from `config.generate`, after rendering the templates in its options.
+ *
+ * @param file where these options are written
+ */
 export async function generateBase(
   { secretsBundle, additionalSans, ...options }: GenerateSettings,
   scope: VariableScope & { readonly node: { readonly role: Role } },

@@ -1,4 +1,4 @@
-import { UserError } from "../../shared/errors.ts";
+import { isAboutFiles, UserError } from "../../shared/errors.ts";
 import type { RenderContext } from "../open-render-context.ts";
 import { standIn } from "../placeholder.ts";
 import type { ReferenceBase } from "../sops/adapt-references.ts";
@@ -24,8 +24,7 @@ export async function readSecretsBundle(
     const [root] = await readWithReferences(file, base, hint);
     return parseSecretsBundle(root, file);
   } catch (error) {
-    const isUnreadable = error instanceof UserError && error.code !== "github_failed";
-    if (allowsPlaceholders && isUnreadable) return standInBundle(file);
+    if (allowsPlaceholders && isAboutFiles(error)) return standInBundle(file);
     throw error;
   }
 }

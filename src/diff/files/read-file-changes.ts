@@ -1,15 +1,10 @@
 import { posix } from "node:path";
 import pMap from "p-map";
 import { findChangedFiles } from "../../cluster/find-changed-files.ts";
-import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import type { RepositoryFiles, Revisions } from "../../cluster/repository-files.ts";
 import { isScript, mayBeTalosFile, mayBuildConfigs, talosFileKind } from "../../config/talos-files.ts";
-import { UserError } from "../../shared/errors.ts";
+import { isAboutFiles } from "../../shared/errors.ts";
 import type { FileChange, FileVersion } from "./compare-file.ts";
-
-export interface Revisions {
-  readonly head: RepositoryFiles;
-  readonly base: RepositoryFiles;
-}
 
 export interface FileChanges {
   readonly changes: readonly FileChange[];
@@ -47,7 +42,7 @@ export async function readFileChanges(
       const [now, old] = await Promise.all([readText(head, path), readText(base, path)]);
       return { head: toVersion(path, now, old), base: toVersion(path, old, now) };
     } catch (error) {
-      if (!(error instanceof UserError) || error.code === "github_failed") throw error;
+      if (!isAboutFiles(error)) throw error;
       if (/talos/i.test(path) || talosFileKind(path, "") !== undefined) unreadable.push(path);
       return {};
     }

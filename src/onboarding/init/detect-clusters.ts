@@ -2,7 +2,7 @@
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { openRenderContext, type RenderContext } from "../../config/open-render-context.ts";
-import { UserError } from "../../shared/errors.ts";
+import { isAboutFiles } from "../../shared/errors.ts";
 import { formatSettings, type Proposal } from "./proposal.ts";
 import { proposeClusters, readProposed } from "./propose-settings.ts";
 import { readLikelyTexts } from "./read-likely-texts.ts";
@@ -42,8 +42,7 @@ async function unlessUnreadable<Result>(work: Promise<Result>): Promise<Result |
   try {
     return await work;
   } catch (error) {
-    const isAboutFiles = error instanceof UserError && error.code !== "github_failed";
-    if (isAboutFiles || error instanceof RangeError) return undefined;
+    if (isAboutFiles(error) || error instanceof RangeError) return undefined;
     throw error;
   }
 }

@@ -5,7 +5,7 @@ import type { Cluster, NodeEntry } from "../../cluster/cluster.ts";
 import { layerPath } from "../../cluster/discover-nodes.ts";
 import { findChangedFiles } from "../../cluster/find-changed-files.ts";
 import { configPaths } from "../../cluster/neighbors.ts";
-import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import type { RepositoryFiles, Revisions } from "../../cluster/repository-files.ts";
 import { mayBeTalosFile } from "../../config/talos-files.ts";
 import { UserError } from "../../shared/errors.ts";
 import { detectClusters, unknownLayoutName } from "./detect-clusters.ts";
@@ -17,11 +17,6 @@ import { readProposed } from "./propose-settings.ts";
 export interface ClusterPair {
   readonly cluster: Cluster;
   readonly baseCluster: Cluster;
-}
-
-interface Revisions {
-  readonly base: RepositoryFiles;
-  readonly head: RepositoryFiles;
 }
 
 interface PairOptions {

@@ -1,7 +1,7 @@
 import pMap from "p-map";
 import type { RenderContext } from "../../config/open-render-context.ts";
 import type { Texts } from "../../recipes/trace.ts";
-import { UserError } from "../../shared/errors.ts";
+import { isAboutFiles } from "../../shared/errors.ts";
 
 /** Checks whether a file may be a config or a recipe. */
 export function isCandidate(path: string): boolean {
@@ -16,9 +16,8 @@ export async function readTexts(
   paths: readonly string[],
 ): Promise<Texts> {
   // If a layer is too large or not text, rendering reports it.
-  const isOddFile = (error: unknown) => error instanceof UserError && error.code !== "github_failed";
   const read = (path: string) =>
-    files.read(path, { signal }).catch((error) => (isOddFile(error) ? "" : Promise.reject(error)));
+    files.read(path, { signal }).catch((error) => (isAboutFiles(error) ? "" : Promise.reject(error)));
   const readEntry = async (path: string) => {
     const text = (await read(path)) ?? "";
     return [path, text.replaceAll("\r\n", "\n")] as const;

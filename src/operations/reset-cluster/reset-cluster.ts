@@ -2,7 +2,7 @@
 
 import { etcdSources } from "../../health/etcd-members.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { UserError } from "../../shared/errors.ts";
+import { ignoreUserError } from "../../shared/errors.ts";
 import { type Execution, setState } from "../execution/execution.ts";
 import type { BasicNodeContext } from "../execution/node-task.ts";
 import { retry } from "../execution/poll.ts";
@@ -61,10 +61,6 @@ async function hasWipeStarted(context: BasicNodeContext): Promise<boolean> {
 
   const machine = await ports.machines.inspect(node, context);
   return machine.kind === "maintenance";
-}
-
-function ignoreUserError(error: unknown): void {
-  if (!(error instanceof UserError)) throw error;
 }
 
 async function waitUntilWiped(contexts: readonly BasicNodeContext[], execution: Execution): Promise<void> {

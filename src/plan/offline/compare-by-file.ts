@@ -1,12 +1,13 @@
 /** Shows the changed Talos files that the nodes' diffs don't account for, so that no edit passes for "no changes". */
+
 import type { Cluster } from "../../cluster/cluster.ts";
 import { belongsToNeighbor } from "../../cluster/neighbors.ts";
-import { isTalosFile, mayBeTalosFile, mayBuildConfigs, templateEnding } from "../../config/talos-files.ts";
+import { mayBuildConfigs, templateEnding } from "../../config/talos-files.ts";
 import type { FileDiff } from "../../diff/file-diff.ts";
 import { compareFile, type FileChange } from "../../diff/files/compare-file.ts";
 import { readFileChanges } from "../../diff/files/read-file-changes.ts";
 import type { NodeDiff } from "../../diff/node-diff.ts";
-import { type Note, UserError } from "../../shared/errors.ts";
+import { selectsAll } from "../open-revision.ts";
 import type { PlanRequest } from "../plan-request.ts";
 import { editsGuessedBranch } from "./edits-guessed-branch.ts";
 import { listUnknownNames } from "./note-gaps.ts";
@@ -23,7 +24,7 @@ export interface Coverage {
 /**
  * Compares each changed Talos file that no node has read, or whose edit the nodes' diffs would hide.
  *
- * Returns nothing for a live plan, or if only some nodes are selected.
+ * Returns undefined if only some nodes are selected.
  */
 export async function compareByFile(
   { cluster, baseCluster = cluster, files, committed: head = files, base, selectors }: PlanRequest,
@@ -59,38 +60,11 @@ export async function compareByFile(
   return [...diffs, ...unreadable.filter(isUnread).map(unreadableFile)];
 }
 
-/** Names the changed Talos files that a live plan hasn't read. Its diff is exact, so they reach no node. */
-export async function noteUnusedFiles(
-  { cluster, files, base, selectors, changedPaths = [] }: PlanRequest,
-  { nodes, read }: Coverage,
-  { signal }: { readonly signal: AbortSignal },
-): Promise<readonly Note[]> {
-  // A node that fails may not have got to its files.
-  if (base !== undefined || !selectsAll(cluster, selectors) || nodes.some(({ kind }) => kind === "invalid")) return [];
-
-  const noteFile = async (file: string): Promise<readonly Note[]> => {
-    const text = await files.read(file, { signal }).catch((error: unknown) => {
-      if (!(error instanceof UserError)) throw error;
-      return "";
-    });
-    if (text === undefined || !isTalosFile(file, text)) return [];
-
-    const message = "No node reads this changed file, so the plan doesn't show it";
-    const hint = "If the nodes should get it, add it to the settings on the default branch.";
-    return [{ code: "file_unused", severity: "warning", message, hint, location: { file } }];
-  };
-
-  const unread = changedPaths.filter((path) => !read.has(path) && !belongsToNeighbor(cluster, path));
-  return (await Promise.all(unread.filter(mayBeTalosFile).map(noteFile))).flat();
-}
-
-function selectsAll({ name }: Cluster, selectors: readonly string[]): boolean {
-  return selectors.some((selector) => ["all", "*"].includes(selector.replace(`${name}/`, "")));
-}
-
 /**
- * Detection follows scripts. It has missed this one's change if it failed, or lacks a value that the script names.
- * It may have if a command that builds configs is edited, and no node shows that or a step couldn't be followed.
+ * Checks whether the nodes' diffs may lack the effect of a script's edit.
+ *
+ * They do if detection failed, or lacks a value that the script names. They may if a command that builds configs
+ * is edited, and no node changes or a step couldn't be followed.
  */
 function mayMissScript(
   [text, other]: readonly [string, string],

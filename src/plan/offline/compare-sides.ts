@@ -74,7 +74,7 @@ function hasMoreGaps(side: Cluster, other: Cluster): boolean {
   return gapsOf(side).some((gap) => !shared.includes(gap));
 }
 
-/** A new node isn't to blame for an error that the other nodes had, or if no node shows that the layout is right. */
+/** Describes an added node. Errors that other nodes had don't count, and none does if the layout is in doubt. */
 function compareNew(head: DesiredNode, { head: cluster, baseNodes }: ClusterSides) {
   const oldNotes = baseNodes.flatMap((node) => (node.kind === "built" ? node.desired.notes : []));
   const isDoubtful = baseNodes.length === 0 && (cluster.detected?.doubts.length ?? 0) > 0;
@@ -99,7 +99,7 @@ function compareBoth(written: DesiredNode, base: DesiredNode, cluster: Cluster):
   return { ...diff, notes: [...notes, ...noteAddress(head.node, base.node), ...noteLostBundle(head, base, cluster)] };
 }
 
-/** An upgrade doesn't need a new install image in the config, so an image that stays may be out of date. */
+/** Checks whether only an unchanged install image names the version. An upgrade needn't update that image. */
 function mayRunNewerTalos(head: DesiredNode, base: DesiredNode, { detected }: Cluster): boolean {
   return detected !== undefined && head.talosVersion === undefined && talosVersionOf(head) === talosVersionOf(base);
 }
@@ -111,7 +111,7 @@ function doubtVersion(note: Note): Note {
   return { ...note, severity: "warning", hint };
 }
 
-/** The address that commands go to needn't be in the config. A node without one is contacted by its name. */
+/** Names a node's new address, which needn't be in its config. A node without one is contacted by its name. */
 function noteAddress(head: Node, base: Node): readonly Note[] {
   const hasNone = [head, base].every(({ name, address }) => address === name);
   if (hasNone || head.address === base.address) return [];
@@ -120,7 +120,7 @@ function noteAddress(head: Node, base: Node): readonly Note[] {
   return [{ code: "address_changed", severity: "info", message }];
 }
 
-/** Reviewed settings need the secrets bundle for every other command. Without settings, it may have left Git on purpose. */
+/** Reports that the head loses the secrets bundle that the settings name. Without settings, that may be on purpose. */
 function noteLostBundle(head: DesiredNode, base: DesiredNode, { detected }: Cluster): readonly Note[] {
   const findStandIn = ({ config }: DesiredNode) =>
     config.documents.flatMap(({ root }) => scalarsOf(root)).find(({ text }) => isStandIn(text));

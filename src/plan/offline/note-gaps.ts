@@ -6,7 +6,12 @@ import type { Note, UserError } from "../../shared/errors.ts";
 
 export interface UncomparedNode {
   readonly name: string;
-  /** `limit`: talos-chatops may be at fault. Otherwise the base is broken, and the head too, no longer, or lacks the node. */
+  /**
+   * - `limit`: talos-chatops may be at fault
+   * - `both`: the base and the head are broken
+   * - `repaired`: only the base is broken
+   * - `removed`: the base is broken, and the head lacks the node
+   */
   readonly cause: "limit" | "both" | "repaired" | "removed";
   readonly error: UserError;
 }

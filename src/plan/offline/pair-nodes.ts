@@ -51,8 +51,9 @@ function findRenumbered(heads: readonly Desired[], bases: readonly Desired[]) {
 
   return [...byGroup(heads)].flatMap(([group, members]) => {
     const old = oldGroups.get(group) ?? [];
-    if (group === undefined || old.length !== members.length || members.some(({ name }) => oldNames.has(name)))
-      return [];
+    const keepsAddress = members.some(({ name }) => oldNames.has(name));
+    if (group === undefined || old.length !== members.length || keepsAddress) return [];
+
     return members.map((head, index) => [head, old[index] ?? head] as const);
   });
 }
