@@ -301,6 +301,23 @@ describe("the notes of an offline diff", () => {
     expect(count(comment, "machine.install.disk")).toBe(1);
   });
 
+  test("warn once of a volume's new file system, and still of another volume's new size", async () => {
+    const volume = (name: string, type: string, maxSize: string): Files => {
+      const provisioning = { diskSelector: { match: "!system_disk" }, maxSize };
+      const document = { apiVersion: "v1alpha1", kind: "UserVolumeConfig", name, provisioning, filesystem: { type } };
+      return { [`all/${name}.yaml`]: JSON.stringify(document) };
+    };
+
+    const { comment } = await diff(
+      { ...volume("photos", "ext4", "9GB"), ...volume("music", "xfs", "8GB") },
+      { ...volume("photos", "xfs", "9GB"), ...volume("music", "xfs", "9GB") },
+    );
+
+    expect(comment).toContain("another disk, type or file system");
+    expect(comment).toMatch(/Not yet active.*UserVolumeConfig\.provisioning/);
+    expect(comment).not.toMatch(/Not yet active.*filesystem/);
+  });
+
   test("leave out a warning that the base has too", async () => {
     const doubtful = patch({ network: { nameservers: ["dns.example"] } }, "all/dns.yaml");
 

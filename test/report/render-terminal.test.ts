@@ -28,7 +28,7 @@ describe("renderTerminal()", () => {
     const broken = ["a", "b"].map((name) => invalidNode(name, "Cannot render x", { hint: "Fix it." }));
     const redactor = createRedactor();
     const text = renderTerminal(redactor.plan(plan([...broken, unchangedNode("c")])), { color: false, width: 100 });
-    expect(text).toContain("a, b: Cannot render x\n  hint: Fix it.\n");
+    expect(text).toContain("error: a, b: Cannot render x\n  hint: Fix it.\n");
     expect(text.match(/Cannot render/g)).toHaveLength(1);
   });
 

@@ -2,6 +2,7 @@
 import type { DesiredNode } from "../../config/desired-node.ts";
 import { parseImageReference } from "../../config/images/image-reference.ts";
 import { compareTalosVersions, minorDistance, parseTalosVersion } from "../../config/images/talos-version.ts";
+import { formatDocumentId } from "../../config/tree/machine-config.ts";
 import type { Note } from "../../shared/errors.ts";
 import { checkImageChange } from "../compare-images.ts";
 import { changeText, compareKubernetes, componentsOf, type KubernetesChange } from "../compare-kubernetes.ts";
@@ -23,9 +24,10 @@ export function noteChanges(head: DesiredNode, base: DesiredNode, documents: rea
   const version = talosVersionOf(base) ?? "";
   const dangers = listDangers(head, base, version);
   const planned = listExplained(dangers, head, base);
+  const unexplained = documents.filter((document) => !isEndangeredVolume(document, dangers));
 
   return [
-    ...describeInactive(documents, { role: head.node.role, version, planned, isOffline: true }),
+    ...describeInactive(unexplained, { role: head.node.role, version, planned, isOffline: true }),
     ...noteDangers(dangers),
     ...noteTalos(head, base, version),
     ...noteKubernetes(head, base),
@@ -51,6 +53,11 @@ function listExplained(dangers: readonly Danger[], head: DesiredNode, base: Desi
   if (reasons.some((reason) => reason.includes("kernel argument"))) explained.push("schematic");
   if (dangers.some(({ rule }) => rule.change.includes("install disk"))) explained.push("first-install");
   return explained;
+}
+
+/** Checks whether a danger is about this data volume. It already says that Talos doesn't change one that exists. */
+function isEndangeredVolume({ id }: DocumentDiff, dangers: readonly Danger[]): boolean {
+  return dangers.some(({ rule, place }) => rule.change.includes("file system") && place === formatDocumentId(id));
 }
 
 function noteDangers(dangers: readonly Danger[]): readonly Note[] {

@@ -92,13 +92,15 @@ function warningTexts(plan: SafePlan, notes: readonly SharedNote[], options: Ter
 }
 
 function sectionText(
-  { names, text }: { names: SafeText[]; text: string },
+  { names, text, kind }: { names: SafeText[]; text: string; kind?: SafeNodeDiff["kind"] },
   plan: SafePlan,
   options: TerminalOptions,
   color?: Color,
 ): string {
   const [first, ...rest] = text.split("\n");
-  return [paint(wrapText(`${listNodes(names, plan)}: ${first}`, options.width), color, options), ...rest].join("\n");
+  const label = kind === "invalid" ? "error: " : "";
+  const lead = wrapText(`${label}${listNodes(names, plan)}: ${first}`, options.width);
+  return [paint(lead, color, options), ...rest].join("\n");
 }
 
 function nodeCells({ name, role = "", config, reboot, image }: NodeRow): readonly Cell[] {
