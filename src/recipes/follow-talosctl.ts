@@ -174,7 +174,7 @@ function patch(args: readonly string[], call: Call): ShellResult {
   const [output] = values("output");
   const isOptional = call.shell.uncertain && output !== undefined && fillIn(output, trace) === file;
   const patches = values("patch", "config-patch").map((value) =>
-    isOptional ? trace.unknown(`the optional patch ${value}`) : readPatch(value, call),
+    isOptional ? trace.unknown(nameOptionalPatch(value)) : readPatch(value, call),
   );
 
   const config = [from, ...patches].join("");
@@ -183,6 +183,15 @@ function patch(args: readonly string[], call: Call): ShellResult {
   // The empty mark tells this step from the one that wrote the same config.
   call.steps.push({ config: trace.mark({ kind: "config", layers: [] }) + config, from });
   return success();
+}
+
+/** An inline patch isn't quoted, because it may hold a secret. */
+function nameOptionalPatch(value: string): string {
+  return namesFile(value) ? `the optional patch ${value}` : "an optional inline patch";
+}
+
+function namesFile(patch: string): boolean {
+  return /^@|^\S+\.(ya?ml|json)$/.test(patch) || patch.startsWith("/tmp/");
 }
 
 function record({ config, from, output }: Step, { shell, steps }: Call): ShellResult {
@@ -194,8 +203,7 @@ function record({ config, from, output }: Step, { shell, steps }: Call): ShellRe
 /** Returns the mark for a patch: a file of the repository, the patch's text, or unknown. */
 function readPatch(value: string, call: Call): string {
   const { trace, folder } = call.shell;
-  const isFile = /^@|^\S+\.(ya?ml|json)$/.test(value) || value.startsWith("/tmp/");
-  if (!isFile) {
+  if (!namesFile(value)) {
     const inline = trace.known(value);
     const isPatch =
       inline !== undefined && typeof readData(new Map([["patch.yaml", inline]]), "patch.yaml") === "object";

@@ -295,6 +295,22 @@ nodes: [{ hostname: fig, ipAddress: 192.0.2.11, controlPlane: true, installDisk:
     },
   );
 
+  test.each([
+    "gsed -i s/KEY/medlar/ worker.yaml",
+    "yq -i '.machine.env.PIN = \"medlar\"' worker.yaml",
+    'if [ -n "$X" ]; then talosctl machineconfig patch worker.yaml -p "machine: {env: {PIN: medlar}}" -o worker.yaml; fi',
+  ])("a note doesn't quote the step %s", async (step) => {
+    const files = (name: string) => ({
+      "talos/generate.sh": `talosctl gen config orchard https://192.0.2.10:6443 --config-patch @all.yaml\n${step}\n`,
+      "talos/all.yaml": `machine:\n  certSANs: [${name}]\n`,
+    });
+
+    const { comment } = await diff(files("fig"), files("quince"));
+
+    expect(comment).toContain("Cannot follow a part of the recipe");
+    expect(comment).not.toContain("medlar");
+  });
+
   test("an edit of another recipe is no change", async () => {
     const head = { ...jinja, justfile: `${jinja["justfile"]}\nlint:\n    yamllint .\n` };
     expect(await diff(jinja, head)).toMatchObject({ files: [] });

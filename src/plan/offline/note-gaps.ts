@@ -70,7 +70,7 @@ function withoutAdvice(question: string): string {
 
 /** Drops the arguments of a program that edits text, because scripts fill in their secrets with it. */
 function withoutEdits(question: string): string {
-  return question.replace(/(?<= )(sed|perl|awk) .*/s, "$1 …");
+  return question.replace(/(?<= )(g?sed|yq|perl|awk) .*/s, "$1 …");
 }
 
 function listSome(names: readonly string[]): string {
