@@ -18,6 +18,11 @@ export function hasPlaceholder(text: string): boolean {
   return text.includes(`${placeholderScheme}://`);
 }
 
+/** Lists the variables that the placeholders in a text stand for. */
+export function placeholderNames(text: string): readonly string[] {
+  return text.match(/(?<=ref\+unknown:\/\/)\w+(?=\+)/g) ?? [];
+}
+
 const bundlePrefix = "secrets/";
 
 /** Returns the placeholder for a value of a secrets bundle, such as `certs.os.crt`. */

@@ -76,9 +76,10 @@ async function compareLive({ request, head, ports, redactor, reads }: Planning):
 
 async function compareOffline(planning: Planning, base: RepositoryFiles): Promise<Comparison> {
   const { request, head, ports, redactor, reads } = planning;
-  const { compared, notes, isPartial } = await compareWithBase({ ...request, base }, head, ports, redactor);
+  const { compared, notes, ...gaps } = await compareWithBase({ ...request, base }, head, ports, redactor);
 
   const read = new Set([...reads.keys(), ...(request.cluster.detected?.partlyFollowed ?? [])]);
-  const coverage = { nodes: compared.map(({ diff }) => diff), read, isPartial };
-  return { compared, notes, files: await compareByFile(request, coverage, head.context) };
+  const coverage = { nodes: compared.map(({ diff }) => diff), read, ...gaps };
+  const byFile = await compareByFile(request, coverage, head.context);
+  return { compared, notes: [...notes, ...byFile.notes], files: byFile.files };
 }

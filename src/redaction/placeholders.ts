@@ -19,9 +19,19 @@ export function asOld(text: string): string {
   return text.replace(/<(secret|certificate)>/g, "<old $1>");
 }
 
-/** Shows each value that an offline diff doesn't know as `<unknown NAME>`. `config/placeholder.ts` makes them. */
+/** `config/placeholder.ts` and `config/sops/sops-file.ts` make these. */
+const unknownValue = /ref\+unknown:\/\/([\w./-]+)\+/g;
+const encryptedValue = /ref\+sops:\/\/([\w./%-]+)\?version=([\da-f]{8})#\/([\w./%-]+)\+/g;
+
+/** Shows each value that an offline diff doesn't know as `<unknown NAME>` or `<encrypted KEY in FILE, version HASH>`. */
 export function showUnknown(text: string): string {
-  return text.replace(/ref\+unknown:\/\/([\w./-]+)\+/g, "<unknown $1>");
+  return text.replace(unknownValue, "<unknown $1>").replace(encryptedValue, "<encrypted $3 in $1, version $2>");
+}
+
+/** Overwrites those values with as many letters, so that they don't pass for the path or query of a URL around them. */
+export function blankUnknown(text: string): string {
+  const blank = (reference: string) => "x".repeat(reference.length);
+  return text.replace(unknownValue, blank).replace(encryptedValue, blank);
 }
 
 /** Redacts the text around references, and shows each as `<secret ak://talos/TOKEN>`. It reads no resolved value. */

@@ -121,7 +121,7 @@ function redactDocument(document: DocumentDiff, secrets: KnownSecrets): SafeDocu
   const id = name === undefined ? document.id : { ...document.id, name };
   const redact = (value: string | undefined) => redactData(value, secrets.text);
   return {
-    id: { apiVersion: redact(id.apiVersion), kind: redact(id.kind), name: redact(id.name) },
+    id: { apiVersion: redact(id.apiVersion), kind: redact(id.kind), name: redact(id.name && showUnknown(id.name)) },
     kind,
     desired,
     live,

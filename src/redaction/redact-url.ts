@@ -1,5 +1,6 @@
 import type { Scrubber } from "./known-secrets.ts";
 import type { ValueMatch } from "./match-values.ts";
+import { blankUnknown } from "./placeholders.ts";
 
 const url = /^[a-z][a-z0-9+.-]*:\/\/(?:([^/?#]*)@)?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/dis;
 
@@ -14,7 +15,7 @@ export function urlSecrets(text: string): readonly string[] {
 
 /** Redacts a setting that may be a URL. */
 export function redactUrl(text: string, secrets: Scrubber): string {
-  return secrets.replace(text, "setting", findCredentials(text));
+  return secrets.replace(text, "setting", findCredentials(blankUnknown(text)));
 }
 
 /** Finds user and password, tokens in the path, query values and the fragment. */

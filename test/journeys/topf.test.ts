@@ -45,7 +45,7 @@ describe("a topf repository", () => {
     expect(JSON.parse(init.stdout)).toMatchObject({ complete: true, clusters: [{ notes: [] }] });
     await editFile(join(directory, "talos/values.sops.yaml"), (text) => text.replace("data:", "data:AAAA"));
     expect(await runCli(["diff", "--base", resolve("examples/topf")], { directory })).toMatchObject(
-      ending(2, "+password: ref+sops://"),
+      ending(2, "+password: <encrypted "),
     );
   });
 

@@ -249,6 +249,50 @@ describe("encrypted secrets", () => {
     expect(comment).toContain("1 change · +2 −0");
   });
 
+  const withKeys = (text: string, ...recipients: string[]) => {
+    const age = recipients.map((recipient) => ({ recipient, enc: recipients.join() }));
+    return { "secrets.yaml": text.replace('"sops":{', `"sops":{"age":${JSON.stringify(age)},`) };
+  };
+
+  test.for([
+    { round: "1", title: "1 file changes" },
+    { round: "2", title: "secrets were re-encrypted" },
+  ])("that get another recipient say so once: $title", async ({ round, title }) => {
+    const { comment, check } = await diff(withKeys(bundle(round), "age1a", "age1b"), withKeys(bundle("1"), "age1a"));
+
+    expect(check.title).toBe(title);
+    expect(count(comment, "The recipients of secrets.yaml change: 1 added, 0 removed")).toBe(1);
+  });
+
+  test("whose recipients only change their order are no change", async () => {
+    const { check } = await diff(withKeys(bundle("1"), "age1b", "age1a"), withKeys(bundle("1"), "age1a", "age1b"));
+
+    expect(check.title).toBe("no changes");
+  });
+
+  test("that name a document don't replace it when they are re-encrypted", async () => {
+    const name = "ref+sops://secrets.yaml#/vip/address";
+    const withName = (round: string) => ({
+      "secrets.yaml": bundle(round).replace(/"token":("[^"]+")/, '$&},"vip":{"address":$1'),
+    });
+    const vip = {
+      "control-plane/vip.yaml": JSON.stringify({ apiVersion: "v1alpha1", kind: "Layer2VIPConfig", name, link: "eth0" }),
+    };
+
+    const { check } = await diff(withName("2"), { ...withName("1"), ...vip });
+
+    expect(check.title).toBe("secrets were re-encrypted");
+  });
+
+  test("are readable inside a URL, whose password stays hidden", async () => {
+    const url = "https://ann:hunter2@logs.ref+sops://secrets.yaml#/cluster/id+:514";
+
+    const { terminal } = await diff(patch({ install: { extraKernelArgs: [`talos.logging.kernel=${url}`] } }));
+
+    expect(terminal).toMatch(/<secret>@logs\.<encrypted cluster\/id in secrets\.yaml, version \w{8}>:514/);
+    expect(terminal).not.toContain("hunter2");
+  });
+
   test("name the field, and its danger, if only one changes", async () => {
     const { comment } = await diff({ "secrets.yaml": bundle("1", { token: "2" }) });
 

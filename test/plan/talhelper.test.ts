@@ -63,6 +63,19 @@ describe("an offline diff of a talhelper repository", () => {
     expect(text).toMatch(/Talos v?1\.11\.5 → v?1\.11\.6/);
   });
 
+  test("shows an env file that changes a variable which talhelper gets from the shell", async () => {
+    const withEnv = (disk: string, zone: string) => ({
+      ...edited("/dev/sdb", "$SYSTEM_DISK"),
+      "shell.env": `TALOS_VERSION=v1.11.5\nSYSTEM_DISK=${disk}\nZONE=${zone}\n`,
+    });
+
+    const { text } = await diff(withEnv("/dev/sdb", "a"), withEnv("/dev/sdc", "a"));
+    const unrelated = await diff(withEnv("/dev/sdb", "a"), withEnv("/dev/sdb", "b"));
+
+    expect(text).toContain("+SYSTEM_DISK: /dev/sdc");
+    expect(unrelated.plan.files).toEqual([]);
+  });
+
   test("compares the members of a group that gets new addresses", async () => {
     const base = edited("10.0.0.2", "10.0.0.2, 10.0.0.3, 10.0.0.4");
     const head = replacing(edited("10.0.0.2", "10.0.1.2, 10.0.1.3, 10.0.1.4"), talconfig, "/dev/sdb", "/dev/sdc");

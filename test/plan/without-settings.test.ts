@@ -207,6 +207,12 @@ describe("each side is understood on its own", () => {
       head: withPlum(placed, workerFile("plum", "192.0.2.12")),
       nodes: ["plum added", "fig removed"],
     },
+    {
+      name: "a renamed file next to an edit of the template",
+      base: jinja,
+      head: withSysctl(withPlum(jinja, workerFile("fig"))),
+      nodes: ["plum renamed machine.sysctls.swappiness"],
+    },
     { name: "a new patch in the recipe", base: jinja, head: withPatch, nodes: ["fig machine.time"] },
     {
       name: "a moved folder",
@@ -245,6 +251,41 @@ nodes: [{ hostname: fig, ipAddress: 192.0.2.11, controlPlane: true, installDisk:
       { cluster: "north", nodes: ["fig added"], files: [] },
       { cluster: "west", nodes: [sysctlChange], files: [] },
     ]);
+  });
+
+  test("a node that moves to another cluster isn't removed", async () => {
+    const plum = "nodes:\n  - { host: plum, ip: 192.0.2.12, role: worker }\n";
+    const both = { ...topfIn("east", "east"), ...edit(topfIn("west", "west"), "west/topf.yaml", ".11", ".21") };
+    const withPlumIn = (folder: string) => edit(both, `${folder}/topf.yaml`, "nodes:\n", plum);
+
+    const [east, west] = await diffAll(withPlumIn("east"), withPlumIn("west"));
+
+    expect(east).toMatchObject({ nodes: ["fig unchanged"], files: ["east/topf.yaml"] });
+    expect(east?.notes).toContain("info: Moved to the cluster west: plum");
+    expect(west?.nodes).toContain("plum added");
+  });
+
+  const typed = (type: string) => jinja[template]?.replace("machine:\n", `machine:\n  type: ${type}\n`) ?? "";
+  const guessed = {
+    [template]: typed("controlplane"),
+    "talos/nodes/worker/plum.yaml": "machine:\n  network: { hostname: plum }\n",
+  };
+
+  test("a guess that gives a worker the control plane's config falls back to the files", async () => {
+    expect(await diff(guessed, withSysctl(guessed))).toMatchObject({
+      conclusion: "success",
+      nodes: [],
+      files: [template],
+    });
+  });
+
+  test("a guess finds nodes/control, and keeps workers with a template of their own from the other one", async () => {
+    const base = {
+      ...guessed,
+      "talos/workerconfig.yaml.j2": typed("worker"),
+      "talos/nodes/control/fig.yaml": "machine:\n  network: { hostname: fig }\n",
+    };
+    expect(await diff(base, withSysctl(base))).toMatchObject({ nodes: [sysctlChange], files: [] });
   });
 
   test("a move to an unknown layout doesn't pass for a removal", async () => {

@@ -1,7 +1,7 @@
 /** Sorts out the secrets that two revisions write differently, although their values may be the same. */
 import { isStandIn } from "../../config/placeholder.ts";
 import { formatPath, type MapNode, mapScalars, type ScalarNode, scalarsOf } from "../../config/tree/config-node.ts";
-import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import { type ConfigDocument, documentId, documentKey, type MachineConfig } from "../../config/tree/machine-config.ts";
 import type { Note } from "../../shared/errors.ts";
 import { compareConfigs } from "../compare-configs.ts";
 
@@ -33,7 +33,7 @@ const sopsFile = /(?<=ref\+sops:\/\/)[\w./%-]+(?=\?version=)/g;
  * An edit with SOPS keeps the ciphertext of the other values. So if a file keeps some, the rest stay in the diff.
  */
 export function compareSecrets(head: MachineConfig, base: MachineConfig): ComparedSecrets {
-  const rewrites = listRewrites(head, base);
+  const rewrites = listRewrites(head, withIdsOf(head, base));
   const encrypted = rewrites.filter((rewrite) => differsOnlyIn(ciphertextHash, rewrite));
   const moved = rewrites.filter((rewrite) => differsOnlyIn(sopsFile, rewrite));
   const standIns = rewrites.filter(({ before, after }) => isStandIn(before.text) !== isStandIn(after.text));
@@ -49,6 +49,13 @@ export function compareSecrets(head: MachineConfig, base: MachineConfig): Compar
     base: applyRewrites(base, [...moved, ...reencrypted, ...inBundle]),
     notes: [...[...files].map(describeReencrypted), ...describeEdited(edited), ...describeBundle(inBundle)],
   };
+}
+
+/** Pairs the documents whose name is the same encrypted value, whatever its ciphertext. */
+function withIdsOf(head: MachineConfig, { documents }: MachineConfig): MachineConfig {
+  const keyOf = ({ id }: ConfigDocument) => documentKey(id).replace(ciphertextHash, "");
+  const ids = new Map(head.documents.map((document) => [keyOf(document), document.id]));
+  return { documents: documents.map((document) => ({ ...document, id: ids.get(keyOf(document)) ?? document.id })) };
 }
 
 function listRewrites(head: MachineConfig, base: MachineConfig): readonly Rewrite[] {
@@ -90,9 +97,12 @@ function findReencryptedFiles(encrypted: readonly Rewrite[], head: MachineConfig
 
 function applyRewrites({ documents }: MachineConfig, rewrites: readonly Rewrite[]): MachineConfig {
   const byText = new Map(rewrites.map(({ before, after }) => [before.text, after]));
-  // A map stays a map.
-  const rewrite = (root: MapNode) => mapScalars(root, (node) => byText.get(node.text) ?? node) as MapNode;
-  return { documents: documents.map((document) => ({ ...document, root: rewrite(document.root) })) };
+  const rewrite = (document: ConfigDocument) => {
+    // A map stays a map.
+    const root = mapScalars(document.root, (node) => byText.get(node.text) ?? node) as MapNode;
+    return { ...document, root, id: byText.has(document.id.name ?? "") ? documentId(root) : document.id };
+  };
+  return { documents: documents.map(rewrite) };
 }
 
 function describeReencrypted(file: string): Note {

@@ -24,7 +24,10 @@ export interface Layout {
 }
 
 export const yamlEnding = /(\.ya?ml)?\.(ya?ml|j2|jinja2?)$/;
-export const roleWords = { controlplane: /\b(control-?plane|controller|master)s?\b/g, worker: /\bworkers?\b/g };
+export const roleWords = {
+  controlplane: /\b(control-?plane|controller|master)s?\b|(?<=\bnodes\/)control(?=\/|$)/g,
+  worker: /\bworkers?\b/g,
+};
 
 /** Guesses from a file's path and text whether it is a base or a patch of a machine config. */
 export function isLayer(file: string, text = ""): boolean {
@@ -99,7 +102,7 @@ function findCandidates(texts: Texts): readonly Candidate[] {
     const role = writtenRole(text) ?? roleInPath(posix.dirname(file)) ?? onlyRole;
     const names = [
       stemOf(file),
-      ...(/(?<=\bnodes?\/)[^/]+(?=\/)/.exec(file) ?? []).filter((name) => !/^(control-?plane|worker)s?$/.test(name)),
+      ...(/(?<=\bnodes?\/)[^/]+(?=\/)/.exec(file) ?? []).filter((name) => !/^(control(-?plane)?|worker)s?$/.test(name)),
     ];
     return names.filter((name) => /^[a-z\d]([\w.-]*[a-z\d])?$/i.test(name)).map((name) => ({ name, file, role }));
   });
@@ -165,14 +168,16 @@ function addLayout(layouts: Layout[], recipe: string, builds: readonly NodeBuild
 /** Guesses a node's layers from file names: a base, a file for its role, then its own file. */
 function guessNode(trace: Trace): readonly NodeBuild[] {
   const { node, texts } = trace;
-  const folder = /^((?:[^/]+\/)*?)(?:nodes\/|(?:nodes\/)?(?:control-?plane|controller|worker)s?\/)[^/]+$/.exec(
-    node.file,
-  )?.[1];
+  const folder =
+    /^((?:[^/]+\/)*?)(?:nodes\/(?:control\/)?|(?:nodes\/)?(?:control-?plane|controller|worker)s?\/)[^/]+$/.exec(
+      node.file,
+    )?.[1];
   if (folder === undefined || node.name === posix.basename(posix.dirname(node.file))) return [];
 
   const inFolder = (path: string) =>
     [...texts.keys()].filter((file) => posix.dirname(file) === posix.join(path, ".") && yamlEnding.test(file));
-  const base = ["machineconfig", "cluster", node.role ?? "controlplane"].flatMap((name) =>
+  const role = node.role ?? "controlplane";
+  const base = [`${role}config`, "machineconfig", "cluster", role].flatMap((name) =>
     inFolder(folder)
       .filter((file) => stemOf(file) === name)
       .reverse(),

@@ -1,4 +1,5 @@
 /** Two revisions without settings come in. What an offline diff compares goes out, for the action and the CLI. */
+import { isIP } from "node:net";
 import { posix } from "node:path";
 import { hasNodes } from "../../cluster/choose-cluster.ts";
 import type { Cluster, NodeEntry } from "../../cluster/cluster.ts";
@@ -59,10 +60,35 @@ export async function pairClusters(revisions: Revisions, options: PairOptions): 
       .flatMap(configPaths);
     return { ...pair, cluster: { ...pair.cluster, neighborPaths } };
   };
-  return choosePairs(pairs.map(withNeighbors), options);
+  return choosePairs(pairs.map(withNeighbors).map(withoutMoved), options);
 }
 
 const sidesOf = ({ cluster, baseCluster }: ClusterPair) => [cluster, baseCluster];
+
+/** Leaves the nodes that move to another cluster to that one's diff, and says so. They aren't removed. */
+function withoutMoved(pair: ClusterPair, _index: number, pairs: readonly ClusterPair[]): ClusterPair {
+  const { cluster, baseCluster } = pair;
+  const targetOf = (node: NodeEntry) => {
+    const stays = hasAddressOf(cluster, node) || cluster.nodes.some(({ name }) => name === node.name);
+    const gains = (other: ClusterPair) => hasAddressOf(other.cluster, node) && !hasAddressOf(other.baseCluster, node);
+    return stays ? undefined : pairs.find(gains)?.cluster.name;
+  };
+
+  const byTarget = Map.groupBy(baseCluster.nodes, targetOf);
+  const moves = [...byTarget].flatMap(([target, nodes]) =>
+    target === undefined ? [] : `Moved to the cluster ${target}: ${nodes.map(({ name }) => name).join(", ")}`,
+  );
+  if (moves.length === 0) return pair;
+  return {
+    cluster: { ...cluster, config: { ...cluster.config, todo: [...moves, ...(cluster.config.todo ?? [])] } },
+    baseCluster: { ...baseCluster, nodes: byTarget.get(undefined) ?? [] },
+  };
+}
+
+function hasAddressOf({ nodes }: Cluster, node: NodeEntry): boolean {
+  const addressOf = ({ name, address = name }: NodeEntry) => address;
+  return isIP(addressOf(node)) !== 0 && nodes.some((other) => addressOf(other) === addressOf(node));
+}
 
 type Match =
   | { readonly head: Cluster; readonly base?: Cluster }

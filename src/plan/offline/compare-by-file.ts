@@ -5,6 +5,7 @@ import { belongsToNeighbor } from "../../cluster/neighbors.ts";
 import { mayBuildConfigs, templateEnding } from "../../config/talos-files.ts";
 import type { FileDiff } from "../../diff/file-diff.ts";
 import { compareFile, type FileChange } from "../../diff/files/compare-file.ts";
+import { noteRecipients } from "../../diff/files/note-recipients.ts";
 import { readFileChanges } from "../../diff/files/read-file-changes.ts";
 import type { NodeDiff } from "../../diff/node-diff.ts";
 import { selectsAll } from "../open-revision.ts";
@@ -19,6 +20,13 @@ export interface Coverage {
   readonly read: ReadonlySet<string>;
   /** A node is missing from `nodes`, because it can't be built. */
   readonly isPartial?: boolean;
+  /** The names of the placeholders in the head's configs. */
+  readonly placeholders?: readonly string[];
+}
+
+export interface FileComparison {
+  readonly files?: readonly FileDiff[];
+  readonly notes: readonly Note[];
 }
 
 /**
@@ -30,8 +38,8 @@ export async function compareByFile(
   { cluster, baseCluster = cluster, files, committed: head = files, base, selectors }: PlanRequest,
   coverage: Coverage,
   { signal }: { readonly signal: AbortSignal },
-): Promise<readonly FileDiff[] | undefined> {
-  if (base === undefined || base === head || !selectsAll(cluster, selectors)) return undefined;
+): Promise<FileComparison> {
+  if (base === undefined || base === head || !selectsAll(cluster, selectors)) return { notes: [] };
 
   const inputs = {
     used: coverage.read,
@@ -46,18 +54,23 @@ export async function compareByFile(
   const isUnread = (path: string) => !read.has(path) && (coverage.read.has(path) || !belongsToNeighbor(cluster, path));
 
   const diffs: FileDiff[] = [];
+  const notes: Note[] = [];
   for (const change of changes) {
     const paths = [change.head, change.base].flatMap((version) => version?.path ?? []);
     const isUntraced = paths.some((path) => read.has(path) && !traced.has(path));
     const mayBeLost =
       (isUntraced && mayChangeNoNode(change, coverage.nodes, cluster)) ||
       (paths.some((path) => read.has(path)) && editsGuessedBranch(change, cluster));
-    if (!paths.some(isUnread) && !mayBeLost) continue;
+    const isOwn = paths.some((path) => read.has(path) || isUnread(path));
+    const recipients = isOwn ? noteRecipients(change) : undefined;
+    if (recipients) notes.push(recipients);
+    if (!paths.some(isUnread) && !mayBeLost && !recipients) continue;
 
     const diff = await compareFile(change);
-    if (paths.some(isUnread) || diff.content !== "same") diffs.push(withoutRepeatedNotes(diff, coverage.nodes));
+    const isMissing = diff.content === "same" ? recipients !== undefined : mayBeLost;
+    if (paths.some(isUnread) || isMissing) diffs.push(withoutRepeatedNotes(diff, coverage.nodes));
   }
-  return [...diffs, ...unreadable.filter(isUnread).map(unreadableFile)];
+  return { files: [...diffs, ...unreadable.filter(isUnread).map(unreadableFile)], notes };
 }
 
 /**
@@ -69,10 +82,11 @@ export async function compareByFile(
 function mayMissScript(
   [text, other]: readonly [string, string],
   [cluster, baseCluster]: readonly [Cluster, Cluster],
-  { nodes, isPartial = false }: Coverage,
+  { nodes, isPartial = false, placeholders = [] }: Coverage,
 ): boolean {
   if (cluster.detected === undefined) return false;
   if (nodes.length === 0 || isPartial) return true;
+  if (placeholders.some((name) => assignments(text, name) !== assignments(other, name))) return true;
 
   const changesNoNode = nodes.every(({ kind }) => kind === "unchanged");
   if (changesNoNode && listUnknownNames(cluster).some((name) => text.includes(name))) return true;
@@ -80,6 +94,14 @@ function mayMissScript(
   const [doubts = [], oldDoubts = []] = [cluster, baseCluster].map(({ detected }) => detected?.doubts);
   if (String(doubts) !== String(oldDoubts)) return true;
   return (changesNoNode || doubts.length > 0) && buildCommands(text) !== buildCommands(other);
+}
+
+/** Returns the lines of a script that set a variable. */
+function assignments(script: string, name: string): string {
+  return script
+    .split("\n")
+    .filter((line) => /^\s*(?:export )?(\w+) *[:?]?=/.exec(line)?.[1] === name)
+    .join("\n");
 }
 
 /** Returns the pipelines of a script that build or apply configs, without their spacing. */

@@ -10,7 +10,7 @@ import { alignUnknown } from "../../diff/offline/align-unknown.ts";
 import { talosVersionOf } from "../../diff/offline/compare-desired-images.ts";
 import { compareRevisions } from "../../diff/offline/compare-revisions.ts";
 import { excuseOldErrors } from "../../diff/offline/excuse-old-errors.ts";
-import type { ErrorCode, Note, UserError } from "../../shared/errors.ts";
+import { type ErrorCode, type Note, UserError } from "../../shared/errors.ts";
 import { type Compared, invalid } from "../open-revision.ts";
 import { listUnknownNames, type UncomparedNode } from "./note-gaps.ts";
 import type { NodeSides } from "./pair-nodes.ts";
@@ -40,8 +40,23 @@ export function compareSides({ name, head, base }: NodeSides, clusters: ClusterS
   }
 
   if (head === undefined) return { diff: compareRevisions(undefined, base?.desired), evidence: { name } };
+
+  const error = findContradiction(head.desired, base?.desired, clusters.head);
+  if (error !== undefined) return { name, cause: "limit", error };
+
   const diff = base ? compareBoth(head.desired, base.desired, clusters.head) : compareNew(head.desired, clusters);
   return { diff, evidence: { name, desired: head.desired } };
+}
+
+/** If a detected layout gives a node the config of the other role, and the change didn't cause that, it is wrong. */
+function findContradiction(head: DesiredNode, base: DesiredNode | undefined, { detected }: Cluster) {
+  const mismatchOf = ({ notes }: DesiredNode) => notes.find(({ code }) => code === "role_mismatch");
+  const mismatch = mismatchOf(head);
+  if (detected === undefined || mismatch === undefined) return undefined;
+
+  const isLayoutsFault = base === undefined ? detected.doubts.length > 0 : mismatchOf(base) !== undefined;
+  const message = "The detected layout gives it the machine.type of another role";
+  return isLayoutsFault ? new UserError(message, { code: "layout_unknown", location: mismatch.location }) : undefined;
 }
 
 const ownLimits: readonly ErrorCode[] = ["template_unsupported", "factory_failed", "layout_unknown"];

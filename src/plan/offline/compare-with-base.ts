@@ -4,6 +4,8 @@ import { selectNodes } from "../../chatops/select-nodes.ts";
 import { clusterAt } from "../../cluster/discover-nodes.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { type Desired, desireNodes } from "../../config/desire-nodes.ts";
+import { placeholderNames } from "../../config/placeholder.ts";
+import { scalarsOf } from "../../config/tree/config-node.ts";
 import { isBrokenAt } from "../../diff/files/find-file-errors.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import type { Note, UserError } from "../../shared/errors.ts";
@@ -19,6 +21,8 @@ export interface BaseComparison {
   readonly notes: readonly Note[];
   /** A node is left out, because one of its sides can't be built and the head isn't to blame. */
   readonly isPartial: boolean;
+  /** The names of the placeholders in the head's configs. */
+  readonly placeholders: readonly string[];
 }
 
 /** Renders the selected nodes of both revisions and compares them, including added, removed and renamed nodes. */
@@ -34,7 +38,7 @@ export async function compareWithBase(
 
   const headNames = new Set(head.nodes.map(({ name }) => name));
   const known = [...head.nodes, ...base.nodes.filter(({ name }) => !headNames.has(name))];
-  if (known.length === 0) return { compared: [], notes: noteGaps(head.cluster), isPartial: false };
+  if (known.length === 0) return { compared: [], notes: noteGaps(head.cluster), isPartial: false, placeholders: [] };
 
   const options = desireOptions(ports, selectNodes(request.cluster.name, known, request.selectors).length);
   const render = (revision: Revision) => {
@@ -63,6 +67,7 @@ export async function compareWithBase(
     compared: results.filter((result) => "diff" in result),
     notes: [...notes, ...noteUncompared(uncompared), ...noteGaps(head.cluster)],
     isPartial: uncompared.length > 0,
+    placeholders: listPlaceholders(now),
   };
 }
 
@@ -75,6 +80,11 @@ async function findWrittenErrors(results: readonly Desired[], { context }: Revis
     if (isBrokenAt(line, file, (await context.files.read(file)) ?? "")) written.add(error);
   }
   return written;
+}
+
+function listPlaceholders(results: readonly Desired[]): readonly string[] {
+  const documents = results.flatMap(builtOf).flatMap(({ config }) => config.documents);
+  return [...new Set(documents.flatMap(({ root }) => scalarsOf(root)).flatMap(({ text }) => placeholderNames(text)))];
 }
 
 function builtOf(result: Desired) {

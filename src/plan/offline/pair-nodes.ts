@@ -1,6 +1,7 @@
 import { groupOf } from "../../cluster/node-group.ts";
 import type { Desired } from "../../config/desire-nodes.ts";
 import type { DesiredNode } from "../../config/desired-node.ts";
+import { scalarAt } from "../../config/tree/config-node.ts";
 import { compareConfigs } from "../../diff/compare-configs.ts";
 
 /** One node in two revisions. At least one of them has it. */
@@ -58,13 +59,21 @@ function findRenumbered(heads: readonly Desired[], bases: readonly Desired[]) {
   });
 }
 
-/** Checks for the same address, or for configs that differ only in the hostname. */
+/** Checks for the same address or hostname, or for configs that differ only in the hostname. */
 function isSameMachine(head: DesiredNode, base: DesiredNode): boolean {
   if (head.node.address === base.node.address) return true;
 
   const hasAddresses = [head, base].every(({ node }) => /^[\d.]+$|^[\da-f]*:[\da-f:]+$/i.test(node.address));
   if (hasAddresses) return false;
+  if (hostnameOf(head) !== undefined && hostnameOf(head) === hostnameOf(base)) return true;
 
   const changes = compareConfigs(head.config, base.config).flatMap((document) => document.changes);
   return changes.every(({ path }) => path.at(-1) === "hostname");
+}
+
+function hostnameOf({ config }: DesiredNode): string | undefined {
+  const names = config.documents.map(({ id, root }) =>
+    scalarAt(root, id.kind === "HostnameConfig" ? "hostname" : "machine.network.hostname"),
+  );
+  return names.find((name) => name?.text)?.text;
 }
