@@ -265,6 +265,18 @@ nodes: [{ hostname: fig, ipAddress: 192.0.2.11, controlPlane: true, installDisk:
     expect(west?.nodes).toContain("plum added");
   });
 
+  test("a node isn't removed either if its new cluster is only compared by file", async () => {
+    const plum = "nodes:\n  - { host: plum, ip: 192.0.2.12, role: worker }\n";
+    const base = { ...edit(topf, "talos/topf.yaml", "nodes:\n", plum), "talos/node/plum/a.yaml": "machine: {}\n" };
+    const west = edit(topfIn("west", "west"), "west/topf.yaml", "fig, ip: 192.0.2.11", "plum, ip: 192.0.2.12");
+
+    expect(await diff(base, { ...topf, ...west })).toMatchObject({
+      nodes: ["fig unchanged"],
+      notes: expect.arrayContaining(["info: Moved to the cluster west: plum"]),
+      files: expect.arrayContaining(["west/topf.yaml"]),
+    });
+  });
+
   const typed = (type: string) => jinja[template]?.replace("machine:\n", `machine:\n  type: ${type}\n`) ?? "";
   const guessed = {
     [template]: typed("controlplane"),
@@ -283,9 +295,11 @@ nodes: [{ hostname: fig, ipAddress: 192.0.2.11, controlPlane: true, installDisk:
     const base = {
       ...guessed,
       "talos/workerconfig.yaml.j2": typed("worker"),
-      "talos/nodes/control/fig.yaml": "machine:\n  network: { hostname: fig }\n",
+      "talos/nodes/control/quince.yaml": "machine:\n  network: { hostname: quince }\n",
+      "talos/nodes/control/sloe.yaml": "machine:\n  network: { hostname: sloe }\n",
     };
-    expect(await diff(base, withSysctl(base))).toMatchObject({ nodes: [sysctlChange], files: [] });
+    const nodes = ["quince machine.sysctls.swappiness", "sloe machine.sysctls.swappiness"];
+    expect(await diff(base, withSysctl(base))).toMatchObject({ nodes, files: [] });
   });
 
   test("a move to an unknown layout doesn't pass for a removal", async () => {

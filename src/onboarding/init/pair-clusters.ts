@@ -60,18 +60,20 @@ export async function pairClusters(revisions: Revisions, options: PairOptions): 
       .flatMap(configPaths);
     return { ...pair, cluster: { ...pair.cluster, neighborPaths } };
   };
-  return choosePairs(pairs.map(withNeighbors).map(withoutMoved), options);
+  const complete = pairs.map(withNeighbors).map((pair) => withoutMoved(pair, heads, bases));
+  return choosePairs(complete, options);
 }
 
 const sidesOf = ({ cluster, baseCluster }: ClusterPair) => [cluster, baseCluster];
 
 /** Leaves the nodes that move to another cluster to that one's diff, and says so. They aren't removed. */
-function withoutMoved(pair: ClusterPair, _index: number, pairs: readonly ClusterPair[]): ClusterPair {
+function withoutMoved(pair: ClusterPair, heads: readonly Cluster[], bases: readonly Cluster[]): ClusterPair {
   const { cluster, baseCluster } = pair;
   const targetOf = (node: NodeEntry) => {
     const stays = hasAddressOf(cluster, node) || cluster.nodes.some(({ name }) => name === node.name);
-    const gains = (other: ClusterPair) => hasAddressOf(other.cluster, node) && !hasAddressOf(other.baseCluster, node);
-    return stays ? undefined : pairs.find(gains)?.cluster.name;
+    const wasInSeveral = bases.filter((base) => hasAddressOf(base, node)).length > 1;
+    if (stays || wasInSeveral) return undefined;
+    return heads.find((head) => head.name !== cluster.name && hasAddressOf(head, node))?.name;
   };
 
   const byTarget = Map.groupBy(baseCluster.nodes, targetOf);

@@ -157,7 +157,9 @@ function proposePaths(nodes: readonly NodeBuild[], texts: Texts) {
   };
 
   const lists = nodes.map((node) => node.layers.map(({ file }) => toPattern(file, node)));
-  const [base = "", ...rest] = lists.reduce(mergeInOrder);
+  const byBase = [...Map.groupBy(lists, ([first]) => first).values()];
+  const commonestFirst = byBase.toSorted((a, b) => b.length - a.length).flat();
+  const [base = "", ...rest] = commonestFirst.reduce(mergeInOrder);
   const patches = rest.map((path) => (lists.every((list) => list.includes(path)) ? path : `${path}?`));
 
   const misbuilt = nodes.filter(({ name, role = "controlplane", layers }) => {

@@ -8,6 +8,7 @@ import { compareFile, type FileChange } from "../../diff/files/compare-file.ts";
 import { noteRecipients } from "../../diff/files/note-recipients.ts";
 import { readFileChanges } from "../../diff/files/read-file-changes.ts";
 import type { NodeDiff } from "../../diff/node-diff.ts";
+import type { Note } from "../../shared/errors.ts";
 import { selectsAll } from "../open-revision.ts";
 import type { PlanRequest } from "../plan-request.ts";
 import { editsGuessedBranch } from "./edits-guessed-branch.ts";
