@@ -49,7 +49,7 @@ function talconfigSchema(variables: ReadonlyMap<string, string | null>) {
     {
       hostname: text("must be a host name", (name) => isUnknown(name) || namePattern.test(name)),
       ipAddress: text("must be an IP address or a host name", (list) => addressesOf(list).every(isAddress)),
-      controlPlane: text("must be true or false", (flag) => isTrue(flag) || /^(false|no?|off|ENC\[.*|)$/i.test(flag)),
+      controlPlane: text("must be true or false", (flag) => isTrue(flag) || isFalse(flag)),
     },
     "must have a hostname and an ipAddress",
   );
@@ -58,8 +58,9 @@ function talconfigSchema(variables: ReadonlyMap<string, string | null>) {
   return z.object({ nodes: z.array(node, listRule).check(z.minLength(1, listRule)) }, "must be a map");
 }
 
-/** SOPS doesn't hide lengths, and `true` has four bytes. */
+/** SOPS doesn't hide lengths, and `true` has four bytes, `false` five. Any other length tells nothing. */
 const isTrue = (flag: string) => /^(true|y|yes|on|ENC\[AES256_GCM,data:[\w+/]{6}==,.*)$/i.test(flag);
+const isFalse = (flag: string) => /^(false|no?|off|ENC\[AES256_GCM,data:[\w+/]{7}=,.*|)$/i.test(flag);
 
 function addressesOf(list: string): readonly string[] {
   if (list === "") return [];

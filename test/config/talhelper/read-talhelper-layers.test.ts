@@ -143,6 +143,11 @@ describe("config.talhelper", () => {
       replacing(small, talconfig, "m1\n    ipAddress: 10.0.0.1", "$VPN_KEY\n    ipAddress: $DOMAIN"),
       /address of VPN_KEY is a secret/,
     ],
+    [
+      "an encrypted role that is neither true nor false",
+      replacing(small, talconfig, "controlPlane: true", "controlPlane: ENC[AES256_GCM,data:AAAA,type:str]"),
+      /controlPlane must be true or false/,
+    ],
     ["two nodes with one name", replacing(small, talconfig, "w1", "m1"), /two nodes have the same host/],
   ])("builds no config for a node with %s", async (_, files, message) => {
     await expect(render(files)).rejects.toMatchObject({ name: "UserError", message: expect.stringMatching(message) });
