@@ -43,7 +43,7 @@ export function noteUncompared(nodes: readonly UncomparedNode[]): readonly Note[
 
 /** Names a cluster's open questions and unknown values. */
 export function noteGaps(cluster: Cluster): readonly Note[] {
-  const questions = (cluster.config.todo ?? []).map(withoutAdvice).map(withoutEdits);
+  const questions = (cluster.config.todo ?? []).map(withoutAdvice).map(withoutArguments);
   const messages = questions.slice(0, maxQuestions);
   if (questions.length > maxQuestions) messages.push(`Open questions not shown: ${questions.length - maxQuestions}`);
 
@@ -68,9 +68,14 @@ function withoutAdvice(question: string): string {
   return end < 0 ? question : question.slice(0, end);
 }
 
-/** Drops the arguments of a program that edits text, because scripts fill in their secrets with it. */
-function withoutEdits(question: string): string {
-  return question.replace(/(?<= )(g?sed|yq|perl|awk) .*/s, "$1 …");
+const stepName = /^((the|an) (optional )?(inline )?patch( @?[\w./-]+)?|[\w$(./-]*)/;
+
+/** Shortens a recipe's step to its program, option or patch file. Scripts have secrets in their arguments. */
+function withoutArguments(question: string): string {
+  return question.replace(/(?<=part of the recipe: ).*/s, (step) => {
+    const [name = ""] = stepName.exec(step) ?? [];
+    return name.length < step.replace(/\.$/, "").length ? `${name} …` : step;
+  });
 }
 
 function listSome(names: readonly string[]): string {
