@@ -147,6 +147,8 @@ export interface Detection {
   readonly guessedForms?: readonly string[];
   /** Some patches are placed by their names alone. */
   readonly guessesPatches?: boolean;
+  /** The patches that a recipe passes, but that can't be read, such as one that it writes. */
+  readonly unreadPatches?: readonly string[];
 }
 
 export interface BucketSettings {

@@ -23,6 +23,6 @@ export interface FileDiff {
   readonly lines: { readonly added: number; readonly removed: number };
   /** No value of the file may be shown, whatever its field. */
   readonly isSecret: boolean;
-  /** The mistakes that the head brings into the file. */
+  /** The mistakes that the head brings into the file, and its new versions of Talos and Kubernetes. */
   readonly notes: readonly Note[];
 }

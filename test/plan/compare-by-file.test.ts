@@ -72,6 +72,31 @@ describe("an offline plan", () => {
     expect([check.title, json.files]).toEqual([title, undefined]);
   });
 
+  test.each([
+    ["Talos", "a.yaml", "machine:\n  install:\n    image: example.com/own:vX\n"],
+    ["Talos", "a.yaml", "- op: add\n  path: /machine/install/image\n  value: ghcr.io/siderolabs/installer:vX\n"],
+    ["Talos", "talconfig.yaml", "clusterName: meadow\ntalosVersion: vX\n"],
+    ["Kubernetes", "talconfig.yaml", "clusterName: meadow\nkubernetesVersion: X\n"],
+    ["Kubernetes", "a.yaml", "machine:\n  kubelet:\n    image: ghcr.io/siderolabs/kubelet:vX\n"],
+  ])("names a new version of %s in %s, but no reboot: %j", async (product, name, text) => {
+    const [before, after] = [text.replace("X", "1.30.4"), text.replace("X", "1.30.5")];
+    const { check, comments, terminal, everything } = await edit(`extra/${name}`, before, after);
+
+    const title = `${product} 1.30.4 → 1.30.5`;
+    expect(check).toMatchObject({ conclusion: "success", title: `${title}, 1 file changes` });
+    expect(comments.join("")).toContain(`- **${title}**. [Release notes](https://github.com/`);
+    expect(terminal).toMatch(product === "Talos" ? "releases/tag/v1.30.5" : "CHANGELOG-1.30.md#v1305");
+    expect(everything).not.toMatch(/nodes? reboot/);
+  });
+
+  test.each([
+    ["another image", "patch.yaml", "cluster:\n  coreDNS:\n    image: example.com/coredns:vX\n"],
+    ["a secret file", "secret.yaml", "machine:\n  install:\n    image: ghcr.io/siderolabs/installer:vX\n"],
+  ])("names no version for %s", async (_, name, text) => {
+    const { check } = await edit(`extra/${name}`, text.replace("X", "1.9.4"), text.replace("X", "1.9.5"));
+    expect(check.title).toBe("1 file changes");
+  });
+
   test("shows an edit that was read but is in no config", async () => {
     const { terminal } = await edit("garden/topf.yaml", topf("192.0.2.11"), topf("192.0.2.12"));
     expect(changedLines(terminal).join("\n")).toMatch(/^-.*192\.0\.2\.11\n\+.*192\.0\.2\.12$/);

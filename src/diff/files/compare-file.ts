@@ -10,6 +10,7 @@ import { compareTrees } from "../compare-trees.ts";
 import type { FileDiff } from "../file-diff.ts";
 import type { DocumentDiff } from "../node-diff.ts";
 import { findNewFileErrors } from "./find-file-errors.ts";
+import { noteVersions } from "./note-versions.ts";
 import { readTalosFile, type WrittenFile } from "./read-talos-file.ts";
 
 export interface FileVersion {
@@ -37,6 +38,8 @@ export async function compareFile(change: FileChange): Promise<FileDiff> {
 
   const content = isReadable ? describeContent(logic ? [...documents, logic] : documents, now, change) : "lines";
   const isPlainPatch = head !== undefined && (head.kind ?? base?.kind) === "config" && !now.isTemplate;
+  const errors = isPlainPatch && !now.isEncrypted ? await findNewFileErrors(head.path, head.text, base?.text) : [];
+  const isSecret = holdsSecrets(head, now, old) || holdsSecrets(base, old, now);
   const kind = kindOf(change);
   return {
     path: head?.path ?? base?.path ?? "",
@@ -46,8 +49,8 @@ export async function compareFile(change: FileChange): Promise<FileDiff> {
     documents: content === "fields" ? documents : [],
     logic,
     lines: countLines(head?.text, base?.text),
-    isSecret: holdsSecrets(head, now, old) || holdsSecrets(base, old, now),
-    notes: isPlainPatch && !now.isEncrypted ? await findNewFileErrors(head.path, head.text, base?.text) : [],
+    isSecret,
+    notes: isSecret ? errors : [...errors, ...noteVersions(documents)],
   };
 }
 

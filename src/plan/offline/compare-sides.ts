@@ -5,6 +5,7 @@ import type { Desired } from "../../config/desire-nodes.ts";
 import type { DesiredNode } from "../../config/desired-node.ts";
 import { isStandIn } from "../../config/placeholder.ts";
 import { scalarsOf } from "../../config/tree/config-node.ts";
+import { isRefusedByTalos } from "../../config/validation/finding.ts";
 import type { NodeDiff } from "../../diff/node-diff.ts";
 import { alignUnknown } from "../../diff/offline/align-unknown.ts";
 import { talosVersionOf } from "../../diff/offline/compare-desired-images.ts";
@@ -25,6 +26,9 @@ interface ClusterSides {
 
 /** Compares a node's head with its base, or says why that isn't possible. */
 export function compareSides({ name, head, base }: NodeSides, clusters: ClusterSides): Compared | UncomparedNode {
+  const wrongGuess = findWrongGuess(clusters);
+  if (wrongGuess !== undefined) return { name, cause: "limit", error: wrongGuess };
+
   if (head?.kind === "failed") {
     const { error } = head;
     if (isOwnLimit(error, clusters.head)) return { name, cause: "limit", error };
@@ -57,6 +61,20 @@ function findContradiction(head: DesiredNode, base: DesiredNode | undefined, { d
   const isLayoutsFault = base === undefined ? detected.doubts.length > 0 : mismatchOf(base) !== undefined;
   const message = "The detected layout gives it the machine.type of another role";
   return isLayoutsFault ? new UserError(message, { code: "layout_unknown", location: mismatch.location }) : undefined;
+}
+
+const versionCodes = ["talos_too_old", "kubernetes_unsupported"];
+
+/** The base most likely runs. So if Talos would refuse it with the guessed patches, the guess is wrong. */
+function findWrongGuess({ base, baseNodes }: ClusterSides): UserError | undefined {
+  if (!base.detected?.guessesPatches) return undefined;
+
+  const notes = baseNodes.flatMap((node) => (node.kind === "built" ? node.desired.notes : []));
+  const refusal = notes.find((note) => isRefusedByTalos(note) && !versionCodes.includes(note.code));
+  if (refusal === undefined) return undefined;
+
+  const message = `The guessed patches don't fit the base: ${refusal.message}`;
+  return new UserError(message, { code: "layout_unknown", location: refusal.location });
 }
 
 const ownLimits: readonly ErrorCode[] = ["template_unsupported", "factory_failed", "layout_unknown"];
@@ -120,7 +138,7 @@ function mayRunNewerTalos(head: DesiredNode, base: DesiredNode, { detected }: Cl
 }
 
 function doubtVersion(note: Note): Note {
-  if (note.severity !== "error" || !["talos_too_old", "kubernetes_unsupported"].includes(note.code)) return note;
+  if (note.severity !== "error" || !versionCodes.includes(note.code)) return note;
 
   const hint = "This Talos version is the install image's. Check what the nodes run, and update the image.";
   return { ...note, severity: "warning", hint };

@@ -38,7 +38,8 @@ function highlightText(highlight: Highlight, plan: SafePlan, context: ReportCont
   const isNamed = nodes.length < plan.nodes.length && !short.startsWith(`${nodes.length} nodes`);
   const who = effect === undefined ? short : `${effect}${isNamed ? ` (${short})` : ""}`;
 
-  const sentence = `${bold(title)}: ${who}.${details === undefined ? "" : ` ${hintText(details)}`}`;
+  const subject = nodes.length === 0 ? bold(title) : `${bold(title)}: ${who}`;
+  const sentence = `${subject}.${details === undefined ? "" : ` ${hintText(details)}`}`;
   const links = [releaseNotes && link("Release notes", releaseNotes), linkPlaces(locations, plan, context)];
   const target = image === undefined ? "" : `<br>Image: ${codeSpan(image)}`;
   return `${sentence} ${links.filter(Boolean).join(" · ")}`.trimEnd() + target;

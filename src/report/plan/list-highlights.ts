@@ -6,6 +6,7 @@ import { collectNotes, isHighlight, nameUpgrade, needsUpgrade, rebootsText } fro
 export interface Highlight {
   /** `Talos 1.13.8 → 1.13.9` */
   readonly title: string;
+  /** Empty if only a changed file tells of it. */
   readonly nodes: readonly SafeText[];
   /** What happens to the nodes: `3 nodes reboot` */
   readonly effect?: string;
@@ -18,7 +19,9 @@ export interface Highlight {
 
 /** Lists the upgrades of Talos and Kubernetes, added and removed nodes, and re-encrypted secrets. */
 export function listHighlights(plan: SafePlan): readonly Highlight[] {
-  return [...listUpgrades(plan), ...listNotes(plan)];
+  const upgrades = listUpgrades(plan);
+  const notes = listNotes(plan).filter(({ title }) => !upgrades.some((upgrade) => upgrade.title === title));
+  return [...upgrades, ...notes];
 }
 
 function listUpgrades(plan: SafePlan): readonly Highlight[] {
@@ -57,7 +60,7 @@ function listNotes(plan: SafePlan): readonly Highlight[] {
     nodes: plan.nodes.map(({ name }) => name).filter((name) => shared.some(({ nodes }) => nodes.includes(name))),
     details: shared.find(({ note }) => note.hint !== undefined)?.note.hint,
     locations: shared[0]?.locations ?? [],
-    releaseNotes: kubernetesNotes(title),
+    releaseNotes: kubernetesNotes(title) ?? talosNotes(/^Talos .+ → (.+)$/.exec(title)?.[1] ?? ""),
   }));
 }
 

@@ -77,7 +77,8 @@ function highlightText(highlight: Highlight, plan: SafePlan, options: TerminalOp
   const names = listNodes(nodes, plan);
   const who = effect === undefined ? names : `${effect}${nodes.length < plan.nodes.length ? ` (${names})` : ""}`;
 
-  const text = wrapText(`${logLine(title)}: ${who}${placesText(locations)}. ${logLine(details)}`.trim(), options.width);
+  const subject = nodes.length === 0 ? logLine(title) : `${logLine(title)}: ${who}`;
+  const text = wrapText(`${subject}${placesText(locations)}. ${logLine(details)}`.trim(), options.width);
   const links = [image && `image: ${logLine(image)}`, releaseNotes].filter(Boolean);
   return [text, ...links].join("\n  ");
 }

@@ -100,13 +100,14 @@ function changesText({ nodes, changed, unchanged, upgrades, files }: Counts): st
 
 /** An offline plan has only the pull request's changes, so its headline can name them. */
 function offlineParts(plan: SafePlan, counts: Counts): string[] {
-  if (counts.changed === 0) return changesText(counts);
+  const topics = listTopics(plan);
+  const subject = topics.length === 0 ? [] : [shortList(topics, 3)];
+  if (counts.changed === 0) return counts.files > 0 ? subject : changesText(counts);
 
   const changed = plan.nodes.filter((node) => node.kind === "changed");
   const isWhole = ({ presence }: (typeof changed)[number]) => presence === "added" || presence === "removed";
   const edited = changed.filter((node) => !isWhole(node) && countChanges(node) > 0);
   const rebooting = changed.filter(rebootCause);
-  const topics = listTopics(plan);
   // An upgrade accounts for one change, that of the install image.
   const saysAll = edited.every((node) => needsUpgrade(node) && countChanges(node) === 1);
 
@@ -115,7 +116,7 @@ function offlineParts(plan: SafePlan, counts: Counts): string[] {
     return length === 0 ? [] : [`${plural(length, "node")} ${presence}`];
   });
   return [
-    ...(topics.length === 0 ? [] : [shortList(topics, 3)]),
+    ...subject,
     ...presences,
     ...(saysAll || edited.length === 0 ? [] : changesText({ ...counts, changed: edited.length })),
     ...(rebooting.length === 0 ? [] : [rebootsText(rebooting.length)]),
@@ -145,7 +146,7 @@ function versionText(tag = ""): string {
   return parseTalosVersion(tag) === undefined ? "unknown" : tag.replace(/^v/, "");
 }
 
-const topicCodes = ["kubernetes_change", "secrets_reencrypted", "secrets_bundle_moved"];
+const topicCodes = ["talos_change", "kubernetes_change", "secrets_reencrypted", "secrets_bundle_moved"];
 
 /** Checks whether a note says what the change is. A diff shows such notes first. */
 export function isHighlight({ code }: SafeNote): boolean {

@@ -44,7 +44,8 @@ async function layersOf(files: Files) {
 const patch = (name: string) => `machine:\n  certSANs: [${name}]\n`;
 const patches = (...paths: string[]) =>
   Object.fromEntries(paths.map((path) => [`talos/patches/${path}.yaml`, patch(path.replace(/.*\//, ""))]));
-const script = (...lines: string[]) => ({ "talos/generate.sh": ["#!/bin/bash", ...lines].join("\n") });
+const bareScript = (...lines: string[]) => ({ "talos/generate.sh": ["#!/bin/bash", ...lines].join("\n") });
+const script = (...lines: string[]) => bareScript(...lines, "echo Now set up each worker.");
 const fenced = (...lines: string[]) => ["Run this:", "```sh", ...lines, "```", ""].join("\n");
 
 const gen = "talosctl gen config orchard https://192.0.2.10:6443";
@@ -56,6 +57,33 @@ const byRole = { "control-plane": "controlplane all", worker: "worker all" };
 describe("proposeSettings() places the patches of talosctl gen config", () => {
   test.each<[string, Files, Files]>([
     ["by role, if no node has a file", { ...patches("all"), ...script(genAll) }, byRole],
+    [
+      "on no worker, if nothing names one",
+      { ...patches("all"), ...bareScript(genAll) },
+      { "control-plane": "controlplane all" },
+    ],
+    [
+      "on a worker whose config a page applies",
+      {
+        ...patches("all"),
+        ...bareScript(genAll),
+        "README.md": "Then run `talosctl apply-config -f worker.yaml`.",
+      },
+      byRole,
+    ],
+    [
+      "on no worker next to nodes whose role is unknown",
+      { ...patches("all", "nodes/elm", "nodes/oak"), ...script(genAll) },
+      { "control-plane": "controlplane all" },
+    ],
+    [
+      "from a folder that the script lists",
+      {
+        ...patches("ntp", "dns", "old/gpu"),
+        ...script("FLAGS=$(ls patches/*.yaml | sed 's/^/--config-patch @/')", `${gen} $FLAGS`),
+      },
+      { "control-plane": "controlplane dns ntp", worker: "worker dns ntp" },
+    ],
     [
       "shared patches first, whatever the order of the flags",
       {
@@ -92,7 +120,7 @@ describe("proposeSettings() places the patches of talosctl gen config", () => {
           '  command += " --config-patch @talos/patches/gpu.yaml"',
         ].join("\n"),
       },
-      { "control-plane": "controlplane dns", worker: "worker dns" },
+      { "control-plane": "controlplane dns" },
     ],
     [
       "from a playbook",
@@ -213,7 +241,7 @@ describe("proposeSettings() places the patches of talosctl gen config", () => {
     [
       "from a Makefile",
       { ...patches("all"), "talos/Makefile": `P := patches\nconfig:\n\t${gen} --config-patch @$(P)/all.yaml\n` },
-      byRole,
+      { "control-plane": "controlplane all" },
     ],
     [
       "from a README, with the roles of its table",
@@ -519,6 +547,33 @@ describe("a diff without settings", () => {
 
     expect(comment).toContain("+disk: /dev/vda");
     expect(comment).not.toContain("can't be used together");
+  });
+
+  test("guesses no form that is too new for the install image", async () => {
+    const files = { ...swappiness(10), ...script(`${genAll} --install-image ghcr.io/siderolabs/installer:v1.10.2`) };
+    const { comment } = await diff(files, swappiness(20));
+
+    expect(comment).toContain("2 of 2 nodes change");
+    expect(comment).not.toContain("Already in the base");
+  });
+
+  test("compares the files if the guessed patches make the base invalid", async () => {
+    const etcd = (timeout: number) => ({
+      "talos/patches/all.yaml": `cluster:\n  etcd:\n    extraArgs:\n      election-timeout: "${timeout}"\n`,
+    });
+    const result = await diff({ ...twoNodes, ...etcd(2000) }, etcd(3000));
+
+    expect(result).toMatchObject({ conclusion: "success", nodes: [], files: ["talos/patches/all.yaml"] });
+    expect(result.comment).toContain("guessed patches");
+  });
+
+  test("doesn't remove a field that moves to a patch that the script writes", async () => {
+    const result = await diff(
+      { ...swappiness(10), ...script(genAll) },
+      { ...patches("all"), ...script("./tune > tuned.yaml", `${genAll} --config-patch @tuned.yaml`) },
+    );
+
+    expect(result).toMatchObject({ nodes: [], files: ["talos/generate.sh", "talos/patches/all.yaml"] });
   });
 
   test("shows a version bump in the script, with the script as its source", async () => {

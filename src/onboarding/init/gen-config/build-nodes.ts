@@ -2,6 +2,7 @@
 import { posix } from "node:path";
 import type { Role } from "../../../cluster/cluster.ts";
 import type { Build } from "../../../recipes/follow-talosctl.ts";
+import { withoutComments } from "../../../recipes/read-recipes.ts";
 import type { Recipe } from "../../../recipes/recipe.ts";
 import type { Generation, Layer } from "../../../recipes/trace.ts";
 import {
@@ -16,7 +17,7 @@ import {
   roleOf,
 } from "./evidence.ts";
 import { findListedPatches } from "./find-listed-patches.ts";
-import { type NodePatches, patchName } from "./find-node-patches.ts";
+import { type NodePatches, onlyValue, patchName } from "./find-node-patches.ts";
 
 export interface GeneratedNode extends Generation {
   /** Absent if it stands for all nodes of its role. */
@@ -65,8 +66,20 @@ function generatedBase(role: Role, file: string | undefined, evidence: Evidence)
     : { role, options: {}, patches: [], recipes: [], unclear: [] };
   const hasNoDoubt = build !== undefined && isFromRecipe(build) && build.unclear.length === 0;
   const isFollowed = hasNoDoubt || evidence.builds.some((other) => isGenerated(other) && hasPatchFiles(other));
-  const guessed = isFollowed ? [] : [namesForAll, namesForRole[role]].flatMap((names) => patchesNamed(names, evidence));
+  const named = [namesForAll, namesForRole[role]].flatMap((names) => patchesNamed(names, evidence));
+  const guessed = isFollowed ? [] : (patchesByWildcard(build, evidence) ?? named);
   return { ...start, patches: [...guessed.map((path) => ({ file: path })), ...start.patches], guessed };
+}
+
+/** Lists a folder's patches if a recipe makes flags of them all, as with `ls patches/*.yaml | sed`, and tells no roles apart. */
+function patchesByWildcard(build: Build | undefined, { patches, nodes }: Evidence): readonly string[] | undefined {
+  const text = withoutComments(build?.recipe.text ?? "");
+  const [, folder, ending = ""] =
+    /\$\(ls (?:\S*\/)?([\w-]+)\/\*(\.ya?ml)[^|\n]*\| *sed [^\n]*--config-patch[ =]/.exec(text) ?? [];
+  const files = patches.filter((file) => posix.basename(posix.dirname(file)) === folder && file.endsWith(ending));
+
+  const isForAll = nodes.length === 0 && text.match(/--config-patch/g)?.length === 1;
+  return isForAll && onlyValue(files.map((file) => posix.dirname(file))) ? files.toSorted() : undefined;
 }
 
 /** Lists the builds that any node of a role could get. */

@@ -75,17 +75,25 @@ function nodesByOutput(evidence: Evidence): readonly GeneratedNode[] {
   });
 }
 
-/** Builds one config for each role that has no node. Next to real nodes, workers need a patch that shows they exist. */
+/** Builds one config for each role that has no node. Workers need a sign that they exist, such as a patch of their own. */
 function otherRoles(placed: readonly GeneratedNode[], evidence: Evidence): readonly GeneratedNode[] {
   const missing = roles.filter((role) => !placed.some((node) => node.role === role));
   const built = missing.flatMap((role) => buildRole(role, evidence) ?? []);
   const filesFor = (role: Role) =>
     [...placed, ...built].flatMap((node) => (node.role === role ? node.patches.flatMap(({ file }) => file || []) : []));
 
-  const hasWorkers = placed.length === 0 || filesFor("worker").some((file) => !filesFor("controlplane").includes(file));
+  const hasWorkerPatch = filesFor("worker").some((file) => !filesFor("controlplane").includes(file));
+  const hasWorkers = hasWorkerPatch || (placed.length + evidence.nodes.length === 0 && namesWorkers(evidence));
   const isUnread = (role: Role) =>
     filesFor(role).length === 0 && evidence.builds.some((build) => roleOf(build) === role && build.unclear.length > 0);
   return built.filter(({ role }) => (role === "controlplane" || hasWorkers) && !isUnread(role));
+}
+
+/** `gen config` writes a worker's config unasked, so only a recipe's or a page's own words count. */
+function namesWorkers({ builds, pages }: Evidence): boolean {
+  const texts = builds.flatMap(({ recipe }) => [recipe.text, pages.get(recipe.file) ?? ""]);
+  const usesConfig = (text: string) => /(-f|--file)[ =]\S*worker/.test(text);
+  return texts.some((text) => /worker/i.test(text)) || [...pages.values()].some(usesConfig);
 }
 
 /** Finds a node's role, and the builds that have its patches and no other node's. */

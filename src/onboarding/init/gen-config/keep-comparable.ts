@@ -16,6 +16,11 @@ export function keepComparable(own: Side, other: Side): Cluster {
   // File names alone don't show that a whole cluster is new or gone.
   if (other.cluster.nodes.length === 0 && cluster.detected?.recipeFile === undefined) return { ...cluster, nodes: [] };
 
+  // A field may have moved to a patch that can't be read. It would look removed.
+  const [unread, otherUnread] = [own, other].map((side) => side.cluster.detected?.unreadPatches?.length);
+  if (otherUnread !== undefined && other.cluster.nodes.length > 0 && unread !== otherUnread)
+    return { ...cluster, nodes: [] };
+
   const isOnBothSides = ({ name }: NodeEntry) => other.cluster.nodes.some((node) => node.name === name);
   const nodes = cluster.nodes.filter((node) =>
     isOnBothSides(node) ? !isMisread(node, own, other) : isReallyAbsent(node, cluster, other),

@@ -14,7 +14,7 @@ type Options = { readonly secretsBundle: string };
 export function listQuestions(cluster: GeneratedCluster, generate: Options, texts: Texts) {
   const { nodes, unplaced } = cluster;
   const guessed = nodes.flatMap((node) => node.guessed);
-  const unclear = nodes.flatMap((node) => node.unclear).filter((step) => !hostnameEdit.test(step));
+  const unclear = nodes.flatMap((node) => node.unclear).filter((step) => step !== "" && !hostnameEdit.test(step));
   const roles = nodes.flatMap(({ name, role }) => (name === undefined ? roleNodeNames[role] : []));
 
   const doubts = [

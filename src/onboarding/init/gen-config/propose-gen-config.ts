@@ -86,10 +86,14 @@ function proposeCluster(cluster: GeneratedCluster, texts: Texts): Proposal {
   const inlines = nodes.flatMap(({ patches }) =>
     patches.flatMap((patch) => (typeof patch === "string" ? [] : patch.inline)),
   );
-  const forms = guessForms([text, ...inlines].join("\n"));
+  const images = cluster.nodes.flatMap(({ options }) => options["installImage"] ?? []);
+  const forms = guessForms([text, ...inlines, ...images].join("\n"));
   const generate = proposeOptions(cluster, texts, forms[0]);
   const guessedForms = cluster.nodes.some(({ options }) => options["talosVersion"]) ? undefined : forms;
   const guessesPatches = cluster.nodes.some(({ guessed }) => guessed.length > 0);
+  const unreadPatches = cluster.nodes.flatMap(({ unclear }) =>
+    unclear.filter((step) => /^(the|an?) (\w+ )?patch\b/.test(step)),
+  );
   const { todo, notes, doubts } = listQuestions(cluster, generate, texts);
   const partlyFollowed = doubts.length > 0 ? recipes.flatMap(({ tool, file }) => (tool === "page" ? [] : file)) : [];
 
@@ -107,6 +111,7 @@ function proposeCluster(cluster: GeneratedCluster, texts: Texts): Proposal {
       partlyFollowed,
       guessedForms,
       guessesPatches,
+      unreadPatches: [...new Set(unreadPatches)],
     },
   };
 }
@@ -171,7 +176,7 @@ function proposeOptions({ folder, nodes }: GeneratedCluster, texts: Texts, form:
 }
 
 /**
- * Lists the forms of the generated config that the patches fit, the most likely one first.
+ * Lists the forms of the generated config that the patches and the install image fit, the most likely one first.
  *
  * Without --talos-version, it depends on the talosctl that you have installed.
  */
@@ -180,5 +185,6 @@ function guessForms(patches: string): readonly [string, ...string[]] {
   if (patches.includes("HostnameConfig")) return ["v1.13", "v1.14"];
 
   const needsOneDocument = /^ {2,}(hostname|stableHostname):|\bop"?: *"?(add|replace|remove)/m.test(patches);
-  return needsOneDocument ? ["v1.11"] : ["v1.13", "v1.11", "v1.14"];
+  const installsOldTalos = /^[^#\n]*installer\S*:v1\.(\d|1[01])\./m.test(patches);
+  return needsOneDocument || installsOldTalos ? ["v1.11"] : ["v1.13", "v1.11", "v1.14"];
 }
