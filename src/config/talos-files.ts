@@ -67,6 +67,9 @@ const section = /^\{?\s{0,4}"(machine|cluster)": *\{|^(machine|cluster):/m;
 /** Keys below `machine` or `cluster` that Helm values with such a section are unlikely to have. */
 const talosKey =
   /\b(kubelet|install|sysctls|certSANs|nodeLabels|registries|nameservers|interfaces|apiServer|controllerManager|controlPlane|inlineManifests|extraManifests|allowSchedulingOn\w+|(pod|service|advertised)Subnets|cni)["']?:/;
+/** The other keys right below `cluster`. Elsewhere they are common words. */
+const clusterKey =
+  /^ {1,4}(adminKubeconfig|clusterName|coreDNS|discovery|etcd|externalCloudProvider|network|proxy|scheduler):/m;
 const otherTopKey = /^(?!(machine|cluster|version|debug|persist):)[A-Za-z][\w-]*:/m;
 
 function isConfig(path: string, text: string): boolean {
@@ -77,7 +80,8 @@ function isConfig(path: string, text: string): boolean {
   // A misspelt key at the top must not hide a patch, so other keys alone don't decide.
   const isOnlySections = !otherTopKey.test(text) && !path.endsWith(".json");
   const namesTalos = /talos|patch/i.test(path) || /^machine:/m.test(text);
-  return isOnlySections ? namesTalos || talosKey.test(text) : namesTalos && talosKey.test(text);
+  if (!isOnlySections) return namesTalos && talosKey.test(text);
+  return namesTalos || talosKey.test(text) || clusterKey.test(text);
 }
 
 function isHelmValues(path: string): boolean {

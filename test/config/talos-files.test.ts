@@ -5,6 +5,8 @@ describe("talosFileKind()", () => {
   it.each([
     ["infra/all.yaml", "machine:\n  time:\n    disabled: true\n", "config"],
     ["infra/cni.yml", "cluster:\n  network:\n    cni:\n      name: none\n", "config"],
+    ["infra/dns.yaml", "cluster:\n  coreDNS:\n    disabled: true\n", "config"],
+    ["infra/metrics.yaml", "cluster:\n  etcd:\n    extraArgs: {}\n", "config"],
     ["talos/a.yaml", "machine:\n  install: {}\nclustr:\n  proxy: {}\n", "config"],
     ["a.yaml.j2", "{% if a %}\napiVersion: v1alpha1\nkind: HostnameConfig\n{% endif %}\n", "config"],
     ["tf/node.tftpl", "machine:\n%{ if a }\n  type: worker\n%{ endif }\n", "config"],
