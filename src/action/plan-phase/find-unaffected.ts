@@ -5,7 +5,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { readSettings } from "../../cluster/read-settings.ts";
 import type { RepositoryFiles, Revisions } from "../../cluster/repository-files.ts";
 import { desireNodes } from "../../config/desire-nodes.ts";
-import { isTalosFile, mayBeTalosFile } from "../../config/talos-files.ts";
+import { isTalosFile, mayBeTalosFile, mayBuildConfigs } from "../../config/talos-files.ts";
 import { desireOptions, openOffline } from "../../plan/open-revision.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
 
@@ -98,6 +98,7 @@ async function buildDetected(changes: Changes, used: Used, choice: Choice, signa
 
   for (const file of new Set([...changes.before, ...changes.after])) {
     if (await changesTalosRecipe(file, changes, signal)) return undefined;
+    if (await isTalosEnvFile(file, head, signal)) return undefined;
   }
 
   // A diff would use the branch's own settings.
@@ -109,6 +110,11 @@ async function buildDetected(changes: Changes, used: Used, choice: Choice, signa
   const withNodes = clusters.filter(({ nodes }) => nodes.length > 0);
   if (withNodes.length === 0) return { clusters: [unknownLayoutName], isComplete: false };
   return buildClusters(chooseClusters({ path, clusters: withNodes }, { name, selectors }), watch(head, used), signal);
+}
+
+/** No build reads such a file, but the shell may get the value of a placeholder from it. */
+async function isTalosEnvFile(path: string, files: RepositoryFiles, signal: AbortSignal): Promise<boolean> {
+  return /\.env(rc)?$/.test(path) && mayBuildConfigs(path, (await files.read(path, { signal })) ?? "");
 }
 
 async function buildClusters(clusters: readonly Cluster[], files: RepositoryFiles, signal: AbortSignal) {

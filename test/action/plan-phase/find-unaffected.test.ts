@@ -53,6 +53,11 @@ const related: readonly (readonly [string, Edits])[] = [
   ["the settings", { ".github/talos-chatops.yaml": "" }],
 ];
 
+it("findUnaffected() without settings asks for a diff of an env file for Talos, but not of an app's", async () => {
+  expect(await find(orchard, { "shell.env": "TALOS_VERSION=v1.11.2\n" })).toBeUndefined();
+  expect(await find(orchard, { "shell.env": "ZONE=a\n" })).toHaveLength(1);
+});
+
 describe.each([
   { name: "with settings", settings: orchardSettings("main") },
   { name: "without settings", settings: undefined },
