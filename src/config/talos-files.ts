@@ -42,6 +42,20 @@ export function mayBuildConfigs(path: string, text: string): boolean {
   return /gen config|genconfig|apply-config|(machineconfig|mc) patch|patch (machineconfig|mc)\b/.test(text);
 }
 
+const miseName = /(^|\/)\.?mise([./][\w.-]+)?\.toml$/;
+
+/** Checks by its path whether a file can set variables for the program that builds the configs. */
+export function maySetVariables(path: string): boolean {
+  return isScript(path) || miseName.test(path);
+}
+
+/** Checks whether two texts of a script, a Taskfile or an env file set one of these variables differently. */
+export function changesVariable(text: string, other: string, names: readonly string[]): boolean {
+  const setsOne = (line: string) => names.includes(/^\s*(?:export )?(\w+) *(?::|\??=)/.exec(line)?.[1] ?? "");
+  const assignmentsOf = (script: string) => script.split("\n").filter(setsOne).join("\n");
+  return assignmentsOf(text) !== assignmentsOf(other);
+}
+
 const toolFile = /^(talconfig|talenv|topf)\b/;
 const secrets = /^trustdinfo:|"trustdinfo":|^contexts:\s*\n(?:.*\n){1,4}?\s+endpoints:/im;
 const schematic = /^customization:\s*(\{\}|\n)|^overlay:\s*\n\s+(image|name):/m;

@@ -76,6 +76,18 @@ describe("an offline diff of a talhelper repository", () => {
     expect(unrelated.plan.files).toEqual([]);
   });
 
+  test.each([
+    [".mise.toml", '[env]\nSYSTEM_DISK = "/dev/sdb"\n'],
+    ["Taskfile.yaml", "env:\n  SYSTEM_DISK: /dev/sdb\n"],
+    [".envrc", "export SYSTEM_DISK=/dev/sdb\n"],
+  ])("lists %s if it changes such a variable", async (path, text) => {
+    const files = edited("/dev/sdb", "$SYSTEM_DISK");
+
+    const { plan } = await diff({ ...files, [path]: text }, { ...files, [path]: text.replace("sdb", "sdc") });
+
+    expect(plan.files).toMatchObject([{ path }]);
+  });
+
   test("compares the members of a group that gets new addresses", async () => {
     const base = edited("10.0.0.2", "10.0.0.2, 10.0.0.3, 10.0.0.4");
     const head = replacing(edited("10.0.0.2", "10.0.1.2, 10.0.1.3, 10.0.1.4"), talconfig, "/dev/sdb", "/dev/sdc");

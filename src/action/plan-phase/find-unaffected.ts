@@ -5,7 +5,14 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { readSettings } from "../../cluster/read-settings.ts";
 import type { RepositoryFiles, Revisions } from "../../cluster/repository-files.ts";
 import { desireNodes } from "../../config/desire-nodes.ts";
-import { isTalosFile, mayBeTalosFile, mayBuildConfigs } from "../../config/talos-files.ts";
+import {
+  changesVariable,
+  isTalosFile,
+  mayBeTalosFile,
+  mayBuildConfigs,
+  maySetVariables,
+} from "../../config/talos-files.ts";
+import { listPlaceholders } from "../../plan/offline/compare-with-base.ts";
 import { desireOptions, openOffline } from "../../plan/open-revision.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
 
@@ -37,6 +44,8 @@ interface Build {
   readonly clusters: readonly string[];
   /** False if the layout is unknown or something is broken, so that not every input was read. */
   readonly isComplete: boolean;
+  /** The variables that placeholders stand for. */
+  readonly placeholders?: readonly string[];
 }
 
 /**
@@ -56,6 +65,7 @@ export async function findUnaffected(changes: Changes, choice: Choice, signal: A
     const used: Used = { files: new Set(), folders: new Set(), isCutShort: false };
     const build = await (settings === undefined ? buildDetected : buildFromSettings)(changes, used, choice, signal);
     if (build === undefined || used.isCutShort) return undefined;
+    if (await changesPlaceholder(changes, build, signal)) return undefined;
 
     const isListed = (path: string) =>
       before.includes(path) !== after.includes(path) && [...used.folders].some((folder) => isBelow(folder, path));
@@ -77,6 +87,18 @@ async function hasTalosFile({ base, head, before, after }: Changes, signal: Abor
   const findIn = (files: RepositoryFiles, paths: readonly string[]) =>
     paths.filter(mayBeTalosFile).map(async (path) => isTalosFile(path, (await files.read(path, { signal })) ?? ""));
   return (await Promise.all([...findIn(base, before), ...findIn(head, after)])).includes(true);
+}
+
+/** No build reads the file that gives the shell such a value. */
+async function changesPlaceholder(changes: Changes, { placeholders = [] }: Build, signal: AbortSignal) {
+  if (placeholders.length === 0) return false;
+
+  const { base, head, before, after } = changes;
+  const check = async (path: string) => {
+    const [old = "", now = ""] = await Promise.all([base.read(path, { signal }), head.read(path, { signal })]);
+    return changesVariable(now, old, placeholders);
+  };
+  return (await Promise.all([...new Set([...before, ...after])].filter(maySetVariables).map(check))).includes(true);
 }
 
 async function buildFromSettings({ head, settings }: Changes, used: Used, choice: Choice, signal: AbortSignal) {
@@ -119,6 +141,7 @@ async function isTalosEnvFile(path: string, files: RepositoryFiles, signal: Abor
 
 async function buildClusters(clusters: readonly Cluster[], files: RepositoryFiles, signal: AbortSignal) {
   let isComplete = true;
+  const placeholders: string[] = [];
   for (const cluster of clusters) {
     // The first read decides which files come with it, so it has to be in the cluster's folder.
     await files.read(cluster.config.base, { signal }).catch(ignoreUserError);
@@ -126,8 +149,9 @@ async function buildClusters(clusters: readonly Cluster[], files: RepositoryFile
     const { nodes, context } = await openOffline(cluster, files, {}, signal);
     const results = await desireNodes(cluster, nodes, context, desireOptions({}, nodes.length));
     if (results.some(({ kind }) => kind === "failed")) isComplete = false;
+    placeholders.push(...listPlaceholders(results));
   }
-  return { clusters: clusters.map(({ name }) => name), isComplete } satisfies Build;
+  return { clusters: clusters.map(({ name }) => name), isComplete, placeholders } satisfies Build;
 }
 
 function watch(files: RepositoryFiles, used: Used): RepositoryFiles {

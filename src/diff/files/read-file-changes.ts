@@ -2,7 +2,14 @@ import { posix } from "node:path";
 import pMap from "p-map";
 import { findChangedFiles } from "../../cluster/find-changed-files.ts";
 import type { RepositoryFiles, Revisions } from "../../cluster/repository-files.ts";
-import { isScript, mayBeTalosFile, mayBuildConfigs, talosFileKind } from "../../config/talos-files.ts";
+import {
+  changesVariable,
+  isScript,
+  mayBeTalosFile,
+  mayBuildConfigs,
+  maySetVariables,
+  talosFileKind,
+} from "../../config/talos-files.ts";
 import { isAboutFiles } from "../../shared/errors.ts";
 import type { FileChange, FileVersion } from "./compare-file.ts";
 
@@ -16,6 +23,8 @@ export interface FileChanges {
 export interface OtherInputs {
   /** The files that configs are built from. */
   readonly used: ReadonlySet<string>;
+  /** The variables that placeholders stand for. */
+  readonly placeholders?: readonly string[];
   /** Whether the change of a script can be missing from the configs. `other` is its text in the other revision. */
   readonly mayMissScript: (text: string, other: string) => boolean;
 }
@@ -23,7 +32,7 @@ export interface OtherInputs {
 /** Reads both revisions of each changed Talos file. It reads no file that is unchanged, or can't be one. */
 export async function readFileChanges(
   { head, base }: Revisions,
-  { used, mayMissScript }: OtherInputs,
+  { used, placeholders = [], mayMissScript }: OtherInputs,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<FileChanges> {
   const readText = async (files: RepositoryFiles, path: string) =>
@@ -32,7 +41,8 @@ export async function readFileChanges(
     if (text === undefined) return undefined;
 
     const isMissed = isScript(path) && mayBuildConfigs(path, text) && mayMissScript(text, other);
-    const otherKind = isMissed ? "program" : undefined;
+    const changesPlaceholder = maySetVariables(path) && changesVariable(text, other, placeholders);
+    const otherKind = isMissed || changesPlaceholder ? "program" : undefined;
     return { path, text, kind: talosFileKind(path, text) ?? (used.has(path) ? "values" : otherKind) };
   };
 
@@ -49,7 +59,7 @@ export async function readFileChanges(
   };
 
   const paths = await findChangedFiles(base, head, {
-    includes: (path) => mayBeTalosFile(path) || isScript(path) || used.has(path),
+    includes: (path) => mayBeTalosFile(path) || maySetVariables(path) || used.has(path),
     signal,
   });
   const all = await pMap(paths, read, { concurrency: 64, signal });

@@ -44,6 +44,7 @@ export async function compareByFile(
 
   const inputs = {
     used: coverage.read,
+    placeholders: coverage.placeholders,
     mayMissScript: (text: string, other: string) => mayMissScript([text, other], [cluster, baseCluster], coverage),
   };
   const { changes, unreadable } = await readFileChanges({ head, base }, inputs, { signal });
@@ -83,11 +84,10 @@ export async function compareByFile(
 function mayMissScript(
   [text, other]: readonly [string, string],
   [cluster, baseCluster]: readonly [Cluster, Cluster],
-  { nodes, isPartial = false, placeholders = [] }: Coverage,
+  { nodes, isPartial = false }: Coverage,
 ): boolean {
   if (cluster.detected === undefined) return false;
   if (nodes.length === 0 || isPartial) return true;
-  if (placeholders.some((name) => assignments(text, name) !== assignments(other, name))) return true;
 
   const changesNoNode = nodes.every(({ kind }) => kind === "unchanged");
   if (changesNoNode && listUnknownNames(cluster).some((name) => text.includes(name))) return true;
@@ -95,14 +95,6 @@ function mayMissScript(
   const [doubts = [], oldDoubts = []] = [cluster, baseCluster].map(({ detected }) => detected?.doubts);
   if (String(doubts) !== String(oldDoubts)) return true;
   return (changesNoNode || doubts.length > 0) && buildCommands(text) !== buildCommands(other);
-}
-
-/** Returns the lines of a script that set a variable. */
-function assignments(script: string, name: string): string {
-  return script
-    .split("\n")
-    .filter((line) => /^\s*(?:export )?(\w+) *[:?]?=/.exec(line)?.[1] === name)
-    .join("\n");
 }
 
 /** Returns the pipelines of a script that build or apply configs, without their spacing. */

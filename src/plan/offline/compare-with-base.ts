@@ -82,7 +82,8 @@ async function findWrittenErrors(results: readonly Desired[], { context }: Revis
   return written;
 }
 
-function listPlaceholders(results: readonly Desired[]): readonly string[] {
+/** Lists the names of the placeholders in the configs that could be built. */
+export function listPlaceholders(results: readonly Desired[]): readonly string[] {
   const documents = results.flatMap(builtOf).flatMap(({ config }) => config.documents);
   return [...new Set(documents.flatMap(({ root }) => scalarsOf(root)).flatMap(({ text }) => placeholderNames(text)))];
 }

@@ -4,6 +4,7 @@ import type { RepositoryFiles } from "../../../src/cluster/repository-files.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
 import { nodeFile, orchard, orchardSettings, release } from "../../support/orchard.ts";
+import { smallTalhelper } from "../../support/talhelper-repository.ts";
 
 type Texts = Readonly<Record<string, string>>;
 /** Null removes a file. */
@@ -56,6 +57,14 @@ const related: readonly (readonly [string, Edits])[] = [
 it("findUnaffected() without settings asks for a diff of an env file for Talos, but not of an app's", async () => {
   expect(await find(orchard, { "shell.env": "TALOS_VERSION=v1.11.2\n" })).toBeUndefined();
   expect(await find(orchard, { "shell.env": "ZONE=a\n" })).toHaveLength(1);
+});
+
+it("findUnaffected() asks for a diff if mise changes a variable that a placeholder stands for", async () => {
+  const mise = (disk: string, zone: string) => ({ ".mise.toml": `[env]\nDISK = "${disk}"\nZONE = "${zone}"\n` });
+  const files = { ...smallTalhelper("worker: { nodeLabels: { disk: $DISK } }"), ...mise("sda", "a") };
+
+  expect(await find(files, mise("sdb", "a"))).toBeUndefined();
+  expect(await find(files, mise("sda", "b"))).toHaveLength(1);
 });
 
 describe.each([
