@@ -818,7 +818,7 @@ var init_regexes = __esm({
 });
 
 // node_modules/zod/v4/core/checks.js
-var $ZodCheck, _whenHasLength, numericOriginMap, $ZodCheckGreaterThan, $ZodCheckNumberFormat, $ZodCheckMaxLength, $ZodCheckMinLength, $ZodCheckStringFormat, $ZodCheckRegex;
+var $ZodCheck, _whenHasLength, numericOriginMap, $ZodCheckGreaterThan, $ZodCheckNumberFormat, $ZodCheckMinLength, $ZodCheckStringFormat, $ZodCheckRegex;
 var init_checks = __esm({
   "node_modules/zod/v4/core/checks.js"() {
     init_core();
@@ -925,28 +925,6 @@ var init_checks = __esm({
             continue: !def.abort
           });
         }
-      };
-    });
-    $ZodCheckMaxLength = /* @__PURE__ */ $constructor("$ZodCheckMaxLength", (inst, def) => {
-      var _a3;
-      $ZodCheck.init(inst, def);
-      (_a3 = inst._zod.def).when ?? (_a3.when = _whenHasLength);
-      inst._zod.check = (payload) => {
-        const input = payload.value;
-        const units = input.length;
-        const length = typeof input === "string" && units > def.maximum ? codePointLength(input) : units;
-        if (length <= def.maximum)
-          return;
-        const origin2 = getLengthableOrigin(input);
-        payload.issues.push({
-          origin: origin2,
-          code: "too_big",
-          maximum: def.maximum,
-          inclusive: true,
-          input,
-          inst,
-          continue: !def.abort
-        });
       };
     });
     $ZodCheckMinLength = /* @__PURE__ */ $constructor("$ZodCheckMinLength", (inst, def) => {
@@ -1252,7 +1230,7 @@ function handleRefineResult(result, payload, input, inst) {
     payload.issues.push(issue(_iss));
   }
 }
-var $ZodType, toStandardResult, $ZodString, $ZodStringFormat, $ZodISODateTime, $ZodISODate, $ZodISOTime, $ZodISODuration, $ZodNumber, $ZodNumberFormat, $ZodBoolean, $ZodAny, $ZodNever, arraySize, $ZodArray, NO_SYMBOL_KEYS, $ZodObject, $ZodUnion, $ZodDiscriminatedUnion, $ZodRecord, $ZodEnum, $ZodLiteral, $ZodTransform, $ZodOptional, $ZodExactOptional, $ZodNullable, $ZodDefault, $ZodPipe, $ZodCustom;
+var $ZodType, toStandardResult, $ZodString, $ZodStringFormat, $ZodISODateTime, $ZodISODate, $ZodISOTime, $ZodISODuration, $ZodNumber, $ZodNumberFormat, $ZodBoolean, $ZodAny, $ZodUnknown, $ZodNever, arraySize, $ZodArray, NO_SYMBOL_KEYS, $ZodObject, $ZodUnion, $ZodDiscriminatedUnion, $ZodRecord, $ZodEnum, $ZodLiteral, $ZodTransform, $ZodOptional, $ZodExactOptional, $ZodNullable, $ZodDefault, $ZodPipe, $ZodCustom;
 var init_schemas = __esm({
   "node_modules/zod/v4/core/schemas.js"() {
     init_checks();
@@ -1461,6 +1439,10 @@ var init_schemas = __esm({
       };
     });
     $ZodAny = /* @__PURE__ */ $constructor("$ZodAny", (inst, def) => {
+      $ZodType.init(inst, def);
+      inst._zod.parse = (payload) => payload;
+    });
+    $ZodUnknown = /* @__PURE__ */ $constructor("$ZodUnknown", (inst, def) => {
       $ZodType.init(inst, def);
       inst._zod.parse = (payload) => payload;
     });
@@ -2180,6 +2162,12 @@ function _any(Class) {
   });
 }
 // @__NO_SIDE_EFFECTS__
+function _unknown(Class) {
+  return new Class({
+    type: "unknown"
+  });
+}
+// @__NO_SIDE_EFFECTS__
 function _never(Class, params) {
   return new Class({
     type: "never",
@@ -2207,15 +2195,6 @@ function _gte(value, params) {
 // @__NO_SIDE_EFFECTS__
 function _positive(params) {
   return /* @__PURE__ */ _gt(0, params);
-}
-// @__NO_SIDE_EFFECTS__
-function _maxLength(maximum, params) {
-  const ch = new $ZodCheckMaxLength({
-    check: "max_length",
-    ...normalizeParams(params),
-    maximum
-  });
-  return ch;
 }
 // @__NO_SIDE_EFFECTS__
 function _minLength(minimum, params) {
@@ -2336,6 +2315,10 @@ function any() {
   return _any(ZodMiniAny);
 }
 // @__NO_SIDE_EFFECTS__
+function unknown() {
+  return _unknown(ZodMiniUnknown);
+}
+// @__NO_SIDE_EFFECTS__
 function never(params) {
   return _never(ZodMiniNever, params);
 }
@@ -2362,6 +2345,14 @@ function strictObject(shape, params) {
     type: "object",
     shape,
     catchall: /* @__PURE__ */ never(),
+    ...normalizeParams(params)
+  });
+}
+// @__NO_SIDE_EFFECTS__
+function union(options2, params) {
+  return new ZodMiniUnion({
+    type: "union",
+    options: options2,
     ...normalizeParams(params)
   });
 }
@@ -2462,7 +2453,7 @@ function pipe(in_, out) {
 function refine(fn, _params = {}) {
   return _refine(ZodMiniCustom, fn, _params);
 }
-var ZodMiniType, ZodMiniString, ZodMiniStringFormat, ZodMiniNumber, ZodMiniNumberFormat, ZodMiniBoolean, ZodMiniAny, ZodMiniNever, ZodMiniArray, ZodMiniObject, ZodMiniDiscriminatedUnion, ZodMiniRecord, ZodMiniEnum, ZodMiniLiteral, ZodMiniTransform, ZodMiniOptional, ZodMiniExactOptional, ZodMiniNullable, ZodMiniDefault, ZodMiniPipe, ZodMiniCustom, describe2, meta2;
+var ZodMiniType, ZodMiniString, ZodMiniStringFormat, ZodMiniNumber, ZodMiniNumberFormat, ZodMiniBoolean, ZodMiniAny, ZodMiniUnknown, ZodMiniNever, ZodMiniArray, ZodMiniObject, ZodMiniUnion, ZodMiniDiscriminatedUnion, ZodMiniRecord, ZodMiniEnum, ZodMiniLiteral, ZodMiniTransform, ZodMiniOptional, ZodMiniExactOptional, ZodMiniNullable, ZodMiniDefault, ZodMiniPipe, ZodMiniCustom, describe2, meta2;
 var init_schemas2 = __esm({
   "node_modules/zod/v4/mini/schemas.js"() {
     init_core2();
@@ -2542,6 +2533,10 @@ var init_schemas2 = __esm({
       $ZodAny.init(inst, def);
       ZodMiniType.init(inst, def);
     });
+    ZodMiniUnknown = /* @__PURE__ */ $constructor("ZodMiniUnknown", (inst, def) => {
+      $ZodUnknown.init(inst, def);
+      ZodMiniType.init(inst, def);
+    });
     ZodMiniNever = /* @__PURE__ */ $constructor("ZodMiniNever", (inst, def) => {
       $ZodNever.init(inst, def);
       ZodMiniType.init(inst, def);
@@ -2554,6 +2549,10 @@ var init_schemas2 = __esm({
       $ZodObject.init(inst, def);
       ZodMiniType.init(inst, def);
       installLazyProp(inst, "shape", (self2) => self2._zod.def.shape, false);
+    });
+    ZodMiniUnion = /* @__PURE__ */ $constructor("ZodMiniUnion", (inst, def) => {
+      $ZodUnion.init(inst, def);
+      ZodMiniType.init(inst, def);
     });
     ZodMiniDiscriminatedUnion = /* @__PURE__ */ $constructor("ZodMiniDiscriminatedUnion", (inst, def) => {
       $ZodDiscriminatedUnion.init(inst, def);
@@ -2994,16 +2993,16 @@ var require_light = __commonJS({
           }
         }
         shiftAll(fn) {
-          return this._lists.forEach(function(list4) {
-            return list4.forEachShift(fn);
+          return this._lists.forEach(function(list5) {
+            return list5.forEachShift(fn);
           });
         }
         getFirst(arr = this._lists) {
-          var j, len, list4;
+          var j, len, list5;
           for (j = 0, len = arr.length; j < len; j++) {
-            list4 = arr[j];
-            if (list4.length > 0) {
-              return list4;
+            list5 = arr[j];
+            if (list5.length > 0) {
+              return list5;
             }
           }
           return [];
@@ -4757,7 +4756,7 @@ function expand(template, context) {
   var operators = ["+", "#", ".", "/", ";", "?", "&"];
   template = template.replace(
     /\{([^\{\}]+)\}|([^\{\}]+)/g,
-    function(_, expression, literal2) {
+    function(_, expression, literal3) {
       if (expression) {
         let operator = "";
         const values = [];
@@ -4781,7 +4780,7 @@ function expand(template, context) {
           return values.join(",");
         }
       } else {
-        return encodeReserved(literal2);
+        return encodeReserved(literal3);
       }
     }
   );
@@ -8575,10 +8574,14 @@ var create_client_exports = {};
 __export(create_client_exports, {
   clientOptions: () => clientOptions,
   createClient: () => createClient,
+  createPlainClient: () => createPlainClient,
   fetchWithin: () => fetchWithin
 });
 function createClient(connection) {
   return new Client({ auth: connection.token, ...clientOptions(connection) });
+}
+function createPlainClient(connection) {
+  return new Octokit2({ auth: connection.token, ...clientOptions(connection) });
 }
 function clientOptions(connection) {
   const { apiUrl, log: log2, retryUnitMs = 1e3, paced = true } = connection;
@@ -8635,7 +8638,8 @@ function connectGitHub(connection) {
   const [owner = "", repo = ""] = connection.repository.split("/");
   let client;
   const load = async () => (await Promise.resolve().then(() => (init_create_client(), create_client_exports))).createClient(connection);
-  return { octokit: () => client ??= load(), at: { owner, repo } };
+  const query = async (text4, variables2) => (await Promise.resolve().then(() => (init_create_client(), create_client_exports))).createPlainClient(connection).graphql(text4, variables2);
+  return { octokit: () => client ??= load(), query, at: { owner, repo } };
 }
 async function openApi(github, { signal }) {
   const { rest, paginate: paginate2 } = await github.octokit();
@@ -9528,8 +9532,8 @@ function flagsOf({ flags }) {
 function findCommand(name3) {
   return commandTable.find((spec) => namesOf(spec).includes(name3));
 }
-function namesOf({ name: name3, aliases }) {
-  return [name3, ...aliases];
+function namesOf({ name: name3, aliases: aliases2 }) {
+  return [name3, ...aliases2];
 }
 function riskOf(command) {
   if ("dryRun" in command && command.dryRun) return "read";
@@ -11238,9 +11242,9 @@ function blockString({ comment, type, value }, ctx, onComment, onChompKeep) {
     return quotedString(value, ctx);
   }
   const indent = ctx.indent || (ctx.forceBlockIndent || containsDocumentMarker(value) ? "  " : "");
-  const literal2 = blockQuote === "literal" ? true : blockQuote === "folded" || type === Scalar.BLOCK_FOLDED ? false : type === Scalar.BLOCK_LITERAL ? true : !lineLengthOverLimit(value, lineWidth, indent.length);
+  const literal3 = blockQuote === "literal" ? true : blockQuote === "folded" || type === Scalar.BLOCK_FOLDED ? false : type === Scalar.BLOCK_LITERAL ? true : !lineLengthOverLimit(value, lineWidth, indent.length);
   if (!value)
-    return literal2 ? "|\n" : ">\n";
+    return literal3 ? "|\n" : ">\n";
   let chomp;
   let endStart;
   for (endStart = value.length; endStart > 0; --endStart) {
@@ -11289,7 +11293,7 @@ function blockString({ comment, type, value }, ctx, onComment, onChompKeep) {
     if (onComment)
       onComment();
   }
-  if (!literal2) {
+  if (!literal3) {
     const foldedValue = value.replace(/\n+/g, "\n$&").replace(/(?:^|\n)([\t ].*)(?:([\n\t ]*)\n(?![\n\t ]))?/g, "$1$2").replace(/\n+/g, `$&${indent}`);
     let literalFallback = false;
     const foldOptions = getFoldOptions(ctx, true);
@@ -16203,15 +16207,15 @@ var init_line_counter = __esm({
 });
 
 // node_modules/yaml/browser/dist/parse/parser.js
-function includesToken(list4, type) {
-  for (let i = 0; i < list4.length; ++i)
-    if (list4[i].type === type)
+function includesToken(list5, type) {
+  for (let i = 0; i < list5.length; ++i)
+    if (list5[i].type === type)
       return true;
   return false;
 }
-function findNonEmptyIndex(list4) {
-  for (let i = 0; i < list4.length; ++i) {
-    switch (list4[i].type) {
+function findNonEmptyIndex(list5) {
+  for (let i = 0; i < list5.length; ++i) {
+    switch (list5[i].type) {
       case "space":
       case "comment":
       case "newline":
@@ -17228,6 +17232,60 @@ var init_browser = __esm({
   }
 });
 
+// required:node:path
+var require_node_path = __commonJS({
+  "required:node:path"(exports2, module2) {
+    module2.exports = __require("node:path");
+  }
+});
+
+// src/cluster/read-node-list.ts
+async function readNodeList({ layout, file, schema: schema11, toEntries: toEntries2 }, files, options2) {
+  const text4 = await files.read(file, options2);
+  const lineCounter = new LineCounter();
+  const invalid4 = (reason, offset = 0) => new UserError(`Cannot read the nodes in ${file}: ${reason}`, {
+    code: "config_invalid",
+    hint: `Fix the file. See docs/guides/${layout}.md.`,
+    location: { file, line: lineCounter.linePos(offset).line }
+  });
+  if (text4 === void 0)
+    return new UserError(`Cannot find ${file}`, {
+      code: "file_missing",
+      hint: `Check config.${layout} in the settings.`
+    });
+  const source = text4.replace(/^ *- ENC\[.*,type:comment\]$/gm, "");
+  const document = parseDocument(source, { lineCounter, merge: true, uniqueKeys: false, logLevel: "silent" });
+  if (document.errors[0]) return invalid4("it isn't valid YAML", document.errors[0].pos[0]);
+  const offsetOf2 = (path5) => [path5, path5.slice(0, -1)].map((steps2) => document.getIn(steps2, true)).find(isNode)?.range?.[0];
+  let data;
+  try {
+    data = document.toJS({ maxAliasCount: 1e3 });
+  } catch {
+    return invalid4("an alias can't be resolved");
+  }
+  const result = safeParse(schema11, data);
+  const [issue2] = result.error?.issues ?? [];
+  if (issue2) return invalid4(`${issue2.path.join(".") || "it"} ${issue2.message}`, offsetOf2(issue2.path));
+  const nodes3 = /* @__PURE__ */ new Map();
+  for (const [index, item] of result.data?.nodes.entries() ?? []) {
+    for (const entry of toEntries2(item, index)) {
+      if (nodes3.has(entry.name)) return invalid4("two nodes have the same host", offsetOf2(["nodes", index]));
+      nodes3.set(entry.name, entry);
+    }
+  }
+  return nodes3.size > maxNodes ? invalid4(`nodes must list at most ${maxNodes} nodes`) : [...nodes3.values()];
+}
+var maxNodes;
+var init_read_node_list = __esm({
+  "src/cluster/read-node-list.ts"() {
+    "use strict";
+    init_browser();
+    init_mini();
+    init_errors();
+    maxNodes = 1e3;
+  }
+});
+
 // src/chatops/permission.ts
 function isRuled(entry) {
   return permissionRisks.some((risk) => risk === entry.risk);
@@ -17280,7 +17338,7 @@ var init_windows = __esm({
 function optional2(schema11, description2) {
   return exactOptional(description2 === void 0 ? schema11 : schema11.check(described(description2)));
 }
-var described, matching2, nonEmpty, nameRule, namePattern, name2, reserved, usableName, nodeName, addressPattern, addressRule, address2, pathPattern, patchPattern, pathRule, path, patchPath, texts, url2, role, node2, generate, config2, variable, secrets, durationRule, duration3, selector, checkSchema, approvals, permission, bucket, retention, snapshotFields, snapshots, operations, time5, window2, fixedPath, bootstrap, cluster2, bot, settingsSchema;
+var described, matching2, nonEmpty, nameRule, namePattern, name2, reserved, usableName, nodeName, addressPattern, addressRule, address2, pathPattern, patchPattern, pathRule, path, patchPath, patches, texts, url2, role, node2, generate, config2, variable, secrets, durationRule, duration3, selector, checkSchema, approvals, permission, bucket, retention, snapshotFields, snapshots, operations, time5, window2, fixedPath, bootstrap, cluster2, bot, settingsSchema;
 var init_settings_schema = __esm({
   "src/cluster/settings-schema.ts"() {
     "use strict";
@@ -17308,6 +17366,9 @@ var init_settings_schema = __esm({
     pathRule = "must be a path below the repository's root; {node} and {role} are its only placeholders";
     path = matching2(pathPattern, pathRule);
     patchPath = matching2(patchPattern, pathRule);
+    patches = array(
+      union([patchPath, strictObject({ inline: nonEmpty.check(described("The patch as text.")) })])
+    );
     texts = record(nonEmpty, string2());
     url2 = matching2(/^https?:\/\/[^\s/?#@]+(\/[^\s?#]*)?$/, "must be an http or https URL");
     role = _enum(["controlplane", "worker"]);
@@ -17317,6 +17378,7 @@ var init_settings_schema = __esm({
       rebootMode: optional2(_enum(rebootModes), "Overrides operations.rebootMode for this node."),
       fileName: optional2(name2, "What {node} stands for in paths (default: the node's name)."),
       schematic: optional2(path, "Overrides config.schematic for this node."),
+      patches: optional2(patches, "Overrides config.patches for this node."),
       variables: optional2(texts, "Adds to or overrides config.variables for this node.")
     });
     generate = strictObject({
@@ -17330,14 +17392,20 @@ var init_settings_schema = __esm({
       additionalSans: optional2(array(nonEmpty), "More names for the certificates of Talos and the Kubernetes API.")
     });
     config2 = strictObject({
-      base: optional2(path, "Template of the machine config that all nodes share. Set one of base, topf and generate."),
+      base: optional2(
+        path,
+        "Template of the machine config that all nodes share. Set one of base, topf, talhelper and generate."
+      ),
       topf: optional2(path, "Path of topf.yaml."),
-      secretsBundle: optional2(path, "Replaces secretsPath and secretsProvider of topf.yaml."),
+      talhelper: optional2(path, "Path of talconfig.yaml."),
+      envFiles: optional2(array(path), "Replaces talenv.yaml and talenv.sops.yaml, like talhelper's --env-file."),
+      secretsBundle: optional2(path, "Replaces talsecret.sops.yaml, or secretsPath and secretsProvider of topf.yaml."),
       generate: optional2(generate, "Options of talosctl gen config. Its result takes the place of base."),
       patches: optional2(
-        array(patchPath),
-        "Strategic merge patches or JSON patches, in order. Paths may contain {node} and {role}. A trailing ? marks an optional file."
+        patches,
+        "Strategic merge patches or JSON patches, in order. Paths may contain {node} and {role}. A trailing ? marks an optional file. An entry with inline has the patch as text."
       ),
+      plainPatches: optional2(boolean2(), "Read the patches as they are, and not as templates (default: false)."),
       schematic: optional2(path, "Template of the image factory schematic."),
       roleNames: optional2(
         strictObject({
@@ -17358,7 +17426,7 @@ var init_settings_schema = __esm({
         array(path),
         "YAML, JSON, TOML or dotenv files whose top-level keys become names in templates."
       ),
-      todo: optional2(array(string2()), "Open questions from init. No node renders until you remove them."),
+      todo: optional2(array(string2()), "Open questions from init. Until you remove them, only an offline diff works."),
       strict: optional2(
         boolean2(),
         "Refuse undefined names in templates (default: from .minijinja.toml, otherwise false)."
@@ -17563,7 +17631,7 @@ var init_settings_schema = __esm({
       config: config2.check(
         meta2({
           description: "The files that make up a node's config.",
-          oneOf: ["base", "topf", "generate"].map((key) => ({ required: [key] }))
+          oneOf: ["base", "topf", "talhelper", "generate"].map((key) => ({ required: [key] }))
         })
       ),
       nodes: optional2(
@@ -17613,37 +17681,125 @@ var init_settings_schema = __esm({
   }
 });
 
+// src/cluster/talenv.ts
+async function findBeside(talconfig, name3, files) {
+  const paths2 = defaultPaths(talconfig, name3);
+  const texts2 = await Promise.all(paths2.map((path5) => files.read(path5)));
+  return paths2.filter((_, index) => texts2[index] !== void 0);
+}
+function defaultPaths(talconfig, name3) {
+  const endings = ["yaml", "sops.yaml", "yml", "sops.yml"];
+  return endings.map((ending) => import_node_path2.posix.join(import_node_path2.posix.dirname(talconfig), `${name3}.${ending}`));
+}
+function parseTalenv(source) {
+  const earlier = /* @__PURE__ */ new Map();
+  const expand2 = (text4) => text4.replace(/\\\$|\$\{?([A-Z\d_]+)\}?/g, (_, name3) => name3 ? earlier.get(name3) ?? "" : "$");
+  let length = 0;
+  return source.split(/\r?\n/).flatMap((written, index) => {
+    if (/^\s*(#|$)|^---$/.test(written)) return [];
+    const [, name3, single, double, bare] = assignment2.exec(written) ?? [];
+    const text4 = single ?? expand2(double ?? bare ?? "");
+    length += text4.length;
+    if (name3 === void 0 || length > maxLength) return { name: void 0, text: "", line: index + 1 };
+    earlier.set(name3, text4);
+    return { name: name3, text: text4, line: index + 1 };
+  });
+}
+var import_node_path2, maxLength, assignment2;
+var init_talenv = __esm({
+  "src/cluster/talenv.ts"() {
+    "use strict";
+    import_node_path2 = __toESM(require_node_path(), 1);
+    maxLength = 1e6;
+    assignment2 = /^\s*(?:export )?([\w.]+)\s*[:=]\s*(?:'([^']*)'|"([^"\\]*)"|(?!["'\s])(|.*?\S))(?:\s+#.*|\s*)$/;
+  }
+});
+
+// src/cluster/read-talhelper-nodes.ts
+var read_talhelper_nodes_exports = {};
+__export(read_talhelper_nodes_exports, {
+  readTalhelperNodes: () => readTalhelperNodes
+});
+async function readTalhelperNodes(file, config5, files, options2) {
+  const schema11 = talconfigSchema(await readPlainVariables(file, config5, files));
+  return readNodeList({ layout: "talhelper", file, schema: schema11, toEntries }, files, options2);
+}
+async function readPlainVariables(file, config5, files) {
+  const variables2 = new Map(Object.entries(config5.variables).filter(([, text4]) => !text4?.includes("{")));
+  for (const path5 of config5.envFiles ?? await findBeside(file, "talenv", files)) {
+    const source = await files.read(path5) ?? "";
+    for (const { name: name3, text: text4 } of parseTalenv(source.replace(/^sops:.*/ms, "")))
+      if (name3 !== void 0) variables2.set(name3, isEncrypted(text4) ? null : text4);
+  }
+  return variables2;
+}
+function talconfigSchema(variables2) {
+  const substitute = (value) => String(value ?? "").replace(/\$(\w+)|\$\{(\w+)(?::?[-=]([^${}]*))?\}/g, (whole, bare, braced, fallback) => {
+    const text5 = variables2.get(bare ?? braced);
+    return text5 === null ? whole : text5 || (fallback ?? whole);
+  });
+  const text4 = (rule, isValid) => pipe(pipe(optional(unknown()), transform(substitute)), string2().check(refine(isValid, rule)));
+  const isAddress2 = (address4) => isUnknown2(address4) || addressPattern.test(address4);
+  const node3 = object(
+    {
+      hostname: text4("must be a host name", (name3) => isUnknown2(name3) || namePattern.test(name3)),
+      ipAddress: text4("must be an IP address or a host name", (list5) => addressesOf(list5).every(isAddress2)),
+      controlPlane: text4("must be true or false", (flag) => isTrue(flag) || isFalse(flag))
+    },
+    "must have a hostname and an ipAddress"
+  );
+  const listRule2 = "must list the nodes";
+  return object({ nodes: array(node3, listRule2).check(_minLength(1, listRule2)) }, "must be a map");
+}
+function addressesOf(list5) {
+  if (list5 === "") return [];
+  return isEncrypted(list5) ? [list5] : list5.split(",").map((address4) => address4.trim());
+}
+function toEntries({ hostname, ipAddress, controlPlane: controlPlane2 }, position) {
+  const host = hostOf(hostname) ?? `node-${position + 1}`;
+  const role2 = isTrue(controlPlane2) ? "controlplane" : "worker";
+  const entry = (fileName, address4 = host) => ({
+    name: usableName(fileName),
+    fileName,
+    role: role2,
+    address: isUnknown2(address4) ? fileName : address4,
+    position,
+    variables: {}
+  });
+  const addresses = addressesOf(ipAddress);
+  if (addresses.length < 2) return [entry(host, addresses[0])];
+  return addresses.map((address4, index) => entry(toName(`${host}-${address4}`) ?? `${host}-${index + 1}`, address4));
+}
+function hostOf(hostname) {
+  if (isEncrypted(hostname)) return void 0;
+  return isUnknown2(hostname) ? toName(hostname.replace(/\..*/s, "")) : hostname;
+}
+function toName(text4) {
+  const words2 = text4.match(/[\w.]+/g) ?? [];
+  return namePattern.exec(words2.join("-"))?.[0];
+}
+var isEncrypted, isUnknown2, isTrue, isFalse;
+var init_read_talhelper_nodes = __esm({
+  "src/cluster/read-talhelper-nodes.ts"() {
+    "use strict";
+    init_mini();
+    init_read_node_list();
+    init_settings_schema();
+    init_talenv();
+    isEncrypted = (text4) => text4.startsWith("ENC[");
+    isUnknown2 = (text4) => isEncrypted(text4) || /\$|:\/\//.test(text4);
+    isTrue = (flag) => /^(true|y|yes|on|ENC\[AES256_GCM,data:[\w+/]{6}==,.*)$/i.test(flag);
+    isFalse = (flag) => /^(false|no?|off|ENC\[AES256_GCM,data:[\w+/]{7}=,.*|)$/i.test(flag);
+  }
+});
+
 // src/cluster/read-topf-nodes.ts
 var read_topf_nodes_exports = {};
 __export(read_topf_nodes_exports, {
   readTopfNodes: () => readTopfNodes
 });
-async function readTopfNodes(file, files, options2) {
-  const text4 = await files.read(file, options2);
-  const lineCounter = new LineCounter();
-  const invalid4 = (reason, offset = 0) => new UserError(`Cannot read the nodes in ${file}: ${reason}`, {
-    code: "config_invalid",
-    hint: "Fix the file. See docs/guides/topf.md.",
-    location: { file, line: lineCounter.linePos(offset).line }
-  });
-  if (text4 === void 0)
-    return new UserError(`Cannot find ${file}`, { code: "file_missing", hint: "Check config.topf in the settings." });
-  const source = text4.replace(/^ *- ENC\[.*,type:comment\]$/gm, "");
-  const document = parseDocument(source, { lineCounter, merge: true, uniqueKeys: false, logLevel: "silent" });
-  if (document.errors[0]) return invalid4("it isn't valid YAML", document.errors[0].pos[0]);
-  const offsetOf2 = (path5) => [path5, path5.slice(0, -1)].map((steps2) => document.getIn(steps2, true)).find(isNode)?.range?.[0];
-  let data;
-  try {
-    data = document.toJS({ maxAliasCount: 1e3 });
-  } catch {
-    return invalid4("an alias can't be resolved");
-  }
-  const result = safeParse(schema8, data);
-  const [issue2] = result.error?.issues ?? [];
-  if (issue2) return invalid4(`${issue2.path.join(".") || "it"} ${issue2.message}`, offsetOf2(issue2.path));
-  const nodes3 = result.data?.nodes.map(toEntry) ?? [];
-  const duplicate = nodes3.findIndex(({ name: name3 }, index) => nodes3.findIndex((other) => other.name === name3) < index);
-  return duplicate < 0 ? nodes3 : invalid4("two nodes have the same host", offsetOf2(["nodes", duplicate]));
+function readTopfNodes(file, files, options2) {
+  return readNodeList({ layout: "topf", file, schema: schema8, toEntries: (node3) => [toEntry(node3)] }, files, options2);
 }
 function toEntry({ host, role: role2, ip }) {
   return {
@@ -17658,9 +17814,8 @@ var secret2, hostRule, ipRule, nodeSchema, listRule, schema8;
 var init_read_topf_nodes = __esm({
   "src/cluster/read-topf-nodes.ts"() {
     "use strict";
-    init_browser();
     init_mini();
-    init_errors();
+    init_read_node_list();
     init_settings_schema();
     secret2 = /^ENC\[|ref\+\w+:\/\//;
     hostRule = "must be a host name in plain text";
@@ -17676,7 +17831,7 @@ var init_read_topf_nodes = __esm({
     listRule = "must list the nodes (a nodesProvider is never run)";
     schema8 = object(
       {
-        nodes: array(nodeSchema, listRule).check(_minLength(1, listRule), _maxLength(1e3, "must list at most 1000 nodes"))
+        nodes: array(nodeSchema, listRule).check(_minLength(1, listRule))
       },
       "must be a map"
     );
@@ -18776,13 +18931,13 @@ var init_registry = __esm({
           ast
         );
       }
-      #getListElementAtIndex(list4, pos) {
-        switch (list4?.constructor) {
+      #getListElementAtIndex(list5, pos) {
+        switch (list5?.constructor) {
           case Array:
-            return list4[pos];
+            return list5[pos];
           case Set: {
             let i = 0;
-            for (const item of list4) {
+            for (const item of list5) {
               if (i++ !== pos) continue;
               return item;
             }
@@ -18913,9 +19068,9 @@ var init_registry = __esm({
       "map<dyn, dyn>": mapType
     };
     for (const t of [celTypes.string, celTypes.double, celTypes.int]) {
-      const list4 = _createListType(t);
+      const list5 = _createListType(t);
       const map3 = _createMapType(celTypes.string, t);
-      celTypes[list4.name] = list4;
+      celTypes[list5.name] = list5;
       celTypes[map3.name] = map3;
     }
     Object.freeze(celTypes);
@@ -19997,11 +20152,11 @@ function runComprehension(items, args, ev, ctx) {
   return continueLoop(ev, ctx, args, items, accu, 0);
 }
 function iterateLoop(ev, ctx, args, items, accu, i) {
-  const condition = args.condition;
+  const condition2 = args.condition;
   const step = args.step;
   const len = items.length;
   while (i < len) {
-    if (condition && !condition(accu)) break;
+    if (condition2 && !condition2(accu)) break;
     accu = ev.run(step, ctx.setIterValue(items[i++], ev));
     if (accu instanceof Promise) return continueLoop(ev, ctx, args, items, accu, i);
   }
@@ -20009,47 +20164,47 @@ function iterateLoop(ev, ctx, args, items, accu, i) {
 }
 async function continueLoop(ev, ctx, args, items, accu, i) {
   if (ctx === args.iterCtx) ctx.async = true;
-  const condition = args.condition;
+  const condition2 = args.condition;
   const step = args.step;
   const len = items.length;
   accu = await accu;
   while (i < len) {
-    if (condition && !condition(accu)) return args.result(accu);
+    if (condition2 && !condition2(accu)) return args.result(accu);
     accu = ev.run(step, ctx.setIterValue(items[i++], ev));
     if (accu instanceof Promise) accu = await accu;
   }
   return args.result(accu);
 }
 function iterateQuantifier(ev, ctx, args, items, accu, i, error, stp) {
-  const condition = args.condition;
+  const condition2 = args.condition;
   const step = args.step;
   const len = items.length;
   while (i < len) {
-    if (!condition(accu)) return args.result(accu);
+    if (!condition2(accu)) return args.result(accu);
     stp = ev.tryEval(step, ctx.setIterValue(items[i++], ev));
     if (stp instanceof Promise) return continueQuantifier(ev, ctx, args, items, accu, i, error, stp);
     if (stp instanceof Error && (error ??= stp)) continue;
     accu = stp;
   }
-  if (error && condition(accu)) throw error;
+  if (error && condition2(accu)) throw error;
   return args.result(accu);
 }
 async function continueQuantifier(ev, ctx, args, items, accu, i, error, stp) {
   if (ctx === args.iterCtx) ctx.async = true;
-  const condition = args.condition;
+  const condition2 = args.condition;
   const step = args.step;
   const len = items.length;
   stp = await stp;
   if (stp instanceof Error) error ??= stp;
   else accu = stp;
   while (i < len) {
-    if (!condition(accu)) return args.result(accu);
+    if (!condition2(accu)) return args.result(accu);
     stp = ev.tryEval(step, ctx.setIterValue(items[i++], ev));
     if (stp instanceof Promise) stp = await stp;
     if (stp instanceof Error && (error ??= stp)) continue;
     accu = stp;
   }
-  if (error && condition(accu)) throw error;
+  if (error && condition2(accu)) throw error;
   return args.result(accu);
 }
 function oFieldAccess(left, right, ast, ev) {
@@ -20695,17 +20850,17 @@ function registerOverloads(registry2) {
   binaryOverload(GPT, "-", GPD, (a, b) => b.subtractTimestamp(a));
   binaryOverload(GPT, "+", GPD, (a, b) => b.extendTimestamp(a));
   binaryOverload(GPD, "+", GPT, (a, b) => a.extendTimestamp(b));
-  function listIncludes(value, list4, ast, ev) {
-    if (list4 instanceof Set && list4.has(value)) return true;
-    for (const v of list4) if (isEqual(value, v, ast, ev)) return true;
+  function listIncludes(value, list5, ast, ev) {
+    if (list5 instanceof Set && list5.has(value)) return true;
+    for (const v of list5) if (isEqual(value, v, ast, ev)) return true;
     return false;
   }
   function mapIncludes2(a, b) {
     if (b instanceof Map) return b.get(a) !== void 0;
     return hasOwn(b, a) ? b[a] !== void 0 : false;
   }
-  function listMembership(value, list4, ast, ev) {
-    return listIncludes(value, list4, ast, ev);
+  function listMembership(value, list5, ast, ev) {
+    return listIncludes(value, list5, ast, ev);
   }
   binaryOverload("V", "in", "list<V>", listMembership);
   binaryOverload("K", "in", "map<K, V>", mapIncludes2);
@@ -22051,12 +22206,12 @@ function describeValue(value) {
   const text4 = String(value);
   return text4.length > maxValueCharacters ? `${text4.slice(0, maxValueCharacters)}\u2026` : text4;
 }
-function describeList(list4) {
-  const conditions = list4.flatMap((item) => {
+function describeList(list5) {
+  const conditions = list5.flatMap((item) => {
     if (!isRecord(item) || typeof item["type"] !== "string" || typeof item["status"] !== "string") return [];
     return [`${item["type"]}=${item["status"]}`];
   });
-  if (conditions.length === 0 || conditions.length < list4.length) return `a list of ${list4.length}`;
+  if (conditions.length === 0 || conditions.length < list5.length) return `a list of ${list5.length}`;
   return describeValue(conditions.join(", "));
 }
 function pathsOf(node3) {
@@ -22644,16 +22799,16 @@ var require_Queues = __commonJS({
         }
       }
       shiftAll(fn) {
-        return this._lists.forEach(function(list4) {
-          return list4.forEachShift(fn);
+        return this._lists.forEach(function(list5) {
+          return list5.forEachShift(fn);
         });
       }
       getFirst(arr = this._lists) {
-        var j, len, list4;
+        var j, len, list5;
         for (j = 0, len = arr.length; j < len; j++) {
-          list4 = arr[j];
-          if (list4.length > 0) {
-            return list4;
+          list5 = arr[j];
+          if (list5.length > 0) {
+            return list5;
           }
         }
         return [];
@@ -26479,7 +26634,7 @@ var require_sonic_boom = __commonJS({
       if (!(this instanceof SonicBoom)) {
         return new SonicBoom(opts);
       }
-      let { fd, dest, minLength, maxLength: maxLength2, maxWrite, periodicFlush, sync, append: append2 = true, mkdir: mkdir2, retryEAGAIN, fsync, contentMode, mode } = opts || {};
+      let { fd, dest, minLength, maxLength: maxLength3, maxWrite, periodicFlush, sync, append: append2 = true, mkdir: mkdir2, retryEAGAIN, fsync, contentMode, mode } = opts || {};
       fd = fd || dest;
       this._len = 0;
       this.fd = -1;
@@ -26494,7 +26649,7 @@ var require_sonic_boom = __commonJS({
       this.file = null;
       this.destroyed = false;
       this.minLength = minLength || 0;
-      this.maxLength = maxLength2 || 0;
+      this.maxLength = maxLength3 || 0;
       this.maxWrite = maxWrite || MAX_WRITE;
       this._periodicFlush = periodicFlush || 0;
       this._periodicFlushTimer = void 0;
@@ -29801,13 +29956,6 @@ var require_pino = __commonJS({
   }
 });
 
-// required:node:path
-var require_node_path = __commonJS({
-  "required:node:path"(exports2, module2) {
-    module2.exports = __require("node:path");
-  }
-});
-
 // node_modules/deepmerge/dist/cjs.js
 var require_cjs = __commonJS({
   "node_modules/deepmerge/dist/cjs.js"(exports2, module2) {
@@ -30378,21 +30526,21 @@ var require_split2 = __commonJS({
     var kLast = /* @__PURE__ */ Symbol("last");
     var kDecoder = /* @__PURE__ */ Symbol("decoder");
     function transform2(chunk, enc, cb) {
-      let list4;
+      let list5;
       if (this.overflow) {
         const buf = this[kDecoder].write(chunk);
-        list4 = buf.split(this.matcher);
-        if (list4.length === 1) return cb();
-        list4.shift();
+        list5 = buf.split(this.matcher);
+        if (list5.length === 1) return cb();
+        list5.shift();
         this.overflow = false;
       } else {
         this[kLast] += this[kDecoder].write(chunk);
-        list4 = this[kLast].split(this.matcher);
+        list5 = this[kLast].split(this.matcher);
       }
-      this[kLast] = list4.pop();
-      for (let i = 0; i < list4.length; i++) {
+      this[kLast] = list5.pop();
+      for (let i = 0; i < list5.length; i++) {
         try {
-          push(this, this.mapper(list4[i]));
+          push(this, this.mapper(list5[i]));
         } catch (error) {
           return cb(error);
         }
@@ -30848,7 +30996,7 @@ var require_sonic_boom2 = __commonJS({
       if (!(this instanceof SonicBoom)) {
         return new SonicBoom(opts);
       }
-      let { fd, dest, minLength, maxLength: maxLength2, maxWrite, periodicFlush, sync, append: append2 = true, mkdir: mkdir2, retryEAGAIN, maxWriteRetries, fsync, contentMode, mode } = opts || {};
+      let { fd, dest, minLength, maxLength: maxLength3, maxWrite, periodicFlush, sync, append: append2 = true, mkdir: mkdir2, retryEAGAIN, maxWriteRetries, fsync, contentMode, mode } = opts || {};
       fd = fd || dest;
       this._len = 0;
       this.fd = -1;
@@ -30867,7 +31015,7 @@ var require_sonic_boom2 = __commonJS({
       this.file = null;
       this.destroyed = false;
       this.minLength = minLength || 0;
-      this.maxLength = maxLength2 || 0;
+      this.maxLength = maxLength3 || 0;
       this.maxWrite = maxWrite || MAX_WRITE;
       this._periodicFlush = periodicFlush || 0;
       this._periodicFlushTimer = void 0;
@@ -32483,8 +32631,8 @@ var require_parse_factory_options = __commonJS({
         if (typeof options2.customColors === "string") {
           customColors = options2.customColors.split(",").reduce((agg, value) => {
             const [level, color] = value.split(":");
-            const condition = useOnlyCustomProps ? options2.customLevels : customLevelNames[level] !== void 0;
-            const levelNum = condition ? customLevelNames[level] : LEVEL_NAMES[level];
+            const condition2 = useOnlyCustomProps ? options2.customLevels : customLevelNames[level] !== void 0;
+            const levelNum = condition2 ? customLevelNames[level] : LEVEL_NAMES[level];
             const colorIdx = levelNum !== void 0 ? levelNum : level;
             agg.push([colorIdx, color]);
             return agg;
@@ -32492,8 +32640,8 @@ var require_parse_factory_options = __commonJS({
         } else if (typeof options2.customColors === "object") {
           customColors = Object.keys(options2.customColors).reduce((agg, value) => {
             const [level, color] = [value, options2.customColors[value]];
-            const condition = useOnlyCustomProps ? options2.customLevels : customLevelNames[level] !== void 0;
-            const levelNum = condition ? customLevelNames[level] : LEVEL_NAMES[level];
+            const condition2 = useOnlyCustomProps ? options2.customLevels : customLevelNames[level] !== void 0;
+            const levelNum = condition2 ? customLevelNames[level] : LEVEL_NAMES[level];
             const colorIdx = levelNum !== void 0 ? levelNum : level;
             agg.push([colorIdx, color]);
             return agg;
@@ -32962,8 +33110,8 @@ var require_prettify_message = __commonJS({
           function(match, p1) {
             let level;
             if (p1 === levelLabel && (level = getPropertyValue(log2, levelKey)) !== void 0) {
-              const condition = useOnlyCustomProps ? customLevels === void 0 : customLevels[level] === void 0;
-              return condition ? LEVELS[level] : customLevels[level];
+              const condition2 = useOnlyCustomProps ? customLevels === void 0 : customLevels[level] === void 0;
+              return condition2 ? LEVELS[level] : customLevels[level];
             }
             const value = getPropertyValue(log2, p1);
             return value !== void 0 ? value : "";
@@ -33226,14 +33374,14 @@ var require_pretty = __commonJS({
         log2 = inputData;
       }
       if (this.minimumLevel) {
-        let condition;
+        let condition2;
         if (this.useOnlyCustomProps) {
-          condition = this.customLevels;
+          condition2 = this.customLevels;
         } else {
-          condition = this.customLevelNames[this.minimumLevel] !== void 0;
+          condition2 = this.customLevelNames[this.minimumLevel] !== void 0;
         }
         let minimum;
-        if (condition) {
+        if (condition2) {
           minimum = this.customLevelNames[this.minimumLevel];
         } else {
           minimum = LEVEL_NAMES[this.minimumLevel];
@@ -34157,16 +34305,16 @@ var init_utils = __esm({
 // node_modules/universal-github-app-jwt/lib/crypto-node.js
 function convertPrivateKey(privateKey) {
   if (!isPkcs1(privateKey)) return privateKey;
-  return (0, import_node_crypto5.createPrivateKey)(privateKey).export({
+  return (0, import_node_crypto6.createPrivateKey)(privateKey).export({
     type: "pkcs8",
     format: "pem"
   });
 }
-var import_node_crypto4, import_node_crypto5;
+var import_node_crypto5, import_node_crypto6;
 var init_crypto_node = __esm({
   "node_modules/universal-github-app-jwt/lib/crypto-node.js"() {
-    import_node_crypto4 = __toESM(require_node_crypto(), 1);
     import_node_crypto5 = __toESM(require_node_crypto(), 1);
+    import_node_crypto6 = __toESM(require_node_crypto(), 1);
     init_utils();
   }
 });
@@ -34190,7 +34338,7 @@ async function getToken({ privateKey, payload }) {
   };
   const header = { alg: "RS256", typ: "JWT" };
   const privateKeyDER = getDERfromPEM(convertedPrivateKey);
-  const importedKey = await import_node_crypto4.subtle.importKey(
+  const importedKey = await import_node_crypto5.subtle.importKey(
     "pkcs8",
     privateKeyDER,
     algorithm,
@@ -34199,7 +34347,7 @@ async function getToken({ privateKey, payload }) {
   );
   const encodedMessage = getEncodedMessage(header, payload);
   const encodedMessageArrBuf = string2ArrayBuffer(encodedMessage);
-  const signatureArrBuf = await import_node_crypto4.subtle.sign(
+  const signatureArrBuf = await import_node_crypto5.subtle.sign(
     algorithm.name,
     importedKey,
     encodedMessageArrBuf
@@ -39261,10 +39409,10 @@ var require_eventLoopLag = __commonJS({
 var require_processMetricsHelpers = __commonJS({
   "node_modules/prom-client/lib/metrics/helpers/processMetricsHelpers.js"(exports2, module2) {
     "use strict";
-    function aggregateByObjectName(list4) {
+    function aggregateByObjectName(list5) {
       const data = {};
-      for (let i = 0; i < list4.length; i++) {
-        const listElement = list4[i];
+      for (let i = 0; i < list5.length; i++) {
+        const listElement = list5[i];
         if (!listElement || typeof listElement.constructor === "undefined") {
           continue;
         }
@@ -39606,8 +39754,8 @@ var require_gc = __commonJS({
         buckets,
         registers: registry2 ? [registry2] : void 0
       });
-      const obs = new perf_hooks.PerformanceObserver((list4) => {
-        const entry = list4.getEntries()[0];
+      const obs = new perf_hooks.PerformanceObserver((list5) => {
+        const entry = list5.getEntries()[0];
         const kind = entry.detail ? kinds[entry.detail.kind] : kinds[entry.kind];
         gcHistogram.observe(Object.assign({ kind }, labels), entry.duration / 1e3);
       });
@@ -39975,9 +40123,9 @@ var init_connect_app = __esm({
 
 // src/adapters/workspace/write-file.ts
 async function writeFileAtomically(path5, content, options2) {
-  const folder = (0, import_node_path8.dirname)(path5);
+  const folder = (0, import_node_path10.dirname)(path5);
   await (0, import_promises2.mkdir)(folder, { recursive: true });
-  const temporary = (0, import_node_path8.join)(folder, `.${(0, import_node_path8.basename)(path5)}.${(0, import_node_crypto7.randomBytes)(6).toString("hex")}`);
+  const temporary = (0, import_node_path10.join)(folder, `.${(0, import_node_path10.basename)(path5)}.${(0, import_node_crypto8.randomBytes)(6).toString("hex")}`);
   await (0, import_promises2.writeFile)(temporary, content, { flag: "wx", mode: options2.mode ?? 420, flush: true });
   try {
     if (options2.replace) await (0, import_promises2.rename)(temporary, path5);
@@ -39990,13 +40138,13 @@ async function writeFileAtomically(path5, content, options2) {
     await (0, import_promises2.unlink)(temporary).catch(() => void 0);
   }
 }
-var import_node_crypto7, import_promises2, import_node_path8;
+var import_node_crypto8, import_promises2, import_node_path10;
 var init_write_file = __esm({
   "src/adapters/workspace/write-file.ts"() {
     "use strict";
-    import_node_crypto7 = __toESM(require_node_crypto(), 1);
+    import_node_crypto8 = __toESM(require_node_crypto(), 1);
     import_promises2 = __toESM(require_promises2(), 1);
-    import_node_path8 = __toESM(require_node_path(), 1);
+    import_node_path10 = __toESM(require_node_path(), 1);
     init_errors();
   }
 });
@@ -40115,7 +40263,7 @@ var init_setup_pages = __esm({
 async function runSetup(options2) {
   const webhookUrl = checkWebhookUrl(options2.webhookUrl);
   const previousEnvText = await readEnvFile(options2.envPath);
-  const state = (0, import_node_crypto8.randomBytes)(32).toString("base64url");
+  const state = (0, import_node_crypto9.randomBytes)(32).toString("base64url");
   const server = (0, import_node_http3.createServer)();
   try {
     await (0, import_node_events2.once)(server.listen(options2.port ?? 0, "127.0.0.1"), "listening");
@@ -40178,7 +40326,7 @@ async function finish({ apiUrl, previousEnvText, envPath, say, signal }, code2) 
   const log2 = { warn: say };
   const created = await convertManifest({ apiUrl, log: log2 }, code2, { signal });
   const { appId, slug, url: url3, privateKey, webhookSecret = "" } = created;
-  const secret3 = Buffer.byteLength(webhookSecret) >= 32 ? webhookSecret : (0, import_node_crypto8.randomBytes)(32).toString("hex");
+  const secret3 = Buffer.byteLength(webhookSecret) >= 32 ? webhookSecret : (0, import_node_crypto9.randomBytes)(32).toString("hex");
   const values = {
     APP_ID: String(appId),
     PRIVATE_KEY: Buffer.from(privateKey).toString("base64"),
@@ -40224,7 +40372,7 @@ function isOurHost({ headers }, port) {
 }
 function isSame(given, wanted) {
   const [left, right] = [Buffer.from(given), Buffer.from(wanted)];
-  return left.length === right.length && (0, import_node_crypto8.timingSafeEqual)(left, right);
+  return left.length === right.length && (0, import_node_crypto9.timingSafeEqual)(left, right);
 }
 function send2(response, { status, html }) {
   response.writeHead(status, {
@@ -40236,11 +40384,11 @@ function send2(response, { status, html }) {
   });
   response.end(html);
 }
-var import_node_crypto8, import_node_events2, import_promises3, import_node_http3;
+var import_node_crypto9, import_node_events2, import_promises3, import_node_http3;
 var init_run_setup = __esm({
   "src/bot/setup/run-setup.ts"() {
     "use strict";
-    import_node_crypto8 = __toESM(require_node_crypto(), 1);
+    import_node_crypto9 = __toESM(require_node_crypto(), 1);
     import_node_events2 = __toESM(require_node_events(), 1);
     import_promises3 = __toESM(require_promises2(), 1);
     import_node_http3 = __toESM(require_node_http(), 1);
@@ -40269,7 +40417,7 @@ async function runSetupCommand(call) {
     webhookUrl: url3,
     organization,
     name: name3,
-    envPath: (0, import_node_path9.resolve)(directory, envFile),
+    envPath: (0, import_node_path11.resolve)(directory, envFile),
     port: readPort(port ?? "0"),
     say,
     signal
@@ -40296,11 +40444,11 @@ function invalid3(reason) {
     hint: "Run talos-chatops-bot setup --help."
   });
 }
-var import_node_path9, import_node_util6, setupUsage;
+var import_node_path11, import_node_util6, setupUsage;
 var init_setup_command = __esm({
   "src/bot/setup/setup-command.ts"() {
     "use strict";
-    import_node_path9 = __toESM(require_node_path(), 1);
+    import_node_path11 = __toESM(require_node_path(), 1);
     import_node_util6 = __toESM(require_node_util(), 1);
     init_errors();
     init_run_setup();
@@ -40787,9 +40935,9 @@ function requireCompatibleFlags(command, given, fields) {
     if (given.some((other) => other.spec.name === spec.excludes)) {
       throw new ParseError("flag_conflict", `--${spec.name} and --${spec.excludes} can't be used together`, name3);
     }
-    const condition = command.flags.find((flag) => flag.name === spec.onlyWith?.flag);
-    if (condition && fields[condition.field] !== spec.onlyWith?.value) {
-      const needed = `--${condition.name} ${spec.onlyWith?.value}`;
+    const condition2 = command.flags.find((flag) => flag.name === spec.onlyWith?.flag);
+    if (condition2 && fields[condition2.field] !== spec.onlyWith?.value) {
+      const needed = `--${condition2.name} ${spec.onlyWith?.value}`;
       throw new ParseError("flag_conflict", `--${spec.name} is only for ${needed}`, name3, { hint: `Add ${needed}.` });
     }
   }
@@ -43272,6 +43420,15 @@ function placeholder2(hidden2 = "", kind = "secret") {
 function asOld(text4) {
   return text4.replace(/<(secret|certificate)>/g, "<old $1>");
 }
+var unknownValue = /ref\+unknown:\/\/([\w./-]+)\+/g;
+var encryptedValue = /ref\+sops:\/\/([\w./%-]+)\?version=([\da-f]{8})#\/([\w./%-]+)\+/g;
+function showUnknown(text4) {
+  return text4.replace(unknownValue, "<unknown $1>").replace(encryptedValue, "<encrypted $3 in $1, version $2>");
+}
+function blankUnknown(text4) {
+  const blank = (reference3) => "x".repeat(reference3.length);
+  return text4.replace(unknownValue, blank).replace(encryptedValue, blank);
+}
 function showPieces(pieces, redact2) {
   const marked = pieces.map(
     ({ text: text4, reference: reference3 }, index) => reference3 === void 0 ? text4.replace(marks, "\uFFFD") : String.fromCodePoint(firstMark + index)
@@ -43436,13 +43593,14 @@ function isOrdinaryPart(part) {
 }
 
 // src/redaction/find-shapes.ts
+var shortestShape = "a://b@";
 function findShapes(text4, options2) {
-  if (text4.length < 8) return [];
+  if (text4.length < shortestShape.length) return [];
   const shapes = [...findPem(text4), ...findFormats(text4), ...findRandom(text4, options2)];
   shapes.sort((a, b) => a.start - b.start || b.end - a.end);
   let end2 = 0;
   return shapes.filter((shape) => {
-    if (shape.start < end2) return false;
+    if (shape.end <= end2) return false;
     end2 = shape.end;
     return true;
   });
@@ -43703,12 +43861,10 @@ var KnownSecrets = class {
   }
   /** Knows no value, and finds only what looks like a secret. */
   byShape = {
-    isPublic: this.isPublic,
     replace: (text4, context, more = []) => replaceRanges(text4, [...this.findShapes(text4, context), ...more])
   };
   /** For text that only a node has. A secret in it stays hidden, even if a pull request has guessed it. */
   forLive = {
-    isPublic: this.isPublic,
     replace: (text4, context, more = []) => this.byShape.replace(text4, context, [...this.find(text4, this.sources.trustedTexts), ...more])
   };
   replace(text4, context, more = []) {
@@ -43769,11 +43925,12 @@ function secretParts(value) {
   const password = userAndPassword.exec(value.trim())?.[1];
   const settings2 = [...value.replace(/[{,]/g, "\n").matchAll(assignment)].map(([, set3 = ""]) => set3);
   const named = settings2.filter((part) => !isOrdinary(part));
-  if (!value.includes("\n")) return password === void 0 ? named : [password, ...named];
+  const credentials = password === void 0 ? named : [password, ...named];
+  if (!value.includes("\n")) return credentials;
   const body = value.replace(/-----(BEGIN|END) [A-Z0-9 ]+-----/g, "");
   const lines = value.split("\n").map((line) => line.trim());
   const long = [body, ...lines].filter((part) => part.length >= 16 && !part.startsWith("-----") && !isOrdinary(part));
-  return [...long, ...named];
+  return [...long, ...credentials];
 }
 function shapesIn(value) {
   return findShapes(value, { context: "text", isPublic: () => false }).filter((shape) => shape.kind === "secret").map((shape) => value.slice(shape.start, shape.end));
@@ -43844,10 +44001,7 @@ function urlSecrets(text4) {
   return [...findCredentials(text4).flatMap((part) => isName(part) ? [] : [part.value]), ...password];
 }
 function redactUrl(text4, secrets2) {
-  const credentials = findCredentials(text4);
-  const shapes = credentials.length === 0 ? [] : findShapes(text4, { context: "setting", isPublic: secrets2.isPublic });
-  const random = shapes.map(({ start, end: end2 }) => ({ start, end: end2, value: text4.slice(start, end2) }));
-  return secrets2.replace(text4, "setting", [...credentials, ...random]);
+  return secrets2.replace(text4, "setting", findCredentials(blankUnknown(text4)));
 }
 function findCredentials(text4) {
   const match = url.exec(text4);
@@ -44052,6 +44206,59 @@ function isDistinctive2(part) {
 // src/redaction/redact-plan.ts
 init_errors();
 
+// src/redaction/classify-written.ts
+var unknownPlace = { class: void 0, key: "", path: "", field: void 0 };
+var secretPlace = { ...unknownPlace, class: "secret" };
+function isUnknown(place) {
+  const expectsValue = place.field !== void 0 && !["object", "list", "map"].includes(place.field.kind);
+  return !expectsValue && !isHidden(place) && place.class !== "opaque";
+}
+function placeOfMap(map3, place) {
+  const [apiVersion, kind] = ["apiVersion", "kind"].map((key) => scalarAt(map3, key)?.text);
+  if (place.field !== void 0 || !isUnknown(place)) return place;
+  if (scalarAt(map3, "version")?.text === "v1alpha1" && map3.entries.has("machine") && kind === void 0)
+    return documentPlace({});
+  if (apiVersion === void 0 || kind === void 0) return place;
+  const start = documentPlace({ apiVersion, kind });
+  if (start.field !== void 0) return start;
+  return kind === "Secret" ? secretPlace : unknownPlace;
+}
+var aliases = /* @__PURE__ */ new Map([
+  ["machine", "/machine"],
+  ["cluster", "/cluster"],
+  ["extraKernelArgs", "/machine/install/extraKernelArgs"],
+  ["endpoint", "/cluster/controlPlane/endpoint"],
+  ["clusterEndpoint", "/cluster/controlPlane/endpoint"],
+  ["match", "/machine/install/disk"],
+  ["installDisk", "/machine/install/disk"],
+  ["installDiskSelector", "/machine/install/diskSelector"],
+  ["talosImageURL", "/machine/install/image"],
+  ["schematicId", "/machine/install/image"],
+  ["networkInterfaces", "/machine/network/interfaces"],
+  ["kernelModules", "/machine/kernel/modules"],
+  ["machineFiles", "/machine/files"],
+  ["nodeAnnotations", "/machine/nodeAnnotations"],
+  ["nodeLabels", "/machine/nodeLabels"],
+  ["nodeTaints", "/machine/nodeTaints"]
+]);
+function placeInFile(place, step) {
+  if (typeof step === "number") return placeBelow(place, step);
+  const key = step.replace(/ \(\d+\)$/, "");
+  const mayStartConfig = place.field === void 0 && isUnknown(place);
+  const pointer2 = mayStartConfig ? aliases.get(key) ?? /^[a-z]+ (\/.*)/s.exec(key)?.[1] : void 0;
+  if (pointer2 === void 0) return placeOfKey(place, key);
+  const steps2 = pointer2.split("/").slice(1);
+  return steps2.reduce(
+    (above, name3) => above.field?.kind === "list" ? placeBelow(above, 0) : placeOfKey(above, name3),
+    documentPlace({})
+  );
+}
+function placeOfKey(place, key) {
+  const below = placeBelow(place.field?.kind === "list" ? { ...place, field: void 0 } : place, key);
+  const isUnchecked = below.field === void 0 || below.class === "opaque";
+  return isUnchecked && namesSecret(key) ? secretPlace : below;
+}
+
 // src/redaction/redact-live.ts
 function redactLive(live, desired, place, secrets2) {
   const { sources: sources2 } = secrets2;
@@ -44060,7 +44267,8 @@ function redactLive(live, desired, place, secrets2) {
   if (place.class === "file") return redactFile(text4, desired, place, secrets2);
   const hidden2 = asOld(placeholder2("", placeholderKind(place)));
   if (sources2.hasReferenceAt(place) || desired?.value instanceof Secret) return hidden2;
-  const mayBePrivate = secrets2.isPublished && !isHidden(place) && !isPlainSetting(live, desired);
+  const isHiddenAnyway = isHidden(place) && !isAlwaysShown(live, place);
+  const mayBePrivate = secrets2.isPublished && !isHiddenAnyway && !isPlainSetting(live, desired);
   if (mayBePrivate) return "<not in Git>";
   const shown3 = redactUnknown(live, place, secrets2);
   return secrets2.hasProposed(shown3) ? hidden2 : asOld(shown3);
@@ -44145,8 +44353,9 @@ function redactPair(live, desired, place, secrets2) {
   const looksUnchanged = other !== void 0 && canonicalText(shown3) === canonicalText(other);
   return looksUnchanged ? toScalar2(live, `<old> ${shown3.text}`) : shown3;
 }
-function toScalar2(node3, shown3) {
+function toScalar2(node3, redacted) {
   const { value, text: text4, quoted } = node3;
+  const shown3 = showUnknown(redacted);
   const isUnredacted = !(value instanceof Secret) && shown3 === scalarText(node3);
   if (isUnredacted) return { kind: "scalar", value, text: text4, quoted };
   return { kind: "scalar", value: shown3, text: shown3, quoted: false };
@@ -44165,6 +44374,86 @@ function redactKey(key, secrets2) {
 }
 function redactLiveKey(key, secrets2) {
   return secrets2.forLive.replace(key, "setting");
+}
+
+// src/redaction/redact-file.ts
+function redactFileDocuments(file, secrets2) {
+  const root = file.isSecret ? secretPlace : unknownPlace;
+  const showValue = (node3, place) => redactValue(node3, place, secrets2);
+  const showStatement = ({ text: text4 }) => redactStatement(text4, file.isSecret, secrets2);
+  return [
+    ...file.documents.map((document) => redactDocument(document, root, showValue, secrets2)),
+    ...file.logic ? [redactDocument(file.logic, root, showStatement, secrets2)] : []
+  ];
+}
+function redactDocument(document, root, show, secrets2) {
+  const replaced = new Set(document.changes.flatMap(({ live: live2 }) => live2 ? scalarsOf(live2) : []));
+  const label = (node3, shown3) => {
+    if (!replaced.has(node3) || shown3 === scalarText(node3)) return shown3;
+    return asOld(shown3) === shown3 ? `<old> ${shown3}` : asOld(shown3);
+  };
+  const strayKeys = /* @__PURE__ */ new Set();
+  const showKey = (key) => redactKey(strayKeys.has(key) ? "(key without a value)" : key, secrets2);
+  const redact2 = (node3, place) => {
+    if (node3.kind === "scalar") return toScalar2(node3, label(node3, show(node3, place)));
+    if (node3.kind === "list")
+      return { kind: "list", items: node3.items.map((item) => redact2(item, placeInFile(place, 0))) };
+    const own2 = placeOfMap(node3, place);
+    for (const [key, value] of node3.entries) if (isStrayText(key, value, own2)) strayKeys.add(key);
+    return toMap(node3, (key, value) => [showKey(key), redact2(value, placeInFile(own2, key))]);
+  };
+  const redactRoot = (tree) => tree && redact2(tree, root);
+  const [desired, live] = [redactRoot(document.desired), redactRoot(document.live)];
+  const idPart = (key) => {
+    const written = document.id[key];
+    return written === void 0 ? void 0 : secrets2.text(scalarAt(desired ?? live, key)?.text ?? written);
+  };
+  const changes = document.changes.map(({ kind, path: path5, origin: origin2 }) => ({
+    kind,
+    path: path5.map((step) => typeof step === "number" ? step : showKey(step)),
+    origin: origin2 && { file: secrets2.text(origin2.file), line: origin2.line }
+  }));
+  return { id: { kind: idPart("kind"), name: idPart("name") }, kind: document.kind, desired, live, changes };
+}
+function isStrayText(key, value, parent) {
+  const isOperation = /^remove \//.test(key);
+  if (value.kind !== "scalar" || value.value !== null || isOperation) return false;
+  const isInKnownPlace = parent.field !== void 0 || !isUnknown(parent);
+  return /[:=]/.test(key) || isInKnownPlace && placeInFile(parent, key).field === void 0;
+}
+function redactValue(node3, place, secrets2) {
+  if (node3.text.includes("ENC[")) return placeholder2();
+  if (!isUnknown(place)) return redactWritten(node3, computesWithSecret(node3.text) ? secretPlace : place, secrets2);
+  const isShown2 = namingKey.test(place.key) ? /^[^\s@=]{1,100}$/.test(node3.text) : isPlain(node3.text);
+  if (isShown2 || isVariable(node3.text)) return secrets2.byShape.replace(node3.text, "setting");
+  return redactWritten(node3, secretPlace, secrets2);
+}
+function computesWithSecret(text4) {
+  const expressions = text4.match(/(\{\{|[$#]\{)[^{}]*/g) ?? [];
+  return expressions.some((found) => /["'`]|\w:?[-=]/.test(found) && (found.match(/\w+/g) ?? []).some(namesSecret));
+}
+var namingKey = /^(apiVersion|kind|name|namespace|type|host(name)?|role|clusterName|interface|driver|mode|arch|platform|\$patch)$/;
+var plainValues = [
+  /^v\d+\.\d+(\.\d+)?(-(alpha|beta|rc)\.\d+)?$/,
+  // extensions and images
+  /^(siderolabs|[a-z\d-]+(\.[a-z\d-]+)+)\/[a-z\d./_-]+(:v?\d[\w.-]*)?$/,
+  /^@?[\w./-]+\.(ya?ml|json)(\.\w+)?$/
+];
+function isPlain(text4) {
+  return text4.length <= 200 && (isOrdinaryPart(text4) || plainValues.some((pattern) => pattern.test(text4)));
+}
+function isVariable(text4) {
+  return /^(\{\{-? *[.$]?[A-Za-z_][\w.]* *-?\}\}|\$\{[A-Za-z_][\w.]*\}|#\{ *[A-Za-z_][\w.]* *\}#)$/.test(text4);
+}
+var condition = /^(\{\{|\{%|#%|%\{)[-+~]? *(if|elif|else|include|template)\b[^{]*$/;
+var literal2 = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`|["'`].*|(?<=\$\{\w+:?[-=+?])[^}]+|\b\d{4,}\b/g;
+function redactStatement(text4, isSecret, { byShape }) {
+  const mayHoldSecret = isSecret || (text4.match(/\w+/g) ?? []).some(namesSecret);
+  const isShown2 = (found) => !mayHoldSecret && (condition.test(text4) || isPlain(found.replace(/^["'`]|["'`]$/g, "")));
+  return byShape.replace(
+    text4.replace(literal2, (found) => isShown2(found) ? found : placeholder2()),
+    "setting"
+  );
 }
 
 // src/redaction/warn-of-hidden.ts
@@ -44204,10 +44493,22 @@ function redactPlan(plan3, secrets2) {
     command: text4(plan3.command),
     mode: plan3.mode,
     nodes: plan3.nodes.map(redact2),
+    files: plan3.files?.map((file) => redactFile2(file, secrets2)),
     digest: plan3.digest.value,
     digestParts: plan3.digest.parts,
     notes: plan3.notes.map((note) => redactNote(note, text4))
   };
+}
+function redactFile2(file, secrets2) {
+  const { text: text4 } = secrets2;
+  const { kind, content, lines } = file;
+  const notes = file.notes.map((note) => redactNote(note, text4));
+  const facts = { path: text4(file.path), oldPath: redactData(file.oldPath, text4), kind, lines, notes };
+  try {
+    return { ...facts, content, documents: redactFileDocuments(file, secrets2) };
+  } catch {
+    return { ...facts, content: "lines", documents: [] };
+  }
 }
 var documentsOf = (node3) => node3.kind === "changed" ? node3.documents : [];
 function countChanges(node3, text4) {
@@ -44246,11 +44547,12 @@ function redactNode2(node3, secrets2) {
     kind: "changed",
     ...base2,
     ...image3,
-    documents: node3.documents.map((document) => redactDocument(document, secrets2)),
+    documents: node3.documents.map((document) => redactDocument2(document, secrets2)),
+    presence: node3.presence,
     reboot: { kind: node3.reboot.kind, paths: paths2 }
   };
 }
-function redactDocument(document, secrets2) {
+function redactDocument2(document, secrets2) {
   const { kind, changes } = document;
   const desired = document.desired && redactTree(document.desired, document.id, secrets2);
   const live = document.live && redactLiveTree(document.live, document, secrets2);
@@ -44258,7 +44560,7 @@ function redactDocument(document, secrets2) {
   const id5 = name3 === void 0 ? document.id : { ...document.id, name: name3 };
   const redact2 = (value) => redactData(value, secrets2.text);
   return {
-    id: { apiVersion: redact2(id5.apiVersion), kind: redact2(id5.kind), name: redact2(id5.name) },
+    id: { apiVersion: redact2(id5.apiVersion), kind: redact2(id5.kind), name: redact2(id5.name && showUnknown(id5.name)) },
     kind,
     desired,
     live,
@@ -44293,7 +44595,7 @@ function redactError(error, text4) {
 }
 function redactMessage({ message, hint, location }, text4) {
   return {
-    message: text4(message),
+    message: showUnknown(text4(message)),
     hint: redactData(hint, text4),
     location: location && redactLocation(location, text4)
   };
@@ -44344,36 +44646,252 @@ init_toad_cache();
 
 // src/adapters/github/repository-files.ts
 init_errors();
+
+// src/adapters/github/list-tree.ts
+init_errors();
 init_connect_github();
 init_github_error();
-var defaultLimits = { maxBytes: 1024 * 1024, maxFiles: 2e3 };
-var blobs = /* @__PURE__ */ new WeakMap();
-function openRepositoryFiles(github, revision, limits2 = defaultLimits) {
-  const texts2 = blobs.get(github) ?? /* @__PURE__ */ new Map();
-  blobs.set(github, texts2);
-  const requested = /* @__PURE__ */ new Set();
-  let tree;
-  const entries2 = (signal) => {
-    tree ??= listTree(github, revision, signal);
-    tree.catch(() => tree = void 0);
-    return tree;
+var listings = /* @__PURE__ */ new WeakMap();
+var maxFolders = 500;
+function openTree(github, revision) {
+  const known2 = /* @__PURE__ */ new Map();
+  const unlisted = /* @__PURE__ */ new Map([["", revision]]);
+  let listedFolders = 0;
+  const listFolder = async (folder, sha3, options2) => {
+    const { entries: entries2, isDeep } = await listOnce(github, sha3, options2);
+    if (!unlisted.delete(folder)) return;
+    listedFolders += 1;
+    for (const entry of entries2) {
+      const path5 = `${folder}${entry.path}`;
+      known2.set(path5, { ...entry, path: path5 });
+      if (!isDeep && entry.kind === "directory") unlisted.set(`${path5}/`, entry.sha);
+    }
   };
+  const listAll = async (isNeeded, options2) => {
+    const needed = [...unlisted].filter(([folder]) => isNeeded(folder));
+    if (needed.length === 0) return;
+    if (listedFolders + needed.length > maxFolders) throw tooManyFolders();
+    await Promise.all(needed.map(([folder, sha3]) => listFolder(folder, sha3, options2)));
+    await listAll(isNeeded, options2);
+  };
+  return {
+    async find(path5, options2) {
+      await listAll((folder) => path5.startsWith(folder), options2);
+      return known2.get(path5);
+    },
+    async below(directory, options2) {
+      const prefix3 = directory === "" ? "" : `${directory}/`;
+      await listAll((folder) => prefix3.startsWith(folder) || folder.startsWith(prefix3), options2);
+      return [...known2.values()].filter(({ path: path5 }) => path5.startsWith(prefix3)).sort((a, b) => a.path < b.path ? -1 : 1);
+    },
+    known: () => [...known2.values()]
+  };
+}
+function listOnce(github, sha3, options2) {
+  const cache = listings.get(github) ?? /* @__PURE__ */ new Map();
+  listings.set(github, cache);
+  const listing = cache.get(sha3) ?? list2(github, sha3, options2);
+  cache.set(sha3, listing);
+  listing.catch(() => cache.delete(sha3));
+  return listing;
+}
+async function list2(github, sha3, options2) {
+  const { rest, repo } = await openApi(github, options2);
+  const read = async (recursive) => {
+    const call = rest.git.getTree({ ...repo, tree_sha: sha3, recursive });
+    return (await awaitApi(call, `list the files of ${sha3.slice(0, 12)}`, "contents: read")).data;
+  };
+  const deep = await read("1");
+  const { tree } = deep.truncated ? await read(void 0) : deep;
+  const entries2 = tree.map(({ path: path5, mode, sha: sha4, size = 0 }) => ({ path: path5, kind: entryKind(mode), sha: sha4, bytes: size }));
+  return { entries: entries2, isDeep: !deep.truncated };
+}
+function entryKind(mode) {
+  if (mode === "040000") return "directory";
+  if (mode === "120000") return "symlink";
+  return mode === "160000" ? "submodule" : "file";
+}
+function tooManyFolders() {
+  return new UserError("Cannot list the files: the repository has too many folders", {
+    code: "config_invalid",
+    hint: "Narrow the paths in the settings to the folders with the cluster's config."
+  });
+}
+
+// src/adapters/github/read-blobs.ts
+init_errors();
+
+// src/adapters/github/choose-batch.ts
+var import_node_path = __toESM(require_node_path(), 1);
+
+// src/shared/likely-files.ts
+var likely = [
+  /talos|talconfig|talenv|clusterenv|talsecret|topf|tuppr|system-upgrade/i,
+  /machine-?config|control-?plane|schematic|(^|\/)(nodes?|workers?|patches)\//i,
+  /just|taskfile|makefile|mise/i,
+  // Whatever is near the root.
+  /^[^/]+(\/[^/]+)?$/
+];
+function isLikelyFile(path5) {
+  return likely.some((pattern) => pattern.test(path5));
+}
+
+// src/adapters/github/choose-batch.ts
+var maxBatchBytes = 4 * 1024 * 1024;
+var maxTextBytes = 512e3;
+var noConfig = /\.(png|jpe?g|gif|svg|webp|ico|pdf|mp4|woff2?|ttf|zip|t?gz|xz|zst|iso|bin)$/i;
+function chooseBatch(file, candidates) {
+  const { waiting, size } = candidates;
+  const batch = /* @__PURE__ */ new Map();
+  let bytes = 0;
+  for (const entry of [file, ...waiting, ...rankAround(file, candidates)]) {
+    if (batch.size === size) break;
+    if (batch.has(entry.sha) || bytes + entry.bytes > maxBatchBytes) continue;
+    batch.set(entry.sha, entry);
+    bytes += entry.bytes;
+  }
+  return [...batch.values()];
+}
+function rankAround(file, { others, fillsUp }) {
+  const texts2 = others.filter(
+    ({ kind, path: path5, bytes }) => kind === "file" && bytes <= maxTextBytes && !noConfig.test(path5)
+  );
+  const folder = import_node_path.posix.dirname(file.path);
+  const ranked = texts2.map((entry) => ({
+    entry,
+    sibling: Number(import_node_path.posix.dirname(entry.path) === folder),
+    likely: Number(isLikelyFile(entry.path)),
+    shared: countSharedFolders(entry.path, folder),
+    depth: entry.path.split("/").length
+  }));
+  return ranked.filter(({ likely: likely2, shared }) => likely2 + shared > 0 || fillsUp).sort((a, b) => b.sibling - a.sibling || b.likely - a.likely || b.shared - a.shared || a.depth - b.depth).map(({ entry }) => entry);
+}
+function countSharedFolders(path5, folder) {
+  const names2 = folder.split("/");
+  return path5.split("/").findIndex((name3, index) => name3 !== names2[index]);
+}
+
+// src/adapters/github/read-blobs.ts
+init_connect_github();
+init_github_error();
+
+// src/shared/blob-id.ts
+var import_node_crypto2 = __toESM(require_node_crypto(), 1);
+function blobId(text4) {
+  return (0, import_node_crypto2.createHash)("sha1").update(`blob ${Buffer.byteLength(text4)}\0${text4}`).digest("hex");
+}
+
+// src/adapters/github/query-repository.ts
+init_connect_github();
+async function queryRepository(github, fields, options2) {
+  const { repo } = await openApi(github, options2);
+  const query = `query ($owner: String!, $repo: String!) { repository(owner: $owner, name: $repo) { ${fields.join(" ")} } }`;
+  try {
+    return (await github.query?.(query, repo))?.repository ?? void 0;
+  } catch {
+    options2.signal?.throwIfAborted();
+    return void 0;
+  }
+}
+function exactText(blob, id5 = blob?.oid) {
+  const text4 = blob?.text;
+  return typeof text4 === "string" && blobId(text4) === id5 ? text4.replace(/^\uFEFF/, "") : void 0;
+}
+
+// src/adapters/github/read-blobs.ts
+var connections = /* @__PURE__ */ new WeakMap();
+var batchSizes = [500, 100];
+var maxAheadBytes = 32 * 1024 * 1024;
+function readBlob(github, file, tree, options2) {
+  const blobs = blobsOf(github);
+  const read = async () => await readInBulk(github, file, tree, options2) ?? readAlone(github, file, options2);
+  const text4 = blobs.texts.get(file.sha) ?? read();
+  blobs.texts.set(file.sha, text4);
+  text4.catch((error) => isAboutContent(error) || blobs.texts.delete(file.sha));
+  return text4;
+}
+var isAboutContent = (error) => error instanceof UserError && error.code === "config_invalid";
+function blobsOf(github) {
+  const blobs = connections.get(github) ?? {
+    texts: /* @__PURE__ */ new Map(),
+    fetched: /* @__PURE__ */ new Map(),
+    waiting: /* @__PURE__ */ new Set(),
+    turn: Promise.resolve(),
+    fetchedBytes: 0,
+    failures: 0
+  };
+  connections.set(github, blobs);
+  return blobs;
+}
+async function readInBulk(github, file, tree, options2) {
+  const blobs = blobsOf(github);
+  if (github.query === void 0) return void 0;
+  if (!blobs.fetched.has(file.sha)) {
+    blobs.waiting.add(file);
+    const done = blobs.turn.then(() => fetchWith(github, file, tree, options2));
+    blobs.turn = done.catch(() => void 0);
+    await done.finally(() => blobs.waiting.delete(file));
+  }
+  return blobs.fetched.get(file.sha);
+}
+async function fetchWith(github, file, tree, options2) {
+  const blobs = blobsOf(github);
+  const size = batchSizes[blobs.failures];
+  if (size === void 0 || blobs.fetched.has(file.sha)) return;
+  const isNew = ({ sha: sha3 }) => !blobs.fetched.has(sha3);
+  const others = blobs.fetchedBytes < maxAheadBytes ? tree.known().filter(isNew) : [];
+  const waiting = [...blobs.waiting].filter(isNew);
+  const batch = chooseBatch(file, { waiting, others, size, fillsUp: blobs.fetched.size === 0 });
+  const fields = batch.map(({ sha: sha3 }, index) => `f${index}: object(oid: "${sha3}") { ... on Blob { text } }`);
+  const answer3 = await queryRepository(github, fields, options2);
+  if (answer3 === void 0) {
+    blobs.failures += 1;
+    return fetchWith(github, file, tree, options2);
+  }
+  for (const [index, { sha: sha3, bytes }] of batch.entries()) {
+    blobs.fetched.set(sha3, exactText(answer3[`f${index}`], sha3));
+    blobs.fetchedBytes += bytes;
+  }
+}
+async function readAlone(github, { path: path5, sha: sha3 }, options2) {
+  const { rest, repo } = await openApi(github, options2);
+  const { data } = await awaitApi(rest.git.getBlob({ ...repo, file_sha: sha3 }), `read ${path5}`, "contents: read");
+  try {
+    return new TextDecoder("utf-8", { fatal: true }).decode(Buffer.from(data.content, "base64"));
+  } catch (cause) {
+    throw new UserError(`Cannot read ${path5}: it is not UTF-8 text`, {
+      code: "config_invalid",
+      location: { file: path5 },
+      cause
+    });
+  }
+}
+
+// src/adapters/github/repository-files.ts
+var defaultLimits = { maxBytes: 1024 * 1024, maxFiles: 1e4 };
+var maxLargeFiles = 256;
+function openRepositoryFiles(github, revision, limits2 = defaultLimits) {
+  const tree = openTree(github, revision);
+  const requested = /* @__PURE__ */ new Set();
+  let requestedBytes = 0;
   return {
     revision,
     async read(path5, { signal } = {}) {
-      const entry = await (await entries2(signal)).find(path5);
+      const entry = await tree.find(path5, { signal });
       if (entry === void 0 || entry.kind === "directory") return void 0;
       refuseOddFile(path5, entry, limits2);
+      if (!requested.has(entry.sha)) requestedBytes += entry.bytes;
       requested.add(entry.sha);
-      if (requested.size > limits2.maxFiles) throw tooMany(limits2);
-      const text4 = texts2.get(entry.sha) ?? readBlob(github, path5, entry.sha, signal);
-      texts2.set(entry.sha, text4);
-      text4.catch(() => texts2.delete(entry.sha));
-      return text4;
+      refuseTooMuch(requested.size, requestedBytes, limits2);
+      return readBlob(github, entry, tree, { signal });
     },
     async list(directory, { signal, links } = {}) {
-      const files = await (await entries2(signal)).below(directory);
+      const files = await tree.below(directory, { signal });
       return files.filter(({ kind }) => kind === "file" || links && kind !== "directory").map(({ kind, path: path5 }) => kind === "file" ? path5 : `${path5}/`);
+    },
+    async ids({ signal } = {}) {
+      const all = await tree.below("", { signal });
+      return new Map(all.filter(({ kind }) => kind !== "directory").map(({ path: path5, sha: sha3 }) => [path5, sha3]));
     }
   };
 }
@@ -44393,84 +44911,13 @@ function refuseOddFile(path5, entry, { maxBytes }) {
     });
   }
 }
-function tooMany({ maxFiles }) {
-  return new UserError(`Cannot read the repository: the settings use more than ${maxFiles} files`, {
+function refuseTooMuch(files, bytes, { maxFiles, maxBytes }) {
+  const maxTotal = maxBytes * maxLargeFiles;
+  if (files <= maxFiles && bytes <= maxTotal) return;
+  const limit2 = files > maxFiles ? `${maxFiles} files` : `${maxTotal} bytes`;
+  throw new UserError(`Cannot read the repository: the settings use more than ${limit2}`, {
     code: "config_invalid",
     hint: "Narrow the patterns in the settings."
-  });
-}
-async function readBlob(github, path5, sha3, signal) {
-  const { rest, repo } = await openApi(github, { signal });
-  const { data } = await awaitApi(rest.git.getBlob({ ...repo, file_sha: sha3 }), `read ${path5}`, "contents: read");
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(Buffer.from(data.content, "base64"));
-  } catch (cause) {
-    throw new UserError(`Cannot read ${path5}: it is not UTF-8 text`, {
-      code: "config_invalid",
-      location: { file: path5 },
-      cause
-    });
-  }
-}
-var maxFolders = 500;
-async function listTree(github, revision, signal) {
-  const whole = await readTree(github, revision, { recursive: true, signal });
-  return whole.truncated ? walkFolders(github, revision, signal) : indexEntries(whole.entries);
-}
-async function readTree(github, sha3, options2) {
-  const { rest, repo } = await openApi(github, options2);
-  const call = rest.git.getTree({ ...repo, tree_sha: sha3, recursive: options2.recursive ? "1" : void 0 });
-  const { data } = await awaitApi(call, `list the files of ${sha3.slice(0, 12)}`, "contents: read");
-  const entries2 = data.tree.map(({ path: path5, mode, sha: sha4, size = 0 }) => ({ path: path5, kind: entryKind(mode), sha: sha4, bytes: size }));
-  return { entries: entries2, truncated: data.truncated };
-}
-function entryKind(mode) {
-  if (mode === "040000") return "directory";
-  if (mode === "120000") return "symlink";
-  return mode === "160000" ? "submodule" : "file";
-}
-function indexEntries(entries2) {
-  const byPath = new Map(entries2.map((entry) => [entry.path, entry]));
-  const sorted = entries2.toSorted((a, b) => a.path < b.path ? -1 : 1);
-  return {
-    find: async (path5) => byPath.get(path5),
-    below: async (directory) => sorted.filter(({ path: path5 }) => directory === "" || path5.startsWith(`${directory}/`))
-  };
-}
-function walkFolders(github, revision, signal) {
-  const folders = /* @__PURE__ */ new Map();
-  const listFolder = (sha3, prefix3) => {
-    const listed = folders.get(prefix3) ?? readFolder(github, sha3, prefix3, signal);
-    if (folders.size >= maxFolders) throw tooManyFolders(prefix3);
-    folders.set(prefix3, listed);
-    return listed;
-  };
-  const find = async (path5) => {
-    const slash = path5.lastIndexOf("/");
-    if (slash < 0) return (await listFolder(revision, "")).find((entry) => entry.path === path5);
-    const parentPath = path5.slice(0, slash);
-    const parent = await find(parentPath);
-    if (parent?.kind !== "directory") return void 0;
-    const siblings = await listFolder(parent.sha, parentPath);
-    return siblings.find((entry) => entry.path === path5);
-  };
-  const below = async (directory) => {
-    const folder = directory === "" ? void 0 : await find(directory);
-    if (directory !== "" && folder?.kind !== "directory") return [];
-    const entries2 = await listFolder(folder?.sha ?? revision, directory);
-    const deeper = entries2.filter(({ kind }) => kind === "directory").map(({ path: path5 }) => below(path5));
-    return [...entries2, ...(await Promise.all(deeper)).flat()].toSorted((a, b) => a.path < b.path ? -1 : 1);
-  };
-  return { find, below };
-}
-async function readFolder(github, sha3, prefix3, signal) {
-  const { entries: entries2 } = await readTree(github, sha3, { recursive: false, signal });
-  return entries2.map((entry) => ({ ...entry, path: prefix3 === "" ? entry.path : `${prefix3}/${entry.path}` }));
-}
-function tooManyFolders(folder) {
-  return new UserError(`Cannot list the files below ${folder}: the repository has too many folders`, {
-    code: "config_invalid",
-    hint: "Narrow the paths in the settings to the folders with the cluster's config."
   });
 }
 
@@ -44481,10 +44928,14 @@ init_errors();
 
 // src/cluster/discover-nodes.ts
 init_errors();
+
+// src/cluster/layouts.ts
+var hasNodeList = ({ topf, talhelper }) => (topf ?? talhelper) !== void 0;
+
+// src/cluster/discover-nodes.ts
 async function discoverNodes(config5, files, options2 = {}) {
-  if (config5.topf !== void 0) {
-    const { readTopfNodes: readTopfNodes2 } = await Promise.resolve().then(() => (init_read_topf_nodes(), read_topf_nodes_exports));
-    const nodes3 = await readTopfNodes2(config5.topf, files, options2);
+  if (hasNodeList(config5)) {
+    const nodes3 = await readListedNodes(config5, files, options2);
     if (nodes3 instanceof UserError) return { nodes: [], ambiguous: [], problem: nodes3 };
     return { nodes: nodes3, ambiguous: [] };
   }
@@ -44506,6 +44957,14 @@ async function discoverNodes(config5, files, options2 = {}) {
     nodes: [...found.values()].map(({ entry }) => entry).sort((a, b) => compareNames(a.name, b.name)),
     ambiguous: [...ambiguous2].map(([name3, paths2]) => ({ name: name3, paths: [...paths2] }))
   };
+}
+async function readListedNodes(config5, files, options2) {
+  if (config5.talhelper !== void 0) {
+    const { readTalhelperNodes: readTalhelperNodes2 } = await Promise.resolve().then(() => (init_read_talhelper_nodes(), read_talhelper_nodes_exports));
+    return readTalhelperNodes2(config5.talhelper, config5, files, options2);
+  }
+  const { readTopfNodes: readTopfNodes2 } = await Promise.resolve().then(() => (init_read_topf_nodes(), read_topf_nodes_exports));
+  return readTopfNodes2(config5.base, files, options2);
 }
 function fixedFolder(path5) {
   const fixed = path5.slice(0, path5.indexOf("{"));
@@ -44665,6 +45124,22 @@ function reachedRules(rules) {
   );
 }
 
+// src/cluster/neighbors.ts
+function withNeighbors(clusters) {
+  return clusters.map(({ neighborPaths: _, ...cluster3 }, index) => {
+    const others = clusters.toSpliced(index, 1);
+    return others.length === 0 ? cluster3 : { ...cluster3, neighborPaths: others.flatMap(configPaths) };
+  });
+}
+function configPaths({ config: config5, nodes: nodes3 }) {
+  const patches2 = [...config5.patches, ...nodes3.flatMap((node3) => node3.patches ?? [])];
+  const patterns = [config5.base, config5.schematic ?? [], ...patches2.map(({ path: path5 }) => path5)].flat();
+  const paths2 = patterns.flatMap(
+    (pattern) => nodes3.map(({ name: name3, fileName = name3 }) => pattern.replaceAll("{node}", fileName))
+  );
+  return [.../* @__PURE__ */ new Set([...patterns, ...paths2])];
+}
+
 // src/cluster/operation-settings.ts
 var seconds = (text4, fallback) => durationSeconds(text4 ?? "") ?? fallback;
 function toOperations(raw) {
@@ -44811,7 +45286,7 @@ async function readSettings(files, options2 = {}) {
   if (text4 === void 0) {
     throw new UserError(`Cannot find the settings: there is no ${path5}`, {
       code: "settings_missing",
-      hint: "Run talos-chatops init in the repository to create the file.",
+      hint: "Run talos-chatops init in the repository to create the file. diff --base main works without it.",
       location: { file: path5 }
     });
   }
@@ -44822,8 +45297,8 @@ async function readSettings(files, options2 = {}) {
     clusters.push(await completeCluster(source, name3, cluster3, files, options2));
   }
   if (clusters.length === 0) throw settingsError(source, { path: ["clusters"], message: "names no cluster" });
-  if (raw.bot === void 0) return { path: path5, clusters };
-  return { path: path5, clusters, bot: toBot(raw.bot) };
+  if (raw.bot === void 0) return { path: path5, clusters: withNeighbors(clusters) };
+  return { path: path5, clusters: withNeighbors(clusters), bot: toBot(raw.bot) };
 }
 function parse6(path5, text4) {
   if (text4.length > maxCharacters2) {
@@ -44885,8 +45360,14 @@ async function completeCluster(source, name3, raw, files, options2) {
     throw settingsError(source, { path: ["clusters", name3, "permissions", index], message, hint });
   }
   const { nodesFrom = files } = options2;
-  const nodes3 = raw.nodes === void 0 ? await findNodes(source, name3, config5, nodesFrom, options2) : listNodes(raw.nodes);
+  const nodes3 = raw.nodes === void 0 ? await findNodes(source, name3, config5, nodesFrom, options2) : listNodes(raw.nodes, source);
   if (nodes3.length === 0) throw settingsError(source, { path: ["clusters", name3, "nodes"], message: "names no node" });
+  const patched = nodes3.find(({ patches: patches2 }) => patches2 !== void 0);
+  const layout = layoutOf(raw.config);
+  if (patched !== void 0 && !isUsedBy(layout, "patches")) {
+    const path5 = ["clusters", name3, "nodes", patched.name, "patches"];
+    throw settingsError(source, { path: path5, message: `can't be used together with ${layout}`, atKey: true });
+  }
   let defaultBranchNodes = nodes3;
   if (raw.nodes === void 0 && nodesFrom !== files) {
     defaultBranchNodes = (await discoverNodes(config5, files, options2)).nodes;
@@ -44909,14 +45390,14 @@ async function completeCluster(source, name3, raw, files, options2) {
     windows: raw.windows ?? []
   };
 }
-var settingsWithTopf = ["topf", "secretsBundle", "variables", "todo"];
+var settingsWithNodeList = ["secretsBundle", "variables", "todo"];
 function toSources(source, path5, raw) {
-  const { patches = [], topf, generate: generate2, base: base2 = topf ?? generate2?.secretsBundle } = raw;
+  const { patches: patches2 = [], topf, talhelper, generate: generate2, base: base2 = topf ?? talhelper ?? generate2?.secretsBundle } = raw;
   if (base2 === void 0) {
     throw settingsError(source, {
       path: [...path5, "base"],
       message: "is missing",
-      hint: "Set base, topf or generate."
+      hint: "Set base, topf, talhelper or generate."
     });
   }
   const layout = layoutOf(raw);
@@ -44926,27 +45407,41 @@ function toSources(source, path5, raw) {
     throw settingsError(source, { path: [...path5, unused], message, atKey: true });
   }
   const roleNames = { controlplane: "controlplane", worker: "worker", ...raw.roleNames };
-  return { variables: {}, definitions: {}, ...raw, base: base2, roleNames, patches: patches.map(toLayer) };
+  return {
+    variables: {},
+    definitions: {},
+    ...raw,
+    base: base2,
+    roleNames,
+    patches: patches2.map((patch) => toLayer(patch, source))
+  };
 }
-function layoutOf({ topf, generate: generate2 }) {
+function layoutOf({ topf, talhelper, generate: generate2 }) {
   if (topf) return "topf";
+  if (talhelper) return "talhelper";
   return generate2 ? "generate" : "base";
 }
 function isUsedBy(layout, key) {
-  if (layout === "topf") return settingsWithTopf.includes(key);
+  if (key === "envFiles") return layout === "talhelper";
+  if (layout === "topf" || layout === "talhelper") return key === layout || settingsWithNodeList.includes(key);
   if (key === "base") return layout === "base";
   return key !== "secretsBundle";
 }
-function toLayer(path5) {
-  return path5.endsWith("?") ? { path: path5.slice(0, -1), optional: true } : { path: path5, optional: false };
+function toLayer(patch, source) {
+  if (typeof patch !== "string") return { path: source.path, optional: false, inline: patch.inline };
+  return patch.endsWith("?") ? { path: patch.slice(0, -1), optional: true } : { path: patch, optional: false };
 }
-function listNodes(raw) {
-  return Object.entries(raw).map(([name3, node3]) => ({ name: name3, variables: {}, ...node3 }));
+function listNodes(raw, source) {
+  return Object.entries(raw).map(([name3, node3]) => {
+    const { patches: patches2, ...settings2 } = node3 ?? {};
+    const entry = { name: name3, variables: {}, ...settings2 };
+    return patches2 === void 0 ? entry : { ...entry, patches: patches2.map((patch) => toLayer(patch, source)) };
+  });
 }
 async function findNodes(source, cluster3, config5, files, options2) {
   const place = ["clusters", cluster3, "config", "patches"];
   const patterns = config5.patches.map((patch) => patch.path).filter((path5) => path5.includes("{node}"));
-  if (patterns.length === 0 && config5.topf === void 0) {
+  if (patterns.length === 0 && !hasNodeList(config5)) {
     throw settingsError(source, {
       path: ["clusters", cluster3],
       message: "names no nodes",
@@ -45383,9 +45878,9 @@ var hidden = new RegExp("[\\p{Cf}\\u2028\\u2029\\u115f\\u1160\\u3164\\uffa0]|(?!
 function singleLine(text4) {
   return text4.replace(/\s+/g, " ").trim();
 }
-function cutText(text4, maxLength2) {
-  if (text4.length <= maxLength2) return text4;
-  return `${text4.slice(0, maxLength2).toWellFormed()} \u2026 (${text4.length - maxLength2} more characters)`;
+function cutText(text4, maxLength3) {
+  if (text4.length <= maxLength3) return text4;
+  return `${text4.slice(0, maxLength3).toWellFormed()} \u2026 (${text4.length - maxLength3} more characters)`;
 }
 function shortList(items, max, separator = ", ") {
   return items.slice(0, max).join(separator) + (items.length > max ? ` and ${items.length - max} more` : "");
@@ -45427,8 +45922,8 @@ function escapeLast(sign2) {
 function escapeHtml(text4) {
   return text4.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replace(/@(?=[\w-])|#(?=[0-9])/g, "$&\u2060");
 }
-function visibleLine(text4, maxLength2 = 500) {
-  return singleLine(visibleText(cutText(text4, maxLength2)));
+function visibleLine(text4, maxLength3 = 500) {
+  return singleLine(visibleText(cutText(text4, maxLength3)));
 }
 function htmlText(text4) {
   return escapeHtml(visibleLine(text4)).replaceAll('"', "&quot;");
@@ -45601,7 +46096,7 @@ ${lines.join("\n")}
 ${nodes3} ${labels} \`/talos help <command>\` describes one command.`;
 }
 function entryText(entry) {
-  const { aliases, args, description: description2, examples } = entry;
+  const { aliases: aliases2, args, description: description2, examples } = entry;
   const rows = [
     ...args.map((arg) => [codeSpan(argumentForm(arg)), escapeMarkdown(arg.description)]),
     ...flagsOf(entry).map((flag) => {
@@ -45611,7 +46106,7 @@ function entryText(entry) {
     }),
     ...entry.usesCommit ? [[codeSpan(commitForm), escapeMarkdown(commitDescription)]] : []
   ];
-  const also = aliases.length === 0 ? "" : ` Alias: ${aliases.map(codeSpan).join(", ")}.`;
+  const also = aliases2.length === 0 ? "" : ` Alias: ${aliases2.map(codeSpan).join(", ")}.`;
   const lines = examples.map(({ line, does }) => `- ${codeSpan(`${prefixOf(entry)} ${line}`)}: ${does}`);
   const label = entry.sources.includes("label") ? ` As a label: ${codeSpan(labelForm(entry))}.` : "";
   const usage = `${codeSpan(`${prefixOf(entry)} ${usageOf(entry)}`)}: ${entry.summary}.${also}${label}`;
@@ -45975,7 +46470,7 @@ function findTarget({ command: { plan: plan3, name: name3, cluster: cluster3 }, 
     if (waiting.length === 0) {
       return refusal("nothing_to_decide", `There is nothing to ${name3}: this commit has no pending plan`);
     }
-    return refusal("plan_changed", "No pending plan has this digest", `Choose a pending plan: ${list2(waiting)}.`);
+    return refusal("plan_changed", "No pending plan has this digest", `Choose a pending plan: ${list3(waiting)}.`);
   }
   if (second === void 0 || open.length === 0) return first;
   if (open.every(({ digest }) => digest === first.digest)) {
@@ -45986,9 +46481,9 @@ function findTarget({ command: { plan: plan3, name: name3, cluster: cluster3 }, 
     const hint = `Ask a requester to withdraw one with \`/talos reject ${shortDigest(first.digest)}\`.`;
     return refusal("approval_ambiguous", "Several requests have this plan", hint);
   }
-  return refusal("approval_ambiguous", "Several plans are pending", `Choose one: ${list2(open, name3)}.`);
+  return refusal("approval_ambiguous", "Several plans are pending", `Choose one: ${list3(open, name3)}.`);
 }
-function list2(waiting, name3) {
+function list3(waiting, name3) {
   return waiting.map(({ digest, request: request2 }) => {
     const short = shortDigest(digest);
     return `\`${name3 === void 0 ? short : `/talos ${name3} ${short}`}\` for ${request2.record.command}`;
@@ -47718,10 +48213,10 @@ var LinkifyIt = class {
   * @param list List of TLDs.
   * @param keepOld Merge with current list if `true` (`false` by default).
   */
-  tlds(list4, keepOld = false) {
-    list4 = Array.isArray(list4) ? list4 : [list4];
-    if (!keepOld) this.__opts__.tlds = list4;
-    else this.__opts__.tlds = this.__opts__.tlds.concat(list4);
+  tlds(list5, keepOld = false) {
+    list5 = Array.isArray(list5) ? list5 : [list5];
+    if (!keepOld) this.__opts__.tlds = list5;
+    else this.__opts__.tlds = this.__opts__.tlds.concat(list5);
     this.re.set({
       ...this.__opts__,
       schema_names: Object.keys(this.__schemas__)
@@ -48359,10 +48854,10 @@ var Ruler = class {
   *
   * Returns list of found rule names (if no exception happened).
   */
-  enable(list4, ignoreInvalid = false) {
-    if (!Array.isArray(list4)) list4 = [list4];
+  enable(list5, ignoreInvalid = false) {
+    if (!Array.isArray(list5)) list5 = [list5];
     const result = [];
-    list4.forEach((name3) => {
+    list5.forEach((name3) => {
       const idx = this.__find__(name3);
       if (idx < 0) {
         if (ignoreInvalid) return;
@@ -48380,12 +48875,12 @@ var Ruler = class {
   *
   * See also {@link Ruler.disable}, {@link Ruler.enable}.
   */
-  enableOnly(list4, ignoreInvalid = false) {
-    if (!Array.isArray(list4)) list4 = [list4];
+  enableOnly(list5, ignoreInvalid = false) {
+    if (!Array.isArray(list5)) list5 = [list5];
     this.__rules__.forEach((rule) => {
       rule.enabled = false;
     });
-    this.enable(list4, ignoreInvalid);
+    this.enable(list5, ignoreInvalid);
   }
   /**
   * Disable rules with given names. If any rule name not found - throw Error.
@@ -48395,10 +48890,10 @@ var Ruler = class {
   *
   * Returns list of found rule names (if no exception happened).
   */
-  disable(list4, ignoreInvalid = false) {
-    if (!Array.isArray(list4)) list4 = [list4];
+  disable(list5, ignoreInvalid = false) {
+    if (!Array.isArray(list5)) list5 = [list5];
     const result = [];
-    list4.forEach((name3) => {
+    list5.forEach((name3) => {
       const idx = this.__find__(name3);
       if (idx < 0) {
         if (ignoreInvalid) return;
@@ -49462,7 +49957,7 @@ function markTightParagraphs(state, idx) {
     i += 2;
   }
 }
-function list3(state, startLine, endLine, silent) {
+function list4(state, startLine, endLine, silent) {
   let max, pos, start, token2;
   let nextLine = startLine;
   let tight = true;
@@ -50005,7 +50500,7 @@ var _rules$1 = [
   ],
   [
     "list",
-    list3,
+    list4,
     [
       "paragraph",
       "reference",
@@ -51336,36 +51831,36 @@ var MarkdownIt = class {
   *   .disable('smartquotes')
   * ```
   */
-  enable(list4, ignoreInvalid = false) {
+  enable(list5, ignoreInvalid = false) {
     let result = [];
-    if (!Array.isArray(list4)) list4 = [list4];
+    if (!Array.isArray(list5)) list5 = [list5];
     [
       "core",
       "block",
       "inline"
     ].forEach((chain) => {
-      result = result.concat(this[chain].ruler.enable(list4, true));
+      result = result.concat(this[chain].ruler.enable(list5, true));
     });
-    result = result.concat(this.inline.ruler2.enable(list4, true));
-    const missed = list4.filter((name3) => result.indexOf(name3) < 0);
+    result = result.concat(this.inline.ruler2.enable(list5, true));
+    const missed = list5.filter((name3) => result.indexOf(name3) < 0);
     if (missed.length && !ignoreInvalid) throw new Error(`MarkdownIt. Failed to enable unknown rule(s): ${missed}`);
     return this;
   }
   /**
   * The same as {@link MarkdownIt.enable}, but turn specified rules off.
   */
-  disable(list4, ignoreInvalid = false) {
+  disable(list5, ignoreInvalid = false) {
     let result = [];
-    if (!Array.isArray(list4)) list4 = [list4];
+    if (!Array.isArray(list5)) list5 = [list5];
     [
       "core",
       "block",
       "inline"
     ].forEach((chain) => {
-      result = result.concat(this[chain].ruler.disable(list4, true));
+      result = result.concat(this[chain].ruler.disable(list5, true));
     });
-    result = result.concat(this.inline.ruler2.disable(list4, true));
-    const missed = list4.filter((name3) => result.indexOf(name3) < 0);
+    result = result.concat(this.inline.ruler2.disable(list5, true));
+    const missed = list5.filter((name3) => result.indexOf(name3) < 0);
     if (missed.length && !ignoreInvalid) throw new Error(`MarkdownIt. Failed to disable unknown rule(s): ${missed}`);
     return this;
   }
@@ -51657,26 +52152,26 @@ function footnote_plugin(md) {
     if (!state.env.footnotes.list) {
       return;
     }
-    const list4 = state.env.footnotes.list;
+    const list5 = state.env.footnotes.list;
     state.tokens.push(new state.Token("footnote_block_open", "", 1));
-    for (let i = 0, l = list4.length; i < l; i++) {
+    for (let i = 0, l = list5.length; i < l; i++) {
       const token_fo = new state.Token("footnote_open", "", 1);
-      token_fo.meta = { id: i, label: list4[i].label };
+      token_fo.meta = { id: i, label: list5[i].label };
       state.tokens.push(token_fo);
-      if (list4[i].tokens) {
+      if (list5[i].tokens) {
         tokens2 = [];
         const token_po = new state.Token("paragraph_open", "p", 1);
         token_po.block = true;
         tokens2.push(token_po);
         const token_i = new state.Token("inline", "", 0);
-        token_i.children = list4[i].tokens;
-        token_i.content = list4[i].content;
+        token_i.children = list5[i].tokens;
+        token_i.content = list5[i].content;
         tokens2.push(token_i);
         const token_pc = new state.Token("paragraph_close", "p", -1);
         token_pc.block = true;
         tokens2.push(token_pc);
-      } else if (list4[i].label) {
-        tokens2 = refTokens[`:${list4[i].label}`];
+      } else if (list5[i].label) {
+        tokens2 = refTokens[`:${list5[i].label}`];
       }
       if (tokens2) state.tokens = state.tokens.concat(tokens2);
       let lastParagraph;
@@ -51685,10 +52180,10 @@ function footnote_plugin(md) {
       } else {
         lastParagraph = null;
       }
-      const t = list4[i].count > 0 ? list4[i].count : 1;
+      const t = list5[i].count > 0 ? list5[i].count : 1;
       for (let j = 0; j < t; j++) {
         const token_a = new state.Token("footnote_anchor", "", 0);
-        token_a.meta = { id: i, subId: j, label: list4[i].label };
+        token_a.meta = { id: i, subId: j, label: list5[i].label };
         state.tokens.push(token_a);
       }
       if (lastParagraph) {
@@ -52282,12 +52777,12 @@ var numericDigits = /* @__PURE__ */ (() => {
   }
   return digits;
 })();
-function findLegacySlot(input, start, maxLength2) {
+function findLegacySlot(input, start, maxLength3) {
   let legacy = htmlLengthBits[pairIndex(input.charCodeAt(start), input.charCodeAt(start + 1))] >>> 16 & 31;
   while (legacy !== 0) {
     const top = 31 - Math.clz32(legacy);
     legacy ^= 1 << top;
-    if (top + 2 > maxLength2)
+    if (top + 2 > maxLength3)
       continue;
     const slot = findSlotHtml(input, start, top + 2);
     if (slot >= 0 && (htmlSlotValue[slot] & 2) !== 0) {
@@ -60519,7 +61014,7 @@ function screenEvent(event, { access, pull }, activity, now) {
   const mismatch = event.verify(pull, activity.comments);
   const earlier = countEarlierCommands(event, activity);
   if (mismatch === "forged" || earlier > limit.commands) return "silent";
-  if (earlier + event.lines.length > limit.commands) return tooMany2();
+  if (earlier + event.lines.length > limit.commands) return tooMany();
   if (access === "denied") return notAllowedAnything();
   if (mismatch !== void 0) return mismatch;
   const ageMs = now - Date.parse(event.requestedAt);
@@ -60535,7 +61030,7 @@ function countEarlierCommands(event, { comments, requests }) {
 function windowStart(requestedAt) {
   return Date.parse(requestedAt) - limit.minutes * 6e4;
 }
-function tooMany2() {
+function tooMany() {
   return new UserError(`Command not run: you sent more than ${limit.commands} commands in ${limit.minutes} minutes`, {
     code: "too_many_requests",
     hint: `Wait ${limit.minutes} minutes. Until then, your commands on this pull request get no reply.`
@@ -60767,7 +61262,7 @@ var planMarker = "<!-- plan -->";
 var collapsed = { open: `<details><summary>Plan</summary>
 
 ${planMarker}`, close: "\n\n</details>" };
-var maxLength = 65e3;
+var maxLength2 = 65e3;
 function replaceStatus(comment, status) {
   const text4 = comment.replaceAll("\r\n", "\n").trimEnd();
   const start = text4.indexOf(`
@@ -60779,7 +61274,7 @@ ${planMarker}
   const compose = (kept2) => `${status.trimEnd()}
 
 ${collapsed.open}${kept2}${collapsed.close}`;
-  return compose(compose(plan3).length <= maxLength ? plan3 : "\n\nToo long to keep. See this comment's edit history.");
+  return compose(compose(plan3).length <= maxLength2 ? plan3 : "\n\nToo long to keep. See this comment's edit history.");
 }
 function commandTitle({ command, cluster: cluster3 }) {
   return `${codeSpan(`/talos ${command}`)}${cluster3 ? ` on ${codeSpan(cluster3)}` : ""}`;
@@ -61990,8 +62485,8 @@ async function readText2(body) {
 }
 function parseAttempts(text4) {
   const exactIds = (key, value, context) => key === "id" && typeof value === "number" ? context?.source ?? String(value) : value;
-  const list4 = JSON.parse(text4, exactIds);
-  return (Array.isArray(list4) ? list4 : []).flatMap((entry) => {
+  const list5 = JSON.parse(text4, exactIds);
+  return (Array.isArray(list5) ? list5 : []).flatMap((entry) => {
     const { id: id5, guid: guid2, delivered_at, status_code, event, action } = entry ?? {};
     const at2 = Date.parse(String(delivered_at));
     if (typeof id5 !== "string" || typeof guid2 !== "string" || typeof event !== "string" || Number.isNaN(at2)) return [];
@@ -62139,7 +62634,7 @@ async function redeliverDue(app, missed, { redelivered }, { clock: clock2, log: 
 var import_pino3 = __toESM(require_pino(), 1);
 
 // node_modules/probot/lib/context.js
-var import_node_path = __toESM(require_node_path(), 1);
+var import_node_path3 = __toESM(require_node_path(), 1);
 var import_deepmerge = __toESM(require_cjs(), 1);
 var kOctokitRequestHookAdded = /* @__PURE__ */ Symbol("octokit request hook added");
 var Context = class {
@@ -62287,7 +62782,7 @@ var Context = class {
    */
   async config(fileName, defaultConfig, deepMergeOptions) {
     const params = this.repo({
-      path: import_node_path.default.posix.join(".github", fileName),
+      path: import_node_path3.default.posix.join(".github", fileName),
       defaults(configs) {
         const result = import_deepmerge.default.all([defaultConfig || {}, ...configs], deepMergeOptions);
         return result;
@@ -62302,8 +62797,8 @@ var Context = class {
 };
 
 // node_modules/@octokit/webhooks-methods/dist-node/index.js
-var import_node_crypto2 = __toESM(require_node_crypto(), 1);
 var import_node_crypto3 = __toESM(require_node_crypto(), 1);
+var import_node_crypto4 = __toESM(require_node_crypto(), 1);
 var import_node_buffer = __toESM(require_node_buffer(), 1);
 var VERSION11 = "6.0.0";
 async function sign(secret3, payload) {
@@ -62316,7 +62811,7 @@ async function sign(secret3, payload) {
     throw new TypeError("[@octokit/webhooks-methods] payload must be a string");
   }
   const algorithm = "sha256";
-  return `${algorithm}=${(0, import_node_crypto2.createHmac)(algorithm, secret3).update(payload).digest("hex")}`;
+  return `${algorithm}=${(0, import_node_crypto3.createHmac)(algorithm, secret3).update(payload).digest("hex")}`;
 }
 sign.VERSION = VERSION11;
 async function verify(secret3, eventPayload, signature) {
@@ -62335,7 +62830,7 @@ async function verify(secret3, eventPayload, signature) {
   if (signatureBuffer.length !== verificationBuffer.length) {
     return false;
   }
-  return (0, import_node_crypto3.timingSafeEqual)(signatureBuffer, verificationBuffer);
+  return (0, import_node_crypto4.timingSafeEqual)(signatureBuffer, verificationBuffer);
 }
 verify.VERSION = VERSION11;
 async function verifyWithFallback(secret3, payload, signature, additionalSecrets) {
@@ -63196,7 +63691,7 @@ var import_node_stream = __toESM(require_node_stream(), 1);
 var import_node_child_process = __toESM(require_node_child_process(), 1);
 var import_node_module = __toESM(require_node_module(), 1);
 var import_node_os = __toESM(require_node_os(), 1);
-var import_node_path2 = __toESM(require_node_path(), 1);
+var import_node_path4 = __toESM(require_node_path(), 1);
 var import_node_url = __toESM(require_node_url(), 1);
 function wrapExec(exec3) {
   return (cmd, options2) => new Promise((resolve3, reject) => {
@@ -63377,7 +63872,7 @@ async function installPackage(packages, opts) {
     );
   }
   const tempPath = getTempPath(tempPathResult);
-  const nodeModulesPath = (0, import_node_path2.resolve)(tempPath, "..");
+  const nodeModulesPath = (0, import_node_path4.resolve)(tempPath, "..");
   if (!nodeModulesPath.endsWith("node_modules")) {
     throw new Error(
       `Found NPX temporary path of '${tempPath}' but expected to be able to find a node_modules directory by looking in '..'.`
@@ -64132,7 +64627,7 @@ function getWebhooks(options2) {
 var import_node_http = __toESM(require_node_http(), 1);
 
 // node_modules/probot/lib/server/handlers/http-logger.js
-var import_node_crypto6 = __toESM(require_node_crypto(), 1);
+var import_node_crypto7 = __toESM(require_node_crypto(), 1);
 var import_pino_http = __toESM(require_logger(), 1);
 
 // node_modules/probot/lib/server/server.js
@@ -64354,20 +64849,20 @@ var import_node_querystring2 = __toESM(require_node_querystring(), 1);
 
 // node_modules/probot/lib/manifest-creation.js
 var import_node_fs4 = __toESM(require_node_fs(), 1);
-var import_node_path6 = __toESM(require_node_path(), 1);
+var import_node_path8 = __toESM(require_node_path(), 1);
 init_browser();
 
 // node_modules/probot/lib/helpers/load-package-json.js
 var import_node_fs = __toESM(require_node_fs(), 1);
-var import_node_path3 = __toESM(require_node_path(), 1);
+var import_node_path5 = __toESM(require_node_path(), 1);
 
 // node_modules/probot/lib/helpers/update-env.js
 var import_node_fs3 = __toESM(require_node_fs(), 1);
-var import_node_path5 = __toESM(require_node_path(), 1);
+var import_node_path7 = __toESM(require_node_path(), 1);
 
 // node_modules/probot/lib/helpers/load-env.js
 var import_node_fs2 = __toESM(require_node_fs(), 1);
-var import_node_path4 = __toESM(require_node_path(), 1);
+var import_node_path6 = __toESM(require_node_path(), 1);
 var import_node_util3 = __toESM(require_node_util(), 1);
 
 // node_modules/probot/lib/helpers/get-payload.js
@@ -64378,7 +64873,7 @@ var decode5 = textDecoder2.decode.bind(textDecoder2);
 var import_node_util4 = __toESM(require_node_util(), 1);
 
 // node_modules/probot/lib/apps/default.js
-var import_node_path7 = __toESM(require_node_path(), 1);
+var import_node_path9 = __toESM(require_node_path(), 1);
 
 // node_modules/probot/lib/helpers/resolve-app-function.js
 var import_node_url2 = __toESM(require_node_url(), 1);
