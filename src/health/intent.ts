@@ -15,6 +15,8 @@ export interface OperationIntent {
   readonly consents: Consents;
   /** The damaged nodes that it changes first. Undefined if it doesn't apply the repository's config. */
   readonly repairs?: readonly string[];
+  /** The workers that the approved plan leaves out. Their health blocks nothing. */
+  readonly absent?: readonly string[];
   /** The node whose etcd member this operation may have removed already. */
   readonly removedMember?: string;
   /** Target of `upgrade-k8s`, `v1.34.1`. */
