@@ -2,7 +2,7 @@ import { clusterAt } from "../cluster/discover-nodes.ts";
 import { recordedCommand } from "../operations/continue-operation.ts";
 import type { OperationPlan } from "../operations/engine/planning/operation-spec.ts";
 import { prepareOperation } from "../operations/operate.ts";
-import { UserError } from "../shared/errors.ts";
+import { isAboutFiles } from "../shared/errors.ts";
 import type { OnMergeContext } from "./merge-ports.ts";
 
 /** Plans a sync at the context's commit. Read-only. */
@@ -23,7 +23,7 @@ export async function planSync(
  */
 export async function tryPlanSync(context: OnMergeContext, commandText?: string): Promise<OperationPlan | undefined> {
   return planSync(context, commandText).catch((error: unknown) => {
-    if (error instanceof UserError && error.code !== "github_failed") return undefined;
+    if (isAboutFiles(error)) return undefined;
     throw error;
   });
 }

@@ -12,7 +12,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import type { Merge, MergeHistory, MergeOutcome, OnMergeContext } from "../../on-merge/merge-ports.ts";
 import { watchedPaths } from "../../on-merge/watched-paths.ts";
 import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
-import { UserError } from "../../shared/errors.ts";
+import { isAboutFiles } from "../../shared/errors.ts";
 import { memoize } from "../../shared/memoize.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
@@ -130,7 +130,7 @@ async function expectsSync({ sha }: Merge, { name }: Cluster, { settingsAt }: Jo
   try {
     return (await settingsAt(sha)).clusters.some((cluster) => cluster.name === name && cluster.onMerge !== "plan");
   } catch (error) {
-    if (error instanceof UserError && error.code !== "github_failed") return false;
+    if (isAboutFiles(error)) return false;
     throw error;
   }
 }

@@ -8,7 +8,7 @@ import { recordReads } from "../../cluster/repository-files.ts";
 import { watchedPaths } from "../../on-merge/watched-paths.ts";
 import { planChanges } from "../../plan/plan-changes.ts";
 import { shortList } from "../../report/text/plain-text.ts";
-import { UserError } from "../../shared/errors.ts";
+import { isAboutFiles, UserError } from "../../shared/errors.ts";
 import type { JobRepository, Target } from "../job/repository.ts";
 
 /**
@@ -65,7 +65,7 @@ async function findSources(cluster: Cluster, sha: string, { filesAt, settingsPat
     await planChanges(planRequest, {}, { signal });
   } catch (error) {
     // A broken default branch must not block the pull request that fixes it.
-    if (!(error instanceof UserError) || error.code === "github_failed") throw error;
+    if (!isAboutFiles(error)) throw error;
   }
   return { watched: await watchedPaths(cluster, files, settingsPath), read: [...used.keys()] };
 }

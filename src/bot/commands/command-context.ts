@@ -9,7 +9,7 @@ import {
   resolvePermissions,
 } from "../../chatops/authorize-command.ts";
 import type { Cluster, Settings } from "../../cluster/cluster.ts";
-import { UserError } from "../../shared/errors.ts";
+import { isAboutFiles, UserError } from "../../shared/errors.ts";
 import type { BotRepository, SettingsCache } from "../github/repository.ts";
 import type { BotCommandEvent } from "./command-event.ts";
 
@@ -56,7 +56,7 @@ export async function readCommandContext(
 }
 
 function keepSettingsError(error: unknown): UserError {
-  if (error instanceof UserError && error.code !== "github_failed") return error;
+  if (isAboutFiles(error)) return error;
   throw error;
 }
 

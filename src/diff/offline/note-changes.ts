@@ -10,8 +10,8 @@ import { type Danger, explainDanger } from "../dangers/danger.ts";
 import { findDesiredDangers } from "../dangers/find-dangers.ts";
 import type { Trigger } from "../delayed-changes.ts";
 import { describeInactive } from "../describe-inactive.ts";
-import type { DocumentDiff } from "../node-diff.ts";
-import { compareDesiredImages, talosVersionOf } from "./compare-desired-images.ts";
+import type { ChangedNode, DocumentDiff } from "../node-diff.ts";
+import { talosVersionOf } from "./compare-desired-images.ts";
 
 /** Drops the warnings that the base has too, and those about contacting a node. What wasn't checked stays. */
 export function withoutOldWarnings(notes: readonly Note[], old: readonly Note[]): readonly Note[] {
@@ -19,11 +19,13 @@ export function withoutOldWarnings(notes: readonly Note[], old: readonly Note[])
   return notes.filter((note) => note.code !== "address_secret" && !(note.severity === "warning" && isOld(note)));
 }
 
+type Changes = Pick<ChangedNode, "documents" | "image">;
+
 /** Says what the step from the base to the head means for a node, and warns of its dangers. */
-export function noteChanges(head: DesiredNode, base: DesiredNode, documents: readonly DocumentDiff[]): readonly Note[] {
+export function noteChanges(head: DesiredNode, base: DesiredNode, { documents, image }: Changes): readonly Note[] {
   const version = talosVersionOf(base) ?? "";
   const dangers = listDangers(head, base, version);
-  const planned = listExplained(dangers, head, base);
+  const planned = listExplained(dangers, head.image !== base.image, image?.reasons ?? []);
   const unexplained = documents.filter((document) => !isEndangeredVolume(document, dangers));
 
   return [
@@ -46,10 +48,9 @@ function listDangers(head: DesiredNode, base: DesiredNode, version: string): rea
 }
 
 /** Lists what changes may wait for without a note of their own, because a danger or the upgrade says it already. */
-function listExplained(dangers: readonly Danger[], head: DesiredNode, base: DesiredNode): readonly Trigger[] {
+function listExplained(dangers: readonly Danger[], upgrades: boolean, reasons: readonly string[]): readonly Trigger[] {
   const explained: Trigger[] = [];
-  const reasons = compareDesiredImages(head, base)?.reasons ?? [];
-  if (head.image !== base.image) explained.push("upgrade");
+  if (upgrades) explained.push("upgrade");
   if (reasons.some((reason) => reason.includes("kernel argument"))) explained.push("schematic");
   if (dangers.some(({ rule }) => rule.change.includes("install disk"))) explained.push("first-install");
   return explained;

@@ -48,7 +48,7 @@ export function compareSides({ name, head, base }: NodeSides, clusters: ClusterS
   const error = findContradiction(head.desired, base?.desired, clusters.head);
   if (error !== undefined) return { name, cause: "limit", error };
 
-  const diff = base ? compareBoth(head.desired, base.desired, clusters.head) : compareNew(head.desired, clusters);
+  const diff = base ? compareExisting(head.desired, base.desired, clusters.head) : compareNew(head.desired, clusters);
   return { diff, evidence: { name, desired: head.desired } };
 }
 
@@ -119,7 +119,7 @@ function withoutError(note: Note): Note {
   return note.severity === "error" ? { ...note, severity: "warning" } : note;
 }
 
-function compareBoth(written: DesiredNode, base: DesiredNode, cluster: Cluster): NodeDiff {
+function compareExisting(written: DesiredNode, base: DesiredNode, cluster: Cluster): NodeDiff {
   const newNotes = excuseOldErrors(written.notes, base.notes);
   const head = { ...written, notes: mayRunNewerTalos(written, base, cluster) ? newNotes.map(doubtVersion) : newNotes };
   const diff = compareRevisions(head, base);

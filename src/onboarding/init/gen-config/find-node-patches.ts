@@ -18,7 +18,8 @@ export interface NodePatches {
   readonly namedRole: Role | undefined;
 }
 
-const roleWords = {
+/** Abbreviations count too, because they only sort patches and never become a pattern in the settings. */
+const looseRoleWords = {
   controlplane: /(?<![a-z])(control[-_ ]?planes?|control(lers?)?|masters?|ctrl|cp)(?![a-z])/i,
   worker: /(?<![a-z])(workers?|wk|wrk|w(?=-?\d))(?![a-z])/i,
 };
@@ -29,7 +30,7 @@ const hostName = /^(?: +|(?=hostname))hostname: *["']?([\w.-]+)|\/network\/hostn
 
 /** Returns the role that a text names, unless it names both. */
 export function roleIn(text: string): Role | undefined {
-  const [role, second] = (["controlplane", "worker"] as const).filter((key) => roleWords[key].test(text));
+  const [role, second] = (["controlplane", "worker"] as const).filter((key) => looseRoleWords[key].test(text));
   return second === undefined ? role : undefined;
 }
 
