@@ -19,16 +19,37 @@ export function findKubernetesNode(
 ): KubernetesNode | undefined {
   if (kubernetes.kind === "problem") return undefined;
 
-  const { nodes } = kubernetes.facts;
+  const { byName, byAddress } = indexOf(kubernetes.facts.nodes);
   const registered = reading.kind === "read" ? reading.facts.kubernetesName : undefined;
-  if (registered !== undefined) return nodes.find(({ name }) => name === registered);
-  return nodes.find((known) => hasAddress(known, node.address)) ?? nodes.find(({ name }) => name === node.name);
+  if (registered !== undefined) return byName.get(registered);
+  return byAddress.get(normalizeAddress(node.address)) ?? byName.get(node.name);
+}
+
+type NodeIndex = Readonly<Record<"byName" | "byAddress", ReadonlyMap<string, KubernetesNode>>>;
+
+/** A gate looks up every node, so each list is indexed once. */
+const indexes = new WeakMap<readonly KubernetesNode[], NodeIndex>();
+
+function indexOf(nodes: readonly KubernetesNode[]): NodeIndex {
+  const index = indexes.get(nodes) ?? {
+    byName: new Map(nodes.map((known) => [known.name, known])),
+    // If two Nodes have the same address, the first one counts.
+    byAddress: new Map(
+      nodes.toReversed().flatMap((known) => known.addresses.map((address) => [normalizeAddress(address), known])),
+    ),
+  };
+  indexes.set(nodes, index);
+  return index;
 }
 
 /** Checks whether the Node has this address, in any of the spellings of IPv6. */
 export function hasAddress({ addresses }: KubernetesNode, address: string): boolean {
-  const normalize = (text: string) => URL.parse(`https://[${text}]`)?.hostname ?? text;
-  return addresses.map(normalize).includes(normalize(address));
+  return addresses.map(normalizeAddress).includes(normalizeAddress(address));
+}
+
+function normalizeAddress(text: string): string {
+  if (!text.includes(":")) return text;
+  return URL.parse(`https://[${text}]`)?.hostname ?? text;
 }
 
 /**

@@ -157,6 +157,8 @@ export interface KubernetesNode {
   readonly unschedulable: boolean;
   readonly cordon?: CordonMark;
   readonly kubeletVersion: string;
+  /** Changes with each boot. */
+  readonly bootId?: string;
 }
 
 /** Stored as JSON in the annotation `talos-chatops/cordon` of each Node that we cordon. */

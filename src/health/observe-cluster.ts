@@ -3,11 +3,15 @@ import type { Node } from "../cluster/cluster.ts";
 import { unlessEtcdIsDown } from "./etcd-outage.ts";
 import type { NodeTarget } from "./intent.ts";
 import type { ClusterObservation, KubernetesReading, NodeFacts, ObservedNode } from "./observation.ts";
-import type { Abortable, KubernetesProbe, NodeProbe } from "./probes.ts";
+import type { Abortable, KubernetesProbe, KubernetesScope, NodeProbe } from "./probes.ts";
 
 export interface ClusterProbes {
   readonly nodes: NodeProbe;
   readonly kubernetes: KubernetesProbe;
+}
+
+interface ObserveOptions extends Abortable, Pick<KubernetesScope, "podsOn"> {
+  readonly concurrency?: number;
 }
 
 /**
@@ -18,7 +22,7 @@ export interface ClusterProbes {
 export async function observeCluster(
   nodes: readonly Node[],
   probes: ClusterProbes,
-  { signal, concurrency = 32 }: Abortable & { readonly concurrency?: number },
+  { signal, podsOn, concurrency = 32 }: ObserveOptions,
 ): Promise<ClusterObservation> {
   const observe = async (node: Node): Promise<ObservedNode> => ({
     node,
@@ -26,7 +30,8 @@ export async function observeCluster(
   });
 
   const observing = pMap(nodes, observe, { concurrency, signal }).then((observed) => ({ nodes: observed }));
-  const kubernetes = await unlessEtcdIsDown(observing, (abortable) => probes.kubernetes.observe(abortable), { signal });
+  const readKubernetes = (abortable: Abortable) => probes.kubernetes.observe({ ...abortable, podsOn });
+  const kubernetes = await unlessEtcdIsDown(observing, readKubernetes, { signal });
   return { ...(await observing), kubernetes: kubernetes ?? withoutEtcd, access: probes.nodes.access };
 }
 
@@ -34,6 +39,17 @@ const withoutEtcd: KubernetesReading = {
   kind: "problem",
   problem: { kind: "unreachable", message: "The Kubernetes API is unavailable while etcd is down" },
 };
+
+/** Reads only what Kubernetes says about one node: its Node and, on the control plane, its pods. */
+export function observeInKubernetes(
+  { node, reading }: ObservedNode,
+  { kubernetes }: Pick<ClusterProbes, "kubernetes">,
+  { signal }: Abortable,
+): Promise<KubernetesReading> {
+  const name = reading.kind === "read" ? reading.facts.kubernetesName : undefined;
+  if (node.role === "worker") return kubernetes.observe({ signal, node: name, podsOn: [] });
+  return kubernetes.observe({ signal, node: name, podsOn: name === undefined ? undefined : [name] });
+}
 
 /** Returns the facts of the named node, or undefined if it couldn't be read. */
 export function factsIn({ nodes }: ClusterObservation, name: string): NodeFacts | undefined {

@@ -29,9 +29,17 @@ export interface LogSource {
   readonly pod?: string;
 }
 
+/** Narrows a reading of Kubernetes, by the names of Nodes. The reading may have more than this. */
+export interface KubernetesScope {
+  /** Only this Node, and no budgets. Default: all Nodes. */
+  readonly node?: string;
+  /** Only the pods on these Nodes. Default: all pods. */
+  readonly podsOn?: readonly string[];
+}
+
 export interface KubernetesProbe {
   /** Rejects only if the signal aborts. */
-  observe(abortable: Abortable): Promise<KubernetesReading>;
+  observe(options: Abortable & KubernetesScope): Promise<KubernetesReading>;
   /** Checks that the API server on this very node answers a request. Rejects only if the signal aborts. */
   isServing(node: Node, abortable: Abortable): Promise<boolean>;
   /** Reads objects for the checks. A missing object or kind gives an empty list. @throws UserError `kubernetes_failed` */

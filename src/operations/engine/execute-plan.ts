@@ -8,6 +8,7 @@ import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { transientCodes } from "../execution/await-gates.ts";
+import { createObserver } from "../execution/create-observer.ts";
 import { bugOf, type Execution, type ExecutionResult, fail } from "../execution/execution.ts";
 import { type Journal, openJournal, releaseUnused } from "../execution/journal.ts";
 import { type ProgressRecorder, recordProgress } from "../execution/record-progress.ts";
@@ -112,6 +113,7 @@ export async function executePlan(
 function createExecution(context: OperationContext, held: HeldLock | undefined): Execution {
   const { plan, ports, progress, previous, id } = context;
   const { write, access, runner, holder, clock } = ports;
+  const controlPlanes = plan.nodes.filter(({ role }) => role === "controlplane");
   const journal = openJournal(withApproval(recordOf(context, held?.previous), context), {
     held,
     lock: write.lock,
@@ -119,12 +121,14 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     clock,
     previous,
     awaitsLock: held === undefined && repairsApi(plan) && !plan.intent.consents.withoutLock,
-    isApiDown: async (abortable) => isApiDown(await observeCluster(plan.nodes, access, abortable)),
+    isApiDown: async (abortable) =>
+      isApiDown(await observeCluster(controlPlanes, access, { ...abortable, podsOn: [] })),
   });
   if (plan.intent.repairs?.length) journal.beginRepair();
 
   const { redactor, evidence } = plan.prepared;
   const redacting = <Port extends object>(port: Port) => withRedactedErrors(port, redactor, evidence);
+  const probes = { ...access, kubernetes: redacting(access.kubernetes) };
   return {
     id,
     cluster: context.spec.cluster,
@@ -132,7 +136,7 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     intent: plan.intent,
     undone: plan.undone,
     ports: {
-      probes: { ...access, kubernetes: redacting(access.kubernetes) },
+      probes,
       components: withRedactedLogs(access, plan.prepared),
       machines: access.machines,
       liveNodes: access.liveNodes,
@@ -143,6 +147,7 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     },
     progress,
     journal,
+    observer: createObserver(plan.nodes, probes, { clock, signal: context.options.signal }),
     lateReverts: new Map(),
     clock,
     runnerNode: plan.runnerNode,
@@ -324,7 +329,9 @@ async function close(result: ExecutionResult, journal: Journal, context: Operati
 async function isUnfinished({ state, reason }: ExecutionResult, { ports, options }: OperationContext) {
   if (!isFinal(reason)) return state !== "succeeded";
 
-  const kubernetes = await ports.access.kubernetes.observe({ signal: options.signal }).catch(() => undefined);
+  const kubernetes = await ports.access.kubernetes
+    .observe({ signal: options.signal, podsOn: [] })
+    .catch(() => undefined);
   return kubernetes?.kind !== "read" || kubernetes.facts.nodes.some((node) => node.cordon && node.unschedulable);
 }
 

@@ -4,7 +4,6 @@ import { errorsOf, type GateCode, type GateFinding } from "../../health/gate.ts"
 import { gateNode } from "../../health/gates/gate-node.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { observeCluster } from "../../health/observe-cluster.ts";
 import { excuseDamage, gateLastMembers, gateSpread, isRepair } from "../../health/repair.ts";
 import { UserError } from "../../shared/errors.ts";
 import { hasStarted } from "../state/operation-record.ts";
@@ -44,7 +43,7 @@ export const transientCodes: ReadonlySet<GateCode> = new Set([
  * @throws UserError `gate_refused`
  */
 export async function awaitGates(execution: Execution, node: Node, options: GateOptions): Promise<ClusterObservation> {
-  const { ports, journal, signal } = execution;
+  const { journal, observer } = execution;
   let observation = options.first;
   const records = [journal.previous(node.name), journal.nodes().find(({ name }) => name === node.name)];
   const isRemoved = records.some((record) => hasStarted(record, "leave-etcd"));
@@ -53,7 +52,7 @@ export async function awaitGates(execution: Execution, node: Node, options: Gate
 
   let refusals: readonly GateFinding[] = [];
   const attempt = async () => {
-    observation ??= await observeCluster(execution.nodes, ports.probes, { signal });
+    observation ??= await observer.around([node]);
     const checked = observation;
     refusals = errorsOf(gateCurrentNode(checked, node, intent));
     const mayClear = refusals.length > 0 && refusals.every(({ code }) => transientCodes.has(code));

@@ -5,6 +5,7 @@ import type { OperationIntent } from "../../health/intent.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { KeptSnapshot } from "../ports/snapshot-store.ts";
 import type { NodeState, OperationState, Reason } from "../state/operation.ts";
+import type { Observer } from "./create-observer.ts";
 import type { PodName } from "./drain-pods.ts";
 import type { Journal } from "./journal.ts";
 import type { ExecutionPorts } from "./node-task.ts";
@@ -25,6 +26,7 @@ export interface Execution extends Timing {
   readonly ports: ExecutionPorts;
   readonly progress: ProgressRecorder;
   readonly journal: Journal;
+  readonly observer: Observer;
   /** By node: undoes the last change that this process has verified there. Returns the error to report. */
   readonly lateReverts: Map<string, (failure: UnhealthyNodeError) => Promise<UserError>>;
   /** The runner's node. */

@@ -5,7 +5,6 @@ import { isApiDown } from "../../health/api-outage.ts";
 import type { NodeIntent } from "../../health/intent.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { NodeReading } from "../../health/observation.ts";
-import { observeCluster } from "../../health/observe-cluster.ts";
 import { isRepair } from "../../health/repair.ts";
 import { UserError } from "../../shared/errors.ts";
 import { hasStarted, type NodeRecord } from "../state/operation-record.ts";
@@ -25,7 +24,7 @@ export async function observeSettled(
   execution: Execution,
   detail: Detail,
 ): Promise<NodeView> {
-  const { nodes, ports, cluster, signal } = execution;
+  const { cluster, observer } = execution;
   const { name } = intent.node;
   const needsKubernetes = started !== undefined || !execution.intent.consents.withoutLock;
   const repairsApi = ({ observation }: NodeView) =>
@@ -34,7 +33,7 @@ export async function observeSettled(
     needsKubernetes && view.observation.kubernetes.kind !== "read" && !repairsApi(view);
   const lacksNode = (view: NodeView) => started !== undefined && !settled(view.reading) && !isGone(intent, view);
 
-  const observe = async () => viewOf(name, await observeCluster(nodes, ports.probes, { signal }), started);
+  const observe = async () => viewOf(name, await observer.around([intent.node]), started);
   const attempt = async () => {
     const view = await observe();
     if (!lacksKubernetes(view) && !lacksNode(view)) return view;

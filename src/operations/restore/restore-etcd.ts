@@ -187,7 +187,7 @@ function waitForApi(context: BasicNodeContext): Promise<void> {
     const problem = whyUnhealthy(observed);
     if (problem !== undefined) return problem;
 
-    const { kind } = await context.ports.probes.kubernetes.observe(context);
+    const { kind } = await context.ports.probes.kubernetes.observe({ signal: context.signal, podsOn: [] });
     return kind === "read" ? undefined : "etcd is restored, but the Kubernetes API does not answer";
   });
 }

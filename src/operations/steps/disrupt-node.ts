@@ -4,6 +4,7 @@ import { describePending, pendingInstall } from "../../diff/install-record.ts";
 import { etcdOf, etcdService, hasLeader } from "../../health/etcd-members.ts";
 import { findSymptoms } from "../../health/node-symptoms.ts";
 import type { EtcdFacts } from "../../health/observation.ts";
+import { observeInKubernetes } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type NodeContext, unplanned } from "../execution/node-task.ts";
 import { poll, retryKubernetes, waitWhile } from "../execution/poll.ts";
@@ -129,12 +130,10 @@ async function recoverNode(context: NodeContext): Promise<void> {
 }
 
 async function whyOutOfService({ node, ports, signal }: NodeContext): Promise<string | undefined> {
-  const [reading, kubernetes] = await Promise.all([
-    ports.probes.nodes.observe(node, { signal }),
-    ports.probes.kubernetes.observe({ signal }),
-  ]);
-
+  const reading = await ports.probes.nodes.observe(node, { signal });
   if (reading.kind !== "read") return "does not answer";
+
+  const kubernetes = await observeInKubernetes({ node, reading }, ports.probes, { signal });
   if (kubernetes.kind !== "read") return "can't be checked without the Kubernetes API";
   return findSymptoms({ node, reading }, kubernetes).length === 0 ? undefined : "is not ready";
 }

@@ -6,6 +6,7 @@ import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { hasRebooted } from "../../health/node-state.ts";
 import { findSymptoms, isMissingAnswer, kubernetesSilent, type Symptom } from "../../health/node-symptoms.ts";
 import type { NodeFacts, NodeReading } from "../../health/observation.ts";
+import { observeInKubernetes } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { BasicNodeContext } from "../execution/node-task.ts";
 import { poll, sampleMs } from "../execution/poll.ts";
@@ -102,7 +103,7 @@ export async function readSymptoms(context: NodeWatch, reading: NodeReading): Pr
   ];
   if (fromTalos.length > 0) return fromTalos;
 
-  const kubernetes = await ports.probes.kubernetes.observe({ signal });
+  const kubernetes = await observeInKubernetes(observed, ports.probes, { signal });
   const isInKubernetes = context.kubernetesName !== undefined || findKubernetesNode(observed, kubernetes) !== undefined;
   if (!isInKubernetes) {
     // A repair that began during an outage isn't done while Talos still confirms that outage.
@@ -123,8 +124,8 @@ async function findUnusableApi({ node, before, ports, signal }: NodeWatch): Prom
   if (!before?.servedApi || (await ports.probes.kubernetes.isServing(node, { signal }))) return [];
 
   // This runner may just have lost its connection.
-  if ((await ports.probes.kubernetes.observe({ signal })).kind !== "read") return [kubernetesSilent];
-  return [unusableApi];
+  const kubernetes = await ports.probes.kubernetes.observe({ signal, node: before.kubernetesName, podsOn: [] });
+  return [kubernetes.kind === "read" ? unusableApi : kubernetesSilent];
 }
 
 /**

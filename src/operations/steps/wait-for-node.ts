@@ -116,7 +116,7 @@ async function isSeenGone(context: BasicNodeContext, reading: NodeReading): Prom
   const { node, ports, observation, kubernetesName, signal } = context;
   if (kubernetesName === undefined) return true;
 
-  const kubernetes = await ports.probes.kubernetes.observe({ signal });
+  const kubernetes = await ports.probes.kubernetes.observe({ signal, podsOn: [] });
   // The only control plane node takes the API with it. With any other node, the problem may be our own network.
   const controlPlanes = observation.nodes.filter(({ node }) => node.role === "controlplane");
   if (kubernetes.kind === "problem") return node.role === "controlplane" && controlPlanes.length === 1;

@@ -3,7 +3,6 @@
 import pMap from "p-map";
 import { sha256 } from "../../diff/digest-plan.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { observeCluster } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Execution } from "../execution/execution.ts";
 import { guardedWrite } from "../execution/guarded-write.ts";
@@ -23,9 +22,8 @@ const concurrency = 16;
  * @throws UserError `plan_changed`, or `unreachable` if a node stays silent
  */
 export async function readGaps(goals: readonly NodeGoal[], execution: Execution): Promise<RoundStart> {
-  const { nodes, ports, signal } = execution;
   const read = async () => {
-    const observation = await observeCluster(nodes, ports.probes, { signal });
+    const observation = await execution.observer.all();
     return { observation, gaps: await pMap(goals, (goal) => readGap(goal, observation, execution), { concurrency }) };
   };
   const ignoreSilence = (error: unknown): undefined => {

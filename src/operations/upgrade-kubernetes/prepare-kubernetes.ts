@@ -11,7 +11,6 @@ import { gateOperation } from "../../health/gates/gate-operation.ts";
 import type { Consents } from "../../health/intent.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { observeCluster } from "../../health/observe-cluster.ts";
 import { openRevision, type Revision } from "../../plan/open-revision.ts";
 import { UserError } from "../../shared/errors.ts";
 import { unplannable } from "../engine/gates/gate-plan.ts";
@@ -103,7 +102,7 @@ export async function planKubernetesRound(
 ): Promise<KubernetesRound> {
   const { nodes, intent, cluster, signal } = execution;
   const planNow = async () => {
-    const observation = await observeCluster(nodes, access, { signal });
+    const observation = await execution.observer.all();
     const options = { access, consents: intent.consents, signal };
     return { observation, ...(await planAndGate(target, orderNodes(nodes, observation, place), observation, options)) };
   };

@@ -6,6 +6,7 @@ import { parseMachineConfig } from "../../config/tree/machine-config.ts";
 import { componentOf, findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { Symptom } from "../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
+import { observeInKubernetes } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { changeNode, resumeRevert } from "../engine/rollout/change-node.ts";
 import { awaitNodeGates } from "../engine/rollout/look-again.ts";
@@ -197,7 +198,7 @@ async function whyKubeletNotRunning(node: Node, image: string, { ports, signal }
   const service = reading.facts.services.find(({ id }) => id === "kubelet");
   if (service?.state !== "Running" || !service.healthy) return "its service is starting";
 
-  const kubernetes = await ports.probes.kubernetes.observe({ signal });
+  const kubernetes = await observeInKubernetes({ node, reading }, ports.probes, { signal });
   if (kubernetes.kind === "problem") return "the Kubernetes API does not answer";
   const found = findKubernetesNode({ node, reading }, kubernetes);
   if (found?.kubeletVersion !== versionOf(image)) return `its node reports ${found?.kubeletVersion ?? "no version"}`;

@@ -10,7 +10,13 @@ import type { LiveNodes } from "../../../src/diff/live-nodes.ts";
 import type { MachineProbe } from "../../../src/health/bare-machine.ts";
 import { covers } from "../../../src/health/drained-pods.ts";
 import type { KubernetesPod, KubernetesReading, NodeFacts, NodeReading } from "../../../src/health/observation.ts";
-import type { ComponentProbe, KubernetesProbe, NodeProbe, ObjectProbe } from "../../../src/health/probes.ts";
+import type {
+  ComponentProbe,
+  KubernetesProbe,
+  KubernetesScope,
+  NodeProbe,
+  ObjectProbe,
+} from "../../../src/health/probes.ts";
 import type { Clock } from "../../../src/operations/ports/clock.ts";
 import type { ClusterLock, HeldLock } from "../../../src/operations/ports/cluster-lock.ts";
 import type { KubernetesControl } from "../../../src/operations/ports/kubernetes-control.ts";
@@ -98,9 +104,9 @@ export function openPorts(world: World, process: Process): WorldPorts {
       hasEtcdData: (node) => read(() => configured(world, node).etcdData !== undefined),
     },
     kubernetes: {
-      observe: () =>
+      observe: (scope) =>
         read(() => {
-          const reading = process.failsRead?.("kubernetes") ? noAnswer : observeKubernetes(world);
+          const reading = process.failsRead?.("kubernetes") ? noAnswer : observeKubernetes(world, scope);
           if (reading.kind === "read") world.watch.lookedAt(seenBy(process, "Kubernetes"));
           return reading;
         }),
@@ -209,15 +215,17 @@ function listensForApi({ node, broken }: WorldNode): boolean {
   return node.role === "controlplane" && !broken.closesApiPort;
 }
 
-function observeKubernetes(world: World): KubernetesReading {
+/** Answers with no more than the scope asks for. */
+function observeKubernetes(world: World, { node: only, podsOn }: KubernetesScope): KubernetesReading {
+  const nameOf = ({ hostname, node }: WorldNode) => hostname ?? node.name;
   if (!world.hasApi) return { kind: "problem", problem: { kind: "unreachable", message: "no API server answers" } };
   return {
     kind: "read",
     facts: {
       version: runningVersion(world.nodes[0]?.components.get("kube-apiserver")) ?? "v1.34.1",
       nodes: world.nodes
-        .filter(({ registered }) => registered)
-        .map(({ node, kubeletReady, cordon, components, broken, hostname }) => ({
+        .filter((one) => one.registered && (only === undefined || nameOf(one) === only))
+        .map(({ node, kubeletReady, cordon, components, broken, hostname, bootTime }) => ({
           name: hostname ?? node.name,
           addresses: [node.address],
           controlPlane: node.role === "controlplane",
@@ -226,9 +234,12 @@ function observeKubernetes(world: World): KubernetesReading {
           unschedulable: cordon !== undefined,
           ...(cordon !== undefined && cordon !== "other" && { cordon }),
           kubeletVersion: runningVersion(components.get("kubelet")) ?? "v1.34.1",
+          bootId: String(bootTime),
         })),
-      pods: world.nodes.flatMap((one) => [...one.pods, ...componentPods(one, world.proxyImage)]),
-      budgets: world.budgets,
+      pods: world.nodes
+        .filter((one) => podsOn?.includes(nameOf(one)) ?? true)
+        .flatMap((one) => [...one.pods, ...componentPods(one, world.proxyImage)]),
+      budgets: only === undefined ? world.budgets : [],
     },
   };
 }

@@ -15,7 +15,7 @@ import type {
   KubernetesPod,
   KubernetesReading,
 } from "../../../health/observation.ts";
-import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
+import type { Abortable, KubernetesProbe, KubernetesScope } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { ApiFailure, attempt, expectPresent, unexpectedResponse } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
@@ -24,7 +24,7 @@ import { findCollection, listAll, requestJson } from "../connection/rest.ts";
 /** Creates the read-only calls that observe the cluster and list objects for checks. */
 export function createProbe(call: CallApi): Omit<KubernetesProbe, "isServing"> {
   return {
-    observe: (abortable) => observe(call, abortable),
+    observe: (options) => observe(call, options),
     resources: (selection, abortable) =>
       attempt(`list ${selection.kind} (${selection.apiVersion})`, async () => {
         const { apiVersion, kind, name, labels } = selection;
@@ -49,19 +49,21 @@ function unknownKind(kind: string, apiVersion: string): UserError {
   });
 }
 
-async function observe(call: CallApi, { signal }: Abortable): Promise<KubernetesReading> {
+async function observe(
+  call: CallApi,
+  { signal, node, podsOn }: Abortable & KubernetesScope,
+): Promise<KubernetesReading> {
   // If one request fails, cancel the others.
   const stop = new AbortController();
   const options = { signal: AbortSignal.any([signal, stop.signal]) };
 
   try {
-    const [{ gitVersion }, nodes, pods, allBudgets] = await Promise.all([
+    const [{ gitVersion }, nodes, pods, budgets] = await Promise.all([
       requestJson<VersionInfo>(call, { path: "/version" }, options),
-      listAll(call, { path: "/api/v1/nodes" }, readNode, options),
-      listAll(call, { path: "/api/v1/pods" }, readPod, options),
-      listAll(call, { path: "/apis/policy/v1/poddisruptionbudgets" }, readBudget, options),
+      listNodes(call, node, options),
+      listPods(call, podsOn, options),
+      node === undefined ? listBudgets(call, options) : [],
     ]);
-    const budgets = allBudgets.filter((budget) => budget !== undefined);
     return { kind: "read", facts: { version: expectPresent(gitVersion), nodes, pods, budgets } };
   } catch (error) {
     if (!(error instanceof ApiFailure)) throw error;
@@ -69,6 +71,28 @@ async function observe(call: CallApi, { signal }: Abortable): Promise<Kubernetes
   } finally {
     stop.abort();
   }
+}
+
+function listNodes(call: CallApi, name: string | undefined, abortable: Abortable) {
+  const query = name === undefined ? undefined : { fieldSelector: `metadata.name=${name}` };
+  return listAll(call, { path: "/api/v1/nodes", query }, readNode, abortable);
+}
+
+/** A field selector takes one Node. For more than these, one list of all pods is cheaper than a request for each. */
+const maxPodLists = 32;
+
+async function listPods(call: CallApi, nodes: readonly string[] | undefined, abortable: Abortable) {
+  const path = "/api/v1/pods";
+  if (nodes === undefined || nodes.length > maxPodLists) return listAll(call, { path }, readPod, abortable);
+
+  const listOn = (node: string) =>
+    listAll(call, { path, query: { fieldSelector: `spec.nodeName=${node}` } }, readPod, abortable);
+  return (await Promise.all([...new Set(nodes)].map(listOn))).flat();
+}
+
+async function listBudgets(call: CallApi, abortable: Abortable) {
+  const budgets = await listAll(call, { path: "/apis/policy/v1/poddisruptionbudgets" }, readBudget, abortable);
+  return budgets.filter((budget) => budget !== undefined);
 }
 
 /** Marks a cordon as ours, and names the operation. */
@@ -93,6 +117,7 @@ function readNode({ metadata = {}, spec, status }: V1Node): KubernetesNode {
     unschedulable: spec?.unschedulable ?? false,
     cordon,
     kubeletVersion: status?.nodeInfo?.kubeletVersion ?? "",
+    bootId: status?.nodeInfo?.bootID,
   };
 }
 

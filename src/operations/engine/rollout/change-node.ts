@@ -31,6 +31,8 @@ export async function changeNode({ task, view, status, finish }: NodeChange, exe
     await verifyChange(context, execution);
   } catch (error) {
     throw await handleFailure(error, context, previous, execution);
+  } finally {
+    execution.observer.noteChange(context.node);
   }
 
   if (previous !== undefined) await keepLateRevert(context, previous, execution);

@@ -6,7 +6,6 @@ import type { NodeIntent } from "../../../health/intent.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import { findSymptoms, isMissingAnswer, type Symptom } from "../../../health/node-symptoms.ts";
 import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
-import { observeCluster } from "../../../health/observe-cluster.ts";
 import { isRepair } from "../../../health/repair.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { awaitGates, type GateOptions } from "../../execution/await-gates.ts";
@@ -23,7 +22,7 @@ import { readFailureLog, unhealthyHint, waitUntilStable } from "../../steps/veri
  * @throws UserError `gate_refused`, or UnhealthyNodeError for an earlier node
  */
 export async function awaitNodeGates({ node, disrupts }: NodeIntent, execution: Execution, options: GateOptions) {
-  const first = options.first ?? (await observeCluster(execution.nodes, execution.ports.probes, execution));
+  const first = options.first ?? (await execution.observer.around([node]));
   if (isRepair(first, node.name, execution.intent)) return awaitGates(execution, node, { ...options, first });
 
   const others = changedNodes(execution).filter((name) => name !== node.name);
@@ -67,12 +66,12 @@ function isExemptFromChecks({ name }: Node, { undone = [], intent }: Execution):
  * @throws as `awaitNodeGates`
  */
 export async function verifyCluster(execution: Execution): Promise<void> {
-  const { nodes, ports, progress } = execution;
+  const { observer, progress } = execution;
   const changed = changedNodes(execution);
   if (changed.length === 0) return;
 
   await progress.step(undefined, "check", async (detail) => {
-    const observation = await observeCluster(nodes, ports.probes, execution);
+    const observation = await observer.all();
     await requireHealthy(changed, observation, execution, detail);
     if (canRunChecks(observation, execution)) await requireChecks(execution, "All planned changes were made");
     detail("the changed nodes are still healthy");
@@ -108,11 +107,11 @@ export async function verifyLeftovers(
  * @throws the first internal error of a revert, after all nodes have had their turn
  */
 export async function reportLateFailures({ reason }: ExecutionResult, execution: Execution): Promise<void> {
-  const { journal, progress, ports } = execution;
+  const { journal, progress, observer } = execution;
   const done = progress.current().nodes.filter(({ name, state }) => state === "done" && journal.entry(name)?.verified);
   if (done.length === 0) return;
 
-  const { nodes, kubernetes } = await observeCluster(execution.nodes, ports.probes, execution);
+  const { nodes, kubernetes } = await observer.all();
   const errors: unknown[] = [];
   for (const observed of nodes.filter(({ node }) => done.some(({ name }) => name === node.name))) {
     const symptom = findSymptoms(observed, kubernetes).find((candidate) => !isMissingAnswer(candidate));

@@ -8,7 +8,6 @@ import { isApiDown } from "../../../health/api-outage.ts";
 import { errorsOf } from "../../../health/gate.ts";
 import { isMissingAnswer, type Symptom } from "../../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
-import { observeCluster } from "../../../health/observe-cluster.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { throwGateErrors } from "../../execution/await-gates.ts";
 import type { Execution } from "../../execution/execution.ts";
@@ -203,7 +202,7 @@ async function openNodeContext(task: NodeTask, execution: Execution): Promise<No
  * Without Kubernetes, the revert skips the drain and the uncordon. So a lost answer mustn't pass for an outage.
  */
 async function observeWithKubernetes(execution: Execution): Promise<ClusterObservation> {
-  const observe = () => observeCluster(execution.nodes, execution.ports.probes, execution);
+  const observe = () => execution.observer.all();
   const attempt = async () => {
     const observation = await observe();
     const isConclusive = observation.kubernetes.kind === "read" || isApiDown(observation);

@@ -79,7 +79,7 @@ async function reasonToPause({ intent, unchanged }: NodeTask, execution: Executi
   if (reason === undefined || !mayBeCordoned) return reason;
 
   // The journal records a step before it starts, so the cordon may not have happened.
-  const kubernetes = await execution.ports.probes.kubernetes.observe(execution);
+  const kubernetes = await execution.ports.probes.kubernetes.observe({ signal: execution.signal, podsOn: [] });
   const isInService = kubernetes.kind === "read" && kubernetes.facts.nodes.every(({ cordon }) => cordon === undefined);
   return isInService && !hasStarted(previous, "drain") ? reason : undefined;
 }
