@@ -56,7 +56,8 @@ export async function operate(
 
   const startedAt = ports.clock.now();
   const id = operationId(spec.command.name, startedAt, ports.holder.identity);
-  const context = openOperation({ id, spec, plan, ports, options, startedAt });
+  const hasQueued = lock.kind === "held" && lock.hasQueued;
+  const context = openOperation({ id, spec, plan, ports, options, startedAt, hasQueued });
   if (lock.kind === "refused" || (lock.kind === "unreachable" && !repairsApi(plan))) {
     return refuse(context, reasonOf(lock.error, options.signal));
   }

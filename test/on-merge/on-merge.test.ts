@@ -384,7 +384,7 @@ describe("followMerges() with bootstrap manifests", () => {
     const scene = await mergeScene();
     scene.merge(await scene.open({ kubernetes: "v1.34.2" }));
     await scene.run();
-    expect(scene.world.proxyImage).toContain("v1.34.2");
+    expect(scene.world.proxy.image).toContain("v1.34.2");
   });
 
   it("asks if the sync would write another object", async () => {

@@ -1,20 +1,22 @@
 import type { OperationTraits } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
+import { releaseUnused } from "../execution/journal.ts";
 import { poll } from "../execution/poll.ts";
 import type { HeldLock } from "../ports/cluster-lock.ts";
+import { awaitsNextRun } from "../state/operation-record.ts";
 import { unavailableHint } from "./gates/gate-lock.ts";
 import type { OperateOptions, OperatePorts, OperationSpec } from "./planning/operation-spec.ts";
 
 export type LockResult =
-  | { readonly kind: "held"; readonly held: HeldLock }
+  | { readonly kind: "held"; readonly held: HeldLock; readonly hasQueued?: boolean }
   /** The command needs no lock, or may start without it while the Kubernetes API is down. */
   | { readonly kind: "without" }
   /** The Kubernetes API doesn't answer. Only a repair of that API may start. */
   | { readonly kind: "unreachable"; readonly error: UserError }
   | { readonly kind: "refused"; readonly error: UserError };
 
-/** Half of the reusable workflow's job timeout. The other half is left for the operation. */
+/** A job waits for half of its time at most. */
 const maxQueueSeconds = 3 * 3600;
 
 /** By then, a holder that can't renew the lock has stopped, and an API server that only restarts is back. */
@@ -35,6 +37,10 @@ export async function acquireLock(
   if (traits.lock === "none") return { kind: "without" };
 
   const lock = await tryLock(ports, options.signal);
+  if (lock.kind === "held" && ports.job && awaitsNextRun(lock.held.previous, ports.clock.now())) {
+    await releaseUnused(lock.held);
+    return (await queueForLock(spec, ports, options)) ?? { kind: "refused", error: betweenJobs() };
+  }
   if (lock.kind !== "refused") return lock;
 
   const { error } = lock;
@@ -70,6 +76,13 @@ export async function awaitLock(
   const state = await poll(attempt, { clock, signal }, Math.max(outageSeconds, bootSecondsLeft));
   // Its holder couldn't renew it, and gets the first chance to acquire it again.
   if (state?.kind === "operation") await clock.sleep(outageSeconds * 1000, signal);
+}
+
+function betweenJobs(): UserError {
+  return new UserError("The cluster is locked: an operation is running over several jobs", {
+    code: "lock_held",
+    hint: "Wait for it to finish, or stop it with `abort`.",
+  });
 }
 
 async function tryLock({ write, holder }: OperatePorts, signal: AbortSignal): Promise<LockResult> {
@@ -110,13 +123,21 @@ async function queueForLock(
       return undefined;
     }
 
+    if (state.kind === "free" && awaitsNextRun(state.record, clock.now())) {
+      if (reportedHolder === undefined) await ports.onQueued?.({ name: "an earlier run", identity: "" });
+      reportedHolder ??= "";
+      return undefined;
+    }
+
     await ports.onDequeued?.();
     const lock = await tryLock(ports, options.signal);
     const isOvertaken = lock.kind === "refused" && lock.error.code === "lock_held" && state.kind !== "person";
-    return isOvertaken ? undefined : lock;
+    if (isOvertaken) return undefined;
+    return lock.kind === "held" ? { ...lock, hasQueued: true } : lock;
   };
 
-  return poll(attempt, { clock, signal }, maxQueueSeconds).catch((cause: unknown) => {
+  const seconds = Math.min(maxQueueSeconds, (ports.job?.seconds ?? Infinity) / 2);
+  return poll(attempt, { clock, signal }, seconds).catch((cause: unknown) => {
     if (!signal.aborted) throw cause;
     throw new UserError("Cancelled while waiting for the cluster lock", { code: "cancelled", cause });
   });

@@ -9,13 +9,13 @@ import { observeCluster } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { transientCodes } from "../execution/await-gates.ts";
 import { createObserver } from "../execution/create-observer.ts";
-import { bugOf, type Execution, type ExecutionResult, fail } from "../execution/execution.ts";
+import { bugOf, checkStop, type Execution, type ExecutionResult, fail, type NextWork } from "../execution/execution.ts";
 import { type Journal, openJournal, releaseUnused } from "../execution/journal.ts";
 import { type ProgressRecorder, recordProgress } from "../execution/record-progress.ts";
 import type { HeldLock } from "../ports/cluster-lock.ts";
 import { measureDurations } from "../state/durations.ts";
 import { isFinal, type OperationProgress, type Reason } from "../state/operation.ts";
-import { hasStarted, type NodeRecord, type OperationRecord } from "../state/operation-record.ts";
+import { hasStarted, type NodeRecord, type OperationRecord, timeLimitCode } from "../state/operation-record.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import type {
   OperateOptions,
@@ -28,6 +28,7 @@ import { findAccepted, repairsApi } from "./planning/plan-repair.ts";
 import { createProgressRedactor, withRedactedErrors } from "./redact-cluster-text.ts";
 import { withRedactedLogs, withRedactedWarnings } from "./redact-logs.ts";
 import { reportLateFailures, verifyCluster, verifyLeftovers } from "./rollout/look-again.ts";
+import { reasonToChangeJobs } from "./time-limit.ts";
 
 export interface OperationContext {
   readonly id: string;
@@ -40,6 +41,8 @@ export interface OperationContext {
   readonly startedAt: number;
   /** The journal of the operation that is resumed. */
   readonly previous?: OperationRecord;
+  /** It has waited for another operation's lock. */
+  readonly hasQueued?: boolean;
 }
 
 /** Starts to record an operation's progress, and publishes each state of it, redacted. */
@@ -129,7 +132,7 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
   const { redactor, evidence } = plan.prepared;
   const redacting = <Port extends object>(port: Port) => withRedactedErrors(port, redactor, evidence);
   const probes = { ...access, kubernetes: redacting(access.kubernetes) };
-  return {
+  const execution: Execution = {
     id,
     cluster: context.spec.cluster,
     nodes: plan.nodes,
@@ -154,12 +157,23 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     runnerPod: runner.pod,
     signal: context.options.signal,
     stop: context.options.stop,
-    reasonToPause: async ({ disrupts }) => {
-      const syncReason = plan.rounds && (await ports.reasonToPause?.());
-      if (syncReason) return syncReason;
-      return disrupts ? plan.closedWindow?.(clock.now()) : undefined;
+    reasonToPause: async (next) => {
+      const reason = await reasonToWait(next, context);
+      // Without the lock, there is no journal that another run could resume.
+      if (reason !== undefined || ports.job === undefined || held === undefined) return reason;
+      return reasonToChangeJobs(next, execution, { job: ports.job, hasQueued: context.hasQueued });
     },
   };
+  return execution;
+}
+
+/** Returns a reason to pause that a new job wouldn't remove: a newer commit, or a closed window. */
+async function reasonToWait({ disrupts, isRollout }: NextWork, { plan, ports }: OperationContext) {
+  if (isRollout) return undefined;
+
+  const syncReason = plan.rounds && (await ports.reasonToPause?.());
+  if (syncReason) return syncReason;
+  return disrupts ? plan.closedWindow?.(ports.clock.now()) : undefined;
 }
 
 /** Returns the errors that stop the start. A resumed operation leaves transient ones to each node's gates, which wait. */
@@ -204,6 +218,8 @@ function recordOf(context: OperationContext, found: OperationRecord | undefined)
     digest: previous?.digest ?? digest.value,
     digestParts: previous?.digestParts ?? digest.parts,
     raftIndex: previous?.raftIndex ?? leaderIndex(plan.prepared.observation.nodes),
+    runApproval: context.ports.job?.runApproval ?? previous?.runApproval,
+    ticketHash: context.ports.job?.ticketHash,
     nodes: plan.intent.nodes.map(
       ({ node: { name } }) => previousEntries.get(name) ?? { name, state: "waiting", before: baselines.get(name) },
     ),
@@ -226,7 +242,7 @@ async function executeAndClose(
   execution: Execution,
 ): Promise<OperationResult> {
   const { plan, progress } = context;
-  const result = await changeCluster(plan, found, execution);
+  const result = unlessStopped(await changeCluster(plan, found, execution), execution);
   const reason = result.reason && withCordons(result.reason, execution);
   const ended = await close({ ...result, reason }, execution.journal, context);
   progress.end(ended.state, ended.reason);
@@ -241,6 +257,12 @@ async function executeAndClose(
     snapshot,
     suggestedChange: suggested && prepared.redactor.data(suggested),
   };
+}
+
+/** Lets a stop win over a pause for the time limit, which would start another run. */
+function unlessStopped(result: ExecutionResult, execution: Execution): ExecutionResult {
+  if (result.reason?.code !== timeLimitCode) return result;
+  return checkStop(execution) ?? result;
 }
 
 /** Deletes a temporary snapshot, unless it was the purpose of the command, or may be the last copy of etcd's data. */
@@ -308,6 +330,7 @@ async function close(result: ExecutionResult, journal: Journal, context: Operati
     const isWhole = result.state === "succeeded" && !resumedMidNode;
     const durations = isWhole && context.plan.isTimed ? measureDurations(context.progress.current()) : undefined;
     await journal.close(result.state, await isUnfinished(result, context), result.reason?.code, durations);
+    if (result.reason?.code === timeLimitCode) await ports.job?.startNextRun(id);
     if (result.state !== "handed-over") return result;
 
     await ports.handOver?.(id);
@@ -316,6 +339,8 @@ async function close(result: ExecutionResult, journal: Journal, context: Operati
     if (!(error instanceof UserError)) return { ...result, bug: result.bug ?? error };
 
     const { code, message } = error;
+    if (result.reason?.code === timeLimitCode) return { ...result, reason: noNextRun(result.reason, error) };
+
     const what = result.state === "handed-over" ? "Cannot hand over the operation" : "Cannot release the lock";
     return { ...result, reason: result.reason ?? { code, message: `${what}: ${message}`, hint: "Run `continue`." } };
   }
@@ -333,6 +358,15 @@ async function isUnfinished({ state, reason }: ExecutionResult, { ports, options
     .observe({ signal: options.signal, podsOn: [] })
     .catch(() => undefined);
   return kubernetes?.kind !== "read" || kubernetes.facts.nodes.some((node) => node.cordon && node.unschedulable);
+}
+
+function noNextRun(pause: Reason, { code, message, hint }: UserError): Reason {
+  const resume = "Run `continue` to resume the operation. That needs a new approval.";
+  return {
+    code,
+    message: `${pause.message}, and no run continues it. ${message}`,
+    hint: hint === undefined ? resume : `${hint} ${resume}`,
+  };
 }
 
 const continueElsewhere = {

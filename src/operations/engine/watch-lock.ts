@@ -2,7 +2,7 @@
 import { UserError } from "../../shared/errors.ts";
 import type { Timing } from "../execution/poll.ts";
 import type { ClusterLock, LockState } from "../ports/cluster-lock.ts";
-import { isStopped, type OperationRecord } from "../state/operation-record.ts";
+import { isBetweenJobs, isStopped, type OperationRecord } from "../state/operation-record.ts";
 
 export interface WatchOptions extends Timing {
   /** Receives the countdown, one line every 10 seconds. */
@@ -30,7 +30,7 @@ export async function watchLock(lock: ClusterLock, { clock, signal, say }: Watch
 }
 
 interface AbortOptions extends WatchOptions {
-  /** Called for a sync that was waiting, because no process will report its end. */
+  /** Called for an operation that was waiting, because no process will report its end. */
   readonly onCancel?: (record: OperationRecord) => Promise<void>;
 }
 
@@ -49,8 +49,8 @@ export async function abortOperation(lock: ClusterLock, requester: string, optio
 
   const isIdle = before.kind === "free" || (before.kind === "operation" && before.expired);
   const waiting = isIdle ? before.record : undefined;
-  if (waiting?.approval && !isStopped(waiting)) {
-    // The sync workflow would resume it.
+  if (waiting && !isStopped(waiting) && (waiting.approval || isBetweenJobs(waiting))) {
+    // Another run would resume it.
     const held = await lock.acquire({ name: requester, identity: `abort-${waiting.id}` }, { signal });
     await held.release(held.previous ? { keep: { ...held.previous, state: "cancelled" } } : {});
     await options.onCancel?.(waiting);

@@ -35,11 +35,17 @@ export interface Execution extends Timing {
   /** Stops after the current node. `signal` stops immediately. */
   readonly stop: AbortSignal;
   /** Asked before each node that changes. */
-  readonly reasonToPause?: (next: { readonly disrupts: boolean }) => Promise<Reason | undefined>;
+  readonly reasonToPause?: (next: NextWork) => Promise<Reason | undefined>;
   /** An operation takes at most one. */
   snapshot?: KeptSnapshot;
   /** After the first disruption, the gates wait for transient errors to clear. */
   hasDisrupted?: boolean;
+}
+
+export interface NextWork {
+  readonly disrupts: boolean;
+  /** The operation only waits for a rollout that has just advanced. Nothing but the job's time limit pauses that. */
+  readonly isRollout?: boolean;
 }
 
 export interface ExecutionResult {

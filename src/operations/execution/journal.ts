@@ -206,7 +206,7 @@ export function openJournal(
     abortedBy: () => abortedBy ?? whoAborted(held),
     close: async (state, keepsRecord, reasonCode, durations) => {
       record = { ...record, state };
-      if (state === "paused") record = { ...record, pausedFor: reasonCode };
+      if (state === "paused") record = { ...record, pausedFor: reasonCode, pausedAt: clock.now() };
 
       if (isRepair) await reacquire({ signal: new AbortController().signal });
       if (outageSeenAt !== undefined) return;

@@ -24,7 +24,18 @@ export interface OperationRecord {
   readonly rounds?: readonly Round[];
   /** The code of the reason, while the state is `paused`. */
   readonly pausedFor?: string;
+  /** Unix milliseconds, while the state is `paused`. */
+  readonly pausedAt?: number;
   readonly approval?: JournalApproval;
+  /** Who stands behind a command from GitHub. The runs that continue it have no approval of their own. */
+  readonly runApproval?: RunApproval;
+  /** SHA-256 of the ticket that the next run gets after a pause for the time limit. Each run replaces it. */
+  readonly ticketHash?: string;
+}
+
+export interface RunApproval extends Pick<JournalApproval, "at" | "pullRequest" | "requester" | "approvedBy"> {
+  /** The cluster's settings for approvals at that time. */
+  readonly rules: string;
 }
 
 /** A keyed hash of what a plan asks for. Unlike a digest, it doesn't depend on the commit. */
@@ -99,6 +110,22 @@ export interface Baseline {
 /** Checks whether any of these steps was started. It may not have reached the node. */
 export function hasStarted(record: NodeRecord | undefined, ...steps: readonly StepName[]): boolean {
   return steps.some((step) => record?.steps?.includes(step));
+}
+
+/** The reason of a pause before the job's time limit. */
+export const timeLimitCode = "time_limit";
+
+/** Checks whether the operation has paused for its job's time limit, and nothing has stopped it since. */
+export function isBetweenJobs(record: OperationRecord | undefined): boolean {
+  return record?.state === "paused" && record.pausedFor === timeLimitCode;
+}
+
+/** Time for the next run to get a runner, and to plan. */
+const nextRunMs = 15 * 60_000;
+
+/** Checks whether an operation's next run is still expected. Until then, other operations wait for it. */
+export function awaitsNextRun(record: OperationRecord | undefined, now: number): boolean {
+  return isBetweenJobs(record) && now - (record?.pausedAt ?? 0) < nextRunMs;
 }
 
 /** Checks whether the operation has failed or was cancelled. Only a person may resume it. */

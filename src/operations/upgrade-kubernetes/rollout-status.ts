@@ -29,6 +29,22 @@ export function rolloutStatus(workload: Workload | undefined): RolloutStatus {
   return kind === "DaemonSet" ? daemonSetStatus(workload) : deploymentStatus(workload);
 }
 
+/**
+ * Counts a workload's updated and available pods. Their sum rises as its rollout goes on.
+ *
+ * Undefined while the counts are still those of the previous generation.
+ */
+export function countPods(workload: Workload | undefined) {
+  const { metadata, status = {} } = workload ?? {};
+  if (metadata === undefined || (status.observedGeneration ?? 0) < Number(metadata["generation"] ?? 0))
+    return undefined;
+
+  return {
+    updated: status.updatedNumberScheduled ?? status.updatedReplicas ?? 0,
+    available: status.numberAvailable ?? status.availableReplicas ?? 0,
+  };
+}
+
 function deploymentStatus({ spec: { replicas: desired = 1 } = {}, status = {} }: Workload): RolloutStatus {
   const { conditions = [], replicas = 0, updatedReplicas: updated = 0, availableReplicas: available = 0 } = status;
   if (conditions.some(({ reason }) => reason === "ProgressDeadlineExceeded")) {

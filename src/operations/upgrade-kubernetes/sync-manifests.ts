@@ -3,16 +3,18 @@
 import type { PlanDigest } from "../../diff/plan.ts";
 import type { Manifest, ManifestObject, ObjectName } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
+import type { ExecutionResult } from "../execution/execution.ts";
 import { poll, retryKubernetes, type Timing, waitWhile, watchFor } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import type { ManifestControl } from "../ports/kubernetes-control.ts";
 import { isWritten, objectTitle } from "../state/object-change.ts";
 import { inventoryName, objectKey, objectName, parseObjectKey, readInventory, withOwner } from "./inventory.ts";
 import { type ManifestOptions, type PlannedObject, planManifests } from "./plan-manifests.ts";
-import { rolloutStatus } from "./rollout-status.ts";
+import { countPods, rolloutStatus } from "./rollout-status.ts";
 
 /** The API server needs a moment to serve a new CRD. */
 const kindSeconds = 60;
+/** How long a rollout may make no progress. */
 const rolloutSeconds = 300;
 
 export interface SyncOptions extends Timing, ManifestOptions {
@@ -22,19 +24,22 @@ export interface SyncOptions extends Timing, ManifestOptions {
   readonly approved: PlanDigest["parts"];
   /** How long the workloads have to stay available. */
   readonly stabilizationSeconds: number;
+  /** Asked each time a rollout has advanced. With a result, the wait ends. The rollout goes on. */
+  readonly findInterruption?: () => Promise<ExecutionResult | undefined>;
 }
 
 type Sync = SyncOptions & { readonly control: ManifestControl };
 
 /**
  * Compares the manifests with the cluster again, and writes the objects that the approved plan has listed.
+ * @returns the result of `findInterruption`, if that has ended the wait
  * @throws UserError `node_timeout`, `kubernetes_failed`
  */
 export async function syncManifests(
   manifests: readonly Manifest[],
   control: ManifestControl,
   options: SyncOptions,
-): Promise<void> {
+): Promise<ExecutionResult | undefined> {
   const sync = { ...options, control };
   const { objects, inventory } = await retryKubernetes(() => planManifests(manifests, control, options), sync);
   const kept = objects.filter(({ change }) => !isWritten(change));
@@ -51,11 +56,15 @@ export async function syncManifests(
   const all = manifests.flatMap((manifest) => manifest.objects);
   const ours = all.filter((object) => !kept.some(({ desired }) => desired === object));
   const workloads = ours.filter(isWorkload);
-  for (const object of workloads) await waitForRollout(object, sync);
+  for (const object of workloads) {
+    const interruption = await waitForRollout(object, sync);
+    if (interruption !== undefined) return interruption;
+  }
   if (workloads.length > 0) await requireStable(workloads, sync);
 
   const removed = deleted.length === 0 ? "" : `, ${deleted.length} deleted`;
   options.detail(`${updated.length} of ${all.length} objects changed${removed}${describeKept(kept)}`);
+  return undefined;
 }
 
 async function editInventory(edit: (keys: readonly string[]) => readonly string[], sync: Sync): Promise<void> {
@@ -88,20 +97,47 @@ function describeKept(kept: readonly PlannedObject[]): string {
   return kept.length === 0 ? "" : `; kept ${kept.map(({ change }) => objectTitle(change)).join(", ")}`;
 }
 
-async function waitForRollout(object: ManifestObject, sync: Sync): Promise<void> {
+/**
+ * Waits for a rollout as long as it makes progress, because its length depends on the number of nodes.
+ *
+ * Only a new best counts, so pods that come and go can't keep it waiting.
+ * @returns the result if the operation has to stop or pause first
+ */
+async function waitForRollout(object: ManifestObject, sync: Sync): Promise<ExecutionResult | undefined> {
   const { name, namespace = "default" } = object.metadata;
   const hint = `Find the cause with \`kubectl -n ${namespace} describe ${object.kind} ${name}\`. Fix it, then run \`continue\`.`;
-  const whyWaiting = async () => {
-    const status = rolloutStatus(await read(objectName(object), sync));
-    if (status.kind === "done") return undefined;
-    const reason = `${titleOf(object)}: ${status.reason}`;
-    if (status.kind === "waiting") return reason;
-    throw new UserError(`Cannot roll out ${reason}`, { code: "kubernetes_failed", hint });
+  let problem = "";
+  let best = -1;
+  let updatedAtFirst: number | undefined;
+
+  const findProgress = async () => {
+    const workload = await read(objectName(object), sync);
+    const status = rolloutStatus(workload);
+    if (status.kind === "done") return "done";
+
+    problem = `${titleOf(object)}: ${status.reason}`;
+    if (status.kind === "failed")
+      throw new UserError(`Cannot roll out ${problem}`, { code: "kubernetes_failed", hint });
+    sync.detail(problem);
+
+    const pods = countPods(workload);
+    return pods && pods.updated + pods.available > best ? pods : undefined;
   };
 
-  const problem = await waitWhile(whyWaiting, sync, rolloutSeconds, sync.detail);
-  if (problem === undefined) return;
-  throw new UserError(`Cannot roll out ${problem} after ${rolloutSeconds} seconds`, { code: "node_timeout", hint });
+  for (;;) {
+    const pods = await poll(findProgress, sync, rolloutSeconds);
+    if (pods === "done") return undefined;
+    if (pods === undefined) {
+      const message = `Cannot roll out ${problem} after ${rolloutSeconds} seconds without progress`;
+      throw new UserError(message, { code: "node_timeout", hint });
+    }
+
+    best = pods.updated + pods.available;
+    updatedAtFirst ??= pods.updated;
+    // A pod that is only available again would be progress in each new job too.
+    const interruption = pods.updated > updatedAtFirst ? await sync.findInterruption?.() : undefined;
+    if (interruption !== undefined) return interruption;
+  }
 }
 
 /**

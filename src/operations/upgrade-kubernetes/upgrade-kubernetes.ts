@@ -73,7 +73,9 @@ async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<Exec
   if (reason !== undefined) return { state: "paused", reason };
 
   const [first] = plan.nodes;
-  if (first) await applyManifests(first, upgrade);
+  const interruption = first && (await applyManifests(first, upgrade));
+  if (interruption !== undefined) return interruption;
+
   await verify(upgrade, repositoryNote);
   if (first) finish(first, upgrade);
   return { state: "succeeded" };
@@ -106,13 +108,13 @@ async function updateOn(node: KubernetesNodePlan, component: Component, upgrade:
   if (component === components.at(-1) && node !== upgrade.plan.nodes[0]) finish(node, upgrade);
 }
 
-async function applyManifests(first: KubernetesNodePlan, upgrade: Upgrade): Promise<void> {
+async function applyManifests(first: KubernetesNodePlan, upgrade: Upgrade): Promise<ExecutionResult | undefined> {
   const { progress, journal, ports, clock, signal } = upgrade.execution;
   const { node } = first.intent;
   upgrade.current = node;
   await journal.write(node.name, { state: "running", step: "manifests" }, { signal });
 
-  await progress.step(undefined, "manifests", async (detail) => {
+  return progress.step(undefined, "manifests", async (detail) => {
     const source = manifestSource(upgrade.plan.nodes, (candidate) => candidate.intent.node) ?? first;
     detail(`from ${source.intent.node.name}`);
     const manifests = await readManifests(source, upgrade.execution);
@@ -123,10 +125,20 @@ async function applyManifests(first: KubernetesNodePlan, upgrade: Upgrade): Prom
       stabilizationSeconds,
       allow: upgrade.execution.intent.consents.allow,
       approved: journal.current().digestParts,
+      findInterruption: () => interruptRollout(upgrade.execution),
     };
     const holdLock = () => journal.hold({ signal });
-    await syncManifests(manifests, ports.kubernetesControl, { clock, signal, detail, holdLock, applies, ...limits });
+    return syncManifests(manifests, ports.kubernetesControl, { clock, signal, detail, holdLock, applies, ...limits });
   });
+}
+
+/** Checks whether the operation has to stop or pause while it waits for a rollout, which can take hours. */
+async function interruptRollout(execution: Execution): Promise<ExecutionResult | undefined> {
+  const stopped = checkStop(execution);
+  if (stopped !== undefined) return stopped;
+
+  const reason = await execution.reasonToPause?.({ disrupts: false, isRollout: true });
+  return reason && { state: "paused", reason };
 }
 
 /** Reads the node's manifests, once Talos has generated them with the new image of kube-proxy. */

@@ -36,7 +36,7 @@ function expectDone({ world }: Scene): void {
     expect([...components.values()].every(({ image, ready }) => ready && image.endsWith(":v1.34.2"))).toBe(true);
     expect(text.split("v1.34.2").length - 1).toBe(isControlPlane ? 5 : 1);
   }
-  expect(world.proxyImage).toBe("registry.k8s.io/kube-proxy:v1.34.2");
+  expect(world.proxy.image).toBe("registry.k8s.io/kube-proxy:v1.34.2");
   expect(world).toMatchObject({ record: undefined, lease: undefined });
 }
 

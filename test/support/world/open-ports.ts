@@ -238,7 +238,7 @@ function observeKubernetes(world: World, { node: only, podsOn }: KubernetesScope
         })),
       pods: world.nodes
         .filter((one) => podsOn?.includes(nameOf(one)) ?? true)
-        .flatMap((one) => [...one.pods, ...componentPods(one, world.proxyImage)]),
+        .flatMap((one) => [...one.pods, ...componentPods(one, world.proxy.imageOn(one))]),
       budgets: only === undefined ? world.budgets : [],
     },
   };
@@ -443,7 +443,12 @@ function objectProbe(world: World, read: Read): ObjectProbe {
       if (!world.hasApi) throw failure("kubernetes_unreachable", "no API server answers");
       return answer;
     });
-  return { readObject: ({ kind, name }) => ask(world.objects.get(`${kind} ${name}`)), previewObject: ask };
+  const readObject: ObjectProbe["readObject"] = ({ kind, name }) => {
+    const object = world.objects.get(`${kind} ${name}`);
+    const isProxy = object !== undefined && kind === "DaemonSet" && name === "kube-proxy";
+    return ask(isProxy ? { status: world.proxy.status(), ...object } : object);
+  };
+  return { readObject, previewObject: ask };
 }
 
 function kubernetesControl(world: World, write: Write, read: Read): KubernetesControl {
@@ -471,7 +476,9 @@ function kubernetesControl(world: World, write: Write, read: Read): KubernetesCo
     kubeconfig: () => read(() => ask(() => ({ text: "", server: "https://vip", endpoint: "https://vip" }))),
     volumesOn: (name) => read(() => ask(() => world.at(name).volumes)),
     podsOn: (name) =>
-      read(() => ask(() => [...world.at(name).pods, ...componentPods(world.at(name), world.proxyImage)])),
+      read(() =>
+        ask(() => [...world.at(name).pods, ...componentPods(world.at(name), world.proxy.imageOn(world.at(name)))]),
+      ),
     ...objectProbe(world, read),
     applyObject: (object) => write(`apply ${object.kind}`, () => ask(() => world.keep(object))),
     putObject: (object) => write(`put ${object.kind}`, () => ask(() => world.keep(object))),

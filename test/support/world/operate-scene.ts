@@ -55,6 +55,7 @@ export interface RunOptions {
   readonly stores?: OperatePorts["access"]["stores"];
   readonly kubeconfigFile?: OperatePorts["kubeconfigFile"];
   readonly reasonToPause?: OperatePorts["reasonToPause"];
+  readonly job?: OperatePorts["job"];
 }
 
 export interface Scene {
@@ -154,6 +155,7 @@ export function portsOf(world: World, process: Process, options: RunOptions): Op
     runner: options.runner ?? { inCluster: false },
     clock,
     onOperation: (progress) => options.onOperation?.(progress),
+    job: options.job,
     ...(options.reasonToPause && { reasonToPause: options.reasonToPause }),
     ...(options.kubeconfigFile && { kubeconfigFile: options.kubeconfigFile }),
     ...(options.handOver && { handOver: options.handOver }),

@@ -13,6 +13,7 @@ import type { CordonMark, DisruptionBudget, KubernetesPod, StaticPodFacts } from
 import type { ComponentFacts, Manifest, ManifestObject } from "../../../src/health/probes.ts";
 import type { LockHolder } from "../../../src/operations/ports/cluster-lock.ts";
 import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
+import { ProxyPods } from "./proxy-pods.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
 /** Each fault happens once. */
@@ -161,8 +162,8 @@ export class World {
   commands: ComponentFacts["commands"] = {};
   /** The objects applied to Kubernetes, by kind and name. */
   readonly objects = new Map<string, ManifestObject>();
-  /** The image of the kube-proxy pods, which follow their DaemonSet. */
-  proxyImage: string | undefined;
+  /** The kube-proxy pods, which follow their DaemonSet. */
+  readonly proxy: ProxyPods;
   /** None of them allows a disruption. */
   budgets: readonly DisruptionBudget[] = [];
   raftIndex = 100n;
@@ -214,7 +215,7 @@ export class World {
     this.members = new Map(
       this.nodes.flatMap(({ memberId, node }) => (memberId === undefined ? [] : [[memberId, node.name] as const])),
     );
-    this.proxyImage = /image: (\S+\/kube-proxy:\S+)/.exec(options.config ?? "")?.[1];
+    this.proxy = new ProxyPods(this, /image: (\S+\/kube-proxy:\S+)/.exec(options.config ?? "")?.[1]);
     const manifests = this.nodes.slice(0, 1).flatMap((one) => this.manifestsOf(one));
     for (const object of manifests.flatMap(({ objects }) => objects)) {
       this.objects.set(`${object.kind} ${object.metadata.name}`, object);
@@ -300,9 +301,7 @@ export class World {
     this.objects.set(key, object);
     if (key === "DaemonSet kube-proxy") {
       const { image } = object["spec"] as { readonly image: string }; // as `manifestsOf` makes it
-      this.time.after(componentMs, () => {
-        this.proxyImage = image;
-      });
+      this.proxy.roll(image);
     }
     return isSame ? "unchanged" : "changed";
   }

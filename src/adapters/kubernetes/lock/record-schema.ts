@@ -34,6 +34,17 @@ export const recordSchema = z.looseObject({
   approval: z.optional(
     z.looseObject({ pullRequest: z.optional(z.int()), requester: z.object({ login: z.string(), id: z.int() }) }),
   ),
+  runApproval: z.optional(
+    z.object({
+      at: z.number(),
+      pullRequest: z.optional(z.int()),
+      requester: z.object({ login: z.string(), id: z.int() }),
+      approvedBy: z.array(z.string()),
+      rules: z.string(),
+    }),
+  ),
+  ticketHash: z.optional(z.string()),
+  pausedAt: z.optional(z.number()),
   rounds: z.optional(z.array(roundSchema)),
   nodes: z.array(
     z.looseObject({

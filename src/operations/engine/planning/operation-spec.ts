@@ -27,7 +27,7 @@ import type { KeptSnapshot, SnapshotChecks, SnapshotSource, SnapshotStore } from
 import type { TaskKind } from "../../state/durations.ts";
 import type { ObjectChange } from "../../state/object-change.ts";
 import type { OperationProgress, Reason, SuggestedChange } from "../../state/operation.ts";
-import type { JournalApproval, OperationRecord } from "../../state/operation-record.ts";
+import type { JournalApproval, OperationRecord, RunApproval } from "../../state/operation-record.ts";
 import type { PlannedStage } from "../../state/planned-stage.ts";
 
 export type { SuggestedChange } from "../../state/operation.ts";
@@ -156,6 +156,21 @@ export interface OperatePorts extends PreparePorts {
   readonly signApproval?: (record: OperationRecord, plan: OperationPlan) => JournalApproval | undefined;
   /** Starts another run that resumes the operation, if that is possible. */
   readonly handOver?: (operationId: string) => Promise<void>;
+  /** Set if this process is ended at a certain time. The operation then pauses before that. */
+  readonly job?: JobLimit;
+}
+
+export interface JobLimit {
+  /** The whole time that the job has. */
+  readonly seconds: number;
+  /** Unix milliseconds. */
+  readonly endsAt: number;
+  /** Stored in the journal. Without one, a resumed operation keeps the one it has. */
+  readonly runApproval?: RunApproval;
+  /** Stored in the journal. The sync workflow needs no ticket. */
+  readonly ticketHash?: string;
+  /** Called after the lock is released. */
+  startNextRun(operationId: string): Promise<void>;
 }
 
 export interface OperateOptions {

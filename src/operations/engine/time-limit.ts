@@ -1,0 +1,71 @@
+/** Decides whether the job that runs an operation has time for more work. */
+
+import type { Cluster } from "../../cluster/cluster.ts";
+import { timeoutSeconds } from "../../health/gates/run-checks.ts";
+import type { Execution, NextWork } from "../execution/execution.ts";
+import type { NodeProgress, Reason, StepName } from "../state/operation.ts";
+import { hasStarted, timeLimitCode } from "../state/operation-record.ts";
+import type { JobLimit } from "./planning/operation-spec.ts";
+
+const timeLimit: Reason = {
+  code: timeLimitCode,
+  message: "Paused before the job's time limit",
+  hint: "A new run continues under the same approval. To stop it, run `abort`. If it doesn't start, run `continue`.",
+};
+
+/**
+ * Returns a reason to pause if the job might end in the middle of the next work.
+ *
+ * A job pauses only after it has made progress, so no limit can lead to runs without end.
+ * @param hasQueued the job has spent time in the lock's queue, which the next one won't
+ */
+export function reasonToChangeJobs(
+  next: NextWork,
+  execution: Execution,
+  { job, hasQueued }: { readonly job: JobLimit; readonly hasQueued?: boolean },
+): Reason | undefined {
+  const { cluster, clock, intent, progress } = execution;
+  // A repair needs no maintenance window, but can reboot a node.
+  const mayDisrupt = next.disrupts || Boolean(intent.repairs?.length);
+  const hasTime = clock.now() + reserveSeconds(cluster, mayDisrupt) * 1000 <= job.endsAt;
+  if (hasTime) return undefined;
+
+  const mayPause = hasQueued || next.isRollout || progress.current().nodes.some((node) => hasAdvanced(node, execution));
+  return mayPause ? timeLimit : undefined;
+}
+
+/** For the waits that have no setting, the last look at the cluster, and the report. */
+const fixedSeconds = 900;
+
+/** Adds up the timeouts of one batch and its revert. A job starts no batch with less time left. */
+export function reserveSeconds({ operations, checks }: Cluster, disrupts: boolean): number {
+  const { drainSeconds, installSeconds, rebootSeconds, stabilizationSeconds } = operations;
+  // The checks run side by side: before the batch, after it, and at the end.
+  const checkSeconds = 3 * Math.max(0, ...checks.map(timeoutSeconds));
+  const shared = fixedSeconds + checkSeconds + 2 * stabilizationSeconds;
+  if (!disrupts) return shared + rebootSeconds;
+
+  const snapshotPullAndInstall = 3 * installSeconds;
+  const drainRebootAndVerify = drainSeconds + 2 * rebootSeconds;
+  return shared + snapshotPullAndInstall + 2 * drainRebootAndVerify;
+}
+
+/** Steps that a resumed operation doesn't repeat. */
+const lastingSteps: ReadonlySet<StepName> = new Set([
+  "apply",
+  "install",
+  "kubelet",
+  "proxy",
+  "reboot",
+  "reset",
+  "rollback",
+  "shutdown",
+  "static-pods",
+  "upgrade",
+]);
+
+/** Checks whether this job has done something on the node that no earlier job has. */
+function hasAdvanced({ name, steps }: NodeProgress, { journal }: Execution): boolean {
+  const isFirstPull = hasStarted(journal.entry(name), "pull") && !hasStarted(journal.previous(name), "pull");
+  return steps.some((step) => lastingSteps.has(step.name) || (step.name === "pull" && isFirstPull));
+}
