@@ -30,6 +30,10 @@ inputs:
     description: "Operate phase: the digest of the approved plan."
     required: false
     default: ""
+  reports:
+    description: "Mode `sync` with `cluster`: the output `report` of the jobs for the clusters under `after`, separated by spaces."
+    required: false
+    default: ""
   cluster:
     description: "Name of the cluster in the settings (default: all clusters)."
     required: false
@@ -82,6 +86,8 @@ outputs:
     description: "Plan phase: `true` if there is an operation to execute."
   operations:
     description: "Plan phase: the operations to execute, as escaped JSON for a matrix. Empty if there are none."
+  report:
+    description: "Mode `sync` with `cluster`: whether that cluster has passed the commit. Empty if no other cluster waits for it."
   author:
     description: "Admit phase: `admitted` for a command or a live diff, unless a stranger started it."
   outcome:

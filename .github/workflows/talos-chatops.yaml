@@ -28,10 +28,18 @@ on:
         description: The cluster to use if a command names none.
         type: string
         default: ""
+      reports:
+        description: With one job for each cluster, the output `report` of the jobs for the clusters under `after`.
+        type: string
+        default: ""
       config-path:
         description: Path of the settings file on the default branch.
         type: string
         default: .github/talos-chatops.yaml
+    outputs:
+      report:
+        description: Whether the cluster in the input `cluster` has passed the commit.
+        value: ${{ jobs.plan.outputs.report }}
     # A job gets a secret of its environment only if the caller passes that name.
     secrets:
       TALOSCONFIG:
@@ -117,6 +125,7 @@ jobs:
       id-token: write
     outputs:
       operations: ${{ steps.plan.outputs.operations }}
+      report: ${{ steps.plan.outputs.report }}
     steps:
       - name: Check out talos-chatops at the commit of this workflow
         uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
@@ -133,6 +142,7 @@ jobs:
           mode: ${{ inputs.mode }}
           check: ${{ inputs.mode != 'drift' }}
           fail-on-unreachable: ${{ inputs.mode == 'drift' }}
+          reports: ${{ inputs.reports }}
           cluster: ${{ inputs.cluster }}
           config-path: ${{ inputs.config-path }}
           talosconfig: ${{ secrets.TALOSCONFIG }}
@@ -214,7 +224,7 @@ jobs:
     # The operation names an environment if its reviewers have to approve.
     environment: ${{ matrix.operation.environment || inputs.environment }}
     # Don't add `concurrency`: a job holds its group while it waits for a reviewer. Operations queue for the cluster lock.
-    runs-on: ${{ inputs.operate-runner || inputs.runner }}
+    runs-on: ${{ matrix.operation.runner || inputs.operate-runner || inputs.runner }}
     timeout-minutes: 360
     permissions:
       contents: read

@@ -24,12 +24,18 @@ import {
 /** Runs jobs in file order until all are done or one is left waiting. Matrix jobs respect `max-parallel`. */
 export async function executeRun(execution: Execution, scope: JobScope): Promise<readonly JobResult[]> {
   const { site } = execution;
-  const results = await executeJobs(execution, scope);
+  const { results } = await executeJobs(execution, scope);
   if (jobsOf(site.run).every(({ status }) => status === "completed")) completeRun(site);
   return results;
 }
 
-async function executeJobs(execution: Execution, scope: JobScope): Promise<readonly JobResult[]> {
+interface WorkflowResult {
+  readonly results: readonly JobResult[];
+  /** For the caller of a reusable workflow. */
+  readonly outputs: JobResult["outputs"];
+}
+
+async function executeJobs(execution: Execution, scope: JobScope): Promise<WorkflowResult> {
   const results: JobResult[] = [];
   const needs: Needs = {};
   for (const [name, job] of Object.entries(scope.workflow.jobs)) {
@@ -45,11 +51,14 @@ async function executeJobs(execution: Execution, scope: JobScope): Promise<reado
       needs[name] = { result: resultOf(done), outputs: done.at(-1)?.outputs };
     } else {
       const called = await callWorkflow(execution, scope, { name, job, uses: job.uses, contexts });
-      results.push(...called);
-      needs[name] = { result: resultOf(called) };
+      results.push(...called.results);
+      needs[name] = { result: resultOf(called.results), outputs: called.outputs };
     }
   }
-  return results;
+
+  const declared = Object.entries(scope.workflow.on?.workflow_call?.outputs ?? {});
+  const values = Object.fromEntries(declared.map(([output, { value }]) => [output, value]));
+  return { results, outputs: evaluateAll(values, { jobs: needs }) };
 }
 
 type Needs = Record<string, { readonly result: string; readonly outputs?: JobResult["outputs"] }>;
@@ -132,7 +141,7 @@ async function callWorkflow(
   execution: Execution,
   scope: JobScope,
   { name, job, uses, contexts }: NamedJob & { readonly uses: string },
-): Promise<readonly JobResult[]> {
+): Promise<WorkflowResult> {
   const text = execution.calledWorkflow(uses);
   if (text === undefined) throw new StartupError(`workflow was not found: ${uses}`);
   const workflow = parseWorkflow(text);

@@ -12,6 +12,7 @@ export interface WorkflowText {
   readonly on?: {
     readonly workflow_call?: {
       readonly inputs?: Readonly<Record<string, { readonly default?: unknown }>>;
+      readonly outputs?: Readonly<Record<string, { readonly value: string }>>;
       readonly secrets?: object;
     };
   };

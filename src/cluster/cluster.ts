@@ -100,6 +100,7 @@ export interface Cluster {
   readonly name: string;
   readonly context?: string;
   readonly environment?: string;
+  readonly runner?: string;
   readonly talosVersion?: string;
   readonly config: ConfigSources;
   readonly nodes: readonly NodeEntry[];
@@ -116,6 +117,9 @@ export interface Cluster {
   readonly checks: readonly HealthCheck[];
   readonly approvals: Approvals;
   readonly onMerge: "plan" | "ask" | "sync";
+  /** The names of the clusters that get a merge first. */
+  readonly after?: readonly string[];
+  readonly soakSeconds?: number;
   /** The first matching rule decides. */
   readonly permissions: readonly PermissionRule[];
   readonly snapshots: SnapshotSettings;
@@ -239,4 +243,14 @@ export interface Approvals {
 /** Checks whether the cluster needs the workflow that follows merges and resumes a sync in the next window. */
 export function usesSyncWorkflow({ onMerge, windows }: Cluster): boolean {
   return onMerge !== "plan" || windows.length > 0;
+}
+
+/** Checks whether a sync of the cluster can wait for something that starts no run. */
+export function needsFrequentRuns({ windows, after }: Cluster): boolean {
+  return windows.length > 0 || after !== undefined;
+}
+
+/** Lists the clusters that name this one under `after`. */
+export function clustersAfter({ name }: Cluster, clusters: readonly Cluster[]): readonly Cluster[] {
+  return clusters.filter(({ after }) => after?.includes(name));
 }

@@ -3,12 +3,13 @@
 import { isPair, LineCounter, parseDocument, visit } from "yaml";
 import * as z from "zod/mini";
 import { UserError } from "../shared/errors.ts";
+import { checkOrder } from "./check-order.ts";
 import type { Cluster, ConfigSources, HealthCheck, NodeEntry, PatchLayer, Settings } from "./cluster.ts";
 import { discoverNodes } from "./discover-nodes.ts";
 import { findWrongRule } from "./find-wrong-rule.ts";
 import { hasNodeList } from "./layouts.ts";
 import { withNeighbors } from "./neighbors.ts";
-import { toBot, toOperations, toPermissions } from "./operation-settings.ts";
+import { durationSeconds, toBot, toOperations, toPermissions } from "./operation-settings.ts";
 import type { RepositoryFiles } from "./repository-files.ts";
 import { type SettingsDocument, settingsError, settingsProblem } from "./settings-problem.ts";
 import { type RawCluster, type RawSettings, settingsSchema } from "./settings-schema.ts";
@@ -49,6 +50,7 @@ export async function readSettings(files: RepositoryFiles, options: ReadSettings
     clusters.push(await completeCluster(source, name, cluster, files, options));
   }
   if (clusters.length === 0) throw settingsError(source, { path: ["clusters"], message: "names no cluster" });
+  checkOrder(source, clusters);
 
   if (raw.bot === undefined) return { path, clusters: withNeighbors(clusters) };
   return { path, clusters: withNeighbors(clusters), bot: toBot(raw.bot) };
@@ -150,9 +152,10 @@ async function completeCluster(
     defaultBranchNodes = (await discoverNodes(config, files, options)).nodes;
   }
 
+  const { after, soak, ...others } = raw;
   return {
     name,
-    ...raw,
+    ...others,
     config,
     nodes,
     defaultBranchNodes,
@@ -162,6 +165,8 @@ async function completeCluster(
     checks: await toChecks(source, name, raw.checks),
     approvals: { change: "environment", destroy: "environment", ...raw.approvals },
     onMerge: raw.onMerge ?? "plan",
+    after: typeof after === "string" ? [after] : after,
+    soakSeconds: durationSeconds(soak ?? ""),
     permissions: toPermissions(raw.permissions),
     snapshots: { recipients: [], beforeControlPlanes: true, ...raw.snapshots },
     operations: toOperations(raw.operations),

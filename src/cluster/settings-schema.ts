@@ -324,6 +324,7 @@ const bootstrap = z.strictObject({
 const cluster = z.strictObject({
   context: optional(z.string(), "Context of the talosconfig (default: the active context)."),
   environment: optional(z.string(), "GitHub environment whose reviewers approve changes."),
+  runner: optional(nonEmpty, "Label of the runner that changes this cluster (default: the workflow's runner)."),
   talosVersion: optional(
     matching(/^v?\d+\.\d+(\.\d+)?(-[0-9A-Za-z.-]+)?$/, "must be a version such as v1.13.8"),
     "Talos version for patching and validation (default: from the install image).",
@@ -350,6 +351,11 @@ const cluster = z.strictObject({
     z.enum(["plan", "ask", "sync"]),
     "After a merge: change nothing (plan), ask for approval of a sync (ask), or treat the merge as the approval (sync) (default: plan).",
   ),
+  after: optional(
+    z.union([name, z.array(name).check(z.minLength(1, "must name a cluster"))]),
+    "Clusters that must run a commit, and be healthy, before a merge syncs this one.",
+  ),
+  soak: optional(duration, "How long the clusters under after must have run the commit (default: 0s)."),
   permissions: optional(
     z.array(permission),
     "Who may run each command. The first matching rule decides (default: admin for destroy, otherwise write).",

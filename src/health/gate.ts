@@ -68,6 +68,7 @@ export type GateCode =
   | "node_still_running"
   | "node_unreachable"
   | "operation_unfinished"
+  | "order_skipped"
   | "outside_window"
   | "partition_unknown"
   | "platform_unsupported"

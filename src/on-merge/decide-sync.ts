@@ -12,6 +12,7 @@ import {
 } from "../operations/state/operation-record.ts";
 import type { MergeNotice } from "../report/operation/render-merge-notice.ts";
 import { UserError } from "../shared/errors.ts";
+import { findHold } from "./find-hold.ts";
 import type { Merge, OnMergeContext } from "./merge-ports.ts";
 import { planSync, tryPlanSync } from "./plan-sync.ts";
 import { findEnd, isAborted, type SyncContext } from "./read-approval.ts";
@@ -63,20 +64,48 @@ async function decideUnlocked(merge: Merge | undefined, context: SyncContext): P
     return { kind: "notify", pull: merge, notice: { kind: "cancelled", reason: "It was aborted", nodes } };
   }
 
-  const mayResume = journal?.approval !== undefined && !isStopped(journal);
-  if (merge === undefined && !mayResume) return wait(undefined, "No merge is waiting");
-
-  const plan = await planSync(context);
-  if (journal?.approval) {
-    const decision = await decideUnfinished({ ...journal, approval: journal.approval }, merge, plan, context);
-    if (decision !== undefined) return decision;
+  // Its run was cancelled or killed before it could report.
+  if (merge && journal && isStopped(journal) && journal.approval?.pullRequest === merge.number) {
+    return { kind: "notify", pull: merge, notice: { kind: journal.state, nodes: journal.nodes } };
   }
 
-  if (merge === undefined) return wait(undefined, "No approved sync is waiting");
-  return decideMerge(merge, plan, context);
+  if (journal?.approval && !isStopped(journal)) {
+    return decideResumable({ ...journal, approval: journal.approval }, merge, context);
+  }
+  if (merge === undefined) return wait(undefined, "No merge is waiting");
+  return (await waitForOthers(merge, context)) ?? decideMerge(merge, await planSync(context), context);
 }
 
-function keepUnreachable(error: unknown): UserError {
+/** Decides for a cluster with an unfinished sync. A plan reads every secret and node, so the reasons to wait come first. */
+async function decideResumable(journal: SignedJournal, merge: Merge | undefined, context: SyncContext) {
+  const { approval } = journal;
+  const hasNewerMerge = merge !== undefined && merge.number !== approval.pullRequest;
+  const hasEnded = findEnd(approval.at, context) !== undefined;
+  if (waitsForWindow(journal, context) && !hasNewerMerge && !hasEnded) return resume(journal, undefined, context);
+
+  // `after` doesn't overrule a person's approval, and doesn't keep a killed run from finishing its node.
+  const followsOrder = approval.kind === "merge" && journal.state !== "running";
+  const waiting = followsOrder ? await waitForOthers(merge, context) : undefined;
+  if (waiting) return waiting;
+
+  const plan = await planSync(context);
+  const decision = await decideUnfinished(journal, merge, plan, context);
+  if (decision !== undefined) return decision;
+  if (merge === undefined) return wait(undefined, "No approved sync is waiting");
+
+  const mergeWaiting = followsOrder ? undefined : await waitForOthers(merge, context);
+  return mergeWaiting ?? decideMerge(merge, plan, context);
+}
+
+/** Decides to wait if a cluster under `after` hasn't passed this commit. */
+async function waitForOthers(pull: Merge | undefined, context: OnMergeContext): Promise<SyncDecision | undefined> {
+  const reason = await findHold(context);
+  if (reason === undefined) return undefined;
+  return pull ? { kind: "notify", pull, notice: { kind: "held", reason } } : { kind: "idle", reason };
+}
+
+/** Returns the error if it says that the Kubernetes API is down, and throws any other. */
+export function keepUnreachable(error: unknown): UserError {
   if (error instanceof UserError && error.code === "kubernetes_unreachable") return error;
   throw error;
 }
@@ -91,6 +120,9 @@ const maxRepairAgeMs = 3_600_000;
  */
 async function decideRepair(merge: Merge | undefined, unreachable: UserError, context: OnMergeContext) {
   if (merge === undefined || context.ports.clock.now() - merge.at > maxRepairAgeMs) throw unreachable;
+
+  const waiting = await waitForOthers(merge, context);
+  if (waiting) return waiting;
 
   const plan = await planSync(context);
   const startsWithoutLock = plan.findings.some(
@@ -115,11 +147,6 @@ async function decideUnfinished(
 ): Promise<SyncDecision | undefined> {
   const { kind, pullRequest: number, requester: by } = journal.approval;
   const isForThisMerge = merge !== undefined && merge.number === number;
-  // Its run was cancelled or killed before it could report.
-  if (isStopped(journal)) {
-    if (!isForThisMerge) return undefined;
-    return { kind: "notify", pull: merge, notice: { kind: journal.state, nodes: journal.nodes } };
-  }
 
   const head = kind === "command" ? await context.history.readHead(number) : context.sha;
   const obstacle =
@@ -182,16 +209,14 @@ async function hasIntactPlan(
  *
  * @param newer a merge that has to wait for the operation
  */
-function resume(
-  journal: SignedJournal,
-  newer: Merge | undefined,
-  { cluster, ports, sha: validAt }: OnMergeContext,
-): SyncDecision {
-  const { id, approval: origin, command, revision: sha, digest, pausedFor } = journal;
-  if (pausedFor === "outside_window" && !isWindowOpen(cluster.windows, ports.clock.now())) {
-    return wait(newer, `Operation ${id} waits for the next maintenance window`);
-  }
-  return { kind: "execute", sync: { origin, command, sha, validAt, digest, resumes: id } };
+function resume(journal: SignedJournal, newer: Merge | undefined, context: OnMergeContext): SyncDecision {
+  const { id, approval: origin, command, revision: sha, digest } = journal;
+  if (waitsForWindow(journal, context)) return wait(newer, `Operation ${id} waits for the next maintenance window`);
+  return { kind: "execute", sync: { origin, command, sha, validAt: context.sha, digest, resumes: id } };
+}
+
+function waitsForWindow({ pausedFor }: OperationRecord, { cluster, ports }: OnMergeContext): boolean {
+  return pausedFor === "outside_window" && !isWindowOpen(cluster.windows, ports.clock.now());
 }
 
 /** Decides whether a merge starts its sync, is blocked, has nothing to do, or needs a separate approval. */

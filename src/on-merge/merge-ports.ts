@@ -31,6 +31,25 @@ export interface PlanComment {
 /** Each outcome ends the merge's approval, except `superseded`: that passes it on to the next merge. */
 export type MergeOutcome = "succeeded" | "not-active" | "asked" | "failed" | "cancelled" | "superseded";
 
+/** How long a cluster has run its desired state. */
+export interface Soak {
+  /** A keyed hash of that state. Undefined if the cluster was found unhealthy, or with another state. */
+  readonly state?: string;
+  /** Unix milliseconds. */
+  readonly since: number;
+}
+
+/** `confirmed`: the nodes match the commit and are healthy now. `soaking`: they were, and weren't asked again. */
+export type Standing =
+  | { readonly kind: "held"; readonly reason: string }
+  | { readonly kind: "soaking" | "confirmed"; readonly since: number };
+
+/** What a cluster tells those that come after it, about one commit at one time. */
+export type ClusterReport = Standing & { readonly cluster: string; readonly sha: string; readonly at: number };
+
+/** Gets the report of another cluster, for one that needs this much soak. Undefined if there is none. */
+export type ReadReport = (cluster: string, soakMs: number) => Promise<ClusterReport | undefined>;
+
 /** The merges that changed one cluster's files. */
 export interface MergeHistory {
   /** Newest first, from this commit back. */
@@ -41,6 +60,9 @@ export interface MergeHistory {
   hasOutcome(merge: Merge): Promise<boolean>;
   /** Ends the approval by editing the plan comment, which nobody can undo. */
   saveOutcome(merge: Merge, outcome: MergeOutcome): Promise<void>;
+  /** The last one that `saveSoak` has recorded for this commit. */
+  readSoak(sha: string): Promise<Soak | undefined>;
+  saveSoak(sha: string, soak: Soak): Promise<void>;
   readPlanComment(merge: Pick<Merge, "number">): Promise<PlanComment | undefined>;
   /** True if a part of the plan comment is collapsed on the pull request. */
   isPlanHidden(merge: Merge): Promise<boolean>;
@@ -61,6 +83,7 @@ export interface OnMergeContext {
   readonly history: MergeHistory;
   readonly ports: PreparePorts & { readonly clock: Clock };
   readonly lock: Pick<ClusterLock, "read">;
+  readonly readReport: ReadReport;
   /** Removes the resolved secrets from an error. */
   readonly redactError?: (error: unknown) => unknown;
   readonly signal: AbortSignal;

@@ -1,12 +1,11 @@
 /** Reads what one merge has approved. The proof is its plan comment, so a lost record can only lose an approval. */
 
+import { approvalDays } from "../cluster/check-order.ts";
 import { recordedCommand } from "../operations/continue-operation.ts";
 import { isStopped, type OperationRecord } from "../operations/state/operation-record.ts";
 import type { Merge, OnMergeContext } from "./merge-ports.ts";
 import { type ShownPlan, type Signer, verifyComment } from "./signatures.ts";
 
-/** Two weekly maintenance windows. */
-const approvalDays = 14;
 export const approvalMs = approvalDays * 86_400_000;
 
 /** What the cluster knows about earlier syncs. Both are missing while the Kubernetes API is down. */

@@ -19,6 +19,7 @@ import type { Publisher } from "../job/publisher.ts";
 import type { JobRepository } from "../job/repository.ts";
 import { postMergeNotice } from "./post-merge-notice.ts";
 import { hasSignedOutcome, outcomeLine, signOutcome } from "./signed-outcome.ts";
+import { openSoaks } from "./signed-soak.ts";
 import { verifyRun } from "./verify-command.ts";
 
 /**
@@ -34,7 +35,7 @@ export async function readBranch({ github, run, settingsAt, signal }: JobReposit
 
 /** Opens the cluster for `work`, which gets the lock but nothing that can change a node. */
 export function withMergeContext<T>(
-  branch: Pick<OnMergeContext, "cluster" | "history" | "sha" | "signal">,
+  branch: Pick<OnMergeContext, "cluster" | "history" | "sha" | "readReport" | "signal">,
   connector: Connector,
   work: (context: OnMergeContext) => Promise<T>,
 ): Promise<T> {
@@ -71,6 +72,7 @@ export function openMergeHistory(
   const listFrom = memoize((sha) => replayable(readMerges(sha, cluster, repository, publisher)));
 
   return {
+    ...openSoaks(cluster.name, repository, signer),
     filesAt,
     list: (sha) => listFrom(sha)(),
     expectsSync: (merge) => expectsSync(merge, cluster, repository),

@@ -1,6 +1,13 @@
 /** What the plan phase passes to the operate phase: an element of the output `operations`. */
 import * as z from "zod/mini";
+import type { ClusterReport } from "../../on-merge/merge-ports.ts";
 import { UserError } from "../../shared/errors.ts";
+
+const subject = { cluster: z.string(), sha: z.string(), at: z.number() };
+const reportSchema = z.union([
+  z.object({ ...subject, kind: z.literal("held"), reason: z.string() }),
+  z.object({ ...subject, kind: z.enum(["soaking", "confirmed"]), since: z.number() }),
+]);
 
 const schema = z.object({
   /** The command's position in its event, from 1. */
@@ -10,6 +17,8 @@ const schema = z.object({
   cluster: z.string().check(z.minLength(1)),
   /** Empty if no review is needed. */
   environment: z.string(),
+  /** The cluster's own runner, if it has one. */
+  runner: z.optional(z.string()),
   /** The commit to apply. All zeros for `unlock`. */
   sha: z.string().check(z.regex(/^[0-9a-f]{40,64}$/)),
   digest: z.string().check(z.regex(/^[0-9a-f]{64}$/)),
@@ -17,6 +26,8 @@ const schema = z.object({
   pullRequest: z.optional(z.int()),
   /** The plan's comments have this id at most. */
   lastComment: z.optional(z.int()),
+  /** From the clusters under `after`. The operate job may be unable to reach them. */
+  reports: z.optional(z.array(reportSchema)),
   /** Lets a refusal name what changed. Omitted if the output would be too long. */
   parts: z.optional(z.record(z.string(), z.string())),
 });
@@ -36,7 +47,32 @@ export function encodeOperations(operations: readonly PlannedOperation[]): strin
   if (operations.length === 0) return "";
   const whole = JSON.stringify(operations);
   const json = whole.length <= maxJsonLength ? whole : JSON.stringify(operations.map(({ parts: _, ...rest }) => rest));
+  return escapeAll(json);
+}
+
+/** Encodes the output `report` in the same way. */
+export function encodeReport(report: ClusterReport): string {
+  return escapeAll(JSON.stringify(report));
+}
+
+function escapeAll(json: string): string {
   return json.replace(/./gs, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
+}
+
+/**
+ * Parses the input `reports`: outputs of `encodeReport`, separated by white space.
+ *
+ * @throws UserError `input_invalid`
+ */
+export function parseReports(text: string): readonly ClusterReport[] {
+  try {
+    return (text.match(/\S+/g) ?? []).map((word) => reportSchema.parse(JSON.parse(JSON.parse(`"${word}"`))));
+  } catch {
+    throw new UserError("The input reports isn't a list of reports", {
+      code: "input_invalid",
+      hint: "Pass the output `report` of each earlier cluster's job, separated by spaces.",
+    });
+  }
 }
 
 /**

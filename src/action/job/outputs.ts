@@ -12,6 +12,7 @@ export const outputNames = [
   "result",
   "operate",
   "operations",
+  "report",
   "author",
   "outcome",
 ] as const;

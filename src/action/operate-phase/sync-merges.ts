@@ -1,11 +1,17 @@
-/** The operate phase of the sync workflow. It trusts no input: it decides again, or requires a review of this run. */
+/**
+ * The operate phase of the sync workflow. It decides again, or requires a review of this run.
+ * From the plan job, it trusts only the reports on other clusters.
+ */
 
 import { dispatchWorkflow } from "../../adapters/github/dispatch-workflow.ts";
 import { chooseCluster } from "../../cluster/choose-cluster.ts";
+import { clustersAfter } from "../../cluster/cluster.ts";
 import type { ApprovedSync } from "../../on-merge/decide-sync.ts";
+import { isCurrent } from "../../on-merge/find-hold.ts";
 import { type Branch, concludeSync, findApprovedSync, findLatestMerge, syncPorts } from "../../on-merge/on-merge.ts";
 import { recordedCommand } from "../../operations/continue-operation.ts";
 import { UserError } from "../../shared/errors.ts";
+import { givenReports } from "../command/cluster-reports.ts";
 import { openCommand } from "../command/command-context.ts";
 import { openMergeHistory, readBranch, withMergeContext } from "../command/merge-history.ts";
 import { type PlannedOperation, parseOperation } from "../command/planned-operation.ts";
@@ -27,12 +33,17 @@ export async function syncMerges(job: Job, cancel: Cancel): Promise<void> {
   const { sha, settings } = await readBranch(repository);
   const cluster = chooseCluster(settings, { name: planned.cluster });
   const history = openMergeHistory(cluster, repository, publisher, await connector.signerFor(cluster));
-  const branch = { cluster, sha, history, signal: repository.signal };
+  const branch = { cluster, sha, history, readReport: givenReports(planned.reports), signal: repository.signal };
   const isReviewed = planned.environment !== "";
   let sync: ApprovedSync | undefined;
   if (isReviewed) sync = await verifyReview(planned, branch, repository);
   else sync = await withMergeContext(branch, connector, findApprovedSync);
-  if (sync === undefined) return publisher.log.info("Nothing to do: the sync is no longer due");
+  if (sync === undefined) {
+    publisher.log.info("Nothing to do: the sync is no longer due");
+    // A commit that changes other files starts no run by itself.
+    const needsNewReports = planned.reports?.some((report) => !isCurrent(report, sha, Date.now()));
+    return needsNewReports ? runAgain(repository) : undefined;
+  }
   if (isReviewed) await verifyNotice(planned, sync, branch, job);
 
   const ports = { ...syncPorts(sync, branch), handOver: () => runAgain(repository) };
@@ -44,7 +55,8 @@ export async function syncMerges(job: Job, cancel: Cancel): Promise<void> {
 
   const { state, progress, error } = outcome;
   const needsAnotherRun = await concludeSync(sync, progress ?? { state, nodes: [], reason: error }, branch);
-  if (needsAnotherRun) await runAgain(repository);
+  const releasesOthers = state === "succeeded" && clustersAfter(cluster, settings.clusters).length > 0;
+  if (needsAnotherRun || releasesOthers) await runAgain(repository);
 }
 
 /** Checks that the sync is still for the latest merge, and that a reviewer approved this run. */

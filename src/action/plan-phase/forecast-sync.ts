@@ -34,7 +34,14 @@ export async function forecastSync(
     ({ name, kind }) => `${name} is ${kind === "changed" ? "invalid" : kind}`,
   );
   const onMerge = cluster.onMerge === "sync" && blockers.length > 0 ? "ask" : cluster.onMerge;
-  const known = { command: commandText, onMerge, blockers, delays: [] };
+  const known = {
+    command: commandText,
+    onMerge,
+    blockers,
+    delays: [],
+    after: cluster.after,
+    soakSeconds: cluster.soakSeconds,
+  };
   if (blockers.length > 0) return diff.redactor.data(known);
 
   const canReuseDiff = !followsRunningVersion({ cluster, files, selectors, command: diff.plan.command });

@@ -60,7 +60,7 @@ export async function answerLockCommand(
 
     await refuseLaterPush(context);
     const state = await watchLock(lock, watching);
-    const line = { number, command: formatCommand(command), cluster: cluster.name };
+    const line = { number, command: formatCommand(command), cluster: cluster.name, runner: cluster.runner };
     const signer = await connector.signerFor(cluster);
     if (command.name === "continue") {
       const { proposeResume } = await import("./propose-resume.ts");

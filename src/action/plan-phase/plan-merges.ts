@@ -4,11 +4,13 @@ import { realClock } from "../../adapters/clock/real-clock.ts";
 import { awaitMergeLink } from "../../adapters/github/merges.ts";
 import { listOwnComments } from "../../adapters/github/own-comments.ts";
 import { chooseClusters } from "../../cluster/choose-cluster.ts";
-import { type Cluster, usesSyncWorkflow } from "../../cluster/cluster.ts";
+import { type Cluster, clustersAfter, usesSyncWorkflow } from "../../cluster/cluster.ts";
+import type { ClusterReport, ReadReport } from "../../on-merge/merge-ports.ts";
 import { followMerges } from "../../on-merge/on-merge.ts";
 import { UserError } from "../../shared/errors.ts";
+import { givenReports, type Head, openReports, reportForOthers } from "../command/cluster-reports.ts";
 import { openMergeHistory, readBranch, withMergeContext } from "../command/merge-history.ts";
-import { encodeOperations, type PlannedOperation } from "../command/planned-operation.ts";
+import { encodeOperations, encodeReport, type PlannedOperation, parseReports } from "../command/planned-operation.ts";
 import { findReviewers, mergeNoticePlace } from "../command/post-merge-notice.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeOutputs } from "../job/outputs.ts";
@@ -27,13 +29,16 @@ export async function planMerges(job: Job): Promise<boolean> {
   }
 
   const clusters = chooseClusters(settings, { name: inputs.cluster, selectors: ["all"] });
+  const readReport = openReports(clusters, sha, job, givenReports(parseReports(inputs.reports)));
   const operations: PlannedOperation[] = [];
   const failures: string[] = [];
 
-  for (const cluster of clusters.filter(usesSyncWorkflow)) {
+  for (const cluster of inOrder(clusters.filter(usesSyncWorkflow))) {
     try {
-      const operation = await planCluster(cluster, sha, job);
-      if (operation) operations.push({ ...operation, number: operations.length + 1, cluster: cluster.name });
+      const operation = await planCluster(cluster, sha, readReport, job);
+      const place = { number: operations.length + 1, cluster: cluster.name, runner: cluster.runner };
+      if (operation) operations.push({ ...operation, ...place });
+      await serveLaterClusters(cluster, { sha, settings }, readReport, job);
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
       publisher.log.failure(error);
@@ -47,10 +52,36 @@ export async function planMerges(job: Job): Promise<boolean> {
   return operations.length > 0;
 }
 
+/** Puts each cluster behind those under its `after`, whose merges may need only an outcome. */
+function inOrder(clusters: readonly Cluster[]): readonly Cluster[] {
+  const withEarlier = (cluster: Cluster): readonly Cluster[] => [
+    ...clusters.filter(({ name }) => cluster.after?.includes(name)).flatMap(withEarlier),
+    cluster,
+  ];
+  return [...new Set(clusters.flatMap(withEarlier))];
+}
+
+/** Outputs the cluster's report if other jobs need it. Otherwise, it only starts the soak for their next merge. */
+async function serveLaterClusters(cluster: Cluster, head: Head, readReport: ReadReport, job: Job): Promise<void> {
+  const hasOwnJob = job.inputs.cluster !== undefined;
+  const report = hasOwnJob ? await reportForOthers(cluster, head, readReport, job) : undefined;
+  if (report) return writeOutputs({ report: encodeReport(report) });
+
+  const hasSoak = clustersAfter(cluster, head.settings.clusters).some(({ soakSeconds }) => soakSeconds);
+  if (hasSoak) await readReport(cluster.name, Number.POSITIVE_INFINITY);
+}
+
 /** Returns the sync to schedule for a cluster: an approved one, or one that waits for a review. */
-async function planCluster(cluster: Cluster, sha: string, { connector, publisher, repository }: Job) {
+async function planCluster(cluster: Cluster, sha: string, read: ReadReport, { connector, publisher, repository }: Job) {
+  const reports: ClusterReport[] = [];
+  const readReport: ReadReport = async (name, soakMs) => {
+    const report = await read(name, soakMs);
+    if (report) reports.push(report);
+    return report;
+  };
+
   const history = openMergeHistory(cluster, repository, publisher, await connector.signerFor(cluster));
-  const branch = { cluster, sha, history, signal: repository.signal };
+  const branch = { cluster, sha, history, readReport, signal: repository.signal };
   const decision = await withMergeContext(branch, connector, followMerges);
   if (decision.kind === "idle") {
     publisher.log.info(`${cluster.name}: ${decision.reason}`);
@@ -59,7 +90,7 @@ async function planCluster(cluster: Cluster, sha: string, { connector, publisher
 
   if (decision.kind === "execute") {
     const { command, digest } = decision.sync;
-    return { command, digest, sha: decision.sync.sha, environment: "" };
+    return { command, digest, sha: decision.sync.sha, environment: "", reports };
   }
 
   const { notice, plan, pull } = decision;

@@ -23,6 +23,7 @@ import type { Publisher } from "../job/publisher.ts";
 import type { JobRepository } from "../job/repository.ts";
 import type { CommandResult } from "./command-result.ts";
 import { awaitingComment, scheduled } from "./command-result.ts";
+import { warnOfOrder } from "./warn-of-order.ts";
 
 /**
  * Plans an operation and posts the plan. If a comment has already approved it, it is scheduled instead.
@@ -39,7 +40,7 @@ export async function proposeOperation(
   const { cluster, policy, sha } = await admit(command, context);
   const spec = await specOf(command, cluster, context);
   const { commandText, files } = spec;
-  const operation = { number, command: commandText, cluster: cluster.name, sha };
+  const operation = { number, command: commandText, cluster: cluster.name, runner: cluster.runner, sha };
   const approval = policy.kind === "comment" && (await findCommentApproval({ command, cluster }, context));
   if (approval) {
     // The operate phase plans again and compares the digests.
@@ -51,7 +52,11 @@ export async function proposeOperation(
   const plan = await connector.withCluster(cluster, files, ({ write: _, ...ports }) =>
     prepareOperation(spec, ports, { signal }),
   );
-  const findings = [...plan.findings, ...noteDefaultBranch(await context.target())];
+  const findings = [
+    ...plan.findings,
+    ...noteDefaultBranch(await context.target()),
+    ...(await warnOfOrder(spec, context, { connector, publisher })),
+  ];
   const signer = await connector.signerFor(cluster);
   return proposePlan({ ...plan, findings }, { operation, policy, signer }, context, publisher);
 }
@@ -72,7 +77,7 @@ function noteDefaultBranch({ ignoredSha }: CommandTarget): readonly GateFinding[
 }
 
 interface Proposal {
-  readonly operation: Pick<PlannedOperation, "number" | "command" | "cluster" | "sha">;
+  readonly operation: Pick<PlannedOperation, "number" | "command" | "cluster" | "runner" | "sha">;
   readonly policy: ApprovalPolicy;
   readonly signer: ClusterSigner;
 }

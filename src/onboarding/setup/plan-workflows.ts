@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { type Settings, usesSyncWorkflow } from "../../cluster/cluster.ts";
+import { needsFrequentRuns, type Settings, usesSyncWorkflow } from "../../cluster/cluster.ts";
 import { logLine } from "../../report/text/terminal.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../../terminal/command.ts";
@@ -104,12 +104,10 @@ function keepSecrets(text: string, { secrets, settings: { clusters } }: Workflow
 }
 
 function keepSchedules(text: string, { clusters }: Settings): string {
-  const hasWindows = clusters.some(({ windows }) => windows.length > 0);
-
   return text
     .replace(/.*# snapshot:.*\n/, (line) => (clusters.some(hasBackups) ? line : ""))
     .replace(/.*# sync:.*\n/, (line) => (clusters.some(usesSyncWorkflow) ? line : ""))
-    .replace(/".*"(?= # sync:)/, (daily) => (hasWindows ? '"7,37 * * * *"' : daily));
+    .replace(/".*"(?= # sync:)/, (daily) => (clusters.some(needsFrequentRuns) ? '"7,37 * * * *"' : daily));
 }
 
 function withoutEnvironment(text: string): string {

@@ -10,7 +10,7 @@ export type MergeNotice =
   | { readonly kind: "unchanged" | "succeeded" }
   | { readonly kind: "not-active"; readonly changes: readonly Pick<GateFinding, "message" | "hint">[] }
   | { readonly kind: "blocked"; readonly needsConsent?: boolean }
-  | { readonly kind: "waiting" | "asked" | "outdated"; readonly reason: string }
+  | { readonly kind: "waiting" | "held" | "asked" | "outdated"; readonly reason: string }
   | { readonly kind: "superseded"; readonly by: number }
   | {
       readonly kind: "failed" | "cancelled";
@@ -34,6 +34,7 @@ const states: Readonly<Record<MergeNotice["kind"], string>> = {
   blocked: "⛔ blocked",
   cancelled: "🛑 stopped",
   failed: "❌ failed",
+  held: "⏳ waiting",
   "not-active": "⚠️ not yet active",
   outdated: "🔀 can't go ahead",
   succeeded: "✅ done",
@@ -72,6 +73,12 @@ function paragraphsOf(notice: MergeNotice, context: NoticeContext): readonly (st
       return [`#${notice.by} was merged before this sync ended. That pull request shows the result for both.`];
     case "waiting":
       return [`${reason} The next scheduled run checks again. To cancel, comment \`/talos abort\`.`];
+    case "held":
+      return [
+        `${reason} Each run checks again. To cancel, comment \`/talos abort\`.`,
+        "To go ahead without waiting, such as for a repair, comment:",
+        command,
+      ];
     case "blocked":
       if (notice.needsConsent) {
         return [`${person}A merge can't accept the risks below. Revert the change, or accept them with:`, command];

@@ -10,7 +10,7 @@ import type { Piece } from "../text/pack-pieces.ts";
 import { plural, shortList } from "../text/plain-text.ts";
 
 /** The sync of the whole plan, including its pending part. */
-export interface SyncForecast {
+export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {
   readonly command: string;
   /** What a merge does with this plan. */
   readonly onMerge: Cluster["onMerge"];
@@ -60,6 +60,7 @@ export function composeForecast(forecast: Safe<SyncForecast>, { hasPending, isBe
     ...reasonsText("⚠️ The gates couldn't be checked:", unknown ? [unknown] : []),
   ];
   if (line.length === 1) line.push("Nothing blocks it now.");
+  line.push(...orderText(forecast));
   if (hasPending && onMerge === "sync") line.push(pendingText);
   return paragraph(`${line.join(" ")}\n\n${nextText(forecast)}`, "the forecast");
 }
@@ -78,6 +79,15 @@ function workText(work: SyncForecast["work"]): string {
   const order = `${nodes.length === 1 ? "only" : `${nodes.length} nodes in the order`} ${shortList(nodes.map(codeSpan), 6, " → ")}`;
   const time = minutes === undefined ? "" : `, about ${plural(minutes, "minute")}`;
   return `: ${reboots === 0 ? "no reboot" : plural(reboots, "reboot")}, ${order}${time}`;
+}
+
+function orderText({ after, soakSeconds }: Safe<SyncForecast>): readonly string[] {
+  if (after === undefined) return [];
+
+  const minutes = Math.ceil((soakSeconds ?? 0) / 60);
+  const time = minutes % 60 === 0 ? plural(minutes / 60, "hour") : plural(minutes, "minute");
+  const soak = minutes === 0 ? "" : ` for ${time}`;
+  return [`After the merge, it waits until the commit has run on ${after.map(codeSpan).join(" and ")}${soak}.`];
 }
 
 function reasonsText(label: string, reasons: readonly string[]): readonly string[] {

@@ -148,6 +148,7 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   node_still_running: "the old machine still runs",
   node_unreachable: "a node cannot be reached",
   operation_unfinished: "an earlier operation is unfinished",
+  order_skipped: "the clusters that go first haven't passed this commit",
   outside_window: "no maintenance window is open",
   partition_unknown: "the node has no such partition",
   platform_unsupported: "Talos can't do this in a container",

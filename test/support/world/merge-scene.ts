@@ -8,6 +8,8 @@ import type {
   MergeOutcome,
   OnMergeContext,
   PlanComment,
+  ReadReport,
+  Soak,
 } from "../../../src/on-merge/merge-ports.ts";
 import { concludeSync, followMerges, syncPorts } from "../../../src/on-merge/on-merge.ts";
 import { openSigner, signComment } from "../../../src/on-merge/signatures.ts";
@@ -68,6 +70,9 @@ export class MergeScene {
   cluster: Cluster;
   readonly pulls: Pull[] = [];
   readonly permitted = new Set(["alice"]);
+  readonly soaks = new Map<string, Soak>();
+  /** Reports on the clusters under `after`. */
+  readReport: ReadReport = async () => undefined;
   /** The default branch. A commit's SHA is its position. */
   readonly #commits: Values[] = [{}];
   #runs = 0;
@@ -117,7 +122,7 @@ export class MergeScene {
     const { objects } = await prepareOperation(sync, portsOf(world, this.process(), {}), { signal });
     const signer = evidence.every(({ live }) => live) && openSigner(evidence);
     const parts = signer
-      ? signComment(["The plan"], { cluster: "main", pullRequest: pull.number, headSha: "" }, signer, {
+      ? signComment(["The plan"], { cluster: cluster.name, pullRequest: pull.number, headSha: "" }, signer, {
           base,
           writeIds: writeIds(objects),
         })
@@ -203,6 +208,7 @@ export class MergeScene {
       history: this.#historyOf(process),
       ports,
       lock: ports.write.lock,
+      readReport: this.readReport,
       signal,
     };
   }
@@ -225,6 +231,8 @@ export class MergeScene {
         const isClosed = comment && outcome !== "superseded";
         return write(number, { outcome, comment: isClosed ? { ...comment, isEdited: true } : comment });
       },
+      readSoak: async (sha) => this.soaks.get(sha),
+      saveSoak: async (sha, soak) => void this.soaks.set(sha, soak),
       readSettings: async (sha) => this.#commits[Number(sha)]?.settings,
       readPlanComment: async ({ number }) => pulls[number - 1]?.comment,
       isPlanHidden: async () => false,

@@ -87,6 +87,8 @@ export interface RunningComponent {
 }
 
 export interface WorldOptions {
+  /** The clock of another world, for several clusters. */
+  readonly time?: VirtualTime;
   readonly nodes?: readonly { readonly name: string; readonly role: Role }[];
   readonly version?: string;
   readonly schematicId?: string;
@@ -134,7 +136,7 @@ cluster:
 `;
 
 export class World {
-  readonly time = new VirtualTime();
+  readonly time: VirtualTime;
   readonly nodes: readonly WorldNode[];
   /** The safety rules that an operation broke. */
   readonly violations: { readonly rule: WorldRule; readonly message: string }[] = [];
@@ -177,6 +179,7 @@ export class World {
   onTry: (one: WorldNode) => void = () => undefined;
 
   constructor(options: WorldOptions = {}) {
+    this.time = options.time ?? new VirtualTime();
     const runs = { version: options.version ?? "v1.13.8", schematicId: options.schematicId ?? "a".repeat(64) };
     this.nodes = (options.nodes ?? threeAndOne).map(({ name, role }, index) => ({
       node: { name, role, address: `10.0.0.${index + 1}` },

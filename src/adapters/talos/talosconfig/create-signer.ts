@@ -15,6 +15,7 @@ const signingRoles: Readonly<Record<Statement["purpose"], readonly string[]>> = 
   outcome: ["os:admin"],
   plan: ["os:admin"],
   snapshot: ["os:admin", "os:operator", "os:etcd:backup"],
+  soak: ["os:admin"],
 };
 
 /**

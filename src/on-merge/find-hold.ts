@@ -1,0 +1,39 @@
+/** Decides whether the clusters under `after` let a merge through. It reads only their reports, and needs no credentials. */
+import type { ClusterReport, OnMergeContext } from "./merge-ports.ts";
+
+/** A job can wait for its runner for hours. */
+const maxReportAgeMs = 3_600_000;
+
+/** @returns what the cluster waits for, or undefined if it may have this commit */
+export async function findHold(
+  context: Pick<OnMergeContext, "cluster" | "sha" | "readReport"> & { readonly ports: Timed },
+): Promise<string | undefined> {
+  const { cluster, sha, ports } = context;
+  const soakMs = (cluster.soakSeconds ?? 0) * 1000;
+
+  for (const name of cluster.after ?? []) {
+    const report = await context.readReport(name, soakMs);
+    const reason = report && isCurrent(report, sha, ports.clock.now()) ? judge(report, soakMs) : noReport;
+    if (reason !== undefined) return `${cluster.name} waits for ${name}, which ${reason}`;
+  }
+  return undefined;
+}
+
+type Timed = Pick<OnMergeContext["ports"], "clock">;
+
+const noReport = "hasn't reported on this commit to this job";
+
+/** Checks that a report is about this commit, and recent. */
+export function isCurrent(report: ClusterReport, sha: string, now: number): boolean {
+  return report.sha === sha && now - report.at <= maxReportAgeMs;
+}
+
+function judge(report: ClusterReport, soakMs: number): string | undefined {
+  if (report.kind === "held") return report.reason;
+
+  const end = report.since + soakMs;
+  if (report.kind === "confirmed" && report.at >= end) return undefined;
+
+  const minute = new Date(Math.ceil(end / 60_000) * 60_000).toISOString().slice(0, 16).replace("T", " ");
+  return `soaks this commit until ${minute} UTC`;
+}

@@ -1,0 +1,130 @@
+/**
+ * Tells the clusters that come after this one whether it runs the default branch, is healthy, and since when.
+ * The answer comes from its nodes, so it doesn't matter whether a merge, a command or the CLI has synced them.
+ */
+import { errorsOf } from "../health/gate.ts";
+import { gateCluster } from "../health/gates/gate-cluster.ts";
+import { runChecks } from "../health/gates/run-checks.ts";
+import type { OperationPlan } from "../operations/engine/planning/operation-spec.ts";
+import { isStopped, type OperationRecord } from "../operations/state/operation-record.ts";
+import { UserError } from "../shared/errors.ts";
+import { keepUnreachable } from "./decide-sync.ts";
+import { findHold } from "./find-hold.ts";
+import type { ClusterReport, Merge, OnMergeContext, Soak, Standing } from "./merge-ports.ts";
+import { planSync, tryPlanSync } from "./plan-sync.ts";
+import { openSigner, type Signer } from "./signatures.ts";
+import { findLatestMerge } from "./verify-merge.ts";
+
+/**
+ * Reports on the cluster, and records when a soak starts or is interrupted. It changes no node.
+ *
+ * @param soakMs Until a soak is this old, no node is asked and no secret is read.
+ */
+export async function reportOnCluster(context: OnMergeContext, soakMs: number): Promise<ClusterReport> {
+  const { cluster, sha, ports } = context;
+  const standing = await findStanding(context, soakMs);
+  return { ...standing, cluster: cluster.name, sha, at: ports.clock.now() };
+}
+
+async function findStanding(context: OnMergeContext, soakMs: number): Promise<Standing> {
+  const { history, ports, sha } = context;
+  const merge = await findLatestMerge(context);
+  if (merge && !(await history.hasOutcome(merge))) return held(`hasn't finished the sync of #${merge.number}`);
+
+  // Commits that change none of the cluster's files leave its soak alone.
+  const commit = merge?.sha ?? sha;
+  const soak = await history.readSoak(commit);
+  if (soak?.state && ports.clock.now() < soak.since + soakMs) return { kind: "soaking", since: soak.since };
+
+  const hold = await findHold(context);
+  if (hold !== undefined) return held(`is held too: ${hold}`);
+
+  const result = await examine(merge, context);
+  if (result.kind === "busy") return held(result.reason);
+  if (result.kind === "broken") {
+    const isRecorded = soak !== undefined && soak.state === undefined;
+    if (!isRecorded) await history.saveSoak(commit, { since: ports.clock.now() });
+    return held(result.reason);
+  }
+
+  const state = stateAt(commit, result.signer);
+  if (soak?.state === state) return { kind: "confirmed", since: soak.since };
+
+  const earlier = soak === undefined ? await findEarlierSoak(commit, result.signer, context) : undefined;
+  const since = earlier?.since ?? ports.clock.now();
+  await history.saveSoak(commit, { state, since });
+  return { kind: "confirmed", since };
+}
+
+function held(reason: string): Standing {
+  return { kind: "held", reason };
+}
+
+/** Only `broken` interrupts a soak. */
+type Examination =
+  | { readonly kind: "busy"; readonly reason: string }
+  | { readonly kind: "broken"; readonly reason: string }
+  | { readonly kind: "healthy"; readonly signer: Signer };
+
+const failed = { kind: "broken", reason: "has failed to sync this commit" } as const;
+
+/** Reads the lock first, because that needs no secret. */
+async function examine(merge: Merge | undefined, context: OnMergeContext): Promise<Examination> {
+  const lock = await context.lock.read(context).catch(keepUnreachable);
+  if (lock instanceof UserError) return { kind: "broken", reason: "has no working Kubernetes API" };
+  if (lock.kind === "person") return { kind: "busy", reason: "is locked" };
+
+  const { record } = lock;
+  const isRunning = lock.kind === "operation" && !lock.expired;
+  if (isRunning || (record && !isStopped(record))) return { kind: "busy", reason: "has an unfinished operation" };
+
+  const failure = record?.state === "failed" ? record.approval : undefined;
+  if (merge && failure?.pullRequest === merge.number) return failed;
+  return examineNodes(await planSync(context), failure, context);
+}
+
+async function examineNodes(
+  plan: OperationPlan,
+  failure: OperationRecord["approval"],
+  context: OnMergeContext,
+): Promise<Examination> {
+  const checks = await runChecks(context.cluster.checks, context.ports.access.kubernetes, context);
+  const errors = errorsOf([...gateCluster(plan.observation), ...checks]);
+  if (errors.length > 0) {
+    // Messages can quote a node. Codes are safe to publish.
+    const codes = new Set(errors.map(({ code }) => code));
+    return { kind: "broken", reason: `is unhealthy (${[...codes].join(", ")})` };
+  }
+
+  const signer = openSigner(plan.evidence);
+  const isCompared = plan.evidence.every(({ desired, live }) => desired && live);
+  const isSynced = isCompared && plan.nodes.every(({ unchanged }) => unchanged) && errorsOf(plan.findings).length === 0;
+  if (!isSynced || signer === undefined) return { kind: "broken", reason: "doesn't match the default branch" };
+
+  // The last node can fail after it has got its config.
+  return failure?.desired === signer.state.desired ? failed : { kind: "healthy", signer };
+}
+
+/** Hashes the desired state. It depends on the commit, so that two merges can't compare a guessed secret. */
+function stateAt(commit: string, { sign, state }: Signer): string {
+  return sign("soak", commit, state.desired);
+}
+
+/** Each merge without a record costs a plan. */
+const maxMergesBack = 10;
+
+/** Finds the soak of an earlier merge that goes on, because no merge since then has changed the desired state. */
+async function findEarlierSoak(commit: string, signer: Signer, context: OnMergeContext): Promise<Soak | undefined> {
+  let count = 0;
+  for await (const { sha } of context.history.list(context.sha)) {
+    if (sha === commit) continue;
+
+    const soak = await context.history.readSoak(sha);
+    if (soak) return soak.state === stateAt(sha, signer) ? soak : undefined;
+    if (++count > maxMergesBack) break;
+
+    const plan = await tryPlanSync({ ...context, sha });
+    if (openSigner(plan?.evidence ?? [])?.state.desired !== signer.state.desired) break;
+  }
+  return undefined;
+}

@@ -1,0 +1,141 @@
+/** Staging before production, through the shipped workflows and the built action. Production is the cluster `main`. */
+import { describe, expect, it } from "vitest";
+import { parse, stringify } from "yaml";
+import { startExampleCluster } from "../../playground/example-cluster.ts";
+import { keepJobs, readExampleWorkflow } from "../../playground/example-workflow.ts";
+import { playgroundStore, readShipped } from "../../playground/start-playground.ts";
+import {
+  commentEvent,
+  type EventPayload,
+  pushEvent,
+  scheduleEvent,
+  workflowRunEvent,
+} from "../../simulators/github/event-payloads.ts";
+import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
+import { recordCheckRun } from "../../src/adapters/github/check-run.ts";
+import { atEnd } from "../support/at-end.ts";
+import { bundles } from "../support/bundles.ts";
+import { calm, connectTo } from "../support/github.ts";
+import { watchCluster } from "../support/watch-cluster.ts";
+import { startWhole } from "../support/whole-scene.ts";
+
+const template = "talos/machineconfig.yaml.j2";
+const hourMs = 3_600_000;
+
+/** Adds `staging`, with the same files as `main`. */
+function withStaging(text: string, production: object): string {
+  const { main } = parse(text).clusters;
+  const staging = { ...main, context: "staging", onMerge: "sync" };
+  const clusters = { main: { ...main, onMerge: "sync", after: "staging", ...production }, staging };
+  return stringify({ clusters }, { aliasDuplicateObjects: false });
+}
+
+async function start(production: object) {
+  const scene = await startWhole({ drift: {}, speed: 200, settings: (text) => withStaging(text, production) });
+  const { repository, root, server, world } = scene;
+  // The test starts each run itself.
+  await Promise.all([scene.bot.stop(), scene.runner.close()]);
+  const options = { root, secrets: "examples/secrets", drift: {}, speed: 200, empty: false, ...calm };
+  const { simulated: staging } = await startExampleCluster(options);
+  atEnd(watchCluster(staging));
+
+  const own = parse(scene.cluster.talosconfig).contexts;
+  const other = { staging: parse(staging.talosconfig).contexts.main };
+  const secrets = {
+    ...playgroundStore,
+    TALOSCONFIG: stringify({ context: "main", contexts: { ...own, ...other } }),
+    MAIN: scene.cluster.talosconfig,
+    STAGING: stringify({ context: "staging", contexts: other }),
+  };
+
+  const path = ".github/workflows/chatops.yaml";
+  const example = readExampleWorkflow("chatops");
+  const head = () => repository.branches.get("main") ?? "";
+  world.push(repository, "main", { [path]: example });
+  const text = repository.objects.files(head())[template]?.content.toString() ?? "";
+  const pull = scene.openPull("label", { [template]: text.replace("  nodeLabels:\n", "$&    tier: new\n") });
+
+  const origin = { repository, apiUrl: server.url, sender: world.addUser("alice") };
+  const { action, workflowText } = await readShipped(bundles);
+  async function run(event: EventPayload, { workflow = example, hoursLater = 0 } = {}) {
+    const clock = `--import=data:text/javascript,const{now}=Date;Date.now=()=>now()+${hoursLater * hourMs}`;
+    const files = { text: workflow, called: keepJobs(workflowText("") ?? ""), path, secrets };
+    const runner = { ...origin, world, action, actor: origin.sender, environment: { NODE_OPTIONS: clock } };
+    const jobs = await runWorkflow(files, event, runner);
+    expect(jobs.filter(({ state }) => state === "failed").map(({ step }) => step?.log)).toEqual([]);
+  }
+
+  await run(workflowRunEvent(origin, pull));
+  return {
+    ...scene,
+    ...{ staging, pull, origin, head, run },
+    merge(workflow?: string) {
+      const before = head();
+      world.mergePullRequest(pull, "alice", "squash");
+      return run(pushEvent(origin, { branch: "main", before }), { workflow });
+    },
+    comments: () => pull.comments.map(({ body }) => body).join("\n"),
+  };
+}
+
+/** The example with one job for each cluster, as in the guide. Each gets only its own talosconfig. */
+function jobForEachCluster({ passesReport }: { readonly passesReport: boolean }): string {
+  const { jobs, ...workflow } = parse(readExampleWorkflow("chatops"));
+  const expression = (text: string) => ["$", `{{ ${text} }}`].join("");
+  const jobOf = (cluster: string, inputs = {}) => ({
+    ...jobs.talos,
+    with: { runner: cluster, cluster, ...inputs },
+    secrets: { ...jobs.talos.secrets, TALOSCONFIG: expression(`secrets.${cluster.toUpperCase()}`) },
+  });
+
+  const reports = passesReport ? expression("needs.staging.outputs.report") : "";
+  const main = { ...jobOf("main", { reports }), needs: "staging", if: expression("!cancelled()") };
+  return stringify({ ...workflow, jobs: { staging: jobOf("staging"), main } });
+}
+
+describe.concurrent("a merge for staging and production", () => {
+  it("soaks, whatever a writer forges, and then reaches production on its own runner", async () => {
+    const scene = await start({ soak: "2h", runner: "production" });
+    const { cluster, comments, origin, pull, repository, run, staging, world } = scene;
+    expect(comments()).toContain("it waits until the commit has run on `staging` for 2 hours.");
+
+    await scene.merge();
+    expect(comments()).toMatch(/main waits for staging, which hasn't finished the sync/);
+    expect(staging.writes()).not.toEqual([]);
+
+    await run(scheduleEvent(origin));
+    const soak = [...repository.checkRuns.values()].find(({ name }) => name === "talos soak / staging");
+    const summary = soak?.output.summary?.replace(/soak (\d+) \d+/, (_, at) => `soak ${Number(at) + 1} 1`) ?? "";
+    const forged = { name: "talos soak / staging", sha: scene.head(), title: "Old", summary };
+    expect(summary).toMatch(/soak \d+ 1 /);
+    await recordCheckRun(connectTo(scene, { checks: "write" }), { ...forged, conclusion: "success" }, calm);
+    await run(scheduleEvent(origin), { hoursLater: 1 });
+    expect(comments()).toMatch(/main waits for staging, which soaks this commit until [\d :\\-]+ UTC/);
+
+    for (const push of repository.activity) Object.assign(push, { timestamp: new Date(0).toISOString() });
+    const comment = world.comment(pull, { author: "alice", body: "/talos sync main/all --dry-run" });
+    await run(commentEvent(origin, { issue: pull, comment }));
+    expect(pull.comments.at(-1)?.body).toMatch(/order_skipped/);
+    expect(cluster.writes()).toEqual([]);
+
+    await run(scheduleEvent(origin), { hoursLater: 2 });
+    expect(cluster.writes()).not.toEqual([]);
+    expect(comments()).not.toMatch(/⏳ waiting/);
+    expect([...repository.runs.values()].at(-1)?.jobs.map(({ labels }) => labels)).toEqual([["talos"], ["production"]]);
+    scene.expectNoSecrets();
+  });
+
+  it("reaches production by staging's report, if no job has the credentials of both", async () => {
+    const { cluster, comments, merge, origin, repository, run } = await start({});
+    await merge(jobForEachCluster({ passesReport: true }));
+    expect(comments()).toMatch(/main waits for staging, which hasn't finished the sync/);
+    expect([...repository.runs.values()].at(-1)).toMatchObject({ event: "workflow_dispatch", inputs: {} });
+
+    await run(scheduleEvent(origin), { workflow: jobForEachCluster({ passesReport: false }) });
+    expect(comments()).toMatch(/hasn't reported on this commit/);
+    expect(cluster.writes()).toEqual([]);
+
+    await run(scheduleEvent(origin), { workflow: jobForEachCluster({ passesReport: true }) });
+    expect(cluster.writes()).not.toEqual([]);
+  });
+});
