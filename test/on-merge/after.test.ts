@@ -2,10 +2,8 @@ import { describe, expect, it } from "vitest";
 import type { Cluster } from "../../src/cluster/cluster.ts";
 import { findHold } from "../../src/on-merge/find-hold.ts";
 import type { ClusterReport } from "../../src/on-merge/merge-ports.ts";
-import { calm } from "../support/github.ts";
 import { type FleetScene, fleetScene } from "../support/world/fleet-scene.ts";
 import type { MergeScene, Values } from "../support/world/merge-scene.ts";
-import { portsOf } from "../support/world/operate-scene.ts";
 
 type Fleet = FleetScene<"staging" | "production">;
 
@@ -30,6 +28,12 @@ function expectHeld(fleet: Fleet, reason: string): void {
 function expectSynced(fleet: Fleet): void {
   expect(fleet.lastPull("production")?.outcome).toBe("succeeded");
   expect(changes(fleet.at("production"))).not.toEqual([]);
+}
+
+function lockByPerson(scene: MergeScene): void {
+  const contextOf = scene.contextOf.bind(scene);
+  const state = { kind: "person", holder: { name: "bob", identity: "bob" }, since: "" } as const;
+  scene.contextOf = (process) => ({ ...contextOf(process), lock: { read: async () => state } });
 }
 
 /** Counts the uses of the ports for nodes and secret stores in each later decision. The lock isn't one of them. */
@@ -128,11 +132,7 @@ describe("a cluster with `after`", () => {
   it.each<[string, (staging: MergeScene) => unknown]>([
     ["is unhealthy (node_not_ready", ({ world }) => Object.assign(world.at("w1"), { kubeletReady: false })],
     ["doesn't match the default branch", (staging) => staging.drift("w1")],
-    [
-      "is locked",
-      (staging) =>
-        portsOf(staging.world, staging.process(), {}).write.lock.lockFor({ name: "bob", identity: "bob" }, "", calm),
-    ],
+    ["is locked", lockByPerson],
   ])("doesn't get a change to its own files while staging %s", async (reason, harm) => {
     const fleet = await start();
     await harm(fleet.at("staging"));

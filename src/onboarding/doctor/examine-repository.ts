@@ -156,7 +156,9 @@ function checkPublicSnapshots({ name, snapshots }: Cluster): readonly Finding[] 
 }
 
 /** Lists the labels of our self-hosted jobs. With a bot, only the workflow that it starts counts. */
-function requiredLabels(workflows: readonly Workflow[], { bot }: Settings): readonly (readonly string[])[] {
+function requiredLabels(workflows: readonly Workflow[], { bot, clusters }: Settings): readonly (readonly string[])[] {
   const relevant = bot ? workflows.filter(({ path }) => path === workflowPath(bot)) : workflows;
-  return relevant.filter(({ uses }) => uses.some(isOurs)).flatMap(({ labels }) => labels.filter(isSelfHosted));
+  const ofJobs = relevant.filter(({ uses }) => uses.some(isOurs)).flatMap(({ labels }) => labels);
+  const ofClusters = clusters.flatMap(({ runner }) => (runner === undefined ? [] : [[runner]]));
+  return [...ofJobs, ...ofClusters].filter(isSelfHosted);
 }

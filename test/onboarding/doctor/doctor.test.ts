@@ -139,6 +139,19 @@ describe("talos-chatops doctor", () => {
     }
   });
 
+  test("looks for a cluster's own runner, and for the schedule that `after` needs", async () => {
+    const { world, repository, app, base, doctor, push, settings } = await startSetUp();
+    const edge =
+      "  edge: { config: { base: base.yaml }, nodes: { e1: }, onMerge: ask, after: main, runner: at-edge }\n";
+    const text = settings(app.id).replace("  main:\n", `${edge}$&    onMerge: ask\n`);
+    push({ ".github/talos-chatops.yaml": text });
+    const token = world.addWorkflowToken(repository, { contents: "read", actions: "read", administration: "read" });
+
+    const { codes, stdout } = await doctor({ ...base, GITHUB_TOKEN: token.value });
+    expect(codes).toContain("workflow: warning schedule_rare");
+    expect(stdout).toContain("at-edge");
+  });
+
   const reviews = {
     required_approving_review_count: 1,
     require_code_owner_reviews: true,
