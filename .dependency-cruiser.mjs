@@ -80,7 +80,7 @@ export default {
         pathNot: [
           "^src/shared/errors\\.ts$",
           "^src/redaction/",
-          "^src/config/(fields/find-field|secrets/find-references|tree/(config-node|secret))\\.ts$",
+          "^src/config/(fields/find-field|secrets/find-references|tree/(config-node|secret|subtree-cache))\\.ts$",
           "^src/diff/compare-(configs|trees)\\.ts$",
         ],
         dependencyTypesNot: ["type-only"],

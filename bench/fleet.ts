@@ -9,6 +9,9 @@ const examples = join(import.meta.dirname, "..", "examples");
 /** The id of the empty schematic. */
 const defaultSchematic = "376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba";
 
+/** Talos refuses a virtual IP on a worker. */
+const virtualIp = /^ +vip:\n +ip: .*\n/m;
+
 /** A node whose configuration is the example's base template and nothing else. */
 export function writeSingleTemplate(): string {
   const root = writeFleet(1);
@@ -29,7 +32,7 @@ export function writeFleet(count: number): string {
   const overlay = readFileSync(join(root, "talos", "nodes", "talos-m02.yaml.j2"), "utf8");
   const nodes = Array.from({ length: count }, (_, index) => nodeAt(index));
   for (const { name, role, address } of nodes) {
-    const text = overlay
+    const text = (role === "worker" ? overlay.replace(virtualIp, "") : overlay)
       .replaceAll("talos-m02", name)
       .replace("192.168.5.202", address)
       .replace("type: controlplane", `type: ${role}`);

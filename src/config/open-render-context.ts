@@ -1,6 +1,7 @@
 import type { Cluster } from "../cluster/cluster.ts";
 import { hasNodeList } from "../cluster/layouts.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
+import { once } from "../shared/memoize.ts";
 import {
   Float,
   type RenderedText,
@@ -58,12 +59,6 @@ export async function openRenderContext(
 /** Returns the notes about Jinja's settings, if reviewed settings say that the cluster uses Jinja. */
 export function templateNotes({ config, detected }: Cluster, { templates }: RenderContext): TemplateSettings["notes"] {
   return hasNodeList(config) || detected ? [] : templates.notes;
-}
-
-function once<Result>(cache: Map<string, Result>, key: string, compute: () => Result): Result {
-  const result = cache.get(key) ?? compute();
-  cache.set(key, result);
-  return result;
 }
 
 /**

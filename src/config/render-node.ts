@@ -4,6 +4,7 @@ import type { Cluster, Node, PatchLayer } from "../cluster/cluster.ts";
 import { layerPath, type NodeSources, nodeSources } from "../cluster/discover-nodes.ts";
 import { isGenerated } from "../cluster/layouts.ts";
 import { type Note, UserError } from "../shared/errors.ts";
+import { once } from "../shared/memoize.ts";
 import type { RenderedText } from "../templates/jinja/index.ts";
 import type { ConfigLayers, DesiredNode, DesiredSchematic } from "./desired-node.ts";
 import { type InstallImage, readInstallImage } from "./images/image-reference.ts";
@@ -135,13 +136,13 @@ function nodePath(path: string, cluster: Cluster, { name, role }: Node): string 
   return layerPath(path, { name: nodeSources(cluster, name).fileName, role }, cluster.config.roleNames);
 }
 
-/** Nodes with the same role usually render the same base, and can share its tree. */
+/** Nodes with the same role usually render the same files, and can share what is made from them. */
 const parsedBases = new WeakMap<RenderedText, MachineConfig>();
+const parsedPatches = new WeakMap<RenderedText, ReturnType<typeof parsePatch>>();
+const schematicIds = new WeakMap<RenderedText, Promise<string>>();
 
 function parseBase(file: string, rendered: RenderedText): MachineConfig {
-  const parsed = parsedBases.get(rendered) ?? parseMachineConfig(rendered.text, { file, origins: rendered.origins });
-  parsedBases.set(rendered, parsed);
-  return parsed;
+  return once(parsedBases, rendered, () => parseMachineConfig(rendered.text, { file, origins: rendered.origins }));
 }
 
 /** Warns about an empty base. This can be intended, but more often the file lost its content. */
@@ -184,8 +185,9 @@ async function renderSchematic(
 
   const file = nodePath(schematic, cluster, node);
   const render = await renderer(cluster, node, context);
-  const { text, origins } = await render(file);
-  const id = await resolveSchematicId(text, { ...context, file, origins });
+  const rendered = await render(file);
+  const { text, origins } = rendered;
+  const id = await once(schematicIds, rendered, () => resolveSchematicId(text, { ...context, file, origins }));
   return { id, text, file };
 }
 
@@ -197,8 +199,8 @@ async function renderLayer(cluster: Cluster, layer: PatchLayer, node: Node, rend
   if (source === undefined && layer.optional) return undefined;
   if (source !== undefined && cluster.config.plainPatches) return parsePatch(source, { file });
 
-  const { text, origins } = await render(file);
-  return parsePatch(text, { file, origins });
+  const rendered = await render(file);
+  return once(parsedPatches, rendered, () => parsePatch(rendered.text, { file, origins: rendered.origins }));
 }
 
 /** Parses an inline patch. Its line numbers aren't those of the file, so it keeps none. */

@@ -9,6 +9,7 @@ import {
   formatPath,
   isEmpty,
   isNull,
+  type ListNode,
   type MapNode,
   mapChildren,
   type ScalarNode,
@@ -16,6 +17,7 @@ import {
 import { isPlainSecret } from "../config/tree/encode-yaml.ts";
 import { type ConfigDocument, type MachineConfig, resolvedKey } from "../config/tree/machine-config.ts";
 import { Secret } from "../config/tree/secret.ts";
+import { SubtreeCache } from "../config/tree/subtree-cache.ts";
 import { compareTrees, needsQuotes } from "./compare-trees.ts";
 import { findDelays } from "./delayed-changes.ts";
 import { hasProposal, matchItems } from "./limit-guesses.ts";
@@ -114,6 +116,8 @@ export function normaliseDocument({ id, root }: ConfigDocument): MapNode {
 
 const freeYaml: Field = { kind: "any" };
 
+const normalised = new SubtreeCache<ConfigNode>();
+
 function normaliseMap(map: MapNode, field: Field): MapNode {
   return mapChildren(map, (value, key) => {
     const child = childField(field, key) ?? freeYaml;
@@ -124,9 +128,14 @@ function normaliseMap(map: MapNode, field: Field): MapNode {
 }
 
 function normalise(node: ConfigNode, field: Field): ConfigNode {
-  if (node.kind === "map") return normaliseMap(node, field);
   if (node.kind === "scalar") return field.kind === "any" ? normaliseFree(node) : normaliseTyped(node, field);
-  return mapChildren(node, (item) =>
+  return normalised.get(node, field, () =>
+    node.kind === "map" ? normaliseMap(node, field) : normaliseList(node, field),
+  );
+}
+
+function normaliseList(list: ListNode, field: Field): ListNode {
+  return mapChildren(list, (item) =>
     field.kind === "list" && isNull(item) ? undefined : normalise(item, childField(field, 0) ?? freeYaml),
   );
 }

@@ -3,7 +3,7 @@
 import type { Node } from "../cluster/cluster.ts";
 import type { DesiredNode } from "../config/desired-node.ts";
 import { nodeAt } from "../config/tree/config-node.ts";
-import { type MachineConfig, parseMachineConfig, rootDocument } from "../config/tree/machine-config.ts";
+import { type MachineConfig, parseSimilarConfig, rootDocument } from "../config/tree/machine-config.ts";
 import type { Note } from "../shared/errors.ts";
 import { compareConfigs, forecastReboot } from "./compare-configs.ts";
 import { checkImageChange, compareImages } from "./compare-images.ts";
@@ -75,7 +75,7 @@ export interface LiveConfig {
  */
 export function parseLiveConfig(node: Node, live: LiveNode): LiveConfig {
   const parse = (bytes: Uint8Array, which: string) =>
-    parseMachineConfig(new TextDecoder().decode(bytes), { file: `${which} config of ${node.name}` });
+    parseSimilarConfig(new TextDecoder().decode(bytes), `${which} config of ${node.name}`);
 
   const config = parse(live.config, "active");
   if (live.persistentConfig === undefined) return { config };

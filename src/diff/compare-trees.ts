@@ -1,11 +1,21 @@
 import { diffArrays } from "diff";
 import { parseNumber } from "../config/fields/parse-scalar.ts";
 import type { ConfigNode, ConfigPath, ListNode, MapNode, ScalarNode } from "../config/tree/config-node.ts";
+import { SubtreeCache } from "../config/tree/subtree-cache.ts";
 import { hasProposal } from "./limit-guesses.ts";
 import type { Change } from "./node-diff.ts";
 
 /** Compares two normalised trees. A branch that only one side has is a single change. */
 export function compareTrees(desired: ConfigNode, live: ConfigNode, path: ConfigPath = []): readonly Change[] {
+  const changes = comparisons.get(desired, live, () => findChanges(desired, live, path));
+  // Changes name their path, so only the answer "equal" holds for every place.
+  if (changes.length > 0) comparisons.forget(desired);
+  return changes;
+}
+
+const comparisons = new SubtreeCache<readonly Change[]>();
+
+function findChanges(desired: ConfigNode, live: ConfigNode, path: ConfigPath): readonly Change[] {
   if (desired.kind === "map" && live.kind === "map") return compareMaps(desired, live, path);
   if (desired.kind === "list" && live.kind === "list") return compareLists(desired, live, path);
   return canonicalText(desired) === canonicalText(live) ? [] : [{ ...added(desired, path), kind: "changed", live }];
@@ -16,6 +26,12 @@ export function compareTrees(desired: ConfigNode, live: ConfigNode, path: Config
  * @param secrets with `values`, the text contains the secrets. With `names`, their references replace them.
  */
 export function canonicalText(node: ConfigNode, secrets: "values" | "names" = "values"): string {
+  return secrets === "names" ? namedTexts.get(node, secrets, () => writeText(node, secrets)) : writeText(node, secrets);
+}
+
+const namedTexts = new SubtreeCache<string>();
+
+function writeText(node: ConfigNode, secrets: "values" | "names"): string {
   if (node.kind === "scalar") return JSON.stringify(secrets === "names" ? withoutSecret(node) : plainValue(node));
   if (node.kind === "list") return `[${node.items.map((item) => canonicalText(item, secrets))}]`;
   const entries = [...node.entries].sort(([a], [b]) => (a < b ? -1 : 1));

@@ -7,8 +7,9 @@ import {
 } from "../config/tree/config-node.ts";
 import type { MachineConfig } from "../config/tree/machine-config.ts";
 import { Secret } from "../config/tree/secret.ts";
+import { SubtreeCache } from "../config/tree/subtree-cache.ts";
 import { normaliseDocument } from "../diff/compare-configs.ts";
-import { documentPlace, isHidden, type Place, visitPlaces } from "./classify-path.ts";
+import { documentPlace, isHidden, type Place, placeBelow } from "./classify-path.ts";
 import { writtenText } from "./placeholders.ts";
 
 /** `proposed`: by a pull request. Its text may be a guess, so it never decides what is shown of a node's config. */
@@ -24,6 +25,8 @@ export class ConfigSourceIndex {
   private readonly trustedValues = new Set<string>();
   private readonly trustedLines = new Set<string>();
   private readonly referencePlaces = new Set<string>();
+  private readonly addedPaths = new SubtreeCache<void>();
+  private readonly addedPlaces = new SubtreeCache<void>();
   private readonly onVisible: ((text: string) => void) | undefined;
 
   constructor(onVisible?: (text: string) => void) {
@@ -34,11 +37,7 @@ export class ConfigSourceIndex {
     this.kinds.add(source);
     for (const document of documents) {
       this.addPaths(document.root, [], source);
-      visitPlaces(normaliseDocument(document), documentPlace(document.id), (node, place) => {
-        this.addVisible(place.key, source);
-        this.addVisible(node.origin?.file ?? "", source);
-        if (node.kind === "scalar") this.addScalar(node, place, source);
-      });
+      this.addPlaces(normaliseDocument(document), documentPlace(document.id), source);
     }
   }
 
@@ -64,9 +63,21 @@ export class ConfigSourceIndex {
 
   /** Messages join keys into paths, which can spell a guess that no single key has. */
   private addPaths(node: ConfigNode, path: ConfigPath, source: ConfigSource): void {
-    const children = [...childrenOf(node)];
-    if (children.length === 0) this.addVisible(formatPath(path), source);
-    for (const [step, child] of children) this.addPaths(child, [...path, step], source);
+    const text = formatPath(path);
+    this.addedPaths.get(node, `${source} ${text}`, () => {
+      const children = [...childrenOf(node)];
+      if (children.length === 0) this.addVisible(text, source);
+      for (const [step, child] of children) this.addPaths(child, [...path, step], source);
+    });
+  }
+
+  private addPlaces(node: ConfigNode, place: Place, source: ConfigSource): void {
+    this.addedPlaces.get(node, `${source} ${place.class} ${place.path}`, () => {
+      this.addVisible(place.key, source);
+      this.addVisible(node.origin?.file ?? "", source);
+      if (node.kind === "scalar") this.addScalar(node, place, source);
+      for (const [step, child] of childrenOf(node)) this.addPlaces(child, placeBelow(place, step), source);
+    });
   }
 
   private addScalar(node: ScalarNode, place: Place, source: ConfigSource): void {

@@ -1,4 +1,5 @@
 import type { MachineConfig } from "../config/tree/machine-config.ts";
+import { SubtreeCache } from "../config/tree/subtree-cache.ts";
 import { type ConfigSource, ConfigSourceIndex } from "./config-sources.ts";
 import { byteForms, decodedBytes, encodedForms } from "./encoded-forms.ts";
 import { findShapes, type ShapeOptions } from "./find-shapes.ts";
@@ -20,6 +21,9 @@ export class KnownSecrets implements Scrubber {
   readonly sources: ConfigSourceIndex;
   /** The `valueKey` of each live value in the place of a reference. */
   readonly liveValues = new Set<string>();
+  /** The subtrees whose secrets were learned, and those that were searched for image digests. */
+  readonly learnedTrees = new SubtreeCache<void>();
+  readonly searchedTrees = new SubtreeCache<void>();
   readonly isPublished: boolean;
   private readonly index = new ValueIndex();
   private readonly proposed = new ValueIndex();

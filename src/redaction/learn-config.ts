@@ -1,8 +1,9 @@
 import { isReference } from "../config/secrets/find-references.ts";
-import type { ScalarNode } from "../config/tree/config-node.ts";
+import { type ConfigNode, childrenOf, type ScalarNode } from "../config/tree/config-node.ts";
 import type { MachineConfig } from "../config/tree/machine-config.ts";
 import { Secret } from "../config/tree/secret.ts";
-import { documentPlace, namingKeys, type Place, visitPlaces } from "./classify-path.ts";
+import type { SubtreeCache } from "../config/tree/subtree-cache.ts";
+import { documentPlace, namingKeys, type Place, placeBelow, visitPlaces } from "./classify-path.ts";
 import { valueKey } from "./config-sources.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
 import { isNamedSecret } from "./looks-secret.ts";
@@ -13,7 +14,7 @@ import { urlSecrets } from "./redact-url.ts";
 /** Learns the values of a live or approved config that must not appear anywhere else. */
 export function learnConfig(config: MachineConfig, secrets: KnownSecrets): void {
   allowImageDigests(config, secrets);
-  visitScalars(config, (node, place) => {
+  visitNewScalars(config, secrets.learnedTrees, (node, place) => {
     if (!(node.value instanceof Secret)) return learnScalar(node, place, secrets);
 
     learnSecret(scalarText(node), place, secrets);
@@ -37,7 +38,7 @@ export function learnProposed(config: MachineConfig, secrets: KnownSecrets): voi
 
 /** Marks the digests and schematic ids in a config's images as public. */
 export function allowImageDigests(config: MachineConfig, secrets: KnownSecrets): void {
-  visitScalars(config, (node, { key }) => {
+  visitNewScalars(config, secrets.searchedTrees, (node, { key }) => {
     if (key === "image") for (const [digest] of writtenText(node).matchAll(imageDigest)) secrets.addPublic(digest);
   });
 }
@@ -46,6 +47,22 @@ function visitScalars({ documents }: MachineConfig, visit: (node: ScalarNode, pl
   for (const { root, id } of documents) {
     visitPlaces(root, documentPlace(id), (node, place) => node.kind === "scalar" && visit(node, place));
   }
+}
+
+/** Skips the subtrees that were already visited at the same place. */
+function visitNewScalars(
+  { documents }: MachineConfig,
+  visited: SubtreeCache<void>,
+  visit: (node: ScalarNode, place: Place) => void,
+): void {
+  const walk = (node: ConfigNode, place: Place): void => {
+    visited.get(node, `${place.class} ${place.path}`, () => {
+      if (node.kind === "scalar") visit(node, place);
+      for (const [step, child] of childrenOf(node)) walk(child, placeBelow(place, step));
+    });
+  };
+
+  for (const { root, id } of documents) walk(root, documentPlace(id));
 }
 
 function learnSecret(value: string, place: Place, secrets: KnownSecrets): void {

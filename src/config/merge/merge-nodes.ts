@@ -36,7 +36,11 @@ function mergeMaps(base: MapNode, patch: MapNode, place: MergePlace): MapNode {
   }
 
   clearOmitted(entries, patch, place);
-  return { ...base, entries };
+
+  // Configs keep sharing a map that isn't copied.
+  const isSame =
+    entries.size === base.entries.size && [...entries].every(([key, value]) => value === base.entries.get(key));
+  return isSame ? base : { ...base, entries };
 }
 
 /**

@@ -3,8 +3,16 @@
 import type { Note } from "../../shared/errors.ts";
 import type { Field, Visibility } from "../fields/field.ts";
 import { childField, findField } from "../fields/find-field.ts";
-import { type ConfigNode, type ConfigPath, childrenOf, formatPath, type ScalarNode } from "../tree/config-node.ts";
+import {
+  type ConfigNode,
+  type ConfigPath,
+  childrenOf,
+  formatPath,
+  type Origin,
+  type ScalarNode,
+} from "../tree/config-node.ts";
 import { type ConfigDocument, formatDocumentId, type MachineConfig } from "../tree/machine-config.ts";
+import { SubtreeCache } from "../tree/subtree-cache.ts";
 import { type FoundReference, findReferences, knownSchemes } from "./find-references.ts";
 
 /** Names the syntax and never quotes the value: the text around a reference may be a secret. */
@@ -17,30 +25,46 @@ interface Problem {
 export function checkReferences(config: MachineConfig, schemes: readonly string[]): readonly Note[] {
   const notes = new Map<string, Note>();
   for (const document of config.documents) {
-    const report = (problem: Problem | undefined, path: ConfigPath, { origin }: ConfigNode) => {
-      if (problem === undefined || notes.has(problem.subject)) return;
-      notes.set(problem.subject, {
-        code: "secret_unresolvable",
-        severity: "error",
-        message: `Cannot resolve ${problem.subject} in ${formatField(document, path)}`,
-        hint: problem.hint,
-        location: origin,
-      });
-    };
+    for (const { subject, hint, path, origin } of findProblems(document, schemes)) {
+      if (notes.has(subject)) continue;
 
-    const visit = (node: ConfigNode, path: ConfigPath, field: Field | undefined, inherited?: Visibility): void => {
-      const shown = field?.shown ?? inherited;
-      if (node.kind === "scalar") report(checkValue(node, shown, schemes), path, node);
-      for (const [step, child] of childrenOf(node)) {
-        const problem = checkKey(String(step), schemes);
-        if (problem) report(problem, path, child);
-        else visit(child, [...path, step], childField(field, step), shown);
-      }
-    };
-
-    visit(document.root, [], findField(document.id.kind));
+      const message = `Cannot resolve ${subject} in ${formatField(document, path)}`;
+      notes.set(subject, { code: "secret_unresolvable", severity: "error", message, hint, location: origin });
+    }
   }
   return [...notes.values()];
+}
+
+interface PlacedProblem extends Problem {
+  readonly path: ConfigPath;
+  readonly origin: Origin | undefined;
+}
+
+const knownProblems = new SubtreeCache<readonly PlacedProblem[]>();
+
+function findProblems({ id, root }: ConfigDocument, schemes: readonly string[]): readonly PlacedProblem[] {
+  const visit = (
+    node: ConfigNode,
+    path: ConfigPath,
+    field: Field | undefined,
+    inherited?: Visibility,
+  ): readonly PlacedProblem[] => {
+    const shown = field?.shown ?? inherited;
+    if (node.kind === "scalar") {
+      const problem = checkValue(node, shown, schemes);
+      return problem ? [{ ...problem, path, origin: node.origin }] : [];
+    }
+
+    return knownProblems.get(node, JSON.stringify([id.kind, path, schemes]), () =>
+      [...childrenOf(node)].flatMap(([step, child]) => {
+        const problem = checkKey(String(step), schemes);
+        if (problem) return [{ ...problem, path, origin: child.origin }];
+        return visit(child, [...path, step], childField(field, step), shown);
+      }),
+    );
+  };
+
+  return visit(root, [], findField(id.kind));
 }
 
 /** Names a field for a message. Outside the v1alpha1 document, the name starts with the document's id. */

@@ -4,6 +4,7 @@ import type { ConfigNode, ConfigPath, ScalarNode } from "../tree/config-node.ts"
 import { childrenOf, mapChildren } from "../tree/config-node.ts";
 import type { ConfigDocument, MachineConfig } from "../tree/machine-config.ts";
 import { joinPieces, Secret, type SecretPiece } from "../tree/secret.ts";
+import { SubtreeCache } from "../tree/subtree-cache.ts";
 import { checkReferences, formatField } from "./check-references.ts";
 import {
   configuredSchemes,
@@ -45,21 +46,25 @@ export async function resolveSecrets(
   const accepted = configs.filter((_, index) => problems[index] === undefined);
   const lookups = await lookUpReferences(collectReferences(accepted, schemes), stores, { signal, timeoutMs });
 
+  const lookUp: LookUp = (text) => lookups.get(text);
+  const resolved = new SubtreeCache<ConfigNode>();
   return configs.map((config, index) => {
     const problem = problems[index];
     if (problem)
       return { kind: "failed", error: new UserError(problem.message, { ...problem, code: "secret_missing" }) };
 
-    const { documents, missing } = replaceReferences(config, schemes, (text) => lookups.get(text));
+    const { documents, missing } = replaceReferences(config, schemes, lookUp, resolved);
     if (missing.length > 0) return { kind: "failed", error: missingError(missing) };
     return { kind: "resolved", config: { documents } };
   });
 }
 
+const marked = new SubtreeCache<ConfigNode>();
+
 /** Makes each reference a `Secret` that holds its own text. This tells redaction where secrets are, without reading any. */
 export function markReferences(config: MachineConfig, stores: readonly SecretStore[]): MachineConfig {
   const schemes = [...knownSchemes, ...stores.map((store) => store.scheme)];
-  return { documents: replaceReferences(config, schemes, (value) => ({ kind: "found", value })).documents };
+  return { documents: replaceReferences(config, schemes, (value) => ({ kind: "found", value }), marked).documents };
 }
 
 /** Finds `ak://`, `op://` and `env://` references that the settings have no store for. No store is contacted. */
@@ -85,8 +90,11 @@ type LookUp = (reference: string) => SecretLookup | undefined;
 
 function collectReferences(configs: readonly MachineConfig[], schemes: readonly string[]): readonly SecretReference[] {
   const found = new Map<string, SecretReference>();
+  const visited = new Set<ConfigNode>();
   const visit = (node: ConfigNode): void => {
+    if (visited.has(node)) return;
     if (node.kind !== "scalar") {
+      visited.add(node);
       for (const [, child] of childrenOf(node)) visit(child);
       return;
     }
@@ -109,7 +117,14 @@ interface MissingReference {
   readonly origin: SourceLocation | undefined;
 }
 
-function replaceReferences(config: MachineConfig, schemes: readonly string[], lookUp: LookUp) {
+/** @param replaced the results of earlier calls with the same `lookUp` */
+function replaceReferences(
+  config: MachineConfig,
+  schemes: readonly string[],
+  lookUp: LookUp,
+  replaced: SubtreeCache<ConfigNode>,
+) {
+  const inputs = schemes.join();
   const missing: MissingReference[] = [];
   const documents = config.documents.map((document): ConfigDocument => {
     const root = replace(document.root, []);
@@ -117,7 +132,14 @@ function replaceReferences(config: MachineConfig, schemes: readonly string[], lo
 
     function replace(node: ConfigNode, path: ConfigPath): ConfigNode {
       if (node.kind === "scalar") return insertSecrets(node, path);
-      return mapChildren(node, (child, step) => replace(child, [...path, step]));
+
+      const missingBefore = missing.length;
+      const result = replaced.get(node, inputs, () =>
+        mapChildren(node, (child, step) => replace(child, [...path, step])),
+      );
+      // Each config has to report its own missing references.
+      if (missing.length > missingBefore) replaced.forget(node);
+      return result;
     }
 
     function insertSecrets(node: ScalarNode, path: ConfigPath): ScalarNode {

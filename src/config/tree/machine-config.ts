@@ -1,9 +1,10 @@
 /** A Talos machine configuration: the v1alpha1 root document and any number of typed documents. */
 
 import { UserError } from "../../shared/errors.ts";
-import type { MapNode, Origin } from "./config-node.ts";
+import type { ConfigNode, MapNode, Origin } from "./config-node.ts";
 import { scalarAt } from "./config-node.ts";
 import { encodeYaml } from "./encode-yaml.ts";
+import { parseInSections } from "./parse-in-sections.ts";
 import { type ParseOptions, parseYaml } from "./parse-yaml.ts";
 import { Secret } from "./secret.ts";
 
@@ -51,15 +52,24 @@ export function rootDocument(config: MachineConfig): ConfigDocument | undefined 
  * @throws UserError `config_invalid` for invalid YAML, or a document that is a duplicate or isn't a map.
  */
 export function parseMachineConfig(text: string, options: ParseOptions): MachineConfig {
-  const documents = parseYaml(text, options).map((node) => {
+  return toMachineConfig(parseYaml(text, options), options.file);
+}
+
+/** Like `parseMachineConfig`, but faster for one of many similar configs, such as those that the nodes run. */
+export function parseSimilarConfig(text: string, file: string): MachineConfig {
+  return toMachineConfig(parseInSections(text, file), file);
+}
+
+function toMachineConfig(trees: readonly ConfigNode[], file: string): MachineConfig {
+  const documents = trees.map((node) => {
     if (node.kind === "map") return { id: documentId(node), root: node, origin: node.origin };
-    throw new UserError(`Cannot read ${options.file}: a document must be a map, found a ${node.kind}`, {
+    throw new UserError(`Cannot read ${file}: a document must be a map, found a ${node.kind}`, {
       code: "config_invalid",
-      location: node.origin ?? { file: options.file },
+      location: node.origin ?? { file },
     });
   });
 
-  refuseDuplicates(documents, options.file);
+  refuseDuplicates(documents, file);
   return { documents };
 }
 

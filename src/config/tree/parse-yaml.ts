@@ -23,12 +23,13 @@ export interface ParseOptions {
   readonly origins?: readonly (Origin | undefined)[];
   /** Default: 4 MiB. */
   readonly maxBytes?: number;
+  /** Default: 1,000. */
+  readonly maxAliases?: number;
   /** Reads a repeated key as `key (2)`, instead of refusing it. */
   readonly numbersDuplicates?: boolean;
 }
 
 const maxDocuments = 1000;
-const maxAliases = 1000;
 /** For all documents together. An aliased value counts each time it is used. */
 const maxNodes = 200_000;
 const maxDepth = 100;
@@ -142,6 +143,7 @@ class Reader {
   }
 
   private followAlias(alias: Alias.Parsed, depth: number): ConfigNode {
+    const { maxAliases = 1000 } = this.options;
     this.aliases += 1;
     if (this.aliases > maxAliases) throw this.invalid(`more than ${maxAliases} aliases`, alias.range[0]);
     const target = this.anchors.get(alias.source);

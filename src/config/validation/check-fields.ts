@@ -6,6 +6,7 @@ import { existsIn, findField, firstUnknownVersion, talosPatches } from "../field
 import { parseNumber } from "../fields/parse-scalar.ts";
 import { parseTalosVersion } from "../images/talos-version.ts";
 import type { ScalarNode } from "../tree/config-node.ts";
+import { SubtreeCache } from "../tree/subtree-cache.ts";
 import type { ConfigValue } from "./config-value.ts";
 import type { RefusalCode } from "./finding.ts";
 import { alternatives, formats } from "./formats.ts";
@@ -16,6 +17,22 @@ import { alternatives, formats } from "./formats.ts";
  * In a section that is switched off, Talos checks only names and YAML types.
  */
 export function checkFields(value: ConfigValue, isActive = true): void {
+  const { node, kind, path, validation } = value;
+  const { talosVersion, secretSchemes, notes, ignores } = validation;
+  if (node?.kind !== "map" || ignores !== undefined) {
+    checkField(value, isActive);
+    return;
+  }
+
+  const notesBefore = notes.length;
+  const inputs = JSON.stringify([kind, path, isActive, talosVersion, secretSchemes]);
+  validMaps.get(node, inputs, () => checkField(value, isActive));
+  if (notes.length > notesBefore) validMaps.forget(node);
+}
+
+const validMaps = new SubtreeCache<void>();
+
+function checkField(value: ConfigValue, isActive: boolean): void {
   const { field, node } = value;
   if (field === undefined || node === undefined || field.kind === "any") return;
 

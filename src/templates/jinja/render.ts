@@ -40,13 +40,19 @@ export async function renderTemplate(path: string, options: RenderOptions): Prom
     templates.set(next, source === undefined ? undefined : { path: next, source, autoescape });
 
     try {
-      return withTimeLimit(() => renderLoaded(path, templates, limits, options));
+      const render = () => renderLoaded(path, templates, limits, options);
+      return isPlainText(templates.get(path)) ? render() : withTimeLimit(render);
     } catch (error) {
       if (error instanceof TemplateError) throw error.toUserError(path);
       if (!(error instanceof UnreadFile)) throw error;
       next = error.path;
     }
   }
+}
+
+/** The time limit starts a thread, which costs more than a short file without tags or expressions can. */
+function isPlainText(template: Template | undefined): boolean {
+  return template !== undefined && template.source.length <= 10_000 && !/\{[{%#]/.test(template.source);
 }
 
 /** The files read so far. A missing file is `undefined`. */

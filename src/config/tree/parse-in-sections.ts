@@ -1,0 +1,132 @@
+/**
+ * Parses a config in sections. Nodes differ in a few lines, such as their hostname, so their configs can share
+ * the trees of all other sections, and the later work on them.
+ */
+
+import { UserError } from "../../shared/errors.ts";
+import { memoize } from "../../shared/memoize.ts";
+import type { ConfigNode, MapNode } from "./config-node.ts";
+import { parseYaml } from "./parse-yaml.ts";
+
+interface Line {
+  /** With its line break. */
+  readonly text: string;
+  readonly line: number;
+}
+
+/** A shorter text can't reach the parser's limit on values, which has to count the whole text. */
+const maxLength = 100_000;
+/** More sections would push each other out of the cache. */
+const maxSections = 200;
+/** A shorter block is parsed faster at once. */
+const minLinesToSplit = 20;
+
+/** Syntax whose meaning reaches into other sections: document markers, directives, merge keys and other line breaks. */
+const farReaching = /^(\.\.\.|---.|%)|<<|\r/m;
+
+/**
+ * Returns the same trees as `parseYaml`, with the same lines, and throws the same errors. Only the file in an origin
+ * may be the general "live config", because a shared value belongs to many nodes.
+ *
+ * If anything is unusual or wrong, `parseYaml` reads the whole text.
+ */
+export function parseInSections(text: string, file: string): readonly ConfigNode[] {
+  const canSplit = text.length <= maxLength && !farReaching.test(text);
+  return (canSplit ? trySections(text) : undefined) ?? parseYaml(text, { file });
+}
+
+function trySections(text: string): readonly ConfigNode[] | undefined {
+  const lines = text.split(/(?<=\n)/).map((line, index) => ({ text: line, line: index + 1 }));
+  const documents = splitBefore(lines, (line) => line === "---\n").map(splitDocument);
+  if (documents.flat(2).length > maxSections) return undefined;
+
+  try {
+    return documents.map((blocks) => joinMaps(blocks.map(parseBlock)));
+  } catch (error) {
+    if (error instanceof UserError || error instanceof NotSeparable) return undefined;
+    throw error;
+  }
+}
+
+class NotSeparable extends Error {}
+
+type Section = readonly Line[];
+
+/** Splits a document into blocks of top-level keys, and each block into sections. */
+function splitDocument(lines: Section): readonly (readonly Section[])[] {
+  if (lines.length < minLinesToSplit) return [[lines]];
+  return splitAtKeys(lines, "").map(splitBlock);
+}
+
+/** Splits a block such as `machine:` at its own keys. Each section repeats the first line, and so keeps its depth. */
+function splitBlock(block: Section): readonly Section[] {
+  const [header, ...body] = block;
+  const firstEntry = body.find(({ text }) => !/^ *(#|\n)/.test(text));
+  const indent = /^ +(?=\w+:\s)/.exec(firstEntry?.text ?? "")?.[0];
+
+  const isLongMap = header !== undefined && /^\w+:\n/.test(header.text) && body.length >= minLinesToSplit;
+  if (!isLongMap || indent === undefined) return [block];
+  return splitAtKeys(body, indent).map((section) => [header, ...section]);
+}
+
+/** Starts a section at each key with this indentation. What comes before the first key stays with it. */
+function splitAtKeys(lines: Section, indent: string): readonly Section[] {
+  const isKey = (text: string) => text.startsWith(indent) && /^\w+:\s/.test(text.slice(indent.length));
+  const first = lines.findIndex(({ text }) => isKey(text));
+  return splitBefore(lines, (text, index) => index > first && isKey(text));
+}
+
+function splitBefore(lines: Section, startsSection: (text: string, index: number) => boolean): readonly Section[] {
+  const sections: Line[][] = [];
+  for (const [index, line] of lines.entries()) {
+    if (index === 0 || startsSection(line.text, index)) sections.push([]);
+    sections.at(-1)?.push(line);
+  }
+  return sections;
+}
+
+function parseBlock(sections: readonly Section[]): MapNode {
+  const maps = sections.map((section) => parseSection(describe(section)));
+  const [first] = maps;
+  if (first === undefined) throw new NotSeparable();
+  if (maps.length === 1) return first;
+
+  if (maps.some(({ entries }) => entries.size !== 1)) throw new NotSeparable();
+  const [key = ""] = first.entries.keys();
+  return { ...first, entries: new Map([[key, joinMaps(maps.map(({ entries }) => entries.get(key)))]]) };
+}
+
+/** Writes a section as a cache key: a row of its line numbers, then its text. */
+function describe(section: Section): string {
+  return `${section.map(({ line }) => line).join()}\n${section.map(({ text }) => text).join("")}`;
+}
+
+const parseSection = memoize((description): MapNode => {
+  const file = "live config";
+  const end = description.indexOf("\n");
+  const origins = description
+    .slice(0, end)
+    .split(",")
+    .map((line) => ({ file, line: Number(line) }));
+
+  // The limits on aliases have to count the whole text too.
+  const [root] = parseYaml(description.slice(end + 1), { file, origins, maxAliases: 0 });
+  if (root?.kind !== "map") throw new NotSeparable();
+  return root;
+});
+
+/** Joins maps that have no key in common. The result starts where the first one does. */
+function joinMaps(maps: readonly (ConfigNode | undefined)[]): MapNode {
+  const [first] = maps;
+  if (first?.kind !== "map") throw new NotSeparable();
+
+  const entries = new Map<string, ConfigNode>();
+  for (const map of maps) {
+    if (map?.kind !== "map") throw new NotSeparable();
+    for (const [key, value] of map.entries) {
+      if (entries.has(key)) throw new NotSeparable();
+      entries.set(key, value);
+    }
+  }
+  return { ...first, entries };
+}
