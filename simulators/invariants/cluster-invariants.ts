@@ -15,6 +15,8 @@ export type InvariantRule =
   | "machine-wiped"
   /** etcd lost its quorum. This doesn't apply to a single member. */
   | "quorum-lost"
+  /** More workers or zones were down than the settings allow, or a control plane node went down beside a worker. */
+  | "too-many-down"
   /** A node was taken down without checking the rest of the cluster first. */
   | "write-before-gate"
   /** Something was changed that the approved plan didn't list. */

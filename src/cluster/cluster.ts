@@ -183,7 +183,14 @@ export interface BootstrapSettings {
   readonly timeout?: string;
 }
 
-export interface OperationSettings {
+export interface WorkerLimit {
+  /** A number of workers, or a share of them such as `25%`. Default: 1. */
+  readonly maxUnavailable?: number | string;
+  /** The Node label that names a worker's zone. */
+  readonly topologyKey?: string;
+}
+
+export interface OperationSettings extends WorkerLimit {
   readonly lockNamespace: string;
   /** Default: true. */
   readonly drain?: boolean;

@@ -15,6 +15,8 @@ export function toOperations(raw: RawCluster["operations"]): OperationSettings {
     installSeconds: seconds(raw?.installTimeout, 900),
     stabilizationSeconds: seconds(raw?.stabilization, 30),
     autoRevert: raw?.autoRevert ?? true,
+    maxUnavailable: raw?.maxUnavailable,
+    topologyKey: raw?.topologyKey,
   };
 }
 

@@ -252,6 +252,18 @@ const snapshots = snapshotFields.check(
   ),
 );
 
+const limitRule = "must be a whole number from 1, or a percentage from 1% to 100%";
+const workerLimit = z.union(
+  [z.int(limitRule).check(z.gte(1, limitRule)), matching(/^([1-9]\d?|100)%$/, limitRule)],
+  limitRule,
+);
+
+/** https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set */
+const labelKey = matching(
+  /^([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?\/)?[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?$/,
+  "must be the key of a label, such as topology.kubernetes.io/zone",
+);
+
 const operations = z.strictObject({
   lockNamespace: optional(name, "Namespace of the lock's Lease (default: talos-chatops)."),
   drain: optional(
@@ -271,6 +283,11 @@ const operations = z.strictObject({
   installTimeout: optional(duration, "Time limit for an image pull, an install or an etcd snapshot (default: 15m)."),
   stabilization: optional(duration, "How long a changed node has to stay healthy before it is done (default: 30s)."),
   autoRevert: optional(z.boolean(), "Undo a change on the node that fails with it (default: true)."),
+  maxUnavailable: optional(
+    workerLimit,
+    "How many workers may change or be down at once: a number, or a percentage such as 25% (default: 1).",
+  ),
+  topologyKey: optional(labelKey, "The Node label that names a worker's zone. Only one zone changes at a time."),
 });
 
 const time = matching(/^([01]\d|2[0-3]):[0-5]\d$/, 'must be a time such as "02:00"');

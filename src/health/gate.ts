@@ -93,7 +93,8 @@ export type GateCode =
   | "version_kept"
   | "virtual_ip_endpoint"
   | "version_path"
-  | "version_unchecked";
+  | "version_unchecked"
+  | "workers_unavailable";
 
 export interface GateFinding {
   readonly code: GateCode;

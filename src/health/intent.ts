@@ -1,6 +1,6 @@
 /** What the gates need to know about an operation. */
 
-import type { Node } from "../cluster/cluster.ts";
+import type { Node, WorkerLimit } from "../cluster/cluster.ts";
 import type { DesiredNode } from "../config/desired-node.ts";
 import { readInstallImage } from "../config/images/image-reference.ts";
 import type { ConsentName } from "../shared/consents.ts";
@@ -17,6 +17,10 @@ export interface OperationIntent {
   readonly repairs?: readonly string[];
   /** The workers that the approved plan leaves out. Their health blocks nothing. */
   readonly absent?: readonly string[];
+  /** Default: one worker at a time. */
+  readonly workerLimit?: WorkerLimit;
+  /** The nodes of the running batch that aren't back in service yet. */
+  readonly underWay?: readonly string[];
   /** The node whose etcd member this operation may have removed already. */
   readonly removedMember?: string;
   /** Target of `upgrade-k8s`, `v1.34.1`. */

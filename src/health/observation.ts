@@ -151,6 +151,7 @@ export interface KubernetesNode {
   /** Internal and external IP addresses. A dual-stack node has several. */
   readonly addresses: readonly string[];
   readonly controlPlane: boolean;
+  readonly labels?: Readonly<Record<string, string>>;
   readonly ready: boolean;
   /** The kubelet runs, and reports that the pod network is missing. */
   readonly awaitsCni?: true;

@@ -81,11 +81,11 @@ async function planSync(spec: OperationSpec, { connector, repository }: Job): Pr
 }
 
 function describePlan(
-  { nodes, taskKinds = [], objects, findings, redactor }: OperationPlan,
+  { nodes, taskKinds = [], batches, objects, findings, redactor }: OperationPlan,
   lock: LockState | undefined,
   durations: Durations,
 ) {
-  const minutes = estimateMinutes(taskKinds, durations);
+  const minutes = estimateMinutes(batches?.list.map(({ work }) => work) ?? taskKinds, durations);
   const waits = ["outside_window", "budget_blocks_drain"].flatMap((code) =>
     findings.filter((finding) => finding.code === code),
   );

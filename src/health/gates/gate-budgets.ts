@@ -37,6 +37,22 @@ export function gateBudgets(
   return [...withSeveralBudgets.map((pod) => severalBudgets(observed.node.name, pod, budgetsOf(pod))), ...blocking];
 }
 
+/** Counts the disruptions that a drain of the node takes from each budget. */
+export function countEvictions(
+  { kubernetes }: ClusterObservation,
+  observed: ObservedNode,
+  exclude: readonly string[] = [],
+): ReadonlyMap<DisruptionBudget, number> {
+  const name = findKubernetesNode(observed, kubernetes)?.name;
+  if (kubernetes.kind === "problem" || kubernetes.facts.budgets.length === 0 || name === undefined) return new Map();
+
+  const pods = kubernetes.facts.pods.filter((pod) => pod.node === name && isEvicted(pod, exclude));
+  const counts = kubernetes.facts.budgets.map(
+    (budget) => [budget, pods.filter((pod) => covers(budget, pod) && isProtected(budget, pod)).length] as const,
+  );
+  return new Map(counts.filter(([, count]) => count > 0));
+}
+
 /** Checks whether budgets matter for this pod. Budgets apply only to running pods that a drain evicts. */
 function isEvicted(pod: KubernetesPod, exclude: readonly string[]): boolean {
   return whyRemaining(pod, { exclude }) === undefined && !pod.deleting && pod.phase === "Running";

@@ -15,6 +15,7 @@ import { gateImageChange } from "./gate-images.ts";
 import { gateKubernetesApi } from "./gate-kubernetes.ts";
 import { gateNodeHealth, gateUnlistedNodes } from "./gate-node-health.ts";
 import { gateTalosVersion } from "./gate-versions.ts";
+import { gateWorkerLimit } from "./gate-worker-limit.ts";
 
 /**
  * Runs all gates for the work on one node.
@@ -58,7 +59,7 @@ function gateDisruption(
 
   return [
     ...etcd,
-    ...gateNodeHealth(others, observation),
+    ...gateWorkerLimit(gateNodeHealth(others, observation), observation, planned, intent),
     ...gateUnlistedNodes(observation),
     ...gateKubernetesApi(observation, intent.consents.withoutLock ? "warning" : "error"),
     ...(planned.drains ? gateDrain(observation, observed, planned, intent.consents.drain) : []),

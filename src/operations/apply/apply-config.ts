@@ -27,6 +27,7 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
     intent: { node, disrupts: reboots, drains: reboots, leavesEtcd: false },
     unchanged: change.unchanged && !change.unsaved,
     summary: summarize(change, options, reboots),
+    changes: change.changes,
     revertible: options.mode !== "staged",
     rebootMode: options.rebootMode,
     status: async (view, ports, abortable) => {
@@ -66,7 +67,7 @@ function summarize(
   if (unsaved) return "saves the active config, replacing a different one on disk";
   if (unchanged) return "already has the desired config";
 
-  const what = changes === 1 ? "1 change" : `${changes} changes`;
+  const what = changes.length === 1 ? "1 change" : `${changes.length} changes`;
   if (reboots) return `${what}, ${skipsDrain ? "no drain" : "drains"}, ${describeReboot(rebootMode)}`;
   if (mode === "staged") return `${what}, active after the next reboot`;
   if (mode === "try")

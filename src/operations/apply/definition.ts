@@ -11,7 +11,7 @@ import type { ComparedNode } from "../engine/planning/bind-plan.ts";
 import { leftUndoneNote } from "../engine/planning/bind-plan.ts";
 import { chooseDrain, unread } from "../engine/planning/choose-tasks.ts";
 import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
-import type { ConfigChange } from "../steps/verify-config.ts";
+import { type ConfigChange, listChanges } from "../steps/verify-config.ts";
 import { applyConfig } from "./apply-config.ts";
 import { gateApplyMode, gateInactiveApply, gateTry } from "./gate-apply.ts";
 
@@ -58,7 +58,7 @@ function configChange(node: Node, known: NodeInputs): ConfigChange {
     unchanged: diff?.kind === "unchanged",
     unsaved: diff?.kind === "unchanged" && known.facts?.stagedConfig === true,
     reboot: diff?.kind === "changed" ? diff.reboot : { kind: "none" as const },
-    changes: diff?.kind === "changed" ? diff.documents.reduce((sum, { changes }) => sum + changes.length, 0) : 0,
+    changes: listChanges(diff?.kind === "changed" ? diff.documents : []),
   };
 }
 

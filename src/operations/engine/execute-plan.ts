@@ -8,6 +8,7 @@ import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { transientCodes } from "../execution/await-gates.ts";
+import { Batch } from "../execution/batch.ts";
 import { createObserver } from "../execution/create-observer.ts";
 import { bugOf, checkStop, type Execution, type ExecutionResult, fail, type NextWork } from "../execution/execution.ts";
 import { type Journal, openJournal, releaseUnused } from "../execution/journal.ts";
@@ -151,6 +152,7 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     progress,
     journal,
     observer: createObserver(plan.nodes, probes, { clock, signal: context.options.signal }),
+    batch: new Batch(),
     lateReverts: new Map(),
     clock,
     runnerNode: plan.runnerNode,
@@ -215,6 +217,7 @@ function recordOf(context: OperationContext, found: OperationRecord | undefined)
     ...headerOf(context),
     state: "running",
     rounds: plan.rounds && (previous?.rounds ?? plan.rounds),
+    verifiedKinds: previous?.verifiedKinds,
     digest: previous?.digest ?? digest.value,
     digestParts: previous?.digestParts ?? digest.parts,
     raftIndex: previous?.raftIndex ?? leaderIndex(plan.prepared.observation.nodes),

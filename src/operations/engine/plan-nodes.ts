@@ -1,4 +1,4 @@
-/** Plans an operation that goes through its nodes one by one. */
+/** Plans an operation that does one task on each of its nodes. */
 
 import type { RebootMode } from "../../chatops/command.ts";
 import type { Node } from "../../cluster/cluster.ts";
@@ -23,6 +23,7 @@ import { blockedNode, chooseDrain, chooseRebootMode, extraParts, unread } from "
 import type { ExecutablePlan, PlanInputs } from "./planning/executable-plan.ts";
 import { intentOf, toPrepared } from "./planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
+import { batchParts } from "./planning/plan-batches.ts";
 import { withRepairs } from "./planning/plan-repair.ts";
 import { rollNodes } from "./rollout/roll-nodes.ts";
 
@@ -55,7 +56,7 @@ export async function planNodes(
   const tasks = inputs.ordered.map((node) => planOrBlock(node, planner, spec, inputs));
   const changing = tasks.filter((task) => !task.unchanged).map((task) => task.intent);
   const intent = withRepairs(
-    intentOf(command, traits, tasks, chooseDrain(command, cluster)),
+    { ...intentOf(command, traits, tasks, chooseDrain(command, cluster)), workerLimit: cluster.operations },
     changing,
     inputs.repairable,
   );
@@ -77,12 +78,17 @@ export async function planNodes(
     ...(await gateImages({ ...intent, nodes: changing }, access.registry, abortable)),
   ];
 
-  const parts = [...extraParts(spec, intent, saving), ...imageParts(changing, bound)];
+  const parts = [
+    ...extraParts(spec, intent, saving),
+    ...imageParts(changing, bound),
+    ...batchParts(cluster.operations),
+  ];
   return {
     prepared: toPrepared(command, bindParts(bound, parts), { observation, tasks, findings }),
     intent,
     nodes: inputs.nodes,
     runnerNode: place.name,
+    passes: [{ tasks }],
     takesSnapshot: needsSnapshot(cluster, changing),
     needsChecks: intent.nodes.some(({ disrupts }) => disrupts),
     changeNodes: (execution) => rollNodes(tasks, execution),

@@ -14,6 +14,7 @@ import { type ExecutablePlan, isNode, type PlanInputs } from "./planning/executa
 import type { OperationDefinition } from "./planning/operation-definition.ts";
 import type { OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
 import { findRunnerNode, orderNodes } from "./planning/order-nodes.ts";
+import { withBatches } from "./planning/plan-batches.ts";
 import { findRepairable } from "./planning/plan-repair.ts";
 import { withNewSchematics } from "./planning/submit-schematics.ts";
 import { redactFindings, withRedactedErrors } from "./redact-cluster-text.ts";
@@ -38,7 +39,7 @@ export async function prepare(
   const kubernetes = withRedactedErrors(given.access.kubernetes, redactor, [...evidence.values()]);
   const ports = { ...given, access: { ...given.access, kubernetes } };
 
-  const draft = await definition.plan(spec, inputs, ports, abortable);
+  const draft = await withBatches(await definition.plan(spec, inputs, ports, abortable), spec, ports, abortable);
   const plan = { ...draft, isTimed: definition.isTimed?.(spec.command) };
   const lock = options.lock ?? (await readLock(inputs.observation, ports.access, abortable));
   const gated = await withCommonGates(await withNewSchematics(plan, inputs, ports), spec, { ...inputs, lock }, ports);

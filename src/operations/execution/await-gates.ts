@@ -7,6 +7,7 @@ import type { ClusterObservation } from "../../health/observation.ts";
 import { excuseDamage, gateLastMembers, gateSpread, isRepair } from "../../health/repair.ts";
 import { UserError } from "../../shared/errors.ts";
 import { hasStarted } from "../state/operation-record.ts";
+import type { Batch } from "./batch.ts";
 import type { Execution } from "./execution.ts";
 import { poll } from "./poll.ts";
 import type { Detail } from "./record-progress.ts";
@@ -34,6 +35,7 @@ export const transientCodes: ReadonlySet<GateCode> = new Set([
   "node_not_ready",
   "node_unreachable",
   "services_unhealthy",
+  "workers_unavailable",
 ]);
 
 /**
@@ -44,17 +46,18 @@ export const transientCodes: ReadonlySet<GateCode> = new Set([
  */
 export async function awaitGates(execution: Execution, node: Node, options: GateOptions): Promise<ClusterObservation> {
   const { journal, observer } = execution;
+  const { batch } = execution;
   let observation = options.first;
   const records = [journal.previous(node.name), journal.nodes().find(({ name }) => name === node.name)];
   const isRemoved = records.some((record) => hasStarted(record, "leave-etcd"));
-  const intent = { ...execution.intent };
+  const intent = { ...execution.intent, workerLimit: execution.cluster.operations };
   if (isRemoved) intent.removedMember = node.name;
 
   let refusals: readonly GateFinding[] = [];
   const attempt = async () => {
     observation ??= await observer.around([node]);
     const checked = observation;
-    refusals = errorsOf(gateCurrentNode(checked, node, intent));
+    refusals = errorsOf(gateCurrentNode(checked, node, { ...intent, underWay: batch.underWay() }, batch));
     const mayClear = refusals.length > 0 && refusals.every(({ code }) => transientCodes.has(code));
     if (!mayClear) return checked;
 
@@ -70,7 +73,12 @@ export async function awaitGates(execution: Execution, node: Node, options: Gate
 }
 
 /** Runs a node's gates once. A repair is excused for the damage, and other config changes must not spread it. */
-function gateCurrentNode(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
+function gateCurrentNode(
+  observation: ClusterObservation,
+  node: Node,
+  intent: OperationIntent,
+  batch: Batch,
+): readonly GateFinding[] {
   const findings = gateNode(observation, node, intent);
   if (isRepair(observation, node.name, intent)) {
     const unanswered = findings.filter(({ code }) => code === "kubernetes_unreadable" && !isApiDown(observation));
@@ -82,7 +90,8 @@ function gateCurrentNode(observation: ClusterObservation, node: Node, intent: Op
 
   if (intent.repairs === undefined || errorsOf(findings).length > 0) return findings;
 
-  const others = observation.nodes.filter((observed) => observed.node.name !== node.name);
+  // The other nodes of the batch restart with their own change, and are verified on their own.
+  const others = observation.nodes.filter(({ node: { name } }) => name !== node.name && !batch.has(name));
   return [...gateSpread({ ...observation, nodes: others }, intent), ...gateLastMembers(observation, node, intent)];
 }
 

@@ -5,6 +5,7 @@ import type { OperationIntent } from "../../health/intent.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { KeptSnapshot } from "../ports/snapshot-store.ts";
 import type { NodeState, OperationState, Reason } from "../state/operation.ts";
+import type { Batch } from "./batch.ts";
 import type { Observer } from "./create-observer.ts";
 import type { PodName } from "./drain-pods.ts";
 import type { Journal } from "./journal.ts";
@@ -27,14 +28,16 @@ export interface Execution extends Timing {
   readonly progress: ProgressRecorder;
   readonly journal: Journal;
   readonly observer: Observer;
+  /** The nodes that are changing now. */
+  batch: Batch;
   /** By node: undoes the last change that this process has verified there. Returns the error to report. */
   readonly lateReverts: Map<string, (failure: UnhealthyNodeError) => Promise<UserError>>;
   /** The runner's node. */
   readonly runnerNode: string | undefined;
   readonly runnerPod: PodName | undefined;
-  /** Stops after the current node. `signal` stops immediately. */
+  /** Stops after the current batch. `signal` stops immediately. */
   readonly stop: AbortSignal;
-  /** Asked before each node that changes. */
+  /** Asked before each batch that changes a node. */
   readonly reasonToPause?: (next: NextWork) => Promise<Reason | undefined>;
   /** An operation takes at most one. */
   snapshot?: KeptSnapshot;

@@ -36,6 +36,8 @@ export interface Journal {
   write(node: string, change: Omit<NodeRecord, "name">, abortable: Abortable): Promise<void>;
   /** Updates a node's entry in memory. The next `write` or `close` stores it. */
   note(node: string, change: Partial<NodeRecord>): void;
+  /** Counts a worker that was verified with this kind of change. The next `write` or `close` stores it. */
+  countVerified(kind: string): void;
   /** Acquires the lock again if it was lost. @throws UserError `lock_held` */
   hold(abortable: Abortable): Promise<void>;
   /** Checks the lock by the clock alone. @throws UserError `lock_held` */
@@ -153,13 +155,27 @@ export function openJournal(
     check();
   };
 
-  const save = async (abortable: Abortable) => {
+  const store = async (abortable: Abortable) => {
     if (held === undefined || outageSeenAt !== undefined) return;
 
-    const stored: unknown = JSON.parse(JSON.stringify(record));
+    // Other nodes go on while this is sent, and a retry has to send the same.
+    const current = record;
+    const stored: unknown = JSON.parse(JSON.stringify(current));
     written = [...written, stored];
-    await callLease(async () => held?.save(record, abortable), abortable);
+    await callLease(async () => held?.save(current, abortable), abortable);
     if (outageSeenAt === undefined) written = [stored];
+  };
+
+  let storing: Promise<unknown> = Promise.resolve();
+  let queued: Promise<void> | undefined;
+  /** Stores one record at a time. All nodes that write in the meantime share the next one. */
+  const save = (abortable: Abortable) => {
+    queued ??= storing.then(() => {
+      queued = undefined;
+      return store(abortable);
+    });
+    storing = queued.catch(() => undefined);
+    return queued;
   };
 
   return {
@@ -196,6 +212,10 @@ export function openJournal(
       await releasing;
     },
     note,
+    countVerified: (kind) => {
+      const { verifiedKinds = {} } = record;
+      record = { ...record, verifiedKinds: { ...verifiedKinds, [kind]: (verifiedKinds[kind] ?? 0) + 1 } };
+    },
     hold,
     write: async (node, change, abortable) => {
       await hold(abortable);

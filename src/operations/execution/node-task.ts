@@ -39,6 +39,8 @@ export interface PlannedTask {
   readonly unchanged: boolean;
   /** It activates a config or a Talos version. If the node fails with that, it is reverted. */
   readonly revertible?: boolean;
+  /** What the summary leaves out, such as the changed fields. Workers that differ in it have their own canary. */
+  readonly changes?: readonly string[];
 }
 
 export interface NodeTask extends PlannedTask {
@@ -95,6 +97,8 @@ export interface NodeContext extends NodeView, Timing {
   skip(name: StepName, detail: string): void;
   /** Runs the node's gates on a new observation. @throws UserError `gate_refused` */
   gate(): Promise<unknown>;
+  /** Waits until the other nodes of the batch are cordoned too, so that no evicted pod moves to one of them. */
+  awaitCordons(): Promise<void>;
   /** Takes an etcd snapshot once, before the first control plane node. */
   snapshot(): Promise<void>;
 }
@@ -109,7 +113,7 @@ export interface Verification {
 /** What also works for a node that has no config yet. */
 export type BasicNodeContext = Omit<
   NodeContext,
-  "reading" | "started" | "task" | "operation" | "runnerPod" | "gate" | "note" | "verify" | "snapshot"
+  "reading" | "started" | "task" | "operation" | "runnerPod" | "gate" | "note" | "verify" | "snapshot" | "awaitCordons"
 >;
 
 /**

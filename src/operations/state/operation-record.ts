@@ -22,6 +22,8 @@ export interface OperationRecord {
   readonly nodes: readonly NodeRecord[];
   /** What is left of a sync. The steps in `nodes` belong to the first round. */
   readonly rounds?: readonly Round[];
+  /** How many workers have been verified, by a hash of their kind of change. The batches grow with it. */
+  readonly verifiedKinds?: Readonly<Record<string, number>>;
   /** The code of the reason, while the state is `paused`. */
   readonly pausedFor?: string;
   /** Unix milliseconds, while the state is `paused`. */
@@ -126,6 +128,12 @@ const nextRunMs = 15 * 60_000;
 /** Checks whether an operation's next run is still expected. Until then, other operations wait for it. */
 export function awaitsNextRun(record: OperationRecord | undefined, now: number): boolean {
   return isBetweenJobs(record) && now - (record?.pausedAt ?? 0) < nextRunMs;
+}
+
+/** Checks whether work on the node has begun and not ended. A pulled image alone leaves nothing to finish. */
+export function isInterrupted(record: NodeRecord | undefined): boolean {
+  if (record?.step === undefined || record.state === "done") return false;
+  return (record.steps ?? []).some((step) => step !== "pull") || record.step !== "pull";
 }
 
 /** Checks whether the operation has failed or was cancelled. Only a person may resume it. */

@@ -67,6 +67,7 @@ async function cordonAndDrain(context: NodeContext): Promise<void> {
     if (done === "cordoned-by-other") detail("already cordoned, and stays cordoned");
   });
 
+  await context.awaitCordons();
   if (!task.intent.drains) return;
   if (context.drain?.skip) return context.skip("drain", "turned off");
   await context.write("drain", (detail) => drain(kubernetesName, context, detail));

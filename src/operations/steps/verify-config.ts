@@ -1,4 +1,4 @@
-import type { RebootForecast } from "../../diff/node-diff.ts";
+import type { DocumentDiff, RebootForecast } from "../../diff/node-diff.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { NodeContext, Verification } from "../execution/node-task.ts";
 import { poll } from "../execution/poll.ts";
@@ -15,11 +15,19 @@ export interface ConfigChange {
   /** The desired config is active, but not on disk: a try is running, or another config is staged. */
   readonly unsaved: boolean;
   readonly reboot: RebootForecast;
-  /** The number of changed values. */
-  readonly changes: number;
+  /** One line for each changed field, without its value. */
+  readonly changes: readonly string[];
 }
 
 type ActiveConfig = "same" | "different" | "unknown";
+
+/** Names the changed fields of a diff, as `ConfigChange.changes`. */
+export function listChanges(documents: readonly DocumentDiff[]): readonly string[] {
+  const fields = documents.flatMap(({ id, changes }) =>
+    changes.map(({ kind, path }) => JSON.stringify([kind, id.kind, id.name, path])),
+  );
+  return fields.sort();
+}
 
 /**
  * Waits until the node runs the config and has stabilized.

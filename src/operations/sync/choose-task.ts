@@ -14,7 +14,7 @@ import { configChangeOf, type NodeGap, timeConfig } from "./node-goal.ts";
 export async function chooseSyncTask(round: Round, gap: NodeGap): Promise<NodeTask> {
   const { desired, target, facts, rebootMode } = gap;
   const change = configChangeOf(gap);
-  const noChange = { ...change, config: change.live, unchanged: true, unsaved: facts.stagedConfig };
+  const noChange = { ...change, config: change.live, unchanged: true, changes: [], unsaved: facts.stagedConfig };
   const hasPendingInstall = pendingInstall(facts) !== undefined;
 
   if (round.kind === "talos" && target !== undefined) {
@@ -58,10 +58,11 @@ function upgradeWith({ desired, facts, rebootMode }: NodeGap, target: UpgradeTar
   const beforeReboot = stagesConfig ? (context: NodeContext) => applyWith(context, change, "staged") : undefined;
   const upgrade = upgradeNode(node, target, { stage: false, mode: rebootMode, facts, beforeReboot });
 
-  const changes = change.changes === 1 ? "1 change" : `${change.changes} changes`;
+  const changes = change.changes.length === 1 ? "1 change" : `${change.changes.length} changes`;
   const prefix = change.unchanged ? "replaces the config on disk, " : `${changes} and `;
   return {
     ...upgrade,
+    changes: change.changes,
     summary: `${stagesConfig ? prefix : ""}Talos ${upgrade.summary}`,
     run: async (context) => {
       await checkLive(node, change, context.ports, context);

@@ -19,7 +19,7 @@ import { runsTarget } from "../../health/node-state.ts";
 import type { ClusterObservation, NodeFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import { factsOf, viewOf } from "../execution/node-task.ts";
-import type { ConfigChange } from "../steps/verify-config.ts";
+import { type ConfigChange, listChanges } from "../steps/verify-config.ts";
 import type { UpgradeTarget } from "../upgrade/upgrade-node.ts";
 import { withImage } from "../upgrade-kubernetes/patch-image.ts";
 
@@ -133,7 +133,7 @@ export function configChangeOf({ config, live, documents, facts }: NodeGap): Con
     unchanged: documents.length === 0,
     unsaved: documents.length === 0 && facts.stagedConfig,
     reboot: forecastReboot(documents, facts.version),
-    changes: documents.reduce((sum, { changes }) => sum + changes.length, 0),
+    changes: listChanges(documents),
   };
 }
 

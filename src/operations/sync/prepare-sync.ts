@@ -27,9 +27,11 @@ import {
 import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "../engine/planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../engine/planning/operation-spec.ts";
 import { orderNodes } from "../engine/planning/order-nodes.ts";
+import { batchParts, type Pass } from "../engine/planning/plan-batches.ts";
 import { withRepairs } from "../engine/planning/plan-repair.ts";
 import type { PlannedTask } from "../execution/node-task.ts";
 import type { TaskKind } from "../state/durations.ts";
+import type { Round } from "../state/operation-record.ts";
 import { desiredUpgrade } from "../upgrade/upgrade-target.ts";
 import { desiredKubernetesVersion } from "../upgrade-kubernetes/desired-version.ts";
 import { editedNames, listObjects } from "../upgrade-kubernetes/list-objects.ts";
@@ -72,9 +74,10 @@ export async function prepareSync(
     ...(await gateWork(work, spec, inputs, ports, { signal })),
     ...warnOfClosedWindow(work, spec, ports),
   ];
-  const parts = [...extraParts(spec, intent, work.unsaved), ...listed.parts];
+  const parts = [...extraParts(spec, intent, work.unsaved), ...listed.parts, ...batchParts(cluster.operations)];
 
   const upgradesKubernetes = kubernetes.target !== undefined;
+  const rounds = nodesFirst(nodesFirst(work.rounds, canary ? [canary] : []), intent.repairs);
   const sync = toSyncPlan(work, inputs, ports);
   return {
     prepared: {
@@ -87,7 +90,8 @@ export async function prepareSync(
     runnerNode: place.name,
     takesSnapshot: upgradesKubernetes ? cluster.snapshots.beforeControlPlanes : needsSnapshot(cluster, steps),
     needsChecks: work.isDisruptive || canary !== undefined,
-    rounds: nodesFirst(nodesFirst(work.rounds, canary ? [canary] : []), intent.repairs),
+    rounds,
+    passes: toPasses(rounds, forecasts),
     closedWindow: command.now ? undefined : (now) => gateWindow(cluster, now),
     changeNodes: (execution) => runRounds(sync, execution),
   };
@@ -125,7 +129,7 @@ async function findWork(spec: SyncSpec, inputs: PlanInputs) {
     tasks,
     /** What a node does in one round, for each round that changes it. */
     steps,
-    intent: withRepairs(intent, steps, inputs.repairable),
+    intent: withRepairs({ ...intent, workerLimit: cluster.operations }, steps, inputs.repairable),
     isDisruptive: kubernetes.target !== undefined || steps.some(({ disrupts }) => disrupts),
     stayUp: planned.filter((task) => !task.intent.disrupts).map((task) => task.intent.node.name),
     /** The nodes that run the desired config, but have another one staged. */
@@ -294,6 +298,22 @@ function combine(node: Node, forecasts: readonly Forecast[], kubernetes = "?", c
     revertible: true,
     summary: `${node.name === canary ? "canary: " : ""}${lines.join("; then ") || "matches the repository"}`,
   };
+}
+
+/** Lists the work of each round. A node's forecasts have the order of its rounds, also if it goes ahead of others. */
+function toPasses(rounds: readonly Round[], forecasts: readonly Forecast[]): readonly Pass[] {
+  const byNode = Map.groupBy(forecasts, ({ gap }) => gap.desired.node.name);
+  return rounds.map((round) => {
+    const own = round.nodes.flatMap((name) => byNode.get(name)?.shift() ?? []);
+    if (round.kind !== "kubernetes") return { tasks: own.flatMap(({ task }) => task ?? []) };
+
+    const nodes = own.map(({ gap }) => gap.desired.node).sort((a, b) => a.role.localeCompare(b.role));
+    const tasks = nodes.map((node) => {
+      const intent = { node, disrupts: false, drains: false, leavesEtcd: false };
+      return { intent, summary: round.version, unchanged: false, revertible: true };
+    });
+    return { tasks, isKubernetes: true };
+  });
 }
 
 function kindOf({ round, task }: Forecast): readonly TaskKind[] {

@@ -91,6 +91,7 @@ export function planNode(
     unchanged,
     revertible: true,
     summary: summarize(changed, waiting, to.version),
+    changes: changed.map(({ image }) => image),
     kubernetesName: kubernetesNode.name,
     targets,
     config,

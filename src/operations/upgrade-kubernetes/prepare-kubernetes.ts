@@ -18,6 +18,7 @@ import { bindParts } from "../engine/planning/bind-plan.ts";
 import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "../engine/planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts, ReadAccess } from "../engine/planning/operation-spec.ts";
 import { orderNodes, type RunnerNode } from "../engine/planning/order-nodes.ts";
+import { batchParts } from "../engine/planning/plan-batches.ts";
 import { throwGateErrors, transientCodes } from "../execution/await-gates.ts";
 import type { Execution } from "../execution/execution.ts";
 import { poll } from "../execution/poll.ts";
@@ -69,7 +70,12 @@ export async function prepareKubernetes(
     `kubernetes/${node.name}`,
     JSON.stringify(targets.map(({ component, current }) => [component, current])),
   ]);
-  const bound = bindParts(inputs.bound, [...images, ["version", version], ...listed.parts]);
+  const bound = bindParts(inputs.bound, [
+    ...images,
+    ["version", version],
+    ...listed.parts,
+    ...batchParts(spec.cluster.operations),
+  ]);
   const changesImages = tasks.some(({ targets }) => targets.some(({ current, image }) => current !== image));
 
   return {
@@ -77,6 +83,7 @@ export async function prepareKubernetes(
     intent,
     nodes,
     runnerNode: place.name,
+    passes: [{ tasks, isKubernetes: true }],
     takesSnapshot: spec.cluster.snapshots.beforeControlPlanes && changesImages,
     needsChecks: hasWork,
     suggestedChange: suggestion,

@@ -46,7 +46,8 @@ export async function updateComponent(plan: KubernetesNodePlan, target: Componen
   if (isConfigured && (await whyNotRunning(plan, target, execution)) === undefined) return;
 
   const observation = isConfigured ? update.observation : await checkGates(plan, update);
-  if (!isConfigured) await snapshotOnce(update.observation, execution);
+  await execution.batch.admit(node);
+  if (!isConfigured) await execution.batch.once("snapshot", () => snapshotOnce(update.observation, execution));
 
   const run = (context: NodeContext) =>
     writeStep(node, steps[target.component], update, async (detail) => {

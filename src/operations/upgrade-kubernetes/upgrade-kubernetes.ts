@@ -1,5 +1,5 @@
 /**
- * Upgrades Kubernetes: pulls the images, updates each component on one node at a time, then applies the bootstrap
+ * Upgrades Kubernetes: pulls the images, updates one component after another on all nodes, then applies the bootstrap
  * manifests. Each step skips work that is done, so the upgrade can be resumed at any point.
  */
 
@@ -7,6 +7,8 @@ import type { Node } from "../../cluster/cluster.ts";
 import { type Component, components } from "../../config/images/kubernetes-images.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
+import { type Candidate, toCandidate } from "../engine/rollout/choose-batch.ts";
+import { type NextBatch, rollBatches, runBatch } from "../engine/rollout/run-batch.ts";
 import { checkStop, type Execution, type ExecutionResult, fail, setState } from "../execution/execution.ts";
 import { poll, waitWhile } from "../execution/poll.ts";
 import { manifestSource } from "./forecast-manifests.ts";
@@ -54,10 +56,8 @@ export async function upgradeKubernetes(
 
 async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<ExecutionResult> {
   const { plan, execution } = upgrade;
-  for (const node of plan.nodes) {
-    upgrade.current = node.intent.node;
-    await resumeUpdate(node, upgrade);
-  }
+  const failed = await resumeInterrupted(upgrade);
+  if (failed !== undefined) return failed;
 
   for (const step of ["pull", ...components] as const) {
     // Each component builds on all earlier changes, so undoing one of them could break the version skew policy.
@@ -81,24 +81,61 @@ async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<Exec
   return { state: "succeeded" };
 }
 
-/** Runs a step on one node at a time. Returns a result only if the upgrade stops or pauses. */
+/** Verifies or reverts all nodes whose update was interrupted. Returns a result only if one of them fails. */
+async function resumeInterrupted(upgrade: Upgrade): Promise<ExecutionResult | undefined> {
+  const { execution } = upgrade;
+  const members = candidatesOf(upgrade)
+    .filter(({ name }) => execution.journal.previous(name)?.before !== undefined)
+    .map((candidate) => ({ ...candidate, interrupted: "resumed" as const }));
+
+  return runOnBatch({ members, later: [] }, upgrade, async (node) => {
+    await resumeUpdate(node, upgrade);
+    return false;
+  });
+}
+
+/** Runs a step on each node. Only kubelets go in batches. Returns a result only if the upgrade ends early. */
 async function runOnEachNode(step: Component | "pull", upgrade: Upgrade): Promise<ExecutionResult | undefined> {
-  const { plan, execution } = upgrade;
-  for (const node of plan.nodes) {
-    const stopped = checkStop(execution);
-    if (stopped !== undefined) return stopped;
-
-    upgrade.current = node.intent.node;
-    const changes = node.targets.some(
-      (target) => target.current !== target.image && (step === "pull" || step === target.component),
-    );
-    const reason = changes ? await execution.reasonToPause?.({ disrupts: true }) : undefined;
-    if (reason !== undefined) return { state: "paused", reason };
-
+  const { execution } = upgrade;
+  const changes = ({ targets }: KubernetesNodePlan) =>
+    targets.some((target) => target.current !== target.image && (step === "pull" || step === target.component));
+  const candidates = candidatesOf(upgrade).map((candidate) => ({
+    ...candidate,
+    goesAlone: candidate.goesAlone || step !== "kubelet" || !changes(candidate.task),
+  }));
+  const work = async (node: KubernetesNodePlan) => {
     if (step === "pull") await pullImages(node, upgrade);
     else await updateOn(node, step, upgrade);
-  }
-  return undefined;
+    return step === "kubelet" && changes(node);
+  };
+
+  const { result } = await rollBatches(candidates, execution, async (batch) => {
+    const hasChanges = batch.members.some(({ task }) => changes(task));
+    const reason = hasChanges ? await execution.reasonToPause?.({ disrupts: true }) : undefined;
+    if (reason !== undefined) return { result: { state: "paused", reason }, unreached: [] };
+
+    const failed = await runOnBatch(batch, upgrade, work);
+    return failed && { result: failed, unreached: [] };
+  });
+  return result.state === "succeeded" ? undefined : result;
+}
+
+function candidatesOf({ plan, execution }: Upgrade): readonly Candidate<KubernetesNodePlan>[] {
+  return plan.nodes.map((node) => toCandidate(node, execution.intent, execution.runnerNode));
+}
+
+/** As `runBatch`. A node that fails keeps the state which that gives it. */
+function runOnBatch(
+  batch: NextBatch<Candidate<KubernetesNodePlan>>,
+  { execution, finished }: Upgrade,
+  work: (node: KubernetesNodePlan) => Promise<boolean>,
+) {
+  return runBatch(batch, execution, ({ task }) =>
+    work(task).catch((error: unknown) => {
+      finished.add(task.intent.node);
+      throw error;
+    }),
+  );
 }
 
 async function updateOn(node: KubernetesNodePlan, component: Component, upgrade: Upgrade): Promise<void> {

@@ -3,6 +3,7 @@ import type { GateFinding } from "../../health/gate.ts";
 import type { KeptSnapshot } from "../../operations/ports/snapshot-store.ts";
 import type { ObjectChange } from "../../operations/state/object-change.ts";
 import type { OperationProgress, OperationState, Reason, StepProgress } from "../../operations/state/operation.ts";
+import type { PlannedBatches } from "../../operations/state/planned-batches.ts";
 import type { PlannedStage } from "../../operations/state/planned-stage.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { type PlanJson, resultJson } from "../plan/result-json.ts";
@@ -32,6 +33,8 @@ export interface OperationResultJson extends OperationExtras {
   readonly reason?: (Omit<Safe<Reason>, "code"> & { readonly code: string }) | undefined;
   /** In execution order. */
   readonly nodes: readonly OperationNodeJson[];
+  /** As planned, if the settings have `maxUnavailable` or `topologyKey`. */
+  readonly batches?: Safe<PlannedBatches>;
   /** The plan of `bootstrap`. `steps` has the outcome of each stage. */
   readonly stages?: readonly Safe<PlannedStage>[];
   /** For `sync` and `upgrade-k8s`: the objects of the bootstrap manifests that differ from the cluster. */
@@ -125,9 +128,9 @@ export function operationJson(
   };
 }
 
-function baseOf({ command, requester, risk, plan, stages, objects }: OperationPlanView) {
+function baseOf({ command, requester, risk, plan, stages, objects, batches }: OperationPlanView) {
   const { cluster, revision, digest } = plan;
-  const facts = { cluster, revision, command, risk, requester, digest, objects, stages };
+  const facts = { cluster, revision, command, risk, requester, digest, objects, stages, batches };
   return { version: 1, kind: "operation", ...facts, plan: resultJson(plan) } as const;
 }
 

@@ -5,6 +5,7 @@ import type { GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { ObjectChange } from "../../operations/state/object-change.ts";
 import type { OperationRecord } from "../../operations/state/operation-record.ts";
+import type { PlannedBatches } from "../../operations/state/planned-batches.ts";
 import type { PlannedStage } from "../../operations/state/planned-stage.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
@@ -22,6 +23,7 @@ export interface OperationPlanView {
   readonly nodes: readonly Safe<PlannedNode>[];
   readonly stages?: readonly Safe<PlannedStage>[];
   readonly objects?: readonly Safe<ObjectChange>[];
+  readonly batches?: Safe<PlannedBatches>;
   readonly findings: readonly Safe<GateFinding>[];
   /** For `continue`: the operation, and how far it got. */
   readonly resumes?: SafeText;
@@ -71,6 +73,7 @@ interface UnredactedPlan {
   readonly nodes: readonly (Omit<PlannedNode, "name" | "role"> & { readonly node: Node })[];
   readonly stages?: readonly PlannedStage[];
   readonly objects?: readonly ObjectChange[];
+  readonly batches?: PlannedBatches;
   readonly canaries?: readonly Node[];
   readonly verification?: { readonly autoRevert: boolean; readonly stabilizationSeconds: number };
   readonly consequences?: readonly string[];
@@ -101,6 +104,7 @@ export function describePreparation(
     nodes: redactor.data(planned),
     stages: redactor.data(stages),
     objects: redactor.data(objects),
+    batches: redactor.data(rest.batches),
     resumes: rest.resumes && redactor.text(describeResumed(rest.resumes)),
     safeguard: redactor.data(describeSafeguard(rest)),
     findings: redactor.data(findings),
@@ -124,15 +128,23 @@ function describeResumed({ id, requester, nodes }: OperationRecord): string {
 function describeSafeguard({ canaries = [], verification }: Pick<UnredactedPlan, "canaries" | "verification">) {
   if (canaries.length === 0 || verification === undefined) return undefined;
 
-  const names = canaries.map(({ name, role }) => `${name} for the ${role === "worker" ? "workers" : "control plane"}`);
+  const names = [...Map.groupBy(canaries, ({ role }) => role)].map(
+    ([role, nodes]) => `${nameSome(nodes)} for the ${role === "worker" ? "workers" : "control plane"}`,
+  );
   const outcome = verification.autoRevert
     ? "it is reverted, and the operation stops"
     : "the operation stops without a revert";
   return `Canary: ${names.join(", ")}. If a node doesn't stay healthy for ${verification.stabilizationSeconds} s, ${outcome}.`;
 }
 
+/** Each kind of change has its own canary, so there can be many. */
+function nameSome(nodes: readonly Node[]): string {
+  const names = nodes.map(({ name }) => name);
+  return names.length > 4 ? `${names.slice(0, 3).join(", ")} and ${names.length - 3} more` : names.join(", ");
+}
+
 /** Says what is affected: `3 nodes, one at a time; 2 go down`. Undefined if no node changes. */
-export function describeScope({ command, nodes, stages }: OperationPlanView): string | undefined {
+export function describeScope({ command, nodes, stages, batches }: OperationPlanView): string | undefined {
   if (stages && hasWork({ nodes, stages })) {
     return `the whole cluster, in ${plural(stages.filter((stage) => !stage.unchanged).length, "stage")}`;
   }
@@ -143,7 +155,9 @@ export function describeScope({ command, nodes, stages }: OperationPlanView): st
 
   const down = changing.filter((node) => node.disruptive).length;
   if (changing.length === 1) return `1 node, which ${down === 0 ? "stays up" : "goes down"}`;
-  return `${changing.length} nodes, one at a time; ${down || "none"} ${down === 1 ? "goes" : "go"} down`;
+  const widest = batches?.list.some((batch) => batch.nodes.length > 1) ? batches.maxUnavailable : 1;
+  const pace = widest === 1 ? "one at a time" : `up to ${widest} workers at a time`;
+  return `${changing.length} nodes, ${pace}; ${down || "none"} ${down === 1 ? "goes" : "go"} down`;
 }
 
 /** Chooses the heading above the consequences, by the command's risk. */

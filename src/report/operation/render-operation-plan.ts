@@ -18,6 +18,7 @@ import {
 } from "../text/markdown.ts";
 import { commentLimits, type PackLimits, type Piece, paginate, summaryLimits } from "../text/pack-pieces.ts";
 import { commandTitle, planMarker } from "./command-status.ts";
+import { describeBatches } from "./describe-batches.ts";
 import { consequencesTitle, describeScope, type OperationPlanView } from "./operation-plan.ts";
 import { orderRows } from "./operation-rows.ts";
 import { composeStagePlan } from "./render-stages.ts";
@@ -105,7 +106,7 @@ function consequencesText(operation: OperationPlanView): string {
 }
 
 function composeOrder(operation: OperationPlanView): readonly Piece[] {
-  const { resumes, safeguard } = operation;
+  const { resumes, safeguard, batches } = operation;
   const rows = orderRows(operation).map(({ position, name, role, summary, style }) => [
     position,
     codeSpan(name),
@@ -114,6 +115,6 @@ function composeOrder(operation: OperationPlanView): readonly Piece[] {
   ]);
 
   const table = tablePieces(["", "Node", "Role", "Action"], rows);
-  const notes = [resumes, safeguard].filter((note) => note !== undefined);
+  const notes = [resumes, batches && describeBatches(batches), safeguard].filter((note) => note !== undefined);
   return [...table, ...notes.map((note) => paragraph(escapeMarkdown(note), "the notes on the order"))];
 }

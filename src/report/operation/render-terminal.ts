@@ -21,6 +21,7 @@ import {
   type TerminalOptions,
   wrapText,
 } from "../text/terminal.ts";
+import { describeBatches } from "./describe-batches.ts";
 import { consequencesTitle, describeScope, type OperationPlanView } from "./operation-plan.ts";
 import { nodeStates, orderRows } from "./operation-rows.ts";
 import { canResume, resumesByRerun, totalMs, withoutRepeats } from "./progress-events.ts";
@@ -34,6 +35,7 @@ export function renderTerminalOperation(operation: OperationPlanView, options: T
     paint(`${logText(command)} on ${logText(plan.cluster)}${scope}`, "bold", options),
     stages ? terminalStagePlan(stages, options) : orderTable(operation, options),
     wrapText(logLine(operation.resumes ?? ""), options.width),
+    wrapText(logLine(operation.batches ? describeBatches(operation.batches) : ""), options.width),
     wrapText(logLine(operation.safeguard ?? ""), options.width),
     ...terminalChanges(plan, options),
     terminalObjects(operation.objects ?? [], options),

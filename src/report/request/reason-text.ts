@@ -172,6 +172,7 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   staged_upgrade: "a node has a staged upgrade",
   version_unchecked: "a version is newer than talos-chatops knows",
   version_path: "unsupported Talos upgrade path",
+  workers_unavailable: "too many workers are down",
   virtual_ip_endpoint: "the talosconfig's endpoint moves between nodes",
 };
 

@@ -57,6 +57,8 @@ const noAnswer = { kind: "problem", problem: { kind: "unreachable", message: "no
 export function openPorts(world: World, process: Process): WorldPorts {
   const read = async <T>(answer: () => T): Promise<T> => (process.dead ? never : answer());
   const write = async <T>(what: string, change: () => T): Promise<T> => {
+    const delayMs = process.slowWrite?.(what);
+    if (delayMs) await world.time.sleep(delayMs, new AbortController().signal);
     if (process.dead) return never;
     const isLast = ++process.writes === process.killAt;
     if (isLast) process.dead = true;
@@ -77,7 +79,12 @@ export function openPorts(world: World, process: Process): WorldPorts {
   const changing = <T>(what: string, change: () => T): Promise<T> =>
     underLock(what, () => {
       const done = change();
-      world.watch.change();
+      // A write ends with the name of its node, and a pod's name does too.
+      world.watch.change(
+        world.nodes.find(
+          ({ node }) => node.role === "worker" && [" ", "-"].some((gap) => what.endsWith(gap + node.name)),
+        )?.node.name,
+      );
       return done;
     });
   return {
@@ -225,9 +232,10 @@ function observeKubernetes(world: World, { node: only, podsOn }: KubernetesScope
       version: runningVersion(world.nodes[0]?.components.get("kube-apiserver")) ?? "v1.34.1",
       nodes: world.nodes
         .filter((one) => one.registered && (only === undefined || nameOf(one) === only))
-        .map(({ node, kubeletReady, cordon, components, broken, hostname, bootTime }) => ({
+        .map(({ node, kubeletReady, cordon, components, broken, hostname, bootTime, zone }) => ({
           name: hostname ?? node.name,
           addresses: [node.address],
+          labels: zone === undefined ? undefined : { "topology.kubernetes.io/zone": zone },
           controlPlane: node.role === "controlplane",
           ready:
             kubeletReady && components.get("kubelet")?.ready !== false && !broken.has("node") && !broken.has("kubelet"),
@@ -495,7 +503,9 @@ function kubernetesControl(world: World, write: Write, read: Read): KubernetesCo
           const one = world.nodes.find(({ pods }) => pods.some(({ uid }) => uid === evicted.uid));
           if (one === undefined) return { kind: "gone" as const };
           const isGuarded = one.pods.some(
-            (pod) => pod.uid === evicted.uid && world.budgets.some((budget) => covers(budget, pod)),
+            (pod) =>
+              pod.uid === evicted.uid &&
+              world.budgets.some((budget) => budget.disruptionsAllowed === 0 && covers(budget, pod)),
           );
           if (one.fault === "drain-stuck" || isGuarded) return { kind: "blocked" as const, budget: "default/app" };
           world.time.after(2_000, () => {
@@ -563,7 +573,7 @@ function lockOf(world: World, process: Process, read: Read, write: Write): Clust
           };
         }),
       ),
-    readDurations: async () => ({}),
+    readDurations: async () => world.durations,
     acquire: () =>
       write("acquire", () =>
         ask(() => {

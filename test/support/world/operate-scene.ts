@@ -71,6 +71,10 @@ export interface Scene {
 export async function operateScene(options: SceneOptions = {}): Promise<Scene> {
   const world = new World(options);
   const cluster = options.repository?.cluster ?? (await readCluster(world, options));
+  const { maxUnavailable = 1, topologyKey } = cluster.operations;
+  const share = world.nodes.filter(({ node }) => node.role === "worker").length / 100;
+  const workers = typeof maxUnavailable === "number" ? maxUnavailable : Number.parseInt(maxUnavailable, 10) * share;
+  world.limit = { workers: Math.max(1, workers), hasZones: topologyKey !== undefined };
   // A test may change `options.desired` between two operations.
   const texts = () => options.repository?.files ?? { "talos/base.yaml": desiredText(options) };
   const filesAt = (revision = "0".repeat(40)) => memoryFiles(texts(), revision);

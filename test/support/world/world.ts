@@ -1,5 +1,6 @@
 /** An in-memory cluster on a virtual clock: nodes, etcd, Kubernetes and the lock. */
 
+import type { Durations } from "../../../src/operations/state/durations.ts";
 import { BrokenParts, type Defect, defectsIn, settingsOf } from "../../../simulators/defects.ts";
 import type { InvariantRule } from "../../../simulators/invariants/cluster-invariants.ts";
 import { type ChangeKind, GateWatch } from "../../../simulators/invariants/gate-watch.ts";
@@ -40,6 +41,10 @@ export interface System {
 
 export interface WorldNode {
   readonly node: Node;
+  /** The value of its label `topology.kubernetes.io/zone`. */
+  zone?: string;
+  /** An operation has taken it down, and it isn't Ready again yet. */
+  isTakenDown?: boolean;
   phase: "booting" | "down" | "maintenance" | "off" | "running";
   /** Unix seconds. */
   bootTime: number;
@@ -89,7 +94,7 @@ export interface RunningComponent {
 export interface WorldOptions {
   /** The clock of another world, for several clusters. */
   readonly time?: VirtualTime;
-  readonly nodes?: readonly { readonly name: string; readonly role: Role }[];
+  readonly nodes?: readonly { readonly name: string; readonly role: Role; readonly zone?: string }[];
   readonly version?: string;
   readonly schematicId?: string;
   readonly config?: string;
@@ -108,6 +113,8 @@ export interface Process {
   readonly killAfter: boolean;
   /** Called when a write has taken effect. If it throws, the answer is lost. */
   afterWrite?: (what: string) => void;
+  /** How many milliseconds a write is on its way. */
+  slowWrite?: (what: string) => number;
   /** Decides whether a single observation of `kubernetes` or of a node fails. */
   failsRead?: (api: string) => boolean;
   /** Saves CPU time by polling less often. */
@@ -166,8 +173,14 @@ export class World {
   readonly objects = new Map<string, ManifestObject>();
   /** The kube-proxy pods, which follow their DaemonSet. */
   readonly proxy: ProxyPods;
-  /** None of them allows a disruption. */
+  /** What the settings allow. A scene sets it. */
+  limit = { workers: 1, hasZones: false };
+  /** The most workers that operations had down at once. */
+  mostDown = 0;
+  /** One that allows no disruption blocks evictions. */
   budgets: readonly DisruptionBudget[] = [];
+  /** What earlier operations have measured. */
+  durations: Durations = {};
   raftIndex = 100n;
   /** The objects that the checks of the settings find. */
   resources: () => readonly unknown[] = () => [];
@@ -181,8 +194,9 @@ export class World {
   constructor(options: WorldOptions = {}) {
     this.time = options.time ?? new VirtualTime();
     const runs = { version: options.version ?? "v1.13.8", schematicId: options.schematicId ?? "a".repeat(64) };
-    this.nodes = (options.nodes ?? threeAndOne).map(({ name, role }, index) => ({
+    this.nodes = (options.nodes ?? threeAndOne).map(({ name, role, zone }, index) => ({
       node: { name, role, address: `10.0.0.${index + 1}` },
+      zone,
       phase: "running",
       bootTime: Math.floor(this.time.now() / 1000) - 86_400,
       runs,
@@ -232,6 +246,10 @@ export class World {
     return found;
   }
 
+  workerNamed(name: string): string | undefined {
+    return this.nodes.find(({ node }) => node.name === name && node.role === "worker")?.node.name;
+  }
+
   /** Ids of the running members. */
   get healthy(): readonly string[] {
     return [...this.members.keys()].filter((id) =>
@@ -276,7 +294,7 @@ export class World {
       ...(this.hasQuorum ? others.map(({ node }) => seenBy(process, node.name)) : []),
       ...(this.hasApi ? [seenBy(process, "Kubernetes")] : []),
     ];
-    const unseen = this.watch.unseen(needed, since);
+    const unseen = this.watch.unseen(needed, since, this.limit.workers > 1 ? this.workerNamed(subject) : undefined);
     if (unseen.length > 0)
       this.violate("write-before-gate", `${what} without a fresh observation of ${unseen.join(", ")}`);
   }
@@ -372,7 +390,8 @@ export class World {
   takeDown(one: WorldNode, phase: "down" | "maintenance" | "off"): void {
     const { hasQuorum } = this;
     const couldDrain = this.hasApi && one.kubeletReady && !one.broken.has("kubelet") && !one.broken.has("node");
-    this.watch.takeDown();
+    this.watch.takeDown(this.workerNamed(one.node.name));
+    if (phase === "down" && couldDrain) this.#checkLimit(one);
     this.goDown(one, phase);
     // A restore wipes the survivors of a lost quorum.
     if (hasQuorum || one.etcdData) this.#check(one, couldDrain);
@@ -437,7 +456,7 @@ export class World {
 
   /** A failure that no operation caused. */
   goDown(one: WorldNode, phase: "down" | "maintenance" | "off"): void {
-    this.watch.change();
+    this.watch.change(this.workerNamed(one.node.name));
     one.phase = phase;
     one.broken.follow([]);
     one.endTry?.();
@@ -449,7 +468,7 @@ export class World {
   }
 
   #comeUp(one: WorldNode, boots: System, kubeletComes: boolean): void {
-    this.watch.change();
+    this.watch.change(this.workerNamed(one.node.name));
     if (boots !== one.runs) one.other = one.runs;
     one.runs = boots;
     one.isPending = false;
@@ -469,7 +488,8 @@ export class World {
     if (kubeletComes) {
       this.time.after(3_000, () => {
         one.kubeletReady = one.phase === "running";
-        this.watch.change();
+        one.isTakenDown &&= !one.kubeletReady;
+        this.watch.change(this.workerNamed(one.node.name));
       });
     }
     this.#elect();
@@ -490,6 +510,20 @@ export class World {
     this.time.after(leaseMs, () => {
       if (!this.hasApi) lease?.lost.abort();
     });
+  }
+
+  /** Judges the reboot of a working node. Workers that the operation leaves out don't count. */
+  #checkLimit(one: WorldNode): void {
+    one.isTakenDown = true;
+    const isLeftOut = ({ node }: WorldNode) => this.record?.digestParts[`absent/${node.name}`] !== undefined;
+    const down = this.nodes.filter((other) => other.isTakenDown && !isLeftOut(other));
+    const workers = down.filter(({ node }) => node.role === "worker");
+    const zones = new Set(workers.map(({ zone, node }) => zone ?? node.name));
+    this.mostDown = Math.max(this.mostDown, workers.length);
+
+    const isMixed = workers.length > 0 && workers.length < down.length;
+    if (isMixed || workers.length > this.limit.workers || (this.limit.hasZones && zones.size > 1))
+      this.violate("too-many-down", down.map(({ node }) => node.name).join(", "));
   }
 
   #check(one: WorldNode, couldDrain: boolean): void {

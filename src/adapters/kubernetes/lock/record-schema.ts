@@ -45,6 +45,7 @@ export const recordSchema = z.looseObject({
   ),
   ticketHash: z.optional(z.string()),
   pausedAt: z.optional(z.number()),
+  verifiedKinds: z.optional(z.record(z.string(), z.int())),
   rounds: z.optional(z.array(roundSchema)),
   nodes: z.array(
     z.looseObject({

@@ -112,6 +112,7 @@ function readNode({ metadata = {}, spec, status }: V1Node): KubernetesNode {
     name: expectPresent(metadata.name),
     addresses: addresses.map(({ address }) => address),
     controlPlane: metadata.labels?.[controlPlaneLabel] !== undefined,
+    labels: metadata.labels,
     ready: ready?.status === "True",
     awaitsCni: lacksNetwork || undefined,
     unschedulable: spec?.unschedulable ?? false,

@@ -80,6 +80,7 @@ const partTitles = new Map([
   ["kubernetes", "the Kubernetes components"],
   ["stage", "the content"],
   ["drain", "the drain settings"],
+  ["batches", "maxUnavailable or topologyKey"],
   ["etcd", "the state of etcd"],
   ["machine", "the machine or the disks"],
   ["manifest", "the Kubernetes objects"],

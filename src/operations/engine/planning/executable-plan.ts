@@ -14,6 +14,7 @@ import type { Round } from "../../state/operation-record.ts";
 import type { BoundPlan } from "./bind-plan.ts";
 import type { OperationPlan } from "./operation-spec.ts";
 import type { RunnerNode } from "./order-nodes.ts";
+import type { Pass } from "./plan-batches.ts";
 
 export interface ExecutablePlan {
   readonly prepared: OperationPlan;
@@ -30,6 +31,8 @@ export interface ExecutablePlan {
   /** Its durations are stored for later estimates. */
   readonly isTimed?: boolean;
   readonly suggestedChange?: SuggestedChange;
+  /** The work that can go in batches. */
+  readonly passes?: readonly Pass[];
   /** Only for `sync`. */
   readonly rounds?: readonly Round[];
   /** Why nothing may be disrupted at this time. */

@@ -28,6 +28,7 @@ import type { TaskKind } from "../../state/durations.ts";
 import type { ObjectChange } from "../../state/object-change.ts";
 import type { OperationProgress, Reason, SuggestedChange } from "../../state/operation.ts";
 import type { JournalApproval, OperationRecord, RunApproval } from "../../state/operation-record.ts";
+import type { PlannedBatches } from "../../state/planned-batches.ts";
 import type { PlannedStage } from "../../state/planned-stage.ts";
 
 export type { SuggestedChange } from "../../state/operation.ts";
@@ -55,7 +56,7 @@ export interface ReadAccess {
   readonly nodes: NodeProbe & ComponentProbe;
   readonly machines: MachineProbe;
   readonly kubernetes: KubernetesProbe & ObjectProbe;
-  readonly lock: Pick<ClusterLock, "read">;
+  readonly lock: Pick<ClusterLock, "read" | "readDurations">;
   readonly registry: ImageRegistry;
   readonly helmVersions: HelmVersions;
   readonly kustomize: Kustomize;
@@ -102,6 +103,8 @@ export interface OperationPlan {
   readonly nodes: readonly PreparedNode[];
   /** For `sync`: one entry for each node in each round. */
   readonly taskKinds?: readonly TaskKind[];
+  /** Set if several workers change, and the settings have `maxUnavailable` or `topologyKey`. */
+  readonly batches?: PlannedBatches;
   /** `bootstrap` has these instead of nodes. */
   readonly stages?: readonly PlannedStage[];
   /** The objects of the bootstrap manifests that differ from the cluster. */

@@ -9,7 +9,7 @@ import type { Execution } from "../../execution/execution.ts";
 import { bootedSystem, factsOf, type NodeContext, type NodeTask, type NodeView } from "../../execution/node-task.ts";
 import { apiSeconds, retry } from "../../execution/poll.ts";
 import type { Baseline } from "../../state/operation-record.ts";
-import { findFailedChecks, isDrained } from "./look-again.ts";
+import { findFailedChecks, isAnyDrained, isDrained } from "./look-again.ts";
 
 /**
  * Notes the baseline in the journal, which stores it with the node's first write.
@@ -30,7 +30,7 @@ export async function noteBaseline(
   const earlier = execution.journal.entry(node.name)?.before;
   const symptoms = findSymptoms({ node, reading: view.reading }, view.observation.kubernetes).map(keyOf);
   const wasDrained = isDrained(node, view.observation);
-  const passedChecks = wasDrained ? earlier?.passedChecks === true : await passesChecks(view, execution);
+  const passedChecks = await passedChecksBefore(earlier, view, execution);
   const servesApi = await hasToServeApi(task, view, execution);
 
   // What an interrupted or failed change has left is something to go back to only if it works.
@@ -64,8 +64,13 @@ async function hasToServeApi({ intent: { node } }: NodeTask, { observation }: No
   return execution.ports.probes.kubernetes.isServing(node, execution);
 }
 
-async function passesChecks({ observation }: NodeView, execution: Execution): Promise<boolean> {
-  return observation.kubernetes.kind === "read" && (await findFailedChecks(execution, { waits: false })).length === 0;
+/** Runs the checks once for the batch, before its first drain. While a node is drained, the last result stands. */
+async function passedChecksBefore(earlier: Baseline | undefined, { observation }: NodeView, execution: Execution) {
+  if (isAnyDrained(observation, execution)) return earlier?.passedChecks === true;
+  if (observation.kubernetes.kind !== "read") return false;
+
+  const failed = await execution.batch.once("baseline", () => findFailedChecks(execution, { waits: false }));
+  return failed.length === 0;
 }
 
 /** Names a symptom in the journal: `service/etcd`. */

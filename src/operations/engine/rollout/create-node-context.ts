@@ -88,6 +88,7 @@ export function createNodeContext(task: NodeTask, view: NodeView, start: Start, 
     skip: (step, detail) => progress.skip(name, step, detail),
     gate: () =>
       progress.step(name, "check", (detail) => awaitGates(execution, node, { waitSeconds: lastGateSeconds, detail })),
+    awaitCordons: () => execution.batch.meet(node, "cordoned"),
     snapshot: async () => {
       if (repairs && isOnlyEtcdDown(observation)) return progress.skip(undefined, "snapshot", "etcd is down");
       if (node.role === "controlplane") await snapshotOnce(observation, execution);

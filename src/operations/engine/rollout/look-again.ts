@@ -25,13 +25,15 @@ export async function awaitNodeGates({ node, disrupts }: NodeIntent, execution: 
   const first = options.first ?? (await execution.observer.around([node]));
   if (isRepair(first, node.name, execution.intent)) return awaitGates(execution, node, { ...options, first });
 
-  const others = changedNodes(execution).filter((name) => name !== node.name);
-  const hasWaited = await requireHealthy(others, first, execution, options.detail);
+  const { batch } = execution;
+  const others = changedNodes(execution).filter((name) => !batch.has(name));
+  const hasWaited = await batch.once("earlier nodes", () => requireHealthy(others, first, execution, options.detail));
 
   // The first config without a reboot may be what fixes a check.
   const mayFixChecks = (!disrupts && others.length === 0) || isExemptFromChecks(node, execution);
-  const needsChecks = !mayFixChecks && canRunChecks(first, execution) && !isDrained(node, first);
-  if (needsChecks) await requireChecks(execution, `The operation stopped before ${node.name}`);
+  const needsChecks = !mayFixChecks && canRunChecks(first, execution) && !isAnyDrained(first, execution);
+  const state = `The operation stopped before ${node.name}`;
+  if (needsChecks) await batch.once("checks before", () => requireChecks(execution, state));
 
   const isOutdated = hasWaited || needsChecks;
   const current = isOutdated ? undefined : first;
@@ -141,16 +143,22 @@ function describeLate({ name }: Node, symptom: Symptom | undefined): string {
 }
 
 /**
- * Waits for the checks after a node is back in service.
+ * Waits for the checks, once all nodes of the batch are back in service.
  *
  * @throws UnhealthyNodeError `node_failed`
  */
 export async function verifyChecks(node: Node, execution: Execution): Promise<void> {
-  if (execution.cluster.checks.length === 0) return;
+  const { cluster, batch, progress } = execution;
+  if (cluster.checks.length === 0) return;
 
-  await execution.progress.step(node.name, "check", async (detail) => {
+  await batch.meet(node, "back");
+  if (await batch.once("left drained", () => isLeftDrained(execution))) {
+    return progress.skip(node.name, "check", "another node is still drained");
+  }
+
+  await progress.step(node.name, "check", async (detail) => {
     detail("waiting for the checks");
-    const failed = await findFailedChecks(execution, { waits: true });
+    const failed = await batch.once("checks after", () => findFailedChecks(execution, { waits: true }));
     if (failed.length === 0) return detail("the checks pass");
 
     const symptoms = failed.map(
@@ -159,6 +167,13 @@ export async function verifyChecks(node: Node, execution: Execution): Promise<vo
     const message = `${failed[0]?.message} since ${node.name} was changed`;
     throw new UnhealthyNodeError(message, { code: "node_failed", hint: unhealthyHint, node, symptoms });
   });
+}
+
+/** Checks whether a failure or an interruption has left a node drained. The checks then wait for a later batch. */
+async function isLeftDrained(execution: Execution): Promise<boolean> {
+  const { batch, observer } = execution;
+  if (!batch.hasFailure && batch.leftovers.length === 0) return false;
+  return isAnyDrained(await observer.around(batch.nodes), execution);
 }
 
 /** Runs the checks from the settings. With `waits`, each gets its timeout to pass. */
@@ -175,6 +190,11 @@ export function isDrained({ name }: Node, { nodes, kubernetes }: ClusterObservat
   const observed = nodes.find(({ node }) => node.name === name);
   const known = observed && findKubernetesNode(observed, kubernetes);
   return known?.cordon !== undefined && known.unschedulable;
+}
+
+/** Checks for our own cordon on any node that the operation still has to return to service. */
+export function isAnyDrained(observation: ClusterObservation, { batch }: Execution): boolean {
+  return [...batch.nodes, ...batch.leftovers].some((node) => isDrained(node, observation));
 }
 
 function canRunChecks(observation: ClusterObservation, execution: Execution): boolean {

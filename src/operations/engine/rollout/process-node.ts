@@ -6,7 +6,7 @@ import { type Execution, setState } from "../../execution/execution.ts";
 import { type NodeContext, type NodeTask, type NodeView, unplanned, viewOf } from "../../execution/node-task.ts";
 import { bootSecondsLeft, observeSettled } from "../../execution/observe-settled.ts";
 import type { Reason } from "../../state/operation.ts";
-import type { NodeRecord } from "../../state/operation-record.ts";
+import { isInterrupted, type NodeRecord } from "../../state/operation-record.ts";
 import { uncordonCurrentNode } from "../../steps/disrupt-node.ts";
 import { waitUntilBack } from "../../steps/wait-for-node.ts";
 import { changeNode, resumeRevert } from "./change-node.ts";
@@ -31,7 +31,7 @@ export async function processNode(
   execution: Execution,
   reasonToPause: () => Promise<Reason | undefined>,
 ): Promise<Reason | undefined> {
-  const { progress, journal, clock } = execution;
+  const { progress, journal, clock, batch } = execution;
   const { node, disrupts } = task.intent;
   progress.node(node.name, "running");
 
@@ -41,8 +41,13 @@ export async function processNode(
 
   const startedAt = clock.now();
   const { view, status } = await checkNode(task, started, execution);
-  if (status === "pending" && clock.now() - startedAt > longCheckMs) {
-    const reason = await reasonToPause();
+  // A node that was interrupted is finished whatever becomes of the others.
+  if (status === "pending" && !isInterrupted(started)) await batch.admit(node);
+  batch.pass(node, status === "pending" && task.intent.drains ? "gated" : "cordoned");
+
+  if (status === "pending") {
+    const isLate = clock.now() - startedAt > longCheckMs;
+    const reason = await batch.once("pause", async () => (isLate ? reasonToPause() : undefined));
     if (reason !== undefined) return reason;
   }
 

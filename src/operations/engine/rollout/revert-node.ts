@@ -93,8 +93,9 @@ export async function shouldRevert(
 const isTrying = (record: NodeRecord | undefined) => record?.revertsAt !== undefined;
 const hasRebooted = (record: NodeRecord | undefined) => hasStarted(record, "reboot", "rollback", "upgrade");
 
-/** Checks that no node with this role is done yet. */
-function isCanary({ role }: Node, { nodes, journal }: Execution): boolean {
+/** Checks that no node with this role, or with this kind of change, is done yet. */
+function isCanary({ role }: Node, { nodes, journal, batch }: Execution): boolean {
+  if (batch.isFirstOfKind) return true;
   return !nodes.some((other) => other.role === role && journal.entry(other.name)?.state === "done");
 }
 
@@ -103,16 +104,17 @@ export async function revertNode(revert: Revert, execution: Execution): Promise<
   const { task, failure, log } = revert;
   const { name } = task.intent.node;
   execution.journal.beginRepair();
+  const extent = execution.batch.nodes.length > 1 ? "No further batch was started" : "No further node was changed";
 
   try {
     await goBack(revert, execution);
     const state = await verifyRevert(task, execution);
     const hint = "Fix or revert the change before you try again.";
-    return new UserError(`${failure}. ${state}. No further node was changed`, { code: "canary_failed", hint, log });
+    return new UserError(`${failure}. ${state}. ${extent}`, { code: "canary_failed", hint, log });
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     const { state, hint } = describeFailedRevert(name, error);
-    const message = `${failure}. ${state}. No further node was changed`;
+    const message = `${failure}. ${state}. ${extent}`;
     return new UserError(message, { code: "canary_not_reverted", hint, log, cause: error });
   }
 }

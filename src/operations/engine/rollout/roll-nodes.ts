@@ -1,87 +1,80 @@
-/** Changes nodes one at a time, and stops at the first failure. */
+/** Changes nodes in batches, and stops at the first failure. */
 
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import { UserError } from "../../../shared/errors.ts";
-import { checkStop, type Execution, type ExecutionResult, fail, setState } from "../../execution/execution.ts";
+import { type Execution, type ExecutionResult, setState } from "../../execution/execution.ts";
 import { guardedWrite } from "../../execution/guarded-write.ts";
 import type { NodeTask } from "../../execution/node-task.ts";
 import { observeSettled } from "../../execution/observe-settled.ts";
-import type { NodeState } from "../../state/operation.ts";
 import { hasStarted } from "../../state/operation-record.ts";
+import { type Candidate, interruptedFirst, toCandidate } from "./choose-batch.ts";
 import { processNode } from "./process-node.ts";
+import { type BatchEnd, type NextBatch, rollBatches, runBatch } from "./run-batch.ts";
 
-/** Changes the nodes that aren't done yet, one at a time. Never rejects. A failure is part of the result. */
+type Pending = readonly Candidate<NodeTask>[];
+
+/** Changes the nodes that aren't done yet, batch by batch. Never rejects. A failure is part of the result. */
 export async function rollNodes(tasks: readonly NodeTask[], execution: Execution): Promise<ExecutionResult> {
   const isDone = ({ intent }: NodeTask) => execution.journal.previous(intent.node.name)?.state === "done";
   for (const { intent } of tasks.filter(isDone)) execution.progress.node(intent.node.name, "done");
 
-  const remaining = tasks.filter((task) => !isDone(task));
-  return rollOn(startedFirst(remaining, execution), execution);
+  const { journal, intent, runnerNode } = execution;
+  const remaining = tasks.filter((task) => !isDone(task)).map((task) => toCandidate(task, intent, runnerNode));
+  const pending = interruptedFirst(remaining, journal, ({ task }) => takesRunnerDown(task, execution));
+
+  const { result, unreached } = await rollBatches(pending, execution, (batch) => rollBatch(batch, execution));
+  const state = result.state === "handed-over" ? "handed-over" : "not-started";
+  for (const { name } of unreached) setState({ name }, state, execution);
+  return result;
 }
 
-/**
- * Moves the nodes with unfinished work to the front.
- *
- * The order follows the etcd leader, which may have moved. A drained node must be back before the next drain.
- */
-function startedFirst(tasks: readonly NodeTask[], execution: Execution): readonly NodeTask[] {
-  const { journal } = execution;
-  const isStarted = (task: NodeTask) => {
-    const { name } = task.intent.node;
-    const isUnfinished = journal.previous(name)?.step !== undefined || journal.entry(name)?.before !== undefined;
-    return isUnfinished && !takesRunnerDown(task, execution);
-  };
-  return [...tasks.filter(isStarted), ...tasks.filter((task) => !isStarted(task))];
-}
+/** Processes the nodes of one batch. Returns a result if the operation pauses, is handed over or fails. */
+async function rollBatch(batch: NextBatch<Candidate<NodeTask>>, execution: Execution): Promise<BatchEnd | undefined> {
+  const { members } = batch;
+  const checkPause = () => reasonToPause(members, execution);
+  let reason = await checkPause();
+  if (reason !== undefined) return { result: { state: "paused", reason }, unreached: members };
 
-/** Processes each node, until the operation is stopped, pauses, is handed over or fails. */
-async function rollOn(tasks: readonly NodeTask[], execution: Execution): Promise<ExecutionResult> {
-  const endFrom = (from: number, state: NodeState, result: ExecutionResult) => {
-    for (const { intent } of tasks.slice(from)) setState(intent.node, state, execution);
-    return result;
-  };
-
-  for (const [index, task] of tasks.entries()) {
-    const stopped = checkStop(execution);
-    if (stopped !== undefined) return endFrom(index, "not-started", stopped);
-
-    try {
-      const checkPause = () => reasonToPause(task, execution);
-      const reason = await checkPause();
-      if (reason !== undefined) return endFrom(index, "not-started", { state: "paused", reason });
-
-      if (takesRunnerDown(task, execution)) {
-        await prepareHandover(task, execution);
-        return endFrom(index, "handed-over", { state: "handed-over" });
-      }
-
-      const lateReason = await processNode(task, execution, checkPause);
-      if (lateReason !== undefined) return endFrom(index, "not-started", { state: "paused", reason: lateReason });
-    } catch (error) {
-      return endFrom(index + 1, "not-started", fail(error, execution, task.intent.node));
-    }
+  const own = members.find(({ task }) => takesRunnerDown(task, execution));
+  if (own !== undefined) {
+    await prepareHandover(own.task, execution);
+    return { result: { state: "handed-over" }, unreached: members };
   }
-  return { state: "succeeded" };
+
+  const paused: Candidate[] = [];
+  const failed = await runBatch(batch, execution, async (member) => {
+    const lateReason = await processNode(member.task, execution, checkPause);
+    reason ??= lateReason;
+    if (lateReason !== undefined) paused.push(member);
+    return lateReason === undefined && !member.task.unchanged;
+  });
+
+  if (failed !== undefined) return { result: failed, unreached: paused };
+  return reason && { result: { state: "paused", reason }, unreached: paused };
 }
 
 /**
- * Asks whether the operation has to pause before this node.
+ * Asks whether the operation has to pause before this batch.
  *
  * A node that was interrupted while it was cordoned is finished first.
  */
-async function reasonToPause({ intent, unchanged }: NodeTask, execution: Execution) {
-  const previous = execution.journal.previous(intent.node.name);
-  const needsWindow = intent.disrupts && !execution.intent.repairs?.includes(intent.node.name);
-  if (unchanged) return undefined;
+async function reasonToPause(members: Pending, execution: Execution) {
+  const changing = members.filter(({ task }) => !task.unchanged);
+  if (changing.length === 0) return undefined;
 
+  const needsWindow = changing.some(
+    ({ task, name }) => task.intent.disrupts && !execution.intent.repairs?.includes(name),
+  );
   const reason = await execution.reasonToPause?.({ disrupts: needsWindow });
-  const mayBeCordoned = previous?.state !== "failed" && hasStarted(previous, "cordon");
-  if (reason === undefined || !mayBeCordoned) return reason;
+  const mayBeCordoned = changing
+    .map(({ name }) => execution.journal.previous(name))
+    .filter((previous) => previous?.state !== "failed" && hasStarted(previous, "cordon"));
+  if (reason === undefined || mayBeCordoned.length === 0) return reason;
 
   // The journal records a step before it starts, so the cordon may not have happened.
   const kubernetes = await execution.ports.probes.kubernetes.observe({ signal: execution.signal, podsOn: [] });
   const isInService = kubernetes.kind === "read" && kubernetes.facts.nodes.every(({ cordon }) => cordon === undefined);
-  return isInService && !hasStarted(previous, "drain") ? reason : undefined;
+  return isInService && !mayBeCordoned.some((previous) => hasStarted(previous, "drain")) ? reason : undefined;
 }
 
 function takesRunnerDown({ intent, unchanged }: NodeTask, { runnerNode }: Execution): boolean {

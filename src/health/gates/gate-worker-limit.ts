@@ -1,0 +1,41 @@
+import { asWarning, type GateFinding } from "../gate.ts";
+import type { NodeIntent, OperationIntent } from "../intent.ts";
+import type { ClusterObservation } from "../observation.ts";
+import { sharesZone, surveyWorkers, type WorkerSurvey } from "../survey-workers.ts";
+
+/**
+ * Lets a worker go down beside other workers, as far as `maxUnavailable` and `topologyKey` allow it.
+ *
+ * Any other node, and a worker that stays away, needs all other nodes to be healthy.
+ * @param health what is wrong with the other nodes
+ */
+export function gateWorkerLimit(
+  health: readonly GateFinding[],
+  observation: ClusterObservation,
+  { node, staysAway }: NodeIntent,
+  intent: OperationIntent,
+): readonly GateFinding[] {
+  const { workerLimit: { maxUnavailable = 1 } = {}, underWay = [] } = intent;
+  const isAllWell = health.length === 0 && underWay.length === 0;
+  if (node.role !== "worker" || staysAway || maxUnavailable === 1 || isAllWell) return health;
+
+  const survey = surveyWorkers(observation, intent);
+  const others = [...new Set([...survey.down, ...underWay])].filter((name) => name !== node.name);
+  const isCounted = (finding: GateFinding) => others.includes(finding.node ?? "");
+  const refusal = whyNoRoom(node.name, others, survey);
+  if (refusal === undefined) return health.map((finding) => (isCounted(finding) ? asWarning(finding) : finding));
+
+  const causes = health.filter((finding) => !underWay.includes(finding.node ?? ""));
+  // A node that is down already doesn't raise the count. So the limit doesn't stand in the way of its repair.
+  if (survey.down.includes(node.name)) return causes;
+  return [...causes, { code: "workers_unavailable", severity: "error", ...refusal, evidence: [], hint }];
+}
+
+const hint = "Bring the other workers back first, or leave them out with `--exclude`.";
+
+function whyNoRoom(name: string, others: readonly string[], survey: WorkerSurvey) {
+  const elsewhere = others.filter((other) => !sharesZone(survey, name, other));
+  if (elsewhere.length > 0) return { message: `Workers in another zone are down: ${elsewhere.join(", ")}` };
+  if (others.length < survey.allowed) return undefined;
+  return { message: `maxUnavailable allows no further worker beside ${others.join(", ")}` };
+}

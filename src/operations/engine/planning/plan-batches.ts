@@ -1,0 +1,121 @@
+/** Predicts the batches of an operation, and how long they take. */
+
+import type { Node, WorkerLimit } from "../../../cluster/cluster.ts";
+import type { Abortable } from "../../../health/probes.ts";
+import { countMaxUnavailable, surveyWorkers } from "../../../health/survey-workers.ts";
+import { UserError } from "../../../shared/errors.ts";
+import type { PlannedTask } from "../../execution/node-task.ts";
+import { estimateMinutes, type TaskKind } from "../../state/durations.ts";
+import type { PlannedBatch } from "../../state/planned-batches.ts";
+import { type Candidate, chooseBatch, interruptedFirst, isOneByOne, toCandidate } from "../rollout/choose-batch.ts";
+import type { ExecutablePlan } from "./executable-plan.ts";
+import type { OperationPlan, OperationSpec, PreparePorts } from "./operation-spec.ts";
+
+/** One walk through some nodes, such as a round of a sync. */
+export interface Pass {
+  /** In execution order. */
+  readonly tasks: readonly PlannedTask[];
+  readonly isKubernetes?: boolean;
+}
+
+/** Binds an approval to the settings that decide which workers go together. */
+export function batchParts(limit: WorkerLimit): readonly (readonly [name: string, text: string])[] {
+  if (isOneByOne(limit)) return [];
+  return [["batches", JSON.stringify([limit.maxUnavailable ?? 1, limit.topologyKey])]];
+}
+
+/** Adds the batches to a plan that changes several workers, if the settings have `maxUnavailable` or `topologyKey`. */
+export async function withBatches(
+  plan: ExecutablePlan,
+  spec: OperationSpec,
+  ports: PreparePorts,
+  abortable: Abortable,
+): Promise<ExecutablePlan> {
+  const { prepared, passes } = plan;
+  const { operations } = spec.cluster;
+  const workers = prepared.nodes.filter(({ node, unchanged }) => node.role === "worker" && !unchanged);
+  if (passes === undefined || workers.length < 2 || isOneByOne(operations)) return plan;
+
+  const { list, canaries } = predictBatches(passes, plan, spec);
+  const batches = {
+    maxUnavailable: countMaxUnavailable(operations, plan.nodes),
+    topologyKey: operations.topologyKey,
+    list,
+    minutes: await estimate(list, prepared, ports, abortable),
+  };
+  const others = prepared.canaries?.filter(({ role }) => role !== "worker") ?? [];
+  const nodes = inOrderOf(list, prepared.nodes);
+  return { ...plan, prepared: { ...prepared, batches, nodes, canaries: [...canaries, ...others] } };
+}
+
+/** Chooses batch after batch, as if each of them went well and no pod moved. */
+function predictBatches(passes: readonly Pass[], plan: ExecutablePlan, { cluster, previous }: OperationSpec) {
+  const { intent, runnerNode } = plan;
+  const { observation } = plan.prepared;
+  let survey = surveyWorkers(observation, { ...intent, workerLimit: cluster.operations });
+  const verified = { ...previous?.verifiedKinds };
+  const list: PlannedBatch[] = [];
+  const canaries = new Set<Node>();
+
+  for (const [index, { tasks, isKubernetes }] of passes.entries()) {
+    // A journal's steps belong to its first round.
+    const entries = new Map(index === 0 ? previous?.nodes.map((entry) => [entry.name, entry]) : []);
+    const entry = (name: string) => entries.get(name);
+    const candidates = tasks
+      .map((task) => toCandidate(task, intent, runnerNode))
+      .filter(({ task, name }) => !task.unchanged && entry(name)?.state !== "done");
+    let pending = interruptedFirst(candidates, { previous: entry, entry }, ({ name }) => name === runnerNode);
+
+    while (pending.length > 0) {
+      const batch = chooseBatch(pending, { observation, survey, verified, drain: intent.consents.drain });
+      const nodes = batch.map(({ name }) => name);
+      const workers = batch.filter(({ task }) => task.intent.node.role === "worker");
+      const zone = survey.zones.get(nodes[0] ?? "");
+      list.push({
+        nodes,
+        role: workers.length > 0 ? "worker" : "controlplane",
+        zone: zone?.isOwn === false ? zone.name : undefined,
+        work: isKubernetes ? "kubernetes" : longestWork(batch),
+      });
+
+      for (const { task, kind } of workers) {
+        if (task.revertible && !verified[kind]) canaries.add(task.intent.node);
+        verified[kind] = (verified[kind] ?? 0) + 1;
+      }
+      survey = { ...survey, down: survey.down.filter((name) => !nodes.includes(name)) };
+      pending = pending.filter((candidate) => !batch.includes(candidate));
+    }
+  }
+  return { list, canaries };
+}
+
+function longestWork(batch: readonly Candidate[]): TaskKind {
+  const disruptive = batch.map(({ task }) => task.intent).filter(({ disrupts }) => disrupts);
+  if (disruptive.length === 0) return "config";
+  return disruptive.some(({ target }) => target?.image) ? "upgrade" : "reboot";
+}
+
+/** Estimates the minutes from what earlier operations have measured. A plan doesn't fail for the lack of that. */
+async function estimate(
+  list: readonly PlannedBatch[],
+  { observation }: OperationPlan,
+  { access }: PreparePorts,
+  abortable: Abortable,
+): Promise<number | undefined> {
+  if (observation.kubernetes.kind !== "read") return undefined;
+  try {
+    const work = list.map((batch) => batch.work);
+    return estimateMinutes(work, await access.lock.readDurations(abortable));
+  } catch (error) {
+    if (error instanceof UserError) return undefined;
+    throw error;
+  }
+}
+
+/** Sorts the nodes by their first batch. Those without one come last. */
+function inOrderOf(list: readonly PlannedBatch[], nodes: OperationPlan["nodes"]): OperationPlan["nodes"] {
+  const names = new Set(list.flatMap((batch) => batch.nodes));
+  const positions = new Map([...names].map((name, position) => [name, position]));
+  const positionOf = ({ name }: Node) => positions.get(name) ?? names.size;
+  return nodes.toSorted((a, b) => positionOf(a.node) - positionOf(b.node));
+}

@@ -1,0 +1,22 @@
+/** The batches of a plan. They are part of the result JSON, so don't rename a field. */
+import type { Role } from "../../cluster/cluster.ts";
+import type { TaskKind } from "./durations.ts";
+
+export interface PlannedBatches {
+  /** The setting, as a number of workers. */
+  readonly maxUnavailable: number;
+  readonly topologyKey?: string;
+  /** In execution order. The operation chooses each batch again, so the real ones can differ. */
+  readonly list: readonly PlannedBatch[];
+  /** Undefined until an operation has measured this kind of work. */
+  readonly minutes?: number;
+}
+
+export interface PlannedBatch {
+  readonly nodes: readonly string[];
+  readonly role: Role;
+  /** The value of the workers' topology label, if they have it. */
+  readonly zone?: string;
+  /** The longest work in it. */
+  readonly work: TaskKind;
+}

@@ -1,0 +1,46 @@
+/** Describes a plan's batches in a few sentences, however many nodes there are. */
+
+import type { PlannedBatch, PlannedBatches } from "../../operations/state/planned-batches.ts";
+
+const maxListed = 8;
+
+/** Lists the sizes of the batches: `6 batches, about 24 min. Zone a: 1, 2. Zone b: 3. Control plane: 3 × 1.` */
+export function describeBatches({ list, minutes, topologyKey }: PlannedBatches): string {
+  const titleOf = ({ role, zone }: PlannedBatch) => {
+    if (role === "controlplane") return "Control plane";
+    if (topologyKey === undefined) return "Workers";
+    return zone === undefined ? "Without a zone" : `Zone ${zone}`;
+  };
+  const groups = runsOf(list, titleOf).map(({ key, items }) => `${key}: ${describeSizes(items)}`);
+  const time = minutes === undefined ? "" : `, about ${minutes} min`;
+
+  const sentences = [`${list.length} batches${time}`, ...shorten(groups)];
+  const unlabelled = new Set(list.flatMap((batch) => (titleOf(batch) === "Without a zone" ? batch.nodes : [])));
+  if (unlabelled.size > 0) {
+    const names = shorten([...unlabelled]).join(", ");
+    sentences.push(`A worker without the label ${topologyKey} is a zone of its own: ${names}`);
+  }
+  return `${sentences.join(". ")}. Workers that are down and disruption budgets can make a batch smaller.`;
+}
+
+function describeSizes(batches: readonly PlannedBatch[]): string {
+  const runs = runsOf(batches, ({ nodes }) => String(nodes.length));
+  return shorten(runs.map(({ key, items }) => (items.length === 1 ? key : `${items.length} × ${key}`))).join(", ");
+}
+
+/** Groups neighbours that have the same key. */
+function runsOf<Item>(items: readonly Item[], keyOf: (item: Item) => string) {
+  const runs: { readonly key: string; readonly items: Item[] }[] = [];
+  for (const item of items) {
+    const last = runs.at(-1);
+    if (last?.key === keyOf(item)) last.items.push(item);
+    else runs.push({ key: keyOf(item), items: [item] });
+  }
+  return runs;
+}
+
+/** Keeps the start and the end of a long list. */
+function shorten(parts: readonly string[]): readonly string[] {
+  if (parts.length <= maxListed) return parts;
+  return [...parts.slice(0, maxListed - 2), `(${parts.length - maxListed + 1} more)`, ...parts.slice(-1)];
+}
