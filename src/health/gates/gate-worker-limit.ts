@@ -31,7 +31,7 @@ export function gateWorkerLimit(
   return [...causes, { code: "workers_unavailable", severity: "error", ...refusal, evidence: [], hint }];
 }
 
-const hint = "Bring the other workers back first, or leave them out with `--exclude`.";
+const hint = "Bring the other workers back first.";
 
 function whyNoRoom(name: string, others: readonly string[], survey: WorkerSurvey) {
   const elsewhere = others.filter((other) => !sharesZone(survey, name, other));

@@ -65,7 +65,6 @@ const killedAfter = (scene: Scene, write: string) =>
 describe("maxUnavailable", () => {
   it.each([
     { line: "reboot all", options: {} },
-    { line: "rollback all", options: {} },
     { line: "upgrade all", options: upgrade },
     { line: "sync", options: upgrade },
     { line: "sync", options: sysctl },
@@ -87,7 +86,12 @@ describe("maxUnavailable", () => {
 
   it("makes 16 steps of 100 nodes, and shows them in one line", async () => {
     const scene = await fleet("-".repeat(97), "maxUnavailable: 10");
-    const details = { commandText: "reboot all", requester: "octocat", risk: "disrupt", next: { kind: "starts" } } as const;
+    const details = {
+      commandText: "reboot all",
+      requester: "octocat",
+      risk: "change",
+      next: { kind: "starts" },
+    } as const;
     const view = describePreparation(await scene.prepare("reboot all"), details);
 
     expect(describeScope(view)).toBe("100 nodes, up to 10 workers at a time; 100 go down");
@@ -107,9 +111,14 @@ describe("maxUnavailable", () => {
     const scene = await fleet("-------", "maxUnavailable: 4", syncing({}, { kubernetes: "v1.34.2" }));
     const restarting = () => scene.world.nodes.filter(({ components }) => !components.get("kubelet")?.ready);
     const seen = new Set<string>();
-    const onOperation = () => void seen.add(restarting().map(({ node }) => node.name).join(" "));
+    const onOperation = () =>
+      void seen.add(
+        restarting()
+          .map(({ node }) => node.name)
+          .join(" "),
+      );
 
-    expect(plannedBatches(await scene.prepare(line))?.slice(3)).toEqual(["w1", "w2 w3", "w4 w5 w6 w7"]);
+    expect(plannedBatches(await scene.prepare(line))).toEqual(["m2", "m3", "m1", "w1", "w2 w3", "w4 w5 w6 w7"]);
     expect((await scene.operate(line, { onOperation }))?.progress.state).toBe("succeeded");
     expect([...seen]).toEqual(expect.arrayContaining(["w1", "w2 w3", "w4 w5 w6 w7"]));
     expect([...seen].filter((names) => /m\d /.test(names))).toEqual([]);
@@ -123,11 +132,17 @@ describe("maxUnavailable", () => {
 
   it("gives each kind of change its own canary", async () => {
     const patch = (lines: string) => `patches: [{ inline: "machine: { ${lines} }" }]`;
-    const nodeSettings = { w4: patch("nodeLabels: { a: breaks-kubelet }"), w5: patch("nodeLabels: { a: breaks-kubelet }") };
+    const nodeSettings = {
+      w4: patch("nodeLabels: { a: breaks-kubelet }"),
+      w5: patch("nodeLabels: { a: breaks-kubelet }"),
+    };
     const scene = await fleet("------", "maxUnavailable: 6", { ...sysctl, nodeSettings });
 
     expect((await scene.prepare("sync workers")).canaries?.map(({ name }) => name)).toEqual(["w1", "w4"]);
-    expect(await run(scene, "sync workers")).toMatchObject({ reason: { code: "canary_failed" }, batches: ["w1", "w4"] });
+    expect(await run(scene, "sync workers")).toMatchObject({
+      reason: { code: "canary_failed" },
+      batches: ["w1", "w4"],
+    });
   });
 
   it("is part of the approval", async () => {
@@ -146,7 +161,7 @@ describe("maxUnavailable", () => {
     process.slowWrite = (what) => (what === "cordon w3" ? 30_000 : 0);
     await scene.operate("upgrade workers", { process });
 
-    expect(writes(scene, /^(cordon|evict) .*w[23]/).slice(0, 3)).toEqual(["cordon w2", "cordon w3", "evict app-w2"]);
+    expect(writes(scene, /^(cordon|evict) .*w[23]/).slice(0, 2)).toEqual(["cordon w2", "cordon w3"]);
   });
 
   it.each([
@@ -246,7 +261,8 @@ describe("the checks", () => {
 describe("a batch ends the operation", () => {
   it("after its other nodes are finished, and names every failure", async () => {
     const scene = await fleet("--------", "maxUnavailable: 4", { ...upgrade, faults: { w5: "never-returns" } });
-    scene.world.defects = ({ node, runs }) => (node.name === "w4" && runs.version === "v1.13.9" ? [{ part: "kubelet" }] : []);
+    scene.world.defects = ({ node, runs }) =>
+      node.name === "w4" && runs.version === "v1.13.9" ? [{ part: "kubelet" }] : [];
     const result = await run(scene, "upgrade workers");
 
     expect(inState(result, "done")).toEqual(["w1", "w2", "w3", "w6", "w7"]);

@@ -52,7 +52,8 @@ describe("prepareOperation() and the lock", () => {
   it("shows a person's lock", async () => {
     const { world, request } = await operateScene();
     const ports = portsOf(world, world.process("mona"), {});
-    const lock = { read: async () => ({ kind: "person", holder: ports.holder, since: "" }) as const };
+    const read = async () => ({ kind: "person", holder: ports.holder, since: "" }) as const;
+    const lock = { ...ports.access.lock, read };
     const plan = await prepareOperation(
       request("reboot w1"),
       { ...ports, access: { ...ports.access, lock } },

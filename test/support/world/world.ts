@@ -1,6 +1,5 @@
 /** An in-memory cluster on a virtual clock: nodes, etcd, Kubernetes and the lock. */
 
-import type { Durations } from "../../../src/operations/state/durations.ts";
 import { BrokenParts, type Defect, defectsIn, settingsOf } from "../../../simulators/defects.ts";
 import type { InvariantRule } from "../../../simulators/invariants/cluster-invariants.ts";
 import { type ChangeKind, GateWatch } from "../../../simulators/invariants/gate-watch.ts";
@@ -13,6 +12,7 @@ import type { InstallRecord } from "../../../src/diff/install-record.ts";
 import type { CordonMark, DisruptionBudget, KubernetesPod, StaticPodFacts } from "../../../src/health/observation.ts";
 import type { ComponentFacts, Manifest, ManifestObject } from "../../../src/health/probes.ts";
 import type { LockHolder } from "../../../src/operations/ports/cluster-lock.ts";
+import type { Durations } from "../../../src/operations/state/durations.ts";
 import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
 import { ProxyPods } from "./proxy-pods.ts";
 import { VirtualTime } from "./virtual-time.ts";
@@ -194,7 +194,8 @@ export class World {
   constructor(options: WorldOptions = {}) {
     this.time = options.time ?? new VirtualTime();
     const runs = { version: options.version ?? "v1.13.8", schematicId: options.schematicId ?? "a".repeat(64) };
-    this.nodes = (options.nodes ?? threeAndOne).map(({ name, role, zone }, index) => ({
+    const nodes: WorldOptions["nodes"] = options.nodes ?? threeAndOne;
+    this.nodes = nodes.map(({ name, role, zone }, index) => ({
       node: { name, role, address: `10.0.0.${index + 1}` },
       zone,
       phase: "running",

@@ -2,10 +2,11 @@
 
 import type { Node, WorkerLimit } from "../../../cluster/cluster.ts";
 import type { Abortable } from "../../../health/probes.ts";
-import { countMaxUnavailable, surveyWorkers } from "../../../health/survey-workers.ts";
+import { countMaxUnavailable, surveyWorkers, type WorkerSurvey } from "../../../health/survey-workers.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { PlannedTask } from "../../execution/node-task.ts";
 import { estimateMinutes, type TaskKind } from "../../state/durations.ts";
+import type { OperationRecord } from "../../state/operation-record.ts";
 import type { PlannedBatch } from "../../state/planned-batches.ts";
 import { type Candidate, chooseBatch, interruptedFirst, isOneByOne, toCandidate } from "../rollout/choose-batch.ts";
 import type { ExecutablePlan } from "./executable-plan.ts";
@@ -50,43 +51,52 @@ export async function withBatches(
 
 /** Chooses batch after batch, as if each of them went well and no pod moved. */
 function predictBatches(passes: readonly Pass[], plan: ExecutablePlan, { cluster, previous }: OperationSpec) {
-  const { intent, runnerNode } = plan;
-  const { observation } = plan.prepared;
+  const { intent, prepared } = plan;
+  const { observation } = prepared;
   let survey = surveyWorkers(observation, { ...intent, workerLimit: cluster.operations });
   const verified = { ...previous?.verifiedKinds };
   const list: PlannedBatch[] = [];
   const canaries = new Set<Node>();
 
-  for (const [index, { tasks, isKubernetes }] of passes.entries()) {
-    // A journal's steps belong to its first round.
-    const entries = new Map(index === 0 ? previous?.nodes.map((entry) => [entry.name, entry]) : []);
-    const entry = (name: string) => entries.get(name);
-    const candidates = tasks
-      .map((task) => toCandidate(task, intent, runnerNode))
-      .filter(({ task, name }) => !task.unchanged && entry(name)?.state !== "done");
-    let pending = interruptedFirst(candidates, { previous: entry, entry }, ({ name }) => name === runnerNode);
+  const finish = ({ task, kind, name }: Candidate) => {
+    const { node } = task.intent;
+    if (node.role !== "worker") return;
+    if (task.revertible && !verified[kind]) canaries.add(node);
+    verified[kind] = (verified[kind] ?? 0) + 1;
+    survey = { ...survey, down: survey.down.filter((other) => other !== name) };
+  };
 
+  for (const pass of passes) {
+    // A journal's steps belong to its first round.
+    let pending = pendingOf(pass, plan, pass === passes[0] ? previous : undefined);
     while (pending.length > 0) {
       const batch = chooseBatch(pending, { observation, survey, verified, drain: intent.consents.drain });
-      const nodes = batch.map(({ name }) => name);
-      const workers = batch.filter(({ task }) => task.intent.node.role === "worker");
-      const zone = survey.zones.get(nodes[0] ?? "");
-      list.push({
-        nodes,
-        role: workers.length > 0 ? "worker" : "controlplane",
-        zone: zone?.isOwn === false ? zone.name : undefined,
-        work: isKubernetes ? "kubernetes" : longestWork(batch),
-      });
-
-      for (const { task, kind } of workers) {
-        if (task.revertible && !verified[kind]) canaries.add(task.intent.node);
-        verified[kind] = (verified[kind] ?? 0) + 1;
-      }
-      survey = { ...survey, down: survey.down.filter((name) => !nodes.includes(name)) };
+      list.push(describeBatch(batch, pass, survey));
+      batch.forEach(finish);
       pending = pending.filter((candidate) => !batch.includes(candidate));
     }
   }
   return { list, canaries };
+}
+
+function pendingOf({ tasks }: Pass, { intent, runnerNode }: ExecutablePlan, record: OperationRecord | undefined) {
+  const entries = new Map(record?.nodes.map((entry) => [entry.name, entry]));
+  const entry = (name: string) => entries.get(name);
+  const candidates = tasks
+    .map((task) => toCandidate(task, intent, runnerNode))
+    .filter(({ task, name }) => !task.unchanged && entry(name)?.state !== "done");
+  return interruptedFirst(candidates, { previous: entry, entry }, ({ name }) => name === runnerNode);
+}
+
+function describeBatch(batch: readonly Candidate[], { isKubernetes }: Pass, { zones }: WorkerSurvey): PlannedBatch {
+  const nodes = batch.map(({ name }) => name);
+  const zone = zones.get(nodes[0] ?? "");
+  return {
+    nodes,
+    role: batch[0]?.task.intent.node.role ?? "worker",
+    zone: zone?.isOwn === false ? zone.name : undefined,
+    work: isKubernetes ? "kubernetes" : longestWork(batch),
+  };
 }
 
 function longestWork(batch: readonly Candidate[]): TaskKind {
