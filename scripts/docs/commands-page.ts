@@ -17,7 +17,7 @@ const risks: Readonly<Record<Risk, string>> = {
   none: "Shows information about talos-chatops. Anyone who can run a command can use it.",
   approval: "Approves or rejects a request. You need permission for the request's command.",
   read: "Changes nothing.",
-  change: "Changes the cluster after approval, one node at a time.",
+  change: "Changes the cluster after approval, one node or batch at a time.",
   destroy: "Is destructive. You must repeat the node's or the cluster's name with `--confirm`.",
 };
 

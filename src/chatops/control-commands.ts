@@ -57,7 +57,7 @@ export const lockCommands: Pick<CommandTable, LockCommand["name"]> = {
     args: [],
     flags: [],
     summary: "stop after the current node",
-    description: "The current node finishes. Use continue to resume the rest later.",
+    description: "The current node or batch finishes. Use continue to resume the rest later.",
     examples: [{ line: "abort", does: "stop after this node" }],
   },
 };

@@ -1,4 +1,4 @@
-/** Commands that change nodes: one at a time, under the cluster's lock. */
+/** Commands that change nodes, under the cluster's lock. */
 import { type OperationCommand, rebootModes, stageNames } from "./command.ts";
 import type { ArgumentSpec, CommandSource, CommandTable, FlagSpec } from "./command-spec.ts";
 
@@ -156,7 +156,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     ],
     summary: "apply the desired config to nodes",
     description:
-      "Changes one node at a time. If a change needs a reboot, drains the node first and waits for it to return.",
+      "Changes one node or batch at a time. If a change needs a reboot, drains the node first and waits for it to return.",
     examples: [
       { line: "apply all", does: "every node that differs" },
       { line: "apply talos-m01 --mode try --for 5m", does: "try a change that reverts unless it is confirmed" },
@@ -172,7 +172,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     args: [nodes],
     flags: [rebootMode, ...drainFlags, dryRun, acceptDowntime, allow, withoutLock],
     summary: "drain and reboot nodes",
-    description: "Reboots one node at a time. The next node waits until the previous one is healthy.",
+    description: "Reboots one node or batch at a time. The next waits until the previous one is healthy.",
     examples: [{ line: "reboot talos-w01 talos-w02", does: "two nodes, one after the other" }],
   },
   upgrade: {
@@ -236,7 +236,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     flags: [dryRun, acceptDowntime, allow, withoutLock],
     summary: "upgrade Kubernetes",
     description:
-      "Upgrades the control plane components, then the kubelets, one node at a time. If it is interrupted, run it again.",
+      "Upgrades the control plane components, then the kubelets, one node or batch at a time. If it is interrupted, run it again.",
     examples: [
       { line: "upgrade-k8s", does: "to the version in the repository" },
       { line: "upgrade-k8s v1.34.1 --dry-run", does: "show only the plan" },

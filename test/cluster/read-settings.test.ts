@@ -81,6 +81,19 @@ describe("readSettings()", () => {
       words: /permissions\[0\]\.commands\[0\] must be one of read, change/,
       hint: /upgrade/,
     },
+    ...["0", "1.5", "0%", "101%", "ten", "true"].map((value) => ({
+      name: `maxUnavailable: ${value}`,
+      text: `clusters:\n  main:\n    config: { base: a }\n${nodes}    operations:\n      maxUnavailable: ${value}\n`,
+      location: { line: 6 },
+      words: /maxUnavailable must be a whole number from 1, or a percentage from 1% to 100%/,
+      hint: undefined,
+    })),
+    {
+      name: "a topology key with a value",
+      text: `clusters:\n  main:\n    config: { base: a }\n${nodes}    operations:\n      topologyKey: zone=a\n`,
+      location: { line: 6 },
+      words: /topologyKey must be the key of a label/,
+    },
     {
       name: "a permission for everybody",
       text: `clusters:\n  main:\n    config: { base: a }\n${nodes}    permissions:\n      - { role: write, commands: [read] }\n      - { commands: [change] }\n`,

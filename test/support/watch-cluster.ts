@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import type { InvariantRule } from "../../simulators/invariants/cluster-invariants.ts";
-import { requireGate } from "../../simulators/invariants/gate-invariants.ts";
+import { requireGate, type WorkerLimit } from "../../simulators/invariants/gate-invariants.ts";
 import { requireLock } from "../../simulators/invariants/lock-invariants.ts";
 import { requirePlan } from "../../simulators/invariants/plan-invariants.ts";
 import type { SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
@@ -10,16 +10,18 @@ export interface WatchOptions {
   readonly violations?: readonly InvariantRule[];
   /** Set to false if the test writes to nodes or Kubernetes without the lock or gates. */
   readonly operated?: boolean;
+  /** Default: one worker at a time. */
+  readonly workerLimit?: WorkerLimit;
 }
 
 /** @returns a function that stops the cluster, and fails unless the violations are the expected ones */
 export function watchCluster(
   cluster: SimulatedCluster,
-  { violations = [], operated = true }: WatchOptions = {},
+  { violations = [], operated = true, workerLimit }: WatchOptions = {},
 ): () => Promise<void> {
   if (operated) {
     requireLock(cluster);
-    requireGate(cluster);
+    requireGate(cluster, workerLimit);
     requirePlan(cluster);
   }
   return async () => {

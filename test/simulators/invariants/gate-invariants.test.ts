@@ -49,6 +49,15 @@ describe("requireGate()", () => {
     }
   });
 
+  it("reports a control plane node that goes down beside a worker", async () => {
+    const { look, reboot, on, violations } = await start({ violations: ["too-many-down"] });
+    await look();
+    await on("talos-w01").reboot({});
+    await look();
+    await reboot("talos-m02");
+    expect(violations()).toEqual(["down at once: talos-w01, talos-m02"]);
+  });
+
   it("reports a node taken down without an observation, and lists what wasn't read", async () => {
     const { reboot, violations } = await start(broken);
     await reboot("talos-m02");
